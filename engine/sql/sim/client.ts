@@ -39,6 +39,8 @@ export interface SimulatedSqlOptions {
   /** The prefix of every key. Default: the tuple `('sql')`. */
   readonly prefix?: Uint8Array | undefined;
   readonly limits?: Partial<SqlLimits> | undefined;
+  /** A statement that returns more rows fails with FERRIS_TOO_LARGE. Default: no limit. */
+  readonly rowsMax?: number | undefined;
   /** A deliberate bug, for showing that it corrupts indexes. */
   readonly shortcut?: Shortcut | undefined;
 }
@@ -76,6 +78,7 @@ class SimulatedConnection {
   readonly #name: string;
   readonly #context: SqlContext;
   readonly #shortcut: Shortcut | undefined;
+  readonly #rowsMax: number;
   /** The call that is running, and those that wait for it. */
   readonly #calls: SqlCall[] = [];
   /** The transaction that BEGIN started. */
@@ -88,6 +91,7 @@ class SimulatedConnection {
     this.#name = name;
     this.#context = createContext(options);
     this.#shortcut = options.shortcut;
+    this.#rowsMax = options.rowsMax ?? Number.POSITIVE_INFINITY;
   }
 
   enqueue(call: SqlCall): void {
@@ -191,6 +195,10 @@ class SimulatedConnection {
       if (request.kind === 'rows') for (const row of request.rows) rows.push(row);
       else if (request.kind === 'separately') response = yield* this.#separately(request);
       else response = yield* tx.respond(this.#id, request);
+      if (rows.length > this.#rowsMax) {
+        const message = `the result has more than ${this.#rowsMax} rows; add a condition or LIMIT`;
+        throw new FerrisError('FERRIS_TOO_LARGE', message);
+      }
       step = steps.next(response);
     }
     return step.value;

@@ -1,0 +1,102 @@
+// The events of the SQL lab. They summarize the simulator's trace, which has thousands of events
+// for one large statement. They are plain JSON, because they pass from a worker to the page.
+
+import type { PlanNode } from '../../../engine/sql/plan/plan-node.ts';
+import type { Connection } from './actions.ts';
+
+/** The keys of a table's rows or of one of its indexes. */
+export interface Strip {
+  /** Tables and indexes share one namespace. */
+  readonly name: string;
+  readonly kind: 'table' | 'index' | 'unfinished index';
+  readonly columns: readonly string[];
+  readonly keyCount: number;
+}
+
+/** The keys of a strip from position `first` up to, but not including, `end`. */
+export type Stretch = readonly [first: number, end: number];
+
+/** The part of one strip that was read. */
+export interface Read {
+  readonly strip: string;
+  readonly keyCount: number;
+  readonly stretches: readonly Stretch[];
+  /** The first and the last key that were found, such as `orders/7`. Empty if none was. */
+  readonly firstKey: string;
+  readonly lastKey: string;
+}
+
+/** A commit record in the replicated log. */
+export interface LogRecord {
+  readonly sizeBytes: number;
+  readonly writeCount: number;
+  /** The first writes, such as `put orders/7`. */
+  readonly writes: readonly string[];
+}
+
+export interface Failure {
+  readonly code: string;
+  readonly message: string;
+  /** The position of the error in the statement's text. */
+  readonly offset?: number;
+}
+
+export interface Outcome {
+  readonly columns: readonly string[];
+  readonly rowCount: number;
+  /** The first rows, as SQL literals. */
+  readonly rows: readonly (readonly string[])[];
+  readonly changes: number;
+  readonly inTransaction: boolean;
+  readonly failure?: Failure;
+}
+
+export type LabStep =
+  | { readonly type: 'lab.ready' }
+  | { readonly type: 'lab.load'; readonly table: string; readonly rowCount: number }
+  | { readonly type: 'lab.statement'; readonly who: Connection; readonly text: string }
+  | { readonly type: 'lab.plan'; readonly plan: PlanNode }
+  | { readonly type: 'lab.read'; readonly read: Read }
+  | {
+      readonly type: 'lab.commit';
+      /** `sql`, or the purpose of one of the statement's separate transactions. */
+      readonly purpose: string;
+      readonly isConflict: boolean;
+      readonly record: LogRecord;
+    }
+  | { readonly type: 'lab.result'; readonly outcome: Outcome }
+  | { readonly type: 'lab.crash' | 'lab.restart' | 'lab.leader'; readonly server: number }
+  | { readonly type: 'lab.rejected'; readonly message: string; readonly missing?: number };
+
+/** Measurements that accompany every event. */
+export interface Gauges {
+  readonly nowMs: number;
+  /** The requests that the client has sent to each server for the latest statement. */
+  readonly requests: readonly number[];
+  readonly strips: readonly Strip[];
+}
+
+export type LabEvent = LabStep & Gauges;
+
+/** Combines two reads of the same strip. */
+export function mergeReads(earlier: Read | undefined, later: Read): Read {
+  if (earlier === undefined) return later;
+  return {
+    strip: later.strip,
+    keyCount: earlier.keyCount + later.keyCount,
+    stretches: mergeStretches([...earlier.stretches, ...later.stretches]),
+    firstKey: earlier.firstKey || later.firstKey,
+    lastKey: later.lastKey || earlier.lastKey,
+  };
+}
+
+/** Sorts the stretches, and joins those that touch. */
+export function mergeStretches(stretches: readonly Stretch[]): Stretch[] {
+  const merged: [number, number][] = [];
+  for (const [first, end] of stretches.toSorted((a, b) => a[0] - b[0])) {
+    const last = merged.at(-1);
+    if (last !== undefined && first <= last[1]) last[1] = Math.max(last[1], end);
+    else merged.push([first, end]);
+  }
+  return merged;
+}

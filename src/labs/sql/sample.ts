@@ -1,0 +1,91 @@
+// The lab's sample data, and the statements that it offers as buttons.
+
+import type { ShopSize } from '../../figures/sql/shared/shop.ts';
+import type { Connection, RunAction } from './actions.ts';
+
+export const SEED = 1;
+/** Almost every customer has six orders. */
+export const SHOP: ShopSize = { customers: 1_666, orders: 10_000 };
+export const OPENING_QUERY = 'SELECT * FROM customers WHERE id = 42';
+
+export interface Example {
+  readonly label: string;
+  readonly action: RunAction;
+}
+
+export interface Guide {
+  readonly name: string;
+  /** Whether the examples are steps to take in order. */
+  readonly isSequence: boolean;
+  readonly examples: readonly Example[];
+}
+
+const run = (text: string, who: Connection = 'A'): RunAction => ({ do: 'run', who, text });
+
+const FIND_ORDERS = run('SELECT * FROM orders WHERE customer_id = 42');
+const CREATE_INDEX = run('CREATE INDEX by_customer ON orders (customer_id)');
+
+export const SLOW_QUERY: Guide = {
+  name: 'Slow query',
+  isSequence: true,
+  examples: [
+    { label: 'Run a slow query', action: FIND_ORDERS },
+    { label: 'Add an index during a crash', action: { ...CREATE_INDEX, crashes: true } },
+    { label: 'Run the query again', action: FIND_ORDERS },
+  ],
+};
+
+export const CONFLICT: Guide = {
+  name: 'Conflict',
+  isSequence: true,
+  examples: [
+    {
+      label: 'A begins and updates',
+      action: run('BEGIN; UPDATE orders SET total = total + 10 WHERE id = 7'),
+    },
+    {
+      label: 'B updates the same row',
+      action: run('UPDATE orders SET total = 0 WHERE id = 7', 'B'),
+    },
+    { label: 'A tries to commit', action: run('COMMIT') },
+  ],
+};
+
+export const EXAMPLES: Guide = {
+  name: 'Examples',
+  isSequence: false,
+  examples: [
+    {
+      label: 'Join',
+      action: run(
+        'SELECT o.id, c.name, o.total FROM orders o JOIN customers c ON c.id = o.customer_id WHERE o.id > 9995',
+      ),
+    },
+    {
+      label: 'Group',
+      action: run('SELECT status, count(*), sum(total) FROM orders GROUP BY status'),
+    },
+    {
+      label: 'Insert',
+      action: run(
+        "INSERT INTO orders (customer_id, status, day, total) VALUES (7, 'new', 3334, 25) RETURNING *",
+      ),
+    },
+    { label: 'Typo', action: run('SELECT id, totl FROM orders') },
+  ],
+};
+
+export const GUIDES: readonly Guide[] = [SLOW_QUERY, CONFLICT, EXAMPLES];
+
+/** Returns the number of a guide's steps that the statements include, in order. */
+export function stepsTaken(
+  { examples }: Guide,
+  statements: readonly { readonly who: Connection; readonly text: string }[],
+): number {
+  let taken = 0;
+  for (const { who, text } of statements) {
+    const next = examples[taken]?.action;
+    if (next?.who === who && next.text.endsWith(text)) taken++;
+  }
+  return taken;
+}

@@ -1,0 +1,118 @@
+// Folds the lab's events into the state that it draws.
+
+import type { Recorded } from '../../../engine/index.ts';
+import type { PlanNode } from '../../../engine/sql/plan/plan-node.ts';
+import type { Connection } from './actions.ts';
+import {
+  type LabEvent,
+  type LogRecord,
+  mergeReads,
+  type Outcome,
+  type Read,
+  type Strip,
+} from './events.ts';
+
+/** A statement, and what it has done so far. */
+export interface StatementState {
+  readonly who: Connection;
+  readonly text: string;
+  readonly startMs: number;
+  readonly elapsedMs: number;
+  readonly plan?: PlanNode;
+  /** One for each table or index. */
+  readonly reads: readonly Read[];
+  readonly keysRead: number;
+  readonly requests: readonly number[];
+  readonly records: readonly LogRecord[];
+  readonly loggedBytes: number;
+  /** Absent while the statement is running. */
+  readonly outcome?: Outcome;
+}
+
+export interface LabState {
+  readonly strips: readonly Strip[];
+  readonly statements: readonly StatementState[];
+  readonly leader: number | undefined;
+  readonly down: number | undefined;
+  /** The tables that have been loaded from the sample or from a file. */
+  readonly loaded: readonly string[];
+  /** The reason that the latest action had no effect. */
+  readonly notice: string;
+  /** The reason that an import from a share link could not be replayed, and the file's checksum. */
+  readonly missing?: { readonly message: string; readonly checksum: number };
+}
+
+export const INITIAL: LabState = {
+  strips: [],
+  statements: [],
+  leader: undefined,
+  down: undefined,
+  loaded: [],
+  notice: '',
+};
+
+export function project(previous: LabState, { event }: Recorded<LabEvent>): LabState {
+  const statements = projectStatements(previous.statements, event);
+  const state = { ...previous, statements, strips: event.strips, notice: '' };
+  switch (event.type) {
+    case 'lab.load':
+      return { ...state, loaded: [...state.loaded, event.table] };
+    case 'lab.leader':
+      return { ...state, leader: event.server };
+    case 'lab.crash': {
+      const leader = state.leader === event.server ? undefined : state.leader;
+      return { ...state, leader, down: event.server };
+    }
+    case 'lab.restart':
+      return { ...state, down: undefined };
+    case 'lab.rejected':
+      return event.missing === undefined
+        ? { ...state, notice: event.message }
+        : { ...state, missing: { message: event.message, checksum: event.missing } };
+    default:
+      return state;
+  }
+}
+
+export function isInTransaction({ statements }: LabState, who: Connection): boolean {
+  const last = statements.findLast((statement) => statement.who === who && statement.outcome);
+  return last?.outcome?.inTransaction ?? false;
+}
+
+function projectStatements(
+  statements: readonly StatementState[],
+  event: LabEvent,
+): readonly StatementState[] {
+  const { nowMs, requests } = event;
+  if (event.type === 'lab.statement') {
+    const counts = { elapsedMs: 0, reads: [], keysRead: 0, records: [], loggedBytes: 0 };
+    const { who, text } = event;
+    return [...statements, { who, text, startMs: nowMs, requests, ...counts }];
+  }
+  const running = statements.at(-1);
+  if (running === undefined || running.outcome !== undefined) return statements;
+  const timed = { ...running, requests, elapsedMs: nowMs - running.startMs };
+  return statements.with(-1, advance(timed, event));
+}
+
+function advance(statement: StatementState, event: LabEvent): StatementState {
+  switch (event.type) {
+    case 'lab.plan':
+      return { ...statement, plan: event.plan };
+    case 'lab.read': {
+      const { read } = event;
+      const earlier = statement.reads.find(({ strip }) => strip === read.strip);
+      const others = statement.reads.filter((other) => other !== earlier);
+      const keysRead = statement.keysRead + read.keyCount;
+      return { ...statement, reads: [...others, mergeReads(earlier, read)], keysRead };
+    }
+    case 'lab.commit': {
+      const loggedBytes = statement.loggedBytes + event.record.sizeBytes;
+      return { ...statement, records: [...statement.records, event.record], loggedBytes };
+    }
+    case 'lab.result':
+      return { ...statement, outcome: event.outcome };
+    default:
+      return statement;
+  }
+}

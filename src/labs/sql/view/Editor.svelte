@@ -1,0 +1,134 @@
+<script lang="ts">
+// The text field, the choice of connection, and the import of a CSV file.
+import RadioRow from '../../../figures/shared/controls/RadioRow.svelte';
+import { CONNECTIONS, type Connection, TEXT_LENGTH_MAX } from '../actions.ts';
+import { isInTransaction, type LabState } from '../state.ts';
+
+interface Props {
+  who: Connection;
+  text: string;
+  lab: LabState;
+  /** What the simulator is doing. Empty while it is idle. */
+  progress: string;
+  onrun: () => void;
+  onfile: (file: File) => void;
+  onstop: () => void;
+}
+let {
+  who = $bindable(),
+  text = $bindable(),
+  lab,
+  progress,
+  onrun,
+  onfile,
+  onstop,
+}: Props = $props();
+
+let picker: HTMLInputElement;
+
+const isTooLong = $derived(text.length > TEXT_LENGTH_MAX);
+const open = $derived(CONNECTIONS.filter((name) => isInTransaction(lab, name)));
+
+function onkeydown(event: KeyboardEvent): void {
+  if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+  event.preventDefault();
+  if (!isTooLong) onrun();
+}
+
+function onchange(): void {
+  const file = picker.files?.[0];
+  if (file) onfile(file);
+  // Choosing the same file again must fire another change event.
+  picker.value = '';
+}
+</script>
+
+<div class="editor">
+  <textarea
+    aria-label="SQL statement"
+    rows="2"
+    spellcheck="false"
+    autocapitalize="off"
+    autocomplete="off"
+    bind:value={text}
+    {onkeydown}
+  ></textarea>
+  <div class="controls">
+    <button class="action" type="button" disabled={isTooLong} onclick={onrun}>Run</button>
+    <RadioRow
+      label="Connection"
+      options={CONNECTIONS.map((name) => [name, name] as const)}
+      value={who}
+      onchoose={(chosen) => (who = chosen)}
+    />
+    <span class="status" class:busy={progress !== ''}>
+      {#if progress}{progress}
+      {:else if isTooLong}The text is longer than {TEXT_LENGTH_MAX.toLocaleString('en')} characters.
+      {:else if open.length > 0}Open transaction: {open.join(' and ')}{/if}
+    </span>
+    {#if progress}
+      <button class="action last" type="button" onclick={onstop}>Stop</button>
+    {:else}
+      <button class="action last" type="button" onclick={() => picker.click()}>Open CSV</button>
+    {/if}
+    <input type="file" accept=".csv,.tsv,.txt,text/csv" hidden bind:this={picker} {onchange} />
+  </div>
+</div>
+
+<style>
+  textarea {
+    display: block;
+    box-sizing: border-box;
+    width: 100%;
+    padding: var(--space-1) var(--space-2);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    color: var(--ink);
+    /* Safari on iOS zooms in on a field whose text is smaller. */
+    font: 1rem / 1.35 var(--font-mono);
+    font-variant-ligatures: none;
+    resize: vertical;
+  }
+
+  .controls {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1) var(--space-3);
+    align-items: center;
+    margin-block-start: var(--space-2);
+  }
+
+  .status {
+    font-size: var(--text-ui);
+    font-variant-numeric: tabular-nums;
+    font-weight: 600;
+  }
+
+  .busy {
+    color: var(--accent);
+  }
+
+  .last {
+    margin-inline-start: auto;
+  }
+
+  @container figure (width < 40rem) {
+    .controls {
+      column-gap: var(--space-2);
+    }
+
+    .action {
+      padding-inline: var(--space-2);
+      font-size: var(--text-label);
+    }
+
+    .status {
+      flex: 1 0 100%;
+      order: 1;
+      min-height: 1.35em;
+      font-size: var(--text-label);
+      line-height: 1.35;
+    }
+  }
+</style>

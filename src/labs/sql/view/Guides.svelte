@@ -1,0 +1,83 @@
+<script lang="ts">
+// Statements that run with one press. In a sequence, the next step is highlighted.
+import RadioRow from '../../../figures/shared/controls/RadioRow.svelte';
+import type { RunAction } from '../actions.ts';
+import { GUIDES, SLOW_QUERY, stepsTaken } from '../sample.ts';
+import type { StatementState } from '../state.ts';
+
+interface Props {
+  name: string;
+  statements: readonly StatementState[];
+  onrun: (action: RunAction) => void;
+}
+let { name = $bindable(), statements, onrun }: Props = $props();
+
+const guide = $derived(GUIDES.find((candidate) => candidate.name === name) ?? SLOW_QUERY);
+const taken = $derived(stepsTaken(guide, statements));
+</script>
+
+<div class="guides">
+  <RadioRow
+    label="Try"
+    options={GUIDES.map(({ name }) => [name, name] as const)}
+    value={name}
+    onchoose={(chosen) => (name = chosen)}
+  />
+  <div class="examples" role="group" aria-label="Actions">
+    {#each guide.examples as { label, action }, index (label)}
+      <button
+        class="action"
+        type="button"
+        aria-current={guide.isSequence && index === taken ? 'step' : undefined}
+        onclick={() => onrun(action)}
+      >
+        {#if guide.isSequence}<span class="number">{index < taken ? '✓' : index + 1}</span>{/if}
+        {label}
+      </button>
+    {/each}
+  </div>
+</div>
+
+<style>
+  .guides {
+    display: grid;
+    gap: var(--space-2);
+  }
+
+  .examples {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    gap: var(--space-2);
+  }
+
+  .action {
+    justify-content: center;
+    padding: var(--space-1) var(--space-2);
+    line-height: 1.2;
+  }
+
+  .action[aria-current] {
+    background: var(--accent);
+    border-color: var(--accent);
+    color: var(--on-solid);
+  }
+
+  .number {
+    display: grid;
+    flex: none;
+    place-content: center;
+    width: 1.5em;
+    height: 1.5em;
+    border: 1px solid;
+    border-radius: 50%;
+  }
+
+  @container figure (width < 40rem) {
+    .action {
+      gap: var(--space-1);
+      padding-inline: var(--space-1);
+      font-size: var(--text-min);
+    }
+  }
+</style>

@@ -1,0 +1,60 @@
+<script lang="ts">
+// The rows that a statement returned, or the number that it changed.
+import { bare } from '../../../figures/sql/shared/events.ts';
+import { counted } from '../counted.ts';
+import type { Outcome } from '../events.ts';
+
+let { outcome }: { outcome: Outcome | undefined } = $props();
+</script>
+
+{#if outcome === undefined}
+  No result yet.
+{:else if outcome.failure}
+  The statement failed.
+{:else if outcome.columns.length === 0}
+  {outcome.changes > 0 ? `${counted(outcome.changes, 'row')} changed.` : 'The statement succeeded.'}
+{:else}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard must be able to scroll it) -->
+  <div class="rows" role="group" aria-label="Result rows" tabindex="0">
+    <table>
+      <thead>
+        <tr>{#each outcome.columns as name, index (index)}<th>{name}</th>{/each}</tr>
+      </thead>
+      <tbody>
+        {#each outcome.rows as row, index (index)}
+          <tr>
+            {#each row as literal, column (column)}
+              <td class:null={literal === 'NULL'}>{bare(literal).replaceAll("''", "'")}</td>
+            {/each}
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </div>
+  {#if outcome.rowCount > outcome.rows.length}Only the first {outcome.rows.length} rows are shown.{/if}
+{/if}
+
+<style>
+  .rows {
+    max-height: 8.5rem;
+    overflow: auto;
+  }
+
+  table {
+    min-width: 100%;
+    border-collapse: collapse;
+    font: var(--text-min) / 1.5 var(--font-mono);
+  }
+
+  th,
+  td {
+    padding: 0 var(--space-3) 0 0;
+    text-align: start;
+    white-space: pre;
+  }
+
+  .null {
+    color: var(--ink-soft);
+    font-style: italic;
+  }
+</style>

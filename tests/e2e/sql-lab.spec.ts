@@ -1,0 +1,81 @@
+// The SQL lab: the guided fix of a slow query, typed statements, and the reader's own CSV file.
+
+import { expect, type Locator, test } from '@playwright/test';
+import { moment, openElsewhere, press, share, startFigure } from './figure.ts';
+import { watchForTrouble } from './pages.ts';
+
+/** The first action loads 10,000 rows. */
+const SLOW = { timeout: 60_000 };
+test.describe.configure({ timeout: 180_000 });
+
+const latest = (lab: Locator) =>
+  lab.getByRole('list', { name: 'Recent statements' }).getByRole('listitem').last();
+
+async function type(lab: Locator, who: string, text: string): Promise<void> {
+  await lab.getByRole('radio', { name: who, exact: true }).check();
+  await lab.getByRole('textbox').fill(text);
+  await lab.getByRole('button', { name: 'Run', exact: true }).click();
+}
+
+test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  const nextStep = lab.locator('button[aria-current="step"]');
+  const caption = lab.locator('figcaption');
+
+  await press(nextStep, hasTouch);
+  await expect(caption).toContainText('reads 10,000 keys to return 6 rows', SLOW);
+  await expect(lab.locator('[data-panel="Plan"]')).toContainText('Seq Scan');
+
+  await press(nextStep, hasTouch);
+  await expect(caption).toContainText('The statement succeeds', SLOW);
+  await expect(lab.locator('[data-panel="Servers"]')).toContainText('crashed');
+
+  await press(nextStep, hasTouch);
+  await expect(caption).toContainText('reads 12 keys to return 6 rows', SLOW);
+  await expect(lab.locator('[data-panel="Plan"]')).toContainText('Index Scan');
+  expect(trouble).toEqual([]);
+});
+
+test('typed statements conflict, and errors show their position', async ({ page }) => {
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  // The presses do not wait for the sample to load, and none of them may be lost.
+  await type(lab, 'A', "BEGIN; UPDATE customers SET city = 'Oslo' WHERE id = 1");
+  await type(lab, 'B', "UPDATE customers SET city = 'Rome' WHERE id = 1");
+  await type(lab, 'A', 'COMMIT');
+  await expect(lab.locator('figcaption')).toContainText('wrote customers/1', SLOW);
+  await type(lab, 'B', 'SELECT nmae FROM customers');
+  await expect(latest(lab).locator('mark')).toHaveText('nmae', SLOW);
+
+  await type(lab, 'A', 'SELECT count(*) FROM orders a, orders b, orders c');
+  await lab.getByRole('button', { name: 'Stop' }).click();
+  await expect(lab.getByRole('alert')).toContainText('Stopped');
+});
+
+test('a share link omits the CSV file, and replays once it is opened', async ({
+  page,
+  browser,
+}) => {
+  const file = { name: 'Pets.csv', mimeType: 'text/csv', buffer: Buffer.from('name\nRexford\n') };
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  const picker = lab.locator('input[type="file"]');
+  await picker.setInputFiles({ ...file, buffer: Buffer.alloc(1_000_001, 'a') });
+  await expect(lab.getByRole('alert')).toContainText('larger than 1 MB');
+  await picker.setInputFiles(file);
+  await expect(lab.locator('[data-panel="Result"]')).toContainText('Rexford', SLOW);
+
+  const url = await share(lab);
+  expect(Buffer.from(url.split('.').at(-1) ?? '', 'base64url').toString()).not.toContain('Rexford');
+  const other = await openElsewhere(browser, url);
+  const there = other.locator('[data-figure="sql-lab"]');
+  await expect(there.getByRole('alert')).toContainText('does not contain the CSV file', SLOW);
+  await there.locator('input[type="file"]').setInputFiles(file);
+  await expect.poll(() => moment(there), SLOW).toEqual(await moment(lab));
+  await other.context().close();
+});
