@@ -53,6 +53,11 @@ function columnClause(table: Table, column: Column): string {
   const isPlainKey = isKey && column.type === 'INTEGER' && !isGenerated(table, column);
   let clause = `${quoteName(column.name)} ${isPlainKey ? 'INT' : column.type}`;
   if (column.notNull) clause += ' NOT NULL';
-  if (column.defaultSql !== undefined) clause += ` DEFAULT (${column.defaultSql})`;
+  if (column.defaultSql !== undefined) clause += ` DEFAULT ${parenthesized(column.defaultSql)}`;
   return clause;
+}
+
+/** SQLite requires parentheses around a default that is not a literal. */
+function parenthesized(operand: string): string {
+  return operand.startsWith('(') ? operand : `(${operand})`;
 }

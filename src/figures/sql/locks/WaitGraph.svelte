@@ -49,6 +49,10 @@ let { view, ring }: { view: LockView; ring: Ring } = $props();
     font: 600 15px var(--font-ui);
     text-anchor: middle;
     dominant-baseline: central;
+  }
+
+  svg g text,
+  svg text.deadlock {
     fill: currentColor;
   }
 
