@@ -32,7 +32,7 @@ let { view, ring }: { view: LockView; ring: Ring } = $props();
     </g>
   {/each}
   {#if view.deadlock && ring.transactions.length === 2}
-    <text class="deadlock" x={WIDTH / 2} y={ring.height / 2}>Deadlock</text>
+    <g class="deadlock"><text x={WIDTH / 2} y={ring.height / 2}>Deadlock</text></g>
   {/if}
 </svg>
 
@@ -45,14 +45,10 @@ let { view, ring }: { view: LockView; ring: Ring } = $props();
     overflow: visible;
   }
 
-  text {
+  svg g text {
     font: 600 15px var(--font-ui);
     text-anchor: middle;
     dominant-baseline: central;
-  }
-
-  svg g text,
-  svg text.deadlock {
     fill: currentColor;
   }
 
@@ -86,7 +82,7 @@ let { view, ring }: { view: LockView; ring: Ring } = $props();
     stroke-width: 3;
   }
 
-  .deadlock {
+  .deadlock text {
     font-size: 20px;
   }
 
