@@ -23,7 +23,8 @@
 import { type AbstractDatabaseOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level';
 import type { Backend } from './api/backend.ts';
 import { LocalBackend } from './api/local/local-backend.ts';
-import { type BackendOptions, type OpenedBackend, openBackend } from './api/open.ts';
+import { openBackend } from './api/open.ts';
+import type { BackendOptions, OpenedBackend } from './api/open-options.ts';
 import { returnAfterYield } from './api/scheduling.ts';
 import { runsInWorker } from './api/worker-only-storage.ts';
 import type { FilesKind } from './env/files.ts';

@@ -42,6 +42,7 @@ export type {
 } from '../engine/api/entry-scan.ts';
 // Opening a database.
 export { type OpenOptions, open } from '../engine/api/open.ts';
+export { openLazy } from '../engine/api/open-lazy.ts';
 export type { BatchOperation, KeyRange, Operand } from '../engine/api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from '../engine/api/reader.ts';
 export { type RepairSourceOptions, repair } from '../engine/api/repair.ts';

@@ -1,4 +1,4 @@
-// The code that `open` needs only to run a store in the calling thread. `open` imports this module
+// The code that `open` needs only to run a store in the calling thread. `openLazy` imports it
 // dynamically, so a page whose store runs in a worker does not download a second copy of the store.
 
 export { memoryFiles } from '../env/files-memory.ts';

@@ -80,7 +80,7 @@ test('the development server renders the app and hot reloads the database module
   for (const [index, tab] of tabs.entries()) {
     // The marker is set when the new version of the module has opened the database.
     const marked = `.finally(() => { globalThis.version = ${index}; });`;
-    writeFileSync(path, source.replace(/(return open\(.*\));/, `$1${marked}`));
+    writeFileSync(path, source.replace(/(return openLazy\(.*\));/, `$1${marked}`));
     for (const each of tabs)
       await expect.poll(() => each.evaluate('globalThis.version')).toBe(index);
     titles.unshift(`Item ${index + 1}`);

@@ -2,7 +2,7 @@
 
 import ts from 'typescript';
 import { expect, test, vi } from 'vitest';
-import { open } from '../../engine/api/open.ts';
+import { openLazy } from '../../engine/api/open-lazy.ts';
 import { memoryFiles } from '../../engine/env/files-memory.ts';
 import { at, importsOf, type Source, sources, walk } from '../tidy/sources.ts';
 
@@ -22,16 +22,16 @@ function loadedWith(entry: string): Source[] {
   return [...loaded];
 }
 
-test('open does not import the store statically', () => {
-  const paths = loadedWith('engine/api/open.ts').map(({ path }) => path);
+test('openLazy does not import the store statically', () => {
+  const paths = loadedWith('engine/api/open-lazy.ts').map(({ path }) => path);
   expect(paths).toContain('engine/api/database.ts');
   expect(paths).not.toContain('engine/lsm/store.ts');
 });
 
 // Bundlers build a worker as one script by default, and some reject a dynamic import in it.
-test('the worker has no dynamic imports', () => {
+test.each(['worker', 'open'])('%s has no dynamic imports', (name) => {
   const found: string[] = [];
-  for (const source of loadedWith('engine/api/worker.ts'))
+  for (const source of loadedWith(`engine/api/${name}.ts`))
     walk(source, (node) => {
       if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
         found.push(at(source, node));
@@ -39,8 +39,8 @@ test('the worker has no dynamic imports', () => {
   expect(found).toEqual([]);
 });
 
-test('open reports a failure to download the store', async () => {
-  await expect(open({ files: memoryFiles() })).rejects.toMatchObject({
+test('openLazy reports a failure to download the store', async () => {
+  await expect(openLazy({ files: memoryFiles() })).rejects.toMatchObject({
     code: 'FERRIS_IO',
     message: expect.stringContaining('reload the page'),
   });

@@ -16,15 +16,13 @@
 
 import { isFerrisError } from '../../base/errors.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
-import type { BackendOptions, OpenedBackend } from '../open.ts';
+import type { BackendOptions, OpenedBackend } from '../open-options.ts';
 import { sleep } from '../scheduling.ts';
 import { RemoteBackend } from '../worker/remote-backend.ts';
 import { WorkerClient } from '../worker/worker-client.ts';
 import { type Incoming, Link, type Welcome } from './link.ts';
 import { Owner } from './owner.ts';
 import { acceptTerms, termsOf } from './terms.ts';
-
-export type OpenBackend = (options: BackendOptions) => Promise<OpenedBackend>;
 
 type LobbyMessage =
   | { readonly type: 'hello'; readonly link: string }

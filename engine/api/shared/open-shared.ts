@@ -11,10 +11,9 @@
 import { isFerrisError } from '../../base/errors.ts';
 import type { FilesSource } from '../../env/files.ts';
 import { settingsOf } from '../../lsm/options.ts';
-import type { BackendOptions, OpenedBackend } from '../open.ts';
+import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
 import { functionOptionError, runsInWorker } from '../worker-only-storage.ts';
 import { notShared } from './errors.ts';
-import type { OpenBackend } from './membership.ts';
 import { Session, type SharedStore } from './session.ts';
 import { TabBackend } from './tab-backend.ts';
 import { acceptTerms, type Terms, termsOf } from './terms.ts';
@@ -91,8 +90,8 @@ async function openStore(
 ): Promise<RegisteredStore> {
   const { kind, name } = options.files;
   const isBrowserStorage = kind === 'opfs' || kind === 'idb';
-  const openStorage: OpenBackend = (given) =>
-    openBackend(given).catch((error: unknown) => {
+  const openStorage: OpenBackend = (given, only) =>
+    openBackend(given, only).catch((error: unknown) => {
       const isHeld = isBrowserStorage && isFerrisError(error, 'FERRIS_LOCKED');
       throw isHeld ? notShared(name, error) : error;
     });

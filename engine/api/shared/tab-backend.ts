@@ -25,9 +25,8 @@ import type {
   WatchId,
 } from '../backend.ts';
 import type { LatencyReport } from '../local/latencies.ts';
-import type { BackendOptions, OpenedBackend } from '../open.ts';
+import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
 import { lostInTakeover } from './errors.ts';
-import type { OpenBackend } from './membership.ts';
 import type { PendingCalls } from './pending-calls.ts';
 import { TabConnection } from './tab-connection.ts';
 import { type OwnerId, TabReaders } from './tab-readers.ts';

@@ -9,10 +9,10 @@
 //    make the data appear lost.
 
 import type { Backend, BackendFacts } from '../backend.ts';
-import type { BackendOptions, OpenedBackend } from '../open.ts';
+import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
 import { warnOnce } from '../warnings.ts';
 import { unresponsive } from './errors.ts';
-import { type Member, Membership, type OpenBackend } from './membership.ts';
+import { type Member, Membership } from './membership.ts';
 import { PendingCalls } from './pending-calls.ts';
 
 const PING_MS = 1000;
@@ -42,11 +42,7 @@ export class TabConnection implements Member {
   async openStore(): Promise<OpenedBackend> {
     const { options, facts } = this;
     if (facts === undefined || facts.kind === 'memory') return this.#openBackend(options);
-    const files =
-      facts.kind === options.files.kind
-        ? options.files
-        : (await import('../in-thread.ts')).idbFiles(facts.name);
-    const { backend } = await this.#openBackend({ ...options, files, fallback: false });
+    const { backend } = await this.#openBackend({ ...options, fallback: false }, facts.kind);
     return { backend, notice: this.notice };
   }
 

@@ -1,7 +1,7 @@
 // The terms on which a store is shared, and the check that a later opener can accept them.
 
 import { FerrisError } from '../../base/errors.ts';
-import type { BackendOptions } from '../open.ts';
+import type { BackendOptions } from '../open-options.ts';
 import { warnOnce } from '../warnings.ts';
 
 /**

@@ -1,6 +1,6 @@
 // Opens the app's database. Importing this module opens nothing, so it is safe on a server.
 
-import { type FilesSource, json, open, opfsFiles } from 'ferrisdb';
+import { type FilesSource, json, openLazy, opfsFiles } from 'ferrisdb';
 
 export interface Todo {
   /** Unique, and sorts in order of creation. */
@@ -12,7 +12,7 @@ export interface Todo {
 }
 
 export function openDatabase(files: FilesSource = opfsFiles('todo')) {
-  return open({ files, shared: true, keyEncoding: 'tuple', valueEncoding: json<Todo>() });
+  return openLazy({ files, shared: true, keyEncoding: 'tuple', valueEncoding: json<Todo>() });
 }
 
 export type TodoDatabase = Awaited<ReturnType<typeof openDatabase>>;
