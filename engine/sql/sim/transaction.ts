@@ -102,10 +102,11 @@ export class SimulatedTransaction {
 
 /** Returns the keys that a read found, and their size with their values. */
 function summarize(request: Read, response: readonly unknown[]) {
+  const values = response as readonly (Uint8Array | undefined)[];
   const entries =
     request.kind === 'scan'
       ? (response as readonly Entry[])
-      : request.keys.flatMap((key, i) => (response[i] ? [[key, response[i]] as Entry] : []));
+      : request.keys.flatMap((key, i): Entry[] => (values[i] ? [[key, values[i]]] : []));
   return {
     found: entries.map(([key]) => key),
     bytes: entries.reduce((sum, [key, value]) => sum + key.length + value.length, 0),

@@ -22,7 +22,9 @@ import {
   shortenCluster,
 } from '../cluster/actions.ts';
 
-type Command = ProgramCall | AdminCall | InspectCall;
+/** These figures do not load the SQL layer. */
+type RunCall = Exclude<ProgramCall, { run: 'sql' }>;
+type Command = RunCall | AdminCall | InspectCall;
 
 export type DatabaseAction = (
   | Exclude<ClusterAction, { do: 'put' | 'get' | 'tell' | 'command' }>
@@ -57,7 +59,7 @@ const isPair = (value: unknown) =>
   Array.isArray(value) && value.length === 2 && value.every(isAccount);
 
 const doctor = { doctor: isAccount, doctors: isCount };
-const RUNS: { readonly [T in ProgramCall['run']]: Checks<OfRun<T>> } = {
+const RUNS: { readonly [T in RunCall['run']]: Checks<OfRun<T>> } = {
   open: { accounts: isCount, amount: isAmount },
   transfer: { from: isAccount, to: isAccount, amount: isAmount },
   sum: { accounts: isCount },
@@ -143,7 +145,7 @@ export function databaseLabel(action: DatabaseAction): string {
   return 'run' in command ? runLabel(command) : adminLabel(command);
 }
 
-function runLabel(call: ProgramCall): string {
+function runLabel(call: RunCall): string {
   switch (call.run) {
     case 'open':
       return `Open ${call.accounts} accounts`;
