@@ -49,7 +49,7 @@ test('a backfill survives an update and a power cut', { tag: '@phone' }, async (
   const root = await startFigure(page, 'index-build');
   for (const [name, caption] of [
     ['Update order #5', 'still holds the old total'],
-    ['Next step', 'The batch aborts'],
+    ['Continue building', 'The batch aborts'],
     ['Cut the power', 'the position survive'],
     ['Resume', 'continues at the saved position'],
   ] as const) {

@@ -71,7 +71,7 @@ describe('joins', () => {
     expect([loop, batch, join]).toMatchObject(
       [101, 2, 1].map((queries) => ({ queries, rows: 200 })),
     );
-    expect(Math.max(batch!.trips, join!.trips)).toBeLessThan(10);
+    expect([loop?.trips, batch?.trips, join?.trips]).toEqual([303, 6, 5]);
     const { trips } = madeBy(roundTrips, [list(1)]).state.lanes.loop;
     const second = trips.filter(({ query }) => query === 2);
     expect(second.map(({ reads }) => reads)).toEqual(['version', 'schema', 'rows']);

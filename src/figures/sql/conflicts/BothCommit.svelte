@@ -13,6 +13,8 @@ import Transactions from './Transactions.svelte';
 let { label, children }: { label: string; children?: Snippet } = $props();
 
 const NONE = 'none';
+/** Distinguishes the numbers in these columns from the IDs of the orders. */
+const PREFIXES: Readonly<Record<string, string>> = { customer_id: 'customer ', day: 'day ' };
 const optionsOf = (columns: readonly string[]) =>
   [NONE, ...columns].map((name) => [name, name] as const);
 
@@ -60,7 +62,7 @@ function choose(player: RacePlayer, first: string, second: string): void {
     <Transactions
       now={player.state}
       cellLabel={(key) => String(orderOf(key))}
-      groupLabel={({ values }) => bare(values[0])}
+      groupLabel={({ values }) => `${PREFIXES[first] ?? ''}${bare(values[0])}`}
     />
   {/snippet}
 </FigureExercise>

@@ -33,7 +33,7 @@ await prepare(roundTrips);
   {player}
   question="How long does a list of orders take?"
   stageLabel="Network"
-  stageHeight="28rem"
+  stageHeight="27rem"
   actions="none"
   source={false}
 >
@@ -41,7 +41,7 @@ await prepare(roundTrips);
     <RadioRow
       label="Orders to list"
       options={ORDER_COUNTS.map((count) => [count, String(count)] as const)}
-      value={player.run.history.actions.at(-1)?.orders}
+      value={player.run.history.actions[0]?.orders}
       onchoose={choose}
     />
     {#each METHOD_NAMES as name (name)}

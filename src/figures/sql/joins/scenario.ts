@@ -22,6 +22,11 @@ type ListEvent =
   | { readonly type: 'list.trip'; readonly method: MethodName; readonly trip: RoundTrip }
   | { readonly type: 'list.end'; readonly method: MethodName; readonly keyCount: number };
 
+interface ListWorld {
+  readonly context: Context<ListEvent>;
+  hasRun: boolean;
+}
+
 export interface Lane {
   readonly trips: readonly RoundTrip[];
   /** Undefined until the method has finished. */
@@ -43,13 +48,18 @@ const INITIAL: ListState = {
 
 export const list = (orders: number): ListAction => ({ do: 'list', orders });
 
-export const roundTrips: Scenario<Context<ListEvent>, ListAction, ListState, ListEvent> = {
+export const roundTrips: Scenario<ListWorld, ListAction, ListState, ListEvent> = {
   id: 'round-trips',
   version: 1,
   seed: 1,
   script: [list(INITIAL.orders)],
-  create: (context) => context,
-  apply: compare,
+  create: (context) => ({ context, hasRun: false }),
+  apply(world, action) {
+    // A run has one time axis, so further actions in a share link are ignored.
+    if (world.hasRun) return undefined;
+    world.hasRun = true;
+    return compare(world.context, action);
+  },
   ticksPerMs: 80,
   initial: INITIAL,
   project,

@@ -57,7 +57,9 @@ export const indexBuild: Scenario<BuildWorld, BuildAction, BuildState, BuildEven
   mark: ({ event }) => MARKS[event.type],
   label(action) {
     if ('id' in action) return `Update order ${action.id}`;
-    return { step: 'Next step', crash: 'Cut the power', finish: 'Commit the update' }[action.do];
+    return { step: 'Continue building', crash: 'Cut the power', finish: 'Commit the update' }[
+      action.do
+    ];
   },
   offers: ({ state }) => [
     { action: STEP, ...(state === 'readable' && { unavailable: 'The index is complete.' }) },
