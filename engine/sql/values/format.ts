@@ -23,6 +23,8 @@ export function formatReal(real: number): string {
 
 // JavaScript prints the fewest digits that identify a number. SQLite rounds 18 digits to 17, and
 // looks for a shorter form only if the digits end in a run of zeros or nines, or the number is huge.
+// Its 18th digit is approximate and ours is exact, so about one number in 1,000 that is printed
+// with 17 digits differs in the last one. Both spellings denote the same number.
 function significantDigits(real: number): [digits: string, power: number] {
   const [digits, power] = decompose(real.toExponential(17));
   const shortest = decompose(real.toExponential());
