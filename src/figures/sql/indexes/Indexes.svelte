@@ -9,7 +9,7 @@ import { indexes } from './scenario.ts';
   scenario={indexes}
   question="Which keys does the query read?"
   stageLabel="Keys"
-  stageHeight="24rem"
+  stageHeight="22rem"
   actions="none"
   source={false}
 >

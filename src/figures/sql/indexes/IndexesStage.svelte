@@ -40,12 +40,12 @@ function stateOf({ values }: ShownKey): 'match' | undefined {
 
 <div class="stage">
   <div class="controls">
-    <RadioRow label="Filter" options={WHERE_OPTIONS} value={query.where} onchoose={(where) => rerun({ where })} />
+    <RadioRow label="WHERE" options={WHERE_OPTIONS} value={query.where} onchoose={(where) => rerun({ where })} />
     <RadioRow label="Index" options={INDEX_OPTIONS} value={query.index} onchoose={(index) => rerun({ index })} />
   </div>
   <div class="query">
     <Statement text={queryText(query).replace(' WHERE', '\nWHERE')} highlight={CONDITIONS[query.where]} />
-    <div class="plan">{#if plan}<PlanTree {plan} />{/if}</div>
+    <div class="plan"><span>Plan</span>{#if plan}<PlanTree {plan} />{/if}</div>
   </div>
   <div class="index">
     {#if query.index === 'none'}
@@ -89,6 +89,18 @@ function stateOf({ values }: ShownKey): 'match' | undefined {
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: var(--space-1) var(--space-6);
     align-items: center;
+  }
+
+  .plan {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: var(--space-2);
+    align-items: baseline;
+  }
+
+  .plan > span {
+    color: var(--ink-soft);
+    font-size: var(--text-label);
   }
 
   .index {
@@ -143,7 +155,7 @@ function stateOf({ values }: ShownKey): 'match' | undefined {
     }
 
     .plan {
-      min-height: 3.5rem;
+      min-height: 4.6rem;
     }
 
     .index {

@@ -12,6 +12,7 @@ let { method, state }: { method: Method; state: PaginationState } = $props();
 const pages = $derived(state.pages[method]);
 const page = $derived(pages.at(-1));
 const current = $derived(state.hasChanged ? undefined : page);
+const arrivals = $derived(state.inserted.length > 0 ? ` (new: ${state.inserted.join(', ')})` : '');
 
 function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefined {
   if (current?.ids.includes(id)) return 'match';
@@ -24,7 +25,7 @@ function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefin
   <Statement text={page?.statement ?? ''} highlight={page?.clause} lines={2} />
   <div class="keys">
     <KeyStrip
-      label="Orders, newest first"
+      label="Orders, newest first{arrivals}"
       note={current && `${plural(current.keyCount, 'key')} read`}
       keys={state.keys}
       reads={current?.ranges ?? []}
@@ -37,7 +38,7 @@ function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefin
     {#each pages as { number, ids } (number)}
       {@const repeated = repeatedIds(pages.slice(0, number))}
       <li class:repeats={repeated.length > 0}>
-        <span class="number">{repeated.length > 0 ? `${number}: repeat` : `page ${number}`}</span>
+        <span class="number">{repeated.length > 0 ? 'duplicate' : `page ${number}`}</span>
         <span class="ids">
           {#each ids as id (id)}<span class:repeated={repeated.includes(id)}>{id}</span>{/each}
         </span>
@@ -107,7 +108,7 @@ function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefin
 
   @container figure (width < 40rem) {
     .lane {
-      grid-template-columns: 3.2rem minmax(0, 1fr);
+      grid-template-columns: 3.4rem minmax(0, 1fr);
       gap: 6px var(--space-1);
     }
 

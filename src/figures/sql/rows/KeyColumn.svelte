@@ -64,6 +64,8 @@ const keys = $derived(
     height: calc(var(--rows) * var(--pitch));
     margin: 0;
     padding: 0;
+    outline: 1px solid var(--line-strong);
+    outline-offset: 1px;
     list-style: none;
   }
 

@@ -1,30 +1,38 @@
 <script lang="ts">
 // The end of the write-ahead log: the latest INSERT's record, with each part drawn to scale.
-import { recordParts } from './record.ts';
+import { type RecordPart, recordParts } from './record.ts';
 import type { RowsState } from './scenario.ts';
+import { INDEXED_COLUMNS } from './world.ts';
 
 /** The width of the drawing, which fits the largest record. */
 const SCALE_BYTES = 92;
+/** The centers of the key columns above, in percent: the table's, and then each index's. */
+const CENTERS = [22, 61, 88];
 
 let { state }: { state: RowsState } = $props();
 
+const parts = $derived(recordParts(state));
 const sizeBytes = $derived(state.record?.length ?? 0);
 const isTorn = $derived(state.tornAtBytes !== undefined);
 const status = $derived.by(() => {
-  if (isTorn) return state.fate === 'lost' ? 'torn, discarded' : 'torn';
-  if (state.fate === 'durable') return 'on disk';
-  return state.isOff ? 'never synced' : 'not synced yet';
+  if (isTorn) return 'torn';
+  return state.fate === 'durable' ? 'on disk' : 'not synced';
 });
 
 const percent = (bytes: number, wholeBytes: number) => `${(100 * bytes) / wholeBytes}%`;
+
+/** Returns a curve from a key's column to its bytes in the record. */
+function linkTo(part: RecordPart): string {
+  const from = CENTERS[1 + INDEXED_COLUMNS.findIndex((column) => column === part.column)];
+  const to = (100 * (part.offset + part.sizeBytes / 2)) / SCALE_BYTES;
+  return `M ${from} 0 C ${from} 7, ${to} 3, ${to} 10`;
+}
 </script>
 
 <div>
-  <p class="name">
-    <b>Write-ahead log</b>
-    {#if state.isOff}<b class="off">Power off</b>{/if}
-    {#if state.record}<span class="status">{sizeBytes} bytes, {status}</span>{/if}
-  </p>
+  <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
+    {#each parts.slice(1) as part (part.offset)}<path d={linkTo(part)} />{/each}
+  </svg>
   <div class="log">
     {#if state.record}
       <div
@@ -32,7 +40,7 @@ const percent = (bytes: number, wholeBytes: number) => `${(100 * bytes) / wholeB
         data-concept={isTorn ? 'corrupt' : state.fate}
         style:width={percent(sizeBytes, SCALE_BYTES)}
       >
-        {#each recordParts(state) as part, position (position)}
+        {#each parts as part (part.offset)}
           <span class="part" style:flex-grow={part.sizeBytes}>
             <b>{part.name}</b>
             {part.sizeBytes} B
@@ -44,13 +52,31 @@ const percent = (bytes: number, wholeBytes: number) => `${(100 * bytes) / wholeB
       </div>
     {/if}
   </div>
+  <p class="name">
+    <b>Write-ahead log</b>
+    {#if state.isOff}<b class="status off">The power is off</b>
+    {:else if state.record}<span class="status">one record, {sizeBytes} B, {status}</span>{/if}
+  </p>
 </div>
 
 <style>
+  svg {
+    display: block;
+    width: 100%;
+    height: 2rem;
+  }
+
+  path {
+    fill: none;
+    stroke: var(--line-strong);
+    stroke-width: var(--stroke);
+    vector-effect: non-scaling-stroke;
+  }
+
   .name {
     display: flex;
     gap: var(--space-2);
-    margin: 0 0 var(--space-1);
+    margin: var(--space-1) 0 0;
     font-size: var(--text-label);
     line-height: 1.25;
     white-space: nowrap;

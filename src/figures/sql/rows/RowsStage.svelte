@@ -23,14 +23,17 @@ function setIndexCount(count: number): void {
 </script>
 
 <div class="stage">
-  <Statement text={state.statement} />
-  <div class="columns" class:off={state.isOff}>
-    <KeyColumn {state} />
-    {#each INDEXED_COLUMNS as column, position (column)}
-      {#if position < state.indexCount}<KeyColumn {state} {column} />{/if}
-    {/each}
+  <!-- Non-breaking spaces keep the values on one line. -->
+  <Statement text={state.statement.replaceAll(', ', ',\u00a0')} />
+  <div class:off={state.isOff}>
+    <div class="columns">
+      <KeyColumn {state} />
+      {#each INDEXED_COLUMNS.slice(0, state.indexCount) as column (column)}
+        <KeyColumn {state} {column} />
+      {/each}
+    </div>
+    <LogRecord {state} />
   </div>
-  <LogRecord {state} />
   <div class="controls">
     <RadioRow label="Indexes" options={INDEX_COUNTS} value={state.indexCount} onchoose={setIndexCount} />
     {#each player.offers as { action, kind, unavailable = player.ended }, place (place)}

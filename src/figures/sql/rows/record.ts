@@ -5,7 +5,10 @@ import type { RowsState } from './scenario.ts';
 
 export interface RecordPart {
   readonly name: 'header' | 'row' | 'index';
+  readonly offset: number;
   readonly sizeBytes: number;
+  /** For an index entry, the indexed column. */
+  readonly column?: string | undefined;
 }
 
 /** Returns the fields of the record's frame and batch header, followed by one span for each key. */
@@ -21,10 +24,10 @@ export function recordParts({ record, added }: RowsState): RecordPart[] {
   if (record === undefined) return [];
   const entries = recordSpans(record).slice(-added.length);
   return [
-    { name: 'header', sizeBytes: entries[0]?.offset ?? record.length },
-    ...entries.map(({ size }, index): RecordPart => {
-      const isRow = added[index]?.column === undefined;
-      return { name: isRow ? 'row' : 'index', sizeBytes: size };
+    { name: 'header', offset: 0, sizeBytes: entries[0]?.offset ?? record.length },
+    ...entries.map(({ offset, size }, index): RecordPart => {
+      const column = added[index]?.column;
+      return { name: column === undefined ? 'row' : 'index', offset, sizeBytes: size, column };
     }),
   ];
 }

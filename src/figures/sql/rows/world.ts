@@ -75,7 +75,8 @@ export class RowsWorld {
     this.#columns = INDEXED_COLUMNS.slice(0, indexCount);
     const statements = [
       CREATE_ORDERS,
-      ...this.#columns.map((column) => `CREATE INDEX by_${column} ON orders (${column})`),
+      // The newest index is written first, so this logs the entries from left to right.
+      ...this.#columns.map((name) => `CREATE INDEX by_${name} ON orders (${name})`).reverse(),
       ...insertStatements('orders', ORDERS.slice(0, ORDERS_AT_START)),
     ];
     const store = openDatabase(statements, this.#open());
