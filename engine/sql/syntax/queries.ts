@@ -79,7 +79,7 @@ export function parseResultColumn(parser: Parser): ResultColumn {
 }
 
 /** Parses an optional alias, which can be a string and does not require AS. */
-export function parseAlias(parser: Parser): Name | undefined {
+function parseAlias(parser: Parser): Name | undefined {
   const isExplicit = parser.accept('AS');
   const { kind, keyword, value } = parser.token;
   if (kind === 'literal' && typeof value === 'string') return parser.consumeAsName();
