@@ -8,8 +8,8 @@ export interface SqlLimits {
   /** The approximate memory for sorts, groups, joins and subqueries, in bytes. Default 256 MiB. */
   readonly memoryBytesMax: number;
   /**
-   * The total size of the keys and values that a statement writes, including index entries, in
-   * bytes. Default 8 MiB, which leaves room for the keys read in a cluster's 16 MiB commit.
+   * The total size of the keys and values that a statement writes, including index entries, plus
+   * 16 bytes for each. Default 8 MiB, half of what one commit on a cluster can hold.
    */
   readonly writeBytesMax: number;
   /** The number of rows in one transaction of an online index build. Default 1,000. */

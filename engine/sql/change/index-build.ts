@@ -168,7 +168,7 @@ export function* publishIndex(context: SqlContext, build: IndexBuild): Steps<voi
 }
 
 /** Removes the index, unless a concurrent build has published or removed it. */
-export function* cancelIndex(context: SqlContext, build: IndexBuild): Steps<void> {
+function* cancelIndex(context: SqlContext, build: IndexBuild): Steps<void> {
   const current = yield* readBuild(context, build);
   if (current?.index.state === 'write-only') yield* removeIndex(context, current);
 }

@@ -12,8 +12,8 @@ import { getKeys, type Source, type SqlWrite, type Steps, write } from '../reque
 /** Added to the size of each write, so that the limit also bounds the number of small writes. */
 export const WRITE_OVERHEAD_BYTES = 16;
 
-/** Returns a string that identifies `key` in a `Map`. Such strings sort as their keys do. */
-export function keyId(key: Uint8Array): string {
+/** Returns a string that identifies `key` in a `Map`. */
+function keyId(key: Uint8Array): string {
   return String.fromCharCode.apply(null, key as unknown as number[]);
 }
 

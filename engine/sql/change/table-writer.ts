@@ -53,15 +53,32 @@ export class TableWriter {
     return { row, key, entries: table.indexes.map((index) => indexEntry(table, index, row)) };
   }
 
+  /** Like `keyed`, for a new version of `before`. The keys that stay the same are shared. */
+  rekeyed(before: KeyedRow, row: Row): KeyedRow {
+    const { table } = this;
+    const isKept = ({ parts }: Index): boolean =>
+      parts.every(({ column }) => row[column] === before.row[column]);
+    if (!isKept(table.primaryKey)) return this.keyed(row);
+    const entries = table.indexes.map((index, i) =>
+      isKept(index) ? (before.entries[i] as Entry) : indexEntry(table, index, row),
+    );
+    return { row, key: before.key, entries };
+  }
+
   /**
    * Counts a change that is held in memory for a later call of `change`.
-   * @throws FERRIS_TOO_LARGE if the changes so far are certain to exceed the limit
+   * @throws FERRIS_TOO_LARGE if the changes so far would exceed the limit
    */
   expect(before: KeyedRow, after: KeyedRow | undefined): void {
     const { key, row } = after ?? before;
     this.#expectedBytes += WRITE_OVERHEAD_BYTES + key.length;
     if (after) this.#expectedBytes += rowValue(this.table, row).length;
-    else for (const [entryKey] of before.entries) this.#expectedBytes += entryKey.length;
+    for (const [i, removed] of before.entries.entries()) {
+      const added = after?.entries[i];
+      if (isSameEntry(removed, added)) continue;
+      this.#expectedBytes += WRITE_OVERHEAD_BYTES + removed[0].length;
+      if (added) this.#expectedBytes += WRITE_OVERHEAD_BYTES + added[0].length + added[1].length;
+    }
     this.pending.checkRoom(this.#expectedBytes);
   }
 
@@ -191,7 +208,8 @@ export function isUnique(entry: Entry): boolean {
 }
 
 function isSameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
-  return a !== undefined && b !== undefined && equalBytes(a[0], b[0]) && equalBytes(a[1], b[1]);
+  if (a === undefined || b === undefined) return false;
+  return a === b || (equalBytes(a[0], b[0]) && equalBytes(a[1], b[1]));
 }
 
 function duplicateError(table: Table, { parts }: Index, row: Row): SqlError {

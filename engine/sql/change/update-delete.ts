@@ -87,7 +87,7 @@ function* findMatches(
   yield* forEachBatch(query, function* (rows) {
     for (const row of rows) {
       const before = writer.keyed(row);
-      const after = set && writer.keyed(yield* set.apply(row, row));
+      const after = set && writer.rekeyed(before, yield* set.apply(row, row));
       writer.expect(before, after);
       memory.add(rowBytes(row));
       matches.push({ before, after });

@@ -62,7 +62,7 @@ export function* planUpsert(statement: Insert, table: Table, execution: Executio
       const input = [...before.row, ...excluded];
       if (filter && !isTrue((yield* filter.evaluate(input))[0] as SqlValue)) return undefined;
       const row = yield* set.apply(before.row, input);
-      yield* writer.change(before, writer.keyed(row));
+      yield* writer.change(before, writer.rekeyed(before, row));
       return row;
     },
     explain: () => [...(set?.explain() ?? []), ...(filter?.explain() ?? [])],
