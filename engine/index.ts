@@ -116,7 +116,7 @@ export {
 export { SimulatedCluster } from './console/simulated-cluster.ts';
 export * from './deprecated.ts';
 export type { AdminCall } from './distributed/client/admin.ts';
-export { describeDatabaseMessage } from './distributed/codec.ts';
+export { DATABASE_CODEC, describeDatabaseMessage } from './distributed/codec.ts';
 export {
   type CoordinatorOptions,
   type CoordinatorView,

@@ -66,7 +66,7 @@ function runExample(action: RunAction): void {
         <Panel title="Keys read" note={counted(latest?.keysRead ?? 0, 'key')}>
           <KeyRanges {lab} reads={latest?.reads ?? []} />
         </Panel>
-        <Panel title="Servers" note="{counted(Math.round(latest?.elapsedMs ?? 0), 'millisecond')}">
+        <Panel title="Servers" note="{Math.round(latest?.elapsedMs ?? 0).toLocaleString('en')} ms">
           <Servers {lab} requests={latest?.requests ?? []} onact={(action) => player.act(action)} />
         </Panel>
         <Panel title="Result" note={outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}>

@@ -3,6 +3,8 @@
 export const CONNECTIONS = ['A', 'B'] as const;
 export type Connection = (typeof CONNECTIONS)[number];
 
+export const SERVERS: readonly number[] = [1, 2, 3];
+
 /** Leaves room for several long statements in a share link. */
 export const TEXT_LENGTH_MAX = 2000;
 export const CSV_BYTES_MAX = 1_000_000;
@@ -45,7 +47,9 @@ export function parseAction(value: unknown): LabAction | undefined {
       return typeof checksum === 'number' ? { do: verb, table, checksum } : undefined;
     case 'crash':
     case 'restart':
-      return server === 1 || server === 2 || server === 3 ? { do: verb, server } : undefined;
+      return typeof server === 'number' && SERVERS.includes(server)
+        ? { do: verb, server }
+        : undefined;
     default:
       return undefined;
   }

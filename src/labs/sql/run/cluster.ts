@@ -4,8 +4,12 @@
 // 2. At most one server is down, so every commit has a known outcome.
 // 3. The opening loads only the customers. The orders load before the first action.
 
-import { FerrisError, FIRST_CLIENT, type WorldEvent } from '../../../../engine/index.ts';
-import { Deployment, SERVERS } from '../../../../engine/sim/database/deployment.ts';
+import {
+  Deployment,
+  FerrisError,
+  FIRST_CLIENT,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
 import { SqlError } from '../../../../engine/sql/errors.ts';
 import { type SqlResultEvent, sqlLayer } from '../../../../engine/sql/sim/client.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
@@ -20,7 +24,13 @@ import {
   insertStatements,
   orderRows,
 } from '../../../figures/sql/shared/shop.ts';
-import type { Connection, ImportAction, LabAction, RunAction } from '../actions.ts';
+import {
+  type Connection,
+  type ImportAction,
+  type LabAction,
+  type RunAction,
+  SERVERS,
+} from '../actions.ts';
 import type { Failure, LabEvent, Outcome } from '../events.ts';
 import { OPENING_QUERY, SEED, SHOP } from '../sample.ts';
 import { planCsv } from './csv.ts';

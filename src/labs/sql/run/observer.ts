@@ -1,11 +1,15 @@
 // Summarizes the simulator's trace as lab events. The lab runs one statement at a time, so every
 // request and commit belongs to the latest statement.
 
-import { DATABASE_CODEC } from '../../../../engine/distributed/codec.ts';
-import { nameDatabaseMessage } from '../../../../engine/distributed/name-message.ts';
-import { FIRST_CLIENT, type WorldEvent } from '../../../../engine/index.ts';
-import { nodesOf, SERVERS } from '../../../../engine/sim/database/deployment.ts';
+import {
+  DATABASE_CODEC,
+  FIRST_CLIENT,
+  FIRST_STORAGE,
+  nameDatabaseMessage,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
 import type { KeyRange, SqlRequest, SqlWrite } from '../../../../engine/sql/requests.ts';
+import { SERVERS } from '../actions.ts';
 import { type LabEvent, type LabStep, mergeReads, type Read } from '../events.ts';
 import { KeySpace, stripName } from './key-space.ts';
 
@@ -64,7 +68,8 @@ export class Observer {
 
   observe(event: WorldEvent): void {
     if (event.type === 'net.send' && event.from === FIRST_CLIENT && this.isWatching) {
-      const index = SERVERS.findIndex((server) => nodesOf(server).includes(event.to));
+      // Each server consists of a coordinator node and a storage node.
+      const index = event.to - (event.to < FIRST_STORAGE ? 1 : FIRST_STORAGE);
       this.#requests[index] = (this.#requests[index] ?? 0) + 1;
     } else if (event.type === 'sql.request') {
       const request = event.request as ReadRequest | Extract<SqlRequest, { kind: 'write' }>;

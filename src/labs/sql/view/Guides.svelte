@@ -73,6 +73,13 @@ const taken = $derived(stepsTaken(guide, statements));
     border-radius: 50%;
   }
 
+  @container figure (width >= 54rem) {
+    .guides {
+      grid-template-columns: auto minmax(0, 1fr);
+      column-gap: var(--space-6);
+    }
+  }
+
   @container figure (width < 40rem) {
     .action {
       gap: var(--space-1);

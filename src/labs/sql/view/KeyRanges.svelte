@@ -27,7 +27,7 @@ function noteOf({ name, keyCount }: Strip, read: Read | undefined): string {
 }
 
 function rangeOf({ stretches, firstKey, lastKey }: Read): string {
-  if (stretches.length > 1) return `${counted(stretches.length, 'separate range')}`;
+  if (stretches.length > 1) return counted(stretches.length, 'separate range');
   if (firstKey === '') return 'an empty range';
   return firstKey === lastKey ? firstKey : `${firstKey} to ${lastKey}`;
 }

@@ -1,11 +1,9 @@
 <script lang="ts">
 // The three servers, with the requests that each received for the statement. A press crashes or
 // restarts a server.
-import type { LabAction } from '../actions.ts';
+import { type LabAction, SERVERS } from '../actions.ts';
 import { counted } from '../counted.ts';
 import type { LabState } from '../state.ts';
-
-const SERVERS = [1, 2, 3];
 
 interface Props {
   lab: LabState;
