@@ -76,6 +76,7 @@ let attempt: IndexAttempt | undefined = $state.raw();
 
   b {
     color: var(--wrong);
+    font-family: var(--font-ui);
     font-size: var(--text-ui);
   }
 

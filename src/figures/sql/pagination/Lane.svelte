@@ -119,7 +119,7 @@ function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefin
 
     .ids {
       gap: 0.35em;
-      font-size: var(--text-min);
+      font: var(--text-min) / 1.25 var(--font-ui);
     }
   }
 </style>

@@ -13,7 +13,7 @@ const exercise = { id: 'pagination/next-page', title: 'Page through the largest 
 const hints = [
   'Replace OFFSET with a WHERE clause that compares each row with the last row of the previous page.',
   'Several orders have the same total, and a page can end among them.',
-  'An order comes later if its total is smaller, or if its total is equal and its ID is smaller.',
+  'An order comes later if its total is smaller, or if its total is equal and its ID is smaller. Use plain comparisons with AND and OR, which the planner can turn into a range.',
 ];
 </script>
 

@@ -23,7 +23,7 @@ const percent = (bytes: number, wholeBytes: number) => `${(100 * bytes) / wholeB
 
 /** Returns a curve from a key's column to its bytes in the record. */
 function linkTo(part: RecordPart): string {
-  const from = CENTERS[1 + INDEXED_COLUMNS.findIndex((column) => column === part.column)];
+  const from = CENTERS[1 + INDEXED_COLUMNS.indexOf(part.column ?? '')];
   const to = (100 * (part.offset + part.sizeBytes / 2)) / SCALE_BYTES;
   return `M ${from} 0 C ${from} 7, ${to} 3, ${to} 10`;
 }

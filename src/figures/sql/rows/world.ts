@@ -17,7 +17,7 @@ import { literalsOf, showKey } from '../shared/request-events.ts';
 import { CREATE_ORDERS, insertStatements, orderRows } from '../shared/shop.ts';
 
 /** The columns that can be indexed. Each index is named `by_` and then its column. */
-export const INDEXED_COLUMNS = ['customer_id', 'status'] as const;
+export const INDEXED_COLUMNS: readonly string[] = ['customer_id', 'status'];
 export const ORDERS = orderRows({ customers: 3, orders: 6 });
 const ORDERS_AT_START = 3;
 /** The part of an unsynced record that survives. With two indexes, it includes the row itself. */

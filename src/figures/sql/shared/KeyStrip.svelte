@@ -84,6 +84,10 @@ const width = ({ first, end }: Stretch) => percent(end - first);
 </div>
 
 <style>
+  .key-strip {
+    font-family: var(--font-ui);
+  }
+
   .head {
     display: flex;
     gap: var(--space-2);

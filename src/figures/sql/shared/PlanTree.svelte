@@ -40,6 +40,7 @@ let { plan, showsActual = true }: Props = $props();
   }
 
   .plan {
+    font-family: var(--font-ui);
     font-size: var(--text-label);
     line-height: 1.35;
   }

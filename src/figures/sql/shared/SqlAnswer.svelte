@@ -44,7 +44,7 @@ function onkeydown(event: KeyboardEvent): void {
 
 <textarea
   aria-label={label}
-  rows={start.split('\n').length + 1}
+  rows={start.split('\n').length + 3}
   maxlength={LENGTH_MAX}
   spellcheck="false"
   autocapitalize="off"
@@ -72,6 +72,7 @@ function onkeydown(event: KeyboardEvent): void {
     /* Safari on iOS zooms in on a field whose text is smaller. */
     font: 1rem / 1.45 var(--font-mono);
     font-variant-ligatures: none;
+    field-sizing: content;
     resize: vertical;
   }
 

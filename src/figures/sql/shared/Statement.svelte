@@ -35,6 +35,7 @@ let { text, highlight, who, lines = 1 }: Props = $props();
   }
 
   .who {
+    font-family: var(--font-ui);
     font-size: var(--text-label);
     font-weight: 600;
   }
