@@ -138,7 +138,8 @@ function worldly(node: ts.Node): string | undefined {
     ts.isBinaryExpression(node) &&
     node.operatorToken.kind === ts.SyntaxKind.AsteriskAsteriskToken
   )
-    return node.left.getText() === '2' ? undefined : '** of another base than 2';
+    // Powers of 2 and of bigints are exact.
+    return /^(2|\d+n)$/.test(node.left.getText()) ? undefined : '** of another base than 2';
   if (!ts.isIdentifier(node) || !WORLDLY_NAMES.has(node.text)) return undefined;
   const { parent } = node;
   if (ts.isClassElement(parent) || ts.isTypeElement(parent) || ts.isPropertyAssignment(parent))
