@@ -40,7 +40,7 @@ const STATES = [
           data-kind={kind}
           disabled={unavailable !== undefined}
           title={unavailable}
-          onclick={() => actInPlace(player, action)}>{resumes ? 'Resume' : indexBuild.label(action)}</button
+          onclick={() => actInPlace(player, action)}>{resumes ? 'Resume building' : indexBuild.label(action)}</button
         >
       {/each}
     </div>
