@@ -21,7 +21,7 @@ export interface Read {
   readonly strip: string;
   readonly keyCount: number;
   readonly stretches: readonly Stretch[];
-  /** The first and the last key that were found, such as `orders/7`. Empty if none was. */
+  /** The lowest and the highest key that were found, such as `orders/7`. Empty if none was. */
   readonly firstKey: string;
   readonly lastKey: string;
 }
@@ -81,12 +81,15 @@ export type LabEvent = LabStep & Gauges;
 /** Combines two reads of the same strip. */
 export function mergeReads(earlier: Read | undefined, later: Read): Read {
   if (earlier === undefined) return later;
+  const startOf = ({ stretches }: Read) => stretches[0]?.[0] ?? 0;
+  const endOf = ({ stretches }: Read) => stretches.at(-1)?.[1] ?? 0;
+  const found = [earlier, later].filter(({ firstKey }) => firstKey !== '');
   return {
     strip: later.strip,
     keyCount: earlier.keyCount + later.keyCount,
     stretches: mergeStretches([...earlier.stretches, ...later.stretches]),
-    firstKey: earlier.firstKey || later.firstKey,
-    lastKey: later.lastKey || earlier.lastKey,
+    firstKey: found.toSorted((a, b) => startOf(a) - startOf(b))[0]?.firstKey ?? '',
+    lastKey: found.toSorted((a, b) => endOf(a) - endOf(b)).at(-1)?.lastKey ?? '',
   };
 }
 

@@ -44,6 +44,7 @@ describe('one session', { timeout: 120_000, shuffle: false }, () => {
     expect(slow).toMatchObject({ keysRead: 10_000, loggedBytes: 0, outcome: { rowCount: 6 } });
     expect(fast).toMatchObject({ keysRead: 12, plan: { operator: 'Index Scan' } });
     expect(fast?.outcome?.rows).toEqual(slow?.outcome?.rows);
+    expect(build?.reads).toMatchObject([{ firstKey: 'orders/1', lastKey: 'orders/10000' }]);
     expect(build?.loggedBytes).toBeGreaterThan(100_000);
     expect(state.strips.at(-1)).toMatchObject({ kind: 'index', keyCount: 10_000 });
     expect(stepsTaken(SLOW_QUERY, state.statements)).toBe(3);
@@ -100,6 +101,17 @@ describe('one session', { timeout: 120_000, shuffle: false }, () => {
     expect(act({ do: 'import', table: 'cars', checksum: 2 }).missing?.checksum).toBe(2);
     const { strips } = act({ do: 'run', who: 'B', text: 'DROP TABLE pets' });
     expect(strips.map(({ name }) => name)).toEqual(['customers', 'orders', 'by_customer']);
+  });
+
+  test('updates for different customers conflict only without the index', () => {
+    const interleave = () => {
+      type('BEGIN; UPDATE orders SET total = 1 WHERE customer_id = 1');
+      type('UPDATE orders SET total = total + 1 WHERE customer_id = 2', 'B');
+      return type('COMMIT')?.outcome?.failure?.code;
+    };
+    expect(interleave()).toBeUndefined();
+    type('DROP INDEX by_customer');
+    expect(interleave()).toBe('FERRIS_CONFLICT');
   });
 
   test('the session rewinds and fits a share link', () => {

@@ -25,6 +25,7 @@ import {
   orderRows,
 } from '../../../figures/sql/shared/shop.ts';
 import {
+  CONNECTIONS,
   type Connection,
   type ImportAction,
   type LabAction,
@@ -166,7 +167,9 @@ export class LabCluster {
       this.#reject(`The file was not imported: ${withoutCode(error)}.`);
       return;
     }
-    this.#run({ do: 'run', who: 'A', text: `SELECT * FROM ${quoteName(table)} LIMIT 10` });
+    // An open transaction would not see the new table.
+    const who = CONNECTIONS.find((name) => !this.#inTransaction.has(name));
+    if (who) this.#run({ do: 'run', who, text: `SELECT * FROM ${quoteName(table)} LIMIT 10` });
   }
 
   #load(table: string, calls: readonly Call[]): void {

@@ -2,6 +2,7 @@
 // request and commit belongs to the latest statement.
 
 import {
+  compareBytes,
   DATABASE_CODEC,
   FIRST_CLIENT,
   FIRST_STORAGE,
@@ -61,7 +62,7 @@ export class Observer {
     const label = nameDatabaseMessage(bytes);
     if (label.name === 'propose' && label.note.startsWith('commit')) {
       const message = DATABASE_CODEC.peek(bytes);
-      if (message?.type === 'propose') this.#recordBytes = message.record.length;
+      if (message && 'record' in message) this.#recordBytes = message.record.length;
     }
     return label;
   };
@@ -86,7 +87,8 @@ export class Observer {
   #onRead(request: ReadRequest, found: readonly Uint8Array[]): void {
     const { source } = request;
     if (source.kind !== 'table' && source.kind !== 'index') return;
-    const [first, last] = [found[0], found.at(-1)];
+    const sorted = found.toSorted(compareBytes);
+    const [first, last] = [sorted[0], sorted.at(-1)];
     const read: Read = {
       strip: stripName(source),
       keyCount: request.kind === 'get' ? request.keys.length : found.length,

@@ -23,7 +23,10 @@ function spansOf({ keyCount }: Strip, read: Read | undefined): { left: string; w
 function noteOf({ name, keyCount }: Strip, read: Read | undefined): string {
   if (name === 'orders' && !lab.loaded.includes(name)) return 'loads with your first statement';
   const total = counted(keyCount, 'key');
-  return read ? `read ${read.keyCount.toLocaleString('en')} of ${total}` : total;
+  if (read === undefined) return total;
+  // A statement can read a key twice, or look for one that does not exist.
+  if (read.keyCount > keyCount) return `${total}, ${counted(read.keyCount, 'read')}`;
+  return `read ${read.keyCount.toLocaleString('en')} of ${total}`;
 }
 
 function rangeOf({ stretches, firstKey, lastKey }: Read): string {
