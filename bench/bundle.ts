@@ -11,15 +11,9 @@ import { gzipSync } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type InlineConfig } from 'vite';
 import { openPage } from './browser/host.ts';
+import type { BundleResult } from './results.ts';
 
-interface Size {
-  readonly bytes: number;
-  readonly gzippedBytes: number;
-}
-
-export interface BundleResult extends Size {
-  readonly name: string;
-}
+type Size = Omit<BundleResult, 'name'>;
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
 /** The published package declares the same: bundlers may drop its unused modules. */

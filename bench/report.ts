@@ -1,11 +1,10 @@
 // Prints the result tables: throughput in thousands of operations per second, and ratios.
 
-import type { BundleResult } from './bundle.ts';
 import { best } from './compare.ts';
 import type { LongResult } from './long.ts';
 import type { PeerResult, SuiteResult, WorkloadResult } from './measure.ts';
 import type { MicroResult } from './micro/run.ts';
-import type { Results } from './results.ts';
+import type { BundleResult, Results } from './results.ts';
 import type { SimSpeeds } from './sim/run.ts';
 import { floorTable, listenerTable, speedTable } from './sim/tables.ts';
 import { readmeRows, summaryRows } from './summary.ts';

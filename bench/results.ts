@@ -1,13 +1,19 @@
 // The format of the results file, which a run writes and the Benchmarks page reads. The parts of
 // the file can be recorded separately, so each part has its own date, command and machine.
 
-import type { BundleResult } from './bundle.ts';
 import type { LongResult } from './long.ts';
 import type { SuiteResult } from './measure.ts';
 import type { MicroResult } from './micro/run.ts';
 import type { SimSpeeds } from './sim/run.ts';
 
 /** How and when a part was measured. */
+/** The size of some minified JavaScript. */
+export interface BundleResult {
+  readonly name: string;
+  readonly bytes: number;
+  readonly gzippedBytes: number;
+}
+
 export interface Run {
   /** The command that reproduces the part. */
   command: string;

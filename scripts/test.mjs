@@ -70,6 +70,10 @@ const STAGES = {
       run: 'svelte-check --tsconfig ./tsconfig.json --tsgo --fail-on-warnings --output human',
     },
     {
+      name: 'example types',
+      run: 'svelte-check --workspace examples/todo --tsconfig ../../tests/examples/tsconfig.todo.json --fail-on-warnings',
+    },
+    {
       name: 'astro check',
       run: 'astro check --noSync --tsconfig tsconfig.astro.json --minimumFailingSeverity warning',
     },

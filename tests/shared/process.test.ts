@@ -26,9 +26,10 @@ function temporaryDirectory(): string {
 
 test('opens of one directory share a store, which closes with the last of them', async () => {
   const directory = temporaryDirectory();
-  const [first, second] = await Promise.all(
-    [directory, relative('.', directory)].map((path) => openShared({ files: nodeFiles(path) })),
-  );
+  const [first, second] = await Promise.all([
+    openShared({ files: nodeFiles(directory) }),
+    openShared({ files: nodeFiles(relative('.', directory)) }),
+  ]);
   await first.put('a', '1');
   await first.close();
   await first.close();

@@ -37,14 +37,14 @@ async function audit(tabs: Page[], ofDeadTabs: Outcomes[]): Promise<void> {
   const stopped = await Promise.all(tabs.map((tab) => tab.evaluate(() => bank.stop())));
   const outcomes = [...ofDeadTabs, ...stopped];
   expect(outcomes.flatMap(({ problems }) => problems)).toEqual([]);
-  const applied = await tabs[0].evaluate(() => bank.applied());
+  const applied = await tabs[0]!.evaluate(() => bank.applied());
   const acknowledged = outcomes.flatMap((one) => one.acknowledged);
   expect(acknowledged.filter((id) => !(id in applied))).toEqual([]);
   expect(new Set(Object.values(applied))).toEqual(new Set([1]));
-  const accounts = await tabs[0].evaluate(() => bank.db.scan({ prefix: 'account/' }).all());
+  const accounts = await tabs[0]!.evaluate(() => bank.db.scan({ prefix: 'account/' }).all());
   for (const tab of tabs)
     await expect.poll(() => tab.evaluate(() => bank.accounts)).toEqual(accounts);
-  expect(await tabs[0].evaluate(async () => (await bank.db.verify()).problems)).toEqual([]);
+  expect(await tabs[0]!.evaluate(async () => (await bank.db.verify()).problems)).toEqual([]);
 }
 
 describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {

@@ -53,7 +53,7 @@ export async function startBrowser(): Promise<TestBrowser> {
   });
   const browser = await chromium.connectOverCDP(endpoint, { noDefaults: true });
   return {
-    newSite: () => serve(bundle, browser.contexts()[0]),
+    newSite: () => serve(bundle, browser.contexts()[0]!),
     async close() {
       const session = await browser.newBrowserCDPSession();
       session.send('Browser.close').catch(() => {}); // the browser may exit before it responds
@@ -110,16 +110,19 @@ export function openBank(tab: Page, storage: Storage, options: BankOptions = {})
   );
 }
 
+/** A tuple of `N` tabs. */
+type Tabs<N, T extends Page[] = []> = T['length'] extends N ? T : Tabs<N, [...T, Page]>;
+
 /** Opens tabs with the database open. The first one is the owner, and the others follow in order. */
-export async function openTabs(
+export async function openTabs<N extends number>(
   site: Site,
-  count: number,
+  count: N,
   storage: Storage,
   options: BankOptions = {},
-): Promise<Page[]> {
+): Promise<Tabs<N>> {
   const tabs = await Promise.all(Array.from({ length: count }, () => site.newTab()));
   for (const tab of tabs) await openBank(tab, storage, options);
-  return tabs;
+  return tabs as Tabs<N>;
 }
 
 /** The ways in which a tab can stop. Each resolves with a function that undoes it, if one can. */
