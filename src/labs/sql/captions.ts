@@ -36,7 +36,7 @@ export function captionOf(event: LabEvent, state: LabState): Caption {
     }
     case 'lab.commit': {
       const size = counted(event.record.sizeBytes, 'byte');
-      return event.isConflict
+      return event.record.isConflict
         ? [
             `The leader logs ${size}, finds a conflict and `,
             { concept: 'aborted', text: 'aborts' },

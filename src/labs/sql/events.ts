@@ -29,6 +29,8 @@ export interface Read {
 /** A commit record in the replicated log. */
 export interface LogRecord {
   readonly sizeBytes: number;
+  /** Whether the transaction aborted. Its record stays in the log, but has no effect. */
+  readonly isConflict: boolean;
   readonly writeCount: number;
   /** The first writes, such as `put orders/7`. */
   readonly writes: readonly string[];
@@ -61,7 +63,6 @@ export type LabStep =
       readonly type: 'lab.commit';
       /** `sql`, or the purpose of one of the statement's separate transactions. */
       readonly purpose: string;
-      readonly isConflict: boolean;
       readonly record: LogRecord;
     }
   | { readonly type: 'lab.result'; readonly outcome: Outcome }

@@ -72,9 +72,11 @@ export class KeySpace {
     const { start, end } = prefixRange(index.prefix);
     const keyCount = this.#rank(end) - this.#rank(start);
     const name = stripName(index.source);
-    const names = table.columns.map((column) => column.name);
-    if (index === table.primaryKey) return { name, kind: 'table', columns: names, keyCount };
-    const columns = index.parts.map(({ column }) => names[column] as string);
+    if (index === table.primaryKey) {
+      const columns = table.columns.flatMap((column) => (column.hidden ? [] : column.name));
+      return { name, kind: 'table', columns, keyCount };
+    }
+    const columns = index.parts.map(({ column }) => table.columns[column]?.name as string);
     const kind = index.state === 'readable' ? 'index' : 'unfinished index';
     return { name, kind, columns, keyCount };
   }

@@ -111,10 +111,11 @@ export class Observer {
       return;
     const record = {
       sizeBytes,
+      isConflict,
       writeCount: writes.length,
       writes: writes.slice(0, WRITES_LISTED).map((write) => this.#describeWrite(write)),
     };
-    this.emit({ type: 'lab.commit', purpose: call, isConflict, record });
+    this.emit({ type: 'lab.commit', purpose: call, record });
   }
 
   #describeWrite(write: SqlWrite): string {

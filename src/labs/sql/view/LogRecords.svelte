@@ -10,10 +10,12 @@ const last = $derived(records.at(-1));
 
 {#if last}
   <div class="records" role="img" aria-label={counted(records.length, 'commit record')}>
-    {#each records as { sizeBytes }, index (index)}<span style:flex-grow={sizeBytes}></span>{/each}
+    {#each records as { sizeBytes, isConflict }, index (index)}
+      <span class:aborted={isConflict} style:flex-grow={sizeBytes}></span>
+    {/each}
   </div>
   {#if records.length > 1}{records.length} commit records. The last has{:else}One commit record with{/if}
-  {counted(last.writeCount, 'write')}:
+  {counted(last.writeCount, 'write')}{last.isConflict ? ', not applied because of a conflict' : ''}:
   <span class="writes">{last.writes.join(', ')}{last.writeCount > last.writes.length ? ', …' : ''}</span>
 {:else}
   Nothing logged.
@@ -31,6 +33,11 @@ const last = $derived(records.at(-1));
   .records span {
     min-width: 3px;
     background: var(--c-durable);
+  }
+
+  .records .aborted {
+    background: none;
+    border: var(--stroke) dashed var(--wrong);
   }
 
   .writes {
