@@ -1,6 +1,9 @@
 // A figure outside its page: embedded in another page, full screen, and saved as an image.
 
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { expect, type Page, test } from '@playwright/test';
 import { moment, press, seek, share, startFigure } from './figure.ts';
 
@@ -14,16 +17,21 @@ async function shareMidway(page: Page) {
   return figure;
 }
 
-test('the embed code shows the same position without scrolling the host page', async ({ page }) => {
+test('an embed on another site shows the same position, and does not scroll it', async ({
+  page,
+}) => {
   const figure = await shareMidway(page);
   const shared = await moment(figure);
   await figure.getByRole('button', { name: 'Embed' }).click();
   const code = await figure.getByRole('textbox', { name: 'Embed code' }).inputValue();
 
   const body = `<div style="height: 500px"></div>${code}<div style="height: 2000px"></div>`;
-  // The host page has the same server under another name, which makes it another origin.
-  await page.route('**/blog/', (route) => route.fulfill({ contentType: 'text/html', body }));
-  await page.goto(new URL('/blog/', page.url().replace('localhost', '127.0.0.1')).href);
+  const blog = createServer((_, response) => {
+    response.writeHead(200, { 'content-type': 'text/html', connection: 'close' }).end(body);
+  });
+  await once(blog.listen(0, '127.0.0.1'), 'listening');
+  await page.goto(`http://127.0.0.1:${(blog.address() as AddressInfo).port}/`);
+  blog.close();
   const frame = page.frameLocator('iframe');
   const embedded = frame.locator('.figure:visible');
   await expect(embedded).toHaveAttribute('data-state', 'ready');
@@ -65,8 +73,6 @@ test('a figure without a player can be embedded, and its points open their runs'
 }) => {
   await page.goto('tree/compaction/');
   const chart = page.locator('[data-trade-off]');
-  await chart.dispatchEvent('pointerover');
-  await expect(chart.locator('astro-island:not([ssr])')).toBeAttached();
   await chart.getByRole('button', { name: 'Share' }).click();
   await chart.getByRole('button', { name: 'Embed' }).click();
   const code = await chart.getByRole('textbox', { name: 'Embed code' }).inputValue();

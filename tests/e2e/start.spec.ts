@@ -74,7 +74,7 @@ test('a value survives a crash and a reload', { tag: '@phone' }, async ({ page }
   await expect(widget.locator('.held')).toContainText('blue');
 });
 
-test('a second tab is told what to do', async ({ page, context }) => {
+test('a second tab uses the same database', async ({ page, context }) => {
   await page.goto(GETTING_STARTED);
   await page
     .locator('[data-try-it][data-state="ready"]')
@@ -83,9 +83,11 @@ test('a second tab is told what to do', async ({ page, context }) => {
   await expect(page.locator('.held')).toContainText('on OPFS');
   const second = await context.newPage();
   await second.goto(GETTING_STARTED);
-  await expect(second.locator('[data-try-it]').getByRole('log')).toContainText(
-    /FERRIS_LOCKED: .*open in another tab.* close it there/,
-  );
+  await second
+    .locator('[data-try-it][data-state="ready"]')
+    .getByRole('button', { name: 'Scan' })
+    .click();
+  await expect(second.locator('.held')).toContainText('on OPFS');
 });
 
 test('the Status page shows correct counts', async ({ page }) => {

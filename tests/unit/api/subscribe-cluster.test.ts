@@ -26,16 +26,18 @@ class Scene {
   scans = 0;
 
   constructor(seed = 1) {
-    this.cluster = new SimulatedCluster({
+    // The cluster passes `describe` on to its world, which calls it for every message.
+    const options = {
       seed,
       storage: STORAGE.length,
       coordinator: { balances: false },
-      describe: (bytes) => {
+      describe: (bytes: Uint8Array) => {
         const message = DATABASE_CODEC.peek(bytes);
         if (message?.type === 'read' && message.limit > 1) this.scans++;
         return { name: '', note: '' };
       },
-    });
+    };
+    this.cluster = new SimulatedCluster(options);
     this.db = this.cluster.open('utf8');
     onTestFinished(() => this.db.close());
   }
@@ -89,6 +91,7 @@ test('an unchanged range is not read again, and unsubscribing frees the servers'
   while (scene.watchCount < 3) await scene.run(50);
   await scene.run(1_000);
   const { scans } = scene;
+  expect(scans).toBeGreaterThan(0);
   for (let i = 0; i < 12; i++) {
     await scene.db.put(i % 2 ? 'a' : 'g', `${i}`);
     await scene.run(1_000);
