@@ -62,7 +62,7 @@ test('every term that the book introduces in bold is in the glossary', () => {
   );
   const isKnown = (name: string) => known.has(name) || known.has(name.replace(/s$/, ''));
   const missing = globSync(
-    `${PAGES}/{memory,durability,tree,transactions,distribution,operation}/*.mdx`,
+    `${PAGES}/{memory,durability,tree,transactions,distribution,operation,sql}/*.mdx`,
   )
     .flatMap((page) =>
       // A capital letter or a full stop: a button, a product, a sentence.
