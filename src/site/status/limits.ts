@@ -15,6 +15,16 @@ export const limits: readonly Limit[] = [
     says: 'By default, a transaction is limited to 5 seconds and 10 MB, with keys of 10 kB and values of 100 kB. You can raise these limits, except that a cluster keeps a read version for only 5 seconds. A value that expires during a transaction does not cause a conflict.',
   },
   {
+    topic: 'SQL',
+    area: 'general',
+    says: 'The SQL layer is a subset of SQLite, without views, triggers, CTEs, window functions or set operations. Its planner uses rules, not statistics, and its sorts and joins must fit in memory. A statement that writes is one transaction, so large tables must be changed in batches.',
+  },
+  {
+    topic: 'Live queries',
+    area: 'general',
+    says: 'A subscription reads its whole range again after each change, so it suits lists on a screen rather than whole tables.',
+  },
+  {
     topic: 'Mistakes in transactions',
     area: 'general',
     says: 'A nested `transact` is rejected only before the first `await` or directly after awaiting one `get`, `getMany`, `getNumber` or `has`. After any other `await`, including `Promise.all` and scans, it runs as an independent transaction. A missing `await` aborts the transaction only if it is detected before the commit.',
