@@ -37,7 +37,7 @@ test('the home page offers three learning paths', async ({ page }) => {
 test('the API reference shows signatures, defaults, errors and examples', async ({ page }) => {
   await page.goto('reference/api/');
   for (const text of [
-    '(options: OpenOptions<D>): Promise<Database<D>>',
+    '(options: OpenOptions<D, K, V>): Promise<Database<',
     'Default 32 MiB',
     'FERRIS_LOCKED',
     'await open({ files:',
