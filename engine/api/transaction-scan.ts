@@ -18,7 +18,7 @@ import { PAGE_BYTES } from './backend.ts';
 import { OFFSETS_PER_ENTRY, offsetsOf, type PageSource } from './entry-cursor.ts';
 import type { Attempt, OpenScan } from './transaction-attempt.ts';
 
-/** What a scan reads. */
+/** The range and options of a scan. */
 export interface ScanRequest {
   readonly span: KeySpan;
   readonly reverse: boolean;

@@ -10,7 +10,7 @@ import { opfsFiles } from '../../engine/env/opfs/files-opfs.ts';
 export type Storage = 'opfs' | 'idb';
 export type BankOptions = Pick<OpenOptions, 'sync' | 'shared' | 'fallback'>;
 
-/** What a tab has seen of its own transfers. */
+/** The outcomes of a tab's transfers. */
 export interface Outcomes {
   readonly acknowledged: string[];
   readonly unknown: string[];

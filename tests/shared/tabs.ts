@@ -18,7 +18,7 @@ declare global {
   var bank: Bank;
 }
 
-/** An origin of its own, with empty storage. */
+/** A separate origin, with empty storage. */
 export interface Site {
   newTab(): Promise<Page>;
   /** Closes the site's tabs. */

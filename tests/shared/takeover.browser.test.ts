@@ -1,4 +1,4 @@
-// What happens to calls in progress when the owner changes. Two `TabBackend`s stand in for tabs.
+// Tests calls in flight during a change of owner. Two `TabBackend`s simulate two tabs.
 
 import { expect, onTestFinished, test } from 'vitest';
 import { Database } from '../../engine/api/database.ts';

@@ -39,7 +39,7 @@ export interface SharedStore {
   lastWatchId: WatchId;
 }
 
-/** What happens to the store when a session is closed or crashed. */
+/** Callbacks that update the store when a session closes or crashes. */
 type Ending = Pick<Backend, 'close' | 'crash'>;
 
 interface Watch {

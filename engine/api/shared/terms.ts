@@ -10,7 +10,7 @@ import { warnOnce } from '../warnings.ts';
  */
 const SHARING_VERSION = 1;
 
-/** What an opener needs to know about a store that another opener started. */
+/** A description of a store that another opener started. */
 export interface Terms {
   /** Every release must keep this field. */
   readonly version: number;

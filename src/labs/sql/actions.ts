@@ -1,4 +1,4 @@
-// The actions of the SQL lab, which are all that a share link contains.
+// The actions of the SQL lab, which are the only contents of a share link.
 
 export const CONNECTIONS = ['A', 'B'] as const;
 export type Connection = (typeof CONNECTIONS)[number];

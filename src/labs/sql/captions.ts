@@ -5,7 +5,7 @@ import { counted } from './counted.ts';
 import type { LabEvent, Outcome } from './events.ts';
 import type { LabState, StatementState } from './state.ts';
 
-/** What each of a statement's transactions does, by its purpose. */
+/** Descriptions of a statement's transactions, by purpose. */
 const COMMITS: Readonly<Record<string, string>> = {
   'reserve ids': 'The client reserves a block of IDs',
   'add index': 'The index is added to the catalog, but queries do not use it yet',

@@ -11,7 +11,7 @@ import { Recording, type Replay, sqlLab } from './scenario.ts';
 import type { LabState } from './state.ts';
 
 export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
-  /** What the worker is doing. Empty while it is idle. */
+  /** The worker's current task. Empty while it is idle. */
   progress = $state('');
   /** The reason that the latest press had no effect. */
   problem = $state('');

@@ -1,4 +1,4 @@
-// What SQLite cannot be the oracle for: concurrent connections, round trips, limits and rejections.
+// Tests that SQLite cannot judge: concurrent connections, round trips, limits and rejections.
 
 import { describe, expect, test } from 'vitest';
 import { createContext } from '../../../engine/sql/context.ts';

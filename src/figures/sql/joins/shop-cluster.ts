@@ -23,7 +23,7 @@ export interface RoundTrip {
   readonly endTicks: number;
   /** The 1-based number of the query. */
   readonly query: number;
-  /** What the client was waiting for. */
+  /** The response that the client was waiting for. */
   readonly reads: 'version' | 'schema' | 'rows';
 }
 

@@ -8,7 +8,7 @@ interface Props {
   who: Connection;
   text: string;
   lab: LabState;
-  /** What the simulator is doing. Empty while it is idle. */
+  /** The simulator's current task. Empty while it is idle. */
   progress: string;
   onrun: () => void;
   onfile: (file: File) => void;
