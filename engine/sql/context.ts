@@ -2,7 +2,9 @@
 // that a connection keeps between statements.
 
 import { resolveLimits, type SqlLimits } from './limits.ts';
+import type { CachedPlan } from './query/plan-cache.ts';
 import type { Table } from './storage/schema.ts';
+import type { Select } from './syntax/ast.ts';
 
 /** The tuple `('sql')`. */
 export const DEFAULT_PREFIX: Uint8Array = Uint8Array.of(0x02, 0x73, 0x71, 0x6c, 0x00);
@@ -27,6 +29,8 @@ export interface SqlContext {
   readonly inTransaction: boolean;
   /** The last descriptor read for each table. It saves decoding, but never the read itself. */
   readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; table: Table }>;
+  /** The last plan of each SELECT. It is kept for as long as the syntax tree is. */
+  readonly plans: WeakMap<Select, CachedPlan>;
   /** Reserved IDs, by table ID. */
   readonly idBlocks: Map<number, IdBlock>;
 }
@@ -43,6 +47,7 @@ export function createContext(
     limits: resolveLimits(options.limits),
     inTransaction: false,
     tables: new Map(),
+    plans: new WeakMap(),
     idBlocks: new Map(),
   };
 }

@@ -9,7 +9,8 @@ import { planUpdateOrDelete } from './change/update-delete.ts';
 import type { SqlContext } from './context.ts';
 import { invalid } from './errors.ts';
 import type { PlanActual, PlanNode } from './plan/plan-node.ts';
-import { Execution, forEachBatch, planRows, planSelect, sendRows } from './query/index.ts';
+import { Execution, forEachBatch, planRows, planSelect } from './query/index.ts';
+import { runSelect } from './query/plan-cache.ts';
 import type { Entry, Steps } from './requests.ts';
 import type { Delete, Explain, Insert, Statement, Update } from './syntax/ast.ts';
 import type { SqlValue } from './values/value.ts';
@@ -39,12 +40,8 @@ export function* executeStatement(
   context: SqlContext,
 ): Steps<StatementResult> {
   switch (statement.kind) {
-    case 'select': {
-      const execution = new Execution(context, parameters);
-      const query = yield* planSelect(statement, execution);
-      yield* sendRows(query);
-      return { columns: query.columns, changes: 0 };
-    }
+    case 'select':
+      return { columns: yield* runSelect(statement, parameters, context), changes: 0 };
     case 'insert':
     case 'update':
     case 'delete': {

@@ -24,6 +24,8 @@ export class PendingWrites {
   readonly #known = new Map<string, Uint8Array | null>();
   readonly #writes: SqlWrite[] = [];
   #sizeBytes = 0;
+  #lastKey: Uint8Array | undefined;
+  #lastId = '';
 
   /** @param remedy what the user can do if the statement is too large */
   constructor(limits: SqlLimits, remedy: string) {
@@ -48,19 +50,22 @@ export class PendingWrites {
 
   /** Returns the value that `key` has after the writes so far. */
   *get(source: Source, key: Uint8Array): Steps<Uint8Array | undefined> {
-    const id = keyId(key);
-    if (!this.#known.has(id)) yield* this.prefetch(source, [key]);
-    return this.#known.get(id) ?? undefined;
+    const id = this.#idOf(key);
+    const known = this.#known.get(id);
+    if (known !== undefined) return known ?? undefined;
+    const [value] = yield* getKeys(source, [key]);
+    this.#known.set(id, value ?? null);
+    return value;
   }
 
   put(source: Source, key: Uint8Array, value: Uint8Array): void {
     this.add({ kind: 'put', source, key, value });
-    this.#known.set(keyId(key), value);
+    this.#known.set(this.#idOf(key), value);
   }
 
   delete(source: Source, key: Uint8Array): void {
     this.add({ kind: 'delete', source, key });
-    this.#known.set(keyId(key), null);
+    this.#known.set(this.#idOf(key), null);
   }
 
   /** Adds a write that `get` does not have to see. */
@@ -86,5 +91,12 @@ export class PendingWrites {
   /** Hands the writes to the transaction. */
   flush(): Steps<void> {
     return write(this.#writes);
+  }
+
+  /** A key is usually written right after it is checked, so the last ID is kept. */
+  #idOf(key: Uint8Array): string {
+    if (key !== this.#lastKey) this.#lastId = keyId(key);
+    this.#lastKey = key;
+    return this.#lastId;
   }
 }

@@ -37,7 +37,7 @@ import { compileLike } from './like.ts';
 import type { Evaluator, Operand, Scope, Subquery } from './scope.ts';
 import { evaluateWithSubqueries, subqueryResult } from './subqueries.ts';
 
-/** A compiled expression. It caches subquery results, so it serves one execution of a statement. */
+/** A compiled expression. If it has a subquery, it caches the result, and so serves only one run. */
 export interface CompiledExpression extends Operand {
   /** If true, call `evaluateSteps` instead of `evaluate`. */
   readonly hasSubquery: boolean;
@@ -84,7 +84,7 @@ class Compiler {
       case 'literal':
         return constant(node.value);
       case 'parameter':
-        return constant(this.#scope.parameter(node));
+        return this.#scope.parameter(node);
       case 'column':
         return this.#adopt(this.#scope.column(node));
       case 'aggregate':

@@ -34,8 +34,8 @@ export interface Scope {
    * `compileExpression` and return the result, which may contain subqueries.
    */
   column(reference: ColumnReference): Operand;
-  /** Returns the value that is bound to a parameter. */
-  parameter(parameter: Parameter): SqlValue;
+  /** Returns a reader of the value that is bound to a parameter. */
+  parameter(parameter: Parameter): Operand;
   /** Returns a reader of the aggregate's result. Omit it where aggregates are not allowed. */
   aggregate?(call: AggregateCall): Operand;
   /** Plans a subquery. Omit it where subqueries are not allowed. */

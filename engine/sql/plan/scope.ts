@@ -265,8 +265,9 @@ export class ExpressionScope implements Scope {
     return { evaluate: () => evaluate(this.currentRow), affinity };
   }
 
-  parameter({ index }: Parameter): SqlValue {
-    return this.#query.parameters[index] ?? null;
+  parameter({ index }: Parameter): Operand {
+    const { execution } = this.#query;
+    return { evaluate: () => execution.parameters[index] ?? null };
   }
 
   aggregate(call: AggregateCall): Operand {

@@ -11,12 +11,22 @@ import { operandsOf } from '../syntax/walk.ts';
  * Adds the tables in `nodes` and their subqueries to `execution.tables`.
  * @throws FERRIS_SQL_INVALID if one does not exist
  */
-export function* readTables(
+export function readTables(
   nodes: readonly (Select | Expression | undefined)[],
   execution: Execution,
 ): Steps<void> {
+  return readNamedTables(tableNames(nodes), execution);
+}
+
+/** Returns the names of the tables in `nodes` and their subqueries. */
+export function tableNames(nodes: readonly (Select | Expression | undefined)[]): Name[] {
   const names: Name[] = [];
   for (const node of nodes) collectNames(node, names);
+  return names;
+}
+
+/** Like `readTables`, for the result of `tableNames`. */
+export function* readNamedTables(names: readonly Name[], execution: Execution): Steps<void> {
   for (const name of names) {
     if (execution.tables.has(name.key)) continue;
     const table = yield* readTable(execution.context, name.text);

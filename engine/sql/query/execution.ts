@@ -5,11 +5,9 @@ import { SqlError } from '../errors.ts';
 import type { Table } from '../storage/schema.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 
-/** One run of one statement. A plan contains the parameter values, so it serves only this run. */
+/** The state of a running statement. A cached plan uses it again, with new parameters. */
 export class Execution {
   readonly context: SqlContext;
-  /** The values of the parameters, by `Parameter.index`. */
-  readonly parameters: readonly SqlValue[];
   /** True for EXPLAIN ANALYZE, whose plan includes what each operator counted. */
   readonly analyze: boolean;
   /** The tables whose descriptors the planner has read, by folded name. */
@@ -18,11 +16,25 @@ export class Execution {
   memoryBytes = 0;
   /** The number of subqueries planned so far. EXPLAIN labels them in this order. */
   subplanCount = 0;
+  /** If this is true when planning ends, the plan is valid only for the current parameters. */
+  hasReadParameters = false;
+  #parameters: readonly SqlValue[];
 
   constructor(context: SqlContext, parameters: readonly SqlValue[], analyze = false) {
     this.context = context;
-    this.parameters = parameters;
+    this.#parameters = parameters;
     this.analyze = analyze;
+  }
+
+  /** The values of the parameters, by `Parameter.index`. */
+  get parameters(): readonly SqlValue[] {
+    this.hasReadParameters = true;
+    return this.#parameters;
+  }
+
+  /** Replaces the values of the parameters. */
+  bind(parameters: readonly SqlValue[]): void {
+    this.#parameters = parameters;
   }
 }
 

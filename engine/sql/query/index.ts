@@ -51,6 +51,11 @@ const CHANGE: Clause = {
 
 export function* planSelect(select: Select, execution: Execution): Steps<Query> {
   yield* readTables([select], execution);
+  return planWithTables(select, execution);
+}
+
+/** Plans a SELECT whose descriptors are already in `execution.tables`. */
+export function planWithTables(select: Select, execution: Execution): Query {
   const { root, columns } = planQuery(select, execution, undefined);
   return createQuery(root, columns, execution);
 }

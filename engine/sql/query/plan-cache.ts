@@ -1,0 +1,55 @@
+// Runs a SELECT with the plan of its previous run, if that plan still applies.
+//
+// The planner has no statistics, so a plan depends only on the statement and on the descriptors of
+// its tables. Every run still reads those descriptors, and so makes the same requests with a cached
+// plan as without one. The statement is planned again if:
+//
+// - a descriptor has changed
+// - the plan is in use, or its last run did not finish, because operators hold the state of a run
+// - the plan has a subquery, because it would keep the subquery's result
+// - the planner used the value of a parameter, as it does to build the set for `IN (?, ?)`
+
+import type { SqlContext } from '../context.ts';
+import { readNamedTables, tableNames } from '../plan/tables.ts';
+import type { Steps } from '../requests.ts';
+import type { Name, Select } from '../syntax/ast.ts';
+import type { SqlValue } from '../values/value.ts';
+import { Execution } from './execution.ts';
+import { planWithTables, type Query, sendRows } from './index.ts';
+
+export interface CachedPlan {
+  readonly names: readonly Name[];
+  readonly execution: Execution;
+  readonly query: Query;
+  isIdle: boolean;
+}
+
+/** Runs a SELECT, yields its rows to the driver, and returns the names of its columns. */
+export function* runSelect(
+  select: Select,
+  parameters: readonly SqlValue[],
+  context: SqlContext,
+): Steps<string[]> {
+  let plan = context.plans.get(select);
+  const names = plan?.names ?? tableNames([select]);
+  const execution = new Execution(context, parameters);
+  yield* readNamedTables(names, execution);
+
+  if (plan?.isIdle && hasSameTables(plan, execution)) {
+    plan.isIdle = false;
+    plan.execution.bind(parameters);
+  } else {
+    plan = { names, execution, query: planWithTables(select, execution), isIdle: false };
+    if (execution.subplanCount === 0 && !execution.hasReadParameters)
+      context.plans.set(select, plan);
+  }
+  yield* sendRows(plan.query);
+  plan.execution.bind([]); // a parameter can be large
+  plan.isIdle = true;
+  return plan.query.columns;
+}
+
+/** The catalog returns the same object for as long as a descriptor is unchanged. */
+function hasSameTables({ names, execution }: CachedPlan, { tables }: Execution): boolean {
+  return names.every(({ key }) => execution.tables.get(key) === tables.get(key));
+}
