@@ -1,7 +1,7 @@
 // npm run bench:sql -- [--only compare|scale] [--record]
 //
-// 1. compare.ts times lookups, scans and inserts in FerrisDB, sql.js and PGlite.
-// 2. scale.ts measures FerrisDB's time and peak memory at 100,000 and 1,000,000 rows.
+// 1. scale.ts measures FerrisDB's time and peak memory at 100,000 and 1,000,000 rows.
+// 2. compare.ts times lookups, scans and inserts in FerrisDB, sql.js and PGlite.
 //
 // --record runs both and writes recorded.json. ../README.md describes the method.
 
@@ -25,9 +25,10 @@ export async function main(args: string[]): Promise<number> {
     console.error('--only takes compare or scale, and cannot be combined with --record');
     return 2;
   }
+  // On Linux, a child's peak memory starts from its parent's size, so this precedes the comparison.
+  const scale = only === 'compare' ? [] : SIZES.map(measureSize);
   const comparison = only === 'scale' ? [] : Object.entries(await compare()).map(summarize);
   if (comparison.length > 0) printComparison(comparison);
-  const scale = only === 'compare' ? [] : SIZES.map(measureSize);
   if (record) {
     const { 'sql.js': sqlJs, '@electric-sql/pglite': pglite } = peerVersions();
     const results = {
@@ -38,10 +39,16 @@ export async function main(args: string[]): Promise<number> {
       comparison,
       scale,
     };
-    const path = join(import.meta.dirname, 'recorded.json');
-    writeFileSync(path, `${JSON.stringify(results, undefined, 2)}\n`);
+    writeFileSync(join(import.meta.dirname, 'recorded.json'), formatJson(results));
   }
   return 0;
+}
+
+/** Puts each array of numbers on one line, as the project's formatter does. */
+function formatJson(value: unknown): string {
+  const json = JSON.stringify(value, undefined, 2);
+  const joinLines = (array: string) => `[${(JSON.parse(array) as number[]).join(', ')}]`;
+  return `${json.replace(/\[[\d\s.,]+\]/g, joinLines)}\n`;
 }
 
 /** A ratio is FerrisDB's time over another engine's: the median of the ratios of the rounds. */

@@ -1,0 +1,56 @@
+// The tables and sentences for the SQL benchmarks, built from their recorded results.
+
+import sqlRun from '../../../bench/sql/recorded.json';
+import { plain, times } from './views.ts';
+
+export { sqlRun };
+
+const list = new Intl.ListFormat('en');
+const peers = sqlRun.comparison[0]?.engines.slice(1).map(({ engine }) => engine) ?? [];
+
+/** FerrisDB is the first engine of each workload. */
+export const sqlSpeedTable = {
+  head: ['statement', 'FerrisDB', ...peers],
+  rows: sqlRun.comparison.map(({ workload, engines }) => [
+    workload,
+    ...engines.map(({ microseconds, ratio }, i) =>
+      i === 0 ? duration(microseconds) : `${duration(microseconds)} (${times(ratio)})`,
+    ),
+  ]),
+};
+
+export const sqlScaleTable = {
+  head: ['step', ...sqlRun.scale.map(({ rows }) => `${rows.toLocaleString('en')} rows`)],
+  rows: (sqlRun.scale[0]?.steps ?? []).map(({ step }, i) => [
+    step,
+    ...sqlRun.scale.map(({ steps }) => {
+      const { ms, peakMiB } = steps[i] as (typeof steps)[number];
+      return `${ms.toLocaleString('en')} ms, ${peakMiB} MiB`;
+    }),
+  ]),
+};
+
+const results = sqlRun.comparison.flatMap(({ workload, engines }) =>
+  engines.map((result) => ({ workload, ...result })),
+);
+
+/** One sentence for each engine that was faster than FerrisDB on some statement. */
+export const sqlLosses: string[] = peers.flatMap((peer) => {
+  const lost = results.filter(({ engine, ratio }) => engine === peer && ratio > 1);
+  if (lost.length === 0) return [];
+  if (lost.length === sqlRun.comparison.length) return [`${peer} was faster on every statement.`];
+  return [`${peer} was faster on the ${list.format(lost.map(({ workload }) => workload))}.`];
+});
+
+export const sqlTargetTable = {
+  head: ['statement', 'compared with', 'target', 'measured', 'result'],
+  rows: results.flatMap(({ workload, engine, ratio, target }) =>
+    target === undefined
+      ? []
+      : [[workload, engine, `${target}×`, times(ratio), ratio <= target ? 'met' : 'missed']],
+  ),
+};
+
+function duration(microseconds: number): string {
+  return microseconds < 1000 ? `${plain(microseconds)} µs` : `${plain(microseconds / 1000)} ms`;
+}
