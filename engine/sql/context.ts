@@ -1,4 +1,4 @@
-// What a statement needs besides its text: where the tables are stored, the limits, and the state
+// The context of a statement: where the tables are stored, the limits, and the state
 // that a connection keeps between statements.
 
 import { resolveLimits, type SqlLimits } from './limits.ts';

@@ -51,7 +51,7 @@ const SQL_OPTIONS: KnownOptions<SqlOptions> = { subspace: true, limits: true, tr
 
 const drivers = new WeakMap<SqlDatabase, TransactDriver>();
 
-/** Where statements run: each in its own transaction, or all in the caller's. */
+/** Runs statements, either each in its own transaction, or all in the caller's. */
 interface Scope {
   /** Runs a statement, and then converts its result with `finish`. */
   run<T>(bound: Bound, sink: RowSink, finish: (result: StatementResult) => T): Promise<T>;

@@ -7,11 +7,11 @@
 //     scan         up to `limit` entries; fewer means that the range is exhausted
 //     write        none
 //     rows         none
-//     separately   the `Outcome` of one attempt to run the steps in a transaction of their own
+//     separately   the `Outcome` of one attempt to run the steps in a separate transaction
 
 import type { Row } from './values/value.ts';
 
-/** What a request reads or writes, for EXPLAIN ANALYZE and figures. */
+/** The object that a request reads or writes, for EXPLAIN ANALYZE and figures. */
 export interface Source {
   readonly kind: 'schema' | 'table' | 'index' | 'ids';
   /** The table's name. It is empty for a schema key that belongs to no single table. */
@@ -118,7 +118,7 @@ export function* write(writes: SqlWrite[]): Steps<void> {
   if (writes.length > 0) yield { kind: 'write', writes };
 }
 
-/** Makes one attempt to run and commit `steps` in a transaction of their own. */
+/** Makes one attempt to run and commit `steps` in a separate transaction. */
 export function* separately<T>(
   purpose: SeparateRequest['purpose'],
   steps: Steps<T>,

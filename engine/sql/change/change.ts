@@ -1,4 +1,4 @@
-// What INSERT, UPDATE and DELETE have in common: the planned form, SET lists and RETURNING.
+// The parts that INSERT, UPDATE and DELETE share: the planned form, SET lists and RETURNING.
 
 import { invalid } from '../errors.ts';
 import type { PlanNode } from '../plan/plan-node.ts';

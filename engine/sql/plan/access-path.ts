@@ -31,7 +31,7 @@ export interface AccessPath {
   readonly index: Index;
   /** The path reads the keys that satisfy any of these. */
   readonly alternatives: readonly KeyCondition[];
-  /** How narrow the ranges are, by rules 1 to 3. Zero means the whole index. */
+  /** The selectivity of the ranges, by rules 1 to 3. Zero means the whole index. */
   readonly rank: number;
   /** True if every alternative gives complete keys. */
   readonly isLookup: boolean;

@@ -6,7 +6,7 @@
 //   1. has a condition that links it to the tables so far, which avoids a cross product
 //   2. has the narrowest access path (access-path.ts)
 //   3. provides the order of ORDER BY, if it would be the first table
-//   4. has a condition of its own, which leaves fewer rows for later joins
+//   4. has its own condition, which leaves fewer rows for later joins
 //   5. would gain the least by waiting for the other tables, so that orders precede the customers
 //      that they refer to by primary key
 //   6. is written first

@@ -29,7 +29,7 @@ export type OperatorName =
   | 'Update'
   | 'Delete';
 
-/** What EXPLAIN ANALYZE measured at one node. The counts exclude the node's children. */
+/** The measurements of one node in EXPLAIN ANALYZE. The counts exclude the node's children. */
 export interface PlanActual {
   /** The rows that the node passed to its parent. */
   rows: number;

@@ -91,7 +91,7 @@ export type SelectPlanner = (
   outer: ExpressionScope | undefined,
 ) => PlannedQuery;
 
-/** Where an expression appears, which determines what it may contain. */
+/** The clause in which an expression appears, which determines what it may contain. */
 export interface Clause {
   readonly name: string;
   readonly allowsAliases: boolean;
@@ -101,7 +101,7 @@ export interface Clause {
 interface PlannedSubquery {
   readonly subquery: Subquery;
   readonly subplan: SubPlan;
-  /** What the subquery uses of the query that contains it. */
+  /** The subquery's references to the query that contains it. */
   readonly references: ExpressionScope;
 }
 

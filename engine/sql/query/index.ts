@@ -1,4 +1,4 @@
-// What the rest of the SQL layer uses to run queries.
+// The entry points through which the rest of the SQL layer runs queries.
 //
 //   const execution = new Execution(context, parameters, analyze);   // once per statement
 //   const query = yield* planSelect(select, execution);              // reads only table descriptors

@@ -38,7 +38,7 @@ export interface Index {
   readonly parts: readonly KeyPart[];
   readonly unique: boolean;
   readonly state: IndexState;
-  /** What created the index: PRIMARY KEY, a UNIQUE constraint or CREATE INDEX. */
+  /** The origin of the index: PRIMARY KEY, a UNIQUE constraint or CREATE INDEX. */
   readonly origin: 'primary key' | 'constraint' | 'statement';
   /** The prefix of every key in the index. */
   readonly prefix: Uint8Array;

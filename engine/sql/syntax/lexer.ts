@@ -11,7 +11,7 @@ export interface Token {
   readonly kind: 'word' | 'quoted-name' | 'literal' | 'parameter' | 'symbol' | 'end';
   /** The token as written. */
   readonly text: string;
-  /** What the grammar matches: a word in uppercase, or a symbol. Empty for other tokens. */
+  /** The text to match: a word in uppercase, or a symbol. Empty for other tokens. */
   readonly keyword: string;
   /** The value of a literal, or a name without its quotes. */
   readonly value: SqlValue;

@@ -1,4 +1,4 @@
-// What a dump needs to know about the database that will load it.
+// The SQL dialect of the database that will load a dump.
 
 import type { Column, Index, Table } from '../storage/schema.ts';
 import type { SqlValue } from '../values/value.ts';
