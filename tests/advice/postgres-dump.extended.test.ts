@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import pg from 'pg';
 import { expect, test } from 'vitest';
-import { comparable, dumpText, QUERIES, sampleSql } from '../unit/sql/transfer-sample.ts';
+import { comparable, dumpText, QUERIES, sampleSql } from '../sql/api/transfer-sample.ts';
 import { POSTGRES_BIN, Postgres } from './postgres.ts';
 
 test.skipIf(!POSTGRES_BIN)('PostgreSQL loads a dump with the same rows and keys', async () => {

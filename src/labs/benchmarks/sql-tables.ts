@@ -42,15 +42,6 @@ export const sqlLosses: string[] = peers.flatMap((peer) => {
   return [`${peer} was faster on the ${list.format(lost.map(({ workload }) => workload))}.`];
 });
 
-export const sqlTargetTable = {
-  head: ['statement', 'compared with', 'target', 'measured', 'result'],
-  rows: results.flatMap(({ workload, engine, ratio, target }) =>
-    target === undefined
-      ? []
-      : [[workload, engine, `${target}×`, times(ratio), ratio <= target ? 'met' : 'missed']],
-  ),
-};
-
 function duration(microseconds: number): string {
   return microseconds < 1000 ? `${plain(microseconds)} µs` : `${plain(microseconds / 1000)} ms`;
 }

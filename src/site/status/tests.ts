@@ -22,6 +22,7 @@ const AREAS: readonly [area: string, what: string, patterns: string[]][] = [
   ['tests/model', 'random operations, compared with a sorted map', ['tests/model/**/*.test.ts']],
   ['tests/crash', 'a power failure at every disk operation', ['tests/crash/**/*.test.ts']],
   ['tests/fuzz', 'files corrupted or truncated at every byte', ['tests/fuzz/**/*.test.ts']],
+  ['tests/sql', 'SQL statements, compared with SQLite', ['tests/sql/**/*.test.ts']],
   ['tests/tidy.test.ts', 'import rules, and APIs banned from the core', ['tests/*.test.ts']],
   ['tests/e2e', 'the built site, on desktop and mobile', ['tests/e2e/**/*.spec.ts']],
 ];

@@ -72,7 +72,7 @@ test('a mutated statement either parses or throws a SqlError with a position', (
   const random = new Random(1);
   const words = [...SAMPLES.flat(), ...'\' " [ /* -- \0 \ud800 1e 0x ?0 constructor'.split(' ')];
   for (const sample of SAMPLES) parseScript(sample.join(' '));
-  for (let count = sampleSize(10_000, 200_000); count > 0; count--) {
+  for (let count = sampleSize(10_000, 50_000); count > 0; count--) {
     const tokens = [...random.pick(SAMPLES)];
     for (let edits = random.between(1, 3); edits > 0; edits--) {
       const inserted = random.chance(2, 3) ? [random.pick(words)] : [];

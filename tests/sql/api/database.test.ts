@@ -5,7 +5,13 @@ import { StatementCache } from '../../../engine/sql/api/statement-cache.ts';
 import { type SqlDatabase, SqlError, sqlDatabase } from '../../../engine/sql/index.ts';
 import { memoryFiles, nodeFiles, open, Subspace } from '../../../package/node.ts';
 import { scratch } from '../../cli/ferrisdb.ts';
-import { BACKENDS, type BackendName, collect, openEmpty, outcomeOf } from '../api/backends.ts';
+import {
+  BACKENDS,
+  type BackendName,
+  collect,
+  openEmpty,
+  outcomeOf,
+} from '../../unit/api/backends.ts';
 
 const USERS = 'CREATE TABLE users (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE)';
 

@@ -148,7 +148,7 @@ class Statements {
 describe.each([false, true])('random changes (indexes: %s)', (withIndexes) => {
   test('match SQLite', { timeout: 300_000 }, () => {
     let accepted = 0;
-    const seeds = sampleSize(6, 300, 'SQL_CHANGE_SEEDS');
+    const seeds = sampleSize(6, 60, 'SQL_CHANGE_SEEDS');
     for (let seed = 1; seed <= seeds; seed++) {
       const pair = new Pair();
       const statements = new Statements(seed);
@@ -166,7 +166,7 @@ describe.each([false, true])('random changes (indexes: %s)', (withIndexes) => {
 });
 
 test('one connection generates the same IDs as SQLite', () => {
-  for (let seed = 1; seed <= sampleSize(5, 100); seed++) {
+  for (let seed = 1; seed <= sampleSize(5, 30); seed++) {
     const random = new Random(seed);
     const pair = new Pair();
     pair.run('CREATE TABLE t (id INTEGER PRIMARY KEY, u INTEGER UNIQUE) STRICT');

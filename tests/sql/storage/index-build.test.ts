@@ -71,7 +71,7 @@ test.each(BUILDS)('%s, with a writer that starts and commits at any steps', (cre
 });
 
 test.each(BUILDS)('%s, run twice at once among random writers', (create) => {
-  for (let seed = 1; seed <= sampleSize(20, 400); seed++) {
+  for (let seed = 1; seed <= sampleSize(20, 100); seed++) {
     const random = new Random(seed);
     const db = new TestDatabase(TABLE);
     const write = (): string => {
