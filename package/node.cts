@@ -19,6 +19,7 @@ export const {
   memoryFiles,
   nodeFiles,
   open,
+  openLazy,
   opfsFiles,
   repair,
   restore,

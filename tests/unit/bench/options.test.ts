@@ -60,6 +60,7 @@ test('--quick is one round of the smaller sizes; --workloads leaves the rest out
   const some = parseOptions(['--workloads', 'readseq,fillsync']);
   expect(some.plans.map(({ workloads }) => workloads.map(({ name }) => name))).toEqual([
     ['fillsync', 'readseq'],
+    ['readseq'],
     ['fillsync', 'readseq'],
     ['fillsync', 'readseq'],
   ]);

@@ -144,7 +144,8 @@ const indexed = $derived(now.orders.filter(({ entries }) => entries.length > 0).
   .stale {
     color: var(--c-corrupt);
     font-weight: 700;
-    text-decoration: underline wavy;
+    text-decoration-line: underline;
+    text-decoration-style: wavy;
   }
 
   .position {

@@ -96,7 +96,8 @@ function summaryOf({ outcome, keysRead }: StatementState): string {
   mark {
     background: var(--wrong);
     color: var(--on-solid);
-    text-decoration: underline wavy;
+    text-decoration-line: underline;
+    text-decoration-style: wavy;
   }
 
   .failure {
