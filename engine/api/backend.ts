@@ -175,9 +175,9 @@ export interface Backend {
 /** The target size of a scan page: large enough to amortize a request, small enough to be quick. */
 export const PAGE_BYTES = 64 << 10;
 
-/** Uses `in` because a cluster's backend is a proxy that returns a function for every name. */
+/** Reports whether the store can be read synchronously. */
 export function isInThisThread(
   backend: Backend,
 ): backend is Backend & Required<Pick<Backend, 'getNow'>> {
-  return 'getNow' in backend;
+  return backend.getNow !== undefined;
 }

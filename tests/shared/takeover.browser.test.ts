@@ -4,8 +4,10 @@ import { expect, onTestFinished, test } from 'vitest';
 import { Database } from '../../engine/api/database.ts';
 import { chooseEncodings } from '../../engine/api/encoding-pair.ts';
 import { openBackend } from '../../engine/api/open.ts';
+import { Session } from '../../engine/api/shared/session.ts';
 import { TabBackend } from '../../engine/api/shared/tab-backend.ts';
 import { idbFiles } from '../../engine/env/idb/files-idb.ts';
+import { sqlDatabase } from '../../engine/sql/index.ts';
 
 type Tab = Database<'utf8'>;
 
@@ -14,7 +16,8 @@ async function openTabs(): Promise<{ owner: Tab; client: Tab }> {
   const openTab = async (): Promise<Tab> => {
     const { backend } = await TabBackend.open({ files }, openBackend);
     onTestFinished(() => backend.close());
-    return new Database<'utf8'>(backend, chooseEncodings({ encoding: 'utf8' }));
+    const session = new Session({ backend, lastWatchId: 0 }, 'full', backend);
+    return new Database<'utf8'>(session, chooseEncodings({ encoding: 'utf8' }));
   };
   return { owner: await openTab(), client: await openTab() };
 }
@@ -97,6 +100,16 @@ test('a scan fails rather than mix two states, and so does a snapshot', async ()
   await expect(rest()).rejects.toThrow('FERRIS_TOO_OLD');
   await expect(snapshot.get('a')).rejects.toThrow('FERRIS_TOO_OLD');
   await snapshot.release();
+});
+
+test('getSync is rejected, and SQL runs in any tab and after a takeover', async () => {
+  const { owner, client } = await openTabs();
+  expect(() => client.getSync('a')).toThrow('FERRIS_UNSUPPORTED');
+  await sqlDatabase(owner).exec('CREATE TABLE t (a INTEGER); INSERT INTO t VALUES (1)');
+  const sql = sqlDatabase(client);
+  await sql`INSERT INTO t VALUES (2)`;
+  await owner.crash();
+  expect(await sql`SELECT sum(a) AS total FROM t`).toEqual([{ total: 3 }]);
 });
 
 test('watches and subscriptions resume', async () => {

@@ -66,6 +66,9 @@ type WatchTarget =
   | { readonly key: Uint8Array; readonly seen: Uint8Array | undefined }
   | { readonly span: KeySpan };
 
+/** Methods whose presence callers test. `await` tests for `then`. */
+const OPTIONAL_METHODS = new Set<string | symbol>(['getNow', 'isLost', 'then']);
+
 export class ClusterBackend {
   readonly facts: BackendFacts;
   readonly #client: ClusterClient;
@@ -103,7 +106,7 @@ export class ClusterBackend {
     this.#end = end;
   }
 
-  /** Returns a complete `Backend`, whose missing methods throw FERRIS_UNSUPPORTED. */
+  /** Returns a complete `Backend`, whose missing required methods throw FERRIS_UNSUPPORTED. */
   asBackend(): Backend {
     const reject = (call: string) => async () => {
       throw unsupported(call);
@@ -111,7 +114,7 @@ export class ClusterBackend {
     return new Proxy(this as unknown as Backend, {
       get: (_target, name) => {
         const own = Reflect.get(this, name, this);
-        if (own === undefined) return name === 'then' ? undefined : reject(String(name));
+        if (own === undefined) return OPTIONAL_METHODS.has(name) ? undefined : reject(String(name));
         return typeof own === 'function' ? own.bind(this) : own;
       },
     });
@@ -310,11 +313,6 @@ export class ClusterBackend {
 
   begun(id: SnapshotId): Promise<unknown> | undefined {
     return this.#moments.get(id);
-  }
-
-  /** A cluster has no takeovers. `asBackend` would replace a missing method by one that rejects. */
-  isLost(): boolean {
-    return false;
   }
 
   /** Unlike a transaction's snapshot, this one stays readable until it is released. */

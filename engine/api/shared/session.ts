@@ -148,6 +148,11 @@ export class Session implements Backend {
     return id;
   }
 
+  isLost(id: SnapshotId): boolean {
+    const storeId = this.#snapshots.get(id);
+    return storeId !== undefined && this.#backend.isLost?.(storeId) === true;
+  }
+
   async snapshot(): Promise<SnapshotId> {
     const storeId = await this.#call((backend) => backend.snapshot());
     const id = ++this.#lastSnapshotId;
