@@ -22,10 +22,11 @@ test('the sidebar expands only the section of the current page', { tag: '@phone'
   await expect(sidebar.locator('details[open] > summary')).toHaveText(['Manual', 'Reference']);
 });
 
-test('the home page offers three learning paths', async ({ page }) => {
+test('the home page offers four learning paths', async ({ page }) => {
   await page.goto('');
   const paths = page.locator('.paths section');
   await expect(paths.locator('h3')).toHaveText([
+    'Start from SQL',
     'Understand your database',
     'Build a database',
     'Use FerrisDB',
