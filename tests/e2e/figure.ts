@@ -28,7 +28,7 @@ export async function startWithEvents(figure: Locator): Promise<void> {
   await start(figure);
   const actions = figure.getByRole('group', { name: 'Actions' }).getByRole('button');
   for (let presses = 0; presses < 3; presses++) {
-    if ((await moment(figure)).length > 5) return;
+    if ((await moment(figure)).length > 5 || (await actions.count()) === 0) return;
     await actions.first().click();
   }
 }
@@ -104,7 +104,7 @@ export async function stateOf(of: Locator): Promise<string> {
 /** Has a figure share its moment; gives back the link, which is in the address bar then, too. */
 export async function share(of: Locator): Promise<string> {
   const id = await of.getAttribute('data-figure');
-  await of.getByRole('button', { name: 'Share' }).click();
+  await of.getByRole('button', { name: 'Share a link' }).click();
   await expect(of.page()).toHaveURL(new RegExp(`#f=${id}\\.`));
   return of.page().url();
 }
