@@ -183,11 +183,12 @@ test('a worker can be a client and then the owner', async () => {
 test('a tab from an incompatible release is refused until the owner is gone', async () => {
   const [owner] = await openTabs(site, 1, 'opfs');
   const other = await site.newTab();
-  await other.route(/open-shared/, async (route) => {
+  await other.route('**/*.js', async (route) => {
     const code = await (await route.fetch()).text();
     const body = code.replace(/SHARING_VERSION = \d+/, 'SHARING_VERSION = 0');
     await route.fulfill({ body, contentType: 'text/javascript' });
   });
+  await other.reload();
   expect(await openBank(other, 'opfs')).toMatch(/^FERRIS_UNSUPPORTED: .*reload all tabs/);
   await owner.close();
   expect(await openBank(other, 'opfs')).toBe('a worker');
