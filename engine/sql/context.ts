@@ -2,7 +2,6 @@
 // that a connection keeps between statements.
 
 import { resolveLimits, type SqlLimits } from './limits.ts';
-import type { CachedPlan } from './query/plan-cache.ts';
 import type { Table } from './storage/schema.ts';
 import type { Select } from './syntax/ast.ts';
 
@@ -29,8 +28,11 @@ export interface SqlContext {
   readonly inTransaction: boolean;
   /** The last descriptor read for each table. It saves decoding, but never the read itself. */
   readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; table: Table }>;
-  /** The last plan of each SELECT. It is kept for as long as the syntax tree is. */
-  readonly plans: WeakMap<Select, CachedPlan>;
+  /**
+   * The last plan of each SELECT, which is kept for as long as the syntax tree is. Only
+   * query/plan-cache.ts knows the type of a plan.
+   */
+  readonly plans: WeakMap<Select, unknown>;
   /** Reserved IDs, by table ID. */
   readonly idBlocks: Map<number, IdBlock>;
 }

@@ -17,7 +17,7 @@ import type { SqlValue } from '../values/value.ts';
 import { Execution } from './execution.ts';
 import { planWithTables, type Query, sendRows } from './index.ts';
 
-export interface CachedPlan {
+interface CachedPlan {
   readonly names: readonly Name[];
   readonly execution: Execution;
   readonly query: Query;
@@ -30,7 +30,7 @@ export function* runSelect(
   parameters: readonly SqlValue[],
   context: SqlContext,
 ): Steps<string[]> {
-  let plan = context.plans.get(select);
+  let plan = context.plans.get(select) as CachedPlan | undefined;
   const names = plan?.names ?? tableNames([select]);
   const execution = new Execution(context, parameters);
   yield* readNamedTables(names, execution);
