@@ -15,7 +15,7 @@ const VALUES = 4096; // enough that no two values in one block or page are alike
 
 export class Data {
   readonly records: number;
-  /** Keys in ascending order. Each has a buffer of its own: IndexedDB clones whole buffers. */
+  /** Keys in ascending order. Each has its own buffer, because IndexedDB clones whole buffers. */
   readonly keys: Uint8Array<ArrayBuffer>[] = [];
   /** Record numbers in key order: 0, 1, 2 and so on. */
   readonly ascending: Uint32Array;

@@ -6,7 +6,7 @@ import type { SuiteResult } from './measure.ts';
 import type { MicroResult } from './micro/run.ts';
 import type { SimSpeeds } from './sim/run.ts';
 
-/** How and when a part was measured. */
+/** The method and date of a part's measurement. */
 /** The size of some minified JavaScript. */
 export interface BundleResult {
   readonly name: string;

@@ -165,7 +165,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     return this.#backend.facts.name;
   }
 
-  /** Where the store runs. Only a shared database can run in another tab. */
+  /** The location of the store. Only a shared database can run in another tab. */
   get runsIn(): 'this thread' | 'a worker' | 'another tab' {
     return this.#backend.facts.runsIn;
   }

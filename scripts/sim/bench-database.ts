@@ -122,7 +122,7 @@ function spread(world: World, storage: number): void {
     }
 }
 
-/** Moves a replica during transfers. Returns the virtual duration and the commit rate meanwhile. */
+/** Moves a replica during transfers. Returns the virtual duration and the commit rate. */
 export async function moving(megabytes: number): Promise<{ seconds: number; commits: number }> {
   const coordinator = { balances: false };
   let committed = 0;

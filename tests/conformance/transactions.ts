@@ -100,7 +100,7 @@ export type Start = <D extends Encoding>(encoding: D) => Promise<Database<D>>;
 /** What holds back old versions: nothing may be left when a transaction has ended. */
 const snapshotsOf = async (db: Database<'utf8'>): Promise<number> => (await db.stats()).snapshots;
 
-/** Databases on places for files. */
+/** Databases on storage backends. */
 export const startOn =
   (place: () => FilesSource): Start =>
   (encoding) =>

@@ -3,7 +3,7 @@
 import { type Browser, expect, type Locator, type Page } from '@playwright/test';
 import { start } from './pages.ts';
 
-/** What a figure tells a test; FigureHook of src/player/Figure.svelte says what each of it is. */
+/** A figure's test hook; see FigureHook in src/player/Figure.svelte. */
 export interface Hook {
   readonly cursor: number;
   readonly length: number;
@@ -79,7 +79,7 @@ export async function predict(part: Locator, answer: string, hasTouch: boolean):
   return verdict;
 }
 
-/** Where a figure stands. */
+/** Returns a figure's current position. */
 export const moment = (of: Locator) =>
   of.evaluate((root) => {
     const { cursor, length, hash, stateHash } = (root as unknown as Hooked).ferrisFigure;

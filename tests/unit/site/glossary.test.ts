@@ -24,7 +24,7 @@ const NOT_TERMS = new Set(
 );
 
 describe('each entry', () => {
-  test('has an anchor of its own', () => {
+  test('has a unique anchor', () => {
     expect(new Set(terms.map(anchorOf)).size).toBe(terms.length);
   });
 
