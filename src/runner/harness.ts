@@ -26,8 +26,11 @@ export type Answer = (...given: any[]) => unknown;
 
 /** The program that the reader wrote. */
 export interface Program {
-  /** Restarts the program, discarding its variables as a power cut would. */
-  restart(): Answer;
+  /**
+   * Restarts the program, discarding its variables as a power cut would, and returns the harness's
+   * function or the export called `name`.
+   */
+  restart(name?: string): Answer;
   /**
    * Calls into an object that the answer returned, such as a store. Throws if the call exceeds the
    * loop iteration limit, even if the reader's code catches every error. `restart` and the answer
@@ -38,6 +41,17 @@ export interface Program {
   line(): number | undefined;
   /** The program's timers and clocks. */
   readonly time: VirtualTime;
+  /** What the program's globals are connected to. A case can replace it at any time. */
+  ambient: Ambient;
+}
+
+export interface Ambient {
+  /** Implements `Math.random`. By default, every case gets the same seeded sequence. */
+  readonly random?: () => number;
+  /** Implements `Date` and `performance.now`. While it is set, `setTimeout` throws. */
+  readonly nowMs?: () => number;
+  /** Receives each line of console output. By default, the output is discarded. */
+  readonly log?: (text: string) => void;
 }
 
 export interface Case {
@@ -45,8 +59,15 @@ export interface Case {
   readonly title: string;
   /** Set if an earlier exercise already required this case. It is collapsed while it passes. */
   readonly isEarlier?: boolean;
-  /** Returns undefined on success, or a one-sentence failure message with the relevant values. */
-  run(answer: Answer, program: Program): Outcome | Promise<Outcome>;
+  /**
+   * Returns undefined on success, or a one-sentence failure message with the relevant values. A
+   * long case reports how much of it is done, from 0 to 1.
+   */
+  run(
+    answer: Answer,
+    program: Program,
+    onprogress?: (fraction: number) => void,
+  ): Outcome | Promise<Outcome>;
 }
 
 type Outcome = string | Failure | undefined;

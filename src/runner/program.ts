@@ -60,7 +60,7 @@ export async function loadProgram(address: string, functionName: string): Promis
     return (...given) => call(() => (isClass(found) ? new found(...given) : found(...given)));
   }
 
-  return { restart, call, line: () => lineOf(deepError()), time };
+  return { restart, call, line: () => lineOf(deepError()), time, ambient: {} };
 }
 
 /** Returns the innermost 1-based line of the reader's code in a thrown error's stack. */

@@ -1,0 +1,91 @@
+// Runs the reader's code for one server or client, with its timers and its randomness.
+
+import { Random } from '../../../../engine/index.ts';
+import { type Program, ProgramError, thrownText } from '../../../runner/harness.ts';
+import { lineOf } from '../../../runner/program.ts';
+import type { Timers } from '../solutions/api.ts';
+import type { EventBody, Message } from './events.ts';
+import type { ClusterOptions } from './moves.ts';
+
+/** What a host needs from its cluster. */
+export interface Surroundings {
+  readonly program: Program;
+  readonly options: ClusterOptions;
+  readonly nowMs: number;
+  emit(node: number, event: EventBody, line?: number): void;
+  send(from: number, to: number, kind: Message['kind'], json: string): void;
+}
+
+export abstract class Host {
+  readonly id: number;
+  /** The due time of each pending timer. */
+  readonly timers = new Map<string, number>();
+  protected readonly cluster: Surroundings;
+  /** False after a crash in the middle of a handler, whose remaining effects are discarded. */
+  isUp = false;
+  readonly #random: Random;
+  readonly #ambient: Program['ambient'];
+
+  constructor(cluster: Surroundings, id: number) {
+    this.cluster = cluster;
+    this.id = id;
+    this.#random = new Random(cluster.options.seed).fork(`node ${id}`);
+    this.#ambient = {
+      random: () => this.#random.below(2 ** 30) / 2 ** 30,
+      nowMs: () => cluster.nowMs,
+      log: (text) => this.emit({ type: 'log', text }),
+    };
+  }
+
+  abstract receive(message: Message): void;
+  protected abstract onTimer(name: string): void;
+
+  fire(name: string): boolean {
+    if (!this.timers.delete(name)) return false;
+    this.emit({ type: 'fire', name });
+    this.onTimer(name);
+    return true;
+  }
+
+  protected emit(event: EventBody): void {
+    if (this.isUp) this.cluster.emit(this.id, event);
+  }
+
+  /** Calls into the reader's code. An exception becomes an `error` event. */
+  protected run(act: () => unknown): void {
+    const { program } = this.cluster;
+    program.ambient = this.#ambient;
+    try {
+      if (program.call(act) instanceof Promise)
+        throw new ProgramError('Handlers can’t be async. To wait, set a timer with node.timer.');
+    } catch (thrown) {
+      if (!this.isUp) return;
+      this.cluster.emit(this.id, { type: 'error', text: thrownText(thrown) }, lineOf(thrown));
+    }
+  }
+
+  /** Throws an error that points at the reader's current line. */
+  protected reject(message: string): never {
+    throw new ProgramError(message, this.cluster.program.line());
+  }
+
+  protected timerMethods(): Timers {
+    return {
+      timer: (name, ms) => {
+        if (typeof name !== 'string' || !(Number.isFinite(ms) && ms >= 0))
+          this.reject('node.timer takes a name and a delay, as in node.timer("retry", 100).');
+        if (!this.isUp) return;
+        const dueMs = this.cluster.nowMs + Math.max(ms, 1);
+        this.timers.set(name, dueMs);
+        this.emit({ type: 'timer', name, dueMs });
+      },
+      cancel: (name) => void this.timers.delete(name),
+      random: (low, high) => {
+        if (!(Number.isInteger(low) && Number.isInteger(high) && low <= high))
+          this.reject('node.random takes two integers in order, as in node.random(150, 300).');
+        const isTied = this.cluster.options.tiesTimers && this.#random.chance(3, 4);
+        return isTied ? low : this.#random.between(low, high);
+      },
+    };
+  }
+}
