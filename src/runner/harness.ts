@@ -43,15 +43,17 @@ export interface Program {
   readonly time: VirtualTime;
   /** What the program's globals are connected to. A case can replace it at any time. */
   ambient: Ambient;
+  /** Rewinds the default sequence of `Math.random`, as happens before every case. */
+  reseed(): void;
 }
 
 export interface Ambient {
-  /** Implements `Math.random`. By default, every case gets the same seeded sequence. */
+  /** Implements `Math.random` and `crypto`. By default, every case gets the same seeded sequence. */
   readonly random?: () => number;
-  /** Implements `Date` and `performance.now`. While it is set, `setTimeout` throws. */
+  /** Implements `Date` and `performance.now`. While it is set, `setTimeout` and the like throw. */
   readonly nowMs?: () => number;
-  /** Receives each line of console output. By default, the output is discarded. */
-  readonly log?: (text: string) => void;
+  /** Receives the text of each console call. Without it, the output is discarded. */
+  readonly log?: ((text: string) => void) | undefined;
 }
 
 export interface Case {
@@ -72,10 +74,12 @@ export interface Case {
 
 type Outcome = string | Failure | undefined;
 
-/** A failure message, with a run that reproduces the failure. */
+/** A failure message, with a run or a replay that reproduces the failure. */
 export interface Failure {
   readonly say: string;
-  readonly run: RecordedRun;
+  readonly run?: RecordedRun;
+  /** Plain data for the exercise's own replay figure. */
+  readonly replay?: unknown;
   /** The 1-based line of the reader's code that threw. */
   readonly line?: number;
 }
@@ -94,14 +98,20 @@ export interface CaseResult {
   readonly say?: string;
   /** The shortest run found that reproduces the failure. */
   readonly run?: RecordedRun;
+  /** Plain data for the exercise's own replay figure. */
+  readonly replay?: unknown;
   /** The 1-based line of the reader's code that threw. */
   readonly line?: number;
+  /** The first lines of console output. Omitted if there is a run or a replay to show them in. */
+  readonly output?: readonly string[];
 }
 
 /** A message from the worker to the page. */
 export type CodeMessage =
   | { readonly kind: 'ready'; readonly functionName: string }
   | { readonly kind: 'begin'; readonly title: string }
+  /** The completed fraction of the whole run, from 0 to 1. */
+  | { readonly kind: 'progress'; readonly fraction: number }
   | { readonly kind: 'case'; readonly result: CaseResult }
   | { readonly kind: 'end' }
   /** The code threw before the first case, or does not declare the required function. */

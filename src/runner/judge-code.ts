@@ -11,6 +11,10 @@ import {
 } from './harness.ts';
 import { lineOf } from './program.ts';
 
+const OUTPUT_LINES_MAX = 20;
+/** The smallest advance that is worth a progress message. */
+const PROGRESS_STEP = 0.005;
+
 /** Reports the result of each case, or the reason that no case could run. */
 export async function judgeCode(
   { cases }: Harness,
@@ -20,10 +24,14 @@ export async function judgeCode(
   try {
     const program = await load();
     program.restart();
-    for (const one of cases) {
+    const advance = progressReporter(post);
+    for (const [index, one] of cases.entries()) {
       post({ kind: 'begin', title: one.title });
       const { isEarlier } = one;
-      const result = await runCase(one, program);
+      const result = await runWithOutput(one, program, (fraction) =>
+        advance((index + Math.min(fraction, 1)) / cases.length),
+      );
+      advance((index + 1) / cases.length);
       post({ kind: 'case', result: isEarlier ? { ...result, isEarlier } : result });
     }
     post({ kind: 'end' });
@@ -32,10 +40,42 @@ export async function judgeCode(
   }
 }
 
+type Progress = (fraction: number) => void;
+
+/** Posts only noticeable advances, so a case can report its progress as often as it likes. */
+function progressReporter(post: (message: CodeMessage) => void): Progress {
+  let posted = 0;
+  return (fraction) => {
+    if (!(fraction >= Math.min(posted + PROGRESS_STEP, 1)) || fraction === posted) return;
+    posted = fraction;
+    post({ kind: 'progress', fraction });
+  };
+}
+
+/** Collects the first lines of console output, until the case replaces the ambient. */
+async function runWithOutput(one: Case, program: Program, progress: Progress): Promise<CaseResult> {
+  const output: string[] = [];
+  const log = (text: string) =>
+    void output.push(output.length < OUTPUT_LINES_MAX ? text : '… (further output is omitted)');
+  program.reseed();
+  program.ambient = {
+    get log() {
+      return output.length > OUTPUT_LINES_MAX ? undefined : log;
+    },
+  };
+  const result = await runCase(one, program, progress);
+  program.ambient = {};
+  return output.length === 0 || result.run || result.replay ? result : { ...result, output };
+}
+
 /** Runs one case. An exception from the reader's code fails the case. */
-async function runCase({ title, run }: Case, program: Program): Promise<CaseResult> {
+async function runCase(
+  { title, run }: Case,
+  program: Program,
+  progress: Progress,
+): Promise<CaseResult> {
   try {
-    const wrong = await program.time.skipDelays(() => run(program.restart(), program));
+    const wrong = await program.time.skipDelays(() => run(program.restart(), program, progress));
     if (wrong === undefined) return { title, passed: true };
     if (typeof wrong === 'string') return { title, passed: false, say: shortened(wrong) };
     return { title, passed: false, ...wrong, say: shortened(wrong.say) };

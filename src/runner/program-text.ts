@@ -1,18 +1,18 @@
 // Transforms the reader's code into a module that is loaded once and can be started many times.
 //
 //     in the editor                         in the module
-//     1  export function open(files) {      export default (ferrisRound, {...}, open) => () => {let ... function open(files) {
+//     1  export function open(files) {      export default (ferrisRound, {...}, open) => (globalThis) => {... function open(files) {
 //     2    for (const name of files.list())   for (const name of files.list())
 //     3      read(name);                      {ferrisRound(2);read(name);}
 //     4  }                                  }
-//                                           return [open, ferrisDefault];};
+//                                           return (name) => name === 'open' ? open : ...;};
 //
 // 1. The code becomes a function body, so each call gets fresh variables.
 // 2. Line numbers are preserved, so stack traces match the editor.
 // 3. Every loop iteration is counted, along with the line on which the loop starts.
 // 4. `open` is a parameter of the outer function. It shadows any global of that name, so it is
 //    undefined if the reader does not declare it.
-// 5. Parameters also shadow the timers and clocks, which run in virtual time (virtual-time.ts).
+// 5. Parameters also shadow the timers, clocks, randomness and console (globals.ts).
 
 import { type AnyNode, Fault, withoutTypes } from './without-types.ts';
 
@@ -35,7 +35,9 @@ export function programText(code: string, functionName: string): ProgramText {
   return 'code' in read ? { text: writer.write(read.code) } : read;
 }
 
-const TIME_GLOBALS = '{setTimeout, clearTimeout, performance, Date}';
+const GLOBALS =
+  '{setTimeout, setInterval, queueMicrotask, clearTimeout, performance, Date, Math, crypto, console}';
+const GLOBAL_OBJECT = 'globalThis, self = globalThis, window = globalThis, global = globalThis';
 
 const NO_IMPORT =
   'Imports are not supported here, so your code must declare everything that it uses. ' +
@@ -47,22 +49,21 @@ class Writer {
   readonly #code: string;
   readonly #functionName: string;
   readonly #edits: Edit[] = [];
-  /** The local name of the function that the reader exports as `functionName`. */
-  #found: string;
-  /** The local name of the default export, if it has one. */
-  #default = 'ferrisDefault';
+  /** Maps each export and top-level declaration to its local name. */
+  readonly #locals = new Map([['default', 'ferrisDefault']]);
 
   constructor(code: string, functionName: string) {
     this.#code = code;
     this.#functionName = functionName;
-    this.#found = functionName;
+    this.#locals.set(functionName, functionName);
   }
 
   visit(node: AnyNode, isInFunction: boolean): void {
     const { type, start, source } = node;
     const isWaiting = type === 'AwaitExpression' || (type === 'ForOfStatement' && node['await']);
     if (isWaiting && !isInFunction) throw new Fault(start, NO_AWAIT);
-    if (type === 'ImportDeclaration') this.#import(node);
+    if (type === 'Program') this.#declare(node['body'] as readonly AnyNode[]);
+    else if (type === 'ImportDeclaration') this.#import(node);
     else if (/^Export/.test(type) && source) throw new Fault(start, NO_IMPORT);
     else if (type === 'ExportNamedDeclaration') this.#export(node);
     else if (type === 'ExportDefaultDeclaration') this.#exportDefault(node);
@@ -71,14 +72,26 @@ class Writer {
 
   /** @param code the source with its types blanked out and all offsets preserved */
   write(code: string): string {
-    const parameters = `ferrisRound, ${TIME_GLOBALS}, ${this.#functionName}`;
-    let text = `export default (${parameters}) => () => {let ferrisDefault;`;
+    const parameters = `ferrisRound, ${GLOBALS}, ${this.#functionName}`;
+    let text = `export default (${parameters}) => (${GLOBAL_OBJECT}) => (() => {let ferrisDefault;`;
     let at = 0;
     for (const edit of this.#edits.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
       text += code.slice(at, edit.start) + edit.text;
       at = edit.end;
     }
-    return `${text}${code.slice(at)}\nreturn [${this.#found}, ${this.#default}];};`;
+    const lookup = [...this.#locals]
+      .map(([name, local]) => `ferrisName === ${JSON.stringify(name)} ? ${local} : `)
+      .join('');
+    return `${text}${code.slice(at)}\nreturn (ferrisName) => ${lookup}undefined;})();`;
+  }
+
+  #declare(statements: readonly AnyNode[]): void {
+    for (const statement of statements) {
+      const { type, declare, ...fields } = (statement['declaration'] ?? statement) as AnyNode;
+      if (declare || !/^(?:Function|Class|Variable)Declaration$/.test(type)) continue;
+      for (const { id } of (fields['declarations'] ?? [fields]) as readonly Declarator[])
+        if (id?.name) this.#locals.set(id.name, id.name);
+    }
   }
 
   /** Handles an import with only inline type specifiers: `import { type Files } from ...`. */
@@ -92,17 +105,15 @@ class Writer {
   #export({ start, end, ...fields }: AnyNode): void {
     const hasDeclaration = Boolean(fields['declaration']);
     this.#replace(start, hasDeclaration ? start + 'export'.length : end, hasDeclaration ? '' : ';');
-    for (const { local, exported } of fields['specifiers'] as readonly Specifier[]) {
-      if (exported.name === this.#functionName) this.#found = local.name;
-      if (exported.name === 'default') this.#default = local.name;
-    }
+    for (const { local, exported } of fields['specifiers'] as readonly Specifier[])
+      this.#locals.set(exported.name, local.name);
   }
 
   #exportDefault({ start, end, ...fields }: AnyNode): void {
     const { type, id } = fields['declaration'] as AnyNode & { readonly id?: { name: string } };
     const head = /^export\b[\s\S]*?\bdefault\b/.exec(this.#code.slice(start))?.[0] ?? '';
     const hasName = /Declaration$/.test(type) && id;
-    if (hasName) this.#default = id.name;
+    if (hasName) this.#locals.set('default', id.name);
     this.#replace(start, start + head.length, hasName ? '' : 'ferrisDefault =');
     if (!hasName) this.#insert(end, ';');
   }
@@ -123,6 +134,11 @@ class Writer {
     const lines = this.#code.slice(start, end).replace(/[^\n]/g, '');
     this.#edits.push({ start, end, text: text + lines });
   }
+}
+
+/** A destructuring pattern has no name. */
+interface Declarator {
+  readonly id?: { readonly name?: string } | null;
 }
 
 /** `local as exported` in a list of exports. */

@@ -23,6 +23,8 @@ export interface RunOptions {
   readonly onbegin?: (title: string) => void;
   /** Called with all results so far each time a case completes. */
   readonly oncase?: (cases: readonly CaseResult[]) => void;
+  /** Called with the completed fraction of the whole run, from 0 to 1. It never decreases. */
+  readonly onprogress?: (fraction: number) => void;
 }
 
 /** Runs the code. Never rejects. `start` must create a new worker that calls `serve`. */
@@ -40,6 +42,7 @@ class CodeRun {
   readonly #limitMs: number;
   readonly #onbegin: (title: string) => void;
   readonly #oncase: (cases: readonly CaseResult[]) => void;
+  readonly #onprogress: RunOptions['onprogress'];
   #cases: readonly CaseResult[] = [];
   /** Fetched while the worker starts. */
   readonly #parser = import('./program-text.ts');
@@ -51,7 +54,7 @@ class CodeRun {
   constructor(
     start: () => Worker,
     code: string,
-    { limitMs = RUN_MS_MAX, signal, onbegin = () => {}, oncase = () => {} }: RunOptions,
+    { limitMs = RUN_MS_MAX, signal, onbegin = () => {}, oncase = () => {}, onprogress }: RunOptions,
   ) {
     this.done = new Promise((resolve) => {
       this.#end = resolve;
@@ -60,6 +63,7 @@ class CodeRun {
     this.#limitMs = limitMs;
     this.#onbegin = onbegin;
     this.#oncase = oncase;
+    this.#onprogress = onprogress;
     signal?.addEventListener('abort', () =>
       this.#finish({ kind: 'cancelled', message: this.#currentCase }),
     );
@@ -84,6 +88,7 @@ class CodeRun {
       this.#currentCase = message.title;
       this.#onbegin(message.title);
     }
+    if (message.kind === 'progress') this.#onprogress?.(message.fraction);
     if (message.kind === 'case') {
       this.#cases = [...this.#cases, message.result];
       this.#oncase(this.#cases);

@@ -24,7 +24,7 @@ export class VirtualTime {
   #isJumpScheduled = false;
   #callsInFlight = 0;
 
-  /** Replacements for the globals of the same names. program-text.ts brings them into scope. */
+  /** Replacements for the globals of the same names. globals.ts passes them to the program. */
   readonly globals = {
     setTimeout: (callback: (...given: unknown[]) => void, delayMs = 0, ...given: unknown[]) =>
       this.#set(() => callback(...given), delayMs),
@@ -103,9 +103,10 @@ export class VirtualTime {
 }
 
 /** Returns a `Date` constructor that takes the current time from `nowMs`. */
-function dateWith(nowMs: () => number): DateConstructor {
+export function dateWith(nowMs: () => number): DateConstructor {
   return new Proxy(Date, {
     get: (target, name) => (name === 'now' ? nowMs : Reflect.get(target, name)),
+    apply: () => new Date(nowMs()).toString(),
     construct: (target, given, subclass) =>
       Reflect.construct(target, given.length === 0 ? [nowMs()] : given, subclass),
   });
