@@ -67,6 +67,7 @@ function takeOpening(): ReactiveRun {
   const samples = $derived(player.timeline.samples);
   const index = $derived(Math.max(samples.findLastIndex(({ atTicks }) => atTicks <= frame.atTicks), 0));
   const actions = $derived(run.history.actions);
+  const marks = $derived(actions.map(({ atTicks, action }) => ({ atTicks, name: actionName(action) })));
   /** The caption follows the state, so frames without an event do not recompute it. */
   const caption = $derived(narrate({ state: database, atTicks: untrack(() => frame.atTicks) }, setup, actions));
 
@@ -226,7 +227,7 @@ function takeOpening(): ReactiveRun {
     {/if}
     {#if !closeup}
       <div class="live-chart">
-        <LiveChart {samples} {index} sampleTicks={setup.sampleTicks} {actions} />
+        <LiveChart {samples} {index} sampleTicks={setup.sampleTicks} actions={marks} />
       </div>
       <div class="live-tools">
         <button class="action" type="button" data-follow onclick={() => zoomIn({ transaction: undefined })}>Follow a transfer</button>
@@ -235,7 +236,7 @@ function takeOpening(): ReactiveRun {
     {/if}
   </div>
   <div class="figure-controls">
-    <LiveTransport {player} {index} onreset={() => startOver(setup)} onshare={share} />
+    <LiveTransport {player} {index} sampleTicks={setup.sampleTicks} actions={marks} onreset={() => startOver(setup)} onshare={share} />
   </div>
   {#if player.branches.length > 0}
     <div class="branches" role="group" aria-label="Other branches">

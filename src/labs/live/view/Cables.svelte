@@ -2,7 +2,7 @@
 // The network links of the cluster map. The leader's links are emphasized, because they carry the
 // commits. Pressing one cuts it; the machine menu does the same for the keyboard.
 import type { NetworkView } from '../../../projections/cluster-network.ts';
-import { curveOf, type Places, pathOf, pointOn, ROWS, transformOf } from './layout.ts';
+import { curveOf, type Place, type Places, pathOf, pointOn, ROWS, transformOf } from './layout.ts';
 import { machineName } from './names.ts';
 
 interface Props {
@@ -10,8 +10,18 @@ interface Props {
   leader: number | undefined;
   severed: NetworkView['severed'];
   oncable?: ((between: readonly [number, number], isCut: boolean) => void) | undefined;
+  /** Selects the machines that have a cable to every other machine. The default is coordinators. */
+  isHub?: (place: Place) => boolean;
+  nameOf?: (node: number) => string;
 }
-let { places, leader, severed, oncable }: Props = $props();
+let {
+  places,
+  leader,
+  severed,
+  oncable,
+  isHub = ({ tier }) => tier === 'coordinators',
+  nameOf = machineName,
+}: Props = $props();
 
 const isSevered = (from: number, to: number): boolean =>
   severed.some((link) => link[0] === from && link[1] === to);
@@ -19,9 +29,9 @@ const isSevered = (from: number, to: number): boolean =>
 const cables = $derived(
   [...places].flatMap(([a, from]) =>
     [...places].flatMap(([b, to]) => {
-      if (from.tier !== 'coordinators' || (to.tier === 'coordinators' && b <= a)) return [];
+      if (!isHub(from) || (isHub(to) && b <= a)) return [];
       const [isOutCut, isInCut] = [isSevered(a, b), isSevered(b, a)];
-      const direction = (isOutCut ? [a, b] : [b, a]).map(machineName).join(' to ');
+      const direction = (isOutCut ? [a, b] : [b, a]).map(nameOf).join(' to ');
       const curve = curveOf(from, to);
       const cable = {
         between: [a, b] as const,
@@ -44,7 +54,7 @@ const cables = $derived(
       {#if oncable && (isBusy || isCut)}
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the machine menu has the same actions) -->
         <path class="grip" d={path} data-cable={between.join('-')} onclick={() => oncable(between, !isCut)}>
-          <title>{isCut ? 'Reconnect' : 'Cut'} the cable from {between.map(machineName).join(' to ')}</title>
+          <title>{isCut ? 'Reconnect' : 'Cut'} the cable from {between.map(nameOf).join(' to ')}</title>
         </path>
       {/if}
     </g>

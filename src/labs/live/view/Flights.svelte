@@ -1,18 +1,17 @@
-<script lang="ts">
+<script lang="ts" generics="Message extends Transit">
 // The messages in flight on the cluster map. A transfer is a coin, which turns solid once it has
 // committed. Only transforms change from one frame to the next.
 import type { TransactionName } from '../../../figures/shared/database/state.ts';
-import type { MessageView } from '../../../projections/cluster-network.ts';
-import type { Cargo } from './cargo.ts';
+import type { Cargo, Transit } from './cargo.ts';
 import { curveOf, type Places, type Point, pointOn, ROWS, transformOf } from './layout.ts';
 import { assignSprites, type Sprite, SpriteMover } from './sprites.ts';
 
 interface Props {
-  messages: readonly MessageView[];
+  messages: readonly Message[];
   places: Places;
   nowTicks: number;
   /** Returns undefined for a message that is not drawn. */
-  cargoOf: (message: MessageView) => Cargo | undefined;
+  cargoOf: (message: Message) => Cargo | undefined;
   /** Draws each message at the middle of its cable, for reduced motion. */
   isStill: boolean;
   /** Keeps the elements of delivered messages for reuse, which makes playback cheaper. */
@@ -29,12 +28,12 @@ const QUEUE_STEP = 0.04;
 const PARKED = 'translate(-100vw, 0px) translate(-50%, -50%)';
 
 /** A message that is sent into a cut cable travels as far as the cut. */
-const isBlocked = ({ reason, sentAtTicks, endedAtTicks }: MessageView): boolean =>
+const isBlocked = ({ reason, sentAtTicks, endedAtTicks }: Message): boolean =>
   reason === 'severed' && endedAtTicks === sentAtTicks;
 
 const flights = $derived.by(() => {
   const lastSentTicks = messages.at(-1)?.sentAtTicks ?? 0;
-  const isShown = (message: MessageView): boolean =>
+  const isShown = (message: Message): boolean =>
     message.fate === 'flying' || (isBlocked(message) && lastSentTicks < message.arrivesAtTicks);
   const queued = new Map<number, number>();
   return messages.filter(isShown).flatMap((message) => {
@@ -78,7 +77,7 @@ function transformAt(point: Point): string {
   return `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px) translate(-50%, -50%)`;
 }
 
-function progressOf(message: MessageView): number {
+function progressOf(message: Message): number {
   if (isStill) return 0.5;
   const { sentAtTicks, arrivesAtTicks } = message;
   const fraction = (nowTicks - sentAtTicks) / Math.max(arrivesAtTicks - sentAtTicks, 1);

@@ -1,15 +1,13 @@
 <script lang="ts">
 // Throughput and latency over the last few simulated seconds, with the reader's actions marked.
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
-import type { TimedAction } from '../run/live-run.ts';
 import type { Sample } from '../run/meter.ts';
-import { axisMax, positionOf, throughputOf } from './chart.ts';
-import { actionName } from './faults.ts';
+import { axisMax, type Mark, positionOf, throughputOf } from './chart.ts';
 
 interface Props {
   samples: readonly Sample[];
   sampleTicks: number;
-  actions: readonly TimedAction[];
+  actions: readonly Mark[];
   /** The index of the displayed sample. */
   index: number;
 }
@@ -43,7 +41,7 @@ const rate = $derived(
 const latencyMs = $derived(latencies.slice(0, index + 1).findLast((ms) => ms > 0));
 
 const marks = $derived.by(() => {
-  const all = actions.map(({ atTicks, action }) => ({ x: xOf(atTicks), name: actionName(action) }));
+  const all = actions.map(({ atTicks, name }) => ({ x: xOf(atTicks), name }));
   // A label ends at its mark. Newer labels take precedence.
   let freeX = Number.POSITIVE_INFINITY;
   return all

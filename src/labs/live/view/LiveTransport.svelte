@@ -2,17 +2,33 @@
 // The playback controls of the live cluster. They look like those of a figure, but the scrubber
 // covers a moving window of time instead of a fixed list of events.
 import Icon from '../../../identity/Icon.svelte';
-import type { LivePlayer } from '../run/live-player.svelte.ts';
-import { actionName } from './faults.ts';
+import type { Mark } from './chart.ts';
+
+interface Playback {
+  readonly playing: boolean;
+  readonly speed: number;
+  readonly frame: { readonly atTicks: number };
+  readonly timeline: { readonly frames: readonly { readonly atTicks: number }[] };
+  play(): void;
+  pause(): void;
+  changeSpeed(): void;
+  /** Shows a frame of the timeline. */
+  scrub(index: number): void;
+  /** Moves the run to the displayed frame. */
+  settle(): unknown;
+}
 
 interface Props {
-  player: LivePlayer;
+  player: Playback;
+  /** The time between two frames of the timeline. */
+  sampleTicks: number;
+  actions: readonly Mark[];
   /** The index of the displayed frame in the player's timeline. */
   index: number;
   onreset: () => void;
-  onshare: () => void;
+  onshare?: () => void;
 }
-let { player, index, onreset, onshare }: Props = $props();
+let { player, sampleTicks, actions, index, onreset, onshare }: Props = $props();
 
 /** Waiting lets repeated arrow keys share one replay. */
 const SETTLE_MS = 250;
@@ -25,13 +41,10 @@ const shownTicks = $derived(player.playing ? (frames[index]?.atTicks ?? 0) : pla
 const seconds = $derived((shownTicks / SECOND_TICKS).toFixed(2));
 const marks = $derived.by(() => {
   const fromTicks = frames[0]?.atTicks ?? 0;
-  const spanTicks = last * player.run.setup.sampleTicks;
-  return player.run.history.actions
+  const spanTicks = last * sampleTicks;
+  return actions
     .filter(({ atTicks }) => atTicks >= fromTicks)
-    .map(({ atTicks, action }) => ({
-      at: Math.min((atTicks - fromTicks) / spanTicks, 1),
-      name: actionName(action),
-    }));
+    .map(({ atTicks, name }) => ({ at: Math.min((atTicks - fromTicks) / spanTicks, 1), name }));
 });
 
 let settleTimer: ReturnType<typeof setTimeout> | undefined;
@@ -88,9 +101,11 @@ function rewind(): void {
   <span class="transport-count" style:--digits="6ch"><b>{seconds}</b> s</span>
   <div class="transport-tools">
     <button class="transport-button" type="button" onclick={onreset}><Icon name="restart" size={20} />Start over</button>
-    <button class="transport-button" type="button" aria-label="Share a link to this moment" onclick={onshare}
-      ><Icon name="share" size={20} />Share</button
-    >
+    {#if onshare}
+      <button class="transport-button" type="button" aria-label="Share a link to this moment" onclick={onshare}
+        ><Icon name="share" size={20} />Share</button
+      >
+    {/if}
   </div>
 </div>
 

@@ -6,6 +6,7 @@ import { machineName } from './names.ts';
 
 interface Props {
   node: number;
+  name?: string;
   /** Shown after the name. */
   label?: string | undefined;
   /** A fault, shown as a tag on the top edge. */
@@ -21,6 +22,7 @@ interface Props {
 }
 let {
   node,
+  name = machineName(node),
   label,
   warning,
   isDown = false,
@@ -47,7 +49,7 @@ let {
     <svg class="crown" viewBox="0 0 24 14" aria-hidden="true"><path d="M2 14L0 2l7 5 5-7 5 7 7-5-2 12z" /></svg>
   {/if}
   <div class="panel">
-    <b>{machineName(node)}</b>
+    <b>{name}</b>
     {#if label}<span>{label}</span>{/if}
     <i class="vents"></i>
     <i class="light"></i>

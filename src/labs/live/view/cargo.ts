@@ -14,6 +14,12 @@ export interface Cargo {
   readonly transaction?: TransactionName | undefined;
 }
 
+/** The fields of a message that determine where it is drawn. */
+export type Transit = Pick<
+  MessageView,
+  'from' | 'to' | 'sentAtTicks' | 'arrivesAtTicks' | 'endedAtTicks' | 'fate' | 'reason'
+>;
+
 /** The amount of an attempt's transfer. */
 interface Amount extends TransactionName {
   readonly amount: number;

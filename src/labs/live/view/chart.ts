@@ -3,6 +3,12 @@
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import type { Sample } from '../run/meter.ts';
 
+/** An action of the reader, as the chart and the scrubber mark it. */
+export interface Mark {
+  readonly atTicks: number;
+  readonly name: string;
+}
+
 const SECOND_TICKS = 1_000 * TICKS_PER_MS;
 /** Samples that never exceed this many commits are coarse, and need more smoothing. */
 const COMMITS_MIN = 4;
