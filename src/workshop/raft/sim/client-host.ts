@@ -9,7 +9,8 @@ import { Host, type Surroundings } from './host.ts';
 export class ClientHost extends Host {
   /** The call in progress. */
   call: Call | undefined;
-  #seq = 0;
+  /** The sequence number of the latest call. */
+  seq = 0;
   #client: Client | undefined;
 
   constructor(cluster: Surroundings, id: number) {
@@ -23,13 +24,13 @@ export class ClientHost extends Host {
 
   begin(call: Call): void {
     this.call = call;
-    this.#seq++;
+    this.seq++;
     this.emit({ type: 'call', call });
     if (this.cluster.options.usesReaderClient)
       this.run(() => this.#clientWith('onCall').onCall({ ...call }));
   }
 
-  request(to: number, seq = this.#seq, call = this.call): void {
+  request(to: number, seq = this.seq, call = this.call): void {
     this.cluster.send(this.id, to, 'request', JSON.stringify({ client: this.id, seq, call }));
   }
 
@@ -38,7 +39,7 @@ export class ClientHost extends Host {
     const { seq, result } = JSON.parse(json) as { seq: number; result: Result };
     if (this.cluster.options.usesReaderClient)
       this.run(() => this.#clientWith('onResponse').onResponse(seq, result));
-    else if (this.call && seq === this.#seq) this.#finish(result);
+    else if (this.call && seq === this.seq) this.#finish(result);
   }
 
   protected onTimer(name: string): void {

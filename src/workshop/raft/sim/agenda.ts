@@ -1,0 +1,28 @@
+// A queue of tasks in order of virtual time. Tasks with equal times keep their insertion order.
+
+interface Task {
+  readonly atMs: number;
+  readonly act: () => void;
+}
+
+export class Agenda {
+  /** Latest first, so that the next task is popped. A run has few pending tasks. */
+  readonly #tasks: Task[] = [];
+
+  /** The time of the next task, or Infinity if there is none. */
+  get nextMs(): number {
+    return this.#tasks[this.#tasks.length - 1]?.atMs ?? Number.POSITIVE_INFINITY;
+  }
+
+  add(atMs: number, act: () => void): void {
+    const tasks = this.#tasks;
+    let place = tasks.length;
+    for (; place > 0 && (tasks[place - 1] as Task).atMs <= atMs; place--)
+      tasks[place] = tasks[place - 1] as Task;
+    tasks[place] = { atMs, act };
+  }
+
+  runNext(): void {
+    this.#tasks.pop()?.act();
+  }
+}
