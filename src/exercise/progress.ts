@@ -9,6 +9,7 @@
 // 2. Data with a later version number is left untouched.
 // 3. Progress files never carry code: drafts stay in the browser where they were typed.
 
+import { raftSteps } from '../workshop/raft/steps.ts';
 import { workshopSteps } from '../workshop/steps.ts';
 
 /** The stored record for one exercise or prediction. */
@@ -41,7 +42,7 @@ const COUNT_MAX = 1_000_000;
 const ANSWER_CHARACTERS_MAX = 60;
 export const DRAFT_CHARACTERS_MAX = 100_000;
 
-const ID = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}$/;
+const ID = /^(?:workshop\/raft|[a-z0-9-]{1,60})\/[a-z0-9-]{1,60}$/;
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
 
 /** Reports whether `id` is a valid exercise ID. */
@@ -52,6 +53,12 @@ export function isExerciseId(id: string): boolean {
 /** Pages whose exercise IDs use a shorter name than the page. IDs never change. */
 const PAGES: Readonly<Record<string, string>> = { bloom: 'bloom-and-compression' };
 
+/** The steps of each workshop, keyed by the workshop's path. */
+const WORKSHOPS = new Map([
+  ['workshop', workshopSteps],
+  ['workshop/raft', raftSteps],
+]);
+
 /** Exercises that have moved away from the page named in their ID. */
 const MOVED: Readonly<Record<string, string>> = {
   'files-sync-crash/lose-unsynced': 'acknowledged-writes',
@@ -61,14 +68,14 @@ const MOVED: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the last URL segment of an exercise's page. Workshop steps have two segments, as in
+ * Returns the last URL segment of an exercise's page. Workshop steps have their full path, as in
  * `workshop/recovery`, because some share a name with a page of the book.
  */
 export function pageOf(id: string): string {
   const moved = MOVED[id];
   if (moved !== undefined) return moved;
-  const name = id.slice(0, id.indexOf('/'));
-  const step = workshopSteps.find(({ number }) => id === `workshop/step-${number}`);
+  const name = id.slice(0, id.lastIndexOf('/'));
+  const step = WORKSHOPS.get(name)?.find(({ number }) => id === `${name}/step-${number}`);
   if (step) return `${name}/${step.slug}`;
   return PAGES[name] ?? name;
 }

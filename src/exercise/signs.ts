@@ -34,7 +34,9 @@ async function show(): Promise<void> {
   const counts = await solvedByPage();
   for (const link of document.querySelectorAll<HTMLAnchorElement>('.contents a[href]')) {
     link.querySelector('.solved-sign')?.remove();
-    const count = counts.get(/((?:workshop\/)?[^/]+)\/?$/.exec(link.pathname)?.[1] ?? '');
+    const count = counts.get(
+      /((?:workshop\/(?:raft\/)?)?[^/]+)\/?$/.exec(link.pathname)?.[1] ?? '',
+    );
     if (count) link.append(sign(count));
   }
 }

@@ -4,6 +4,7 @@
 import Lazy from '../player/Lazy.svelte';
 import type { CaseResult } from './harness.ts';
 import LineButton from './LineButton.svelte';
+import type { ReplayLoader } from './replay-loader.ts';
 
 interface Props {
   results: readonly CaseResult[];
@@ -11,15 +12,17 @@ interface Props {
   last: readonly CaseResult[];
   /** The code that was run. */
   code: string;
+  replayFigure?: ReplayLoader | undefined;
   /** Selects a line of the reader's code. */
   onselect: (line: number) => void;
   /** Called with the current line while the reader steps through a recorded run. */
   online: (line: number | undefined) => void;
 }
-let { results, last, code, onselect, online }: Props = $props();
+let { results, last, code, replayFigure, onselect, online }: Props = $props();
 
-/** The case whose recorded run is open. */
-let opened: CaseResult | undefined = $state.raw();
+const firstReplay = $derived(results.find(({ replay }) => replay !== undefined));
+/** The case whose figure is open. The first replay opens by itself. */
+let opened = $derived(firstReplay);
 
 const titles = $derived(new Set(results.map(({ title }) => title)));
 const waiting = $derived(last.filter(({ title }) => !titles.has(title)));
@@ -36,7 +39,7 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
       {#if result.say}
         <p>{result.say} <LineButton line={result.line} {onselect} /></p>
       {/if}
-      {#if result.run}
+      {#if result.run || result.replay}
         {@const isOpened = result === opened}
         <button
           class="action"
@@ -51,6 +54,8 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
       <div class="run">
         <Lazy load={() => import('./run/RunFigure.svelte')} props={{ run: result.run, code, online }} />
       </div>
+    {:else if result === opened && replayFigure}
+      <div class="run"><Lazy load={replayFigure} props={{ replay: result.replay, code, online }} /></div>
     {/if}
   </li>
 {/snippet}

@@ -12,6 +12,7 @@ import type { CaseResult, CodeReport } from './harness.ts';
 import type { KnownName } from './known-names.ts';
 import LineButton from './LineButton.svelte';
 import RunButton, { SAME_PRESS_MS } from './RunButton.svelte';
+import type { ReplayLoader } from './replay-loader.ts';
 import { runCode } from './run-code.ts';
 import Solution from './Solution.svelte';
 
@@ -38,6 +39,8 @@ interface Props {
   limitMs?: number;
   /** The API available to the code, for completions and inline documentation. */
   names?: readonly KnownName[];
+  /** Loads the figure that shows a failure's `replay`. */
+  replayFigure?: ReplayLoader;
   /** Called after each run with the report and the code that was run. */
   onreport?: (report: CodeReport, code: string) => void;
   /** Called with the old code when it is replaced. */
@@ -56,6 +59,7 @@ let {
   worker,
   limitMs,
   names,
+  replayFigure,
   onreport,
   onreplace,
   tools,
@@ -194,7 +198,7 @@ function keepDraft(): void {
     {#if report?.message && report.kind === 'broken'}
       <p class="broken">{report.message} <LineButton line={report.line} {onselect} /></p>
     {/if}
-    <Cases results={cases} last={lastCases} code={ran} {onselect} online={(at) => (line = at)} />
+    <Cases results={cases} last={lastCases} code={ran} {replayFigure} {onselect} online={(at) => (line = at)} />
   {/snippet}
 </Exercise>
 

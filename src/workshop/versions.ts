@@ -25,13 +25,21 @@ interface Schema extends DBSchema {
   versions: { key: number; value: Version; indexes: { step: number } };
 }
 
-const DATABASE = 'ferrisdb-workshop';
+export type WorkshopName = 'storage' | 'raft';
+
+/** Each workshop has its own database. The names must never change. */
+const DATABASES = { storage: 'ferrisdb-workshop', raft: 'ferrisdb-raft-workshop' } as const;
 
 export class Versions {
+  readonly #name: string;
   /** Versions that could not be stored. */
   #inMemory: readonly Version[] = [];
   #database: Promise<IDBPDatabase<Schema>> | undefined;
   #kept = true;
+
+  constructor(workshop: WorkshopName = 'storage') {
+    this.#name = DATABASES[workshop];
+  }
 
   /** False once a version could not be stored, and so will be lost when the page closes. */
   get kept(): boolean {
@@ -77,7 +85,7 @@ export class Versions {
     const forget = () => {
       this.#database = undefined;
     };
-    return openDB<Schema>(DATABASE, 1, {
+    return openDB<Schema>(this.#name, 1, {
       upgrade(database) {
         const store = database.createObjectStore('versions', { autoIncrement: true });
         store.createIndex('step', 'step');

@@ -1,0 +1,37 @@
+// The configuration that distinguishes one workshop's steps from the other's. Step.svelte and
+// raft/RaftStep.svelte each define one, so that a page loads only its own workshop's solutions.
+
+import type { Snippet } from 'svelte';
+import type { Caption } from '../player/caption.ts';
+import type { KnownName } from '../runner/known-names.ts';
+import type { ReplayLoader } from '../runner/replay-loader.ts';
+import type { WorkshopStep } from './steps.ts';
+import type { WorkshopName } from './versions.ts';
+
+export interface Workshop {
+  readonly name: WorkshopName;
+  /** A step's exercise ID is this prefix followed by the step number. It must never change. */
+  readonly idPrefix: string;
+  /** The subject of each step's title, such as "Your store". */
+  readonly subject: string;
+  readonly steps: readonly WorkshopStep[];
+  /** Returns a step's solution. Step 0 is the starter code. */
+  readonly solutionOf: (step: number) => string;
+  /** Creates the worker that judges a step. */
+  readonly worker: (step: number) => Worker;
+  /** The time limit for judging a step. */
+  readonly limitMs: number;
+  /** The API available to the reader's code. */
+  readonly names: readonly KnownName[];
+  /** Loads the figure that shows a failure's `replay`. */
+  readonly replayFigure?: ReplayLoader;
+}
+
+/** The props that a page passes to a step. */
+export interface StepProps {
+  /** The 1-based step number. */
+  number: number;
+  hints?: readonly (Caption | string)[];
+  /** The task description. */
+  children?: Snippet | undefined;
+}
