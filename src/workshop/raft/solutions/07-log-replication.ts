@@ -1,0 +1,237 @@
+// A key-value store replicated with Raft. The servers elect a leader, at most one in each term.
+// The leader puts requests in order in a log, and every server applies the committed entries.
+
+import type { Call, Node, Request, Result, Server } from './api.ts';
+
+const HEARTBEAT_MS = 50;
+/** Several heartbeats long, so that one lost heartbeat doesn't cause an election. */
+const ELECTION_MS_MIN = 200;
+const ELECTION_MS_MAX = 400;
+
+interface Entry {
+  term: number;
+  request: Request;
+}
+
+interface RequestVote {
+  type: 'RequestVote';
+  term: number;
+}
+
+interface RequestVoteResponse {
+  type: 'RequestVoteResponse';
+  term: number;
+  granted: boolean;
+}
+
+interface AppendEntries {
+  type: 'AppendEntries';
+  term: number;
+  /** The index of the entry just before `entries`. */
+  prevLogIndex: number;
+  entries: Entry[];
+  leaderCommit: number;
+}
+
+interface AppendEntriesResponse {
+  type: 'AppendEntriesResponse';
+  term: number;
+  /** The sender has every entry up to this index. */
+  index: number;
+}
+
+type Message = RequestVote | RequestVoteResponse | AppendEntries | AppendEntriesResponse;
+
+export function start(node: Node<Message>): Server<Message> {
+  return new KeyValueServer(node);
+}
+
+class KeyValueServer implements Server<Message> {
+  node: Node<Message>;
+  store = new Store();
+  role: 'follower' | 'candidate' | 'leader' = 'follower';
+  currentTerm = 0;
+  votedFor: number | null = null;
+  /** Indexes start at 1, so the entry with index i is log[i - 1]. */
+  log: Entry[] = [];
+  /** The entries up to this index have been applied to the store. */
+  commitIndex = 0;
+  /** A set, because the network can deliver a vote twice. */
+  votes = new Set<number>();
+  /** For each follower, the last index that it has acknowledged in this term. */
+  matchIndex = new Map<number, number>();
+
+  constructor(node: Node<Message>) {
+    this.node = node;
+    this.resetElectionTimer();
+  }
+
+  onRequest(request: Request): void {
+    if (this.role !== 'leader') this.node.refuse(request);
+    else this.append({ term: this.currentTerm, request });
+  }
+
+  onMessage(from: number, message: Message): void {
+    // A message from an earlier term is obsolete, whether it is a request or a response.
+    if (message.term < this.currentTerm) return;
+    if (message.term > this.currentTerm) this.enterTerm(message.term);
+
+    if (message.type === 'RequestVote') this.onRequestVote(from);
+    else if (message.type === 'RequestVoteResponse') this.onRequestVoteResponse(from, message);
+    else if (message.type === 'AppendEntries') this.onAppendEntries(from, message);
+    else this.onAppendEntriesResponse(from, message);
+  }
+
+  onTimer(name: string): void {
+    if (name === 'election') this.startElection();
+    else this.broadcast();
+  }
+
+  majority(): number {
+    return Math.floor((this.node.peers.length + 1) / 2) + 1;
+  }
+
+  /** Returns the highest value that a majority has reached, counting this server's own. */
+  reachedByMajority(own: number, others: Map<number, number>): number {
+    const values = [own, ...this.node.peers.map((peer) => others.get(peer) ?? 0)];
+    return values.sort((a, b) => b - a)[this.majority() - 1] ?? 0;
+  }
+
+  // Leader election
+
+  /** The timeout is random so that two servers rarely become candidates at the same time. */
+  resetElectionTimer(): void {
+    this.node.timer('election', this.node.random(ELECTION_MS_MIN, ELECTION_MS_MAX));
+  }
+
+  /** Becomes a follower in a later term, in which this server has not voted yet. */
+  enterTerm(term: number): void {
+    if (this.role === 'leader') {
+      this.node.cancel('heartbeat');
+      this.resetElectionTimer();
+    }
+    this.role = 'follower';
+    this.currentTerm = term;
+    this.votedFor = null;
+  }
+
+  startElection(): void {
+    this.role = 'candidate';
+    this.currentTerm++;
+    this.votedFor = this.node.id;
+    this.votes = new Set([this.node.id]);
+    this.resetElectionTimer();
+    for (const peer of this.node.peers) {
+      this.node.send(peer, { type: 'RequestVote', term: this.currentTerm });
+    }
+  }
+
+  onRequestVote(from: number): void {
+    const canVote = this.votedFor === null || this.votedFor === from;
+    const granted = canVote;
+    if (granted) {
+      this.votedFor = from;
+      this.resetElectionTimer();
+    }
+    this.node.send(from, { type: 'RequestVoteResponse', term: this.currentTerm, granted });
+  }
+
+  onRequestVoteResponse(from: number, message: RequestVoteResponse): void {
+    if (this.role !== 'candidate' || !message.granted) return;
+    this.votes.add(from);
+    if (this.votes.size >= this.majority()) this.becomeLeader();
+  }
+
+  becomeLeader(): void {
+    this.role = 'leader';
+    this.node.leads(this.currentTerm);
+    this.node.cancel('election');
+    this.matchIndex.clear();
+    this.broadcast();
+  }
+
+  // Log replication
+
+  append(entry: Entry): void {
+    this.log.push(entry);
+    this.broadcast();
+  }
+
+  /** Also runs on a timer, which resends lost entries and keeps followers from timing out. */
+  broadcast(): void {
+    for (const peer of this.node.peers) this.sendAppendEntries(peer);
+    this.node.timer('heartbeat', HEARTBEAT_MS);
+  }
+
+  sendAppendEntries(peer: number): void {
+    const prevLogIndex = this.matchIndex.get(peer) ?? 0;
+    this.node.send(peer, {
+      type: 'AppendEntries',
+      term: this.currentTerm,
+      prevLogIndex,
+      entries: this.log.slice(prevLogIndex),
+      leaderCommit: this.commitIndex,
+    });
+  }
+
+  onAppendEntries(from: number, message: AppendEntries): void {
+    // The sender has won this term's election, so a candidate gives up.
+    this.role = 'follower';
+    this.resetElectionTimer();
+
+    const { prevLogIndex, entries, leaderCommit } = message;
+    // A duplicate or late message repeats entries that the log already has.
+    this.log.push(...entries.slice(this.log.length - prevLogIndex));
+    const index = prevLogIndex + entries.length;
+    this.commitUpTo(Math.min(leaderCommit, index));
+    this.node.send(from, { type: 'AppendEntriesResponse', term: this.currentTerm, index });
+  }
+
+  onAppendEntriesResponse(from: number, message: AppendEntriesResponse): void {
+    if (this.role !== 'leader') return;
+    // Responses can arrive out of order, so matchIndex must never decrease.
+    if (message.index <= (this.matchIndex.get(from) ?? 0)) return;
+    this.matchIndex.set(from, message.index);
+    this.advanceCommitIndex();
+  }
+
+  advanceCommitIndex(): void {
+    const index = this.reachedByMajority(this.log.length, this.matchIndex);
+    this.commitUpTo(index);
+  }
+
+  commitUpTo(index: number): void {
+    for (const { request } of this.log.slice(this.commitIndex, index)) {
+      this.commitIndex++;
+      this.node.applied(this.commitIndex, request);
+      const result = this.store.apply(request);
+      if (this.role === 'leader') this.node.reply(request, result);
+    }
+  }
+}
+
+/** The state machine: the same calls in the same order always produce the same results. */
+class Store {
+  values = new Map<string, string>();
+  /** Each client's latest call. A client makes one call at a time, so one result is enough. */
+  sessions = new Map<number, { seq: number; result: Result }>();
+
+  /** Executes a request unless it is a duplicate. */
+  apply({ client, seq, call }: Request): Result {
+    const latest = this.sessions.get(client);
+    if (latest && seq === latest.seq) return latest.result;
+    // The client has finished this call already, so it will ignore the response.
+    if (latest && seq < latest.seq) return undefined;
+    const result = this.execute(call);
+    this.sessions.set(client, { seq, result });
+    return result;
+  }
+
+  execute(call: Call): Result {
+    const current = this.values.get(call.key) ?? null;
+    if (call.kind === 'get') return current;
+    if (call.kind === 'compareAndSet' && current !== call.expected) return false;
+    this.values.set(call.key, call.value);
+    return call.kind === 'compareAndSet' ? true : undefined;
+  }
+}
