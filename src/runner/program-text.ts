@@ -14,19 +14,21 @@
 //    undefined if the reader does not declare it.
 // 5. Parameters also shadow the timers, clocks, randomness and console (globals.ts).
 
-import { type AnyNode, Fault, withoutTypes } from './without-types.ts';
+import {
+  type AnyNode,
+  type Edit,
+  edited,
+  Fault,
+  insertion,
+  isNode,
+  lineAt,
+} from './syntax-tree.ts';
+import { withoutTypes } from './without-types.ts';
 
 export type ProgramText =
   | { readonly text: string }
   /** The reason that the code cannot run, and the offending line. */
   | { readonly message: string; readonly line: number };
-
-/** A replacement for a range of the code. */
-interface Edit {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
-}
 
 /** @param functionName the function that the harness requires; falls back to the default export */
 export function programText(code: string, functionName: string): ProgramText {
@@ -73,25 +75,16 @@ class Writer {
   /** @param code the source with its types blanked out and all offsets preserved */
   write(code: string): string {
     const parameters = `ferrisRound, ${GLOBALS}, ${this.#functionName}`;
-    let text = `export default (${parameters}) => (${GLOBAL_OBJECT}) => (() => {let ferrisDefault;`;
-    let at = 0;
-    for (const edit of this.#edits.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
-      text += code.slice(at, edit.start) + edit.text;
-      at = edit.end;
-    }
+    const head = `export default (${parameters}) => (${GLOBAL_OBJECT}) => (() => {`;
+    const body = `let ferrisDefault;${edited(code, this.#edits)}`;
     const lookup = [...this.#locals]
       .map(([name, local]) => `ferrisName === ${JSON.stringify(name)} ? ${local} : `)
       .join('');
-    return `${text}${code.slice(at)}\nreturn (ferrisName) => ${lookup}undefined;})();`;
+    return `${head}${body}\nreturn (ferrisName) => ${lookup}undefined;})();`;
   }
 
   #declare(statements: readonly AnyNode[]): void {
-    for (const statement of statements) {
-      const { type, declare, ...fields } = (statement['declaration'] ?? statement) as AnyNode;
-      if (declare || !/^(?:Function|Class|Variable)Declaration$/.test(type)) continue;
-      for (const { id } of (fields['declarations'] ?? [fields]) as readonly Declarator[])
-        if (id?.name) this.#locals.set(id.name, id.name);
-    }
+    for (const name of declaredNames(statements)) this.#locals.set(name, name);
   }
 
   /** Handles an import with only inline type specifiers: `import { type Files } from ...`. */
@@ -120,25 +113,38 @@ class Writer {
 
   #countRounds({ start, ...fields }: AnyNode): void {
     const body = fields['body'] as AnyNode;
-    const round = `ferrisRound(${this.#code.slice(0, start).split('\n').length});`;
+    const round = `ferrisRound(${lineAt(this.#code, start)});`;
     const isBlock = body.type === 'BlockStatement';
     this.#insert(isBlock ? body.start + 1 : body.start, isBlock ? round : `{${round}`);
     if (!isBlock) this.#insert(body.end, '}');
   }
 
   #insert(at: number, text: string): void {
-    this.#edits.push({ start: at, end: at, text });
+    this.#edits.push(insertion(at, text));
   }
 
   #replace(start: number, end: number, text: string): void {
-    const lines = this.#code.slice(start, end).replace(/[^\n]/g, '');
-    this.#edits.push({ start, end, text: text + lines });
+    this.#edits.push({ start, end, text });
   }
 }
 
-/** A destructuring pattern has no name. */
-interface Declarator {
-  readonly id?: { readonly name?: string } | null;
+/** Returns the names of the values that a list of statements declares. */
+export function declaredNames(statements: readonly AnyNode[]): string[] {
+  return statements.flatMap((statement) => {
+    const node = (statement['declaration'] ?? statement) as AnyNode;
+    const isValue = /^(?:Function|Class|Variable|TSEnum)Declaration$/.test(node.type);
+    if (!isValue || node['declare']) return [];
+    const declarators = (node['declarations'] ?? [node]) as readonly AnyNode[];
+    return declarators.flatMap(({ id }) => boundNames(id));
+  });
+}
+
+/** Returns the names in an identifier or a destructuring pattern. */
+function boundNames(pattern: unknown): string[] {
+  if (!isNode(pattern)) return [];
+  const { type, name, elements, properties, value, left, argument } = pattern;
+  if (type === 'Identifier') return [name as string];
+  return [elements, properties, value, left, argument].flat().flatMap(boundNames);
 }
 
 /** `local as exported` in a list of exports. */

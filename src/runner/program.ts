@@ -87,6 +87,16 @@ export async function loadProgram(address: string, functionName: string): Promis
   return program;
 }
 
+/** Loads the module source that `programText` returned. */
+export async function loadInBrowser(text: string, functionName: string): Promise<Program> {
+  const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
+  try {
+    return await loadProgram(url, functionName);
+  } finally {
+    URL.revokeObjectURL(url);
+  }
+}
+
 /** Returns the innermost 1-based line of the reader's code in a thrown error's stack. */
 export function lineOf(thrown: unknown): number | undefined {
   if (thrown instanceof ProgramError) return thrown.line;

@@ -6,9 +6,9 @@
 // The page sends the reader's code as module source (program-text.ts), and only when the reader
 // presses Run.
 
-import type { CodeMessage, Harness, Program } from './harness.ts';
+import type { CodeMessage, Harness } from './harness.ts';
 import { judgeCode } from './judge-code.ts';
-import { keepDeepStacks, loadProgram } from './program.ts';
+import { keepDeepStacks, loadInBrowser } from './program.ts';
 
 interface Port {
   postMessage(message: CodeMessage): void;
@@ -21,15 +21,7 @@ export function serve(harness: Harness): void {
   const port = self as unknown as Port;
   const post = port.postMessage.bind(port);
   keepDeepStacks();
-  port.onmessage = ({ data }) => void judgeCode(harness, () => load(data, functionName), post);
+  port.onmessage = ({ data }) =>
+    void judgeCode(harness, () => loadInBrowser(data, functionName), post);
   post({ kind: 'ready', functionName });
-}
-
-async function load(text: string, functionName: string): Promise<Program> {
-  const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
-  try {
-    return await loadProgram(url, functionName);
-  } finally {
-    URL.revokeObjectURL(url);
-  }
 }

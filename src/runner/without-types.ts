@@ -5,14 +5,12 @@
 
 import { tsPlugin } from '@sveltejs/acorn-typescript';
 import { type Node, Parser } from 'acorn';
+import { type AnyNode, Fault, isNode } from './syntax-tree.ts';
 
 export type Read =
   | { readonly code: string }
   /** The code is invalid, or uses TypeScript syntax that cannot simply be erased. */
   | { readonly message: string; readonly line: number };
-
-/** An AST node with its type-specific fields. */
-export type AnyNode = Node & { readonly [field: string]: unknown };
 
 const TypeScriptParser = Parser.extend(tsPlugin());
 
@@ -186,21 +184,7 @@ function isTypeOnly({ type, ...fields }: AnyNode): boolean {
   return [declaration, value].some((child) => isNode(child) && TYPE_STATEMENTS.has(child.type));
 }
 
-function isNode(value: unknown): value is AnyNode {
-  return typeof value === 'object' && value !== null && 'type' in value && 'start' in value;
-}
-
 /** Replaces everything except line breaks with spaces. */
 function blank(text: string): string {
   return text.replace(/[^\r\n]/g, ' ');
-}
-
-/** Valid code that cannot run here. `withoutTypes` returns the message and line. */
-export class Fault extends SyntaxError {
-  readonly pos: number;
-
-  constructor(pos: number, message: string) {
-    super(message);
-    this.pos = pos;
-  }
 }

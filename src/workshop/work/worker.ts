@@ -5,7 +5,7 @@
 
 import { type Files, MemoryFiles, memoryFiles, opfsFiles } from '../../../engine/index.ts';
 import { type Program, thrownText } from '../../runner/harness.ts';
-import { loadProgram } from '../../runner/program.ts';
+import { loadInBrowser } from '../../runner/program.ts';
 import { engine, type Measured, race, yours } from './race.ts';
 
 /** `text` is the reader's code as transformed by `programText`. */
@@ -29,8 +29,7 @@ const post = (update: WorkerMessage) =>
 
 self.onmessage = async ({ data }: MessageEvent<Job>) => {
   try {
-    const url = URL.createObjectURL(new Blob([data.text], { type: 'text/javascript' }));
-    const program = await loadProgram(url, 'open');
+    const program = await loadInBrowser(data.text, 'open');
     if (data.do === 'files') post({ kind: 'files', files: filesOf(program) });
     else await raceBoth(program, data.on);
     post({ kind: 'end' });

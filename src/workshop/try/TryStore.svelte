@@ -1,0 +1,297 @@
+<script lang="ts">
+// A console for the reader's store. It runs typed statements, and shows their results and the files.
+import { onMount, tick } from 'svelte';
+import { Connection } from './connection.ts';
+import { piecesOf, statusOf } from './file-text.ts';
+import type { Action, FileState, Line } from './protocol.ts';
+
+interface Props {
+  /** The code in the editor. */
+  code: string;
+  /** Selects a line in the editor. Without it, line numbers are plain text. */
+  online?: (line: number) => void;
+}
+let { code, online }: Props = $props();
+
+const LINES_MAX = 300;
+const FILES_MAX = 30;
+
+const connection = new Connection();
+const history: string[] = [];
+/** The history entry in the input field, or `history.length` for new input. */
+let recalled = 0;
+let queue = Promise.resolve();
+let transcript: HTMLElement;
+
+let input = $state('');
+let pendingCount = $state(0);
+let lines: readonly Line[] = $state.raw([]);
+let files: readonly FileState[] = $state.raw([]);
+
+onMount(() => () => connection.close());
+
+async function append(added: readonly Line[]): Promise<void> {
+  lines = [...lines, ...added].slice(-LINES_MAX);
+  await tick();
+  transcript?.scrollTo(0, transcript.scrollHeight);
+}
+
+/** Queues the action, so that a press during a slow call is not lost. */
+function send(action: Action): void {
+  const command = { ...action, code };
+  pendingCount++;
+  queue = queue.then(async () => {
+    if (action.do === 'evaluate') await append([{ kind: 'input', text: action.input }]);
+    const response = await connection.send(command);
+    files = response.files;
+    pendingCount--;
+    await append(response.lines);
+  });
+}
+
+function submit(event: Event): void {
+  event.preventDefault();
+  const typed = input.trim();
+  if (typed === '') return;
+  if (history.at(-1) !== typed) history.push(typed);
+  recalled = history.length;
+  input = '';
+  send({ do: 'evaluate', input: typed });
+}
+
+function onkeydown(event: KeyboardEvent): void {
+  if (event.isComposing || event.shiftKey) return;
+  if (event.key === 'Enter') submit(event);
+  const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  // In text that the reader has edited, the arrow keys move the cursor instead.
+  if (step === undefined || (input !== '' && input !== history[recalled])) return;
+  event.preventDefault();
+  recalled = Math.min(Math.max(recalled + step, 0), history.length);
+  input = history[recalled] ?? '';
+}
+</script>
+
+<div class="try not-content" role="group" aria-label="Try your store">
+  <p class="help">
+    Call <code>store</code> or <code>files</code> with any statement. Variables last until the store
+    is reopened.
+  </p>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div
+    class="transcript"
+    role="log"
+    aria-label="Calls and results"
+    tabindex={lines.length > 0 ? 0 : -1}
+    bind:this={transcript}
+  >
+    {#each lines as { kind, text, line }}
+      <p class={kind}>
+        <span class="text">{text}</span>
+        {#if line !== undefined && online}
+          <button type="button" onclick={() => online(line)}>line {line}</button>
+        {:else if line !== undefined}
+          (line {line})
+        {/if}
+      </p>
+    {/each}
+    {#if pendingCount > 0}<p class="note pending" aria-hidden="true">Running…</p>{/if}
+  </div>
+  <form onsubmit={submit}>
+    <textarea
+      bind:value={input}
+      {onkeydown}
+      rows={Math.min(input.split('\n').length, 8)}
+      aria-label="Statement"
+      placeholder={'store.put("ada", "5")'}
+      spellcheck="false"
+      autocapitalize="off"
+      autocomplete="off"
+      enterkeyhint="send"
+    ></textarea>
+    <button class="action" type="submit">Enter</button>
+  </form>
+  <div class="actions">
+    <button class="action" type="button" onclick={() => send({ do: 'reopen' })}>Reopen</button>
+    <button class="action" type="button" data-kind="fault" onclick={() => send({ do: 'cut' })}>
+      Cut the power
+    </button>
+    <button class="action" type="button" onclick={() => send({ do: 'erase' })}>Delete all files</button>
+  </div>
+  <div role="group" aria-label="Files">
+    {#each files.slice(0, FILES_MAX) as file (file.name)}
+      <details class:volatile={file.unsyncedBytes > 0 || !file.isNameDurable}>
+        <summary><span class="name">{file.name}</span> {statusOf(file)}</summary>
+        <p class="bytes">
+          {#each piecesOf(file.head) as { text, isHex }}<span class:hex={isHex}>{text}</span>{/each}
+          {#if file.sizeBytes > file.head.length}…{:else if file.sizeBytes === 0}(empty){/if}
+        </p>
+      </details>
+    {:else}
+      <p class="help">The disk has no files.</p>
+    {/each}
+    {#if files.length > FILES_MAX}<p class="help">… and {files.length - FILES_MAX} more.</p>{/if}
+  </div>
+</div>
+
+<style>
+  .try {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+    font-family: var(--font-ui);
+    font-size: var(--text-ui);
+    line-height: 1.4;
+  }
+
+  p {
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+
+  .help,
+  .note,
+  .log {
+    color: var(--ink-soft);
+  }
+
+  code,
+  .name,
+  .bytes,
+  .input,
+  .result,
+  .log {
+    font-family: var(--font-mono);
+  }
+
+  .transcript {
+    block-size: 11rem;
+    padding: var(--space-2) var(--space-3);
+    overflow-y: auto;
+    background: var(--ground);
+    border: 1px solid var(--line);
+  }
+
+  .text,
+  .bytes span {
+    white-space: pre-wrap;
+  }
+
+  .transcript p {
+    position: relative;
+    padding-inline-start: var(--space-4);
+  }
+
+  .transcript p::before {
+    position: absolute;
+    inset-inline-start: 0;
+    color: var(--ink-soft);
+  }
+
+  .input {
+    font-weight: 600;
+  }
+
+  .input:not(:first-child) {
+    margin-block-start: var(--space-1);
+  }
+
+  .input::before {
+    content: '›';
+  }
+
+  .result::before {
+    content: '=';
+  }
+
+  .error {
+    color: var(--wrong);
+  }
+
+  .error::before {
+    content: '×';
+  }
+
+  .transcript .note {
+    margin-block: var(--space-1);
+    padding-inline-start: 0;
+  }
+
+  .error button {
+    min-block-size: 1.5rem;
+    padding: 0 var(--space-1);
+    background: none;
+    border: 0;
+    font: inherit;
+    color: var(--accent);
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
+    cursor: pointer;
+  }
+
+  form,
+  .actions {
+    display: flex;
+    align-items: start;
+    gap: var(--space-2);
+  }
+
+  .actions {
+    flex-wrap: wrap;
+  }
+
+  textarea {
+    flex: 1;
+    min-inline-size: 0;
+    min-block-size: var(--target);
+    padding: var(--space-2) var(--space-3);
+    resize: none;
+    field-sizing: content;
+    background: var(--ground);
+    color: var(--ink);
+    border: 1px solid var(--line-strong);
+    font-family: var(--font-mono);
+    font-size: 1rem; /* iOS zooms into smaller fields */
+    line-height: 1.6;
+  }
+
+  textarea::placeholder {
+    color: var(--ink-soft);
+  }
+
+  details {
+    margin-block-start: var(--space-1);
+    padding-inline: var(--space-3);
+    background: var(--c-durable-wash);
+    border: 1px solid var(--c-durable);
+  }
+
+  details.volatile {
+    background: none;
+    border: 1px dashed var(--c-volatile);
+  }
+
+  summary {
+    align-content: center;
+    min-block-size: var(--target);
+    overflow-wrap: anywhere;
+    cursor: pointer;
+  }
+
+  .name {
+    margin-inline-end: var(--space-1);
+    font-weight: 600;
+  }
+
+  .bytes {
+    padding-block-end: var(--space-2);
+    line-height: 1.7;
+  }
+
+  .hex {
+    margin-inline: 2px;
+    padding-inline: 2px;
+    background: var(--ground);
+    color: var(--ink-soft);
+    outline: 1px solid var(--line);
+  }
+</style>
