@@ -1,0 +1,30 @@
+// Judges a program in Node.js, and stops at its first failing case.
+
+import type { Harness } from '../../../../../src/runner/harness.ts';
+import { programOf } from '../../../../../src/runner/program-in-node.ts';
+import type { Replay } from '../../../../../src/workshop/raft/judge/replay.ts';
+
+export interface FailedCase {
+  readonly title: string;
+  readonly say: string;
+  readonly replay: Replay | undefined;
+}
+
+export async function firstFailure(
+  { functionName, cases }: Harness,
+  code: string,
+): Promise<FailedCase | undefined> {
+  const program = await programOf(code, functionName);
+  if ('message' in program) throw new Error(`line ${program.line}: ${program.message}`);
+  for (const { title, run } of cases) {
+    const outcome = await run(program.restart(), program);
+    if (typeof outcome === 'string') return { title, say: outcome, replay: undefined };
+    if (outcome) return { title, say: outcome.say, replay: outcome.replay as Replay | undefined };
+  }
+  return undefined;
+}
+
+/** Returns the number of messages that a replay shows. */
+export function messageCountOf({ events }: Replay): number {
+  return new Set(events.flatMap((event) => ('message' in event ? [event.message.id] : []))).size;
+}
