@@ -32,7 +32,7 @@ const PAPERS = 'Papers.';
  */
 export function markTerms(base) {
   return ({ fileURL, source }) => {
-    const [, folder, name] = /^([\w-]+)\/([\w-]+)\.mdx?$/.exec(pathOf(fileURL)) ?? [];
+    const [, folder, name] = /^([\w-]+)\/([\w/-]+)\.mdx?$/.exec(pathOf(fileURL)) ?? [];
     const page = `${folder}/${name}`;
     if (folder === undefined || folder === 'contribute' || page === GLOSSARY) return undefined;
     const left = new Map(

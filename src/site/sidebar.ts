@@ -2,6 +2,7 @@
 // current page. The order here is also the order of the previous and next links.
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';
+import { raftSteps } from '../workshop/raft/steps.ts';
 import { workshopSteps } from '../workshop/steps.ts';
 import { parts } from './contents.ts';
 
@@ -20,11 +21,19 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
     })),
   },
   {
-    label: 'Workshop',
+    label: 'Storage workshop',
     items: [
       { slug: 'workshop', label: 'Build your own database' },
       ...workshopSteps.map(({ number, slug }) => numbered(number, `workshop/${slug}`)),
       'workshop/at-work',
+    ],
+  },
+  {
+    label: 'Raft workshop',
+    items: [
+      'workshop/raft',
+      ...raftSteps.map(({ number, slug }) => numbered(number, `workshop/raft/${slug}`)),
+      'workshop/raft/live',
     ],
   },
   {

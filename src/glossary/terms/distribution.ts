@@ -11,6 +11,7 @@ const LINEARIZABILITY = 'distribution/linearizability';
 const RANGES = 'distribution/ranges';
 const COMMIT = 'distribution/commit';
 const MOVING = 'distribution/moving';
+const PRIMARY_BACKUP = 'workshop/raft/primary-backup';
 
 export const distribution: readonly Term[] = [
   {
@@ -117,7 +118,7 @@ export const distribution: readonly Term[] = [
   },
   {
     word: 'replicated state machine',
-    also: ['state machine replication'],
+    also: ['state machine replication', 'state machine'],
     text: 'A design in which every server applies the same log entries in the same order and therefore reaches the same state. Applying an entry must be deterministic.',
     page: REPLICATION,
     see: { figure: 'replication', event: 'replica.apply' },
@@ -310,5 +311,32 @@ export const distribution: readonly Term[] = [
     text: 'One of several copies of the same data, each on a different server. By default, FerrisDB keeps three replicas of every range.',
     page: REPLICATION,
     markedIn: [],
+  },
+  {
+    word: 'primary-backup replication',
+    also: ['primary', 'backup', 'standby'],
+    text: 'A design in which one server, the primary, orders all writes and sends them to its backups. Unlike Raft, it needs an outside authority to decide when a backup takes over.',
+    page: PRIMARY_BACKUP,
+  },
+  {
+    word: 'failover',
+    text: 'Switching to a backup after the primary fails. It is safe only if the backup has every acknowledged write and the old primary can no longer accept new ones.',
+    page: PRIMARY_BACKUP,
+  },
+  {
+    word: 'commit index',
+    text: 'The index of the last log entry that a Raft server knows to be committed. The leader computes it from its followers’ acknowledgments, and every server applies entries up to it.',
+    page: 'workshop/raft/log-replication',
+  },
+  {
+    word: 'election restriction',
+    text: 'The Raft rule that a server votes only for a candidate whose log is at least as up to date as its own. It ensures that every new leader has all committed entries.',
+    page: 'workshop/raft/leader-changes',
+  },
+  {
+    word: 'safety and liveness',
+    also: ['safety', 'liveness'],
+    text: 'A safety property says that something bad never happens, and a liveness property says that something good eventually does. Raft is safe regardless of timing, but live only while a majority can communicate promptly.',
+    page: 'workshop/raft/elections',
   },
 ];

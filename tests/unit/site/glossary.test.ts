@@ -62,7 +62,7 @@ test('every term that the book introduces in bold is in the glossary', () => {
   );
   const isKnown = (name: string) => known.has(name) || known.has(name.replace(/s$/, ''));
   const missing = globSync(
-    `${PAGES}/{memory,durability,tree,transactions,distribution,operation,sql}/*.mdx`,
+    `${PAGES}/{memory,durability,tree,transactions,distribution,operation,sql,workshop/raft}/*.mdx`,
   )
     .flatMap((page) =>
       // A capital letter or a full stop: a button, a product, a sentence.
@@ -102,6 +102,12 @@ describe('glossary links on a page', () => {
   test('a term is not linked where the page explains it or introduces it in bold', async () => {
     expect(await marked('A memtable.', 'tree/memtable')).toEqual([]);
     expect(await marked('A memtable is a **memtable**.')).toEqual([]);
+  });
+
+  test('terms are linked on a page in a nested directory', async () => {
+    expect(await marked('A quorum.', 'workshop/raft/reads')).toEqual([
+      'quorum /base/reference/glossary/#quorum',
+    ]);
   });
 
   test('a word with two meanings links to the meaning for its part of the book', async () => {

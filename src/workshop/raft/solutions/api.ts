@@ -43,7 +43,7 @@ export interface Node<Message = unknown, Saved = unknown> extends Timers {
   applied(index: number, request?: Request): void;
 }
 
-/** What `start(node)` returns. It is called again, with fresh variables, after every crash. */
+/** The handlers returned by `start`, which runs again with fresh variables after every crash. */
 export interface Server<Message = unknown> {
   onRequest(request: Request): void;
   onMessage?(from: number, message: Message): void;
@@ -59,7 +59,7 @@ export interface ClientNode extends Timers {
   finish(result?: Result): void;
 }
 
-/** What `client(node)` returns. The application makes one call at a time. */
+/** The handlers returned by `client`. The application makes one call at a time. */
 export interface Client {
   onCall(call: Call): void;
   onResponse(seq: number, result: Result): void;
