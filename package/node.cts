@@ -1,14 +1,14 @@
 // The CommonJS entry point of `ferrisdb`. It loads the same module as `import` does, so that each
 // class exists only once. TypeScript requires the exports to be listed.
 
-import type * as door from './node.ts' with { 'resolution-mode': 'import' };
+import type * as entry from './node.ts' with { 'resolution-mode': 'import' };
 
 export type * from './node.ts' with { 'resolution-mode': 'import' };
-export type FerrisError = door.FerrisError;
-export type SimulatedCluster = door.SimulatedCluster;
-export type Subspace = door.Subspace;
+export type FerrisError = entry.FerrisError;
+export type SimulatedCluster = entry.SimulatedCluster;
+export type Subspace = entry.Subspace;
 
-const all: typeof door = require('./node.js');
+const all: typeof entry = require('./node.js');
 export const {
   connect,
   FerrisError,
