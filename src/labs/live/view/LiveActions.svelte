@@ -19,7 +19,7 @@ const isBroken = $derived(repairs(database, setup).length > 0);
 </script>
 
 <!-- An unavailable button is not `disabled`, because it would lose the focus when it is pressed. -->
-<div class="actions" role="group" aria-label="Actions">
+<div class="live-buttons" role="group" aria-label="Actions">
   <button class="action kill" type="button" aria-disabled={leader === undefined} onclick={() => leader && act(kill(leader))}
     >Kill the leader</button
   >
@@ -34,50 +34,3 @@ const isBroken = $derived(repairs(database, setup).length > 0);
     >
   {/if}
 </div>
-
-<style>
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) 6px;
-  }
-
-  .action {
-    flex: 1 0 auto;
-    justify-content: center;
-    padding-inline: 6px;
-  }
-
-  .kill {
-    background: var(--accent);
-    border-color: var(--accent);
-    color: var(--on-solid);
-  }
-
-  .kill:hover {
-    background: var(--ink);
-    border-color: var(--ink);
-  }
-
-  .action[aria-disabled='true'] {
-    background: none;
-    border-color: var(--line);
-    color: var(--ink-soft);
-    cursor: not-allowed;
-  }
-
-  @container figure (width < 21rem) {
-    .action {
-      padding-inline: 2px;
-      font-size: var(--text-label);
-    }
-  }
-
-  @container figure (width >= 48rem) {
-    .kill {
-      flex-basis: 100%;
-      min-height: 3.25rem;
-      font-size: 1.125rem;
-    }
-  }
-</style>
