@@ -24,13 +24,15 @@ interface Props {
   /** The task description, passed as the component's content. */
   children?: Snippet | undefined;
   /** The work area. It calls `judge` to submit, and `changed` when the submission is edited. */
-  arena: Snippet<[judge: (made: Made) => void, changed: () => void]>;
+  arena?: Snippet<[judge: (made: Made) => void, changed: () => void]>;
+  /** Replaces `arena` in an exercise that arranges the other parts around its work area itself. */
+  layout?: Snippet<[task: Snippet, verdict: Snippet, help: Snippet]>;
   /** Revealed one at a time. */
   hints?: readonly (Caption | string)[];
   /** Offered after the last hint. */
   solution?: Snippet | undefined;
 }
-let { id, label, title, check, children, arena, hints = [], solution }: Props = $props();
+let { id, label, title, check, children, arena, layout, hints = [], solution }: Props = $props();
 
 const uid = $props.id();
 const kept = $derived(progress.of(id));
@@ -77,19 +79,20 @@ function opened(event: Event, count: number): void {
 }
 </script>
 
-<section class="exercise" data-exercise={id} aria-labelledby="{uid}-title">
-  <p class="block-label">
-    {label}{#if kept.solved}<span class="solved">solved</span>{/if}
-  </p>
-  <h3 id="{uid}-title">{title}</h3>
+{#snippet task()}
   <div class="exercise-task">{@render children?.()}</div>
   <p class="without-scripts">
     Your answer is checked by running the engine in your browser, which requires JavaScript.
   </p>
-  <div class="exercise-arena not-content">{@render arena((made) => judge(made), () => wait())}</div>
+{/snippet}
+
+{#snippet status()}
   <p class="verdict" data-verdict={shown.verdict} role="status" bind:this={verdictElement}>
     <span><CaptionText caption={captionOf(shown.say)} /></span>
   </p>
+{/snippet}
+
+{#snippet help()}
   {#each hints.slice(0, reached + 1) as hint, index (index)}
     <details class="hint" ontoggle={(event) => opened(event, index + 1)}>
       <summary>Hint {index + 1} of {hints.length}</summary>
@@ -101,6 +104,21 @@ function opened(event: Event, count: number): void {
       <summary>Show a solution</summary>
       {@render solution()}
     </details>
+  {/if}
+{/snippet}
+
+<section class="exercise" data-exercise={id} aria-labelledby="{uid}-title">
+  <p class="block-label">
+    {label}{#if kept.solved}<span class="solved">solved</span>{/if}
+  </p>
+  <h3 id="{uid}-title">{title}</h3>
+  {#if layout}
+    {@render layout(task, status, help)}
+  {:else}
+    {@render task()}
+    <div class="exercise-arena not-content">{@render arena?.((made) => judge(made), () => wait())}</div>
+    {@render status()}
+    {@render help()}
   {/if}
 </section>
 

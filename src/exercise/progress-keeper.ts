@@ -5,7 +5,14 @@
 // 2. Each change is applied to the currently stored value, so changes from two tabs accumulate.
 // 3. Data stored by a later version of the site is never overwritten.
 
-import { merged, NO_PROGRESS, type Progress, parseProgress, progressText } from './progress.ts';
+import {
+  NO_PROGRESS,
+  type Progress,
+  parseProgress,
+  progressText,
+  rebased,
+  TEXT_CHARACTERS_MAX,
+} from './progress.ts';
 import { PROGRESS_KEY } from './progress-key.ts';
 
 /** The subset of `localStorage` used here. */
@@ -23,6 +30,8 @@ export class ProgressStorage {
   readonly #open: () => TextStorage;
   /** The in-memory progress, which is ahead of storage while `#unsaved` is set. */
   #known: Progress = NO_PROGRESS;
+  /** The stored progress that `#known` derives from. */
+  #base: Progress = NO_PROGRESS;
   #unsaved = false;
   #kept: SaveStatus = 'kept';
 
@@ -30,9 +39,9 @@ export class ProgressStorage {
     this.#open = open;
   }
 
-  /** The outcome of the last read or write. */
+  /** Whether storage holds all of the progress. */
   get kept(): SaveStatus {
-    return this.#kept;
+    return this.#unsaved && this.#kept === 'kept' ? 'here only' : this.#kept;
   }
 
   read(): Progress {
@@ -44,7 +53,8 @@ export class ProgressStorage {
       return this.#known;
     }
     const stored = parsed.kind === 'progress' ? parsed.progress : NO_PROGRESS;
-    this.#known = this.#unsaved ? merged(stored, this.#known) : stored;
+    this.#known = this.#unsaved ? rebased(this.#base, this.#known, stored) : stored;
+    this.#base = stored;
     return this.#known;
   }
 
@@ -54,7 +64,11 @@ export class ProgressStorage {
     const after = change(before);
     if (after === before) return before;
     this.#known = after;
-    this.#save((storage) => storage.setItem(PROGRESS_KEY, progressText(after)));
+    this.#save((storage) => {
+      const text = progressText(after);
+      if (text.length > TEXT_CHARACTERS_MAX) throw new RangeError('too large to read back');
+      storage.setItem(PROGRESS_KEY, text);
+    });
     return after;
   }
 
@@ -70,6 +84,7 @@ export class ProgressStorage {
     if (this.#kept === 'newer site') return;
     this.#attempt(save);
     this.#unsaved = this.#kept !== 'kept';
+    if (!this.#unsaved) this.#base = this.#known;
   }
 
   #attempt<T>(use: (storage: TextStorage) => T): T | undefined {

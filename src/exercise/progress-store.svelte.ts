@@ -10,6 +10,7 @@ import {
   withAttempt,
   withDraft,
   withHints,
+  withoutDisplaced,
 } from './progress.ts';
 import { ProgressStorage, type SaveStatus } from './progress-keeper.ts';
 import { PROGRESS_EVENT, PROGRESS_KEY } from './progress-key.ts';
@@ -38,6 +39,8 @@ class ProgressStore {
     addEventListener('storage', ({ key }) => {
       if (key === PROGRESS_KEY) this.#show(this.#storage.read());
     });
+    // A page in the back/forward cache receives no storage events.
+    addEventListener('pageshow', () => this.#show(this.#storage.read()));
   }
 
   attempt(id: string, right: boolean): void {
@@ -49,8 +52,12 @@ class ProgressStore {
   answer(id: string, answer: string): void {
     this.#change((progress) => withAnswer(progress, id, answer));
   }
-  draft(id: string, draft: string): void {
-    this.#change((progress) => withDraft(progress, id, draft));
+  /** Saves an edit of the draft `base`. Editors use `Draft`, which tracks the base. */
+  draft(id: string, draft: string, base: string | undefined): void {
+    this.#change((progress) => withDraft(progress, id, draft, base));
+  }
+  discardDraft(id: string, displaced: string): void {
+    this.#change((progress) => withoutDisplaced(progress, id, displaced));
   }
   add(progress: Progress): void {
     this.#change((before) => merged(before, progress));

@@ -24,6 +24,8 @@ export interface ExerciseProgress {
   readonly answer?: string;
   /** The most recent code in the editor. */
   readonly draft?: string;
+  /** Drafts that were replaced by a tab that had not loaded them, newest first. */
+  readonly displaced?: readonly string[];
 }
 
 /** Keyed by exercise ID: the last segment of the page's URL, a slash, and the exercise name. */
@@ -36,11 +38,12 @@ const FORMAT = 'ferrisdb progress';
 const VERSION = 1;
 
 /** Limits on untrusted input. */
-const TEXT_CHARACTERS_MAX = 4_000_000;
+export const TEXT_CHARACTERS_MAX = 4_000_000;
 const EXERCISES_MAX = 1_000;
 const COUNT_MAX = 1_000_000;
 const ANSWER_CHARACTERS_MAX = 60;
 export const DRAFT_CHARACTERS_MAX = 100_000;
+const DISPLACED_MAX = 5;
 
 const ID = /^(?:workshop\/raft|[a-z0-9-]{1,60})\/[a-z0-9-]{1,60}$/;
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
@@ -112,9 +115,42 @@ export function withAnswer(progress: Progress, id: string, answer: string): Prog
   return withEntry(progress, id, { answer });
 }
 
-/** Records a draft. If the draft is over the size limit, the previous draft is kept. */
-export function withDraft(progress: Progress, id: string, draft: string): Progress {
-  return draft.length > DRAFT_CHARACTERS_MAX ? progress : withEntry(progress, id, { draft });
+/**
+ * Records a draft that is an edit of the draft `base`. If the current draft is a different one, it
+ * moves to `displaced`. A draft over the size limit is not recorded.
+ */
+export function withDraft(progress: Progress, id: string, draft: string, base?: string): Progress {
+  if (!isDraft(draft)) return progress;
+  const { draft: current, displaced = [] } = progressOf(progress, id);
+  const others = current === undefined || current === base ? displaced : [current, ...displaced];
+  return withoutDisplaced(withEntry(progress, id, { draft, displaced: others }), id, draft);
+}
+
+/** Removes a text from an exercise's displaced drafts. */
+export function withoutDisplaced(progress: Progress, id: string, text: string): Progress {
+  const { displaced = [], ...entry } = progressOf(progress, id);
+  const left = [...new Set(displaced)].filter((other) => other !== text).slice(0, DISPLACED_MAX);
+  return new Map([...progress, [id, left.length > 0 ? { ...entry, displaced: left } : entry]]);
+}
+
+/**
+ * Merges unsaved progress into the stored progress. Both derive from `base`, which shows whose
+ * drafts have changed. If both changed a draft, the stored one is displaced.
+ */
+export function rebased(base: Progress, unsaved: Progress, stored: Progress): Progress {
+  let result = merged(stored, withoutDrafts(unsaved));
+  for (const [id, { draft, displaced = [] }] of unsaved) {
+    const before = progressOf(base, id);
+    const { displaced: known = [] } = before;
+    const { displaced: kept = [] } = progressOf(stored, id);
+    const added = displaced.filter((text) => !known.includes(text));
+    const left = kept.filter((text) => displaced.includes(text) || !known.includes(text));
+    if (displaced.length + kept.length > 0)
+      result = withEntry(result, id, { displaced: [...added, ...left] });
+    if (draft !== undefined && draft !== before.draft)
+      result = withDraft(result, id, draft, before.draft);
+  }
+  return result;
 }
 
 /** Merges two records, taking the higher counts and the earlier date. `here` wins ties. */
@@ -164,7 +200,7 @@ export function progressFile(progress: Progress): string {
 }
 
 function withoutDrafts(progress: Progress): Progress {
-  return new Map([...progress].map(([id, { draft: _, ...rest }]) => [id, rest]));
+  return new Map([...progress].map(([id, { draft: _, displaced: __, ...rest }]) => [id, rest]));
 }
 
 export type ProgressText =
@@ -199,13 +235,15 @@ function parseExercises(exercises: Record<string, unknown>): Progress {
 }
 
 function parseEntry(value: Record<string, unknown>): ExerciseProgress {
-  const { attempts, hints, solved, answer, draft } = value;
+  const { attempts, hints, solved, answer, draft, displaced } = value;
+  const others = Array.isArray(displaced) ? displaced.filter(isDraft) : [];
   return {
     attempts: countOrZero(attempts),
     hints: countOrZero(hints),
     ...(isDay(solved) && { solved }),
     ...(isTextUpTo(answer, ANSWER_CHARACTERS_MAX) && { answer }),
-    ...(isTextUpTo(draft, DRAFT_CHARACTERS_MAX) && { draft }),
+    ...(isDraft(draft) && { draft }),
+    ...(others.length > 0 && { displaced: others.slice(0, DISPLACED_MAX) }),
   };
 }
 
@@ -229,6 +267,10 @@ function countOrZero(value: unknown): number {
 
 function isDay(value: unknown): value is string {
   return typeof value === 'string' && DAY.test(value) && !Number.isNaN(Date.parse(value));
+}
+
+function isDraft(value: unknown): value is string {
+  return isTextUpTo(value, DRAFT_CHARACTERS_MAX);
 }
 
 function isTextUpTo(value: unknown, charactersMax: number): value is string {

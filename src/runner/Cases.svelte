@@ -31,6 +31,15 @@ const folded = $derived(all.filter(({ isEarlier, passed }) => isEarlier && passe
 const shown = $derived(all.filter((result) => !folded.includes(result)));
 </script>
 
+{#snippet output({ output, passed }: CaseResult)}
+  {#if output?.length}
+    <details class="output" open={!passed}>
+      <summary>Console output</summary>
+      <pre>{output.join('\n')}</pre>
+    </details>
+  {/if}
+{/snippet}
+
 {#snippet row(result: CaseResult)}
   <li data-passed={result.passed} data-waits={waiting.includes(result) ? '' : undefined}>
     <span>{result.passed ? 'passes' : 'fails'}</span>
@@ -39,6 +48,7 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
       {#if result.say}
         <p>{result.say} <LineButton line={result.line} {onselect} /></p>
       {/if}
+      {@render output(result)}
       {#if result.run || result.replay}
         {@const isOpened = result === opened}
         <button
@@ -71,7 +81,7 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
             {folded.length === 1 ? 'One case' : `${folded.length} cases`} from earlier steps
           </summary>
           <ul class="cases">
-            {#each folded as result, index (index)}<li>{result.title}</li>{/each}
+            {#each folded as result, index (index)}<li>{result.title}{@render output(result)}</li>{/each}
           </ul>
         </details>
       </li>
@@ -125,6 +135,22 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
 
   .cases .action {
     margin-top: var(--space-2);
+  }
+
+  .output {
+    margin-top: var(--space-1);
+    color: var(--ink-soft);
+  }
+
+  pre {
+    margin: var(--space-1) 0 0;
+    padding: var(--space-2) var(--space-3);
+    background: var(--ground);
+    color: var(--ink);
+    font-family: var(--font-mono);
+    font-size: 0.875rem;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
 
   .run {

@@ -2,8 +2,9 @@
 // An exercise in which the reader writes a function. The code runs in a worker against test cases
 // that drive the engine, and only when the reader presses Run.
 import { onMount, type Snippet, tick, untrack } from 'svelte';
+import DraftNotice from '../exercise/DraftNotice.svelte';
+import { Draft } from '../exercise/draft.svelte.ts';
 import Exercise from '../exercise/Exercise.svelte';
-import { progress } from '../exercise/progress-store.svelte.ts';
 import type { Caption } from '../player/caption.ts';
 import Cases from './Cases.svelte';
 import { codeVerdict, wrongLine } from './code-verdict.ts';
@@ -11,10 +12,12 @@ import Editor from './Editor.svelte';
 import type { CaseResult, CodeReport } from './harness.ts';
 import type { KnownName } from './known-names.ts';
 import LineButton from './LineButton.svelte';
+import { movedLine } from './line-diff.ts';
 import RunButton, { SAME_PRESS_MS } from './RunButton.svelte';
 import type { ReplayLoader } from './replay-loader.ts';
 import { runCode } from './run-code.ts';
 import Solution from './Solution.svelte';
+import Workspace from './Workspace.svelte';
 
 /** A choice of starter code, with its button label. */
 export interface Beginning {
@@ -45,8 +48,12 @@ interface Props {
   onreport?: (report: CodeReport, code: string) => void;
   /** Called with the old code when it is replaced. */
   onreplace?: (code: string) => void;
-  /** Additional controls. They can call `take` to replace the code in the editor. */
-  tools?: Snippet<[code: string, take: (code: string) => void]>;
+  /** Whether to offer the full-window layout, which suits a long program. */
+  isExpandable?: boolean;
+  /** Shown above the editor. */
+  note?: Snippet<[take: (code: string) => void]> | undefined;
+  /** Additional controls. They can call `take` to replace the code, and `select` to select a line. */
+  tools?: Snippet<[code: string, take: (code: string) => void, select: (line: number) => void]>;
   children?: Snippet | undefined;
   hints?: readonly (Caption | string)[];
   /** Code that passes every case. */
@@ -62,14 +69,16 @@ let {
   replayFigure,
   onreport,
   onreplace,
+  isExpandable = false,
+  note,
   tools,
   children,
   solution,
   ...frame
 }: Props = $props();
 
-// svelte-ignore state_referenced_locally (where the editor begins)
-let code = $state(start);
+// svelte-ignore state_referenced_locally (an ID never changes)
+const draft = new Draft(id, () => start);
 /** Aborts the current run. */
 let stopper: AbortController | undefined = $state.raw();
 const running = $derived(stopper !== undefined);
@@ -81,27 +90,32 @@ let lastCases: readonly CaseResult[] = $state.raw([]);
 let ran = $state('');
 /** The line of that code that a figure is currently showing. */
 let line: number | undefined = $state();
-let ready = $state(false);
+/** The completed fraction of the current run. */
+let fraction = $state(0);
+let isFull = $state(false);
+let ready = false;
 let exercise: ReturnType<typeof Exercise<CodeReport>>;
+let workspace: ReturnType<typeof Workspace>;
 let editor: ReturnType<typeof Editor>;
-/** The code as this tab last loaded or saved it. Another tab may have saved a newer draft. */
-// svelte-ignore state_referenced_locally
-let known = start;
+
+const wrong = $derived.by(() => {
+  const found = wrongLine(report);
+  const at = inEditor(found?.line);
+  return found && at !== undefined ? { ...found, line: at } : undefined;
+});
 
 onMount(() => {
-  progress.load();
-  // Preserve anything typed before hydration.
-  if (code === start) code = known = progress.of(id).draft ?? start;
   ready = true;
   return stop;
 });
 
-// svelte-ignore state_referenced_locally (what the editor has begun with)
-let begun = start;
-$effect(() => {
-  if (untrack(() => code) === begun) code = known = start;
-  begun = start;
-});
+/**
+ * Converts a line of the code that was run to its position in the editor, where the reader may have
+ * edited since. The editor moves existing marks itself, so typing does not recompute them.
+ */
+function inEditor(at: number | undefined): number | undefined {
+  return at === undefined ? undefined : untrack(() => movedLine(ran, draft.text, at));
+}
 
 /** Runs the code and scrolls to the verdict, which a tall editor could otherwise hide. */
 async function runByKeys(): Promise<void> {
@@ -114,91 +128,118 @@ async function run(): Promise<void> {
   if (running || !ready) return;
   const pressedMs = performance.now();
   stopper = new AbortController();
-  report = undefined;
   lastCases = cases;
-  cases = [];
-  exercise.wait('Running.');
-  keepDraft();
-  ran = code;
+  clearResults('Running.');
+  fraction = 0;
+  void workspace.show('results');
+  draft.save();
+  ran = draft.text;
   report = await runCode(worker, ran, {
     limitMs,
     signal: stopper.signal,
     onbegin: (title) => exercise.wait(`Running: ${title}.`),
     oncase: (results) => (cases = results),
+    onprogress: (done) => (fraction = done),
   });
   lastCases = [];
   exercise.judge(report);
   onreport?.(report, ran);
   stopper = undefined;
+  // A replay scrolls itself into view.
+  if (report.kind === 'cancelled' || cases.some(({ replay }) => replay)) return;
   // Delay scrolling until a double click can no longer land on a different element.
-  if (report.kind !== 'cancelled')
-    setTimeout(() => exercise.show(), pressedMs + SAME_PRESS_MS - performance.now());
+  setTimeout(() => exercise.show(), pressedMs + SAME_PRESS_MS - performance.now());
 }
 
 function stop(): void {
   stopper?.abort();
 }
 
-/** Escape stops the run, unless another element, such as the completion list, handled it. */
-function onkeydown(event: KeyboardEvent): void {
-  if (event.key !== 'Escape' || event.defaultPrevented) return;
-  // Safari does not focus a button on click, so the body may have the focus.
-  if (document.activeElement?.matches(`body, [data-exercise="${id}"] *`)) stop();
-}
-
-function onselect(line: number): void {
-  editor.select(line);
-}
-
-/** Replaces the code. The replacement can be undone. */
-function take(text: string): void {
-  if (text === code) return;
-  onreplace?.(code);
-  editor.replaceAll(text);
-  if (running) return;
+function clearResults(say?: string): void {
   report = undefined;
   cases = [];
-  exercise.wait();
+  exercise.wait(say);
 }
 
-/** Saves the code as a draft if it has changed. */
-function keepDraft(): void {
-  if (!ready || code === known) return;
-  known = code;
-  progress.draft(id, code);
+async function select(at: number): Promise<void> {
+  await workspace.show('code');
+  editor.select(at);
+}
+
+const onselect = (at: number) => select(inEditor(at) ?? at);
+
+/** Replaces the code. The replacement can be undone. */
+async function take(text: string): Promise<void> {
+  await workspace.show('code');
+  if (text === draft.text) return;
+  onreplace?.(draft.text);
+  editor.replaceAll(text);
+  draft.save();
+  if (!running) clearResults();
 }
 </script>
 
-<svelte:document onvisibilitychange={keepDraft} {onkeydown} />
-
 {#snippet solved()}
-  <Solution yours={code} solution={solution ?? ''} ontake={() => take(solution ?? '')} />
+  <Solution yours={draft.text} solution={solution ?? ''} ontake={() => take(solution ?? '')} />
+{/snippet}
+
+{#snippet code()}
+  <!-- In the full window, the note gives up its space after the first run. -->
+  {#if !isFull || ran === ''}{@render note?.(take)}{/if}
+  <Editor
+    bind:code={draft.text}
+    bind:this={editor}
+    label="Your code"
+    {wrong}
+    currentLine={inEditor(line)}
+    {names}
+    fills={isFull}
+    onrun={runByKeys}
+  />
+  <DraftNotice {draft} onchoose={() => editor.focus()} />
+{/snippet}
+
+{#snippet restarts()}
+  {#each beginnings as { label, code: text } (label)}
+    <button class="action" type="button" onclick={() => take(text)}>{label}</button>
+  {/each}
+{/snippet}
+
+{#snippet controls()}
+  <RunButton {running} onrun={run} onstop={stop} />
+  {#if isExpandable}
+    <progress class={{ edge: isFull }} aria-label="Progress of the run" value={fraction} data-running={running}></progress>
+  {:else}
+    {@render restarts()}
+  {/if}
+{/snippet}
+
+{#snippet toolbox()}
+  {#if isExpandable}<div class="buttons">{@render restarts()}</div>{/if}
+  {@render tools?.(draft.text, take, select)}
+{/snippet}
+
+{#snippet results()}
+  {#if report?.message && report.kind === 'broken'}
+    <p class="message">{report.message} <LineButton line={report.line} {onselect} /></p>
+  {:else if isFull && !running && cases.length === 0}
+    <p class="message">Press Run to test your code.</p>
+  {/if}
+  <Cases results={cases} last={lastCases} code={ran} {replayFigure} {onselect} online={(at) => (line = at)} />
 {/snippet}
 
 <Exercise {id} {...frame} {children} check={codeVerdict} bind:this={exercise} solution={solution ? solved : undefined}>
-  {#snippet arena()}
-    <div onfocusout={keepDraft}>
-      <Editor
-        bind:code
-        bind:this={editor}
-        label="Your code"
-        wrong={wrongLine(report)}
-        currentLine={line}
-        {names}
-        onrun={runByKeys}
-      />
-    </div>
-    <div class="buttons">
-      <RunButton {running} onrun={run} onstop={stop} />
-      {#each beginnings as { label, code: text } (label)}
-        <button class="action" type="button" onclick={() => take(text)}>{label}</button>
-      {/each}
-    </div>
-    {@render tools?.(code, take)}
-    {#if report?.message && report.kind === 'broken'}
-      <p class="broken">{report.message} <LineButton line={report.line} {onselect} /></p>
-    {/if}
-    <Cases results={cases} last={lastCases} code={ran} {replayFigure} {onselect} online={(at) => (line = at)} />
+  {#snippet layout(task, verdict, hints)}
+    <Workspace
+      bind:this={workspace}
+      bind:isFull
+      title="{frame.label}: {frame.title}"
+      {isExpandable}
+      panes={{ task, code, results, hints, tools: toolbox }}
+      {controls}
+      {verdict}
+      onstop={running ? stop : undefined}
+    />
   {/snippet}
 </Exercise>
 
@@ -207,10 +248,43 @@ function keepDraft(): void {
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-2);
-    margin-top: var(--space-3);
+    margin-top: var(--space-2);
   }
 
-  .broken {
+  /* The bar keeps its space while idle, so the buttons do not move when a run starts. */
+  progress {
+    flex: 1;
+    width: 2rem;
+    height: 0.5rem;
+    appearance: none;
+    background: var(--line);
+    border: 0;
+  }
+
+  progress.edge {
+    position: absolute;
+    inset: auto 0 0;
+    width: 100%;
+    height: 0.375rem;
+  }
+
+  progress[data-running='false'] {
+    visibility: hidden;
+  }
+
+  progress::-webkit-progress-bar {
+    background: none;
+  }
+
+  progress::-webkit-progress-value {
+    background: var(--accent);
+  }
+
+  progress::-moz-progress-bar {
+    background: var(--accent);
+  }
+
+  .message {
     margin: var(--space-3) 0 0;
     font-family: var(--font-ui);
     font-size: var(--text-ui);

@@ -2,7 +2,7 @@
 // The code editor. It starts as a plain text area, which works without scripts. CodeMirror
 // (code-editor.ts) loads on hover or focus and takes over the text. If loading fails, the text area
 // remains in use.
-import { onMount } from 'svelte';
+import { onMount, untrack } from 'svelte';
 import type { CodeEditor } from './code-editor.ts';
 import type { KnownName } from './known-names.ts';
 import type { WrongLine } from './line-marks.ts';
@@ -17,9 +17,19 @@ interface Props {
   currentLine?: number | undefined;
   /** The API available to the code, for completions and documentation at the cursor. */
   names?: readonly KnownName[] | undefined;
+  /** Makes the editor fill the height of its parent, which must be a flex column. */
+  fills?: boolean;
   onrun: () => void;
 }
-let { code = $bindable(), label, wrong, currentLine, names = [], onrun }: Props = $props();
+let {
+  code = $bindable(),
+  label,
+  wrong,
+  currentLine,
+  names = [],
+  fills = false,
+  onrun,
+}: Props = $props();
 
 const uid = $props.id();
 let area: HTMLTextAreaElement | undefined = $state();
@@ -29,7 +39,7 @@ let editor: CodeEditor | undefined = $state.raw();
 let replaced: string | undefined;
 let loading: Promise<CodeEditor | undefined> | undefined;
 let known: KnownName | undefined = $state.raw();
-const lines = $derived(code.split('\n').length);
+const lines = $derived(code.split('\n'));
 
 onMount(() => {
   if (area?.matches(':hover, :focus')) load();
@@ -39,10 +49,17 @@ onMount(() => {
 $effect(() => editor?.follow(code));
 // Marking a line needs CodeMirror, even if the reader has only pressed Run.
 $effect(() => {
-  if (wrong !== undefined || currentLine !== undefined) load();
+  if (wrong !== undefined || currentLine !== undefined || fills) load();
 });
 $effect(() => editor?.markWrong(wrong));
 $effect(() => editor?.markCurrent(currentLine));
+$effect(() => {
+  if (fills) untrack(() => editor)?.reveal();
+});
+
+export function focus(): void {
+  (editor ?? area)?.focus();
+}
 
 /** Focuses the editor and selects a line. */
 export async function select(line: number): Promise<void> {
@@ -72,7 +89,7 @@ function takeOver({ CodeEditor }: typeof import('./code-editor.ts')): CodeEditor
   editor = new CodeEditor({
     parent: place,
     code: replaced ?? code,
-    selection: replaced === undefined ? selectionOf(area) : { anchor: 0, head: 0 },
+    selection: hasFocus && replaced === undefined ? selectionOf(area) : { anchor: 0, head: 0 },
     label,
     describedBy: `${uid}-keys`,
     names,
@@ -95,16 +112,15 @@ function onkeydown(event: KeyboardEvent): void {
 }
 </script>
 
-<div class="editor" bind:this={place}>
+<div class={['editor', { fills }]} bind:this={place}>
   {#if !editor}
+    <!-- An invisible copy of the code, which sizes the text area and numbers its wrapped lines. -->
     <div class="numbers" aria-hidden="true">
-      {#each { length: lines }, index (index)}<span>{index + 1}</span>{/each}
+      {#each lines as line, index (index)}<span data-line={line}></span>{/each}
     </div>
     <textarea
       aria-label={label}
       aria-describedby="{uid}-keys"
-      rows={Math.max(lines + 1, 8)}
-      wrap="off"
       spellcheck="false"
       autocapitalize="off"
       autocomplete="off"
@@ -117,12 +133,12 @@ function onkeydown(event: KeyboardEvent): void {
   {/if}
 </div>
 {#if names.length > 0}
-  <p class="explained">
+  <p class={['explained', { fills, known }]}>
     {#if known}<code>{known.signature}</code> {known.say}{:else}Put the cursor on a name such as
       <code>{names[0]?.name}</code> to see what it does.{/if}
   </p>
 {/if}
-<p class="keys" id="{uid}-keys">
+<p class={['keys', { fills }]} id="{uid}-keys">
   JavaScript or TypeScript. <kbd>Ctrl</kbd> + <kbd>Enter</kbd> runs the code, and <kbd>Escape</kbd> stops it. <kbd>Tab</kbd> accepts a suggestion
   or indents. To leave the editor, press <kbd>Escape</kbd> and then <kbd>Tab</kbd>.
 </p>
@@ -130,33 +146,59 @@ function onkeydown(event: KeyboardEvent): void {
 <style>
   .editor {
     --editor-height: 80svh;
-    container-type: inline-size; /* sizes messages to the visible width of the code */
+    --gutter: calc(3ch + 2 * var(--space-2));
 
     display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr);
     max-height: var(--editor-height);
     overflow: hidden auto;
     background: var(--ground);
     border-bottom: var(--stroke) solid var(--ink);
     font-family: var(--font-mono);
-    font-size: 1rem;
+    font-size: 1rem; /* with a smaller size, phones zoom in when the editor gets the focus */
     line-height: 1.5;
     font-variant-ligatures: none;
   }
 
   .editor > :global(.cm-editor) {
-    grid-column: 1 / -1;
     min-width: 0;
+    min-height: 0;
+  }
+
+  .numbers,
+  .editor textarea {
+    grid-area: 1 / 1;
+    min-height: calc(12rem + 2 * var(--space-2));
+    padding: var(--space-2) var(--space-2) calc(var(--space-2) + 1lh) calc(var(--gutter) + var(--space-1));
+    white-space: pre-wrap;
+    overflow-wrap: break-word;
+    tab-size: 2;
   }
 
   .numbers {
     display: flex;
     flex-direction: column;
-    min-width: 2ch;
-    padding: var(--space-2);
+    counter-reset: line;
     color: var(--ink-soft);
+    pointer-events: none;
+  }
+
+  .numbers span {
+    min-height: 1lh;
+    counter-increment: line;
+  }
+
+  .numbers span::before {
+    float: left;
+    width: 3ch;
+    margin-inline-start: calc(var(--space-2) - var(--gutter) - var(--space-1));
+    content: counter(line);
     text-align: end;
-    user-select: none;
+  }
+
+  .numbers span::after {
+    content: attr(data-line);
+    visibility: hidden;
   }
 
   .editor:has(:focus-visible) {
@@ -169,13 +211,11 @@ function onkeydown(event: KeyboardEvent): void {
   }
 
   .editor textarea {
-    display: block;
     resize: none;
-    overflow: auto hidden;
-    padding-inline-start: var(--space-1);
+    overflow: hidden;
+    background: none;
     border: 0;
-    line-height: inherit;
-    tab-size: 2;
+    font: inherit;
   }
 
   .explained,
@@ -212,6 +252,52 @@ function onkeydown(event: KeyboardEvent): void {
   @media (max-width: 45em) {
     .editor {
       margin-inline: calc(-1 * var(--space-4));
+    }
+  }
+
+  .editor.fills {
+    --editor-height: none;
+    flex: 1;
+    grid-template-rows: minmax(0, 1fr);
+    min-height: 6rem;
+    margin: 0;
+    border-bottom: 1px solid var(--line);
+  }
+
+  p.fills {
+    box-sizing: content-box;
+    flex: none;
+    min-height: 2lh;
+    margin: 0;
+    padding: var(--space-1) var(--space-4);
+    font-size: var(--text-label);
+    line-height: 1.35;
+  }
+
+  p.fills :is(code, kbd) {
+    line-height: 1;
+  }
+
+  /* The focus ring is drawn inside, because the editor touches the edges of the window. */
+  .editor.fills:has(:focus-visible) {
+    outline-offset: -2.5px;
+  }
+
+  @media (pointer: fine) {
+    .editor.fills {
+      font-size: 0.875rem;
+    }
+
+    /* To save height, the documentation and the list of keys take turns. */
+    .explained.fills:not(.known),
+    .known + .keys.fills {
+      display: none;
+    }
+  }
+
+  @media (height < 30rem) {
+    p.fills {
+      display: none;
     }
   }
 

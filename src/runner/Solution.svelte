@@ -35,8 +35,7 @@ const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length >
 <button class="action" type="button" onclick={ontake}>Put it in the editor</button>
 
 {#snippet block({ kind, lines }: Stretch)}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex (long lines scroll sideways, by keys too) -->
-  <pre data-kind={kind} role="group" aria-label={NAMES[kind]} tabindex="0"><code>{lines.join('\n')}</code></pre>
+  <pre data-kind={kind} role="group" aria-label={NAMES[kind]}><code>{lines.join('\n')}</code></pre>
 {/snippet}
 
 <style>
@@ -64,7 +63,8 @@ const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length >
 
   pre {
     margin: 0;
-    overflow-x: auto;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
     font: inherit;
     font-variant-ligatures: none;
   }

@@ -23,6 +23,7 @@ import { EditorView, type KeyBinding, keymap, lineNumbers } from '@codemirror/vi
 import { codeLook } from './code-look.ts';
 import { type KnownName, nameAt, namesAfter } from './known-names.ts';
 import { lineMarks, markCurrent, markWrong, type WrongLine } from './line-marks.ts';
+import { wrappedLines } from './wrapped-lines.ts';
 
 export interface EditorSetup {
   readonly parent: HTMLElement;
@@ -41,6 +42,9 @@ export interface EditorSetup {
 
 export class CodeEditor {
   readonly #view: EditorView;
+  /** The marked lines. */
+  #wrong: number | undefined;
+  #current: number | undefined;
 
   constructor(setup: EditorSetup) {
     const { parent, code, selection } = setup;
@@ -77,12 +81,35 @@ export class CodeEditor {
     const shown = wrong && this.#has(wrong.line) ? wrong : undefined;
     const said = shown ? [EditorView.announce.of(`Line ${shown.line}: ${shown.say}`)] : [];
     this.#view.dispatch({ effects: [markWrong.of(shown), ...said] });
+    this.#wrong = shown?.line;
+    this.reveal();
   }
 
   markCurrent(line: number | undefined): void {
     const shown = line !== undefined && this.#has(line) ? line : undefined;
     this.#view.dispatch({ effects: markCurrent.of(shown) });
-    if (shown !== undefined) this.#show(shown);
+    this.#current = shown;
+    if (shown !== undefined) this.reveal();
+  }
+
+  /**
+   * Scrolls a figure's current line, or else the line with an error, into view. Only the editor
+   * scrolls, not the page, because the reader is watching the figure. The heights of wrapped lines
+   * are estimates until they are drawn, so the position is checked again afterward.
+   */
+  reveal(retries = 3): void {
+    this.#view.requestMeasure({
+      key: this,
+      read: (view) => {
+        const line = this.#current ?? this.#wrong;
+        return line !== undefined && this.#has(line) ? scrollTopFor(view, line) : undefined;
+      },
+      write: (scrollTop, { scrollDOM }) => {
+        if (scrollTop === undefined) return;
+        scrollDOM.scrollTop = scrollTop;
+        if (retries > 0) requestAnimationFrame(() => this.reveal(retries - 1));
+      },
+    });
   }
 
   destroy(): void {
@@ -96,15 +123,15 @@ export class CodeEditor {
   #has(line: number): boolean {
     return line >= 1 && line <= this.#view.state.doc.lines;
   }
+}
 
-  /** Scrolls only the editor, not the page, because the reader is watching a figure. */
-  #show(line: number): void {
-    const { scrollDOM, state } = this.#view;
-    const { top, bottom } = this.#view.lineBlockAt(state.doc.line(line).from);
-    const { scrollTop, clientHeight } = scrollDOM;
-    if (top < scrollTop || bottom > scrollTop + clientHeight)
-      scrollDOM.scrollTop = (top + bottom - clientHeight) / 2;
-  }
+/** Returns the scroll position that centers a line, or undefined if the line is already visible. */
+function scrollTopFor(view: EditorView, line: number): number | undefined {
+  const { top, bottom } = view.lineBlockAt(view.state.doc.line(line).from);
+  const { scrollTop, clientHeight } = view.scrollDOM;
+  if (top >= scrollTop && bottom + view.defaultLineHeight <= scrollTop + clientHeight)
+    return undefined;
+  return Math.min(top, (top + bottom - clientHeight) / 2);
 }
 
 function extensions({ label, describedBy, names, ...callbacks }: EditorSetup): Extension {
@@ -129,6 +156,7 @@ function extensions({ label, describedBy, names, ...callbacks }: EditorSetup): E
     }),
     autocompletion({ selectOnOpen: false, icons: false }),
     lineMarks,
+    wrappedLines,
     codeLook,
     EditorView.contentAttributes.of({
       'aria-label': label,

@@ -22,9 +22,8 @@ const colors = HighlightStyle.define([
   },
 ]);
 
-/** The font size must be at least 16px, or phones zoom in when the editor gets the focus. */
 const look = EditorView.theme({
-  '&': { color: 'var(--ink)', fontSize: '1rem', maxHeight: 'var(--editor-height)' },
+  '&': { color: 'var(--ink)', maxHeight: 'var(--editor-height)' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--font-mono)', lineHeight: '1.5', overflow: 'auto' },
   '.cm-content': {
@@ -32,11 +31,10 @@ const look = EditorView.theme({
     minHeight: 'calc(12rem + 2 * var(--space-2))',
     caretColor: 'var(--ink)',
   },
-  '.cm-line': { padding: '0 var(--space-3) 0 var(--space-1)' },
   '.cm-gutters': { color: 'var(--ink-soft)', background: 'var(--ground)', border: '0' },
   '.cm-lineNumbers .cm-gutterElement': {
     boxSizing: 'content-box',
-    minWidth: '2ch',
+    minWidth: '3ch',
     padding: '0 var(--space-2)',
   },
   '&.cm-focused .cm-matchingBracket': {
@@ -54,14 +52,6 @@ const look = EditorView.theme({
     fontFamily: 'var(--font-ui)',
     fontSize: 'var(--text-ui)',
     whiteSpace: 'normal',
-  },
-  // Keep the message visible while long lines scroll horizontally.
-  '.cm-message > span': {
-    position: 'sticky',
-    left: '3rem',
-    display: 'inline-block',
-    maxWidth: 'calc(100cqi - 4rem)',
-    overflowWrap: 'anywhere',
   },
 
   '.cm-tooltip': {

@@ -37,6 +37,15 @@ export function compared(yours: string, solution: string): readonly Stretch[] {
   return stretches;
 }
 
+/** Returns where a 1-based line of `before` is in `after`, or undefined if it was edited. */
+export function movedLine(before: string, after: string, line: number): number | undefined {
+  if (before === after) return line;
+  const stretch = commonStretches(linesOf(before), linesOf(after)).find(
+    ({ atA, count }) => atA < line && line <= atA + count,
+  );
+  return stretch && line - stretch.atA + stretch.atB;
+}
+
 function linesOf(code: string): string[] {
   return code.trimEnd().split('\n');
 }

@@ -67,8 +67,7 @@ class Message extends WidgetType {
   override toDOM(): HTMLElement {
     const message = document.createElement('div');
     message.className = 'cm-message';
-    message.append(document.createElement('span'));
-    message.firstElementChild!.textContent = this.say;
+    message.textContent = this.say;
     return message;
   }
 }

@@ -1,9 +1,10 @@
 <script lang="ts">
 // Controls for the reader's workshop code: version history, project download and file import.
 import VersionList from './VersionList.svelte';
-import type { Version } from './versions.ts';
+import type { Version, WorkshopName } from './versions.ts';
 
 interface Props {
+  workshop: WorkshopName;
   step: number;
   versions: readonly Version[];
   /** False if the browser cannot store versions. */
@@ -11,7 +12,7 @@ interface Props {
   code: string;
   take: (code: string) => void;
 }
-let { step, versions, kept, code, take }: Props = $props();
+let { workshop, step, versions, kept, code, take }: Props = $props();
 
 let isOpen = $state(false);
 let said = $state('');
@@ -21,8 +22,8 @@ async function download(): Promise<void> {
   said = 'Packaging your code as a project.';
   try {
     const { zipOf } = await import('./project/project.ts');
-    const name = `my-store-step-${step}.zip`;
-    const url = URL.createObjectURL(new Blob([zipOf(code, step)], { type: 'application/zip' }));
+    const { name, bytes } = await zipOf(workshop, code, step);
+    const url = URL.createObjectURL(new Blob([bytes], { type: 'application/zip' }));
     const link = document.createElement('a');
     link.href = url;
     link.download = name;
@@ -41,7 +42,7 @@ async function load(): Promise<void> {
   if (!file) return;
   try {
     const { codeIn } = await import('./project/load.ts');
-    const found = await codeIn(file);
+    const found = await codeIn(workshop, file);
     if ('code' in found) take(found.code);
     said = found.say;
   } catch {

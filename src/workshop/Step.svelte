@@ -6,6 +6,7 @@ import { FILE_NAMES } from '../runner/file-names.ts';
 import StepExercise from './StepExercise.svelte';
 import { solutionOf } from './solutions.ts';
 import { workshopSteps } from './steps.ts';
+import TryStore from './try/TryStore.svelte';
 import type { StepProps, Workshop } from './workshop.ts';
 
 let step: StepProps = $props();
@@ -24,4 +25,11 @@ const workshop: Workshop = {
 };
 </script>
 
-<StepExercise {workshop} {...step} />
+{#snippet extras(code: string, select: (line: number) => void)}
+  <details class="hint">
+    <summary>Try your store</summary>
+    <TryStore {code} online={select} />
+  </details>
+{/snippet}
+
+<StepExercise {workshop} {extras} {...step} />

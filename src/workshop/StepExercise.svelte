@@ -3,25 +3,48 @@
 //
 // The editor starts with the reader's draft for this step. Without a draft, it uses their newest
 // code that passed the previous step, or else the previous step's solution.
-import { onMount } from 'svelte';
+import { onMount, type Snippet } from 'svelte';
+import { progress } from '../exercise/progress-store.svelte.ts';
 import CodeExercise from '../runner/CodeExercise.svelte';
 import { codeVerdict } from '../runner/code-verdict.ts';
 import type { CodeReport } from '../runner/harness.ts';
 import CodeTools from './CodeTools.svelte';
+import StartNote from './StartNote.svelte';
 import { type Outcome, passedOf, type Version, Versions } from './versions.ts';
 import type { StepProps, Workshop } from './workshop.ts';
 
-let { workshop, number, hints = [], children }: StepProps & { workshop: Workshop } = $props();
+interface Props extends StepProps {
+  workshop: Workshop;
+  /** Further tools that work on the code in the editor. */
+  extras?: Snippet<[code: string, select: (line: number) => void]>;
+}
+let { workshop, number, hints = [], children, extras }: Props = $props();
 
 // svelte-ignore state_referenced_locally (a step belongs to one workshop)
 const { name, idPrefix, subject, steps, solutionOf, worker, ...options } = workshop;
 const before = $derived(number - 1);
+const id = $derived(`${idPrefix}${number}`);
 const versionStore = new Versions(name);
 let versions: readonly Version[] = $state.raw([]);
 let kept = $state(true);
-/** The reader's code that passed the previous step. */
-const own = $derived(passedOf(versions, before));
+let hadDraft = $state(false);
 const solutionBefore = $derived(solutionOf(before));
+/** The reader's own code that passed the previous step. */
+const own = $derived(
+  passedOf(
+    versions.filter(({ code }) => code !== solutionBefore),
+    before,
+  ),
+);
+/** The reader's latest attempt at the previous step, if none of their code has passed it. */
+const unfinished = $derived.by(() => {
+  if (own !== undefined) return undefined;
+  const given = [solutionBefore, solutionOf(before - 1), passedOf(versions, before - 1)];
+  const saved = versions.filter(({ step }) => step === before).map(({ code }) => code);
+  const attempts = [progress.of(`${idPrefix}${before}`).draft, ...saved];
+  return attempts.find((code) => code !== undefined && !given.includes(code));
+});
+const origin = $derived(hadDraft ? 'draft' : own === undefined ? 'solution' : 'own code');
 const beginnings = $derived([
   ...(own === undefined ? [] : [{ label: `My code from step ${before}`, code: own }]),
   {
@@ -30,7 +53,20 @@ const beginnings = $derived([
   },
 ]);
 
-onMount(refresh);
+onMount(() => {
+  progress.load();
+  hadDraft = progress.of(id).draft !== undefined;
+  void refresh();
+});
+
+// A draft that another tab displaced also becomes a version, so it outlives the notice about it.
+const archived = new Set<string>();
+$effect(() => {
+  for (const code of progress.of(id).displaced ?? []) {
+    if (!archived.has(code)) void keep(code, 'not run');
+    archived.add(code);
+  }
+});
 
 /** Reloads the versions, because another tab may have added some. */
 async function refresh(): Promise<void> {
@@ -57,12 +93,17 @@ function onreplace(code: string): void {
 
 <svelte:window onfocus={refresh} />
 
-{#snippet tools(code: string, take: (code: string) => void)}
-  <CodeTools step={number} {versions} {kept} {code} {take} />
+{#snippet tools(code: string, take: (code: string) => void, select: (line: number) => void)}
+  <CodeTools workshop={name} step={number} {versions} {kept} {code} {take} />
+  {@render extras?.(code, select)}
+{/snippet}
+
+{#snippet note(take: (code: string) => void)}
+  <StartNote {before} {origin} onunfinished={unfinished === undefined ? undefined : () => take(unfinished)} />
 {/snippet}
 
 <CodeExercise
-  id="{idPrefix}{number}"
+  {id}
   label="Step {number}"
   title="{subject} {steps[before]?.gains}"
   start={own ?? solutionBefore}
@@ -72,6 +113,8 @@ function onreplace(code: string): void {
   {...options}
   {onreport}
   {onreplace}
+  isExpandable
+  note={before > 0 ? note : undefined}
   {tools}
   {hints}
   {children}

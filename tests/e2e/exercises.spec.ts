@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { editorOf, writeCode } from './editor.ts';
+import { startExercise } from './figure.ts';
 import { overflowPx, readToTheEnd, violations, watchForTrouble } from './pages.ts';
 
 const PAGE = 'contribute/exercises/';
@@ -148,6 +149,48 @@ test('opening a page runs no code, wherever the code came from', async ({ page }
   await expect(code(page).getByText('which requires JavaScript')).toBeHidden();
   await expect(editorOf(code(page))).toHaveValue(/postMessage/);
   expect(workers).toBe(0);
+});
+
+test('a draft is saved while typing, and two tabs keep both drafts', async ({ page, context }) => {
+  const other = await context.newPage();
+  for (const tab of [other, page]) {
+    await tab.goto(PAGE);
+    await startExercise(tab, 'exercises/encode-varint');
+  }
+  await writeCode(code(page), '// first tab');
+  await expect(editorOf(code(other)), 'an unedited tab follows').toHaveValue('// first tab');
+
+  await writeCode(code(other), '// second tab');
+  await other.reload(); // before the save timer fires
+  await startExercise(other, 'exercises/encode-varint');
+  await expect(code(page)).toContainText('Another tab saved different code');
+  await expect(editorOf(code(page))).toHaveText('// first tab');
+  await editorOf(code(other)).focus();
+  await expect(editorOf(code(other))).toHaveText('// second tab');
+  for (const text of ['// first tab', '// second tab']) {
+    await code(other).getByRole('button', { name: 'Switch to it' }).click();
+    await expect(editorOf(code(other))).toHaveText(text);
+  }
+  await code(other).getByRole('button', { name: 'Discard it' }).click();
+  await expect(code(other)).not.toContainText('Another tab');
+});
+
+test('a draft that cannot be saved is reported, and leaving asks first', async ({ page }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  await page.goto(PAGE);
+  await writeCode(await startExercise(page, 'exercises/encode-varint'), '// mine');
+  await expect(code(page)).toContainText('Your code is not saved');
+  await page.keyboard.press('a'); // browsers ask only after user input
+  const [dialog] = await Promise.all([
+    page.waitForEvent('dialog'),
+    page.close({ runBeforeUnload: true }),
+  ]);
+  expect(dialog.type()).toBe('beforeunload');
+  await dialog.accept();
 });
 
 test('a prediction keeps the first answer and shows the moment', { tag: '@phone' }, async ({

@@ -101,6 +101,28 @@ test('a version is restored, and a project is exported and imported', async ({ p
   await expect(step.locator('.verdict')).toHaveAttribute('data-verdict', 'open');
 });
 
+test('a step says whose code it starts from, and never replaces a draft', async ({ page }) => {
+  const first = await open(page);
+  await writeCode(first, `${MINE}\n${SOLUTION}`);
+  const next = await page.context().newPage();
+  await next.goto('workshop/records/');
+  const second = await startExercise(next, 'workshop/step-2');
+  const tap = (name: string) => second.getByRole('button', { name }).click();
+  await expect(second).toContainText('starts from the supplied solution to step 1');
+  await tap('My unfinished code from step 1');
+  await expect(editorOf(second)).toContainText(MINE);
+  await tap('Solution to step 1');
+
+  // Passing step 1 changes the code that step 2 starts from, but step 2 already has a draft.
+  await first.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(first.getByRole('button', { name: 'Earlier versions (2)' })).toBeVisible();
+  await next.reload();
+  await startExercise(next, 'workshop/step-2');
+  await expect(second.getByRole('button', { name: 'My code from step 1' })).toBeVisible();
+  await editorOf(second).focus();
+  await expect(second.locator('.cm-content')).not.toContainText(MINE);
+});
+
 test('a draft saved by release 11223b8 opens in the editor', async ({ page }) => {
   const saved = JSON.parse(readFileSync('tests/fixtures/released/11223b8/workshop.json', 'utf8'));
   await page.addInitScript(

@@ -131,6 +131,20 @@ describe('recording progress', () => {
     expect(withDraft(SOME, ID, long).get(ID)?.draft).toBe('let x;');
   });
 
+  test('a draft that the writer has not seen is kept, and is never exported', () => {
+    expect(withDraft(SOME, ID, 'let y;', 'let x;').get(ID)?.displaced).toBeUndefined();
+    const both = withDraft(SOME, ID, 'let y;', 'let w;');
+    expect(both.get(ID)).toMatchObject({ draft: 'let y;', displaced: ['let x;'] });
+    expect(withDraft(both, ID, 'let x;').get(ID)?.displaced).toEqual(['let y;']);
+    expect(parseProgress(progressText(both))).toEqual({ kind: 'progress', progress: both });
+    expect(progressFile(both)).not.toContain('let ');
+    expect(
+      JSON.stringify(parseProgressFile(progressText(both)), (_, value) =>
+        value instanceof Map ? [...value] : value,
+      ),
+    ).not.toContain('let ');
+  });
+
   test('merging takes the better of both, whatever the order', () => {
     const other = withHints(withAttempt(NO_PROGRESS, ID, true, '2026-01-02'), 'c/d', 1);
     const both = merged(SOME, other);
@@ -205,6 +219,40 @@ describe('persistence', () => {
     expect(one.read().size).toBe(2);
     two.forget();
     expect(one.change(hint).size).toBe(1);
+  });
+
+  test('a rejected write is still reported after a later read', () => {
+    const storage = new FakeStorage();
+    const keeper = new ProgressStorage(() => storage);
+    storage.full = true;
+    keeper.change(solve);
+    keeper.read();
+    expect(keeper.kept).toBe('here only');
+  });
+
+  test('a retried write keeps the drafts that another tab saved in the meantime', () => {
+    const storage = new FakeStorage();
+    const [one, two] = [new ProgressStorage(() => storage), new ProgressStorage(() => storage)];
+    one.change((progress) => withDraft(withDraft(progress, 'a/b', 'old'), ID, 'old'));
+    storage.full = true;
+    one.change((progress) => withDraft(progress, ID, 'one', 'old'));
+    storage.full = false;
+    two.change((progress) => withDraft(progress, ID, 'two', 'old'));
+    two.change((progress) => withDraft(progress, 'a/b', 'new', 'old'));
+    one.change(solve);
+    expect(two.read().get('a/b')).toEqual({ attempts: 0, hints: 0, draft: 'new' });
+    expect(two.read().get(ID)).toMatchObject({ draft: 'one', displaced: ['two'] });
+  });
+
+  test('progress that is too large to read back does not replace the stored progress', () => {
+    const storage = new FakeStorage();
+    const keeper = new ProgressStorage(() => storage);
+    const long = 'x'.repeat(DRAFT_CHARACTERS_MAX);
+    const ids = Array.from({ length: 40 }, (_, index) => `a/b-${index}`);
+    keeper.change(solve);
+    keeper.change((progress) => ids.reduce((all, id) => withDraft(all, id, long), progress));
+    expect(keeper.kept).toBe('here only');
+    expect(new ProgressStorage(() => storage).read().get(ID)?.solved).toBe('2026-03-14');
   });
 
   test('data stored by a newer version is left alone', () => {

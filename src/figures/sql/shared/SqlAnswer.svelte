@@ -1,7 +1,7 @@
 <script lang="ts">
 // The editor of an exercise whose answer is SQL text. It keeps the reader's draft.
-import { onMount } from 'svelte';
-import { progress } from '../../../exercise/progress-store.svelte.ts';
+import DraftNotice from '../../../exercise/DraftNotice.svelte';
+import { Draft } from '../../../exercise/draft.svelte.ts';
 
 const LENGTH_MAX = 2000;
 
@@ -16,22 +16,22 @@ interface Props {
 }
 let { id, label, start, onrun, onedit }: Props = $props();
 
-// svelte-ignore state_referenced_locally (an exercise keeps its starting text)
-let text = $state(start);
-
-onMount(() => {
-  progress.load();
-  if (text === start) text = progress.of(id).draft ?? start;
-});
+// svelte-ignore state_referenced_locally (an ID never changes)
+const draft = new Draft(id, () => start);
+let area: HTMLElement;
 
 function run(): void {
-  progress.draft(id, text);
-  onrun(text);
+  draft.save();
+  onrun(draft.text);
 }
 
 function reset(): void {
-  text = start;
-  progress.draft(id, text);
+  draft.text = start;
+  onedit();
+}
+
+function onchoose(): void {
+  area.focus();
   onedit();
 }
 
@@ -49,14 +49,16 @@ function onkeydown(event: KeyboardEvent): void {
   spellcheck="false"
   autocapitalize="off"
   autocomplete="off"
-  bind:value={text}
+  bind:value={draft.text}
+  bind:this={area}
   oninput={onedit}
-  onchange={() => progress.draft(id, text)}
+  onchange={() => draft.save()}
   {onkeydown}
 ></textarea>
+<DraftNotice {draft} {onchoose} />
 <div class="buttons">
   <button class="action" type="button" onclick={run}>Run</button>
-  <button class="action" type="button" disabled={text === start} onclick={reset}>Reset</button>
+  <button class="action" type="button" disabled={draft.text === start} onclick={reset}>Reset</button>
 </div>
 
 <style>

@@ -1,0 +1,315 @@
+<script lang="ts" module>
+export type Pane = 'task' | 'code' | 'results' | 'hints' | 'tools';
+</script>
+
+<script lang="ts">
+// The layout of a code exercise. In the page, its panes form one column. In the full window, the
+// reader selects one pane, and the code stays visible with it if there is room:
+//
+//     wide                           tall                 small
+//     title              selector    title    selector    title
+//     code             | pane        code                 selector
+//     controls verdict |             pane                 pane or code
+//                                    controls verdict     controls verdict
+//
+// Every layout uses the same elements, so switching never resets the editor or a figure.
+import { type Snippet, tick } from 'svelte';
+import { MediaQuery } from 'svelte/reactivity';
+import { coverPage } from './cover-page.ts';
+
+interface Props {
+  title: string;
+  /** Whether to offer the full window. */
+  isExpandable: boolean;
+  /** Whether the workspace fills the window. */
+  isFull: boolean;
+  panes: Readonly<Record<Pane, Snippet>>;
+  controls: Snippet;
+  verdict: Snippet;
+  /** Set while there is a run for Escape to stop. */
+  onstop: (() => void) | undefined;
+}
+let { title, isExpandable, isFull = $bindable(), panes, controls, verdict, onstop }: Props = $props();
+
+const LABELS = { task: 'Task', code: 'Code', results: 'Results', hints: 'Hints', tools: 'Tools' };
+const wide = new MediaQuery('min-width: 60rem');
+const tall = new MediaQuery('(min-width: 40rem) and (min-height: 56rem)');
+
+let root: HTMLElement;
+let opener: HTMLElement | undefined = $state();
+/** The selected pane, other than the code. */
+let selected: Pane = $state('task');
+/** In the small layout, the code replaces the selected pane. */
+let prefersCode = $state(true);
+
+const layout = $derived(!isFull ? 'page' : wide.current ? 'wide' : tall.current ? 'tall' : 'small');
+const current = $derived(layout === 'small' && prefersCode ? 'code' : selected);
+const offered = $derived(
+  (Object.keys(LABELS) as Pane[]).filter((pane) => pane !== 'code' || layout === 'small'),
+);
+const isShown = (pane: Pane) => !isFull || pane === current || !offered.includes(pane);
+
+/** Makes a pane visible. If that hides the focused element, the pane takes the focus. */
+export async function show(pane: Pane): Promise<void> {
+  const focused = document.activeElement;
+  prefersCode = pane === 'code';
+  if (pane !== 'code') selected = pane;
+  await tick();
+  if (focused?.closest('[data-hidden]'))
+    root.querySelector<HTMLElement>(`[data-pane="${pane}"]`)?.focus();
+}
+
+let pageScrollPx = 0;
+
+function expand(): void {
+  pageScrollPx = scrollY;
+  prefersCode = true;
+  isFull = true;
+}
+
+async function collapse(): Promise<void> {
+  isFull = false;
+  await tick();
+  scrollTo({ top: pageScrollPx, behavior: 'instant' });
+  opener?.focus();
+}
+
+$effect(() => {
+  if (!isFull) return;
+  const uncover = coverPage(root);
+  root.focus();
+  return uncover;
+});
+
+/** Escape does one thing at a time: it closes a popup, stops the run, or exits the full window. */
+function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): void {
+  if (key !== 'Escape' || defaultPrevented || repeat || !(target instanceof Element)) return;
+  // Safari does not focus a button on click, so the body may have the focus.
+  if (target !== document.body && !root.contains(target)) return;
+  if (root.querySelector('[popover]')) return;
+  if (onstop) onstop();
+  // In the editor, Escape only releases the Tab key.
+  else if (isFull && !target.closest('.editor')) void collapse();
+}
+</script>
+
+<svelte:body {onkeydown} />
+
+{#snippet pane(name: Pane, isProse = false)}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (a pane scrolls, by keys too) -->
+  <div
+    class={['pane', !isProse && 'not-content']}
+    data-pane={name}
+    data-hidden={isShown(name) ? undefined : ''}
+    role={isFull ? 'group' : undefined}
+    aria-label={isFull ? LABELS[name] : undefined}
+    tabindex={!isFull ? undefined : name === 'code' ? -1 : 0}
+  >
+    {@render panes[name]()}
+  </div>
+{/snippet}
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (the dialog takes the focus when it opens) -->
+<div
+  class="workspace"
+  data-layout={layout}
+  data-full={isFull ? '' : undefined}
+  role={isFull ? 'dialog' : undefined}
+  aria-modal={isFull || undefined}
+  aria-label={isFull ? title : undefined}
+  tabindex={isFull ? -1 : undefined}
+  bind:this={root}
+>
+  {#if isFull}
+    <div class="head not-content">
+      <p>{title}</p>
+      <div class="selector" role="group" aria-label="Pane">
+        {#each offered as name (name)}
+          <button type="button" aria-pressed={name === current} onclick={() => show(name)}>{LABELS[name]}</button>
+        {/each}
+      </div>
+      <button class="action" type="button" aria-label="Exit full window" onclick={collapse}>Exit</button>
+    </div>
+  {/if}
+  {@render pane('task', true)}
+  {@render pane('code')}
+  <div class="controls not-content">
+    {@render controls()}
+    {#if isExpandable && !isFull}
+      <button class="action" type="button" bind:this={opener} onclick={expand}>Full window</button>
+    {/if}
+  </div>
+  {@render pane('tools')}
+  {@render pane('results')}
+  <div class="status">{@render verdict()}</div>
+  {@render pane('hints', true)}
+</div>
+
+<style>
+  .workspace > * {
+    min-width: 0;
+    margin: 0;
+  }
+
+  .controls {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+  }
+
+  [data-layout='page'] > :is([data-pane='code'], .status) {
+    margin-top: var(--space-4);
+  }
+
+  [data-layout='page'] > .controls {
+    margin-top: var(--space-3);
+  }
+
+  [data-layout='page'] > :is(.status, [data-pane='hints']) {
+    max-width: var(--measure);
+  }
+
+  .workspace[data-full] {
+    position: fixed;
+    inset: 0;
+    z-index: 100; /* for browsers without popovers */
+    display: grid;
+    grid-template: 'head head' auto 'pane pane' minmax(0, 1fr) 'controls status' auto / auto minmax(0, 1fr);
+    width: auto;
+    height: auto;
+    margin: 0;
+    padding: 0;
+    overflow: hidden;
+    background: var(--surface);
+    border: 0;
+    outline: none;
+    color: inherit;
+  }
+
+  .workspace[data-layout='tall'] {
+    grid-template:
+      'head head' auto 'code code' minmax(0, 1fr) 'pane pane' minmax(0, 2fr) 'controls status' auto /
+      auto minmax(0, 1fr);
+  }
+
+  /* At 1280 px, the pane has just enough room for the wide layout of a figure. */
+  .workspace[data-layout='wide'] {
+    grid-template:
+      'head head head' auto 'code code pane' minmax(0, 1fr) 'controls status pane' auto /
+      auto minmax(0, 1fr) min(54%, 56rem);
+  }
+
+  [data-full] > .pane {
+    position: relative;
+    grid-area: pane;
+    padding: var(--space-3) var(--space-4);
+    overflow: hidden auto;
+    overscroll-behavior: contain;
+    outline-offset: -3px;
+  }
+
+  /* Unlike `display: none`, this preserves the pane's size and scroll position. */
+  [data-full] > [data-hidden] {
+    visibility: hidden;
+    opacity: 0; /* also hides descendants that set their own visibility */
+    pointer-events: none;
+  }
+
+  [data-full] > [data-pane='code'] {
+    display: flex;
+    flex-direction: column;
+    padding: 0;
+  }
+
+  :is([data-layout='wide'], [data-layout='tall']) > [data-pane='code'] {
+    grid-area: code;
+  }
+
+  [data-layout='wide'] > .pane:not([data-pane='code']) {
+    border-inline-start: 1px solid var(--line-strong);
+  }
+
+  [data-layout='tall'] > [data-pane='code'] {
+    border-bottom: 1px solid var(--line-strong);
+  }
+
+  [data-full] > :is(.controls, .status) {
+    border-top: 1px solid var(--line-strong);
+  }
+
+  [data-full] > .controls {
+    grid-area: controls;
+    align-items: end;
+    padding: var(--space-2) var(--space-4) var(--space-3);
+  }
+
+  [data-full] > .status {
+    display: grid;
+    grid-area: status;
+    align-items: center;
+    padding: var(--space-1) var(--space-4) var(--space-2) 0;
+    line-height: 1.25;
+  }
+
+  [data-full] > .status > :global(.verdict) {
+    padding: 0;
+    border: 0;
+  }
+
+  .head {
+    display: flex;
+    grid-area: head;
+    align-items: center;
+    gap: 0 var(--space-4);
+    padding: var(--space-1) var(--space-4);
+    border-bottom: var(--stroke) solid var(--ink);
+    font-family: var(--font-ui);
+    font-size: var(--text-ui);
+    line-height: 1.25;
+  }
+
+  .head p {
+    flex: 1;
+    margin: 0;
+    font-weight: 600;
+  }
+
+  .selector {
+    display: flex;
+  }
+
+  .selector button {
+    flex: auto;
+    min-width: var(--target);
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    background: none;
+    border: 0;
+    border-bottom: 3px solid transparent;
+    font: inherit;
+    color: var(--ink-soft);
+    cursor: pointer;
+  }
+
+  .selector [aria-pressed='true'] {
+    border-color: var(--accent);
+    color: var(--ink);
+  }
+
+  @media (width < 40rem) {
+    .head {
+      flex-wrap: wrap;
+      padding-bottom: 0;
+    }
+
+    .selector {
+      order: 1;
+      width: 100%;
+    }
+
+    .selector button {
+      padding: 0;
+    }
+  }
+</style>
