@@ -1,7 +1,14 @@
 <script lang="ts">
-// A figure that steps through a failed run of the reader's cluster.
+// A figure that steps through a failed run of the reader's cluster. It opens at the end, where the
+// whole run is drawn and the line at which the servers diverged is marked.
+import { onMount } from 'svelte';
+import Figure from '../../../player/Figure.svelte';
+import { Player } from '../../../player/player.svelte.ts';
 import type { Replay } from '../judge/replay.ts';
-import { describeReplay } from './describe.ts';
+import Diagram from './Diagram.svelte';
+import EventDetails from './EventDetails.svelte';
+import ServerStates from './ServerStates.svelte';
+import { focusOf, scenarioOf } from './scenario.ts';
 
 interface Props {
   replay: Replay;
@@ -10,7 +17,50 @@ interface Props {
   /** Called with the line that caused the current event. */
   online: (line: number | undefined) => void;
 }
-let { replay, code }: Props = $props();
+let { replay, code, online }: Props = $props();
+
+// svelte-ignore state_referenced_locally (another replay is another figure)
+const scenario = scenarioOf(replay);
+const player = new Player(scenario);
+const states = Array.from({ length: player.length + 1 }, (_, cursor) => player.stateAt(cursor));
+const focus = $derived(focusOf(replay, player.cursor));
+
+let place: HTMLElement;
+
+$effect(() => online(replay.events[focus]?.line));
+onMount(() => {
+  place.scrollIntoView({ block: 'nearest' });
+  return () => online(undefined);
+});
 </script>
 
-<pre>{describeReplay(replay, code)}</pre>
+<div class="replay" bind:this={place}>
+  <Figure
+    {scenario}
+    {player}
+    question="Where does it go wrong?"
+    stageLabel="Messages"
+    actions="none"
+    source={false}
+    isRecording
+  >
+    {#snippet stage()}
+      <Diagram
+        {replay}
+        servers={player.state}
+        cursor={player.cursor}
+        {focus}
+        progress={player.t}
+        onseek={(cursor) => player.seek(cursor, true)}
+      />
+      <EventDetails events={replay.events} {focus} {code} />
+      <ServerStates servers={player.state} {states} event={replay.events[player.cursor - 1]} />
+    {/snippet}
+  </Figure>
+</div>
+
+<style>
+  .replay :global(.figure) {
+    margin-block: var(--space-3) 0;
+  }
+</style>

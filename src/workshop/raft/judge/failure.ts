@@ -1,25 +1,113 @@
-// Turns a failing run into the failure that the reader sees.
+// Turns a failing run into what the reader sees: a sentence, a line of code and a short replay.
 
 import type { Failure, Program } from '../../../runner/harness.ts';
-import { Cluster } from '../sim/cluster.ts';
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Run } from '../sim/moves.ts';
+import { explain } from './explain.ts';
+import { type Explanation, type Note, Story } from './explain-story.ts';
 import type { Replay, Violation } from './replay.ts';
+import { Safety } from './safety.ts';
+import { type StillFails, shrink, shrinkFaults } from './shrink.ts';
+import { shrunkView, stalledView, type View } from './shrink-view.ts';
 
+type ReplayedFailure = Failure & { readonly replay: Replay };
+
+/**
+ * For a violation that `Safety` detects, `run` is the whole run. For any other, pass `stillFails`,
+ * and as `run` only the faults; without `stillFails`, the run is shown but not shrunk.
+ */
 export function failureOf(
   program: Program,
   run: Run,
   violation: Violation,
-  _stillFails?: (run: Run) => Violation | undefined,
-): Failure & { readonly replay: Replay } {
-  const events: ClusterEvent[] = [];
-  const cluster = new Cluster(program, run.options, (event) => events.push(event));
-  cluster.recordsLines = true;
-  for (const move of run.moves) cluster.apply(move);
-  const { property } = violation;
-  const last = violation.evidence.at(-1);
-  const say =
-    violation.say ?? (last?.type === 'error' ? last.text : `The run violates ${property}.`);
-  const replay = { servers: run.options.servers, events, property, say, evidence: [], notes: [] };
-  return { say, replay, ...(last?.line !== undefined && { line: last.line }) };
+  stillFails?: StillFails,
+): ReplayedFailure {
+  if (stillFails) {
+    const faults = shrinkFaults(program, run, stillFails);
+    const whole = stillFails(faults) ?? { run, violation };
+    return stalledFailure(program, whole.run, whole.violation, faults.moves.length);
+  }
+  const short = violation.say === undefined && shrink(program, run, violation.property);
+  return (short && safetyFailure(program, short)) || stalledFailure(program, run, violation, 0);
+}
+
+function safetyFailure(program: Program, run: Run): ReplayedFailure | undefined {
+  const story = new Story(program, run);
+  const safety = new Safety();
+  for (const event of story.events) safety.observe(event);
+  const violation = safety.verdict();
+  if (!violation) return undefined;
+  const explanation = explain(story, violation);
+  const { notes, divergence } = explanation;
+  const needed = new Set([...violation.evidence, ...notes.map(({ event }) => event)]);
+  if (divergence) needed.add(divergence);
+  return assemble(story, shrunkView(story, needed), violation, explanation);
+}
+
+function stalledFailure(
+  program: Program,
+  run: Run,
+  found: Violation,
+  faultMoves: number,
+): ReplayedFailure {
+  // The first pass finds the moves that are shown, and the second looks up their lines.
+  const draft = new Story(program, run, () => false);
+  const { events } = stalledView(draft, faultMoves, sameEvents(draft, found.evidence));
+  const shown = new Set(events.map((event) => draft.handlerOf(event)));
+  const story = new Story(program, run, (move) => shown.has(draft.handlers[move] ?? []));
+  const violation = { ...found, evidence: sameEvents(story, found.evidence) };
+  const view = stalledView(story, faultMoves, violation.evidence);
+  const explanation = explain(story, violation);
+  const faultEvents = story.handlers.slice(0, faultMoves).flat().length;
+  const timedFrom = view.events.findIndex((event) => story.indexOf(event) >= faultEvents);
+  const notes = [...explanation.notes, ...endingNotes(story, view, timedFrom)];
+  const failure = assemble(story, view, violation, { ...explanation, notes });
+  return timedFrom < 0 ? failure : { ...failure, replay: { ...failure.replay, timedFrom } };
+}
+
+/** Finds the events of an earlier execution of the same run. */
+function sameEvents(story: Story, events: readonly ClusterEvent[]): ClusterEvent[] {
+  const textOf = (event: ClusterEvent) => JSON.stringify({ ...event, line: undefined });
+  return events.flatMap(
+    (event) =>
+      story.events.find((own) => own.atMs === event.atMs && textOf(own) === textOf(event)) ?? [],
+  );
+}
+
+function endingNotes(story: Story, { events }: View, timedFrom: number): Note[] {
+  const notes: Note[] = [];
+  const lastFault = events[timedFrom - 1];
+  if (lastFault) notes.push({ event: lastFault, say: 'No new faults occur after this point.' });
+  const last = events.at(-1);
+  const more = last ? story.all('send', { after: last }).length : 0;
+  const ms = (story.events.at(-1)?.atMs ?? 0) - (last?.atMs ?? 0);
+  const [time, count] = [ms, more].map((number) => Math.round(number).toLocaleString('en-US'));
+  if (last && more > 1)
+    notes.push({
+      event: last,
+      say: `The run continues for ${time} ms and ${count} more messages.`,
+    });
+  return notes;
+}
+
+function assemble(
+  story: Story,
+  { earlier, events }: View,
+  { property, evidence }: Violation,
+  { say, notes, divergence }: Explanation,
+): ReplayedFailure {
+  const replay: Replay = {
+    servers: story.servers,
+    earlier,
+    events,
+    property,
+    say,
+    evidence: evidence.map((event) => events.indexOf(event)).filter((index) => index >= 0),
+    notes: events.flatMap((event, index) => {
+      const own = notes.filter((note) => note.event === event);
+      return own.length > 0 ? { event: index, say: own.map((note) => note.say).join(' ') } : [];
+    }),
+    ...(divergence && events.includes(divergence) && { divergence: events.indexOf(divergence) }),
+  };
+  return { say, replay, ...(divergence?.line !== undefined && { line: divergence.line }) };
 }

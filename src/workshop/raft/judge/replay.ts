@@ -13,6 +13,8 @@ export type Property =
   | 'progress'
   /** A step's limit on messages or saves. */
   | 'cost'
+  /** A write is acknowledged only after a majority could have received it. */
+  | 'durability'
   /** The code threw, or misused the interface. */
   | 'error';
 
@@ -20,13 +22,15 @@ export interface Violation {
   readonly property: Property;
   /** The events that show the violation. */
   readonly evidence: readonly ClusterEvent[];
-  /** The explanation for `progress` and `cost`, which cannot be derived from the evidence. */
+  /** The explanation, for the properties that only the step's own checks can detect. */
   readonly say?: string;
 }
 
 /** A short failing run, as plain data. */
 export interface Replay {
   readonly servers: number;
+  /** The events that determine the initial state, if the start of the run is not shown. */
+  readonly earlier: readonly ClusterEvent[];
   /** The events to show, in order, with the reader's lines. */
   readonly events: readonly ClusterEvent[];
   readonly property: Property;
@@ -38,4 +42,6 @@ export interface Replay {
   readonly notes: readonly { readonly event: number; readonly say: string }[];
   /** The index of the event at which the servers first diverge. The editor marks its line. */
   readonly divergence?: number;
+  /** The index of the first event whose time is meaningful. Shrinking distorts earlier times. */
+  readonly timedFrom?: number;
 }

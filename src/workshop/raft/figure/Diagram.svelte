@@ -1,0 +1,373 @@
+<script lang="ts">
+// Draws the rows of diagram.ts up to the cursor. The rows after it are invisible but keep their
+// space, so nothing moves during playback. Each lane is two grid columns, and runs between them.
+import { messageText, nodeName } from '../judge/explain-text.ts';
+import type { Replay } from '../judge/replay.ts';
+import { lanesOf, outagesOf, rowsOf } from './diagram.ts';
+import type { Servers } from './frames.ts';
+import NodeBadge from './NodeBadge.svelte';
+
+interface Props {
+  replay: Replay;
+  servers: Servers;
+  /** The number of events that have happened. */
+  cursor: number;
+  /** The index of the highlighted event. */
+  focus: number;
+  /** How far the current message has traveled, from 0 to 1. */
+  progress: number;
+  onseek: (cursor: number) => void;
+}
+let { replay, servers, cursor, focus, progress, onseek }: Props = $props();
+
+/** The space to keep visible around the current row. */
+const MARGIN_PX = 64;
+
+const lanes = $derived(lanesOf(replay));
+const rows = $derived(rowsOf(replay));
+const outages = $derived(outagesOf(rows));
+const isEnd = $derived(cursor > replay.events.length);
+
+let scroller: HTMLElement;
+
+/** Returns the grid line of a node's lane. */
+const lineOf = (node: number) => 2 * lanes.indexOf(node) + 2;
+/** Returns the position of a node's lane, from 0 at the left edge to 1 at the right. */
+const placeOf = (node: number) => (lanes.indexOf(node) + 0.5) / lanes.length;
+/** Returns the grid line above a row. The first grid row is padding. */
+const topOf = (row: number) => row + 2;
+
+// Keep the current event in view.
+$effect(() => {
+  void cursor;
+  const current = isEnd ? null : scroller.querySelector<HTMLElement>('[data-current]');
+  if (!current) scroller.scrollTop = isEnd ? scroller.scrollHeight : 0;
+  else {
+    const top = current.getBoundingClientRect().top - scroller.getBoundingClientRect().top;
+    const below = top + MARGIN_PX + 40 - scroller.clientHeight;
+    scroller.scrollTop += below > 0 ? below : Math.min(top - MARGIN_PX, 0);
+  }
+});
+
+/** Moves the cursor to a clicked event. The playback controls do the same by keyboard. */
+function onclick({ target }: MouseEvent): void {
+  const { event } = (target as Element).closest<HTMLElement>('[data-event]')?.dataset ?? {};
+  if (event !== undefined) onseek(Number(event) + 1);
+}
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it scrolls by keys, and the playback controls seek) -->
+<div class="diagram" role="group" aria-label="Sequence diagram" tabindex="0" bind:this={scroller} {onclick}>
+  <div class="names">
+    {#each lanes as id (id)}<span><NodeBadge {id} {servers} /></span>{/each}
+  </div>
+  <div class="rows" style:--lanes={lanes.length}>
+    {#each lanes as id (id)}
+      <div class="lane" data-node={id} style:grid-area="1 / {lineOf(id)} / {topOf(rows.length)}"></div>
+    {/each}
+    {#each outages as { event, node, from, to } (event)}
+      <div class="outage" class:future={event >= cursor} style:grid-area="{topOf(from + 1)} / {lineOf(node)} / {topOf(to)}"></div>
+    {/each}
+    {#each rows as row, index (index)}
+      {#if row.kind === 'message'}
+        {@const { from, to } = row.message}
+        {@const { label, details } = messageText(row.message)}
+        {@const [left, right] = [lineOf(from), lineOf(to)].sort((a, b) => a - b)}
+        {@const isCurrent = focus === row.event || focus === row.sent.event}
+        {@const isNext = row.sent.rows === index}
+        {@const isLeftward = lineOf(to) < lineOf(from)}
+        {#if !isNext}
+          <div
+            class="flight"
+            class:future={row.sent.event >= cursor}
+            class:leftward={isLeftward}
+            data-current={focus === row.sent.event ? '' : undefined}
+            class:lit={isCurrent}
+            style:grid-area="{topOf(row.sent.rows)} / {lineOf(from)} / {topOf(index + 1)}"
+          ></div>
+        {/if}
+        {@const isHidden = (isNext ? row.sent.event : row.event) >= cursor}
+        <div
+          class="arrow"
+          class:future={isHidden}
+          class:leftward={isLeftward}
+          class:lit={isCurrent}
+          class:lost={row.remark === 'lost' && row.event < cursor}
+          style:grid-area="{topOf(index)} / {left} / auto / {right}"
+          style:--part={row.event >= cursor ? 0.2 : row.event === cursor - 1 ? 0.2 + 0.8 * progress : 1}
+        ></div>
+        <div
+          class="row message"
+          class:future={isHidden}
+          style:grid-row={topOf(index)}
+          style:--at={(placeOf(from) + placeOf(to)) / 2}
+        >
+          <span
+            class="label"
+            data-event={row.event}
+            data-current={isCurrent && !isHidden ? '' : undefined}
+            ><span class="sr-only">{nodeName(from)} to {nodeName(to)}: </span>{#if row.remark && row.event < cursor}<i>{row.remark}</i>{' '}{/if}<b>{label}</b>
+            {details}</span
+          >
+        </div>
+      {:else if row.kind === 'chips'}
+        <div class="row" style:grid-row={topOf(index)} style:--at={placeOf(row.node)}>
+          <span class="chips" data-node={row.node} class:future={row.event >= cursor}>
+            <span class="sr-only">{nodeName(row.node)}:</span>
+            {#each row.chips as { event, type, text } (event)}
+              <span
+                class="chip"
+                class:future={event >= cursor}
+                class:wrong={isEnd && replay.evidence.includes(event)}
+                data-type={type}
+                data-event={event}
+                data-current={event === focus ? '' : undefined}>{text}</span
+              >
+            {/each}
+          </span>
+        </div>
+      {:else if row.kind === 'note'}
+        <p
+          class="note"
+          class:future={row.event >= cursor}
+          class:divergence={row.event === replay.divergence}
+          style:grid-row={topOf(index)}
+          data-event={row.event}
+        >
+          {row.say}
+        </p>
+      {/if}
+    {/each}
+  </div>
+</div>
+
+<style>
+  .diagram {
+    position: relative;
+    max-height: clamp(15rem, 100svh - 25rem, 40rem);
+    overflow: hidden auto;
+    border-bottom: 1px solid var(--line);
+  }
+
+  .names {
+    position: sticky;
+    z-index: 2;
+    top: 0;
+    display: flex;
+    align-items: center;
+    padding-block: 0.55rem 0.2rem;
+    background: var(--surface);
+  }
+
+  .names > span {
+    display: grid;
+    flex: 1 1 0;
+    justify-content: center;
+    min-width: 0;
+  }
+
+  .rows {
+    display: grid;
+    grid-template-columns: repeat(calc(2 * var(--lanes)), minmax(0, 1fr));
+    grid-template-rows: var(--space-1);
+    font-family: var(--font-mono);
+    font-size: var(--text-min);
+    font-variant-ligatures: none;
+    line-height: 1.35;
+  }
+
+  .future {
+    visibility: hidden;
+  }
+
+  [data-event] {
+    cursor: pointer;
+  }
+
+  .lane {
+    width: 2px;
+    margin-inline-start: -1px;
+    background: var(--tone, var(--line-strong));
+    opacity: 0.45;
+  }
+
+  .outage {
+    z-index: 0;
+    width: 4px;
+    margin-inline-start: -2px;
+    background: var(--surface);
+  }
+
+  /* Two spacers center the content on --at as far as it fits. */
+  .row {
+    z-index: 1;
+    display: flex;
+    grid-column: 1 / -1;
+    padding-block: 2px;
+  }
+
+  .row::before,
+  .row::after {
+    content: '';
+    flex: var(--at) 1 0;
+  }
+
+  .row::after {
+    flex-grow: calc(1 - var(--at));
+  }
+
+  .row.message {
+    padding-block: 3px 10px;
+  }
+
+  .label {
+    min-width: 0;
+    padding-inline: 3px;
+    overflow: hidden;
+    background: var(--surface);
+    color: var(--ink-soft);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  .label b {
+    color: var(--ink);
+  }
+
+  .label i {
+    color: var(--wrong);
+    font-style: normal;
+    font-weight: 700;
+  }
+
+  .label[data-current] {
+    background: var(--accent-wash);
+    color: var(--ink);
+  }
+
+  .arrow,
+  .flight {
+    --stroke-color: var(--ink);
+    position: relative;
+  }
+
+  .lit {
+    --stroke-color: var(--c-current);
+  }
+
+  .arrow {
+    align-self: end;
+    width: calc(var(--part) * 100%);
+    margin-bottom: 6px;
+    border-top: 2px solid var(--stroke-color);
+  }
+
+  .arrow.leftward {
+    justify-self: end;
+    scale: -1 1;
+  }
+
+  .arrow::after {
+    position: absolute;
+    top: -6px;
+    right: -1px;
+    width: 10px;
+    height: 10px;
+    content: '';
+    background: var(--stroke-color);
+    clip-path: polygon(0 0, 100% 50%, 0 100%);
+  }
+
+  .arrow.lost {
+    width: calc(var(--part) * 60%);
+    border-top-style: dashed;
+  }
+
+  .arrow.lost::after {
+    top: -7px;
+    width: 12px;
+    height: 12px;
+    background: var(--wrong);
+    clip-path: polygon(15% 0, 50% 35%, 85% 0, 100% 15%, 65% 50%, 100% 85%, 85% 100%, 50% 65%, 15% 100%, 0 85%, 35% 50%, 0 15%);
+  }
+
+  /* A message in flight waits beside its sender's lane until the row in which it arrives. */
+  .flight {
+    width: 9px;
+    margin-block: 1px 7px;
+    border: dotted var(--stroke-color);
+    border-width: 2px 2px 0 0;
+    border-start-end-radius: 9px;
+    transform-origin: left;
+  }
+
+  .flight.leftward {
+    scale: -1 1;
+  }
+
+  .chips {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 3px;
+    min-width: 0;
+  }
+
+  .chip {
+    padding: 0 5px;
+    background: var(--surface);
+    border: 1px solid var(--tone, var(--ink));
+    border-radius: var(--radius);
+    overflow-wrap: anywhere;
+  }
+
+  .chip[data-type='save'] {
+    background: var(--c-durable-wash);
+  }
+
+  .chip[data-type='leads'] {
+    background: var(--tone);
+    color: var(--on-solid);
+    font-weight: 700;
+  }
+
+  .chip:is([data-type='crash'], [data-type='start']) {
+    background: var(--c-lost-wash);
+    border-style: dashed;
+    font-weight: 700;
+  }
+
+  .chip[data-type='log'] {
+    border-color: var(--line);
+    color: var(--ink-soft);
+  }
+
+  .chip[data-current] {
+    outline: 2px solid var(--c-current);
+  }
+
+  .chip.wrong {
+    background: var(--c-corrupt-wash);
+    outline: 2px solid var(--wrong);
+    color: var(--ink);
+    font-weight: 700;
+  }
+
+  .note {
+    z-index: 1;
+    grid-column: 1 / -1;
+    margin: 2px 0 4px;
+    padding: 2px var(--space-2);
+    background: var(--band);
+    border-inline-start: 3px solid var(--line-strong);
+    font-family: var(--font-ui);
+    font-size: 0.875rem;
+    overflow-wrap: anywhere;
+  }
+
+  .note.divergence {
+    background: var(--c-corrupt-wash);
+    border-color: var(--wrong);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,111 @@
+// Lays out a replay as a sequence diagram, with a lane for each node and time running downward.
+//
+//        S1          S2          S3
+//     [timer]        |           |       chips: what a node does, on its lane
+//        |--Vote---->|           |       a message, in the row where it arrives
+//        |:       [saves]        |       a message that is still in flight
+//        |:--Vote--------------->|
+//
+// A shrunk run has no meaningful times, so the rows show only the order of events.
+
+import type { Replay } from '../judge/replay.ts';
+import { type ClusterEvent, isClient, type Message } from '../sim/events.ts';
+import { chipOf } from './captions.ts';
+import { initialServers, serversAfter } from './frames.ts';
+
+interface Chip {
+  readonly event: number;
+  readonly type: ClusterEvent['type'];
+  readonly text: string;
+}
+
+export interface MessageRow {
+  readonly kind: 'message';
+  readonly event: number;
+  readonly message: Message;
+  /** The event that sent the message, and the number of rows before it. */
+  readonly sent: { readonly event: number; readonly rows: number };
+  readonly remark: 'lost' | 'duplicate' | 'delayed' | undefined;
+}
+
+/** `event` is the index of the row's first event. */
+export type Row =
+  | MessageRow
+  | { readonly kind: 'chips'; readonly event: number; readonly node: number; chips: Chip[] }
+  | { readonly kind: 'note' | 'verdict'; readonly event: number; readonly say: string };
+
+/** Returns the IDs of the servers and of the clients that take part. */
+export function lanesOf({ servers, events }: Replay): number[] {
+  const nodes = events.flatMap((event) =>
+    'message' in event ? [event.message.from, event.message.to] : [event.node],
+  );
+  const clients = [...new Set(nodes.filter(isClient))].sort((a, b) => a - b);
+  return [...clients, ...Array.from({ length: servers }, (_, index) => index + 1)];
+}
+
+export function rowsOf(replay: Replay): Row[] {
+  const rows: Row[] = [];
+  const sends = new Map<number, MessageRow['sent']>();
+  const notes = new Map(replay.notes.map(({ event, say }) => [event, say]));
+  /** The notes on sends, which wait for their message if it arrives next. */
+  let waiting: Row[] = [];
+  let servers = initialServers(replay);
+  for (const [index, event] of replay.events.entries()) {
+    servers = serversAfter(servers, event);
+    if (event.type === 'send') sends.set(event.message.id, { event: index, rows: rows.length });
+    else if (event.type === 'receive' || event.type === 'lose') {
+      const { message } = event;
+      const sent = sends.get(message.id) ?? { event: index, rows: rows.length };
+      const remark = event.type === 'lose' ? 'lost' : remarkOn(message, rows);
+      const isOwn = (note: Row) => note.event === sent.event;
+      rows.push(...waiting.filter((note) => !isOwn(note)));
+      rows.push({ kind: 'message', event: index, message, sent, remark }, ...waiting.filter(isOwn));
+      waiting = [];
+    } else {
+      rows.push(...waiting.splice(0));
+      const time = index >= (replay.timedFrom ?? Number.POSITIVE_INFINITY) && event.type === 'fire';
+      const text = `${chipOf(event, servers)}${time ? ` at ${Math.round(event.atMs)} ms` : ''}`;
+      addChip(rows, event.node, { event: index, type: event.type, text });
+    }
+    const say = notes.get(index);
+    if (say) (event.type === 'send' ? waiting : rows).push({ kind: 'note', event: index, say });
+  }
+  return [...rows, ...waiting, { kind: 'verdict', event: replay.events.length, say: replay.say }];
+}
+
+function addChip(rows: Row[], node: number, chip: Chip): void {
+  const last = rows.at(-1);
+  if (last?.kind === 'chips' && last.node === node && chip.type !== 'start') last.chips.push(chip);
+  else rows.push({ kind: 'chips', event: chip.event, node, chips: [chip] });
+}
+
+function remarkOn({ id, from, to }: Message, rows: readonly Row[]): MessageRow['remark'] {
+  const arrived = rows.flatMap((row) =>
+    row.kind === 'message' && row.remark !== 'lost' ? row.message : [],
+  );
+  if (arrived.some((other) => other.id === id)) return 'duplicate';
+  const isOvertaken = arrived.some(
+    (other) => other.from === from && other.to === to && other.id > id,
+  );
+  return isOvertaken ? 'delayed' : undefined;
+}
+
+/** The rows from a server's crash to its restart, or to the end. */
+interface Outage {
+  readonly event: number;
+  readonly node: number;
+  readonly from: number;
+  readonly to: number;
+}
+
+export function outagesOf(rows: readonly Row[]): Outage[] {
+  return rows.flatMap((row, from) => {
+    const crash = row.kind === 'chips' && row.chips.find(({ type }) => type === 'crash');
+    if (!crash) return [];
+    const { node } = row;
+    const to = rows.findIndex(
+      (next, at) => at > from && next.kind === 'chips' && next.node === node,
+    );
+    return { event: crash.event, node, from, to: to < 0 ? rows.length : to };
+  });
+}

@@ -1,0 +1,62 @@
+// Wraps a replay as a scenario, so that the standard player can step through it. The program is not
+// rerun: the scenario's only action emits the recorded events, and then the verdict.
+
+import type { Recorded } from '../../../../engine/index.ts';
+import type { Caption } from '../../../player/caption.ts';
+import type { Mark, Scenario } from '../../../player/scenario.ts';
+import type { Replay } from '../judge/replay.ts';
+import type { ClusterEvent } from '../sim/events.ts';
+import { captionOf } from './captions.ts';
+import { initialServers, type Servers, serversAfter } from './frames.ts';
+
+type ReplayEvent = ClusterEvent | { readonly type: 'verdict' };
+type Play = { readonly do: 'replay' };
+type Trace = (event: ReplayEvent) => void;
+
+export function scenarioOf(replay: Replay): Scenario<Trace, Play, Servers, ReplayEvent> {
+  const notes = new Map(replay.notes.map(({ event, say }) => [event, say]));
+
+  function caption({ event, index }: Recorded<ReplayEvent>, servers: Servers): Caption {
+    if (event.type === 'verdict') return [replay.say];
+    const note = notes.get(index);
+    return [...captionOf(event, servers), ...(note ? [` ${note}`] : [])];
+  }
+
+  function mark({ event, index }: Recorded<ReplayEvent>): Mark | undefined {
+    if (event.type === 'verdict') return { kind: 'error', label: 'the test fails' };
+    if (event.type === 'crash') return { kind: 'crash', label: 'a server crashes' };
+    const label = notes.get(index);
+    return label === undefined ? undefined : { kind: 'fork', label };
+  }
+
+  return {
+    id: 'your-cluster',
+    version: 1,
+    seed: 0,
+    script: [{ do: 'replay' }],
+    create: ({ trace }) => trace,
+    apply(trace) {
+      for (const event of replay.events) trace(event);
+      trace({ type: 'verdict' });
+    },
+    initial: initialServers(replay),
+    project: (servers, { event }) =>
+      event.type === 'verdict' ? servers : serversAfter(servers, event),
+    opening: [
+      replay.earlier.length > 0 ? 'The replay begins partway through the run. ' : '',
+      replay.timedFrom === undefined
+        ? 'Every message that arrives is shown. Most of the lost messages are not.'
+        : 'Messages that only repeat earlier ones are not shown.',
+    ],
+    caption,
+    mark,
+    label: () => 'Replay',
+    offers: () => [],
+    parse: () => undefined,
+  };
+}
+
+/** Returns the index of the event whose line and data are shown at a cursor position. */
+export function focusOf({ events, divergence }: Replay, cursor: number): number {
+  return cursor > events.length ? (divergence ?? -1) : cursor - 1;
+}

@@ -1,0 +1,195 @@
+// Explains a history that is not linearizable. The checker finds the first impossible result, which
+// may come long after the mistake, so this file looks for what the servers did to produce it.
+
+import type { ClusterEvent } from '../sim/events.ts';
+import type { Request } from '../solutions/api.ts';
+import { contains, type EventOf, type Explanation, type Story } from './explain-story.ts';
+import { callText, listText, nodeName, resultText, valueText } from './explain-text.ts';
+
+interface Operation {
+  readonly request: Request;
+  readonly text: string;
+  readonly call: EventOf<'call'>;
+  readonly end: EventOf<'return'> | undefined;
+  /** Each arrival of the request at a server that did not refuse it. */
+  readonly arrivals: readonly EventOf<'receive'>[];
+}
+
+/** The operation with the impossible result, and the response that delivered the result. */
+interface Symptom extends Operation {
+  readonly end: EventOf<'return'>;
+  readonly reply: EventOf<'send'> | undefined;
+}
+
+export function explainCalls(story: Story, evidence: readonly ClusterEvent[]): Explanation {
+  const returns = evidence.filter((event) => event.type === 'return');
+  const end = returns.sort(story.compare).at(-1) as EventOf<'return'>;
+  const operations = operationsOf(story).filter(({ call }) => call.call.key === end.call.key);
+  const own = operations.find((operation) => operation.end === end) as Operation;
+  const symptom = { ...own, end, reply: replyOf(story, end) };
+  const writes = operations.filter((operation) => operation !== own && mayWrite(operation));
+  const latest = writes
+    .filter((write) => write.end && story.compare(write.end, own.call) < 0)
+    .sort((a, b) => story.compare(a.end as ClusterEvent, b.end as ClusterEvent))
+    .at(-1);
+  const cause =
+    wrongResponse(symptom) ??
+    deposedLeader(story, symptom, latest) ??
+    repeatedWrite(story, symptom, [...writes, own]) ??
+    missingWrite(story, symptom, latest);
+  const say = `Linearizability is violated: ${resultSentence(symptom, writes, latest)}`;
+  const acknowledged = latest?.end && {
+    event: latest.end,
+    say: `${latest.text} has finished, so every later call must see its effect.`,
+  };
+  return {
+    say: cause ? `${say} ${cause.say}` : say,
+    notes: [...(acknowledged ? [acknowledged] : []), ...(cause?.notes ?? [])],
+    divergence: cause?.divergence ?? symptom.reply ?? end,
+  };
+}
+
+/** Returns the response that a client was handling when it finished a call. */
+export function replyOf(story: Story, end: ClusterEvent): EventOf<'send'> | undefined {
+  const [cause] = story.handlerOf(end);
+  return cause?.type === 'receive' ? story.sendOf(cause.message) : undefined;
+}
+
+function operationsOf(story: Story): Operation[] {
+  const counts = new Map<number, number>();
+  const accepted = story
+    .all('receive')
+    .filter(({ message }) => message.kind === 'request')
+    .filter(
+      (event) => !responsesIn(story, event).some(({ message }) => message.kind === 'refusal'),
+    );
+  return story.all('call').map((call) => {
+    const { node } = call;
+    counts.set(node, (counts.get(node) ?? 0) + 1);
+    const [end] = story.all('return', { node, after: call });
+    // The reader's client chooses its own numbers, so requests are matched by when they were sent.
+    const sent = story.all('send', { node, after: call, before: end });
+    const ids = new Set(sent.map(({ message }) => message.id));
+    const seq = sent[0] ? JSON.parse(sent[0].message.json).seq : counts.get(node);
+    const request = { client: node, seq, call: call.call };
+    const arrivals = accepted.filter(({ message }) => ids.has(message.id));
+    return { request, text: callText(call.call), call, end, arrivals };
+  });
+}
+
+function responsesIn(story: Story, event: ClusterEvent): EventOf<'send'>[] {
+  const sends = story.handlerOf(event).filter((one) => one.type === 'send');
+  return sends.filter(({ message }) => message.kind !== 'peer');
+}
+
+const mayWrite = ({ call, end }: Operation) => call.call.kind !== 'get' && end?.result !== false;
+
+const writtenBy = ({ call: { call } }: Operation) => (call.kind === 'get' ? undefined : call.value);
+
+function resultSentence(
+  { text, end }: Symptom,
+  writes: readonly Operation[],
+  latest: Operation | undefined,
+): string {
+  const { call, result } = end;
+  const returned = `${text} returned ${resultText(result)} to ${nodeName(end.node)}`;
+  const isWritten = (value: unknown) => writes.some((write) => writtenBy(write) === value);
+  if (call.kind === 'get' && result !== null && !isWritten(result))
+    return `${returned}, but no call wrote that value to ${valueText(call.key)}.`;
+  if (writes.length === 0) return `${returned}, although no other call wrote that key.`;
+  if (latest && (call.kind === 'get' ? result !== writtenBy(latest) : writes.length === 1))
+    return `${returned}, although ${latest.text} had finished before it began.`;
+  const others = listText(writes.slice(-3).map((write) => write.text));
+  return `${returned}, which contradicts every possible order of it, ${others}, and the other calls.`;
+}
+
+/** Recognizes a client that takes the response to one request for the response to another. */
+function wrongResponse({ request, end, reply }: Symptom): Explanation | undefined {
+  const seq = reply && JSON.parse(reply.message.json).seq;
+  if (!reply || seq === request.seq) return undefined;
+  const say = `${nodeName(end.node)} finished request #${request.seq} with the response to request #${seq}.`;
+  return { say, notes: [{ event: end, say }], divergence: end };
+}
+
+/** Recognizes a response from a leader that a later leader has replaced. */
+function deposedLeader(
+  story: Story,
+  { reply, arrivals }: Symptom,
+  latest: Operation | undefined,
+): Explanation | undefined {
+  if (!reply || !latest) return undefined;
+  const elections = story.all('leads', { before: reply });
+  const own = elections.findLast(({ node }) => node === reply.node);
+  const successor = own && elections.findLast(({ term }) => term > own.term);
+  if (!own || !successor) return undefined;
+  const [old, current] = [nodeName(own.node), nodeName(successor.node)];
+  const after = arrivals.find(({ node }) => node === reply.node);
+  const isAlone = story.heard({ node: reply.node, after, before: reply }).length === 0;
+  const how = isAlone ? ' without hearing from any other server since the request arrived' : '';
+  return {
+    say: `${old}, the leader of term ${own.term}, responded after ${current} had won term ${successor.term}.`,
+    notes: [
+      { event: successor, say: `${current} replaces ${old} as the leader.` },
+      { event: reply, say: `${old} is no longer the leader, but it responds${how}.` },
+    ],
+    divergence: reply,
+  };
+}
+
+/** Recognizes a write whose request arrived twice, if that write explains the result. */
+function repeatedWrite(
+  story: Story,
+  { end, reply }: Symptom,
+  writes: readonly Operation[],
+): Explanation | undefined {
+  const isSuspect = (write: Operation) =>
+    end.call.kind === 'get' ? writtenBy(write) === end.result : true;
+  const write = writes.findLast((one) => one.arrivals.length > 1 && isSuspect(one));
+  const [first, second] = [write?.arrivals[0], write?.arrivals.at(-1)];
+  if (!write || !first || !second) return undefined;
+  const { client } = write.request;
+  const [response] = story
+    .all('send', { node: second.node, after: second })
+    .filter(({ message }) => message.kind === 'response' && message.to === client);
+  const again = story
+    .all('applied', { after: second })
+    .findLast(({ request }) => request?.client === client && request.seq === write.request.seq);
+  const twice = `The request for ${write.text} arrived twice`;
+  return {
+    say: `${twice}, and the result suggests that it was executed twice.`,
+    notes: [
+      { event: first, say: `${nodeName(first.node)} receives ${write.text} for the first time.` },
+      ...story.restartNotes({ node: second.node, after: first, before: second }),
+      { event: second, say: `${write.text} arrives again. It must not take effect a second time.` },
+    ],
+    divergence: response ?? again ?? reply,
+  };
+}
+
+/** Recognizes a response from a server that lacks an acknowledged write. */
+function missingWrite(
+  story: Story,
+  { reply }: Symptom,
+  latest: Operation | undefined,
+): Explanation | undefined {
+  if (!reply || !latest?.end) return undefined;
+  const { node } = reply;
+  const { request, text } = latest;
+  const name = nodeName(node);
+  const receipts = story.all('receive', { node, before: reply });
+  const receipt = receipts.findLast(({ message }) => contains(message.json, request));
+  const acknowledgment = replyOf(story, latest.end);
+  if (!receipt && acknowledgment && story.all('leads').length === 0) {
+    const say = `${nodeName(acknowledgment.node)} acknowledged ${text}, but ${name} never received it.`;
+    return { say, notes: [{ event: acknowledgment, say }], divergence: acknowledgment };
+  }
+  const [start] = story.all('start', { node, before: reply }).slice(-1);
+  const applied = story.all('applied', { node, after: start, before: reply });
+  const isIt = (one: EventOf<'applied'>) =>
+    one.request?.client === request.client && one.request.seq === request.seq;
+  if (!story.all('applied').some(isIt) || applied.some(isIt)) return undefined;
+  const restart = receipt ? story.restartNotes({ node, after: receipt, before: reply }) : [];
+  const since = restart.length > 0 ? ' since it restarted' : '';
+  const say = `${name} responded although it had not applied ${text}${since}.`;
+  return { say, notes: [...restart, { event: reply, say }], divergence: reply };
+}

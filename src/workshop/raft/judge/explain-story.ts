@@ -1,0 +1,136 @@
+// The events of a run, with the queries that explanations need.
+//
+// The judge does not know the reader's formats, so an explanation may state only what these queries
+// show: who sent what to whom, what was saved, and whether some JSON contains a client's request.
+
+import type { Program } from '../../../runner/harness.ts';
+import { Cluster } from '../sim/cluster.ts';
+import type { ClusterEvent, Message } from '../sim/events.ts';
+import type { Run } from '../sim/moves.ts';
+import type { Request } from '../solutions/api.ts';
+import { isFields, jsonText, nodeName } from './explain-text.ts';
+
+/** A handler with more events than this is in a loop, and the rest would add nothing. */
+const HANDLER_EVENTS_MAX = 100;
+
+export type EventOf<Type> = Extract<ClusterEvent, { type: Type }>;
+
+/** The events of one move. The first is its cause, such as `receive` or `fire`. */
+export type Handler = readonly ClusterEvent[];
+
+export interface Note {
+  readonly event: ClusterEvent;
+  readonly say: string;
+}
+
+export interface Explanation {
+  readonly say: string;
+  readonly notes: readonly Note[];
+  readonly divergence: ClusterEvent | undefined;
+}
+
+/** Restricts a query to one node, or to the events strictly between two others. */
+interface Scope {
+  readonly node?: number;
+  readonly after?: ClusterEvent | undefined;
+  readonly before?: ClusterEvent | undefined;
+}
+
+export class Story {
+  readonly servers: number;
+  /** One handler for each move. It is empty if the move was impossible. */
+  readonly handlers: readonly Handler[];
+  readonly events: readonly ClusterEvent[];
+  readonly #places = new Map<ClusterEvent, { index: number; handler: Handler }>();
+  readonly #sends = new Map<number, EventOf<'send'>>();
+
+  /** Plays a run. Looking up lines is slow, so only the moves that `needsLines` selects get them. */
+  constructor(program: Program, run: Run, needsLines = (_move: number) => true) {
+    let handler: ClusterEvent[] = [];
+    const cluster = new Cluster(program, run.options, (event) => {
+      if (handler.length >= HANDLER_EVENTS_MAX) cluster.recordsLines = false;
+      const isRoutine = event.type === 'send' || event.type === 'save' || event.type === 'log';
+      if (event.type === 'timer' || (isRoutine && handler.length >= HANDLER_EVENTS_MAX)) return;
+      handler.push(event);
+      this.#places.set(event, { index: this.#places.size, handler });
+      if (event.type === 'send') this.#sends.set(event.message.id, event);
+    });
+    this.servers = run.options.servers;
+    this.handlers = run.moves.map((move, index) => {
+      handler = [];
+      cluster.recordsLines = needsLines(index);
+      cluster.apply(move);
+      return handler;
+    });
+    this.events = this.handlers.flat();
+  }
+
+  indexOf(event: ClusterEvent): number {
+    return this.#places.get(event)?.index ?? -1;
+  }
+
+  /** Orders events for `sort`. */
+  readonly compare = (a: ClusterEvent, b: ClusterEvent): number =>
+    this.indexOf(a) - this.indexOf(b);
+
+  handlerOf(event: ClusterEvent): Handler {
+    return this.#places.get(event)?.handler ?? [];
+  }
+
+  sendOf({ id }: Message): EventOf<'send'> | undefined {
+    return this.#sends.get(id);
+  }
+
+  all<Type extends ClusterEvent['type']>(type: Type, scope: Scope = {}): EventOf<Type>[] {
+    const { node, after, before } = scope;
+    return this.events
+      .slice(after ? this.indexOf(after) + 1 : 0, before && this.indexOf(before))
+      .filter(
+        (event): event is EventOf<Type> =>
+          event.type === type && (node === undefined || event.node === node),
+      );
+  }
+
+  /** Returns the messages from other servers that were received in a scope. */
+  heard(scope: Scope): EventOf<'receive'>[] {
+    return this.all('receive', scope).filter(({ message }) => message.kind === 'peer');
+  }
+
+  isMajority(count: number): boolean {
+    return 2 * count > this.servers;
+  }
+
+  /** Returns notes on the first crash and restart in a scope. */
+  restartNotes(scope: Scope): Note[] {
+    const [crash] = this.all('crash', scope);
+    const [start] = crash ? this.all('start', { ...scope, node: crash.node, after: crash }) : [];
+    if (!crash || !start) return [];
+    const name = nodeName(crash.node);
+    const kept =
+      start.json === undefined
+        ? 'It had saved nothing.'
+        : `It had saved only ${jsonText(start.json)}.`;
+    const restart = { event: start, say: `${name} restarts and loses its variables. ${kept}` };
+    if (crash.unsaved === undefined || !this.handlerOf(crash).some(({ type }) => type === 'send'))
+      return [restart];
+    const say = `${name} crashes after sending, but before it saves ${jsonText(crash.unsaved)}.`;
+    return [{ event: crash, say }, restart];
+  }
+}
+
+/** Reports whether JSON contains a request, as an object or by the value that it writes. */
+export function contains(json: string | undefined, request: Request): boolean {
+  if (json === undefined) return false;
+  let hasRequests = false;
+  let isFound = false;
+  JSON.parse(json, (_, value) => {
+    if (!isFields(value) || !('client' in value && 'seq' in value)) return value;
+    hasRequests = true;
+    isFound ||= value.client === request.client && value.seq === request.seq;
+    return value;
+  });
+  if (hasRequests) return isFound;
+  return isFields(request.call) && 'value' in request.call
+    ? json.includes(JSON.stringify(request.call.value))
+    : false;
+}

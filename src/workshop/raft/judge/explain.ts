@@ -1,0 +1,42 @@
+// Explains a violation: states the property with concrete servers and values, adds notes on the
+// events that led to it, and chooses the event whose line the editor highlights.
+
+import type { ClusterEvent } from '../sim/events.ts';
+import { explainCalls, replyOf } from './explain-calls.ts';
+import { explainElection } from './explain-election.ts';
+import { explainLog } from './explain-log.ts';
+import type { EventOf, Explanation, Story } from './explain-story.ts';
+import { callText, nodeName, resultText } from './explain-text.ts';
+import type { Violation } from './replay.ts';
+
+/** The evidence must consist of the story's own events. */
+export function explain(story: Story, { property, evidence, say }: Violation): Explanation {
+  const [first, second] = evidence;
+  if (say === undefined) {
+    if (first?.type === 'leads' && second?.type === 'leads')
+      return explainElection(story, first, second);
+    if (first?.type === 'applied' && second?.type === 'applied')
+      return explainLog(story, first, second);
+    if (first?.type === 'error') return explainError(first);
+    if (first?.type === 'return' && property === 'result type') return explainType(story, first);
+    if (evidence.some(({ type }) => type === 'return')) return explainCalls(story, evidence);
+  }
+  const unfinished = property === 'progress' ? evidence.filter(({ type }) => type === 'call') : [];
+  return {
+    say: say ?? `The run violates ${property}.`,
+    notes: unfinished.map((event) => ({ event, say: 'This call does not finish.' })),
+    divergence: evidence.findLast(({ line }) => line !== undefined),
+  };
+}
+
+function explainError(event: EventOf<'error'>): Explanation {
+  return { say: `${nodeName(event.node)} failed: ${event.text}`, notes: [], divergence: event };
+}
+
+function explainType(story: Story, event: EventOf<'return'>): Explanation {
+  const { call, result } = event;
+  const expected = call.kind === 'get' ? 'a string or null' : 'true or false';
+  const divergence: ClusterEvent = replyOf(story, event) ?? event;
+  const say = `${callText(call)} returned ${resultText(result)}, but it must return ${expected}.`;
+  return { say, notes: [], divergence };
+}

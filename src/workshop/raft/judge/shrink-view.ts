@@ -1,0 +1,139 @@
+// Chooses the events of a run that the replay shows. It hides timers that do nothing, messages that
+// never arrive and don't matter, and the repetitions in a run that has stalled.
+
+import type { ClusterEvent } from '../sim/events.ts';
+import type { Handler, Story } from './explain-story.ts';
+
+/** The number of messages that a replay aims for. */
+const MESSAGES_MAX = 30;
+/** The ending of a stalled run gets at least this many, however long its faults are. */
+const ENDING_MESSAGES_MIN = 16;
+/** If shrinking leaves more messages than this, only the last ones are shown. */
+const SHRUNK_MESSAGES_MAX = 100;
+/** Showing a handler twice is enough to show that it repeats. */
+const REPEATS_MAX = 2;
+const ENDING_HANDLERS_MAX = 80;
+
+export interface View {
+  /** The events that determine the state before the first one that is shown. */
+  readonly earlier: readonly ClusterEvent[];
+  readonly events: readonly ClusterEvent[];
+}
+
+/** Shows a shrunk run. The events in `needed` are never hidden. */
+export function shrunkView(story: Story, needed: ReadonlySet<ClusterEvent>): View {
+  let first = story.handlers.length;
+  for (let count = 0; first > 0 && count < SHRUNK_MESSAGES_MAX; first--)
+    if (story.handlers[first - 1]?.[0]?.type === 'receive') count++;
+  const handlers = story.handlers.slice(first);
+  return {
+    earlier: stateEvents(story.handlers.slice(0, first)),
+    events: visibleEvents(handlers, needed, new Set(relevantLosses(story, handlers))),
+  };
+}
+
+/**
+ * Shows the faults of a stalled run, which are its first `faultMoves` moves, and the start of its
+ * ending. If the evidence comes later than that, the view begins at the call that led to it.
+ */
+export function stalledView(
+  story: Story,
+  faultMoves: number,
+  evidence: readonly ClusterEvent[],
+): View {
+  const faults = story.handlers.slice(0, faultMoves);
+  const count = faults.filter(([cause]) => cause?.type === 'receive').length;
+  const isShort = count <= MESSAGES_MAX;
+  const room = isShort ? Math.max(MESSAGES_MAX - count, ENDING_MESSAGES_MIN) : MESSAGES_MAX;
+  let first = isShort ? 0 : faultMoves;
+  let shown = [...faults.slice(first), ...opening(story.handlers.slice(faultMoves), room)];
+  const [sign] = evidence;
+  if (sign && story.handlers.indexOf(story.handlerOf(sign)) >= faultMoves) {
+    if (!shown.includes(story.handlerOf(sign))) {
+      const call = sign.type === 'call' ? sign : story.all('call', { before: sign }).at(-1);
+      const fromCall = story.handlers.indexOf(story.handlerOf(call ?? sign));
+      const isNear = opening(story.handlers.slice(fromCall)).includes(story.handlerOf(sign));
+      first = isNear ? fromCall : story.handlers.indexOf(story.handlerOf(sign));
+      shown = opening(story.handlers.slice(first));
+    }
+  }
+  const losses = shown.flat().filter((event) => event.type === 'lose');
+  return {
+    earlier: stateEvents(story.handlers.slice(0, first)),
+    events: visibleEvents(
+      shown,
+      new Set(evidence),
+      new Set(losses.length + count <= MESSAGES_MAX ? losses : relevantLosses(story, shown)),
+    ),
+  };
+}
+
+/** Returns the first handlers, up to a number of messages, without those that merely repeat. */
+function opening(handlers: readonly Handler[], messagesMax = MESSAGES_MAX): Handler[] {
+  const counts = new Map<string, number>();
+  const shown: Handler[] = [];
+  let messages = 0;
+  for (const handler of handlers) {
+    if (messages >= messagesMax || shown.length >= ENDING_HANDLERS_MAX) break;
+    const key = JSON.stringify(handler, (name, value) =>
+      name === 'atMs' || name === 'id' || name === 'line' ? undefined : value,
+    );
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+    if ((counts.get(key) as number) > REPEATS_MAX) continue;
+    shown.push(handler);
+    if (handler[0]?.type === 'receive' || handler[0]?.type === 'lose') messages++;
+  }
+  return shown;
+}
+
+/**
+ * Returns the lost messages that explain something: a response whose request is retried, and
+ * anything lost between two servers, or between a client and the only server.
+ */
+function relevantLosses(story: Story, handlers: readonly Handler[]): ClusterEvent[] {
+  const losses = handlers.flat().filter((event) => event.type === 'lose');
+  return losses.filter((event) => {
+    const { kind, to, json } = event.message;
+    const isLast = story.all('receive', { after: event }).length === 0;
+    if (kind === 'peer') return story.servers <= 2 && !isLast;
+    if (kind !== 'response') return false;
+    const { seq } = JSON.parse(json);
+    return story
+      .all('send', { node: to, after: event })
+      .some(({ message }) => JSON.parse(message.json).seq === seq);
+  });
+}
+
+function visibleEvents(
+  handlers: readonly Handler[],
+  needed: ReadonlySet<ClusterEvent>,
+  losses: ReadonlySet<ClusterEvent>,
+): ClusterEvent[] {
+  const messages = new Set<number>();
+  for (const event of handlers.flat())
+    if ('message' in event && (event.type === 'receive' || needed.has(event) || losses.has(event)))
+      messages.add(event.message.id);
+  const down = new Set<number>();
+  return handlers.flatMap((handler) => {
+    const events = handler.filter(
+      (event) => !('message' in event) || messages.has(event.message.id),
+    );
+    const [cause] = events;
+    const isRestart = cause?.type === 'start' && (down.has(cause.node) || cause.atMs > 0);
+    for (const { type, node } of events) if (type === 'crash') down.add(node);
+    const isIdle = events.length === 1 && (cause?.type === 'fire' || cause?.type === 'start');
+    return isIdle && !isRestart && !needed.has(cause) ? [] : events;
+  });
+}
+
+/** Returns the events that a server's displayed state depends on, without those superseded. */
+function stateEvents(handlers: readonly Handler[]): ClusterEvent[] {
+  const types = ['start', 'crash', 'save', 'leads', 'applied'];
+  const latest = new Map<string, ClusterEvent>();
+  for (const event of handlers.flat()) {
+    const key = `${event.node} ${event.type}`;
+    latest.delete(key);
+    if (types.includes(event.type)) latest.set(key, event);
+  }
+  return [...latest.values()];
+}
