@@ -22,6 +22,10 @@ export class Agenda {
     tasks[place] = { atMs, act };
   }
 
+  clear(): void {
+    this.#tasks.length = 0;
+  }
+
   runNext(): void {
     this.#tasks.pop()?.act();
   }

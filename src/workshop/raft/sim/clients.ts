@@ -23,7 +23,7 @@ export class Clients {
   timeoutMs = 150;
   /** How long a client waits after a refusal. */
   backoffMs = 20;
-  /** The servers that clients choose from. If it is empty, they send only when a move says so. */
+  /** The servers that clients choose from. */
   targets: readonly number[];
   readonly #timeline: Timeline;
   /** Each client's latest attempt. A retry is canceled by replacing the attempt that it follows. */
@@ -36,9 +36,17 @@ export class Clients {
 
   /** Begins a call, first sent to server `to` if given. Returns false if the client is busy. */
   call(client: number, call: Call, to?: number): boolean {
-    if (this.#timeline.cluster.client(client).call) return false;
+    if (this.#timeline.cluster.clients.get(client)?.call) return false;
     if (to !== undefined) this.#attempts.set(client, { to });
     return this.#timeline.apply({ do: 'call', node: client, call });
+  }
+
+  /** Forgets earlier attempts, and sends every call in progress again. */
+  restart(): void {
+    const { options, clients } = this.#timeline.cluster;
+    this.#attempts.clear();
+    if (options.usesReaderClient) return;
+    for (const { id, call } of clients.values()) if (call) this.#sendAfter(0, id, 1, 0);
   }
 
   observe(event: ClusterEvent): void {
@@ -62,9 +70,9 @@ export class Clients {
       if (this.#attempts.get(client) !== attempt) return;
       if (!this.#timeline.cluster.client(client).call) return;
       const { targets } = this;
-      const to = targets[Math.max(targets.indexOf(last) + skip, 0) % targets.length];
-      if (to !== undefined) this.#timeline.apply({ do: 'request', node: client, to });
-      this.#sendAfter(this.timeoutMs, client, to ?? last, 1);
+      const to = targets[Math.max(targets.indexOf(last) + skip, 0) % targets.length] as number;
+      this.#timeline.apply({ do: 'request', node: client, to });
+      this.#sendAfter(this.timeoutMs, client, to, 1);
     });
   }
 }

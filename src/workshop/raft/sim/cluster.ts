@@ -24,14 +24,17 @@ export class Cluster implements Surroundings {
   readonly program: Program;
   readonly options: ClusterOptions;
   readonly servers: readonly ServerHost[];
+  /** The clients that have been used, by ID. */
+  readonly clients = new Map<number, ClientHost>();
   /** The messages in flight by ID, oldest first. */
   readonly inFlight = new Map<number, Message>();
+  /** The number of messages sent so far, which is also the ID of the next one. */
+  messageCount = 0;
   nowMs = 0;
   /** Adds the reader's line to each event, which is slow. */
   recordsLines = false;
-  readonly #clients = new Map<number, ClientHost>();
   readonly #onevent: (event: ClusterEvent) => void;
-  #messageCount = 0;
+
   #sendsInMove = 0;
 
   /** `onevent` runs in the middle of a move, so it must not call `apply`. */
@@ -48,9 +51,8 @@ export class Cluster implements Surroundings {
 
   /** Returns a client, which is created on first use. */
   client(id: number): ClientHost {
-    const client = this.#clients.get(id) ?? new ClientHost(this, id);
-    this.#clients.set(id, client);
-    return client;
+    if (!this.clients.has(id)) this.clients.set(id, new ClientHost(this, id));
+    return this.clients.get(id) as ClientHost;
   }
 
   host(id: number): Host {
@@ -95,7 +97,7 @@ export class Cluster implements Surroundings {
       this.#reject(
         `This message has ${json.length} characters, but the limit is ${messageSizeMax}.`,
       );
-    const message = { id: this.#messageCount++, from, to, kind, json };
+    const message = { id: this.messageCount++, from, to, kind, json };
     this.inFlight.set(message.id, message);
     this.emit(from, { type: 'send', message });
   }

@@ -7,6 +7,9 @@ import type { Timers } from '../solutions/api.ts';
 import type { EventBody, Message } from './events.ts';
 import type { ClusterOptions } from './moves.ts';
 
+/** Ties must end, because an election can finish only if timeouts differ. */
+const TIES_END_MS = 2000;
+
 /** What a host needs from its cluster. */
 export interface Surroundings {
   readonly program: Program;
@@ -20,6 +23,8 @@ export abstract class Host {
   readonly id: number;
   /** The due time of each pending timer. */
   readonly timers = new Map<string, number>();
+  /** The delay with which each timer was last set. */
+  readonly delays = new Map<string, number>();
   protected readonly cluster: Surroundings;
   /** False after a crash in the middle of a handler, whose remaining effects are discarded. */
   isUp = false;
@@ -75,7 +80,9 @@ export abstract class Host {
         if (typeof name !== 'string' || !(Number.isFinite(ms) && ms >= 0))
           this.reject('node.timer takes a name and a delay, as in node.timer("retry", 100).');
         if (!this.isUp) return;
-        const dueMs = this.cluster.nowMs + Math.max(ms, 1);
+        const delayMs = Math.max(ms, 1);
+        const dueMs = this.cluster.nowMs + delayMs;
+        this.delays.set(name, delayMs);
         this.timers.set(name, dueMs);
         this.emit({ type: 'timer', name, dueMs });
       },
@@ -83,7 +90,8 @@ export abstract class Host {
       random: (low, high) => {
         if (!(Number.isInteger(low) && Number.isInteger(high) && low <= high))
           this.reject('node.random takes two integers in order, as in node.random(150, 300).');
-        const isTied = this.cluster.options.tiesTimers && this.#random.chance(3, 4);
+        const { options, nowMs } = this.cluster;
+        const isTied = options.tiesTimers && nowMs < TIES_END_MS && this.#random.chance(3, 4);
         return isTied ? low : this.#random.between(low, high);
       },
     };

@@ -1,7 +1,8 @@
 // The condition of the network: which links are cut, and how the others treat a message.
 
 export interface Conditions {
-  /** The usual latency is from 1 ms to this. */
+  /** The range of the usual latency. The minimum defaults to 1 ms. */
+  readonly latencyMsMin?: number;
   readonly latencyMsMax: number;
   readonly lossPercent: number;
   readonly duplicatePercent: number;

@@ -28,7 +28,7 @@ export interface ClusterOptions {
   readonly servers: number;
   /** Runs the reader's `client` function instead of the built-in client. */
   readonly usesReaderClient?: boolean;
-  /** Makes `node.random` usually return its lower bound, so that election timeouts tie. */
+  /** For two seconds, `node.random` usually returns its lower bound, so that timeouts tie. */
   readonly tiesTimers?: boolean;
   /** The size limit of a message between servers, in characters of JSON. */
   readonly messageSizeMax?: number;

@@ -8,8 +8,8 @@
 //
 // 1. A message's latency is drawn when it is sent. Its fate is decided when it arrives, so cutting
 //    a link also loses the messages that are in flight on it.
-// 2. The scheduler reacts only to events, so a caller may make its own moves with `apply`, or apply
-//    a recorded run and then let time continue.
+// 2. The scheduler reacts only to events, so a caller may make its own moves with `apply`. Between
+//    `suspend` and `resume`, the caller makes all the moves.
 
 import { Random } from '../../../../engine/index.ts';
 import type { Program } from '../../../runner/harness.ts';
@@ -39,7 +39,8 @@ export class Scheduler {
   held: Message[] = [];
   /** Reports when a message is due, so that it can be drawn in flight. */
   ondepart: ((message: Message, arrivesMs: number) => void) | undefined;
-  readonly #random: Random;
+  #random: Random;
+  #isSuspended = false;
   readonly #agenda = new Agenda();
   /** For each node whose clock is paused, the actions that restart its expired timers. */
   readonly #paused = new Map<number, (() => void)[]>();
@@ -69,8 +70,8 @@ export class Scheduler {
     this.#savesInMove = 0;
     this.#crashAtSave = 0;
     if (!this.cluster.apply(move)) return false;
-    const crashAtSave = this.#crashAtSave;
-    this.moves?.push({ ...move, atMs: this.nowMs, ...(crashAtSave > 0 && { crashAtSave }) });
+    const timed = { atMs: this.nowMs, ...move };
+    this.moves?.push(this.#crashAtSave ? { ...timed, crashAtSave: this.#crashAtSave } : timed);
     return true;
   }
 
@@ -113,13 +114,36 @@ export class Scheduler {
     for (const restart of expired) restart();
   }
 
+  /** Forgets everything that was scheduled, and schedules nothing until `resume`. */
+  suspend(): void {
+    this.#isSuspended = true;
+    this.#agenda.clear();
+    this.#paused.clear();
+    this.held = [];
+  }
+
+  /**
+   * Drops the messages in flight, and restarts all timers and retries. What happens next depends
+   * on the state of the cluster, but not on what had been scheduled before.
+   */
+  resume(): void {
+    const { options, inFlight, servers, clients } = this.cluster;
+    for (const message of inFlight.keys()) this.apply({ do: 'drop', message });
+    this.#isSuspended = false;
+    this.#random = new Random(options.seed).fork('resumed network');
+    for (const { id, timers, delays } of [...servers, ...clients.values()])
+      for (const [name, dueMs] of timers) this.#schedule(id, name, dueMs, delays.get(name) ?? 1);
+    this.clients.restart();
+  }
+
   #observe(event: ClusterEvent): void {
-    if (event.type === 'send') this.#depart(event.message, this.#isDelayed());
-    else if (event.type === 'timer')
-      this.#schedule(event.node, event.name, event.dueMs, event.dueMs - event.atMs);
-    else if (event.type === 'save') this.#savesInMove++;
+    if (event.type === 'save') this.#savesInMove++;
     else if (event.type === 'crash' && event.unsaved !== undefined)
       this.#crashAtSave = this.#savesInMove + 1;
+    else if (this.#isSuspended) return;
+    else if (event.type === 'send') this.#depart(event.message, this.#isDelayed());
+    else if (event.type === 'timer')
+      this.#schedule(event.node, event.name, event.dueMs, event.dueMs - event.atMs);
     else this.clients.observe(event);
   }
 
@@ -134,8 +158,9 @@ export class Scheduler {
   }
 
   #depart(message: Message, isDelayed: boolean): void {
-    const { latencyMsMax, delayMsMax } = this.links.conditions;
-    const ms = this.#random.between(1, Math.max(latencyMsMax, isDelayed ? delayMsMax : 0));
+    const { latencyMsMin = 1, latencyMsMax, delayMsMax } = this.links.conditions;
+    const msMax = Math.max(latencyMsMax, isDelayed ? delayMsMax : 0);
+    const ms = this.#random.between(latencyMsMin, msMax);
     this.after(ms, () => this.#arrive(message));
     this.ondepart?.(message, this.nowMs + ms);
   }

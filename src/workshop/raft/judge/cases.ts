@@ -1,0 +1,158 @@
+// The cases of the eleven steps. Every run checks every safety property, so a title names the
+// property that its scenarios put most at risk. Short directed runs come before random ones,
+// because their counterexamples are easier to read.
+
+import type { Scenario, Setting } from './scenario.ts';
+import * as backups from './scenarios/backups.ts';
+import * as clients from './scenarios/clients.ts';
+import * as elections from './scenarios/elections.ts';
+import * as log from './scenarios/log.ts';
+import * as random from './scenarios/random.ts';
+import * as reads from './scenarios/reads.ts';
+
+export interface Check {
+  readonly title: string;
+  /** The first and last steps that run the case. */
+  readonly since: number;
+  readonly until?: number;
+  /** The number of runs, which the scenarios share equally. */
+  readonly seeds: number;
+  readonly scenarios: readonly Scenario[];
+}
+
+const MESSAGE_SIZE_MAX = 4000;
+
+/** A case keeps the faults of its own step, but a later step allows it more leaders. */
+export function settingOf({ since, scenarios }: Check, step: number): Setting {
+  const needsNoLimit = since < 7 || step >= 10 || scenarios.includes(random.healthyCluster);
+  return {
+    // Figure 8 takes four leaders, so with three the commit rule of step 10 is not needed yet.
+    leadersMax: needsNoLimit ? Number.POSITIVE_INFINITY : step === 7 ? 1 : 3,
+    restarts: since >= 9,
+    ...(step >= 10 && { options: { messageSizeMax: MESSAGE_SIZE_MAX } }),
+  };
+}
+
+type Row = readonly [title: string, seeds: number, ...scenarios: Scenario[]];
+
+function step(since: number, rows: readonly Row[], until?: number): Check[] {
+  return rows.map(([title, seeds, ...scenarios]) => ({
+    title,
+    since,
+    seeds,
+    scenarios,
+    ...(until !== undefined && { until }),
+  }));
+}
+
+export const CHECKS: readonly Check[] = [
+  ...step(
+    1,
+    [
+      ['a get returns the latest put, or null', 10, clients.sequentialCalls(['get', 'put'])],
+      [
+        'a compareAndSet writes only if the value is the expected one',
+        30,
+        clients.sequentialCalls(),
+      ],
+    ],
+    3,
+  ),
+  ...step(
+    2,
+    [
+      ['every call finishes although messages are lost', 40, clients.lostMessages],
+      ['the client keeps retrying through an outage, at a moderate rate', 10, clients.outage],
+    ],
+    3,
+  ),
+  ...step(
+    3,
+    [
+      [
+        'a call takes effect once, however often its request arrives',
+        60,
+        clients.repeatedRequests(1),
+      ],
+      ['the calls of three clients are linearizable', 150, clients.repeatedRequests(3)],
+    ],
+    3,
+  ),
+  ...step(
+    4,
+    [
+      ['the backup continues where the primary stopped', 200, backups.lostPrimary],
+      [
+        'the primary serves calls once both servers have them',
+        60,
+        clients.sequentialCalls(undefined, [2]),
+        backups.unreliableBackups([2]),
+      ],
+    ],
+    5,
+  ),
+  ...step(
+    5,
+    [
+      ['calls finish while a minority of the servers is down', 20, backups.stoppedBackups],
+      ['no write is acknowledged without a majority', 40, backups.primaryInMinority],
+      ['calls are linearizable while backups lag or stop', 100, backups.unreliableBackups([3, 5])],
+    ],
+    5,
+  ),
+  ...step(6, [
+    ['a healthy cluster elects a leader and keeps it', 10, elections.stableLeader],
+    ['a lost leader is replaced', 20, elections.lostLeader],
+    ['two candidates can’t both win a term', 40, elections.rivalCandidates],
+    ['late and duplicated votes don’t count', 80, elections.duplicateVotes, elections.lateVotes],
+    ['each term has at most one leader under random faults', 80, elections.electionsUnderFaults],
+  ]),
+  ...step(7, [
+    ['every server applies every request, in the same order', 10, random.healthyCluster],
+    ['late and duplicated entries do no harm', 40, log.lateEntries],
+    ['followers catch up after lost messages', 60, random.unreliableFollowers],
+  ]),
+  ...step(8, [
+    [
+      'a server that lacks a committed entry can’t become the leader',
+      60,
+      log.laggingCandidate,
+      log.longStaleLog,
+    ],
+    ['a new leader replaces conflicting entries', 100, log.conflictingEntries],
+    ['a deposed leader can’t commit', 30, log.deposedLeader],
+    [
+      'a committed entry survives late and duplicated messages',
+      100,
+      log.lateEntries,
+      log.lateAcknowledgments,
+    ],
+    ['a retry with a new leader takes effect once', 30, log.retryWithNewLeader],
+    ['a deposed leader can be elected again', 10, log.onlyOneCanWin],
+    ['calls are linearizable while leaders change', 160, random.randomLeaders, random.randomFaults],
+  ]),
+  ...step(9, [
+    ['a server remembers its vote after a restart', 60, elections.rivalCandidates],
+    ['a server remembers its term after a restart', 30, log.deposedLeader],
+    ['committed entries survive restarts', 160, log.restartAfterCommit, log.conflictingEntries],
+    ['a retry after a restart takes effect once', 30, log.retryWithNewLeader],
+    [
+      'calls are linearizable while servers restart',
+      240,
+      random.randomLeaders,
+      random.randomFaults,
+      elections.electionsUnderFaults,
+    ],
+  ]),
+  ...step(10, [
+    ['an entry of an earlier term is not committed by counting replicas', 20, log.figure8(false)],
+    ['the commit rule holds when entries don’t fit in one message', 30, log.figure8(true)],
+    ['acknowledgments from an earlier term don’t count', 30, log.reelectedLeader],
+    ['calls are linearizable with any number of leaders', 300, random.randomLeaders],
+  ]),
+  ...step(11, [
+    ['a get saves nothing', 8, reads.readsWithoutSaves],
+    ['a deposed leader serves no stale value', 100, reads.readFromOldLeader],
+    ['a new leader serves no stale value', 40, reads.readFromNewLeader],
+  ]),
+];

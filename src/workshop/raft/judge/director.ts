@@ -1,0 +1,224 @@
+// The vocabulary of directed schedules, which reach the states that random faults rarely do:
+//
+//     director.elect(a, [b]);           // a's timers fire until it has won with the vote of b
+//     director.ask(a, write);
+//     director.deliver([a], [b]);       // b receives the entry
+//     const late = director.hold();     // and its acknowledgment stays in flight
+//
+// 1. No timer fires and no message between servers arrives unless the director says so.
+// 2. The director never reads a message. It goes by who sent it, and by `leads` and `applied`.
+// 3. A schedule only proposes moves that a network and its clocks could make. If a program does not
+//    do what the schedule expects, the run is less interesting, but never wrong.
+
+import { FIRST_CLIENT, type Message } from '../sim/events.ts';
+import type { Move } from '../sim/moves.ts';
+import type { Call } from '../solutions/api.ts';
+import type { TestRun } from './test-run.ts';
+import { Workload } from './workload.ts';
+
+/** Enough ticks of 10 ms for the longest election timeout. */
+const FIRES_MAX = 100;
+/** Ends a conversation that never goes quiet. */
+const DELIVERIES_MAX = 150;
+/** Keeps the search for a linearization fast. */
+const CLIENTS_MAX = 10;
+/** How much time passes for each timer when the servers' timers run ahead of their `Date`. */
+const HURRIED_MS = 5;
+
+type Servers = readonly number[];
+
+export class Director {
+  readonly run: TestRun;
+  readonly workload: Workload;
+  /** Delivers every message between servers twice. */
+  duplicates = false;
+  /** Holds a copy of every message that is delivered between servers. */
+  keepsCopies = false;
+  losesResponses = false;
+  /** Fires timers before they are due. */
+  hurries = false;
+  /** These servers crash and restart whenever they save after sending from the same handler. */
+  fragile: Servers = [];
+  /** The messages that arrive only if they are released. */
+  held: Message[] = [];
+  /** The messages between servers that are neither delivered nor held, oldest first. */
+  #fresh: Message[] = [];
+  #toClients: Message[] = [];
+  /** The clients to whose current call a server has responded. */
+  readonly #answered = new Set<number>();
+  /** When each server last heard from the leader. */
+  readonly #heardMs = new Map<number, number>();
+
+  constructor(run: TestRun) {
+    this.run = run;
+    this.workload = new Workload(run);
+    const { scheduler } = run;
+    scheduler.suspend();
+    this.#fresh = [...scheduler.cluster.inFlight.values()];
+    run.listeners.push((event) => {
+      if (event.type !== 'send' || event.message.kind === 'request') return;
+      const { message } = event;
+      (message.kind === 'peer' ? this.#fresh : this.#toClients).push(message);
+      if (message.kind === 'response') this.#answered.add(message.to);
+      if (this.fragile.includes(event.node)) scheduler.crashBeforeNextSave(event.node);
+    });
+  }
+
+  /** Returns the servers other than these, in random order. */
+  except(...servers: Servers): number[] {
+    return this.run.shuffled(this.run.ids.filter((id) => !servers.includes(id)));
+  }
+
+  /** Returns the first of `others` that form a bare majority with one more server. */
+  quorum(others: Servers): number[] {
+    return others.slice(0, this.run.majority - 1);
+  }
+
+  /** Returns the servers in order of when they last heard from a leader, earliest first. */
+  byStaleness(servers: Servers): number[] {
+    return servers.toSorted((a, b) => (this.#heardMs.get(a) ?? 0) - (this.#heardMs.get(b) ?? 0));
+  }
+
+  // Messages
+
+  /** Holds all fresh messages, and returns them. */
+  hold(): Message[] {
+    const messages = this.#fresh.splice(0);
+    this.held.push(...messages);
+    return messages;
+  }
+
+  /** Delivers held messages. */
+  release(messages: readonly Message[]): void {
+    for (const message of messages) this.#deliver(message);
+  }
+
+  /** Delivers the fresh messages from one group to another, but not the responses to them. */
+  deliver(from: Servers, to: Servers): void {
+    const isChosen = (message: Message) => from.includes(message.from) && to.includes(message.to);
+    const chosen = this.#fresh.filter(isChosen);
+    this.#fresh = this.#fresh.filter((message) => !isChosen(message));
+    this.release(chosen);
+  }
+
+  /**
+   * Delivers fresh messages between `hub` and `others` until none is left, or until `isDone`.
+   * Responses go first, so that the hub acts on as little information as possible.
+   */
+  talk(hub: number, others: Servers, isDone = (): boolean => false): boolean {
+    for (let count = 0; count < DELIVERIES_MAX && !isDone(); count++) {
+      let index = this.#fresh.findIndex(({ from, to }) => to === hub && others.includes(from));
+      if (index < 0)
+        index = this.#fresh.findIndex(({ from, to }) => from === hub && others.includes(to));
+      if (index < 0) break;
+      this.release(this.#fresh.splice(index, 1));
+    }
+    return isDone();
+  }
+
+  // Servers
+
+  /** Fires the server's timers in order until it sends a message to another server. */
+  prompt(node: number): void {
+    const { cluster } = this.run.scheduler;
+    const { length } = this.#fresh;
+    for (let count = 0; count < FIRES_MAX && this.#fresh.length === length; count++) {
+      let first: [name: string, dueMs: number] | undefined;
+      for (const timer of cluster.server(node).timers)
+        if (first === undefined || timer[1] < first[1]) first = timer;
+      if (first === undefined) return;
+      const atMs = Math.max(cluster.nowMs + HURRIED_MS, this.hurries ? 0 : first[1]);
+      this.#move(node, { do: 'fire', node, name: first[0], atMs });
+    }
+  }
+
+  /** Does nothing if the rules forbid restarts. */
+  restart(servers: Servers): void {
+    if (!this.run.rules.restarts) return;
+    for (const node of servers) this.run.scheduler.apply({ do: 'crash', node });
+    for (const node of servers) this.#move(node, { do: 'start', node });
+  }
+
+  /**
+   * Tries to make `node` win an election among `voters`, and stops as soon as it has won. The
+   * `witnesses` receive its messages too, so they learn its term, but their responses are held.
+   */
+  elect(node: number, voters: Servers, witnesses: Servers = []): boolean {
+    const { elections } = this.run;
+    const { length } = elections;
+    const hasWon = () => elections.length > length || this.run.isOver;
+    for (let attempt = 0; attempt < 4 && !hasWon(); attempt++) {
+      this.hold();
+      if (attempt === 2) this.#timeOut(voters, node);
+      this.prompt(node);
+      // An election takes one round trip, or two with pre-vote.
+      for (let round = 0; round < 2 && !hasWon(); round++) {
+        this.deliver([node], [...voters, ...witnesses]);
+        for (const voter of voters) if (!hasWon()) this.deliver([voter], [node]);
+      }
+    }
+    return elections.length > length && this.run.leader === node;
+  }
+
+  /** Lets a leader exchange messages and a few heartbeats with `followers`, or until `isDone`. */
+  replicate(leader: number, followers: Servers, isDone?: () => boolean): void {
+    for (let beats = isDone ? 4 : 1; !this.talk(leader, followers, isDone) && beats > 0; beats--)
+      this.prompt(leader);
+  }
+
+  // Clients
+
+  /** An idle client sends a call to the server. Returns the client. */
+  ask(node: number, call: Call): number | undefined {
+    let client = FIRST_CLIENT;
+    while (this.run.pending.has(client)) client++;
+    if (client >= FIRST_CLIENT + CLIENTS_MAX) return undefined;
+    this.run.scheduler.apply({ do: 'call', node: client, call });
+    this.retry(client, node);
+    return client;
+  }
+
+  /** A waiting client sends its call to the server. */
+  retry(client: number, node: number): void {
+    const { scheduler } = this.run;
+    this.#answered.delete(client);
+    if (!scheduler.apply({ do: 'request', node: client, to: node })) return;
+    this.#move(node, { do: 'deliver', message: scheduler.cluster.messageCount - 1 });
+  }
+
+  /** Replicates a call to `followers`, and stops as soon as the leader has responded. */
+  commit(leader: number, followers: Servers, call = this.workload.write()): void {
+    const client = this.ask(leader, call);
+    if (client !== undefined) this.replicate(leader, followers, () => this.#answered.has(client));
+  }
+
+  /**
+   * Lets the voters time out, so that they no longer support a leader. The candidate hears them,
+   * which tells it their terms.
+   */
+  #timeOut(voters: Servers, candidate: number): void {
+    const followers = voters.filter((id) => id !== this.run.leader);
+    for (const follower of followers) this.prompt(follower);
+    this.deliver(followers, [candidate]);
+    this.hold();
+  }
+
+  #deliver(message: Message): void {
+    const { id, from, to } = message;
+    const { nowMs } = this.run.scheduler;
+    if (from === this.run.leader) this.#heardMs.set(to, nowMs);
+    if (this.duplicates) this.#move(to, { do: 'deliver', message: id, keep: true });
+    if (this.keepsCopies && !this.held.includes(message)) this.held.push(message);
+    this.#move(to, { do: 'deliver', message: id, keep: this.keepsCopies, atMs: nowMs + 1 });
+  }
+
+  /** Makes a move at a server, and then passes the server's responses to the clients. */
+  #move(node: number, move: Move): void {
+    const { scheduler } = this.run;
+    if (!scheduler.apply(move)) return;
+    if (this.fragile.includes(node)) scheduler.apply({ do: 'start', node });
+    if (this.#toClients.length === 0) return;
+    for (const { id } of this.#toClients.splice(0))
+      scheduler.apply({ do: this.losesResponses ? 'drop' : 'deliver', message: id });
+  }
+}

@@ -1,0 +1,117 @@
+// The goals that a program must reach on a healthy network, from which scenarios build their endings.
+
+import { FIRST_CLIENT } from '../sim/events.ts';
+import type { Call } from '../solutions/api.ts';
+import type { Violation } from './replay.ts';
+import type { TestRun } from './test-run.ts';
+
+/** The time allowed for each goal. It is enough for a dozen split votes at the longest timeout. */
+const DEADLINE_MS = 10_000;
+const IN_TIME = `within ${DEADLINE_MS / 1000} seconds`;
+/** The time for a new leader to reach every server. */
+const SETTLE_MS = 1000;
+const STABLE_MS = 3000;
+
+function fail(run: TestRun, say: string, evidence: Violation['evidence'] = []): void {
+  run.fail({ property: 'progress', evidence, say });
+}
+
+/** Describes the conditions under which a goal was missed. */
+function although({ ids, running }: TestRun): string {
+  if (ids.length === 1) return 'although the network had become reliable';
+  if (running.length === ids.length) return 'although all servers were up and connected';
+  if (running.length === 1) return `although server ${running[0]} was up and reachable`;
+  return `although servers ${running.slice(0, -1).join(', ')} and ${running.at(-1)} were up and connected`;
+}
+
+export function expectCallsToFinish(run: TestRun): void {
+  if (run.scheduler.advance(DEADLINE_MS, () => run.pending.size === 0) || run.isOver) return;
+  for (const event of run.pending.values()) {
+    const what = `A ${event.call.kind} of ${JSON.stringify(event.call.key)}`;
+    const isPerfect = run.ids.length === 1 && run.moves.every((move) => move.do !== 'drop');
+    const conditions = isPerfect ? 'although no message was lost' : although(run);
+    fail(run, `${what} did not finish ${IN_TIME}, ${conditions}. Every call needs a response.`, [
+      event,
+    ]);
+  }
+}
+
+/** Makes one call, when no other is in progress. */
+export function expectCall(run: TestRun, call: Call): void {
+  run.scheduler.clients.call(FIRST_CLIENT, call, run.leader);
+  expectCallsToFinish(run);
+}
+
+/** Reads every key that was used, which exposes a lost or repeated write. */
+export function expectReads(run: TestRun): void {
+  for (const key of run.keys) expectCall(run, { kind: 'get', key });
+}
+
+export function expectNewLeader(run: TestRun): void {
+  const { length } = run.elections;
+  if (run.scheduler.advance(DEADLINE_MS, () => run.elections.length > length)) return;
+  const [leader, advice] =
+    length === 0
+      ? ['No leader', 'A server that wins an election must call node.leads(term).']
+      : ['No new leader', 'A server that hears from no leader must keep starting elections.'];
+  fail(run, `${leader} was elected ${IN_TIME}, ${although(run)}. ${advice}`);
+}
+
+export function expectStableLeader(run: TestRun): void {
+  run.scheduler.advance(SETTLE_MS);
+  const { length } = run.elections;
+  if (!run.scheduler.advance(STABLE_MS, () => run.elections.length > length)) return;
+  const evidence = run.elections.slice(-2);
+  const [before, after] = evidence.map(({ node, term }) => `server ${node} in term ${term}`);
+  const say = `The network was healthy, but after the election of ${before} came that of ${after}. A leader must stay in office, so its heartbeats must keep every election timer from firing.`;
+  fail(run, say, evidence);
+}
+
+/** Every running server must apply every request that some server has applied by now. */
+export function expectAllToApply(run: TestRun): void {
+  const { running } = run;
+  const entries = [...run.applied];
+  if (entries.length === 0) {
+    const say =
+      'Calls finished, but no server reported their log entries. Every server must call node.applied(index, request) for each entry that it applies.';
+    fail(run, say);
+    return;
+  }
+  const isApplied = ([, by]: (typeof entries)[number]) => running.every((id) => by.has(id));
+  if (
+    run.scheduler.advance(DEADLINE_MS, () => entries.findLast((e) => !isApplied(e)) === undefined)
+  )
+    return;
+  const [index, by] = entries.find((entry) => !isApplied(entry)) as (typeof entries)[number];
+  const late = running.find((id) => !by.has(id));
+  const say = `Server ${[...by][0]} applied the entry at index ${index}, but server ${late} did not ${IN_TIME}, ${although(run)}. Every server must receive each committed entry and call node.applied for it.`;
+  fail(run, say);
+}
+
+/** Where the rules allow it, restarts all servers or just enough of them for a majority. */
+function restartServers(run: TestRun): void {
+  if (!run.rules.restarts) return;
+  const wanted = run.random.chance(1, 2) ? run.majority : run.ids.length;
+  for (const node of run.shuffled(run.ids))
+    if (run.running.length < wanted) run.scheduler.apply({ do: 'start', node });
+}
+
+/** The ending for elections: the cluster has a leader, loses it, and elects another. */
+export function expectElections(run: TestRun): void {
+  restartServers(run);
+  if (run.elections.length === 0) expectNewLeader(run);
+  const latest = run.elections.toSorted((a, b) => a.term - b.term).at(-1);
+  if (latest === undefined || run.running.length === run.majority) return;
+  if (run.scheduler.apply({ do: 'crash', node: latest.node })) expectNewLeader(run);
+}
+
+/** The ending for a replicated log: calls finish, no write is lost, and all servers catch up. */
+export function expectService(run: TestRun): void {
+  restartServers(run);
+  run.scheduler.clients.targets = run.running;
+  if (run.elections.length === 0) expectNewLeader(run);
+  expectCallsToFinish(run);
+  expectReads(run);
+  expectCall(run, { kind: 'put', key: 'x', value: 'last' });
+  expectAllToApply(run);
+}

@@ -1,0 +1,95 @@
+// A scenario is a family of runs, one for each seed. A run has two parts:
+//
+//     faults    any moves that the step allows; only safety is required
+//     ending    a healthy network, on which the program must also make progress
+//
+// The ending depends only on the seed and on the moves before it. A progress failure therefore
+// shrinks by removing moves from the faults and playing the ending again.
+
+import { Random } from '../../../../engine/index.ts';
+import type { Failure, Program } from '../../../runner/harness.ts';
+import { HEALTHY } from '../sim/links.ts';
+import type { ClusterOptions, Run } from '../sim/moves.ts';
+import { failureOf } from './failure.ts';
+import type { Violation } from './replay.ts';
+import { type Listener, type Rules, TestRun } from './test-run.ts';
+
+export interface Scenario {
+  /** The cluster sizes, which the seeds take in turn. */
+  readonly sizes: readonly number[];
+  options?(seed: number): Partial<ClusterOptions>;
+  faults?(run: TestRun): void;
+  ending(run: TestRun): void;
+  /** Returns a listener that checks an additional property throughout the run. */
+  monitor?(run: TestRun): Listener;
+}
+
+/** What a step adds to its scenarios. */
+export interface Setting extends Rules {
+  readonly options?: Partial<ClusterOptions>;
+}
+
+export interface Outcome {
+  readonly scenario: Scenario;
+  readonly rules: Rules;
+  readonly run: Run;
+  /** The part of the run before the ending. */
+  readonly faults: Run;
+  readonly violation: Violation | undefined;
+}
+
+/** Slow enough that retries can't fill the log faster than a simple leader replicates it. */
+const ENDING_CLIENT_TIMEOUT_MS = 500;
+
+export function play(
+  program: Program,
+  scenario: Scenario,
+  setting: Setting,
+  seed: number,
+): Outcome {
+  const servers = scenario.sizes[seed % scenario.sizes.length] as number;
+  const options = { seed, servers, ...setting.options, ...scenario.options?.(seed) };
+  return playWith(new TestRun(program, options, setting), scenario, (run) => {
+    if (scenario.faults === undefined) return;
+    run.scheduler.startAll();
+    scenario.faults(run);
+  });
+}
+
+/** Shrinks and explains the violation of an outcome. */
+export function failureIn(program: Program, outcome: Outcome): Failure | undefined {
+  const { scenario, rules, run, faults, violation } = outcome;
+  if (violation === undefined) return undefined;
+  if (violation.say === undefined) return failureOf(program, run, violation);
+  return failureOf(program, faults, violation, ({ options, moves }) => {
+    const again = playWith(new TestRun(program, options, rules), scenario, ({ scheduler }) => {
+      scheduler.suspend();
+      for (const move of moves) scheduler.apply(move);
+    });
+    if (again.violation?.property !== violation.property) return undefined;
+    return { run: again.run, violation: again.violation };
+  });
+}
+
+function playWith(run: TestRun, scenario: Scenario, playFaults: (run: TestRun) => void): Outcome {
+  const { scheduler, moves, rules } = run;
+  const { options } = scheduler.cluster;
+  const monitors = scenario.monitor ? [scenario.monitor(run)] : [];
+  run.listeners = [...monitors];
+  playFaults(run);
+  const faults = { options, moves: [...moves] };
+
+  run.listeners = monitors;
+  run.random = new Random(options.seed).fork('ending');
+  scheduler.suspend();
+  scheduler.cluster.nowMs = moves.at(-1)?.atMs ?? 0;
+  scheduler.intercept = undefined;
+  scheduler.links.heal();
+  // A constant latency keeps servers in lockstep unless their timeouts are random.
+  scheduler.links.conditions = run.random.chance(1, 4) ? { ...HEALTHY, latencyMsMax: 1 } : HEALTHY;
+  scheduler.clients.timeoutMs = ENDING_CLIENT_TIMEOUT_MS;
+  scheduler.resume();
+  for (const node of run.ids) if (!run.started.has(node)) scheduler.apply({ do: 'start', node });
+  scenario.ending(run);
+  return { scenario, rules, run: { options, moves }, faults, violation: run.verdict() };
+}

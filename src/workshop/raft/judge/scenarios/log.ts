@@ -1,0 +1,231 @@
+// Directed scenarios for the replicated log: steps 7 to 10.
+//
+// Most of them bring a leader to commit an entry with as little support as possible, and then elect
+// the server that is least likely to have it. If that was possible, the two apply different entries.
+
+import { Director } from '../director.ts';
+import { stop } from '../faults.ts';
+import { expectService } from '../progress.ts';
+import type { Scenario } from '../scenario.ts';
+
+/** The first leader, a second server that a script needs, and the remaining servers. */
+type Script = (director: Director, a: number, b: number, others: number[]) => void;
+
+/** Elects server `a`, runs the script, and sometimes stops servers, beginning with the leader. */
+export function directed(script: Script, sizes = [3, 5]): Scenario {
+  return {
+    sizes,
+    faults(run) {
+      const director = new Director(run);
+      const [a, b, ...others] = director.except() as [number, number, ...number[]];
+      if (!director.elect(a, [b, ...others])) return;
+      script(director, a, b, others);
+      if (run.rules.leadersMax === 1 || run.random.chance(2, 3)) return;
+      for (const node of [run.leader ?? a, ...director.except()]) stop(run, node);
+    },
+    ending: expectService,
+  };
+}
+
+/** Sometimes gives all servers a common prefix of committed entries. */
+export function warmUp(director: Director, leader: number): void {
+  const followers = director.except(leader);
+  const { random } = director.run;
+  if (random.chance(1, 3)) return;
+  if (random.chance(1, 2)) director.commit(leader, followers);
+  director.replicate(leader, followers);
+}
+
+/** Sends a leader up to `countMax` writes, without delivering any of its messages. */
+function propose(director: Director, leader: number, countMax: number): void {
+  for (let count = director.run.random.between(1, countMax); count > 0; count--)
+    director.ask(leader, director.workload.write());
+}
+
+/** Elects the first of the candidates that can win, and lets it commit a write. */
+export function overthrow(director: Director, candidates?: readonly number[]): void {
+  const { leader = 0 } = director.run;
+  for (const node of candidates ?? director.byStaleness(director.except(leader))) {
+    const others = director.except(node);
+    if (!director.elect(node, others)) continue;
+    director.commit(node, others);
+    return;
+  }
+}
+
+/** Replicates until a server applies a request that no server had applied before. */
+function replicateUntilApplied(director: Director, leader: number, followers: number[]): void {
+  const { applied } = director.run;
+  const { size } = applied;
+  director.replicate(leader, followers, () => applied.size > size);
+}
+
+/** A server that missed a committed entry asks for votes. */
+export const laggingCandidate = directed((director, a, b, others) => {
+  warmUp(director, a);
+  director.commit(a, director.quorum(others));
+  overthrow(director, [b]);
+});
+
+/** A leader that was cut off has a longer log than its successor, but of an earlier term. */
+export const longStaleLog = directed((director, a, b, others) => {
+  warmUp(director, a);
+  propose(director, a, 4);
+  if (!director.elect(b, others, director.run.random.chance(1, 2) ? [a] : [])) return;
+  director.commit(b, director.quorum(others));
+  if (director.run.random.chance(2, 3)) overthrow(director, [a]);
+});
+
+/** A new leader must replace the uncommitted entries of its predecessor. */
+export const conflictingEntries = directed((director, a, b, others) => {
+  const { random, majority } = director.run;
+  warmUp(director, a);
+  propose(director, a, 4);
+  const minority = [a, ...others.slice(majority - 1)];
+  director.talk(a, minority);
+  const voters = director.quorum(others);
+  if (!director.elect(b, voters)) return;
+  if (random.chance(1, 2)) director.talk(b, voters);
+  for (let count = random.below(3); count > 0; count--) director.commit(b, voters);
+  // A third leader's first guess about the logs is past the conflict.
+  const leader = random.chance(1, 2) ? b : (voters[0] as number);
+  if (leader !== b) director.replicate(b, voters);
+  if (leader !== b && !director.elect(leader, [b, ...voters.slice(1)])) return;
+  if (random.chance(1, 2)) director.hold();
+  if (random.chance(1, 2)) director.replicate(leader, minority);
+  else director.commit(leader, minority);
+  director.restart(minority.filter(() => random.chance(2, 3)));
+  if (random.chance(1, 2)) overthrow(director, [a]);
+});
+
+/** A leader that was cut off keeps replicating after its successor has committed an entry. */
+export const deposedLeader = directed((director, a, b, others) => {
+  const { random } = director.run;
+  warmUp(director, a);
+  const voters = director.quorum(others);
+  if (!director.elect(b, voters)) return;
+  director.commit(b, voters);
+  director.hold();
+  director.restart(random.chance(1, 2) ? voters : [b, ...voters]);
+  director.commit(a, others);
+});
+
+/** Old messages reach the followers again after they have acknowledged newer entries. */
+export const lateEntries = directed((director, a, b, others) => {
+  const { random } = director.run;
+  const followers = director.quorum(others);
+  warmUp(director, a);
+  director.keepsCopies = true;
+  if (random.chance(1, 2)) director.replicate(a, followers);
+  for (let count = random.between(1, 3); count > 0; count--) director.commit(a, followers);
+  director.keepsCopies = false;
+  director.hold();
+  const copies = director.held.filter(({ to }) => followers.includes(to));
+  director.release(copies.slice(0, random.between(1, Math.max(copies.length, 1))).reverse());
+  if (director.run.rules.leadersMax > 1) overthrow(director, [b]);
+  else director.commit(a, followers);
+});
+
+/** Acknowledgments arrive late or twice, while the leader's newer entries reach too few servers. */
+export const lateAcknowledgments = directed((director, a, _, others) => {
+  const { random, majority } = director.run;
+  warmUp(director, a);
+  if (random.chance(2, 3)) propose(director, a, 2);
+  else director.prompt(a);
+  director.deliver([a], others);
+  const late = director.hold().filter(({ to }) => to === a);
+  propose(director, a, 2);
+  director.duplicates = random.chance(1, 2);
+  director.replicate(a, others.slice(0, majority - 2));
+  director.release(late);
+  director.duplicates = false;
+  overthrow(director);
+});
+
+/** Servers restart just after a commit, or between sending a message and saving. */
+export const restartAfterCommit = directed((director, a, b, others) => {
+  const { random } = director.run;
+  const followers = director.quorum(others);
+  warmUp(director, a);
+  if (random.chance(1, 2)) director.fragile = followers;
+  director.commit(a, followers);
+  director.fragile = [];
+  director.restart(random.pick([followers, [a], [a, b, ...others]]));
+  overthrow(director, [b]);
+});
+
+/** The response to a write is lost, and the client retries with the next leader. */
+export const retryWithNewLeader = directed((director, a, b, others) => {
+  const { random, pending } = director.run;
+  const { workload } = director;
+  director.losesResponses = true;
+  director.commit(a, [b, ...others], workload.call(random.pick(['put', 'compareAndSet']), 'x'));
+  director.losesResponses = false;
+  if (random.chance(1, 2)) director.replicate(a, [b, ...others]);
+  director.restart(director.except().filter(() => random.chance(1, 2)));
+  if (!director.elect(b, director.except(b))) return;
+  if (random.chance(1, 2)) {
+    director.commit(b, others, workload.call('get', 'x'));
+    director.commit(b, others, workload.call('put', 'x'));
+  }
+  for (const client of [...pending.keys()]) director.retry(client, b);
+  director.replicate(b, others);
+});
+
+/** A candidate that can't win deposes the leader, which is the only server that can. */
+export const onlyOneCanWin = directed((director, a, b, others) => {
+  const followers = director.quorum(others);
+  warmUp(director, a);
+  director.commit(a, followers);
+  director.hold();
+  director.prompt(b);
+  director.deliver([b], [a]);
+  for (const node of followers) stop(director.run, node);
+});
+
+/**
+ * Figure 8 of the Raft paper. Servers `a` and `b` each lead a term without replicating. Then `a`
+ * leads again and copies its old entries to a majority, but `b` can still win and replace them.
+ *
+ * If a leader begins its term with a no-op entry, the old entries reach a majority without it only
+ * if they fill a message, which takes large values.
+ */
+export function figure8(hasLargeValues: boolean): Scenario {
+  return directed((director, a, b, others) => {
+    const { workload, run } = director;
+    warmUp(director, a);
+    if (!hasLargeValues) propose(director, a, 1);
+    else for (let count = 0; count < 5; count++) director.ask(a, workload.largeWrite());
+    if (!director.elect(b, others, [a])) return;
+    propose(director, b, 1);
+    if (!director.elect(a, others, [b])) return;
+    if (hasLargeValues && run.random.chance(1, 2)) propose(director, a, 1);
+    replicateUntilApplied(director, a, others);
+    overthrow(director, [b]);
+  });
+}
+
+/**
+ * A leader's entries reach one follower and are then replaced. When the leader is elected again,
+ * that follower's acknowledgments, remembered or delayed, refer to entries that no longer exist.
+ */
+export const reelectedLeader = directed(
+  (director, a, b, [follower = 0, ...voters]) => {
+    const { random } = director.run;
+    warmUp(director, a);
+    for (let count = 0; count < 5; count++) propose(director, a, 1);
+    director.keepsCopies = random.chance(1, 2);
+    director.replicate(a, [follower]);
+    director.keepsCopies = false;
+    const late = director.held.filter(({ from }) => from === follower);
+    if (!director.elect(b, voters)) return;
+    director.commit(b, [a, ...voters]);
+    director.replicate(b, [a, ...voters]);
+    if (!director.elect(a, voters, [b])) return;
+    propose(director, a, 1);
+    director.release(late);
+    replicateUntilApplied(director, a, voters.slice(0, 1));
+    overthrow(director, [b]);
+  },
+  [5],
+);
