@@ -21,6 +21,12 @@ interface Symptom extends Operation {
   readonly reply: EventOf<'send'> | undefined;
 }
 
+/** A write that is known to have taken effect. */
+interface KnownWrite extends Operation {
+  /** The write's own return, or that of a get that saw its value. */
+  readonly proof: EventOf<'return'>;
+}
+
 export function explainCalls(story: Story, evidence: readonly ClusterEvent[]): Explanation {
   const returns = evidence.filter((event) => event.type === 'return');
   const end = returns.sort(story.compare).at(-1) as EventOf<'return'>;
@@ -28,25 +34,41 @@ export function explainCalls(story: Story, evidence: readonly ClusterEvent[]): E
   const own = operations.find((operation) => operation.end === end) as Operation;
   const symptom = { ...own, end, reply: replyOf(story, end) };
   const writes = operations.filter((operation) => operation !== own && mayWrite(operation));
-  const latest = writes
-    .filter((write) => write.end && story.compare(write.end, own.call) < 0)
-    .sort((a, b) => story.compare(a.end as ClusterEvent, b.end as ClusterEvent))
-    .at(-1);
+  const latest = latestWrite(story, own, writes, operations);
   const cause =
     wrongResponse(symptom) ??
     deposedLeader(story, symptom, latest) ??
     repeatedWrite(story, symptom, [...writes, own]) ??
     missingWrite(story, symptom, latest);
   const say = `Linearizability is violated: ${resultSentence(symptom, writes, latest)}`;
-  const acknowledged = latest?.end && {
-    event: latest.end,
-    say: `${latest.text} has finished, so every later call must see its effect.`,
+  const known = latest && {
+    event: latest.proof,
+    say: `Every call that begins after this must see the effect of ${latest.text}.`,
   };
   return {
     say: cause ? `${say} ${cause.say}` : say,
-    notes: [...(acknowledged ? [acknowledged] : []), ...(cause?.notes ?? [])],
+    notes: [...(known ? [known] : []), ...(cause?.notes ?? [])],
     divergence: cause?.divergence ?? symptom.reply ?? end,
   };
+}
+
+/** Returns the last write that was known to have taken effect when an operation began. */
+function latestWrite(
+  story: Story,
+  { call }: Operation,
+  writes: readonly Operation[],
+  operations: readonly Operation[],
+): KnownWrite | undefined {
+  const returns = story
+    .all('return', { before: call })
+    .filter((event) => operations.some(({ end }) => end === event));
+  return writes
+    .flatMap((write) => {
+      const proof = returns.find((one) => one === write.end || one.result === writtenBy(write));
+      return proof ? { ...write, proof } : [];
+    })
+    .sort((a, b) => story.compare(a.proof, b.proof))
+    .at(-1);
 }
 
 /** Returns the response that a client was handling when it finished a call. */
@@ -57,12 +79,7 @@ export function replyOf(story: Story, end: ClusterEvent): EventOf<'send'> | unde
 
 function operationsOf(story: Story): Operation[] {
   const counts = new Map<number, number>();
-  const accepted = story
-    .all('receive')
-    .filter(({ message }) => message.kind === 'request')
-    .filter(
-      (event) => !responsesIn(story, event).some(({ message }) => message.kind === 'refusal'),
-    );
+  const accepted = story.all('receive').filter((event) => !story.isRefused(event));
   return story.all('call').map((call) => {
     const { node } = call;
     counts.set(node, (counts.get(node) ?? 0) + 1);
@@ -77,11 +94,6 @@ function operationsOf(story: Story): Operation[] {
   });
 }
 
-function responsesIn(story: Story, event: ClusterEvent): EventOf<'send'>[] {
-  const sends = story.handlerOf(event).filter((one) => one.type === 'send');
-  return sends.filter(({ message }) => message.kind !== 'peer');
-}
-
 const mayWrite = ({ call, end }: Operation) => call.call.kind !== 'get' && end?.result !== false;
 
 const writtenBy = ({ call: { call } }: Operation) => (call.kind === 'get' ? undefined : call.value);
@@ -89,7 +101,7 @@ const writtenBy = ({ call: { call } }: Operation) => (call.kind === 'get' ? unde
 function resultSentence(
   { text, end }: Symptom,
   writes: readonly Operation[],
-  latest: Operation | undefined,
+  latest: KnownWrite | undefined,
 ): string {
   const { call, result } = end;
   const returned = `${text} returned ${resultText(result)} to ${nodeName(end.node)}`;
@@ -98,9 +110,11 @@ function resultSentence(
     return `${returned}, but no call wrote that value to ${valueText(call.key)}.`;
   if (writes.length === 0) return `${returned}, although no other call wrote that key.`;
   if (latest && (call.kind === 'get' ? result !== writtenBy(latest) : writes.length === 1))
-    return `${returned}, although ${latest.text} had finished before it began.`;
+    return latest.proof === latest.end
+      ? `${returned}, although ${latest.text} had finished before it began.`
+      : `${returned}, although an earlier get had returned ${resultText(latest.proof.result)}.`;
   const others = listText(writes.slice(-3).map((write) => write.text));
-  return `${returned}, which contradicts every possible order of it, ${others}, and the other calls.`;
+  return `${returned}, and no order of the calls, including ${others}, explains all their results.`;
 }
 
 /** Recognizes a client that takes the response to one request for the response to another. */
@@ -115,7 +129,7 @@ function wrongResponse({ request, end, reply }: Symptom): Explanation | undefine
 function deposedLeader(
   story: Story,
   { reply, arrivals }: Symptom,
-  latest: Operation | undefined,
+  latest: KnownWrite | undefined,
 ): Explanation | undefined {
   if (!reply || !latest) return undefined;
   const elections = story.all('leads', { before: reply });
@@ -170,17 +184,18 @@ function repeatedWrite(
 function missingWrite(
   story: Story,
   { reply }: Symptom,
-  latest: Operation | undefined,
+  latest: KnownWrite | undefined,
 ): Explanation | undefined {
-  if (!reply || !latest?.end) return undefined;
+  if (!reply || !latest) return undefined;
   const { node } = reply;
   const { request, text } = latest;
   const name = nodeName(node);
   const receipts = story.all('receive', { node, before: reply });
   const receipt = receipts.findLast(({ message }) => contains(message.json, request));
-  const acknowledgment = replyOf(story, latest.end);
+  const acknowledgment = replyOf(story, latest.proof);
   if (!receipt && acknowledgment && story.all('leads').length === 0) {
-    const say = `${nodeName(acknowledgment.node)} acknowledged ${text}, but ${name} never received it.`;
+    const verb = latest.proof === latest.end ? 'acknowledged' : 'revealed the effect of';
+    const say = `${nodeName(acknowledgment.node)} ${verb} ${text}, but ${name} never received it.`;
     return { say, notes: [{ event: acknowledgment, say }], divergence: acknowledgment };
   }
   const [start] = story.all('start', { node, before: reply }).slice(-1);

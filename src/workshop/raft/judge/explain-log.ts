@@ -1,18 +1,21 @@
-// Explains two different entries applied at one index, by following the first entry through the
+// Explains two different entries applied at one index, by following the earlier one through the
 // run: which servers received it, and where it was lost.
 
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Request } from '../solutions/api.ts';
-import {
-  contains,
-  type EventOf,
-  type Explanation,
-  type Note,
-  type Story,
-} from './explain-story.ts';
+import { type Entry, emptyEntry, requestEntry } from './explain-entry.ts';
+import type { EventOf, Explanation, Note, Story } from './explain-story.ts';
 import { entryText, namesText, nodeName } from './explain-text.ts';
 
 type Applied = EventOf<'applied'>;
+
+/** Two servers' entries for one index, and the trace of the entry that was applied first. */
+interface Conflict {
+  readonly story: Story;
+  readonly first: Applied;
+  readonly second: Applied;
+  readonly entry: Entry;
+}
 
 /** A reason for which an entry did not survive. */
 interface Cause extends Explanation {
@@ -28,13 +31,17 @@ export function explainLog(story: Story, first: Applied, second: Applied): Expla
     event: first,
     say: `${nodeName(first.node)} applies ${one}, so index ${first.index} must never change.`,
   };
-  const entry = first.request && new Entry(story, first.request, one);
-  const causes = entry?.isTraceable ? causesOf(story, entry, first, second) : [];
-  const [cause = deposedEntry(story, second)] = causes;
-  const notes = [cause, ...causes.slice(1)].flatMap((each) => each?.notes ?? []);
+  const entry = first.request
+    ? requestEntry(story, first.request, one)
+    : emptyEntry(story, first, second);
+  const causes = [
+    ...(entry ? causesOf({ story, first, second, entry }) : []),
+    leftoverEntry(story, first, second),
+  ].filter((cause) => cause !== undefined);
+  const [cause] = causes;
   return {
     say: cause ? `${say} ${cause.say}` : say,
-    notes: [commit, ...notes],
+    notes: [commit, ...causes.flatMap(({ notes }) => notes)],
     divergence: cause?.divergence ?? second,
   };
 }
@@ -47,76 +54,50 @@ function entryTexts(a: Request | undefined, b: Request | undefined): [string, st
   return [text(a), text(b)];
 }
 
-/** The places at which a request appears. */
-class Entry {
-  readonly request: Request;
-  readonly text: string;
-  /** The messages with the request that servers received, from its client or from each other. */
-  readonly receipts: readonly EventOf<'receive'>[];
-  /** False if the reader's messages encode requests in a way that cannot be recognized. */
-  readonly isTraceable: boolean;
-
-  constructor(story: Story, request: Request, text: string) {
-    this.request = request;
-    this.text = text;
-    const carries = ({ message }: EventOf<'send' | 'receive'>) => contains(message.json, request);
-    this.receipts = story
-      .all('receive')
-      .filter(carries)
-      .filter((event) => !story.handlerOf(event).some(isRefusal));
-    this.isTraceable = story
-      .all('send')
-      .some((event) => event.message.kind === 'peer' && carries(event));
-  }
-}
-
-const isRefusal = (event: ClusterEvent) =>
-  event.type === 'send' && event.message.kind === 'refusal';
-
-/** Returns the causes that the run shows, the most specific first. */
-function causesOf(story: Story, entry: Entry, first: Applied, second: Applied): Cause[] {
-  const holders = new Set(
-    entry.receipts.filter((event) => story.compare(event, first) < 0).map(({ node }) => node),
-  );
-  const removal = removed(story, entry, second);
-  const successor = leaderWithout(story, entry, first, second);
+/** Returns the causes that the run may show, the most fundamental first. */
+function causesOf(conflict: Conflict): (Cause | undefined)[] {
+  const { story, second } = conflict;
+  const removal = removed(conflict);
+  const successor = leaderWithout(conflict);
   const isEarly = removal && story.compare(removal.divergence, successor?.divergence ?? second) < 0;
   return [
-    story.isMajority(holders.size) ? undefined : tooFewCopies(story, first, [...holders]),
-    forgotten(story, entry, second),
+    tooFewCopies(conflict),
+    forgotten(conflict),
     isEarly ? removal : undefined,
-    earlierTerm(story, entry, first, second),
+    earlierTerm(conflict),
     successor,
     isEarly ? undefined : removal,
-  ].filter((cause) => cause !== undefined);
+  ];
 }
 
-function tooFewCopies(story: Story, first: Applied, holders: number[]): Cause {
+function tooFewCopies({ story, first, entry }: Conflict): Cause | undefined {
+  const end = story.handlerOf(first).at(-1) ?? first;
+  const arrivals = entry.arrivals.filter((event) => story.compare(event, end) <= 0);
+  const holders = [...new Set([first.node, ...arrivals.map(({ node }) => node)])];
+  if (story.isMajority(holders.length)) return undefined;
   const count = `${holders.length} of ${story.servers} servers`;
   return {
-    say: `The first entry had reached only ${count} when it was applied.`,
-    notes: [
-      { event: first, say: `But only ${namesText(holders)} received it, which is ${count}.` },
-    ],
+    say: `When it was applied, ${entry.text} had reached only ${count}.`,
+    notes: [{ event: first, say: `But it has reached only ${namesText(holders)}, or ${count}.` }],
     divergence: first,
   };
 }
 
-/** Finds a server that responded to the entry, and then restarted without it. */
-function forgotten(story: Story, entry: Entry, before: Applied): Cause | undefined {
-  for (const receipt of entry.receipts) {
-    const { node } = receipt;
-    const send = story.handlerOf(receipt).find(({ type }) => type === 'send');
-    const [start] = story.all('start', { node, after: receipt, before });
-    if (!send || !start || contains(start.json, entry.request)) continue;
-    const saves = story.all('save', { node, after: receipt, before: start });
-    if (saves.some(({ json }) => contains(json, entry.request))) continue;
+/** Finds a server that sent a message after it received the entry, and restarted without it. */
+function forgotten({ story, second, entry }: Conflict): Cause | undefined {
+  for (const arrival of entry.arrivals) {
+    const { node } = arrival;
+    const [start] = story.all('start', { node, after: arrival, before: second });
+    if (!start || entry.isIn(start.json) || arrival.type === 'save') continue;
+    const scope = { node, after: arrival, before: start };
+    const [send] = story.all('send', scope).filter((one) => story.isDelivered(one));
+    if (!send || story.all('save', scope).some(({ json }) => entry.isIn(json))) continue;
     const name = nodeName(node);
     return {
-      say: `${name} received the first entry, but restarted without having saved it.`,
+      say: `${name} received ${entry.text}, but restarted without having saved it.`,
       notes: [
         { event: send, say: `${name} sends this although it has not saved ${entry.text}.` },
-        ...story.restartNotes({ node, after: receipt, before }),
+        ...story.restartNotes({ node, after: arrival, before: second }),
       ],
       divergence: send,
     };
@@ -124,12 +105,12 @@ function forgotten(story: Story, entry: Entry, before: Applied): Cause | undefin
   return undefined;
 }
 
-/** Finds the first save that removes the entry from a server for good. */
-function removed(story: Story, entry: Entry, before: Applied): Cause | undefined {
+/** Finds the first save that permanently removes the entry from a server. */
+function removed({ story, second, entry }: Conflict): Cause | undefined {
   const holders = new Set<number>();
   const removals = new Map<number, ClusterEvent>();
-  for (const save of story.all('save', { before })) {
-    if (contains(save.json, entry.request)) {
+  for (const save of story.all('save', { before: second })) {
+    if (entry.isIn(save.json)) {
       holders.add(save.node);
       removals.delete(save.node);
     } else if (holders.delete(save.node)) removals.set(save.node, save);
@@ -137,10 +118,10 @@ function removed(story: Story, entry: Entry, before: Applied): Cause | undefined
   const [event] = removals.values();
   if (!event) return undefined;
   const name = nodeName(event.node);
-  const late = isLate(story, event) ? ' The message was delayed, and a newer one came first.' : '';
+  const why = isLate(story, event) ? ' when a delayed message arrived' : '';
   return {
-    say: `${name} had saved the first entry, and then removed it.`,
-    notes: [{ event, say: `${name} removes ${entry.text} from its saved state.${late}` }],
+    say: `${name} had saved ${entry.text}, but removed it${why}.`,
+    notes: [{ event, say: `${name} removes ${entry.text} from its saved state.` }],
     divergence: event,
   };
 }
@@ -154,85 +135,74 @@ function isLate(story: Story, event: ClusterEvent): boolean {
     .some(({ message }) => message.from === cause.message.from && message.id > cause.message.id);
 }
 
-/** Finds a later leader that never received the entry. */
-function leaderWithout(
-  story: Story,
-  entry: Entry,
-  first: Applied,
-  second: Applied,
-): Cause | undefined {
-  const termThen = Math.max(...story.all('leads', { before: first }).map(({ term }) => term));
+/** Finds a leader of a later term that had not obtained the entry when it won. */
+function leaderWithout({ story, first, second, entry }: Conflict): Cause | undefined {
+  const term = story.all('leads', { node: first.node, before: first }).at(-1)?.term;
   const event = story
     .all('leads', { before: second })
+    .filter((leads) => (term === undefined ? story.compare(leads, first) > 0 : leads.term > term))
     .find(
       (leads) =>
-        leads.term > termThen &&
-        !entry.receipts.some((one) => one.node === leads.node && story.compare(one, leads) < 0),
+        !entry.arrivals.some((one) => one.node === leads.node && story.compare(one, leads) < 0),
     );
   if (!event) return undefined;
   const name = nodeName(event.node);
   return {
-    say: `${name} won term ${event.term} without the first entry, which was already committed.`,
-    notes: [{ event, say: `${name} wins term ${event.term}, but never received ${entry.text}.` }],
+    say: `${name} won term ${event.term} although it did not have ${entry.text}.`,
+    notes: [{ event, say: `${name} wins term ${event.term} without ${entry.text}.` }],
     divergence: event,
   };
 }
 
-/** Recognizes Figure 8: a leader commits an old entry, and a rival has one from a term between. */
-function earlierTerm(
-  story: Story,
-  entry: Entry,
-  first: Applied,
-  second: Applied,
-): Cause | undefined {
-  const accepted = acceptance(story, entry.request, first);
+/** Recognizes Figure 8: a leader commits an old entry, and a leader from a term between returns. */
+function earlierTerm({ story, first, second, entry }: Conflict): Cause | undefined {
+  const origin = originOf(story, entry);
   const current = story.all('leads', { node: first.node, before: first }).at(-1);
-  if (!accepted || !current) return undefined;
-  const rival = story
-    .all('leads', { before: first })
-    .find(({ term }) => term > accepted.term && term < current.term);
-  const isBack = (leads: EventOf<'leads'>) =>
-    leads.node === rival?.node && leads.term > current.term;
-  if (!rival || !story.all('leads', { before: second }).some(isBack)) return undefined;
+  if (!origin || !current) return undefined;
+  const elections = story.all('leads', { before: second });
+  const rival = elections.find(
+    ({ node, term }) =>
+      term > origin.term &&
+      term < current.term &&
+      elections.some((later) => later.node === node && later.term > current.term),
+  );
+  if (!rival) return undefined;
   const [leader, other] = [nodeName(first.node), nodeName(rival.node)];
-  const old = `an entry from term ${accepted.term} while leading term ${current.term}`;
+  const old = `an entry from term ${origin.term} while leading term ${current.term}`;
   return {
-    say: `${leader} committed ${old}, but ${other}, which led term ${rival.term}, could still win an election.`,
+    say: `${leader} committed ${old}, but ${other}, the leader of term ${rival.term}, could still be reelected.`,
     notes: [
-      accepted.note,
-      { event: rival, say: `Entries that ${other} adds now have a later term than ${entry.text}.` },
+      origin.note,
+      { event: rival, say: `${other}’s new entries will have a later term than ${entry.text}.` },
       { event: first, say: `${leader} has committed ${old}.` },
     ],
     divergence: first,
   };
 }
 
-/** Finds where a leader first took a request from its client, before it was applied. */
-function acceptance(
-  story: Story,
-  request: Request,
-  before: Applied,
-): { readonly term: number; readonly node: number; readonly note: Note } | undefined {
-  const event = story
-    .all('receive', { before })
-    .filter(({ message }) => message.kind === 'request' && contains(message.json, request))
-    .find((receipt) => !story.handlerOf(receipt).some(isRefusal));
+/** Finds the term of the leader that first obtained an entry. */
+function originOf(story: Story, entry: Entry): { term: number; note: Note } | undefined {
+  const [event] = entry.arrivals;
   const leads = event && story.all('leads', { node: event.node, before: event }).at(-1);
   if (!event || !leads) return undefined;
-  const { node, term } = leads;
-  const say = `${nodeName(node)} accepts ${entryText(request)} in term ${term}.`;
-  return { term, node, note: { event, say } };
+  const say = `${nodeName(event.node)} obtains ${entry.text} as the leader of term ${leads.term}.`;
+  return { term: leads.term, note: { event, say } };
 }
 
-/** Recognizes a follower that applies a leftover entry when a later leader tells it to commit. */
-function deposedEntry(story: Story, second: Applied): Cause | undefined {
-  const accepted = second.request && acceptance(story, second.request, second);
+/** Recognizes a follower that applies an entry which its current leader never had. */
+function leftoverEntry(story: Story, first: Applied, second: Applied): Cause | undefined {
+  const entry = second.request
+    ? requestEntry(story, second.request, entryText(second.request))
+    : emptyEntry(story, second, first);
   const [cause] = story.handlerOf(second);
-  if (!accepted || cause?.type !== 'receive') return undefined;
-  const leads = story.all('leads', { node: cause.message.from, before: second }).at(-1);
-  if (!leads || leads.term <= accepted.term) return undefined;
+  const origin = entry && originOf(story, entry);
+  if (!entry || !origin || cause?.type !== 'receive') return undefined;
+  const { from } = cause.message;
+  const termOf = (node: number) => story.all('leads', { node, before: second }).at(-1)?.term ?? -1;
+  if (termOf(from) <= Math.max(origin.term, termOf(second.node))) return undefined;
+  if (entry.arrivals.some(({ node }) => node === from)) return undefined;
   const say =
-    `${nodeName(second.node)} applies an entry from term ${accepted.term} after a message from ` +
-    `${nodeName(leads.node)}, the leader of term ${leads.term}.`;
-  return { say, notes: [accepted.note, { event: second, say }], divergence: second };
+    `${nodeName(second.node)} applied an entry from term ${origin.term} that its current leader, ` +
+    `${nodeName(from)}, never had.`;
+  return { say, notes: [origin.note, { event: second, say }], divergence: second };
 }

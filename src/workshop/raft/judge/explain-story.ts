@@ -96,6 +96,18 @@ export class Story {
     return this.all('receive', scope).filter(({ message }) => message.kind === 'peer');
   }
 
+  isDelivered({ message }: EventOf<'send'>): boolean {
+    return this.all('receive').some((event) => event.message.id === message.id);
+  }
+
+  /** Reports whether a server refused a request as soon as it arrived. */
+  isRefused(arrival: EventOf<'receive'>): boolean {
+    return (
+      arrival.message.kind === 'request' &&
+      this.handlerOf(arrival).some((one) => one.type === 'send' && one.message.kind === 'refusal')
+    );
+  }
+
   isMajority(count: number): boolean {
     return 2 * count > this.servers;
   }
@@ -106,10 +118,11 @@ export class Story {
     const [start] = crash ? this.all('start', { ...scope, node: crash.node, after: crash }) : [];
     if (!crash || !start) return [];
     const name = nodeName(crash.node);
-    const kept =
-      start.json === undefined
-        ? 'It had saved nothing.'
-        : `It had saved only ${jsonText(start.json)}.`;
+    const line = this.all('save', { node: crash.node, before: start }).at(-1)?.line;
+    const where = line === undefined ? '' : ` (line ${line})`;
+    const kept = start.json
+      ? `It had saved only ${jsonText(start.json)}${where}.`
+      : 'It had saved nothing.';
     const restart = { event: start, say: `${name} restarts and loses its variables. ${kept}` };
     if (crash.unsaved === undefined || !this.handlerOf(crash).some(({ type }) => type === 'send'))
       return [restart];

@@ -5,7 +5,9 @@ import type { Call, Request, Result } from '../solutions/api.ts';
 
 const STRING_CHARACTERS_MAX = 24;
 const STRING_CHARACTERS_KEPT = 8;
-const DEPTH_MAX = 5;
+const DEPTH_MAX = 6;
+/** An array that holds numbers or strings is probably a tuple, whose first items matter too. */
+const TUPLE_ITEMS_MAX = 10;
 /** The fields in which programs usually name the type of a message. */
 const TYPE_FIELDS = ['type', 'kind', 'tag', 'op', 'rpc', 'method', 'name', 't'];
 
@@ -55,9 +57,10 @@ export function valueText(value: unknown, itemsMax = 3, depth = 0): string {
   if (typeof value !== 'object' || value === null) return String(value);
   if (depth > DEPTH_MAX) return '…';
   if (Array.isArray(value)) {
-    const items = value.slice(-itemsMax).map((item) => valueText(item, itemsMax, depth + 1));
-    const more = value.length > itemsMax ? [`… ${value.length - itemsMax} more`] : [];
-    return `[${[...more, ...items].join(', ')}]`;
+    const isList = value.every((item) => typeof item === 'object');
+    const shown = value.slice(isList ? -itemsMax : -Math.max(itemsMax, TUPLE_ITEMS_MAX));
+    const more = shown.length < value.length ? [`… ${value.length - shown.length} more`] : [];
+    return `[${[...more, ...shown.map((item) => valueText(item, itemsMax, depth + 1))].join(', ')}]`;
   }
   if (isRequest(value) && Object.keys(value).length === 3) return callText(value.call);
   if (isCall(value)) return callText(value);
@@ -96,16 +99,24 @@ export function messageText({ kind, json }: Message): MessageText {
 
 /** Splits a message into its type and the rest, if it follows one of the common conventions. */
 function typeOf(value: unknown): [string, unknown] | undefined {
-  if (typeof value === 'string') return [value, undefined];
-  if (Array.isArray(value))
-    return typeof value[0] === 'string' ? [value[0], value.slice(1)] : undefined;
+  if (isWord(value)) return [value, undefined];
+  if (Array.isArray(value)) {
+    if (isWord(value[0])) return [value[0], value.slice(1)];
+    const word = value.flat(3).find(isWord);
+    return word === undefined ? undefined : [word, value];
+  }
   if (!isFields(value)) return undefined;
   const names = Object.keys(value);
-  const name = [...TYPE_FIELDS, ...names.slice(0, 1)].find((one) => typeof value[one] === 'string');
+  const name = [...TYPE_FIELDS, ...names.slice(0, 1)].find((one) => isWord(value[one]));
   if (name !== undefined) {
     const { [name]: type, ...rest } = value;
     return [type as string, rest];
   }
   const [sole] = names;
-  return sole && names.length === 1 && isFields(value[sole]) ? [sole, value[sole]] : undefined;
+  if (sole && names.length === 1 && isFields(value[sole])) return [sole, value[sole]];
+  const body = Object.values(value).find((one) => isFields(one) && isWord(one.type));
+  return body === undefined ? undefined : [(body as Fields).type as string, value];
 }
+
+const isWord = (value: unknown): value is string =>
+  typeof value === 'string' && /^\p{L}/u.test(value);

@@ -27,8 +27,17 @@ export function failureOf(
     const whole = stillFails(faults) ?? { run, violation };
     return stalledFailure(program, whole.run, whole.violation, faults.moves.length);
   }
-  const short = violation.say === undefined && shrink(program, run, violation.property);
-  return (short && safetyFailure(program, short)) || stalledFailure(program, run, violation, 0);
+  if (violation.say !== undefined) return stalledFailure(program, run, violation, 0);
+  const short = shrink(program, run, violation.property);
+  const failure = short && safetyFailure(program, short);
+  return failure ?? stalledFailure(program, run, unrepeatable(violation), 0);
+}
+
+/** Describes a violation that did not occur again when its run was repeated. */
+function unrepeatable({ property, evidence: [event] }: Violation): Violation {
+  const what = event?.type === 'error' ? event.text : `The run violated ${property}.`;
+  const why = 'Check that your code keeps no state on globalThis or on built-in objects.';
+  return { property, evidence: [], say: `${what} Repeating the run gave another result. ${why}` };
 }
 
 function safetyFailure(program: Program, run: Run): ReplayedFailure | undefined {

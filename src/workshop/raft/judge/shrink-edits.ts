@@ -114,16 +114,28 @@ export function withoutServers(steps: readonly DoneStep[], removed: readonly num
   });
 }
 
-/** Delivers each message as early as the order of the steps on its receiver allows. */
+/**
+ * Reorders steps without changing their order on any node. A message is delivered as early as
+ * possible, and a call or a timeout waits until another step depends on it.
+ */
 export function inCausalOrder(steps: readonly DoneStep[]): DoneStep[] {
   const queues = byNode(steps);
+  const byId = new Map(steps.map((step) => [step.id, step]));
   const ordered = new Set<DoneStep>();
-  const take = (step: DoneStep) => {
+
+  function take(step: DoneStep | undefined): void {
+    if (!step || ordered.has(step)) return;
+    const queue = queues.get(step.node) as DoneStep[];
+    while (!ordered.has(step) && queue[0] !== step) take(queue[0]);
+    take(step.origin && byId.get(step.origin.step));
+    if (ordered.has(step)) return;
     ordered.add(step);
-    queues.get(step.node)?.shift();
-    for (const queue of queues.values()) if (queue[0]?.origin?.step === step.id) take(queue[0]);
-  };
-  for (const step of steps) if (!ordered.has(step)) take(step);
+    queue.shift();
+    for (const [next] of queues.values()) if (next?.origin?.step === step.id) take(next);
+  }
+
+  for (const step of steps) if (!['call', 'request', 'fire'].includes(step.move.do)) take(step);
+  for (const step of steps) take(step);
   return [...ordered];
 }
 

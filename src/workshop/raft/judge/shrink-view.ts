@@ -26,9 +26,10 @@ export function shrunkView(story: Story, needed: ReadonlySet<ClusterEvent>): Vie
   for (let count = 0; first > 0 && count < SHRUNK_MESSAGES_MAX; first--)
     if (story.handlers[first - 1]?.[0]?.type === 'receive') count++;
   const handlers = story.handlers.slice(first);
+  const events = visibleEvents(handlers, needed, new Set(relevantLosses(story, handlers)));
   return {
     earlier: stateEvents(story.handlers.slice(0, first)),
-    events: visibleEvents(handlers, needed, new Set(relevantLosses(story, handlers))),
+    events: events.slice(0, events.findLastIndex((event) => needed.has(event)) + 1),
   };
 }
 

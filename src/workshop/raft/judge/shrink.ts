@@ -31,6 +31,8 @@ import { type DoneStep, type Step, Trial } from './shrink-trial.ts';
 const COST_MAX = 250_000;
 /** Trying every pair of steps takes cubic time, so only short runs get that treatment. */
 const PAIRED_STEPS_MAX = 60;
+/** Limits the recursion depth of reordering. */
+const ORDERED_STEPS_MAX = 500;
 
 /** The cost of one call of `StillFails`, which plays several virtual seconds. */
 const ENDING_COST = 1_500;
@@ -108,7 +110,9 @@ class Search {
       if (before === this.#best) this.#removePairs();
     }
     this.#removeCrashPoints();
-    const ordered = new Trial(this.#program, this.#best.options, inCausalOrder(this.#best.steps));
+    const { options, steps } = this.#best;
+    if (steps.length > ORDERED_STEPS_MAX) return this.#best;
+    const ordered = new Trial(this.#program, options, inCausalOrder(steps));
     return this.#fails(ordered) ? ordered : this.#best;
   }
 
