@@ -4,7 +4,8 @@ import type { Verdict } from '../exercise/check.ts';
 import type { CodeReport } from './harness.ts';
 import type { WrongLine } from './line-marks.ts';
 
-export function codeVerdict({ kind, cases, message, line, limitMs = 0 }: CodeReport): Verdict {
+export function codeVerdict(report: CodeReport): Verdict {
+  const { kind, cases, message, line, limitMs = 0, skippedCount = 0 } = report;
   if (kind === 'failed') return { verdict: 'open', say: `Your code was not run. ${message}` };
   if (kind === 'broken') {
     const where = line === undefined ? '' : ` at line ${line}`;
@@ -15,6 +16,13 @@ export function codeVerdict({ kind, cases, message, line, limitMs = 0 }: CodeRep
   if (kind === 'stopped') {
     const say = `Your code timed out after ${limitMs / 1000} seconds${during}.`;
     return { verdict: 'wrong', say };
+  }
+  if (skippedCount > 0) {
+    const total = cases.length + skippedCount;
+    return {
+      verdict: 'wrong',
+      say: `Case ${cases.length} of ${total} fails, so the run ended there.`,
+    };
   }
   const passed = cases.filter((result) => result.passed).length;
   if (passed === cases.length) return { verdict: 'right', say: `All ${passed} cases pass.` };

@@ -17,6 +17,7 @@
 //
 // An infinite loop is interrupted by an error that names its line, which fails the case.
 
+import { adviceFor } from './missing-names.ts';
 import type { RecordedRun } from './recorded-run.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
@@ -88,6 +89,8 @@ export interface Harness {
   /** The name under which the reader declares the function. */
   readonly functionName: string;
   readonly cases: readonly Case[];
+  /** Skips the cases after the first failure. Set it if one mistake would fail most of them. */
+  readonly stopsAtFailure?: boolean;
 }
 
 export interface CaseResult {
@@ -113,7 +116,7 @@ export type CodeMessage =
   /** The completed fraction of the whole run, from 0 to 1. */
   | { readonly kind: 'progress'; readonly fraction: number }
   | { readonly kind: 'case'; readonly result: CaseResult }
-  | { readonly kind: 'end' }
+  | { readonly kind: 'end'; readonly skippedCount?: number }
   /** The code threw before the first case, or does not declare the required function. */
   | { readonly kind: 'broken'; readonly message: string; readonly line?: number };
 
@@ -128,6 +131,8 @@ export interface CodeReport {
   /** The error for `broken` and `failed`, or the interrupted case for `stopped` and `cancelled`. */
   readonly message?: string;
   readonly line?: number;
+  /** The number of cases that were not run because an earlier one failed, for `ended`. */
+  readonly skippedCount?: number;
   /** The time limit, for `stopped`. */
   readonly limitMs?: number;
 }
@@ -149,7 +154,8 @@ export function thrownText(thrown: unknown): string {
   if (thrown instanceof ProgramError) return thrown.message;
   if (isEndlessRecursion(thrown)) return 'The call stack overflowed. Check for infinite recursion.';
   const text = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
-  return shortened(text);
+  const advice = adviceFor(thrown);
+  return shortened(advice ? `${text}. ${advice}` : text);
 }
 
 /** Detects a stack overflow, whose message differs between browsers. */

@@ -17,7 +17,7 @@ const PROGRESS_STEP = 0.005;
 
 /** Reports the result of each case, or the reason that no case could run. */
 export async function judgeCode(
-  { cases }: Harness,
+  { cases, stopsAtFailure }: Harness,
   load: () => Promise<Program>,
   post: (message: CodeMessage) => void,
 ): Promise<void> {
@@ -33,6 +33,8 @@ export async function judgeCode(
       );
       advance((index + 1) / cases.length);
       post({ kind: 'case', result: isEarlier ? { ...result, isEarlier } : result });
+      const skippedCount = stopsAtFailure && !result.passed ? cases.length - index - 1 : 0;
+      if (skippedCount > 0) return post({ kind: 'end', skippedCount });
     }
     post({ kind: 'end' });
   } catch (thrown) {

@@ -13,16 +13,10 @@
 // 4. `open` is a parameter of the outer function. It shadows any global of that name, so it is
 //    undefined if the reader does not declare it.
 // 5. Parameters also shadow the timers, clocks, randomness and console (globals.ts).
+// 6. Every `await` passes through `ferrisAwait`, so that a simulation can reject it.
 
-import {
-  type AnyNode,
-  type Edit,
-  edited,
-  Fault,
-  insertion,
-  isNode,
-  lineAt,
-} from './syntax-tree.ts';
+import { type AnyNode, Fault, isNode, lineAt } from './syntax-tree.ts';
+import { Compiler, importsOnlyTypes } from './to-javascript.ts';
 import { withoutTypes } from './without-types.ts';
 
 export type ProgramText =
@@ -50,33 +44,38 @@ const NO_AWAIT =
 class Writer {
   readonly #code: string;
   readonly #functionName: string;
-  readonly #edits: Edit[] = [];
+  readonly #compiler: Compiler;
   /** Maps each export and top-level declaration to its local name. */
   readonly #locals = new Map([['default', 'ferrisDefault']]);
 
   constructor(code: string, functionName: string) {
     this.#code = code;
+    this.#compiler = new Compiler(code);
     this.#functionName = functionName;
     this.#locals.set(functionName, functionName);
   }
 
   visit(node: AnyNode, isInFunction: boolean): void {
-    const { type, start, source } = node;
+    const { type, start, end, source } = node;
     const isWaiting = type === 'AwaitExpression' || (type === 'ForOfStatement' && node['await']);
     if (isWaiting && !isInFunction) throw new Fault(start, NO_AWAIT);
     if (type === 'Program') this.#declare(node['body'] as readonly AnyNode[]);
-    else if (type === 'ImportDeclaration') this.#import(node);
+    else if (type === 'ImportDeclaration' && !importsOnlyTypes(node))
+      throw new Fault(start, NO_IMPORT);
     else if (/^Export/.test(type) && source) throw new Fault(start, NO_IMPORT);
     else if (type === 'ExportNamedDeclaration') this.#export(node);
     else if (type === 'ExportDefaultDeclaration') this.#exportDefault(node);
     else if (/^(?:For|While|DoWhile)/.test(type)) this.#countRounds(node);
+    else if (type === 'AwaitExpression')
+      this.#compiler.wrap(start + 'await'.length, end, ' ferrisAwait(', ')');
+    else this.#compiler.visit(node);
   }
 
   /** @param code the source with its types blanked out and all offsets preserved */
   write(code: string): string {
-    const parameters = `ferrisRound, ${GLOBALS}, ${this.#functionName}`;
+    const parameters = `ferrisRound, ferrisAwait, ${GLOBALS}, ${this.#functionName}`;
     const head = `export default (${parameters}) => (${GLOBAL_OBJECT}) => (() => {`;
-    const body = `let ferrisDefault;${edited(code, this.#edits)}`;
+    const body = `let ferrisDefault;${this.#compiler.write(code)}`;
     const lookup = [...this.#locals]
       .map(([name, local]) => `ferrisName === ${JSON.stringify(name)} ? ${local} : `)
       .join('');
@@ -87,17 +86,13 @@ class Writer {
     for (const name of declaredNames(statements)) this.#locals.set(name, name);
   }
 
-  /** Handles an import with only inline type specifiers: `import { type Files } from ...`. */
-  #import({ start, end, ...fields }: AnyNode): void {
-    const specifiers = fields['specifiers'] as readonly AnyNode[];
-    const isForTypes = specifiers.every(({ importKind }) => importKind === 'type');
-    if (specifiers.length === 0 || !isForTypes) throw new Fault(start, NO_IMPORT);
-    this.#replace(start, end, ';');
-  }
-
   #export({ start, end, ...fields }: AnyNode): void {
     const hasDeclaration = Boolean(fields['declaration']);
-    this.#replace(start, hasDeclaration ? start + 'export'.length : end, hasDeclaration ? '' : ';');
+    this.#compiler.replace(
+      start,
+      hasDeclaration ? start + 'export'.length : end,
+      hasDeclaration ? '' : ';',
+    );
     for (const { local, exported } of fields['specifiers'] as readonly Specifier[])
       this.#locals.set(exported.name, local.name);
   }
@@ -107,24 +102,16 @@ class Writer {
     const head = /^export\b[\s\S]*?\bdefault\b/.exec(this.#code.slice(start))?.[0] ?? '';
     const hasName = /Declaration$/.test(type) && id;
     if (hasName) this.#locals.set('default', id.name);
-    this.#replace(start, start + head.length, hasName ? '' : 'ferrisDefault =');
-    if (!hasName) this.#insert(end, ';');
+    this.#compiler.replace(start, start + head.length, hasName ? '' : 'ferrisDefault =');
+    if (!hasName) this.#compiler.wrap(end, end, '', ';');
   }
 
   #countRounds({ start, ...fields }: AnyNode): void {
     const body = fields['body'] as AnyNode;
     const round = `ferrisRound(${lineAt(this.#code, start)});`;
-    const isBlock = body.type === 'BlockStatement';
-    this.#insert(isBlock ? body.start + 1 : body.start, isBlock ? round : `{${round}`);
-    if (!isBlock) this.#insert(body.end, '}');
-  }
-
-  #insert(at: number, text: string): void {
-    this.#edits.push(insertion(at, text));
-  }
-
-  #replace(start: number, end: number, text: string): void {
-    this.#edits.push({ start, end, text });
+    if (body.type === 'BlockStatement')
+      this.#compiler.replace(body.start, body.start + 1, `{${round}`);
+    else this.#compiler.wrap(body.start, body.end, `{${round}`, '}');
   }
 }
 

@@ -28,6 +28,10 @@ const FRAMES_MAX = 50;
 
 const SEED = 1;
 
+const NO_AWAIT =
+  'await isn’t available in the simulation. Keep the pending work in a variable, and continue ' +
+  'in onMessage or onTimer.';
+
 type CountRound = (line: number) => void;
 
 /** Returns a top-level declaration or export of a started program, or undefined. */
@@ -35,7 +39,11 @@ type Lookup = (name: string) => unknown;
 
 interface ProgramModule {
   /** Returns a function that starts the program. */
-  readonly default: (countRound: CountRound, globals: Globals) => (globalObject: object) => Lookup;
+  readonly default: (
+    countRound: CountRound,
+    beforeAwait: (awaited: unknown) => unknown,
+    globals: Globals,
+  ) => (globalObject: object) => Lookup;
 }
 
 /** Loads the program. Rejects if the runtime cannot parse it. */
@@ -44,25 +52,36 @@ export async function loadProgram(address: string, functionName: string): Promis
   const rounds = new Rounds();
   const time = new VirtualTime();
   let random = new Random(SEED);
+  /** An error that fails the current call, even if a promise or the reader's code absorbs it. */
+  let misuse: ProgramError | undefined;
   const globals = globalsOf({
     time,
     ambient: () => program.ambient,
     random: () => program.ambient.random?.() ?? random.below(2 ** 30) / 2 ** 30,
-    reject: (message) => {
-      throw new ProgramError(message, program.line());
-    },
+    reject,
   });
-  const start = load(rounds.count, globals);
+  const start = load(rounds.count, beforeAwait, globals);
+
+  function reject(message: string): never {
+    misuse ??= new ProgramError(message, program.line());
+    throw misuse;
+  }
+
+  function beforeAwait(awaited: unknown): unknown {
+    return program.ambient.nowMs ? reject(NO_AWAIT) : awaited;
+  }
 
   function call<T>(act: () => T): T {
     rounds.begin();
+    misuse = undefined;
     let result: T;
     try {
       result = act();
     } catch (thrown) {
       throw rounds.error ?? thrown;
     }
-    if (rounds.error) throw rounds.error; // the reader's code caught the error
+    const caught = rounds.error ?? misuse; // by the reader's code
+    if (caught) throw caught;
     return result;
   }
 

@@ -93,7 +93,7 @@ class CodeRun {
       this.#cases = [...this.#cases, message.result];
       this.#oncase(this.#cases);
     }
-    if (message.kind === 'end') this.#finish({ kind: 'ended' });
+    if (message.kind === 'end') this.#finish({ ...message, kind: 'ended' });
     if (message.kind === 'broken') this.#finish(message);
   }
 

@@ -44,11 +44,9 @@ describe('types in the editor', () => {
   });
 
   test.each([
-    ['enum Color { Red }', 1, /^An enum is not supported, because the editor only strips types/],
-    ['class A {\n  constructor(private a: number) {}\n}', 2, /A parameter property/],
     ['function f(a: number) {\n  return [a;\n}', 2, /^SyntaxError: Unexpected ;$/],
     ['let a = 1;\nlet a = 2;', 2, /already been declared/],
-    ['function f() {\n', 2, /Unexpected end of the code/],
+    ['f(1,\n', 2, /Unexpected end of the code/],
   ])('code that can’t run is reported with its line: %s', (code, line, message) => {
     expect(withoutTypes(code)).toEqual({ line, message: expect.stringMatching(message) });
   });
