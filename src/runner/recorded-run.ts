@@ -1,5 +1,5 @@
-// A recorded run of the reader's program: its calls, its disk events, and the source line that
-// caused each event. The page replays the recording in a figure.
+// A recorded run of the reader's program: its calls, disk events and console output, and the source
+// line that caused each event. The page replays the recording in a figure.
 
 import type { EngineEvent } from '../../engine/index.ts';
 
@@ -13,6 +13,10 @@ export type ProgramEvent =
   | { readonly type: 'program.return'; readonly call: string; readonly value: string }
   /** The call threw, or was interrupted by a power cut. */
   | { readonly type: 'program.throw'; readonly call: string; readonly message: string }
+  /** One call of `console.log` or a similar method. */
+  | { readonly type: 'program.log'; readonly text: string }
+  /** The remaining console output of the call or the run exceeds the limit and is not recorded. */
+  | { readonly type: 'program.mute'; readonly scope: 'call' | 'run' }
   /** The failure message, which is the last event of a run. */
   | { readonly type: 'program.wrong'; readonly say: string };
 

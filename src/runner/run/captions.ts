@@ -22,6 +22,10 @@ export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption
       return [call, ' returns ', { code: event.value }, '.'];
     case 'program.throw':
       return [call, ' throws: ', event.message];
+    case 'program.log':
+      return [call, ' prints ', { code: event.text }];
+    case 'program.mute':
+      return [`The remaining output of this ${event.scope} is omitted.`];
     case 'program.wrong':
       return [event.say];
     case 'file.create':
@@ -46,6 +50,8 @@ export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption
       return [call, ' syncs the directory, which holds the file names.'];
     case 'directory.durable':
       return ['All file names are ', DURABLE, '.'];
+    case 'disk.rot':
+      return [`One bit of byte ${event.offset} in `, { code: event.file }, ' is flipped.'];
     case 'disk.error':
       return ['The disk returns an error: ', { code: event.code }, '.'];
     case 'power.cut':

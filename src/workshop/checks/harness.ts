@@ -3,12 +3,15 @@
 import type { Harness } from '../../runner/harness.ts';
 import type { Check } from './check.ts';
 import { oneFile } from './one-file.ts';
+import { randomCheck } from './random.ts';
+import { withoutRepeats } from './repeats.ts';
 import { tables } from './tables.ts';
 import { whole } from './whole.ts';
 
-const ALL: readonly Check[] = [...oneFile, ...tables, ...whole];
-
 export const STEPS = 12;
+
+const RANDOM = Array.from({ length: STEPS }, (_, index) => randomCheck(index + 1));
+const ALL: readonly Check[] = [...oneFile, ...tables, ...whole, ...RANDOM];
 
 export function harnessOf(step: number): Harness {
   const asked = ALL.filter(({ since, until = STEPS }) => since <= step && step <= until);
@@ -16,5 +19,5 @@ export function harnessOf(step: number): Harness {
   const earlier = asked
     .filter(({ since }) => since < step)
     .map(({ title, run, runBriefly = run }) => ({ title, run: runBriefly, isEarlier: true }));
-  return { functionName: 'open', cases: [...own, ...earlier] };
+  return { functionName: 'open', cases: withoutRepeats([...own, ...earlier]) };
 }

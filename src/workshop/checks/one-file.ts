@@ -12,7 +12,7 @@ const NEWEST: Rules = { promise: 'newest', scans: false };
 const FEW = [put('ada', '5'), put('bo', '2000'), put('ada', '7')];
 
 /** Realistic keys and values, including separator characters. */
-const ANY_TEXT = [
+export const ANY_TEXT = [
   put('ada=', 'x=y'),
   put('two\nlines', 'one\r\ntwo\n'),
   put('', 'an empty key'),

@@ -6,7 +6,7 @@ import { type Call, get, put, remove } from '../judge/lives.ts';
 import type { Rules } from '../judge/play.ts';
 import { damaged } from '../judge/rot.ts';
 import type { Check } from './check.ts';
-import { CLOSE } from './one-file.ts';
+import { ANY_TEXT, CLOSE } from './one-file.ts';
 
 export const SORTED: Rules = { promise: 'synced', scans: true };
 export const flush: Call = { do: 'flush' };
@@ -24,6 +24,15 @@ export const many = (count: number, salt = ''): Call[] =>
   Array.from({ length: count }, (_, n) =>
     put(numbered((n * 7919) % count), `${salt}${n}`.padEnd(40, '.')),
   );
+
+const LARGE = [...many(1_500), flush];
+const LONG_VALUES = [...many(300, 'x'.repeat(200)), flush];
+const LOOKUP = {
+  // Loads the index of every large table, even if a filter rules the table out for most keys.
+  warm: Array.from({ length: 14 }, (_, n) => get(numbered(100 * n + 101))),
+  bytesMax: 10_000,
+  hint: 'use an index to find the part of the table to read',
+};
 
 export const tables: readonly Check[] = [
   {
@@ -46,8 +55,8 @@ export const tables: readonly Check[] = [
     since: 5,
     until: 5,
     ...costsAtMost('get does not read from disk', {
-      call: get(numbered(7)),
-      before: many(100),
+      call: get('ada'),
+      before: NAMES, // too few to fill the memtable of a store that flushes automatically
       bytesMax: 0,
       hint: 'keep the newest values in memory',
     }),
@@ -58,6 +67,7 @@ export const tables: readonly Check[] = [
       straight(flush, put('ada', '5'), flush, get('ada'), scan()),
       restarted(...NAMES, flush, put('bo', '4'), flush, flush, put('ada', '9')),
       restarted(...Array.from({ length: 12 }, (_, n) => [put('ada', String(n)), flush]).flat()),
+      straight(...ANY_TEXT, flush),
     ]),
   },
   {
@@ -79,8 +89,11 @@ export const tables: readonly Check[] = [
     since: 6,
     ...costsAtMost('a flush reclaims the space of overwritten values', {
       call: 'size',
-      before: [...Array.from({ length: 300 }, (_, n) => put('ada', String(n))), flush],
-      bytesMax: 1_000,
+      before: [
+        ...Array.from({ length: 300 }, (_, n) => put('ada', `${n}`.padEnd(200, '.'))),
+        flush,
+      ],
+      bytesMax: 20_000, // a store that flushes automatically keeps one value in each table
       hint: 'delete the old log once the table is durable',
     }),
   },
@@ -90,7 +103,7 @@ export const tables: readonly Check[] = [
     ...costsAtMost('after a flush, open reads little data', {
       call: 'open',
       before: [...many(500), flush],
-      bytesMax: 1_000,
+      bytesMax: 4_000,
       hint: 'do not read a table until a lookup needs it',
     }),
   },
@@ -98,13 +111,9 @@ export const tables: readonly Check[] = [
     since: 7,
     ...costsAtMost(
       'get reads a small part of a large table',
-      ...[0, 7, 1_499, 1_500].map((n) => ({
-        call: get(numbered(n)),
-        warm: get(numbered(700)),
-        before: [...many(1_500), flush],
-        bytesMax: 10_000,
-        hint: 'use an index to find the part of the table to read',
-      })),
+      ...[0, 7, 1_499, 1_500].map((n) => ({ ...LOOKUP, call: get(numbered(n)), before: LARGE })),
+      // If the store flushes automatically, only long values make its tables large.
+      { ...LOOKUP, call: get(numbered(7)), before: LONG_VALUES, fractionMax: 0.9 },
     ),
   },
   {
@@ -150,8 +159,9 @@ export const tables: readonly Check[] = [
     ...costsAtMost('a flush writes only the new entries', {
       call: flush,
       writes: true,
-      before: [...many(1_000), flush, put('ada', '5'), remove(numbered(3))],
-      bytesMax: 5_000,
+      before: [...many(1_000), flush],
+      warm: [put('ada', '5'), remove(numbered(3))],
+      bytesMax: 20_000,
       hint: 'leave the older tables as they are, and write an additional one',
     }),
   },
@@ -159,9 +169,9 @@ export const tables: readonly Check[] = [
     since: 8,
     ...costsAtMost('a short scan reads a small part of each table', {
       call: scan(numbered(500), numbered(510)),
-      warm: scan(numbered(0), numbered(1)), // loads every table's index
+      warm: scan(numbered(200), numbered(300)), // loads every table's index
       before: ['a', 'b', 'c'].flatMap((salt) => [...many(1_000, salt), flush]),
-      bytesMax: 40_000,
+      bytesMax: 20_000,
       hint: 'read only the part of each table between from and to',
     }),
   },

@@ -2,17 +2,45 @@
 
 import { cutEverywhere, holds, straight } from '../judge/cases.ts';
 import { costsAtMost } from '../judge/costs.ts';
-import { begin, type Call, commit, compact, get, on, put, remove } from '../judge/lives.ts';
+import {
+  begin,
+  type Call,
+  commit,
+  compact,
+  get,
+  on,
+  put,
+  type Run,
+  remove,
+} from '../judge/lives.ts';
 import type { Check } from './check.ts';
 import { flush, many, SORTED } from './tables.ts';
 
-const scan: Call = { do: 'scan' };
+const scan = { do: 'scan' } as const;
 
 /** Two transactions both read, then both write, then both commit. */
 const together = (read: Call, one: Call, two: Call): Call[] => [
   ...[begin('t1'), begin('t2'), on('t1', read), on('t2', read), on('t1', one), on('t2', two)],
   ...[commit('t1'), commit('t2'), scan],
 ];
+
+/** One read of each kind races with a write before, inside, after and at each end of its range. */
+const RACES: readonly Run[] = [
+  get('b'),
+  { ...scan, from: 'b' },
+  { ...scan, from: 'b', to: 'd' },
+].flatMap((read) =>
+  [...'abcde'].flatMap((key) => {
+    const race = (write: Call) => [
+      begin('t1'),
+      on('t1', read),
+      write,
+      on('t1', put('count', '0')),
+      commit('t1'),
+    ];
+    return [straight(...race(put(key, '1'))), straight(put(key, '1'), ...race(remove(key)))];
+  }),
+);
 
 export const transactions: readonly Check[] = [
   {
@@ -91,6 +119,10 @@ export const transactions: readonly Check[] = [
   },
   {
     since: 12,
+    ...holds('a write conflicts only with the reads whose range contains it', SORTED, () => RACES),
+  },
+  {
+    since: 12,
     ...holds('a power cut during a commit keeps all of its writes or none', SORTED, (program) =>
       cutEverywhere(
         program,
@@ -105,15 +137,22 @@ export const transactions: readonly Check[] = [
   },
   {
     since: 12,
-    ...costsAtMost('a finished transaction holds no disk space', {
-      call: 'size',
-      before: [
-        ...[...many(200), flush, begin('t'), on('t', get('ada')), on('t', put('ada', '5'))],
-        ...[commit('t'), ...many(200).map((call) => remove((call as { key: string }).key))],
-        ...[flush, compact, compact, put('bo', '1'), flush, compact, compact, compact],
-      ],
-      bytesMax: 3_000,
-      hint: 'close the transaction’s snapshot in commit',
-    }),
+    ...costsAtMost(
+      'a finished transaction holds no disk space',
+      ...[
+        [on('t', put('ada', '5'))],
+        [], // a read-only transaction
+        [put('ada', '6'), on('t', put('ada', '5'))], // an aborted transaction
+      ].map((calls) => ({
+        call: 'size' as const,
+        before: [
+          ...[...many(100), flush, begin('t'), on('t', get('ada')), ...calls, commit('t')],
+          ...many(100).map((call) => remove((call as { key: string }).key)),
+          ...[flush, compact, compact, put('bo', '1'), flush, compact, compact, compact],
+        ],
+        bytesMax: 3_000,
+        hint: 'close the transaction’s snapshot in commit, even if it aborts or has no writes',
+      })),
+    ),
   },
 ];

@@ -13,6 +13,7 @@ import { briefly, cutEverywhere, holds, restarted, straight } from '../judge/cas
 import { costsAtMost } from '../judge/costs.ts';
 import { type Call, compact, get, on, put, remove } from '../judge/lives.ts';
 import type { Check } from './check.ts';
+import { ANY_TEXT } from './one-file.ts';
 import { flush, SORTED } from './tables.ts';
 import { transactions } from './transactions.ts';
 
@@ -48,6 +49,7 @@ export const whole: readonly Check[] = [
       restarted(...DELETED, compact, put('cy', '1'), compact, compact),
       straight(put('ada', '5'), flush, remove('ada'), compact, get('ada'), scan),
       restarted(put('ada', '5'), flush, compact, put('ada', '6'), flush, remove('ada'), flush),
+      straight(...ANY_TEXT, flush, put('ada', '5'), flush, compact),
       // Covers merging either adjacent pair of three tables.
       straight(
         ...[put('ada', '5'), flush, remove('ada'), flush, put('bo', '1'), flush],
@@ -124,8 +126,8 @@ export const whole: readonly Check[] = [
     ...costsAtMost('closing a snapshot releases its disk space', {
       call: 'size',
       before: [
-        ...[...GONE.slice(0, -1), snapshot('snap'), flush, compact, close('snap')],
-        ...[put('ada', '5'), flush, ...compactAll],
+        ...[...GONE.slice(0, -1), snapshot('snap1'), snapshot('snap2'), flush, compact],
+        ...[close('snap1'), close('snap2'), put('ada', '5'), flush, ...compactAll],
       ],
       bytesMax: 8_000,
       hint: 'delete the files that only closed snapshots were using',

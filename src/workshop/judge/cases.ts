@@ -1,26 +1,32 @@
 // Builders for workshop test cases, each a property of the store plus runs that could violate it.
 
 import type { Case, Failure, Program } from '../../runner/harness.ts';
-import type { RunEntry } from '../../runner/recorded-run.ts';
 import type { Call, Lifetime, Run, SurvivalPolicy } from './lives.ts';
 import { type Fault, play, type Rules } from './play.ts';
-import { shortened } from './shorten.ts';
+import { Recorder } from './recorder.ts';
+import { ARGUMENTS, OPERATIONS, type Pass, shortened } from './shorten.ts';
 
 export interface RunsCase extends Case {
-  /** A variant with fewer power cuts, for later steps. */
+  /** A variant with fewer faults, for later steps. */
   readonly runBriefly: Case['run'];
 }
 
-/** Builds a case. On failure, it reports the shortest failing run found, with its events. */
+/**
+ * Builds a case from chosen runs. On failure, it reports the shortest run found that fails in the
+ * same way, and keeps its keys and values.
+ */
 export function holds(
   title: string,
   rules: Rules,
   runs: (program: Program) => Iterable<Run>,
 ): RunsCase {
   const judge = (program: Program, all: Iterable<Run>): Failure | undefined => {
-    for (const one of all) {
-      const fault = play(program, one, rules);
-      if (fault) return failureOf(program, one, rules, fault);
+    const explored = new Set<string>();
+    for (const run of all) {
+      const fault = play(program, run, rules, { explored });
+      if (!fault) continue;
+      const isSame = (other: Fault) => formOf(other) === formOf(fault);
+      return failureOf(program, rules, { run, fault }, OPERATIONS, isSame);
     }
     return undefined;
   };
@@ -31,25 +37,45 @@ export function holds(
   };
 }
 
-function failureOf(program: Program, run: Run, rules: Rules, first: Fault): Failure {
-  const form = formOf(first);
-  let isSlow = first.isEndless; // interrupting a loop costs as much as thousands of runs
-  const shortest = shortened(run, (shorter) => {
+/** Builds a case from random runs. On failure, it also simplifies the keys and values. */
+export function holdsAtRandom(title: string, rules: Rules, runs: () => Iterable<Run>): Case {
+  const judge = (program: Program): Failure | undefined => {
+    for (const run of runs()) {
+      const fault = play(program, run, rules);
+      if (fault)
+        return failureOf(program, rules, { run, fault }, [...OPERATIONS, ...ARGUMENTS], () => true);
+    }
+    return undefined;
+  };
+  return { title, run: (_, program) => judge(program) };
+}
+
+/** Shrinks a failing run to one whose fault satisfies `accepts`, and records it. */
+function failureOf(
+  program: Program,
+  rules: Rules,
+  first: { readonly run: Run; readonly fault: Fault },
+  passes: readonly Pass[],
+  accepts: (fault: Fault) => boolean,
+): Failure {
+  let isSlow = first.fault.isEndless; // interrupting a loop costs as much as thousands of runs
+  const shortest = shortened(first.run, passes, (shorter) => {
     if (isSlow) return false;
     const fault = play(program, shorter, rules);
     isSlow = fault?.isEndless;
-    return formOf(fault) === form;
+    return fault !== undefined && accepts(fault);
   });
-  const entries: RunEntry[] = [];
-  const fault = play(program, shortest, rules, (entry) => entries.push(entry));
-  return { say: '', ...fault, run: entries };
+  const recorder = new Recorder(program);
+  const { say, line } =
+    recorder.capture(() => play(program, shortest, rules, { recorder })) ?? first.fault;
+  return { say, run: recorder.entries, ...(line !== undefined && { line }) };
 }
 
 /**
  * Removes keys and values from a failure message, to check that a shorter run fails the same way.
  */
-function formOf(fault: Fault | undefined): string | undefined {
-  return fault?.say.replaceAll(/"(?:[^"\\]|\\.)*"(?:… \([\d,]+ characters\))?/g, 'text');
+function formOf({ say }: Fault): string {
+  return say.replaceAll(/"(?:[^"\\]|\\.)*"(?:… \([\d,]+ characters\))?/g, 'text');
 }
 
 /** Returns a run that restarts the program after each call. */
@@ -63,13 +89,13 @@ export function straight(...calls: readonly Call[]): Run {
   return [{ calls }];
 }
 
-const POLICIES: readonly SurvivalPolicy[] = ['worst', 'best', 'end', 1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+const POLICIES: readonly SurvivalPolicy[] = ['worst', 'best', 'end', 1, 2, 3, 4, 5, 6];
 /** Fewer crash outcomes for the second power cut, because the first already covers most cases. */
 const POLICIES_LATER: readonly SurvivalPolicy[] = ['worst', 'best', 1, 2, 3];
 
-const POLICIES_BRIEF: ReadonlySet<SurvivalPolicy> = new Set(['worst', 'best', 'end', 6]);
+const POLICIES_BRIEF: ReadonlySet<SurvivalPolicy> = new Set(['worst', 'best', 'end', 1]);
 
-/** Samples the runs. Among the numeric seeds, 6 catches most of the common mistakes. */
+/** Samples the runs: it keeps the fixed crash outcomes, and one of the random ones. */
 export function* briefly(runs: Iterable<Run>): Generator<Run> {
   for (const run of runs)
     if (run.every(({ ending }) => ending?.do !== 'cut' || POLICIES_BRIEF.has(ending.luck)))
@@ -88,35 +114,36 @@ export function* cutEverywhere(
   later: readonly Call[] = [],
 ): Generator<Run> {
   const cut = (atChange: number, luck: SurvivalPolicy) => ({ do: 'cut', atChange, luck }) as const;
-  const changes = changesIn(program, rules, [{ calls }]);
-  for (let atChange = 1; atChange <= changes + 1; atChange++)
+  for (const [prefix, atChange] of cutPoints(program, rules, [], calls))
     for (const luck of POLICIES)
       yield [
-        { calls, ending: cut(atChange, luck) },
-        { calls: later, ending: cut(0, luck) },
+        { calls: prefix, ending: cut(atChange, luck) },
+        { calls: later, ending: cut(0, 'worst') },
         { calls: [] },
       ];
   const whole: Lifetime = { calls, ending: cut(0, 'worst') };
-  const changesLater = changesIn(program, rules, [whole, { calls: later }]);
-  for (let atChange = 1; atChange <= changesLater; atChange++)
+  for (const [prefix, atChange] of cutPoints(program, rules, [whole], later))
     for (const luck of POLICIES_LATER)
-      yield [whole, { calls: later, ending: cut(atChange, luck) }, { calls: [] }];
+      yield [whole, { calls: prefix, ending: cut(atChange, luck) }, { calls: [] }];
 }
 
-const CHANGES: ReadonlySet<string> = new Set([
-  'file.create',
-  'file.append',
-  'file.sync',
-  'file.delete',
-  'directory.sync',
-]);
-
-/** Counts the disk operations after the run's last restart. */
-function changesIn(program: Program, rules: Rules, run: Run): number {
-  let changes = 0;
-  play(program, run, rules, ({ event }) => {
-    if (event.type === 'program.start') changes = 0;
-    if (CHANGES.has(event.type)) changes++;
-  });
-  return changes;
+/**
+ * Lists the points at which the power can fail in a life that follows `earlier`: the calls up to
+ * the interrupted one, and a disk operation of that call.
+ */
+function cutPoints(
+  program: Program,
+  rules: Rules,
+  earlier: Run,
+  calls: readonly Call[],
+): (readonly [prefix: readonly Call[], atChange: number])[] {
+  const counts: number[] = [];
+  play(program, [...earlier, { calls }], rules, { onchanges: (count) => counts.push(count) });
+  const skipped = earlier.reduce((sum, life) => sum + 1 + life.calls.length, 0);
+  const during = counts
+    .slice(skipped)
+    .flatMap((count, length) =>
+      Array.from({ length: count }, (_, at) => [calls.slice(0, length), at + 1] as const),
+    );
+  return [...during, [calls, 0]];
 }

@@ -1,8 +1,15 @@
 // Test cases that limit the bytes that a call reads or writes, or the size of the store's files.
+//
+// A store may flush or compact whenever it likes, so no limit depends on the number of tables:
+//
+// 1. A read limit applies to each file separately, and a byte that is read twice counts once.
+// 2. A call gets several attempts, because any one of them may trigger a compaction.
+// 3. A store with many files gets one more `compact` for each, in case it merges two at a time.
 
 import { FaultyFiles, tracedFiles } from '../../../engine/index.ts';
 import type { Case, Program } from '../../runner/harness.ts';
-import { type Call, callText } from './lives.ts';
+import { shown } from '../../runner/shown.ts';
+import { type Call, callText, compact } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';
 
 export interface Cost {
@@ -10,60 +17,123 @@ export interface Cost {
   readonly call: Call | 'open' | 'size';
   /** Counts bytes appended instead of bytes read. */
   readonly writes?: true;
+  /** Consecutive costs with the same array share one disk. */
   readonly before: readonly Call[];
   readonly bytesMax: number;
-  /** A call made before measuring, so that the store can warm its caches. */
-  readonly warm?: Call;
+  /** The fraction of a file that may be read even if that exceeds `bytesMax`. */
+  readonly fractionMax?: number;
+  /** Calls made after the restart and before measuring, for example to warm the store's caches. */
+  readonly warm?: Call | readonly Call[];
   /** Advice shown if the limit is exceeded. */
   readonly hint?: string;
 }
 
+const ATTEMPTS = 4;
+
 /** Builds a case whose failure message gives the measurement and the limit. */
 export function costsAtMost(title: string, ...costs: readonly Cost[]): Case {
   const run = (_open: unknown, program: Program): string | undefined => {
+    let meter: Meter | undefined;
     for (const cost of costs) {
-      const bytes = measured(program, cost);
-      if (bytes > cost.bytesMax) return overBudgetText(cost, bytes);
+      if (meter?.before !== cost.before) meter = new Meter(program, cost.before);
+      const excess = cost.call === 'size' ? excessSize(meter, cost) : excessTraffic(meter, cost);
+      if (excess)
+        return `After ${countsText(cost.before)}, ${excess}${cost.hint ? `: ${cost.hint}` : ''}.`;
     }
     return undefined;
   };
   return { title, run };
 }
 
-/** Returns the measured number of bytes. */
-export function measured(program: Program, { call, writes, before, warm }: Cost): number {
-  const disk = new FaultyFiles();
-  const writer = new ReaderStore(program, disk);
-  for (const one of before) writer.call(one);
-  if (call === 'size') return disk.usedBytes;
-  let bytes = 0;
-  const files = tracedFiles(disk.reopen(), (event) => {
-    if (writes && event.type === 'file.append') bytes += event.bytes.length;
-    if (!writes && event.type === 'file.read') bytes += event.size;
-  });
-  const store = new ReaderStore(program, files);
-  if (warm) store.call(warm);
-  if (call === 'open') return bytes;
-  bytes = 0;
-  store.call(call);
-  return bytes;
+/** Returns the measured number of bytes, over all files. */
+export function measured(program: Program, cost: Cost): number {
+  const meter = new Meter(program, cost.before);
+  if (cost.call === 'size') return meter.disk.usedBytes;
+  const { written, reads } = meter.traffic(cost);
+  return cost.writes ? written : reads.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-function overBudgetText({ call, writes, before, bytesMax, hint }: Cost, bytes: number): string {
-  const [found, allowed] = [bytes, bytesMax].map((count) => count.toLocaleString('en-US'));
-  const after = `After ${countsText(before)}`;
-  const limit = `The limit is ${allowed}${hint ? `: ${hint}` : ''}.`;
-  if (call === 'size') return `${after}, the files occupy ${found} bytes. ${limit}`;
-  const what = call === 'open' ? 'open' : callText(call);
-  const does = writes ? `writes ${found} bytes to` : `reads ${found} bytes from`;
-  return `${after}, ${what} ${does} disk. ${limit}`;
+function excessSize({ disk, store }: Meter, { before, bytesMax }: Cost): string | undefined {
+  let compactions = before.at(-1)?.do === 'compact' ? disk.namesNow.length : 0;
+  while (disk.usedBytes > bytesMax && compactions-- > 0) store.call(compact);
+  if (disk.usedBytes <= bytesMax) return undefined;
+  return `the files occupy ${count(disk.usedBytes)} bytes. The limit is ${count(bytesMax)}`;
 }
+
+function excessTraffic(meter: Meter, cost: Cost): string | undefined {
+  let excess: string | undefined;
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+    const found = excessIn(meter.traffic(cost), cost);
+    if (!found) return undefined;
+    excess ??= found;
+  }
+  return `${typeof cost.call === 'string' ? cost.call : callText(cost.call)} ${excess}`;
+}
+
+function excessIn({ written, reads }: Traffic, cost: Cost): string | undefined {
+  const { writes, bytesMax, fractionMax = 0 } = cost;
+  if (writes)
+    return written > bytesMax
+      ? `writes ${count(written)} bytes to disk. The limit is ${count(bytesMax)}`
+      : undefined;
+  const read = reads.find(({ bytes, size }) => bytes > Math.max(bytesMax, size * fractionMax));
+  if (!read) return undefined;
+  const limit = Math.max(bytesMax, Math.floor(read.size * fractionMax));
+  return `reads ${count(read.bytes)} of the ${count(read.size)} bytes in the file ${shown(read.file)}. The limit is ${count(limit)}`;
+}
+
+/** The disk traffic of one call. */
+interface Traffic {
+  readonly written: number;
+  readonly reads: readonly { file: string; bytes: number; size: number }[];
+}
+
+/** A store that has executed some calls, and whose further calls can be measured. */
+class Meter {
+  readonly before: readonly Call[];
+  readonly #program: Program;
+  disk = new FaultyFiles();
+  store: ReaderStore;
+
+  constructor(program: Program, before: readonly Call[]) {
+    this.before = before;
+    this.#program = program;
+    this.store = new ReaderStore(program, this.disk);
+    for (const call of before) this.store.call(call);
+  }
+
+  /** Restarts the program and measures the call. */
+  traffic({ call, warm = [] }: Cost): Traffic {
+    const disk = this.disk.reopen();
+    let isMeasuring = call === 'open';
+    let written = 0;
+    /** One element per byte of a file, which is 1 if the byte was read. */
+    const marks = new Map<string, Uint8Array>();
+    const files = tracedFiles(disk, (event) => {
+      if (isMeasuring && event.type === 'file.append') written += event.bytes.length;
+      if (!isMeasuring || event.type !== 'file.read') return;
+      const marked = marks.get(event.file) ?? new Uint8Array(disk.bytesOf(event.file).length);
+      marks.set(event.file, marked.fill(1, event.offset, event.offset + event.size));
+    });
+    this.disk = disk;
+    this.store = new ReaderStore(this.#program, files);
+    for (const one of [warm].flat()) this.store.call(one);
+    isMeasuring = true;
+    if (typeof call !== 'string') this.store.call(call);
+    const reads = [...marks].map(([file, marked]) => ({
+      file,
+      bytes: marked.reduce((sum, mark) => sum + mark, 0),
+      size: marked.length,
+    }));
+    return { written, reads };
+  }
+}
+
+const count = (number: number): string => number.toLocaleString('en-US');
 
 /** Summarizes calls by count: `1,000 × put, 2 × flush`. */
 function countsText(calls: readonly Call[]): string {
   const counts = new Map<string, number>();
   for (const { do: name } of calls) counts.set(name, (counts.get(name) ?? 0) + 1);
-  return [...counts]
-    .map(([name, count]) => `${count.toLocaleString('en-US')} × ${name}`)
-    .join(', ');
+  return [...counts].map(([name, calls]) => `${count(calls)} × ${name}`).join(', ');
 }

@@ -1,6 +1,6 @@
 // A test run as plain data: a sequence of process lifetimes ("lives") on the same disk.
 //
-//     open, put, put, POWER CUT at the 5th disk operation      one life and its ending
+//     open, put, put, POWER CUT in the last put's sync         one life and its ending
 //     open, put                                                the next, on the surviving data
 //
 // Runs are data so that the judge can shrink a failing run by removing parts of it.
@@ -34,7 +34,10 @@ export type SurvivalPolicy = 'worst' | 'best' | 'end' | number;
 /** The end of a life: a process exit that leaves the disk intact, or a power cut. */
 export type Ending =
   | { readonly do: 'exit' }
-  /** Cuts at the `atChange`-th disk operation, or after the last call if there are fewer. */
+  /**
+   * Cuts at the `atChange`-th disk operation of the life's last call, or of `open` if there are no
+   * calls. If `atChange` is 0 or there are fewer operations, the cut follows the call.
+   */
   | { readonly do: 'cut'; readonly atChange: number; readonly luck: SurvivalPolicy };
 
 export interface Lifetime {

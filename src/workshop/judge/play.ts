@@ -9,26 +9,14 @@
 // 2. A call interrupted by a power cut may or may not take effect, but must be atomic.
 // 3. Runs are deterministic, so a failing run can be repeated and recorded.
 
-import {
-  type EngineEvent,
-  FaultyFiles,
-  Random,
-  type RestartOptions,
-  tracedFiles,
-} from '../../../engine/index.ts';
+import { crc32, FaultyFiles, Random, tracedFiles } from '../../../engine/index.ts';
 import { type Program, ProgramError } from '../../runner/harness.ts';
 import { lineOf } from '../../runner/program.ts';
-import type { RunEntry } from '../../runner/recorded-run.ts';
 import { afterEnding, throwsText } from './context.ts';
-import {
-  type Call,
-  callText,
-  type Ending,
-  type Lifetime,
-  type Run,
-  type SurvivalPolicy,
-} from './lives.ts';
+import { crashPolicyOf } from './crash-policies.ts';
+import { type Call, callText, type Ending, type Lifetime, type Run } from './lives.ts';
 import { InvalidRunError, ReaderStore, type Returned, WrongBehaviorError } from './reader-store.ts';
+import type { Recorder } from './recorder.ts';
 import { wrongReturn } from './returned.ts';
 import { Sessions } from './sessions.ts';
 import { type Cut, describeSurvivors, isSynced } from './survivors.ts';
@@ -49,9 +37,6 @@ export interface Rules {
 
 const DISK_BYTES_MAX = 16_000_000;
 
-/** Limits the disk events recorded from an infinite loop. */
-const EVENTS_MAX = 5_000;
-
 /** A failure message, with the line of the reader's code that threw, if any. */
 export interface Fault {
   readonly say: string;
@@ -60,23 +45,42 @@ export interface Fault {
   readonly isEndless?: boolean;
 }
 
-/** Executes a run and returns its failure, if any. `onEntry` receives every event. */
+export interface PlayOptions {
+  readonly recorder?: Recorder;
+  /**
+   * The states that other runs reached after a power cut. Many cuts leave the same data on the
+   * disk, so a run that reaches one of these states again ends there. New states are added.
+   */
+  readonly explored?: Set<string>;
+  /** Called after `open` and after each call, with the number of disk operations that it made. */
+  readonly onchanges?: (count: number) => void;
+}
+
+/** Executes a run and returns its failure, if any. */
 export function play(
   program: Program,
   run: Run,
   rules: Rules,
-  onEntry?: (entry: RunEntry) => void,
+  options: PlayOptions = {},
 ): Fault | undefined {
-  const machine = new Machine(program, rules, onEntry, seedOf(run[0]?.ending));
+  const { recorder, explored } = options;
+  program.reseed();
+  const machine = new Machine(program, rules, options, seedOf(run[0]?.ending));
   try {
-    for (const life of run) machine.live(life);
+    for (const [at, life] of run.entries()) {
+      machine.live(life);
+      if (!explored || life.ending?.do !== 'cut') continue;
+      const state = JSON.stringify([machine.state(), run.slice(at + 1)]);
+      if (explored.has(state)) break;
+      explored.add(state);
+    }
     return undefined;
   } catch (thrown) {
     if (thrown instanceof InvalidRunError) return undefined;
     if (!(thrown instanceof WrongBehaviorError)) throw thrown;
     const line = lineOf(thrown.cause);
     const where = line === undefined ? {} : { line };
-    onEntry?.({ ...where, event: { type: 'program.wrong', say: thrown.message } });
+    recorder?.add({ ...where, event: { type: 'program.wrong', say: thrown.message } });
     return { ...where, say: thrown.message, isEndless: thrown.cause instanceof ProgramError };
   }
 }
@@ -84,7 +88,8 @@ export function play(
 class Machine {
   readonly #program: Program;
   readonly #rules: Rules;
-  readonly #onEntry: ((entry: RunEntry) => void) | undefined;
+  readonly #recorder: Recorder | undefined;
+  readonly #onchanges: PlayOptions['onchanges'];
   readonly #timeline = new Timeline();
   #disk: FaultyFiles;
   #store: ReaderStore | undefined;
@@ -99,36 +104,45 @@ class Machine {
   /** Whether everything was durable when the last call returned. */
   #wasSynced = true;
   #isOpening = false;
-  #events = 0;
 
-  constructor(
-    program: Program,
-    rules: Rules,
-    onEntry: ((entry: RunEntry) => void) | undefined,
-    seed: number,
-  ) {
+  constructor(program: Program, rules: Rules, { recorder, onchanges }: PlayOptions, seed: number) {
     this.#program = program;
     this.#rules = rules;
-    this.#onEntry = onEntry;
-    const trace = onEntry && ((event: EngineEvent) => this.#recordEvent(event));
+    this.#recorder = recorder;
+    this.#onchanges = onchanges;
     this.#disk = new FaultyFiles({
       random: new Random(seed),
-      trace,
+      trace: recorder?.trace,
       capacityBytes: rules.diskBytesMax ?? DISK_BYTES_MAX,
     });
   }
 
   live({ calls, ending }: Lifetime): void {
-    this.#wasSynced = true;
-    if (ending?.do === 'cut' && ending.atChange > 0) this.#disk.cutAtCall(ending.atChange);
-    this.#open();
-    for (const call of calls) {
-      if (this.#disk.isDead) break;
-      this.#call(call);
-      if (!this.#disk.isDead) this.#wasSynced = isSynced(this.#disk);
+    const disk = this.#disk;
+    const steps = [() => this.#open(), ...calls.map((call) => () => this.#call(call))];
+    const cut = ending?.do === 'cut' ? ending : undefined;
+    for (const [at, step] of steps.entries()) {
+      const changes = changesOf(disk);
+      if (cut && at === calls.length) {
+        this.#wasSynced = at <= 1 || isSynced(disk);
+        disk.cutAtCall(cut.atChange);
+      }
+      step();
+      this.#onchanges?.(changesOf(disk) - changes);
     }
+    if (cut && calls.length > 0 && !disk.isDead) this.#wasSynced = isSynced(disk);
     if (ending) this.#end(ending);
     else if (calls.length > 0) this.#checkAllKeys();
+  }
+
+  /** Identifies the contents of the disk, and the versions that recovery may return to. */
+  state(): unknown {
+    const { keys, now } = this.#timeline;
+    const versions = [];
+    for (let version = this.#survivedSince; version <= now; version++)
+      versions.push(keys.map((key) => this.#timeline.read(key, version)));
+    const files = this.#disk.namesNow.map((name) => [name, crc32(this.#disk.bytesOf(name))]);
+    return [files, keys, versions];
   }
 
   #checkAllKeys(): void {
@@ -138,9 +152,8 @@ class Machine {
 
   #open(): void {
     this.#isOpening = true;
-    const trace = this.#onEntry && ((event: EngineEvent) => this.#recordEvent(event));
-    const files = trace ? tracedFiles(this.#disk, trace) : this.#disk;
-    this.#onEntry?.({ event: { type: 'program.start' } });
+    const files = this.#recorder ? tracedFiles(this.#disk, this.#recorder.trace) : this.#disk;
+    this.#recorder?.add({ event: { type: 'program.start' } });
     this.#sessions = new Sessions(this.#timeline);
     this.#attempt(undefined, () => {
       this.#store = new ReaderStore(this.#program, files);
@@ -198,7 +211,7 @@ class Machine {
   /** Calls `act`. An exception from the reader's code is a failure, unless the power was cut. */
   #attempt(call: Call | undefined, act: () => void): void {
     const name = () => (call ? callText(call) : 'open(files)'); // formatted only when recording
-    this.#onEntry?.({ event: { type: 'program.call', call: name() } });
+    this.#recorder?.add({ event: { type: 'program.call', call: name() } });
     try {
       act();
     } catch (thrown) {
@@ -221,15 +234,14 @@ class Machine {
     } else {
       this.#disk.powerCut();
       this.#cut = { disk: this.#disk, since: this.#began, wasSynced: this.#wasSynced };
-      this.#disk = this.#disk.restart(restartOf(ending.luck));
+      this.#disk = this.#disk.restart({ policy: crashPolicyOf(ending.luck) });
     }
   }
+}
 
-  #recordEvent(event: EngineEvent): void {
-    if (++this.#events > EVENTS_MAX) return;
-    const line = this.#program.line();
-    this.#onEntry?.({ event, ...(line !== undefined && { line }) });
-  }
+/** Counts the operations that have modified the disk. The power can fail during any of them. */
+function changesOf({ calls }: FaultyFiles): number {
+  return calls.create + calls.append + calls.sync + calls.delete + calls.syncDirectory;
 }
 
 /** With this seed, a sync interrupted by the power cut has no effect. */
@@ -239,20 +251,4 @@ const SEED_UNDONE = 8;
 function seedOf(ending: Ending | undefined): number {
   if (ending?.do !== 'cut' || ending.luck === 'best') return 0;
   return typeof ending.luck === 'number' ? ending.luck : SEED_UNDONE;
-}
-
-function restartOf(luck: SurvivalPolicy): RestartOptions {
-  if (luck === 'worst') return { policy: 'lose-all' };
-  if (luck === 'best') return { policy: 'keep-all' };
-  return luck === 'end' ? { policy: onlyTheEnd() } : { random: new Random(luck) };
-}
-
-/** Keeps only the end of each file, because a disk may write sectors in any order. */
-function onlyTheEnd(): NonNullable<RestartOptions['policy']> {
-  let end = 0;
-  return {
-    sizeBytes: (_file, _durableBytes, size) => (end = size),
-    sector: (_file, offset, size) => (offset + size === end ? 'torn' : 'lost'),
-    torn: (_file, _offset, size) => [size >>> 1, size],
-  };
 }

@@ -5,19 +5,19 @@ import { type Call, callText } from './lives.ts';
 import type { Entry, Returned } from './reader-store.ts';
 import type { Decision, Expected } from './sessions.ts';
 
-const ENTRIES_SHOWN_MAX = 4;
-
 /** Returns a failure message, or undefined if the result is as expected. */
 export function wrongReturn(
   call: Call,
   returned: Returned,
   expected: Expected,
 ): string | undefined {
-  const text = callText(call);
-  if (Array.isArray(expected)) return wrongEntries(text, returned as readonly Entry[], expected);
-  if (call.do === 'commit') return wrongCommit(text, returned, expected as Decision);
+  if (call.do === 'commit') return wrongCommit(callText(call), returned, expected as Decision);
+  if (call.do === 'scan') {
+    const difference = wrongEntries(returned as Entry[], expected as Entry[], call);
+    return difference && `${callText(call)} ${difference}.`;
+  }
   if (returned === expected) return undefined;
-  return `${text} returns ${shown(returned)}, but should return ${shown(expected)}.`;
+  return `${callText(call)} returns ${shown(returned)}, but should return ${shown(expected)}.`;
 }
 
 function wrongCommit(
@@ -31,25 +31,30 @@ function wrongCommit(
     : `${text} returns true, although ${because}. It should write nothing and return false.`;
 }
 
+/** Describes the first difference between the returned and the expected entries. */
 function wrongEntries(
-  text: string,
   returned: readonly Entry[],
   expected: readonly Entry[],
+  { from = '', to }: Extract<Call, { do: 'scan' }>,
 ): string | undefined {
-  const at = expected.findIndex(
-    ([key, value], index) => returned[index]?.[0] !== key || returned[index]?.[1] !== value,
-  );
-  if (at < 0 && returned.length === expected.length) return undefined;
-  const key = expected[at]?.[0];
-  if (at >= ENTRIES_SHOWN_MAX && !returned.some(([one]) => one === key))
-    return `${text} returns ${returned.length} entries, but omits ${shown(key)}.`;
-  return `${text} returns ${listText(returned)}, but should return ${listText(expected)}.`;
-}
-
-/** `ada "5", bo "2", and 7 more`. */
-function listText(entries: readonly Entry[]): string {
-  if (entries.length === 0) return 'nothing';
-  const first = entries.slice(0, ENTRIES_SHOWN_MAX).map(([key, value]) => `${key} ${shown(value)}`);
-  const more = entries.length - first.length;
-  return first.join(', ') + (more > 0 ? `, and ${more} more` : '');
+  const isSame = ([key, value]: Entry, at: number) =>
+    returned[at]?.[0] === key && returned[at][1] === value;
+  if (returned.length === expected.length && expected.every(isSame)) return undefined;
+  const values = new Map(expected);
+  let previous: string | undefined;
+  for (const [key, value] of returned) {
+    const name = `the key ${shown(key)}`;
+    if (key < from || (to !== undefined && key >= to))
+      return `returns ${name}, which is outside the range${key === to ? ', because the upper bound is exclusive' : ''}`;
+    if (!values.has(key))
+      return `returns ${name} with the value ${shown(value)}, but that key should not exist`;
+    if (key === previous) return `returns ${name} twice`;
+    if (previous !== undefined && key < previous)
+      return `returns the key ${shown(previous)} before ${shown(key)}, but ${shown(key)} sorts first`;
+    if (value !== values.get(key))
+      return `returns ${shown(value)} for ${name}, but should return ${shown(values.get(key))}`;
+    previous = key;
+  }
+  const [key, value] = expected.find((entry, at) => !isSame(entry, at)) as Entry;
+  return `omits the key ${shown(key)}, whose value is ${shown(value)}`;
 }

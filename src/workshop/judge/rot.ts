@@ -1,12 +1,13 @@
 // The bit rot test, which flips each bit of the files in turn. The store may lose data or fail to
 // open, but must never return a value that was not written.
 
-import { type EngineEvent, FaultyFiles, tracedFiles } from '../../../engine/index.ts';
-import { type Case, type Failure, type Program, ProgramError } from '../../runner/harness.ts';
-import type { RunEntry } from '../../runner/recorded-run.ts';
+import { FaultyFiles, tracedFiles } from '../../../engine/index.ts';
+import { type Failure, type Program, ProgramError } from '../../runner/harness.ts';
 import { shown } from '../../runner/shown.ts';
+import type { RunsCase } from './cases.ts';
 import { type Call, callText } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';
+import { Recorder } from './recorder.ts';
 
 type Put = Extract<Call, { do: 'put' }>;
 
@@ -16,13 +17,14 @@ interface Place {
   readonly bit: number;
 }
 
-export function damaged(title: string, calls: readonly Call[]): Case {
-  const run = (_open: unknown, program: Program): Failure | undefined => {
+export function damaged(title: string, calls: readonly Call[]): RunsCase {
+  const judge = (program: Program, stride: number): Failure | undefined => {
+    program.reseed();
     const disk = new FaultyFiles();
     const store = new ReaderStore(program, disk);
     for (const call of calls) store.call(call);
     disk.powerCut(); // each restart now returns a fresh copy
-    for (const place of placesOf(disk)) {
+    for (const place of placesOf(disk, stride)) {
       const copy = disk.restart({ policy: 'keep-all' });
       damage(copy, place);
       const wrong = withDamageContext(place, () => findPhantomValue(program, copy, calls));
@@ -30,12 +32,17 @@ export function damaged(title: string, calls: readonly Call[]): Case {
     }
     return undefined;
   };
-  return { title, run };
+  return {
+    title,
+    run: (_, program) => judge(program, 1),
+    // Every seventh bit still reaches every byte, and varies the position within the byte.
+    runBriefly: (_, program) => judge(program, 7),
+  };
 }
 
-function* placesOf(disk: FaultyFiles): Generator<Place> {
+function* placesOf(disk: FaultyFiles, stride: number): Generator<Place> {
   for (const file of disk.namesNow)
-    for (let bit = 0; bit < disk.bytesOf(file).length * 8; bit++) yield { file, bit };
+    for (let bit = 0; bit < disk.bytesOf(file).length * 8; bit += stride) yield { file, bit };
 }
 
 function damage(disk: FaultyFiles, { file, bit }: Place): void {
@@ -94,25 +101,25 @@ function recorded(
   place: Place,
   { get, value }: PhantomValue,
 ): Failure {
-  const run: RunEntry[] = [];
-  const record = (event: RunEntry['event']) => {
-    const line = program.line();
-    run.push({ event, ...(line !== undefined && { line }) });
-  };
+  const recorder = new Recorder(program);
   const play = (disk: FaultyFiles, asked: readonly Call[]) => {
-    record({ type: 'program.start' });
-    const store = new ReaderStore(program, tracedFiles(disk, record));
+    recorder.add({ event: { type: 'program.start' } });
+    recorder.add({ event: { type: 'program.call', call: 'open(files)' } });
+    const store = new ReaderStore(program, tracedFiles(disk, recorder.trace));
     for (const call of asked) {
-      record({ type: 'program.call', call: callText(call) });
+      recorder.add({ event: { type: 'program.call', call: callText(call) } });
       store.call(call);
     }
   };
-  const written = new FaultyFiles({ trace: (event: EngineEvent) => record(event) });
-  play(written, calls);
-  const disk = written.reopen();
-  damage(disk, place);
-  play(disk, [get]);
+  recorder.capture(() => {
+    program.reseed();
+    const written = new FaultyFiles({ trace: recorder.trace });
+    play(written, calls);
+    const disk = written.reopen();
+    damage(disk, place);
+    play(disk, [get]);
+  });
   const say = `${whereText(place)} Then ${callText(get)} returns ${shown(value)}, which was never written to that key.`;
-  record({ type: 'program.wrong', say });
-  return { say, run };
+  recorder.add({ event: { type: 'program.wrong', say } });
+  return { say, run: recorder.entries };
 }

@@ -100,6 +100,7 @@ class Table {
 
   /** Reads only the blocks that can contain keys between `from` and `to`. */
   scan(from: string, to?: string): Entry[] {
+    if (to !== undefined && to <= from) return [];
     this.index ??= this.readIndex();
     const first = Math.max(
       this.index.findLastIndex(([key]) => key <= from),

@@ -11,7 +11,8 @@ import { reportOf } from './answers/table.ts';
 
 async function playerOf(step: number, file: string) {
   const code = readFileSync(`src/workshop/${file}.ts`, 'utf8');
-  const { cases } = await reportOf(harnessOf(step), code);
+  const harness = harnessOf(step);
+  const { cases } = await reportOf({ ...harness, cases: harness.cases.slice(0, 1) }, code);
   return new Player(scenarioOf(cases.find(({ passed }) => !passed)?.run as RecordedRun));
 }
 
@@ -23,17 +24,17 @@ test('a store that never syncs: the figure opens at the power cut and ends with 
     'Your program starts. The disk is empty.',
     'open(files) is called.',
     'open(files) creates the file log. Its name is volatile.',
-    'put("ada", "7") is called.',
-    'put("ada", "7") appends 20 bytes to log. They are volatile.',
+    'put("bo", "2000") is called.',
+    'put("bo", "2000") appends 22 bytes to log. They are volatile.',
     'The power fails. The directory was not synced, so log may be lost.',
     'The file log is lost because its name was not synced.',
     'Power is restored. The figure shows the data that survived.',
     'Your program restarts with only the data on disk.',
     'open(files) is called.',
     'open(files) creates the file log. Its name is volatile.',
-    'get("ada") is called.',
-    'get("ada") reads 0 bytes from log.',
-    'After the power cut, get("ada") returns undefined. The put was acknowledged, so the value should be "7". ' +
+    'get("bo") is called.',
+    'get("bo") reads 0 bytes from log.',
+    'After the power cut, get("bo") returns undefined. The put was acknowledged, so the value should be "2000". ' +
       'The name of the file "log" had not been synced with syncDirectory.',
   ]);
 });

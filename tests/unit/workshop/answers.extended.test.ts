@@ -2,15 +2,22 @@
 // mistakes with their expected feedback. To add an answer, add it to its step's table in answers/.
 
 import { describe, expect, test } from 'vitest';
-import type { Case } from '../../../src/runner/harness.ts';
+import type { CaseResult } from '../../../src/runner/harness.ts';
+import { judgeCode } from '../../../src/runner/judge-code.ts';
+import { programOf } from '../../../src/runner/program-in-node.ts';
 import { harnessOf } from '../../../src/workshop/checks/harness.ts';
-import { byCode, type Judged } from '../exercise/answers/table.ts';
+import { reportOf } from '../exercise/answers/table.ts';
 
 export interface StepAnswers {
   readonly step: number;
-  /** By how they go about it. */
+  /** Correct designs other than the solution, which must pass every case of the step. */
   readonly right: Readonly<Record<string, string>>;
-  /** By the mistake. */
+  /**
+   * Correct changes to a design, within the subject of this step. They run the step's own cases,
+   * whose random runs also cover the earlier steps.
+   */
+  readonly variants?: Readonly<Record<string, string>>;
+  /** Mistakes, each with the message that the reader must get. */
   readonly wrong: Readonly<Record<string, readonly [code: string, told: string | RegExp]>>;
 }
 
@@ -20,36 +27,48 @@ const tables = Object.values(files)
   .filter((table) => typeof table === 'object')
   .toSorted((a, b) => a.step - b.step);
 
-/** What each code has passed. A whole store is an answer to several steps, and is judged once. */
-const passed = new Map<string, Set<Case['run']>>();
+/** The titles of the cases that each program has passed. A complete store answers several steps. */
+const passed = new Map<string, Set<string>>();
 
-/** One case after the other, until one fails as it should; without `told`, until any does. */
-async function judge(step: number, code: string, told?: string | RegExp): Promise<Judged> {
-  const seen = passed.get(code) ?? new Set();
-  passed.set(code, seen);
-  const { functionName, cases } = harnessOf(step);
-  let last: Judged = { verdict: 'right', say: '' };
-  for (const one of cases.filter(({ run }) => !seen.has(run))) {
-    const judged = await byCode({ functionName, cases: [one] })(code);
-    if (judged.verdict === 'right') seen.add(one.run);
-    else last = judged;
-    if (judged.verdict !== 'right' && (!told || isTold(judged.say, told))) return judged;
+/** Returns the failed cases, and skips the earlier cases that the code has passed before. */
+async function failuresOf(step: number, code: string, isVariant: boolean): Promise<CaseResult[]> {
+  const titles = passed.get(code) ?? new Set();
+  passed.set(code, titles);
+  const harness = harnessOf(step);
+  const cases = harness.cases.filter(
+    ({ title, isEarlier }) => !isEarlier || !(isVariant || titles.has(title)),
+  );
+  const report = await reportOf({ ...harness, cases }, code);
+  expect(report.message).toBeUndefined();
+  for (const result of report.cases) if (result.passed) titles.add(result.title);
+  return report.cases.filter((result) => !result.passed);
+}
+
+/** Runs the cases until one fails with the expected message. Returns all messages up to there. */
+async function feedbackOf(step: number, code: string, told: string | RegExp): Promise<string> {
+  const program = await programOf(code, 'open');
+  if ('message' in program) return program.message;
+  const messages: string[] = [];
+  const harness = harnessOf(step);
+  for (const one of harness.cases) {
+    await judgeCode(
+      { ...harness, cases: [one] },
+      async () => program,
+      (message) => message.kind === 'case' && messages.push(message.result.say ?? ''),
+    );
+    const say = messages.at(-1) ?? '';
+    if (typeof told === 'string' ? say.includes(told) : told.test(say)) break;
   }
-  return last;
+  return messages.filter(Boolean).join('\n');
 }
 
-function isTold(say: string, told: string | RegExp): boolean {
-  return typeof told === 'string' ? say.includes(told) : told.test(say);
-}
-
-describe.each(tables)('step $step', ({ step, right, wrong }) => {
-  test.each(Object.entries(right))('right: %s', async (_, code) => {
-    expect(await judge(step, code)).toMatchObject({ verdict: 'right' });
+describe.each(tables)('step $step', ({ step, right, variants = {}, wrong }) => {
+  test.each(Object.entries({ ...right, ...variants }))('right: %s', async (name, code) => {
+    const failures = await failuresOf(step, code, name in variants);
+    expect(failures.map(({ title, say }) => `${title}: ${say}`)).toEqual([]);
   });
 
   test.each(Object.entries(wrong))('wrong: %s', async (_, [code, told]) => {
-    const { verdict, say } = await judge(step, code, told);
-    expect(say).toMatch(told);
-    expect(verdict).toBe('wrong');
+    expect(await feedbackOf(step, code, told)).toMatch(told);
   });
 });

@@ -26,7 +26,9 @@ describe.each(solutions)('%s', (name) => {
   if (step === STEPS) return;
 
   test('fails the next step with an explanation', async () => {
-    const { cases } = await reportOf(harnessOf(step + 1), code);
+    const harness = harnessOf(step + 1);
+    const own = harness.cases.filter(({ isEarlier }) => !isEarlier);
+    const { cases } = await reportOf({ ...harness, cases: own }, code);
     const failed = cases.filter(({ passed }) => !passed);
     expect(failed.length).toBeGreaterThan(0);
     for (const { say } of failed) expect(say).toMatch(/\.$/);

@@ -1,5 +1,5 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
-import { changed, solutionOf } from './solution.ts';
+import { changed, flushEvery, solutionOf } from './solution.ts';
 
 const SOLUTION = solutionOf(6);
 
@@ -70,8 +70,10 @@ const DELETE = /\n {4}for \(const name of this\.files\.list\(\)\)\n\s*if .*\n/;
 export const aSortedFile: StepAnswers = {
   step: 6,
   right: {
-    'the solution': SOLUTION,
     'one table, written anew each time': oneTable,
+  },
+  variants: {
+    'an automatic flush every 10 writes': changed(SOLUTION, flushEvery(10)),
     'an empty flush writes an empty table': changed(SOLUTION, [
       'if (this.memory.size === 0) return;',
       '',
@@ -81,7 +83,7 @@ export const aSortedFile: StepAnswers = {
     'as before': [solutionOf(5), 'The store that open returns has no method flush.'],
     'flush does nothing': [
       changed(solutionOf(5), ['get(key', 'flush() {}\n  get(key']),
-      'After 300 × put, 1 × flush, the files occupy 6,490 bytes. The limit is 1,000: delete the old log once',
+      'After 300 × put, 1 × flush, the files occupy 65,700 bytes. The limit is 20,000: delete the old log once',
     ],
     'the log is deleted before the table is durable': [
       changed(
@@ -92,7 +94,7 @@ export const aSortedFile: StepAnswers = {
           'for (const name of this.files.list()) if (name.endsWith(".log")) this.files.delete(name);\n    this.files.syncDirectory();\n    this.tables.push(writeTable',
         ],
       ),
-      'After the power cut, get("ada") returns undefined. The put was acknowledged, so the value should be "5".',
+      'After the power cut, get("bo") returns undefined. The put was acknowledged, so the value should be "2".',
     ],
     'the table is not synced': [
       changed(
@@ -115,7 +117,7 @@ export const aSortedFile: StepAnswers = {
     ],
     'half a table is taken for a whole one': [
       changed(SOLUTION, ['else if (isWhole(file))', 'else']),
-      'After the power cut, get("ada") returns undefined',
+      'After the power cut, get("bo") returns undefined',
     ],
     'an older table hides a newer one': [
       changed(SOLUTION, ['inTables.findLast(', 'inTables.find(']),
@@ -126,14 +128,21 @@ export const aSortedFile: StepAnswers = {
         /const all = new Map\(this\.tables.*/,
         'const all = new Map<string, string>();',
       ]),
-      /scan\(\) returns nothing, but should return ada "5"/,
+      'scan() omits the key "ada", whose value is "5".',
     ],
     'the tables are read when it opens': [
       changed(SOLUTION, [
         'this.tables.push(new Table(file));',
         'this.tables.push(new Table(file)); read(file);',
       ]),
-      /open reads [\d,]+ bytes from disk/,
+      /open reads [\d,]+ of the [\d,]+ bytes in the file "000002\.table"/,
+    ],
+    'a table drops empty values': [
+      changed(SOLUTION, [
+        'sorted(this.memory))',
+        'sorted(this.memory).filter(([, value]) => value))',
+      ]),
+      'get("empty") returns undefined, but should return "".',
     ],
     'the log stays': [changed(SOLUTION, [DELETE, '\n']), /the files occupy [\d,]+ bytes/],
   },

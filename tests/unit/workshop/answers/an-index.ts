@@ -1,5 +1,5 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
-import { changed, solutionOf } from './solution.ts';
+import { changed, flushEvery, solutionOf } from './solution.ts';
 import { closures, halves, versions } from './stores.ts';
 
 const SOLUTION = solutionOf(7);
@@ -7,15 +7,17 @@ const SOLUTION = solutionOf(7);
 export const anIndex: StepAnswers = {
   step: 7,
   right: {
-    'the solution': SOLUTION,
     'every key in an index, in a file of its own': closures,
     'an index at the end, of blocks in JSON': versions,
     'no index: the file is searched by halves': halves,
+  },
+  variants: {
     'the index is read when the store is opened': changed(SOLUTION, [
       'this.file = file;',
       'this.file = file; this.index = this.readIndex();',
     ]),
     'the index is read for each get': changed(SOLUTION, ['this.index ??=', 'this.index =']),
+    'an automatic flush every 100 writes': changed(SOLUTION, flushEvery(100)),
     'blocks of 4 KB': changed(SOLUTION, ['ENTRIES_IN_BLOCK = 16', 'ENTRIES_IN_BLOCK = 60']),
     'a bloom filter before the index': changed(
       SOLUTION,
@@ -39,7 +41,23 @@ export const anIndex: StepAnswers = {
   wrong: {
     'as before': [
       solutionOf(6),
-      /1,500 × put, 1 × flush, get\(".*"\) reads [\d,]+ bytes from disk\. The limit is 10,000: use an index/,
+      /1,500 × put, 1 × flush, get\(".*"\) reads [\d,]+ of the .* The limit is 10,000: use an index/,
+    ],
+    'automatic flushes, but no index': [
+      changed(solutionOf(6), flushEvery(100)),
+      /get\(".*"\) reads ([\d,]+) of the \1 bytes in the file .* use an index/,
+    ],
+    'block offsets are counted in characters': [
+      changed(
+        SOLUTION,
+        ['const index: [string, string][] = [];', 'const index = []; let offset = 0;'],
+        [
+          'String(file.size)]);',
+          `String(offset)]);
+          offset += 8 + block.reduce((sum, [key, value]) => sum + 8 + key.length + value.length, 0);`,
+        ],
+      ),
+      /returns undefined|omits the key/,
     ],
     'the first key of a block is not found': [
       changed(SOLUTION, ['first <= key', 'first < key']),
@@ -47,14 +65,14 @@ export const anIndex: StepAnswers = {
     ],
     'some keys are in no block': [
       changed(SOLUTION, ['at += ENTRIES_IN_BLOCK', 'at += ENTRIES_IN_BLOCK + 1']),
-      /scan\("user-00040", "user-00060"\) returns \d+ entries, but omits "user-000\d\d"\./,
+      /scan\("user-00040", "user-00060"\) omits the key "user-000\d\d", whose value is /,
     ],
     'the index is made from the whole table': [
       changed(SOLUTION, [
         'this.file = file;',
         'this.file = file; this.index = this.readIndex(); this.entries();',
       ]),
-      /open reads [\d,]+ bytes from disk\. The limit is 30,000: store the index in a file/,
+      /open reads [\d,]+ of the .* The limit is 30,000: store the index in a file/,
     ],
     'a search that does not get over a damaged line break': [
       changed(halves, ['(end > 0 || isAll)', 'end > 0']),

@@ -11,7 +11,6 @@ const find = (get: string) => changed(START, [/return lines\.find\(.*\n/, get]);
 export const appendAndFind: StepAnswers = {
   step: 1,
   right: {
-    'the solution': SOLUTION,
     'backwards, with an index': find(`
       for (let i = lines.length - 1; i >= 0; i--)
         if (lines[i].indexOf(key + '=') === 0) return lines[i].substring(key.length + 1);

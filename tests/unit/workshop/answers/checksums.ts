@@ -15,7 +15,6 @@ const LINES = "for (const line of text().split('\\n'))";
 export const checksums: StepAnswers = {
   step: 3,
   right: {
-    'the solution': SOLUTION,
     'a sum before each line of JSON':
       SUM +
       inText(

@@ -9,10 +9,11 @@ const DELETE_REPLACED = 'for (const { file } of replaced) this.files.delete(file
 export const compaction: StepAnswers = {
   step: 9,
   right: {
-    'the solution': SOLUTION,
     'all into one, key by key': closures,
     'a flush that takes the place of all tables': halves,
     'the two newest tables': versions,
+  },
+  variants: {
     'the two oldest tables': changed(
       versions,
       ['this.tables.slice(-2)', 'this.tables.slice(0, 2)'],
@@ -41,13 +42,17 @@ export const compaction: StepAnswers = {
       ]),
       /25 × compact, the files occupy [\d,]+ bytes\. The limit is 8,000: .* drop a tombstone once/,
     ],
+    'a compaction drops empty values': [
+      changed(SOLUTION, ['this.scan())];', 'this.scan().filter(([, value]) => value))];']),
+      'get("empty") returns undefined, but should return "".',
+    ],
     'the old files stay': [
       changed(SOLUTION, [DELETE_REPLACED, '']),
       /the files occupy [\d,]+ bytes\. The limit is 8,000/,
     ],
     'deleted keys are dropped while an older table has the key': [
       changed(versions, ['const isOldest = this.tables.length === 2;', 'const isOldest = true;']),
-      /scan\(\) returns ada "5", .* but should return \w+ "\d"\./,
+      'scan() returns the key "ada" with the value "5", but that key should not exist.',
     ],
   },
 };

@@ -9,10 +9,11 @@ const PUSH_TABLE =
 export const manyFilesAsOne: StepAnswers = {
   step: 8,
   right: {
-    'the solution': SOLUTION,
     'deleted keys as null, all in closures': closures,
     'heads of sorted runs, merged as a generator': versions,
     'entries put into a sorted array, the newest last': halves,
+  },
+  variants: {
     'the newest table is the first in the list': changed(
       SOLUTION,
       ['this.tables.push(new Table(file))', 'this.tables.unshift(new Table(file))'],
@@ -45,6 +46,13 @@ export const manyFilesAsOne: StepAnswers = {
       ]),
       /get\("\w+"\) returns "\d".*should (?:be|return) undefined/,
     ],
+    'an empty value in a table is read as a tombstone': [
+      changed(SOLUTION, [
+        '.get(key);\n  }\n\n  /** Reads only',
+        '.get(key) === "" ? null : new Map(this.scan(key)).get(key);\n  }\n\n  /** Reads only',
+      ]),
+      /get\(".*"\) returns undefined.* should (?:be|return) ""/,
+    ],
     'the oldest value wins': [
       changed(SOLUTION, ['this.tables.toReversed()', 'this.tables']),
       /get\("\w+"\) returns "\d", (?:an old value|but should return)/,
@@ -57,11 +65,11 @@ export const manyFilesAsOne: StepAnswers = {
          this.tables = [writeTable(this.files, this.newName('table'), sorted(all))];
          for (const { file } of old) this.files.delete(file.name);`,
       ]),
-      /flush\(\) writes [\d,]+ bytes to disk\. The limit is 5,000: leave the older tables as they are/,
+      /flush\(\) writes [\d,]+ bytes to disk\. The limit is 20,000: leave the older tables as they are/,
     ],
     'a scan reads every table': [
       changed(SOLUTION, ['table.scan(from, to)', "table.scan('')"]),
-      /scan\(.*\) reads [\d,]+ bytes from disk\. The limit is 40,000/,
+      /scan\(.*\) reads [\d,]+ of the .* The limit is 20,000/,
     ],
   },
 };

@@ -24,10 +24,11 @@ const NEW_LIST = /const list = files\.create\(.*\);/;
 export const neverInBetween: StepAnswers = {
   step: 10,
   right: {
-    'the solution': SOLUTION,
     'a list in a file of its own each time': closures,
     'the list comes last in the numbers of all files': halves,
     'no list: the names say what replaces what': versions,
+  },
+  variants: {
     'one list that grows': changed(
       closures,
       ['const [found] = linesOf(files, list);', 'const found = wholeLines(list).at(-1);'],

@@ -27,7 +27,6 @@ const LINES = "for (const line of text().split('\\n').slice(0, -1))";
 export const records: StepAnswers = {
   step: 2,
   right: {
-    'the solution': SOLUTION,
     'a line of JSON each': inText(
       "JSON.stringify([key, value]) + '\\n'",
       `${LINES} { const [k, v] = JSON.parse(line); if (k === key) found = v; }`,

@@ -86,7 +86,6 @@ export const filePerPut = `${IN_LINES}
 export const recovery: StepAnswers = {
   step: 4,
   right: {
-    'the solution': SOLUTION,
     'one log, in which damaged lines are skipped': skipping,
     'what is whole is copied to a new log': copying,
     'a file for each put': filePerPut,

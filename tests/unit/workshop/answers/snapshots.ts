@@ -10,10 +10,11 @@ const SNAPSHOT =
 export const snapshots: StepAnswers = {
   step: 11,
   right: {
-    'the solution': SOLUTION,
     'what is overwritten is kept for those who may ask': closures,
     'names of tables that are still read': halves,
     'a number, and versions in the keys': versions,
+  },
+  variants: {
     'a copy of everything': changed(SOLUTION, [
       SNAPSHOT,
       'return new View(new Map(this.scan()), []);',
@@ -45,6 +46,14 @@ export const snapshots: StepAnswers = {
       changed(SOLUTION, [' && !read.has(name)', '']),
       /snap\.\w+\(.*\) throws: FerrisError: FERRIS_CLOSED/,
     ],
+    'a scan of a snapshot ignores its bounds': [
+      changed(closures, ['of scan(from, to)) then.set', 'of scan()) then.set']),
+      /snap\d\.scan\(.+\) returns the key "\w", which is outside the range/,
+    ],
+    'closing one snapshot releases the tables of another': [
+      changed(SOLUTION, ['this.snapshots.delete(snapshot)', 'this.snapshots.clear()']),
+      /snap\d\.\w+\(.*\) throws: FerrisError: FERRIS_CLOSED/,
+    ],
     'close does nothing': [
       changed(SOLUTION, ['() => this.snapshots.delete(snapshot)', '() => {}']),
       /the files occupy [\d,]+ bytes\. The limit is 8,000: delete the files that only closed snapshots were using/,
@@ -58,7 +67,7 @@ export const snapshots: StepAnswers = {
         'if (!newer || isRead) kept.push(version);',
         'if (!newer) kept.push(version);',
       ]),
-      /snap\.\w+\(.*\) returns /,
+      'snap.scan() omits the key "ada", whose value is "5".',
     ],
   },
 };

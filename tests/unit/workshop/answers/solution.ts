@@ -16,3 +16,11 @@ export function changed(code: string, ...changes: [from: string | RegExp, to: st
     return after;
   }, code);
 }
+
+/** A change that makes the solution to step 6 or 7 flush after every `count` writes. */
+export function flushEvery(count: number): [from: RegExp, to: string] {
+  return [
+    /(?<=this\.log\.sync\(\);\n.*);/,
+    `; this.writes = (this.writes ?? 0) + 1; if (this.writes % ${count} === 0) this.flush();`,
+  ];
+}

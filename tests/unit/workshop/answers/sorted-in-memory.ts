@@ -1,6 +1,7 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
 import { copying, skipping } from './recovery.ts';
 import { changed, solutionOf } from './solution.ts';
+import { flushesWhenFull } from './stores.ts';
 
 const SOLUTION = solutionOf(5);
 
@@ -43,7 +44,7 @@ const halving = changed(copying, [
 export const sortedInMemory: StepAnswers = {
   step: 5,
   right: {
-    'the solution': SOLUTION,
+    'a full memtable is flushed automatically': flushesWhenFull,
     'a sorted array': halving,
     'a generator of objects': changed(
       scan(`
@@ -61,21 +62,21 @@ export const sortedInMemory: StepAnswers = {
     'as before': [solutionOf(4), 'The store that open returns has no method scan.'],
     'in the order in which they came': [
       scan('return [...this.memory].filter(([key]) => key >= from && (!to || key < to));'),
-      /scan\(\) returns cy "3", .* but should return/,
+      'scan() returns the key "bo" before "ada", but "ada" sorts first.',
     ],
     'pairs sorted as text': [
       scan('return [...this.memory].sort().filter(([key]) => key >= from && (!to || key < to));'),
-      /scan\(\) returns .* but should return/,
+      'scan() returns the key "ada bo" before "ada", but "ada" sorts first.',
     ],
     'as a dictionary sorts': [
       scan(`return [...this.memory].sort(([a], [b]) => a.localeCompare(b))
         .filter(([key]) => key >= from && (!to || key < to));`),
-      /scan\(\) returns .*b "1".*, but should return .*B "3"/,
+      /scan\(\) returns the key "[ab]" before "B", but "B" sorts first\./,
     ],
     'the end is part of it': [
       scan(`return [...this.memory].sort(([a], [b]) => (a < b ? -1 : 1))
         .filter(([key]) => key >= from && (!to || key <= to));`),
-      /scan\("bo", "di"\) returns bo "2", cy "3", di "1", but should return bo "2", cy "3"\./,
+      'scan("bo", "di") returns the key "di", which is outside the range, because the upper bound is exclusive.',
     ],
     'keys alone': [
       scan(
@@ -92,7 +93,7 @@ export const sortedInMemory: StepAnswers = {
       },
       get:`,
       ]),
-      /get\("user-00007"\) reads [\d,]+ bytes from disk/,
+      /get\("ada"\) reads (\d+) of the \1 bytes in the file "log"/,
     ],
     'memory begins empty': [
       changed(SOLUTION, [/for \(const name of names\)[\s\S]*?;\n/, '']),

@@ -1,17 +1,31 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
 import { changed, solutionOf } from './solution.ts';
-import { closures, halves, versions } from './stores.ts';
+import {
+  closures,
+  compactsAutomatically,
+  flushesOften,
+  flushesWhenFull,
+  halves,
+  versions,
+} from './stores.ts';
 
 const SOLUTION = solutionOf(12);
 const CONFLICT = 'written.some((key) => this.looked.some((range) => isIn(key, ...range)))';
+const RECORD_READ = 'this.looked.push(to === undefined ? [from] : [from, to]);';
+const GET = /return this\.scan\(key, .*;/;
+const MISSED_CONFLICT = /t\d\.commit\(\) returns true, although t\d read "\w" as /;
 
 export const transactions: StepAnswers = {
   step: 12,
   right: {
-    'the solution': SOLUTION,
     'everything is read again, and compared': closures,
     'the first committer wins, with what was read': versions,
     'an open transaction gathers what others write': halves,
+    'a full memtable is flushed automatically': flushesWhenFull,
+    'frequent automatic flushes, and compaction in pairs': flushesOften,
+    'automatic compaction, and a flush on open': compactsAutomatically,
+  },
+  variants: {
     'one that only reads always commits': changed(SOLUTION, [
       'this.snapshot.close();',
       'this.snapshot.close();\n if (this.writes.size === 0) return true;',
@@ -80,6 +94,49 @@ export const transactions: StepAnswers = {
         `,
       ]),
       /commit\(\) returns true, although t\d read "\w+" as undefined, and the value is now "1"/,
+    ],
+    'only the last read is validated': [
+      changed(SOLUTION, [RECORD_READ, 'this.looked = [[from, to]];']),
+      MISSED_CONFLICT,
+    ],
+    'only the last scan is validated': [
+      changed(SOLUTION, [
+        RECORD_READ,
+        `if (to !== from + '\\0') this.looked = this.looked.filter(([a, b]) => b === a + '\\0');
+         ${RECORD_READ}`,
+      ]),
+      MISSED_CONFLICT,
+    ],
+    'a commit clears the history of earlier writes': [
+      changed(SOLUTION, [
+        'if (this.writes.size > 0)',
+        'this.store.commits.fill([]);\n if (this.writes.size > 0)',
+      ]),
+      MISSED_CONFLICT,
+    ],
+    'a scan with an upper bound does not detect phantoms': [
+      changed(SOLUTION, [
+        RECORD_READ,
+        `if (to === undefined || to === from + '\\0') ${RECORD_READ}
+         else for (const [key] of this.snapshot.scan(from, to)) this.looked.push([key, key + '\\0']);`,
+      ]),
+      /t\d\.commit\(\) returns true, although t\d read ".+" as undefined/,
+    ],
+    'a scan in a transaction ignores its bounds': [
+      changed(
+        SOLUTION,
+        [GET, 'return new Map(this.scan(key, key + "\\0")).get(key);'],
+        ['tables).scan(from, to);', 'tables).scan();'],
+      ),
+      /t\d\.scan\(.+\) returns the key "\w", which is outside the range/,
+    ],
+    'an aborted transaction keeps its snapshot': [
+      changed(
+        SOLUTION,
+        ['this.snapshot.close();', ''],
+        ['if (this.writes.size > 0)', 'this.snapshot.close();\n if (this.writes.size > 0)'],
+      ),
+      /The limit is 3,000: close the transaction’s snapshot in commit, even if it aborts/,
     ],
     'any commit since is a conflict': [
       changed(SOLUTION, [CONFLICT, 'written.length > 0']),

@@ -1,0 +1,47 @@
+// The last case of every step: random runs that combine all operations of the steps so far. The
+// other cases test one feature at a time, and miss the mistakes that need two.
+
+import { holdsAtRandom } from '../judge/cases.ts';
+import type { Rules } from '../judge/play.ts';
+import { type Method, randomRuns, type Workload } from '../judge/random-runs.ts';
+import type { Check } from './check.ts';
+
+/** Each method, with the step that adds it. */
+const METHODS: readonly (readonly [Method, since: number])[] = [
+  ['put', 1],
+  ['get', 1],
+  ['scan', 5],
+  ['flush', 6],
+  ['delete', 8],
+  ['compact', 9],
+  ['snapshot', 11],
+  ['begin', 12],
+];
+
+export function randomCheck(step: number): Check {
+  const rules: Rules = { promise: step < 4 ? 'newest' : 'synced', scans: step >= 5 };
+  // A missed conflict needs several calls in the right order, so transactions get more runs.
+  const count = step < 12 ? 100 : 150;
+  const workloads = workloadsOf(step);
+  return {
+    since: step,
+    until: step,
+    ...holdsAtRandom('random sequences of calls return the right results', rules, function* () {
+      for (const workload of workloads) yield* randomRuns(workload, count / workloads.length, step);
+    }),
+  };
+}
+
+function workloadsOf(step: number): Workload[] {
+  const methods = METHODS.filter(([, since]) => since <= step).map(([method]) => method);
+  // Until step 4, a store need not accept writes after a power cut.
+  const cuts = step < 3 ? 'never' : step === 3 ? 'once' : 'often';
+  const workload: Workload = { methods, cuts, anyText: step >= 2, manyKeys: step >= 7 };
+  if (step !== 9) return [workload];
+  // Until step 10, a compaction need not survive a power cut.
+  const withoutCompact = methods.filter((method) => method !== 'compact');
+  return [
+    { ...workload, cuts: 'never' },
+    { ...workload, methods: withoutCompact },
+  ];
+}
