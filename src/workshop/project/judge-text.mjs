@@ -1,21 +1,24 @@
-// A Vite plugin that bundles the judge into one Node.js file, for downloaded projects:
+// A Vite plugin that bundles each judge into one Node.js file, for downloaded projects:
 //
 //     import judge from 'virtual:workshop-judge';     the bundle's source, built on first import
 
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 
-const ID = 'virtual:workshop-judge';
+const ENTRY_POINTS = new Map([
+  ['virtual:workshop-judge', 'judge.ts'],
+  ['virtual:raft-workshop-judge', 'raft-judge.ts'],
+]);
 
-/** @returns {Promise<string>} */
-export async function judgeText() {
+/** @param {string} entryPoint @returns {Promise<string>} */
+async function judgeText(entryPoint) {
   const { output } = await build({
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
     ssr: { noExternal: true },
     build: {
-      ssr: fileURLToPath(new URL('judge.ts', import.meta.url)),
+      ssr: fileURLToPath(new URL(entryPoint, import.meta.url)),
       write: false,
       target: 'node20',
       rolldownOptions: {
@@ -31,8 +34,10 @@ export async function judgeText() {
 export function workshopJudge() {
   return {
     name: 'workshop-judge',
-    resolveId: (id) => (id === ID ? `\0${ID}` : undefined),
-    load: async (id) =>
-      id === `\0${ID}` ? `export default ${JSON.stringify(await judgeText())};` : undefined,
+    resolveId: (id) => (ENTRY_POINTS.has(id) ? `\0${id}` : undefined),
+    async load(id) {
+      const entryPoint = id.startsWith('\0') ? ENTRY_POINTS.get(id.slice(1)) : undefined;
+      return entryPoint && `export default ${JSON.stringify(await judgeText(entryPoint))};`;
+    },
   };
 }

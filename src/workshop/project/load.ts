@@ -2,14 +2,13 @@
 // placed in the editor, and does not run until the reader presses Run.
 
 import { strFromU8, unzipSync } from 'fflate';
+import { PROJECTS, type ProjectKind } from './kinds.ts';
 
-/** Size limits, well above those of any handwritten store. */
+/** Size limits, well above those of any handwritten program. */
 const FILE_BYTES_MAX = 10_000_000;
 const CODE_BYTES_MAX = 100_000;
 
 const CODE = /\.m?[jt]s$/;
-/** Matches the store's source at the top of the archive or one directory down. */
-const STORE = /^(?:[^/]+\/)?store\.[jt]s$/;
 
 export interface Loaded {
   readonly code?: string;
@@ -17,14 +16,15 @@ export interface Loaded {
   readonly say: string;
 }
 
-export async function codeIn(file: File): Promise<Loaded> {
+export async function codeIn(kind: ProjectKind, file: File): Promise<Loaded> {
   const { name, size } = file;
+  const { source } = PROJECTS[kind];
   const isZip = /\.zip$/i.test(name);
   if (!isZip && !CODE.test(name)) return refused(`${name} is neither a zip nor a .ts or .js file.`);
   if (size > (isZip ? FILE_BYTES_MAX : CODE_BYTES_MAX)) return refused(`${name} is too large.`);
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const code = isZip ? storeIn(bytes) : bytes;
-  if (!code) return refused(`${name} contains no readable store.ts.`);
+  const code = isZip ? sourceIn(bytes, source) : bytes;
+  if (!code) return refused(`${name} contains no readable ${source}.ts.`);
   return { code: strFromU8(code), say: `${name} is in the editor. Press Run to see if it passes.` };
 }
 
@@ -32,10 +32,12 @@ function refused(why: string): Loaded {
   return { say: `${why} Nothing was changed.` };
 }
 
-function storeIn(zip: Uint8Array): Uint8Array | undefined {
+/** Finds the source file at the top of the archive or one directory down. */
+function sourceIn(zip: Uint8Array, source: string): Uint8Array | undefined {
+  const path = new RegExp(`^(?:[^/]+/)?${source}\\.[jt]s$`);
   try {
     const found = unzipSync(zip, {
-      filter: ({ name, originalSize }) => STORE.test(name) && originalSize <= CODE_BYTES_MAX,
+      filter: ({ name, originalSize }) => path.test(name) && originalSize <= CODE_BYTES_MAX,
     });
     return Object.values(found)[0];
   } catch {

@@ -1,22 +1,25 @@
 // Packages the reader's code as a zipped Node.js project. Its README describes each file.
 
-import judge from 'virtual:workshop-judge';
 import { strToU8, zipSync } from 'fflate';
-import types from './files/ferrisdb.d.ts?raw';
-import main from './files/main.js?raw';
-import readme from './files/README.md?raw';
 import test from './files/test.js?raw';
+import { PROJECTS, type ProjectKind } from './kinds.ts';
 
-export function zipOf(code: string, step: number): Uint8Array<ArrayBuffer> {
+export interface Zip {
+  readonly name: string;
+  readonly bytes: Uint8Array<ArrayBuffer>;
+}
+
+/** Loads only the judge of the requested workshop. */
+export async function zipOf(kind: ProjectKind, code: string, step: number): Promise<Zip> {
+  const { folder, source } = PROJECTS[kind];
+  const own =
+    kind === 'raft' ? await import('./raft-files.ts') : await import('./storage-files.ts');
   const files = {
-    'store.ts': code,
-    'main.js': main,
+    [`${source}.ts`]: code,
     'test.js': test,
-    'judge.js': judge,
-    'ferrisdb.d.ts': types,
-    'README.md': readme,
+    ...own.files,
     'package.json': json({
-      name: 'my-store',
+      name: folder,
       private: true,
       type: 'module',
       step,
@@ -29,13 +32,15 @@ export function zipOf(code: string, step: number): Uint8Array<ArrayBuffer> {
         module: 'nodenext',
         strict: true,
         noEmit: true,
-        paths: { ferrisdb: ['./ferrisdb.d.ts'] },
+        allowImportingTsExtensions: true,
+        useDefineForClassFields: false, // field initializers may use parameter properties
+        ...(kind === 'storage' && { paths: { ferrisdb: ['./ferrisdb.d.ts'] } }),
       },
       include: ['*.ts'],
     }),
   };
-  const entries = Object.entries(files).map(([name, text]) => [`my-store/${name}`, strToU8(text)]);
-  return zipSync(Object.fromEntries(entries));
+  const entries = Object.entries(files).map(([name, text]) => [`${folder}/${name}`, strToU8(text)]);
+  return { name: `${folder}-step-${step}.zip`, bytes: zipSync(Object.fromEntries(entries)) };
 }
 
 function json(value: unknown): string {

@@ -3,37 +3,66 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FaultyFiles } from '../../../engine/index.ts';
-import type { Files } from '../../../src/workshop/project/files/ferrisdb.d.ts';
+import type { Files } from '../../../src/workshop/project/files/storage/ferrisdb.d.ts';
 import { codeIn } from '../../../src/workshop/project/load.ts';
 import { zipOf } from '../../../src/workshop/project/project.ts';
+import { raftSolutionOf } from '../../../src/workshop/raft/solutions.ts';
 
-const CODE = readFileSync('src/workshop/solutions/03-checksums.ts', 'utf8');
-const zip = zipOf(CODE, 3);
-const zipFile = new File([zip], 'my-store-step-3.zip');
+/** Node.js alone rejects the enum, the parameter property and the import. */
+const TYPESCRIPT = `import { File as Log } from 'ferrisdb';
+enum Kind { Put }
+class Unused { constructor(private kind = Kind.Put) {} }
+`;
+const CODE = readFileSync('src/workshop/solutions/03-checksums.ts', 'utf8') + TYPESCRIPT;
+const { name: zipName, bytes: zip } = await zipOf('storage', CODE, 3);
+const zipFile = new File([zip], zipName);
+const RAFT = raftSolutionOf(1);
+const raftZip = await zipOf('raft', RAFT, 1);
+const raftZipFile = new File([raftZip.bytes], raftZip.name);
 
-describe('in Node', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'my-store-'));
-  const node = (...args: string[]) => {
+/** Unpacks a project for the enclosing suite, and returns a function that runs Node.js in it. */
+function unpacked(bytes: Uint8Array) {
+  const folder = mkdtempSync(join(tmpdir(), 'project-'));
+  beforeAll(() => {
+    for (const [name, content] of Object.entries(unzipSync(bytes)))
+      writeFileSync(join(folder, basename(name)), content);
+  });
+  afterAll(() => rmSync(folder, { recursive: true }));
+  return (...args: string[]) => {
     const { stdout, stderr, status } = spawnSync(process.execPath, args, {
       cwd: folder,
       encoding: 'utf8',
     });
     return { stdout, stderr, status };
   };
+}
 
-  beforeAll(() => {
-    for (const [name, bytes] of Object.entries(unzipSync(zip)))
-      writeFileSync(join(folder, name.replace('my-store/', '')), bytes);
+describe('a Raft project in Node', () => {
+  const node = unpacked(raftZip.bytes);
+
+  test('test.js tests the step that it was exported from', () => {
+    const { stdout, status } = node('test.js');
+    expect(stdout).toMatch(/Step 1: All \d+ cases pass\./);
+    expect(status).toBe(0);
   });
-  afterAll(() => rmSync(folder, { recursive: true }));
+
+  test('test.js prints the failing run of a later step', () => {
+    const { stdout, status } = node('test.js', '2');
+    expect(stdout).toMatch(/^fails .*\n.*\n\n(?:.*\n){3,}\nStep 2: /m);
+    expect(status).toBe(1);
+  });
+});
+
+describe('a storage project in Node', () => {
+  const node = unpacked(zip);
 
   test('test.js tests the store against the step that it was exported from', () => {
     const { stdout, status } = node('test.js');
-    expect(stdout).toContain('Step 3: All 7 cases pass.');
+    expect(stdout).toMatch(/Step 3: All \d+ cases pass\./);
     expect(status).toBe(0);
   });
 
@@ -59,8 +88,13 @@ test('the bundled types match the engine’s', () => {
 
 describe('importing a project', () => {
   test('the code can be imported from the zip or from store.ts alone', async () => {
-    expect((await codeIn(zipFile)).code).toBe(CODE);
-    expect((await codeIn(new File([CODE], 'store.ts'))).code).toBe(CODE);
+    expect((await codeIn('storage', zipFile)).code).toBe(CODE);
+    expect((await codeIn('storage', new File([CODE], 'store.ts'))).code).toBe(CODE);
+  });
+
+  test('a Raft project can be imported only into the Raft workshop', async () => {
+    expect((await codeIn('raft', raftZipFile)).code).toBe(RAFT);
+    expect((await codeIn('raft', zipFile)).say).toContain('contains no readable raft.ts');
   });
 
   test.each([
@@ -78,7 +112,7 @@ describe('importing a project', () => {
     ],
     ['a huge program', new File(['x'.repeat(100_001)], 'huge.js'), /is too large/],
   ])('%s is rejected with an explanation and changes nothing', async (_, file, say) => {
-    const loaded = await codeIn(file);
+    const loaded = await codeIn('storage', file);
     expect(loaded.code).toBeUndefined();
     expect(loaded.say).toMatch(say);
     expect(loaded.say).toMatch(/Nothing was changed\.$/);

@@ -1,8 +1,10 @@
 // node main.js put ada 5      runs your store on real files, in the data directory
 // node main.js get ada
 
-import { nodeFiles } from './judge.js';
-import { open } from './store.ts';
+import { nodeFiles, supportTypeScript } from './judge.js';
+
+supportTypeScript();
+const { open } = await import('./store.ts');
 
 const [name = '', ...given] = process.argv.slice(2);
 const disk = await nodeFiles('data').mount();
