@@ -62,7 +62,7 @@ const isCut = $derived(
         type="button"
         data-kind={isCut ? undefined : 'fault'}
         onclick={() => act({ do: 'link', between: [node.id, to], isCut: !isCut, forTicks })}
-        >{isCut ? 'Mend' : 'Cut'}</button
+        >{isCut ? 'Reconnect' : 'Cut'}</button
       >
     {/if}
     <button

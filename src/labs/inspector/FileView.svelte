@@ -68,7 +68,7 @@ function write(offset: number, value: number): void {
   bytes = copy;
 }
 
-function mend(): void {
+function undoChanges(): void {
   bytes = original;
   changed = [];
 }
@@ -146,7 +146,7 @@ function mend(): void {
   {#if changed.length > 0}
     <p>
       {changed.length} {changed.length === 1 ? 'byte' : 'bytes'} of this copy changed.
-      <button class="action" type="button" onclick={mend}>Undo all changes</button>
+      <button class="action" type="button" onclick={undoChanges}>Undo all changes</button>
     </p>
   {/if}
   {#if inside}
