@@ -103,13 +103,13 @@ export const CHECKS: readonly Check[] = [
   ...step(6, [
     ['a healthy cluster elects a leader and keeps it', 10, elections.stableLeader],
     ['a lost leader is replaced', 20, elections.lostLeader],
-    ['two candidates can’t both win a term', 40, elections.rivalCandidates],
+    ['two candidates can’t both win a term', 120, elections.rivalCandidates],
     ['late and duplicated votes don’t count', 80, elections.duplicateVotes, elections.lateVotes],
     ['each term has at most one leader under random faults', 80, elections.electionsUnderFaults],
   ]),
   ...step(7, [
     ['every server applies every request, in the same order', 10, random.healthyCluster],
-    ['late and duplicated entries do no harm', 40, log.lateEntries],
+    ['late and duplicated messages do no harm', 60, log.lateEntries, log.lateRequest],
     ['followers catch up after lost messages', 60, random.unreliableFollowers],
   ]),
   ...step(8, [
@@ -128,13 +128,24 @@ export const CHECKS: readonly Check[] = [
       log.lateAcknowledgments,
     ],
     ['a retry with a new leader takes effect once', 30, log.retryWithNewLeader],
-    ['a deposed leader can be elected again', 10, log.onlyOneCanWin],
+    [
+      'the server with the most recent log can be elected',
+      20,
+      log.onlyOneCanWin,
+      log.shortestLogWins,
+    ],
     ['calls are linearizable while leaders change', 160, random.randomLeaders, random.randomFaults],
   ]),
   ...step(9, [
-    ['a server remembers its vote after a restart', 60, elections.rivalCandidates],
+    ['a server remembers its vote after a restart', 120, elections.rivalCandidates],
     ['a server remembers its term after a restart', 30, log.deposedLeader],
-    ['committed entries survive restarts', 160, log.restartAfterCommit, log.conflictingEntries],
+    [
+      'committed entries survive restarts',
+      180,
+      log.restartAfterCommit,
+      log.restartAfterTruncation,
+      log.conflictingEntries,
+    ],
     ['a retry after a restart takes effect once', 30, log.retryWithNewLeader],
     [
       'calls are linearizable while servers restart',
@@ -147,7 +158,7 @@ export const CHECKS: readonly Check[] = [
   ...step(10, [
     ['an entry of an earlier term is not committed by counting replicas', 20, log.figure8(false)],
     ['the commit rule holds when entries don’t fit in one message', 30, log.figure8(true)],
-    ['acknowledgments from an earlier term don’t count', 30, log.reelectedLeader],
+    ['acknowledgments from an earlier term don’t count', 60, log.reelectedLeader],
     ['calls are linearizable with any number of leaders', 300, random.randomLeaders],
   ]),
   ...step(11, [

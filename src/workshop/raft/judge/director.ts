@@ -30,9 +30,9 @@ type Servers = readonly number[];
 export class Director {
   readonly run: TestRun;
   readonly workload: Workload;
-  /** Delivers every message between servers twice. */
+  /** Delivers every message to a server twice. */
   duplicates = false;
-  /** Holds a copy of every message that is delivered between servers. */
+  /** Holds a copy of every message that is delivered to a server. */
   keepsCopies = false;
   losesResponses = false;
   /** Fires timers before they are due. */
@@ -99,6 +99,12 @@ export class Director {
     const chosen = this.#fresh.filter(isChosen);
     this.#fresh = this.#fresh.filter((message) => !isChosen(message));
     this.release(chosen);
+  }
+
+  /** Delivers the fresh messages from `hub` to `others`, and then their responses. */
+  roundTrip(hub: number, others: Servers): void {
+    this.deliver([hub], others);
+    this.deliver(others, [hub]);
   }
 
   /**
@@ -183,7 +189,8 @@ export class Director {
     const { scheduler } = this.run;
     this.#answered.delete(client);
     if (!scheduler.apply({ do: 'request', node: client, to: node })) return;
-    this.#move(node, { do: 'deliver', message: scheduler.cluster.messageCount - 1 });
+    const { inFlight, messageCount } = scheduler.cluster;
+    this.#deliver(inFlight.get(messageCount - 1) as Message);
   }
 
   /** Replicates a call to `followers`, and stops as soon as the leader has responded. */

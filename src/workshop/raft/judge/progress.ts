@@ -2,6 +2,7 @@
 
 import { FIRST_CLIENT } from '../sim/events.ts';
 import type { Call } from '../solutions/api.ts';
+import { callText, namesText, nodeName } from './explain-text.ts';
 import type { Violation } from './replay.ts';
 import type { TestRun } from './test-run.ts';
 
@@ -17,23 +18,24 @@ function fail(run: TestRun, say: string, evidence: Violation['evidence'] = []): 
 }
 
 /** Describes the conditions under which a goal was missed. */
-function although({ ids, running }: TestRun): string {
-  if (ids.length === 1) return 'although the network had become reliable';
+function although({ ids, running, moves }: TestRun): string {
+  if (ids.length === 1) {
+    const isPerfect = moves.every((move) => move.do !== 'drop');
+    return isPerfect ? 'although no message was lost' : 'although the network had recovered';
+  }
   if (running.length === ids.length) return 'although all servers were up and connected';
-  if (running.length === 1) return `although server ${running[0]} was up and reachable`;
-  return `although servers ${running.slice(0, -1).join(', ')} and ${running.at(-1)} were up and connected`;
+  return `although ${namesText(running)} ${running.length === 1 ? 'was up' : 'were up and connected'}`;
 }
 
 export function expectCallsToFinish(run: TestRun): void {
-  if (run.scheduler.advance(DEADLINE_MS, () => run.pending.size === 0) || run.isOver) return;
-  for (const event of run.pending.values()) {
-    const what = `A ${event.call.kind} of ${JSON.stringify(event.call.key)}`;
-    const isPerfect = run.ids.length === 1 && run.moves.every((move) => move.do !== 'drop');
-    const conditions = isPerfect ? 'although no message was lost' : although(run);
-    fail(run, `${what} did not finish ${IN_TIME}, ${conditions}. Every call needs a response.`, [
-      event,
-    ]);
-  }
+  run.scheduler.advance(DEADLINE_MS, () => run.pending.size === 0);
+  const [event] = run.pending.values();
+  if (event === undefined || run.isOver) return;
+  const advice = run.scheduler.cluster.options.usesReaderClient
+    ? 'The client must retry until a response arrives, and the server must answer every retry.'
+    : 'The client kept retrying, but received no response.';
+  const call = `The call ${callText(event.call)} of ${nodeName(event.node)}`;
+  fail(run, `${call} did not finish ${IN_TIME}, ${although(run)}. ${advice}`, [event]);
 }
 
 /** Makes one call, when no other is in progress. */
@@ -62,8 +64,8 @@ export function expectStableLeader(run: TestRun): void {
   const { length } = run.elections;
   if (!run.scheduler.advance(STABLE_MS, () => run.elections.length > length)) return;
   const evidence = run.elections.slice(-2);
-  const [before, after] = evidence.map(({ node, term }) => `server ${node} in term ${term}`);
-  const say = `The network was healthy, but after the election of ${before} came that of ${after}. A leader must stay in office, so its heartbeats must keep every election timer from firing.`;
+  const [before, after] = evidence.map(({ node, term }) => `${nodeName(node)} won term ${term}`);
+  const say = `The network was healthy, but ${before} and then ${after}. The leader’s heartbeats must prevent further elections.`;
   fail(run, say, evidence);
 }
 
@@ -83,8 +85,8 @@ export function expectAllToApply(run: TestRun): void {
   )
     return;
   const [index, by] = entries.find((entry) => !isApplied(entry)) as (typeof entries)[number];
-  const late = running.find((id) => !by.has(id));
-  const say = `Server ${[...by][0]} applied the entry at index ${index}, but server ${late} did not ${IN_TIME}, ${although(run)}. Every server must receive each committed entry and call node.applied for it.`;
+  const late = namesText(running.filter((id) => !by.has(id)));
+  const say = `${namesText([...by].sort())} applied the entry at index ${index}, but ${late} did not ${IN_TIME}, ${although(run)}. Every server must receive each committed entry and call node.applied for it.`;
   fail(run, say);
 }
 

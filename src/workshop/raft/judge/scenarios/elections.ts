@@ -4,22 +4,38 @@ import { Director } from '../director.ts';
 import { injectFaults } from '../faults.ts';
 import { expectElections, expectNewLeader, expectStableLeader } from '../progress.ts';
 import type { Scenario } from '../scenario.ts';
+import { TestRun } from '../test-run.ts';
 
 const SIZES = [3, 5];
 
-function directed(script: (director: Director) => void, sizes = SIZES): Scenario {
-  return { sizes, faults: (run) => script(new Director(run)), ending: expectElections };
+/** Makes a server ask for votes. If the program uses pre-vote, `voters` first grant theirs. */
+type Campaign = (node: number, voters: readonly number[]) => void;
+type Script = (director: Director, campaign: Campaign, usesPreVote: boolean) => void;
+
+function directed(script: Script, sizes = SIZES): Scenario {
+  return {
+    sizes,
+    faults(run) {
+      const usesPreVote = !winsInOneRoundTrip(run);
+      const director = new Director(run);
+      const campaign: Campaign = (node, voters) => {
+        director.prompt(node);
+        if (usesPreVote) director.roundTrip(node, voters);
+      };
+      script(director, campaign, usesPreVote);
+    },
+    ending: expectElections,
+  };
 }
 
-/**
- * Makes a server ask for votes. With pre-vote that takes an extra round trip, and the director
- * can't tell whether the program uses pre-vote, so each seed makes a guess.
- */
-function campaign(director: Director, node: number, voters: number[], guessesPreVote: boolean) {
-  director.prompt(node);
-  if (!guessesPreVote) return;
-  director.deliver([node], voters);
-  director.deliver(voters, [node]);
+/** Holds an election in a separate cluster, because the director can't tell by reading messages. */
+function winsInOneRoundTrip({ scheduler, rules }: TestRun): boolean {
+  const probe = new TestRun(scheduler.cluster.program, { seed: 0, servers: 3 }, rules);
+  probe.scheduler.startAll();
+  const director = new Director(probe);
+  director.prompt(1);
+  director.roundTrip(1, [2]);
+  return probe.leader !== undefined;
 }
 
 export const stableLeader: Scenario = {
@@ -44,18 +60,32 @@ export const lostLeader: Scenario = {
  * Two servers campaign in the same term. The first wins with a bare majority, and only then do the
  * requests of the second arrive. Where the rules allow it, the first majority restarts in between.
  */
-export const rivalCandidates = directed((director) => {
-  const { random } = director.run;
+export const rivalCandidates = directed((director, campaign, usesPreVote) => {
+  const { random, rules } = director.run;
   const [a, b, ...others] = director.except() as [number, number, ...number[]];
   const voters = director.quorum(others);
-  const guessesPreVote = random.chance(1, 2);
-  campaign(director, b, others, guessesPreVote);
-  const late = director.hold();
-  if (director.run.rules.restarts && random.chance(1, 2)) director.fragile = voters;
-  director.elect(a, voters);
-  if (random.chance(1, 2)) director.talk(a, voters);
+  const earlierLeader = others[voters.length];
+  // Voters that lag behind both candidates can hear the winner without getting ahead of its rival.
+  if (earlierLeader && random.chance(1, 2) && director.elect(earlierLeader, [a, b], voters))
+    director.replicate(earlierLeader, [a, b]);
+  // Voters that learn the term in advance must save their votes separately.
+  const announcesTerm = random.chance(1, 3);
+  if (announcesTerm && !usesPreVote) for (const node of [a, b]) director.prompt(node);
   director.hold();
+  campaign(b, voters);
+  const late = director.hold();
+  campaign(a, voters);
+  if (announcesTerm) for (const voter of voters) director.prompt(voter);
+  for (const voter of voters) director.roundTrip(voter, [b]);
+  if (rules.restarts && random.chance(1, 2)) director.fragile = voters;
+  director.roundTrip(a, voters);
   director.fragile = [];
+  if (random.chance(1, rules.restarts ? 4 : 1)) {
+    if (random.chance(1, 2)) director.hold();
+    if (random.chance(2, 3)) director.prompt(a);
+    director.deliver([a], random.chance(1, 4) ? [] : voters);
+  }
+  director.hold();
   director.restart(random.chance(1, 2) ? voters : [a, ...voters]);
   director.release(late);
   director.deliver(director.except(b), [b]);
@@ -63,31 +93,31 @@ export const rivalCandidates = directed((director) => {
 
 /** A candidate that reaches only a minority receives every vote twice. */
 export const duplicateVotes = directed(
-  (director) => {
+  (director, campaign) => {
     const [a, b, ...others] = director.except() as [number, number, ...number[]];
-    const guessesPreVote = director.run.random.chance(1, 2);
-    campaign(director, a, others, guessesPreVote);
+    campaign(b, others);
+    const late = director.hold();
+    campaign(a, others);
     director.duplicates = director.run.random.chance(3, 4);
-    director.talk(a, others.slice(0, 1));
+    director.roundTrip(a, others.slice(0, 1));
     director.duplicates = false;
-    director.elect(b, others.slice(1));
+    director.release(late);
+    director.deliver(others, [b]);
   },
   [5],
 );
 
 /** A candidate's votes are delayed until its next election, which another server wins. */
-export const lateVotes = directed((director) => {
+export const lateVotes = directed((director, campaign) => {
   const { random, majority } = director.run;
   const [a, b, ...others] = director.except() as [number, number, ...number[]];
-  const guessesPreVote = random.chance(1, 2);
-  campaign(director, a, others, guessesPreVote);
+  campaign(a, others);
   director.deliver([a], [b, ...others]);
   // A few votes arrive in time, but not enough.
   director.deliver(others.slice(0, random.below(majority - 1)), [a]);
   const late = director.hold();
-  campaign(director, a, others, guessesPreVote);
-  const supporters = others.slice(majority - 1);
-  director.talk(a, supporters);
+  campaign(a, others);
+  director.roundTrip(a, others.slice(majority - 1));
   director.elect(b, director.quorum(others));
   if (random.chance(1, 4)) director.deliver([b], [a]);
   director.release(late.filter(({ to }) => to === a));

@@ -154,6 +154,33 @@ export const restartAfterCommit = directed((director, a, b, others) => {
   overthrow(director, [b]);
 });
 
+/** A server restarts just after a new leader has replaced its entries with fewer entries. */
+export const restartAfterTruncation = directed((director, a, b, others) => {
+  const voters = director.quorum(others);
+  const minority = director.except(b, ...voters);
+  warmUp(director, a);
+  for (let count = 0; count < 3; count++) propose(director, a, 1);
+  director.talk(a, minority);
+  if (!director.elect(b, voters)) return;
+  // Without the leader's first messages, its entries arrive in one batch.
+  if (director.run.random.chance(2, 3)) director.hold();
+  director.commit(b, minority);
+  director.restart(minority);
+  overthrow(director, [a]);
+});
+
+/** A request arrives again after its client has made another write. */
+export const lateRequest = directed((director, a, b, others) => {
+  const { workload, run } = director;
+  director.keepsCopies = true;
+  director.commit(a, [b, ...others], workload.call('put', 'x'));
+  director.keepsCopies = false;
+  director.commit(a, [b, ...others], workload.call('put', 'x'));
+  if (run.random.chance(1, 2)) director.commit(a, [b, ...others], workload.call('get', 'x'));
+  director.release(director.held.filter(({ kind }) => kind === 'request'));
+  director.replicate(a, [b, ...others]);
+});
+
 /** The response to a write is lost, and the client retries with the next leader. */
 export const retryWithNewLeader = directed((director, a, b, others) => {
   const { random, pending } = director.run;
@@ -181,6 +208,16 @@ export const onlyOneCanWin = directed((director, a, b, others) => {
   director.prompt(b);
   director.deliver([b], [a]);
   for (const node of followers) stop(director.run, node);
+});
+
+/** The servers that remain have longer logs than the only one of them that can win. */
+export const shortestLogWins = directed((director, a, b, others) => {
+  const voters = director.quorum(others);
+  for (let count = 0; count < 3; count++) propose(director, a, 1);
+  director.talk(a, director.except(b, ...voters));
+  if (!director.elect(b, voters)) return;
+  director.commit(b, voters);
+  for (const node of [b, ...voters]) stop(director.run, node);
 });
 
 /**
@@ -213,11 +250,14 @@ export const reelectedLeader = directed(
   (director, a, b, [follower = 0, ...voters]) => {
     const { random } = director.run;
     warmUp(director, a);
-    for (let count = 0; count < 5; count++) propose(director, a, 1);
+    propose(director, a, 1);
+    if (random.chance(1, 2)) director.deliver([a], [b, ...voters]);
+    for (let count = 0; count < 6; count++) propose(director, a, 1);
     director.keepsCopies = random.chance(1, 2);
     director.replicate(a, [follower]);
     director.keepsCopies = false;
-    const late = director.held.filter(({ from }) => from === follower);
+    director.hold();
+    const late = director.held.filter(({ to, kind }) => to === a && kind === 'peer');
     if (!director.elect(b, voters)) return;
     director.commit(b, [a, ...voters]);
     director.replicate(b, [a, ...voters]);

@@ -1,5 +1,6 @@
 // Scenarios for gets that bypass the log: step 11.
 
+import { nodeName } from '../explain-text.ts';
 import { expectCall, expectNewLeader } from '../progress.ts';
 import type { Scenario } from '../scenario.ts';
 import { directed, warmUp } from './log.ts';
@@ -20,7 +21,7 @@ export const readsWithoutSaves: Scenario = {
     run.listeners.push((event) => {
       if (event.type !== 'save' || event.json === saved[event.node - 1]) return;
       if (elections.length > length) return;
-      const say = `Server ${event.node} saved new state during a get, although the leader was stable and no write was in progress. The leader must serve a get without appending it to the log.`;
+      const say = `${nodeName(event.node)} saved new state during a get, although the leader was stable and no write was in progress. The leader must serve a get without appending it to the log.`;
       run.fail({ property: 'cost', evidence: [...run.pending.values(), event], say });
     });
     for (let count = 0; count < 3; count++) expectCall(run, GET);
