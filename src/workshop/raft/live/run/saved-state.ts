@@ -1,0 +1,27 @@
+// Summarizes a server's saved state, whose format is the reader's choice.
+//
+//     {"term":3,"votedFor":2,"log":[...]}   ─>   term: 3, votedFor: 2, log: [42 items]
+
+export interface SavedSummary {
+  readonly text: string;
+  /** The value of a top-level field such as `term` or `currentTerm`. It is only displayed. */
+  readonly term: number | undefined;
+}
+
+const TEXT_LENGTH_MAX = 120;
+const TERM_FIELD = /^(current_?)?term$/i;
+
+export function summaryOf(json: string): SavedSummary {
+  const state: unknown = JSON.parse(json);
+  if (typeof state !== 'object' || state === null || Array.isArray(state))
+    return { text: outline(state).slice(0, TEXT_LENGTH_MAX), term: undefined };
+  const fields = Object.entries(state);
+  const text = fields.map(([name, value]) => `${name}: ${outline(value)}`).join(', ');
+  const term = fields.find(([name, value]) => TERM_FIELD.test(name) && Number.isInteger(value));
+  return { text: text.slice(0, TEXT_LENGTH_MAX), term: term?.[1] };
+}
+
+function outline(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.length} ${value.length === 1 ? 'item' : 'items'}]`;
+  return typeof value === 'object' && value !== null ? '{…}' : JSON.stringify(value);
+}

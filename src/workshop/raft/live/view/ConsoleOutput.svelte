@@ -1,0 +1,32 @@
+<script lang="ts">
+// The latest lines that the reader's servers have logged. It appears with the first line.
+let { lines }: { lines: readonly string[] } = $props();
+</script>
+
+{#if lines.length > 0}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, by keys too) -->
+  <div role="group" aria-label="Console output" tabindex="0"><pre>{lines.join('\n')}</pre></div>
+{/if}
+
+<style>
+  /* The reversed column stays scrolled to the newest line. */
+  div {
+    display: flex;
+    flex-direction: column-reverse;
+    height: 5.5rem;
+    overflow-y: auto;
+    contain: strict;
+    background: var(--band);
+    border-radius: var(--radius);
+  }
+
+  pre {
+    margin: 0;
+    padding: var(--space-1) var(--space-2);
+    font-family: var(--font-mono);
+    font-size: var(--text-min);
+    line-height: 1.35;
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
+  }
+</style>

@@ -1,0 +1,40 @@
+<script lang="ts">
+// Explains why a run has stopped, with the reader's line if one is to blame.
+import type { Ending } from '../run/raft-player.svelte.ts';
+
+let { ending, code }: { ending: Ending; code: string } = $props();
+
+const title = $derived.by(() => {
+  if (ending.violated === undefined) return 'The run has stopped.';
+  return ending.violated === 'error' ? 'The code failed.' : `Violation of ${ending.violated}.`;
+});
+</script>
+
+<p>
+  <b class:wrong={ending.violated}>{title}</b>
+  {ending.say ?? 'Searching for a short run with the same failure…'}
+</p>
+{#if ending.line !== undefined}
+  <p class="source">Line {ending.line}: <code>{code.split('\n')[ending.line - 1]?.trim()}</code></p>
+{/if}
+
+<style>
+  p {
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+
+  .wrong {
+    color: var(--wrong);
+  }
+
+  .source {
+    margin-top: var(--space-1);
+    font-family: var(--font-ui);
+    font-size: var(--text-label);
+  }
+
+  code {
+    font-family: var(--font-mono);
+  }
+</style>

@@ -1,0 +1,38 @@
+// The caption of the live Raft cluster. It describes the most serious current condition, and claims
+// nothing about the reader's code that the simulator hasn't observed.
+
+import { nodeName } from '../../judge/explain-text.ts';
+import type { ClusterView, ServerView } from '../run/cluster-view.ts';
+
+const LIST = new Intl.ListFormat('en');
+const names = (servers: readonly ServerView[]): string =>
+  LIST.format(servers.map(({ id }) => nodeName(id)));
+const are = (servers: readonly ServerView[]): string =>
+  `${names(servers)} ${servers.length === 1 ? 'is' : 'are'}`;
+
+export function narrate({ servers, severed, leader: leaderId }: ClusterView): string {
+  const isMajority = ({ length }: readonly ServerView[]): boolean => 2 * length > servers.length;
+  const running = servers.filter(({ isUp }) => isUp);
+  const down = servers.filter(({ isUp }) => !isUp);
+  const reachableFrom = (node: number): ServerView[] =>
+    running.filter(({ id }) => !severed.some(([from, to]) => from === node && to === id));
+  const leader = servers.find(({ id }) => id === leaderId);
+  const deposed = servers.filter((server) => server.isLeader && server !== leader);
+
+  if (!isMajority(running))
+    return `${are(down)} off, so there is no majority and nothing may commit. Select a server to start it again.`;
+  if (!running.some(({ id }) => isMajority(reachableFrom(id))))
+    return 'No server can reach a majority, so no election may succeed and nothing may commit. Reconnect a cable.';
+  if (leader === undefined)
+    return 'There is no leader, so the clients retry. The bar in each server is its election timer; when one runs out, that server should request votes.';
+  const name = nodeName(leader.id);
+  if (deposed.length > 0)
+    return `${name} leads term ${leader.term}. ${are(deposed)} unaware of that term, and must not complete any new call.`;
+  const reachable = reachableFrom(leader.id);
+  if (!isMajority(reachable))
+    return `${name} leads term ${leader.term} but can’t reach a majority, so it must not commit anything new. The other servers should elect a new leader.`;
+  const missing = servers.filter((server) => !reachable.includes(server));
+  if (missing.length > 0)
+    return `${name} leads term ${leader.term}. ${are(missing)} off or cut off from it, but the remaining majority is enough to commit.`;
+  return `${name} leads term ${leader.term}. It copies the clients’ requests to the followers, and the numbers in each server are the log entries that it applied last.`;
+}
