@@ -12,7 +12,7 @@ import {
 import type { ClusterEvent, Message } from '../sim/events.ts';
 import { type Servers, type ServerView, savedFields } from './frames.ts';
 
-const CHIP_CHARACTERS_MAX = 110;
+const CHIP_CHARACTERS_MAX = 160;
 
 /** `servers` is the state after the event. */
 export function captionOf(event: ClusterEvent, servers: Servers): Caption {
@@ -73,7 +73,7 @@ function named(message: Message): Caption {
 }
 
 function changes(server: ServerView): string {
-  const changed = savedFields(server).filter(({ isChanged }) => isChanged);
+  const changed = savedFields(server, 2).filter(({ isChanged }) => isChanged);
   return clipped(changed.map(({ text }) => text).join(', '), CHIP_CHARACTERS_MAX);
 }
 

@@ -67,12 +67,12 @@ export interface SavedField {
 }
 
 /** Returns the top-level fields of a server's saved state. */
-export function savedFields({ saved, savedBefore }: ServerView): SavedField[] {
+export function savedFields({ saved, savedBefore }: ServerView, itemsMax = 3): SavedField[] {
   if (saved === undefined) return [];
   const [now, before] = [JSON.parse(saved), JSON.parse(savedBefore ?? 'null')];
   if (!isFields(now)) return [{ text: valueText(now), isChanged: saved !== savedBefore }];
   return Object.entries(now).map(([name, value]) => ({
-    text: `${name}: ${valueText(value)}`,
+    text: `${name}: ${valueText(value, itemsMax)}`,
     isChanged: JSON.stringify(value) !== JSON.stringify(before?.[name]),
   }));
 }

@@ -109,7 +109,9 @@ function resultSentence(
   if (call.kind === 'get' && result !== null && !isWritten(result))
     return `${returned}, but no call wrote that value to ${valueText(call.key)}.`;
   if (writes.length === 0) return `${returned}, although no other call wrote that key.`;
-  if (latest && (call.kind === 'get' ? result !== writtenBy(latest) : writes.length === 1))
+  if (call.kind !== 'get' && writes.length === 1 && latest)
+    return `${returned}, although the only other write had set the value to ${valueText(writtenBy(latest))}.`;
+  if (call.kind === 'get' && latest && result !== writtenBy(latest))
     return latest.proof === latest.end
       ? `${returned}, although ${latest.text} had finished before it began.`
       : `${returned}, although an earlier get had returned ${resultText(latest.proof.result)}.`;

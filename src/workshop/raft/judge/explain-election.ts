@@ -25,13 +25,13 @@ export function explainElection(
     minority(story, b) ??
     minority(story, a) ??
     doubleSupport(story, a, b);
-  const both = namesText([first.node, second.node]);
+  const both = namesText([first.node, second.node].sort());
   const say = `Election safety is violated: ${both} are both leaders of term ${first.term}.`;
   if (!cause) return { say, notes: [], divergence: second };
   return { ...cause, say: `${say} ${cause.say}` };
 }
 
-function campaignOf(story: Story, leads: EventOf<'leads'>): Campaign {
+export function campaignOf(story: Story, leads: EventOf<'leads'>): Campaign {
   const { node } = leads;
   const timeout = story
     .all('fire', { node, before: leads })
@@ -121,7 +121,7 @@ function twoVotes(story: Story, first: Vote, second: Vote): Explanation {
     leads.node === node ? 'itself' : nodeName(leads.node),
   );
   const restart = story.restartNotes({ node, after: first.event, before: second.event });
-  const why = restart.length > 0 ? ' What it restored did not stop it from voting again.' : '';
+  const why = restart.length > 0 ? ' It forgot its first vote when it restarted.' : '';
   const notes: Note[] = [
     { event: first.event, say: `${voter} votes for ${one} in term ${term}.` },
     ...restart,

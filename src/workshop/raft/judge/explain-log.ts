@@ -3,6 +3,7 @@
 
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Request } from '../solutions/api.ts';
+import { campaignOf } from './explain-election.ts';
 import { type Entry, emptyEntry, requestEntry } from './explain-entry.ts';
 import type { EventOf, Explanation, Note, Story } from './explain-story.ts';
 import { entryText, namesText, nodeName } from './explain-text.ts';
@@ -147,11 +148,22 @@ function leaderWithout({ story, first, second, entry }: Conflict): Cause | undef
     );
   if (!event) return undefined;
   const name = nodeName(event.node);
-  return {
-    say: `${name} won term ${event.term} although it did not have ${entry.text}.`,
-    notes: [{ event, say: `${name} wins term ${event.term} without ${entry.text}.` }],
-    divergence: event,
-  };
+  const say = `${name} won term ${event.term} although it did not have ${entry.text}.`;
+  const won = { event, say: `${name} wins term ${event.term} without ${entry.text}.` };
+  const vote = [...campaignOf(story, event).support.values()].find((send) =>
+    hasEntry(story, entry, send),
+  );
+  if (!vote) return { say, notes: [won], divergence: event };
+  const voter = nodeName(vote.node);
+  const voted = { event: vote, say: `${voter} has ${entry.text}, but votes for ${name}.` };
+  return { say, notes: [voted, won], divergence: vote };
+}
+
+/** Reports whether a node had the entry at an event, judging by its saved state if it has any. */
+function hasEntry(story: Story, entry: Entry, event: ClusterEvent): boolean {
+  const save = story.all('save', { node: event.node, before: event }).at(-1);
+  if (save) return entry.isIn(save.json);
+  return entry.arrivals.some((one) => one.node === event.node && story.compare(one, event) < 0);
 }
 
 /** Recognizes Figure 8: a leader commits an old entry, and a leader from a term between returns. */
@@ -185,7 +197,7 @@ function originOf(story: Story, entry: Entry): { term: number; note: Note } | un
   const [event] = entry.arrivals;
   const leads = event && story.all('leads', { node: event.node, before: event }).at(-1);
   if (!event || !leads) return undefined;
-  const say = `${nodeName(event.node)} obtains ${entry.text} as the leader of term ${leads.term}.`;
+  const say = `${nodeName(event.node)} adds ${entry.text} as the leader of term ${leads.term}.`;
   return { term: leads.term, note: { event, say } };
 }
 

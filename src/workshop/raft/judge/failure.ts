@@ -91,7 +91,7 @@ function endingNotes(story: Story, { events }: View, timedFrom: number): Note[] 
   const more = last ? story.all('send', { after: last }).length : 0;
   const ms = (story.events.at(-1)?.atMs ?? 0) - (last?.atMs ?? 0);
   const [time, count] = [ms, more].map((number) => Math.round(number).toLocaleString('en-US'));
-  if (last && more > 1)
+  if (last && more > 1 && ms >= 1)
     notes.push({
       event: last,
       say: `The run continues for ${time} ms and ${count} more messages.`,

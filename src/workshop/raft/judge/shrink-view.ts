@@ -4,10 +4,10 @@
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Handler, Story } from './explain-story.ts';
 
-/** The number of messages that a replay aims for. */
-const MESSAGES_MAX = 30;
-/** The ending of a stalled run gets at least this many, however long its faults are. */
-const ENDING_MESSAGES_MIN = 16;
+/** The faults of a stalled run are left out if they have more messages than this. */
+const FAULT_MESSAGES_MAX = 24;
+/** Enough of a stalled run's ending to show what the servers keep doing. */
+const ENDING_MESSAGES_MAX = 16;
 /** If shrinking leaves more messages than this, only the last ones are shown. */
 const SHRUNK_MESSAGES_MAX = 100;
 /** Showing a handler twice is enough to show that it repeats. */
@@ -42,40 +42,42 @@ export function stalledView(
   faultMoves: number,
   evidence: readonly ClusterEvent[],
 ): View {
-  const faults = story.handlers.slice(0, faultMoves);
+  const { handlers } = story;
+  const faults = handlers.slice(0, faultMoves);
   const count = faults.filter(([cause]) => cause?.type === 'receive').length;
-  const isShort = count <= MESSAGES_MAX;
-  const room = isShort ? Math.max(MESSAGES_MAX - count, ENDING_MESSAGES_MIN) : MESSAGES_MAX;
-  let first = isShort ? 0 : faultMoves;
-  let shown = [...faults.slice(first), ...opening(story.handlers.slice(faultMoves), room)];
+  const first = count <= FAULT_MESSAGES_MAX ? 0 : faultMoves;
   const [sign] = evidence;
-  if (sign && story.handlers.indexOf(story.handlerOf(sign)) >= faultMoves) {
-    if (!shown.includes(story.handlerOf(sign))) {
-      const call = sign.type === 'call' ? sign : story.all('call', { before: sign }).at(-1);
-      const fromCall = story.handlers.indexOf(story.handlerOf(call ?? sign));
-      const isNear = opening(story.handlers.slice(fromCall)).includes(story.handlerOf(sign));
-      first = isNear ? fromCall : story.handlers.indexOf(story.handlerOf(sign));
-      shown = opening(story.handlers.slice(first));
-    }
-  }
-  const losses = shown.flat().filter((event) => event.type === 'lose');
+  const target = sign ? handlers.indexOf(story.handlerOf(sign)) : -1;
+  const call = sign?.type === 'call' ? sign : sign && story.all('call', { before: sign }).at(-1);
+  const isShown = (from: number) => opening(handlers.slice(from)).includes(handlers[target] ?? []);
+  const candidates = [faultMoves, call ? handlers.indexOf(story.handlerOf(call)) : -1];
+  const from =
+    target < faultMoves
+      ? faultMoves
+      : (candidates.find((index) => index >= faultMoves && isShown(index)) ?? target);
+  const before = from === faultMoves ? faults.slice(first) : [];
+  const ending = opening(handlers.slice(from));
+  const losses = [
+    ...relevantLosses(story, before),
+    ...before.flat().filter(isClientLoss),
+    ...ending.flat().filter(({ type }) => type === 'lose'),
+  ];
   return {
-    earlier: stateEvents(story.handlers.slice(0, first)),
-    events: visibleEvents(
-      shown,
-      new Set(evidence),
-      new Set(losses.length + count <= MESSAGES_MAX ? losses : relevantLosses(story, shown)),
-    ),
+    earlier: stateEvents(handlers.slice(0, from - before.length)),
+    events: visibleEvents([...before, ...ending], new Set(evidence), new Set(losses)),
   };
 }
 
+const isClientLoss = (event: ClusterEvent) =>
+  event.type === 'lose' && event.message.kind !== 'peer';
+
 /** Returns the first handlers, up to a number of messages, without those that merely repeat. */
-function opening(handlers: readonly Handler[], messagesMax = MESSAGES_MAX): Handler[] {
+function opening(handlers: readonly Handler[]): Handler[] {
   const counts = new Map<string, number>();
   const shown: Handler[] = [];
   let messages = 0;
   for (const handler of handlers) {
-    if (messages >= messagesMax || shown.length >= ENDING_HANDLERS_MAX) break;
+    if (messages >= ENDING_MESSAGES_MAX || shown.length >= ENDING_HANDLERS_MAX) break;
     const key = JSON.stringify(handler, (name, value) =>
       name === 'atMs' || name === 'id' || name === 'line' ? undefined : value,
     );
@@ -89,7 +91,7 @@ function opening(handlers: readonly Handler[], messagesMax = MESSAGES_MAX): Hand
 
 /**
  * Returns the lost messages that explain something: a response whose request is retried, and
- * anything lost between two servers, or between a client and the only server.
+ * anything lost between the servers of a pair.
  */
 function relevantLosses(story: Story, handlers: readonly Handler[]): ClusterEvent[] {
   const losses = handlers.flat().filter((event) => event.type === 'lose');
