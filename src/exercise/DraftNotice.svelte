@@ -34,7 +34,7 @@ function sizeOf(text: string): string {
   {/if}
   {#if draft.others.length > 0}
     <div class="notice">
-      <p>Another tab saved different code for this exercise. Nothing was overwritten.</p>
+      <p>Another tab saved different code for this exercise. Each version is kept.</p>
       {#each draft.others as other, index (index)}
         <p class="other">
           <span>Other version, {sizeOf(other)}</span>
@@ -70,7 +70,11 @@ function sizeOf(text: string): string {
     margin-top: var(--space-2);
   }
 
+  .other button {
+    padding-inline: var(--space-2);
+  }
+
   .other span {
-    flex: 1 0 10rem;
+    flex: 1 0 7rem;
   }
 </style>

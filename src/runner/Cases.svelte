@@ -20,7 +20,7 @@ interface Props {
 }
 let { results, last, code, replayFigure, onselect, online }: Props = $props();
 
-const firstReplay = $derived(results.find(({ replay }) => replay !== undefined));
+const firstReplay = $derived(results.find(({ replay }) => replay));
 /** The case whose figure is open. The first replay opens by itself. */
 let opened = $derived(firstReplay);
 

@@ -225,7 +225,14 @@ async function take(text: string): Promise<void> {
   {:else if isFull && !running && cases.length === 0}
     <p class="message">Press Run to test your code.</p>
   {/if}
-  <Cases results={cases} last={lastCases} code={ran} {replayFigure} {onselect} online={(at) => (line = at)} />
+  <Cases
+    results={cases}
+    last={lastCases}
+    code={ran}
+    {replayFigure}
+    {onselect}
+    online={(at) => (line = at)}
+  />
 {/snippet}
 
 <Exercise {id} {...frame} {children} check={codeVerdict} bind:this={exercise} solution={solution ? solved : undefined}>

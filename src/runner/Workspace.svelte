@@ -203,7 +203,8 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
   [data-full] > .pane {
     position: relative;
     grid-area: pane;
-    padding: var(--space-3) var(--space-4);
+    isolation: isolate;
+    padding: var(--space-3) var(--space-4) 0; /* a tall figure pins its caption to the bottom edge */
     overflow: hidden auto;
     overscroll-behavior: contain;
     outline-offset: -3px;
@@ -232,6 +233,16 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
 
   [data-layout='tall'] > [data-pane='code'] {
     border-bottom: 1px solid var(--line-strong);
+  }
+
+  /* A figure pins its controls only if it is taller than the window, but a pane is shorter. */
+  @media (height >= 36rem) {
+    [data-full] > .pane :global(:is(.figure-controls, .figure-caption)) {
+      position: sticky;
+      z-index: 3;
+      bottom: 0;
+      background: var(--surface);
+    }
   }
 
   [data-full] > :is(.controls, .status) {

@@ -46,7 +46,7 @@ const look = EditorView.theme({
   '.cm-wrong': { background: 'var(--c-corrupt-wash)', boxShadow: 'inset 3px 0 var(--wrong)' },
   '.cm-message': {
     padding: 'var(--space-1) var(--space-3) var(--space-2)',
-    color: 'var(--wrong)',
+    color: 'var(--ink)',
     background: 'var(--c-corrupt-wash)',
     boxShadow: 'inset 3px 0 var(--wrong)',
     fontFamily: 'var(--font-ui)',

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { editorOf, writeCode } from './editor.ts';
 import { moment, press, startExercise } from './figure.ts';
-import { watchForTrouble } from './pages.ts';
+import { violations, watchForTrouble } from './pages.ts';
 
 const SOLUTION = readFileSync('src/workshop/solutions/01-append-and-find.ts', 'utf8');
 const MINE = '// My first store.';
@@ -73,6 +73,36 @@ test('a run is stopped by the button that started it, or by Escape', {
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(verdict).toBeInViewport();
   await expect(editorOf(step)).toBeFocused();
+});
+
+test('the full window keeps the editor state, the task and the focus', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const step = await open(page);
+  const button = (name: string) => step.getByRole('button', { name, exact: true });
+  const dialog = page.getByRole('dialog', { name: 'Step 1' });
+  await writeCode(step, SLOW);
+  await press(button('Full window'), hasTouch);
+  await expect(dialog).toBeFocused();
+  await expect(editorOf(step)).toBeInViewport();
+  await expect(page.locator('[inert] h1')).toHaveCount(1);
+  await press(button('Hints'), hasTouch);
+  await expect(step.getByText('Hint 1 of')).toBeVisible();
+  await press(button('Task'), hasTouch);
+  await expect(step.locator('.exercise-task')).toBeVisible();
+  expect(await violations(page, { include: '[role="dialog"]' })).toEqual([]);
+
+  // The first Escape stops the run, and the second exits.
+  await press(button('Run'), hasTouch);
+  await expect(step.getByRole('progressbar')).toBeInViewport();
+  await page.keyboard.press('Escape');
+  await expect(dialog.locator('.verdict')).toContainText('You stopped the run');
+  await page.keyboard.press('Escape');
+  await expect(button('Full window')).toBeFocused();
+  await expect(page.locator('[inert] h1')).toHaveCount(0);
+
+  await editorOf(step).press('ControlOrMeta+Z');
+  await expect(editorOf(step)).toContainText('class Store');
 });
 
 test('a version is restored, and a project is exported and imported', async ({ page }) => {

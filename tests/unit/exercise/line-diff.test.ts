@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compared } from '../../../src/runner/line-diff.ts';
+import { compared, movedLine } from '../../../src/runner/line-diff.ts';
 
 const STORE = `export function open(files) {
   const log = files.create('log');
@@ -26,4 +26,10 @@ test('identical code has no differences, even with a trailing newline', () => {
 test('brackets that match by coincidence are not treated as common lines', () => {
   const kinds = compared('one(() => {\n});\nend();', 'two(() => {\n});\nstop();');
   expect(kinds.map(({ kind }) => kind)).toEqual(['yours', 'solution']);
+});
+
+test('a line is followed through edits around it, but not through an edit of itself', () => {
+  const edited = `// one\n// two\n${STORE.replace('log.append', 'log.write')}`;
+  const lines = [1, 4, 5, 6].map((line) => movedLine(STORE, edited, line));
+  expect(lines).toEqual([3, 6, undefined, 8]);
 });

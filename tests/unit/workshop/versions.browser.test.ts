@@ -27,6 +27,14 @@ test('code that was run is restored, newest first', async () => {
   expect(versions.kept).toBe(true);
 });
 
+test('each workshop has its own versions', async () => {
+  await deleteDB('ferrisdb-raft-workshop');
+  await new Versions('storage').add(version(1));
+  await new Versions('raft').add(version(2));
+  expect(await new Versions('storage').all()).toEqual([version(1)]);
+  expect(await new Versions('raft').all()).toEqual([version(2)]);
+});
+
 test('unchanged code creates no new version, but its result is recorded', async () => {
   const versions = new Versions();
   await versions.add(version(1, { code: 'same' }));
