@@ -47,7 +47,7 @@ test('the leader is killed, and another takes over', { tag: '@phone' }, async ({
   await press(button(figure, 'Start it'), hasTouch);
   await expect(button(figure, /Server \d, off/)).toHaveCount(0);
   const time = figure.locator('.transport-count');
-  await expect(time, 'an action resumes playback').not.toHaveText(await time.innerText());
+  await expect(time, 'an action resumes playback').not.toHaveText(String(await time.textContent()));
   expect(trouble).toEqual([]);
 });
 
@@ -66,9 +66,8 @@ test('restarting the step 8 solution by keyboard ends in a replay', async ({ pag
   }
   await button(figure, 'Repair all').click();
   await advance(figure, 2_000);
-  await expect(caption(figure)).toContainText(/Violation of (election|state machine) safety/);
   await button(figure, 'Show the replay').click();
-  await expect(caption(figure)).toContainText(/Line \d+: /);
+  await expect(caption(figure)).toContainText(/(election|state machine) safety.*Line \d+: /is);
   await expect(page.getByText('Where does it go wrong?')).toBeVisible();
   expect(trouble).toEqual([]);
 });
@@ -88,6 +87,8 @@ test('the reader’s draft runs, with its console output and its exception', asy
   await expect(figure.getByLabel('Code to run')).toHaveValue('My step 9 draft');
   await figure.getByRole('button', { name: 'Start', exact: true }).click();
   await advance(figure, 0);
-  await expect(figure.getByLabel('Console output')).toContainText('S3: <b>up</b> 3');
+  await expect(figure.getByRole('group', { name: 'Console output' })).toContainText(
+    'S3: <b>up</b> 3',
+  );
   await expect(caption(figure)).toContainText(/The code failed.*TypeError.*Line 3: /s);
 });

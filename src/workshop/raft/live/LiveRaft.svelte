@@ -140,10 +140,7 @@ const act = (action: Action): void => player.act(action);
           <p class="live-overlay" role="status">{player.phase === 'starting' ? 'Starting' : 'Replaying'}…</p>
         {/if}
       </div>
-      <div class="details">
-        <ServerTable servers={view.servers} />
-        <ConsoleOutput lines={view.output} />
-      </div>
+      <div class="details">{@render details()}</div>
     </div>
     <div class="figure-caption" aria-live="polite">
       {#if player.ending}<EndingPanel ending={player.ending} {code} />{:else}{caption}{/if}
@@ -173,10 +170,16 @@ const act = (action: Action): void => player.act(action);
   <div class="figure-controls">
     <LiveTransport {player} {index} sampleTicks={SAMPLE_TICKS} actions={player.marks} onreset={startOver} />
   </div>
+  <div class="details">{@render details()}</div>
 </figure>
 {#if replay && replay === shownReplay}
   <Lazy load={() => import('../figure/ReplayFigure.svelte')} props={{ replay, code, online: () => {} }} />
 {/if}
+
+{#snippet details()}
+  <ServerTable servers={view.servers} />
+  <ConsoleOutput lines={view.output} />
+{/snippet}
 
 {#snippet button(label: string, action: Action, isAvailable: boolean)}
   {@const isEnabled = isAvailable && !player.ending}
@@ -194,26 +197,35 @@ const act = (action: Action): void => player.act(action);
     margin-block: var(--space-2) var(--space-1);
   }
 
-  /* On a phone, the caption and the chart come between the map and its details. */
-  .cluster {
-    display: contents;
-  }
-
   .details {
     display: grid;
-    order: 1;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-2);
   }
 
+  /* On a phone the details are last, so that the playback controls stay close to the map. */
+  @container figure (width < 48rem) {
+    .cluster > .details {
+      display: none;
+    }
+
+    .details {
+      padding: var(--space-2) var(--space-3) var(--space-3);
+      border-top: 1px solid var(--line);
+    }
+  }
+
   @container figure (width >= 48rem) {
     .cluster {
-      display: block;
       grid-area: map;
     }
 
     .details {
       margin-top: var(--space-2);
+    }
+
+    figure > .details {
+      display: none;
     }
   }
 </style>

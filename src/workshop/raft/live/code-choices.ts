@@ -6,7 +6,7 @@ import { raftSteps } from '../steps.ts';
 export interface CodeChoice {
   /** The text in the menu. */
   readonly label: string;
-  /** The name in a sentence. */
+  /** The name in captions. */
   readonly name: string;
   readonly code: () => Promise<string>;
 }

@@ -102,6 +102,19 @@ describe('a live run', () => {
     expect(run.nowMs).toBeLessThan(2_000);
   });
 
+  test('crowns a restarted server that has forgotten a later term', async () => {
+    const run = await runOf(`export function start(node) {
+      if (node.id === 1) node.leads(1);
+      if (node.id === 2) node.leads(2);
+      return { onRequest() {} };
+    }`);
+    expect(leadersOf(run).map(({ id }) => id)).toEqual([2]);
+    run.act({ do: 'kill' });
+    run.act({ do: 'crash', node: 1 });
+    run.act({ do: 'start', node: 1 });
+    expect(run.view.leader).toBe(1);
+  });
+
   test('stops at the first stale read', async () => {
     const code = 'export const start = (node) => ({ onRequest: (one) => node.reply(one, null) });';
     const run = await runOf(code, 3, 5_000);

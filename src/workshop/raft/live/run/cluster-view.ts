@@ -20,7 +20,7 @@ export interface ClusterView {
 export interface ServerView {
   readonly id: number;
   readonly isUp: boolean;
-  /** Also true for a deposed leader, until it learns of the newer term. */
+  /** Also true for a deposed leader, until it saves the later term. */
   readonly isLeader: boolean;
   /** Undefined unless the server leads, or its saved state has a recognizable term. */
   readonly term: number | undefined;

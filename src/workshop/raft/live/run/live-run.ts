@@ -45,7 +45,7 @@ const CLIENT_TIMEOUT_MS = 250;
 const PAUSE_MS = [70, 130] as const;
 const KEYS = ['x', 'y'];
 
-/** Five servers with 10 ms ticks and 30 ms heartbeats make about 35,000 moves in a whole run. */
+/** Five correct servers make 10,000 to 20,000 moves in a whole run. */
 const MOVES_MAX = 200_000;
 const IN_FLIGHT_MAX = 1_000;
 
@@ -177,7 +177,7 @@ function limitReached({ cluster, movesLeft, nowMs }: Scheduler): string | undefi
   if (cluster.inFlight.size > IN_FLIGHT_MAX)
     return `More than ${IN_FLIGHT_MAX.toLocaleString('en')} messages are in flight. Check for a handler that sends several messages for each one that it receives.`;
   if (movesLeft <= 0)
-    return `The servers have handled ${MOVES_MAX.toLocaleString('en')} messages and timers. Check for a very short timer, or for messages that trigger each other without end.`;
+    return `The servers have handled ${MOVES_MAX.toLocaleString('en')} messages and timers. Check for a very short timer, or for messages that trigger each other forever.`;
   if (nowMs >= RUN_MS_MAX)
     return `A run lasts at most ${RUN_MS_MAX / 1_000} simulated seconds, because the log is never compacted and every save writes all of it. No safety property was violated.`;
   return undefined;

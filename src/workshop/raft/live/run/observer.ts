@@ -1,7 +1,8 @@
 // Follows the events of a live run, and builds its views and samples on demand.
 //
 // The reader's servers are black boxes. A server counts as a leader from its call of `node.leads`
-// until it crashes or evidently learns of a newer term.
+// until it crashes or saves a later term. If its saved state has no recognizable term, it counts
+// until another server wins a later term.
 
 import { TICKS_PER_MS } from '../../../../../engine/index.ts';
 import type { Sample } from '../../../../labs/live/run/meter.ts';
@@ -21,9 +22,11 @@ const MESSAGES_MAX = 60;
 /** Shorter timers are ticks or heartbeats, and would only flicker. */
 const TIMER_MS_MIN = 101;
 
-/** What is known about a server since its latest start. */
+/** The observations of one server since its latest start. */
 interface ServerRecord {
   ledTerm?: number;
+  /** Set once another server has won a later term. */
+  isDeposed?: boolean;
   applied: ServerView['applied'];
   readonly timerSetMs: Map<string, number>;
   /** Cached, because it requires parsing the whole log. */
@@ -36,7 +39,6 @@ export class Observer {
   readonly #clients = new Map<number, ClientView & { readonly calledMs: number }>();
   readonly #flights = new Map<Message, { readonly sentMs: number; readonly arrivesMs: number }>();
   #output: readonly string[] = [];
-  #highestTerm = Number.NEGATIVE_INFINITY;
   #callCount = 0;
   /** The latencies of the calls that have returned since the last sample. */
   #latenciesMs: number[] = [];
@@ -86,7 +88,9 @@ export class Observer {
     else if (event.type === 'fire') record.timerSetMs.delete(event.name);
     else if (event.type === 'leads') {
       record.ledTerm = event.term;
-      this.#highestTerm = Math.max(this.#highestTerm, event.term);
+      record.isDeposed = false;
+      for (const other of this.#servers.values())
+        other.isDeposed ||= (other.ledTerm ?? event.term) < event.term;
     } else if (event.type === 'applied') {
       const text = event.request?.call ? callText(event.request.call) : 'empty';
       record.applied = [...record.applied.slice(1 - ENTRIES_KEPT), { index: event.index, text }];
@@ -139,8 +143,9 @@ export class Observer {
     const { isUp, saved, timers } = this.#scheduler.cluster.server(id);
     const record = this.#recordOf(id);
     if (saved !== undefined) record.summary ??= summaryOf(saved);
-    const { ledTerm, summary, applied, timerSetMs } = record;
-    const isLeader = ledTerm !== undefined && ledTerm >= (summary?.term ?? this.#highestTerm);
+    const { ledTerm, isDeposed, summary, applied, timerSetMs } = record;
+    const isLeader =
+      ledTerm !== undefined && (summary?.term === undefined ? !isDeposed : summary.term <= ledTerm);
     const [timer] = [...timers]
       .map(([name, dueMs]) => ({ setMs: timerSetMs.get(name) ?? dueMs, dueMs }))
       .filter(({ setMs, dueMs }) => dueMs - setMs >= TIMER_MS_MIN)

@@ -29,7 +29,7 @@ const SLOWDOWN = 20;
 const SPEEDS = [1, 2, 4, 0.5];
 /** A longer gap between frames slows playback down, so that a slow device can keep up. */
 const FRAME_MS_MAX = 50;
-/** How far the displayed time may run ahead of a busy worker. */
+/** The displayed time runs at most this far ahead of a busy worker. */
 const LEAD_MS_MAX = 10;
 
 export class RaftPlayer {

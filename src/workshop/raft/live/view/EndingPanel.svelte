@@ -5,8 +5,10 @@ import type { Ending } from '../run/raft-player.svelte.ts';
 let { ending, code }: { ending: Ending; code: string } = $props();
 
 const title = $derived.by(() => {
-  if (ending.violated === undefined) return 'The run has stopped.';
-  return ending.violated === 'error' ? 'The code failed.' : `Violation of ${ending.violated}.`;
+  const { violated, say = '' } = ending;
+  if (violated === 'error') return 'The code failed.';
+  const isNamed = violated === undefined || say.toLowerCase().includes(violated);
+  return isNamed ? 'The run has stopped.' : `Violation of ${violated}.`;
 });
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The reader's cluster as laptops, machines and cables. The first three servers stand where the
-// live database has its coordinators, and the other two in the row below.
+// The reader's cluster as laptops, machines and cables. The first three servers are in the live
+// database's row of coordinators, and the other two in its row of storage servers.
 import Cables from '../../../../labs/live/view/Cables.svelte';
 import type { Cargo } from '../../../../labs/live/view/cargo.ts';
 import Flights from '../../../../labs/live/view/Flights.svelte';

@@ -23,8 +23,10 @@ export function narrate({ servers, severed, leader: leaderId }: ClusterView): st
     return `${are(down)} off, so there is no majority and nothing may commit. Select a server to start it again.`;
   if (!running.some(({ id }) => isMajority(reachableFrom(id))))
     return 'No server can reach a majority, so no election may succeed and nothing may commit. Reconnect a cable.';
-  if (leader === undefined)
-    return 'There is no leader, so the clients retry. The bar in each server is its election timer; when one runs out, that server should request votes.';
+  if (leader === undefined) {
+    const bars = running.some(({ timer }) => timer) ? ' The bars show the time that is left.' : '';
+    return `There is no leader, so the clients retry. The first server whose election timeout expires should request votes.${bars}`;
+  }
   const name = nodeName(leader.id);
   if (deposed.length > 0)
     return `${name} leads term ${leader.term}. ${are(deposed)} unaware of that term, and must not complete any new call.`;
