@@ -48,8 +48,6 @@ class KeyValueServer implements Server<Message> {
     }
     this.log.push(request);
     this.broadcast();
-    // A primary without backups has no acknowledgment to wait for.
-    this.advanceCommitIndex();
   }
 
   onMessage(from: number, message: Message): void {
