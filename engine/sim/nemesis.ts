@@ -54,7 +54,7 @@ export type FaultKind =
   | 'rot';
 
 /** The actions that start a fault, and those that later repair it. */
-interface Episode {
+export interface Episode {
   readonly begin: readonly WorldAction[];
   readonly end: readonly WorldAction[];
 }
@@ -216,6 +216,11 @@ export function drawFaultPlans(random: Random, kinds: readonly FaultKind[]): Fau
   return plans;
 }
 
+/** Draws one fault and its repair. */
+export function drawEpisode(random: Random, kind: FaultKind, targets: Targets): Episode {
+  return FAULTS[kind](random, targets);
+}
+
 /** Draws the episodes of one fault plan. All of them end by `endTicks`. */
 export function drawEpisodes(
   random: Random,
@@ -227,7 +232,7 @@ export function drawEpisodes(
   for (let atTicks = 0; ; ) {
     atTicks += random.between(1, plan.pauseTicksMax);
     if (atTicks >= endTicks) return actions;
-    const { begin, end } = FAULTS[plan.kind](random, targets);
+    const { begin, end } = drawEpisode(random, plan.kind, targets);
     for (const action of begin) actions.push({ atTicks, action });
     atTicks = Math.min(endTicks, atTicks + random.between(1, plan.lastsTicksMax));
     for (const action of end) actions.push({ atTicks, action });

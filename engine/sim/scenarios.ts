@@ -22,6 +22,8 @@ export interface SwarmScenario {
   /** The choices for the number of entries between snapshots; 0 disables snapshots. */
   readonly snapshotEntries: readonly number[];
   readonly faults: readonly FaultKind[];
+  /** Whether faults also react to what servers do (reactions.ts). `planSwarm` adds those. */
+  readonly reactive?: boolean;
   /** Whether clients also request membership changes. */
   readonly membership: boolean;
   /** The maximum interval between membership changes. */
@@ -54,6 +56,14 @@ const BASE: Omit<SwarmScenario, 'name' | 'purpose'> = {
   safetyMs: 3_000,
   livenessMs: 15_000,
 };
+
+/** Faults that vary the timing and cause elections, so that reactive faults have triggers. */
+const BACKGROUND_FAULTS: readonly FaultKind[] = [
+  'bad network',
+  'slow disk',
+  'one-way cut',
+  'pause',
+];
 
 const ALL: readonly SwarmScenario[] = [
   {
@@ -126,6 +136,21 @@ const ALL: readonly SwarmScenario[] = [
     reserves: true,
     snapshotEntries: [0, 6, 20],
     faults: ['crash', 'slow disk', 'partition', 'pause'],
+  },
+  {
+    ...BASE,
+    name: 'raft-3-reactive',
+    purpose: 'one of three servers fails just after it votes, wins, syncs or commits',
+    servers: 3,
+    faults: BACKGROUND_FAULTS,
+    reactive: true,
+  },
+  {
+    ...BASE,
+    name: 'raft-5-reactive',
+    purpose: 'one of five servers fails just after it votes, wins, syncs or commits',
+    faults: BACKGROUND_FAULTS,
+    reactive: true,
   },
 ];
 

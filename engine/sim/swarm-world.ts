@@ -1,4 +1,4 @@
-// Builds the servers and clients of a Raft swarm run from its plan.
+// Builds the servers and clients of a Raft swarm run from its plan, and rehearses reactive faults.
 
 import { TICKS_PER_MS } from '../env/program.ts';
 import type { Configuration } from '../raft/message.ts';
@@ -7,8 +7,9 @@ import { MAP_MACHINE } from '../teaching/raft-kv/map-machine.ts';
 import { type ReplicaOptions, replica } from '../teaching/raft-kv/replica.ts';
 import { storeMachine } from '../teaching/raft-kv/store-machine.ts';
 import type { NodeOptions } from './machine.ts';
+import { withReactions } from './reactions.ts';
 import type { SwarmScenario } from './scenarios.ts';
-import { clientsOf, type SwarmPlan, serversOf } from './swarm.ts';
+import { clientsOf, drawSwarm, type SwarmPlan, serversOf } from './swarm.ts';
 import { World, type WorldOptions } from './world.ts';
 
 /** Long enough for a few round trips on a slow network, but short enough for many elections. */
@@ -53,6 +54,15 @@ export function swarmWorld(
   const { network } = plan.options;
   const disk = { reserves: scenario.reserves };
   return new World({ seed: plan.seed, nodes, network, disk, ...listening });
+}
+
+/** Returns the plan of `drawSwarm`, with reactive faults added if the scenario has them. */
+export function planSwarm(seed: number, scenario: SwarmScenario): SwarmPlan {
+  const plan = drawSwarm(seed, scenario);
+  if (scenario.reactive !== true) return plan;
+  return withReactions(plan, serversOf(scenario), (listening) =>
+    swarmWorld(scenario, plan, listening),
+  );
 }
 
 function replicaOptions(

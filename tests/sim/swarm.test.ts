@@ -33,8 +33,8 @@ function traceHash(name: string, seed: number): string {
 
 /** A scenario's share of the seeds and of the time. */
 function shareOf(name: string): number {
-  if (name === 'database') return 5 / 12;
-  if (name === 'sql') return 1 / 12;
+  if (name === 'database') return 4 / 12;
+  if (name === 'database-reactive' || name === 'sql') return 1 / 12;
   return OPERATIONS_NAMES.includes(name)
     ? 1 / 6 / OPERATIONS_NAMES.length
     : 1 / 3 / SWARM_SCENARIOS.size;

@@ -11,10 +11,11 @@ import {
   type FaultPlan,
   type TimedAction,
 } from '../nemesis.ts';
+import { withReactions } from '../reactions.ts';
 import type { BackupCall } from '../workload/backup-client.ts';
 import type { ProgramCall } from '../workload/programs.ts';
 import type { WatchCall } from '../workload/watch-client.ts';
-import { type DatabaseSetup, databaseNodes } from './database-world.ts';
+import { type DatabaseSetup, databaseNodes, databaseWorld } from './database-world.ts';
 
 /** Everything that the seed determines. */
 export interface DatabasePlan {
@@ -83,6 +84,15 @@ export function drawDatabase(seed: number): DatabasePlan {
     healTicks,
     endTicks,
   };
+}
+
+/** Returns the plan of `drawDatabase`, with reactive faults added. */
+export function planReactiveDatabase(seed: number): DatabasePlan {
+  const plan = drawDatabase(seed);
+  const { coordinators, storage } = databaseNodes(plan.setup);
+  return withReactions(plan, [...coordinators, ...storage], (listening) =>
+    databaseWorld({ ...plan.setup, seed, ...listening }),
+  );
 }
 
 function drawSetup(random: Random): DatabaseSetup {

@@ -6,6 +6,7 @@
 
 import {
   drawSwarm,
+  planSwarm,
   SWARM_SCENARIOS,
   type SwarmScenario,
   swarmWorld,
@@ -40,7 +41,7 @@ function figureOf(scenario: SwarmScenario): ClusterScenario {
 /** Performs each planned action at its time, until the network heals. */
 function follow(machine: ClusterMachine, scenario: SwarmScenario): void {
   const { world } = machine;
-  const { actions, healTicks } = drawSwarm(world.seed, scenario);
+  const { actions, healTicks } = planSwarm(world.seed, scenario);
   for (const { atTicks, action } of actions) {
     if (machine.isOver || world.violation) return;
     if (atTicks > world.nowTicks) machine.run(atTicks - world.nowTicks);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ClusterConsole, drawSwarm, SWARM_SCENARIOS } from '../../../engine/index.ts';
+import { ClusterConsole, planSwarm, SWARM_SCENARIOS } from '../../../engine/index.ts';
 import { isFailure, runSwarm } from '../../../engine/sim/run-swarm.ts';
 import { OFFERED_SIZES, SIZES, worldOf } from '../../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../../src/labs/world/swarm.ts';
@@ -45,7 +45,7 @@ describe('a swarm run', () => {
     if (!scenario || !figure) throw new Error('no such scenario');
     const seed = 5;
     const told: string[] = [];
-    const plan = drawSwarm(seed, scenario);
+    const plan = planSwarm(seed, scenario);
     const { verdict } = runSwarm(scenario, plan, {
       onEntry: ({ event, timeTicks }) => {
         if (timeTicks < plan.healTicks) told.push(`${timeTicks} ${event.type}`);
