@@ -1,6 +1,8 @@
 // Runs the test suites, continues after a failure, and ends with one summary (docs/testing.md).
 //
 //     node scripts/test.mjs                    the default suite: npm test
+//     node scripts/test.mjs --ci               both suites without the long stages: .ci/run
+//     node scripts/test.mjs --long-only        the stages that --ci leaves out
 //     node scripts/test.mjs --extended         both suites, with one build
 //     node scripts/test.mjs --extended-only    npm run test:extended
 //     node scripts/test.mjs STAGE...           only these stages, in order
@@ -92,11 +94,13 @@ const STAGES = {
   ],
   e2e: [playwright('e2e', ['core'])],
   'unit-extended': [vitest('extended', 'extended', ['node', 'isolated', 'browser'])],
+  'e2e-extended': [playwright('e2e-extended', ['desktop', 'phone'])],
+  'unit-long': [vitest('long', 'long', ['node', 'isolated', 'browser'])],
   'build-root': [
     { name: 'build under /', run: 'astro build', env: ROOT_BUILD },
     { name: 'links under /', run: 'node scripts/check-links.mjs', env: ROOT_BUILD },
   ],
-  'e2e-extended': [playwright('e2e-extended', ['desktop', 'phone', 'root'])],
+  'e2e-long': [playwright('e2e-long', ['long', 'root'])],
 };
 
 /** @type {StepResult[]} */
@@ -145,7 +149,7 @@ async function runStages(...stages) {
   }
 }
 
-// A build uses about one core, so both suites run their builds alongside Vitest.
+// A build uses about one core, so builds run alongside Vitest.
 
 async function runDefaultSuite() {
   await Promise.all([runStages('lint', 'sync', 'types', 'build'), runStages('node', 'browser')]);
@@ -153,13 +157,28 @@ async function runDefaultSuite() {
 }
 
 /** @param {string[]} builds the build stages that have not run yet */
-async function runExtendedSuite(...builds) {
+async function runExtendedStages(...builds) {
   await Promise.all([runStages(...builds), runStages('unit-extended')]);
   await runStages('e2e-extended');
 }
 
+/** @param {string[]} builds the build stages that have not run yet */
+async function runLongStages(...builds) {
+  await Promise.all([runStages(...builds, 'build-root'), runStages('unit-long')]);
+  await runStages('e2e-long');
+}
+
+/** @type {Record<string, (() => Promise<void>)[]>} */
+const PLANS = {
+  '--ci': [runDefaultSuite, runExtendedStages],
+  '--long-only': [() => runLongStages('build')],
+  '--extended': [runDefaultSuite, runExtendedStages, runLongStages],
+  '--extended-only': [() => runExtendedStages('build'), runLongStages],
+};
+
 const args = process.argv.slice(2);
-const stages = args.filter((arg) => arg !== '--extended' && arg !== '--extended-only');
+const plan = args.map((arg) => PLANS[arg]).find(Array.isArray) ?? [runDefaultSuite];
+const stages = args.filter((arg) => !Object.hasOwn(PLANS, arg));
 const unknown = stages.filter((stage) => !Object.hasOwn(STAGES, stage));
 if (unknown.length > 0) {
   console.error(`Unknown stage ${unknown.join(', ')}. Use: ${Object.keys(STAGES).join(', ')}.`);
@@ -168,10 +187,6 @@ if (unknown.length > 0) {
 
 mkdirSync(REPORTS, { recursive: true });
 if (stages.length > 0) await runStages(...stages);
-else if (args.includes('--extended-only')) await runExtendedSuite('build', 'build-root');
-else {
-  await runDefaultSuite();
-  if (args.includes('--extended')) await runExtendedSuite('build-root');
-}
+else for (const run of plan) await run();
 console.log(`\n${summary(results, process.uptime())}`);
 process.exitCode = results.some(({ outcomes }) => count(outcomes, 'failed') > 0) ? 1 : 0;

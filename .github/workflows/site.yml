@@ -1,6 +1,6 @@
-# Pull requests: types, lint and unit tests at once, everything beside them.
-# Pushes to main: everything, then the site is built for its address on GitHub Pages and deployed.
-# (In the repository's settings, Pages has to have "GitHub Actions" as its source.)
+# Runs every test, in two parallel jobs. A pull request also gets a quick job for early feedback. A
+# push to main is deployed to GitHub Pages if both jobs pass, which requires "GitHub Actions" as the
+# Pages source in the repository's settings.
 name: site
 
 on:
@@ -49,7 +49,7 @@ jobs:
           node-version: ${{ env.NODE_VERSION }}
           cache: npm
       - run: .ci/run
-      - name: Keep what the failed tests left
+      - name: Upload the results of failed tests
         if: failure()
         uses: actions/upload-artifact@v7
         with:
@@ -66,15 +66,29 @@ jobs:
         env:
           SITE_URL: ${{ steps.pages.outputs.origin }}
           BASE_PATH: ${{ steps.pages.outputs.base_path }}
-      - name: Hand over the site
+      - name: Upload the site
         if: github.ref == 'refs/heads/main'
         uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
+  # The stages that .ci/run leaves out.
+  long:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ env.NODE_VERSION }}
+          cache: npm
+      - run: npm test -- --long-only
+
   deploy:
     if: github.ref == 'refs/heads/main'
-    needs: test
+    needs: [test, long]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

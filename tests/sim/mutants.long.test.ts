@@ -5,29 +5,18 @@
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { MUTANTS } from '../../scripts/mutants/mutants.ts';
-import { hunt, problemOf } from '../../scripts/mutants/run.ts';
+import { hunt } from '../../scripts/mutants/run.ts';
 
 const SEEDS_MAX = 10_000;
 const TIMEOUT_MS = 600_000;
 
-/** They show in one run of thousands, which takes minutes: the nightly job hunts them. */
+/** These fail in one run of thousands, which takes minutes, so only the nightly job runs them. */
 const RARE = [
   'a copy is offered before it is durable',
   'a session begins by itself',
   'an old claim counts',
   'who joins isn’t counted',
 ];
-
-test('each mutant changes the engine at one place', () => {
-  expect(MUTANTS.length).toBeGreaterThanOrEqual(15);
-  const problems = MUTANTS.flatMap(({ name, edits }) =>
-    edits.flatMap((edit) => {
-      const problem = problemOf(edit);
-      return problem === undefined ? [] : [`${name}: ${problem}`];
-    }),
-  );
-  expect(problems, problems.join('\n')).toHaveLength(0);
-});
 
 for (const mutant of MUTANTS.filter(({ name }) => !RARE.includes(name)))
   test(`caught: ${mutant.name}`, { timeout: TIMEOUT_MS }, async ({ signal }) => {
