@@ -22,7 +22,7 @@ const FIRES_MAX = 100;
 const DELIVERIES_MAX = 150;
 /** Keeps the search for a linearization fast. */
 const CLIENTS_MAX = 10;
-/** How much time passes for each timer when the servers' timers run ahead of their `Date`. */
+/** The time that passes for each timer that fires early. */
 const HURRIED_MS = 5;
 
 type Servers = readonly number[];

@@ -90,7 +90,7 @@ export function expectAllToApply(run: TestRun): void {
   fail(run, say);
 }
 
-/** Where the rules allow it, restarts all servers or just enough of them for a majority. */
+/** Restarts all servers or just enough for a majority, if the rules allow restarts. */
 function restartServers(run: TestRun): void {
   if (!run.rules.restarts) return;
   const wanted = run.random.chance(1, 2) ? run.majority : run.ids.length;
@@ -103,8 +103,10 @@ export function expectElections(run: TestRun): void {
   restartServers(run);
   if (run.elections.length === 0) expectNewLeader(run);
   const latest = run.elections.toSorted((a, b) => a.term - b.term).at(-1);
-  if (latest === undefined || run.running.length === run.majority) return;
-  if (run.scheduler.apply({ do: 'crash', node: latest.node })) expectNewLeader(run);
+  if (latest === undefined) return;
+  if (run.running.filter((id) => id !== latest.node).length < run.majority) return;
+  run.scheduler.apply({ do: 'crash', node: latest.node });
+  expectNewLeader(run);
 }
 
 /** The ending for a replicated log: calls finish, no write is lost, and all servers catch up. */

@@ -12,6 +12,7 @@ import { HEALTHY } from '../sim/links.ts';
 import type { ClusterOptions, Run } from '../sim/moves.ts';
 import { failureOf } from './failure.ts';
 import type { Violation } from './replay.ts';
+import type { StillFails } from './shrink.ts';
 import { type Listener, type Rules, TestRun } from './test-run.ts';
 
 export interface Scenario {
@@ -24,7 +25,7 @@ export interface Scenario {
   monitor?(run: TestRun): Listener;
 }
 
-/** What a step adds to its scenarios. */
+/** The rules and cluster options under which a step runs a scenario. */
 export interface Setting extends Rules {
   readonly options?: Partial<ClusterOptions>;
 }
@@ -40,6 +41,8 @@ export interface Outcome {
 
 /** Slow enough that retries can't fill the log faster than a simple leader replicates it. */
 const ENDING_CLIENT_TIMEOUT_MS = 500;
+/** About a CPU second. A single ending with a message flood takes a tenth of this. */
+const RETRY_MOVES_MAX = 150_000;
 
 export function play(
   program: Program,
@@ -58,17 +61,30 @@ export function play(
 
 /** Shrinks and explains the violation of an outcome. */
 export function failureIn(program: Program, outcome: Outcome): Failure | undefined {
-  const { scenario, rules, run, faults, violation } = outcome;
+  const { run, faults, violation } = outcome;
   if (violation === undefined) return undefined;
   if (violation.say === undefined) return failureOf(program, run, violation);
-  return failureOf(program, faults, violation, ({ options, moves }) => {
-    const again = playWith(new TestRun(program, options, rules), scenario, ({ scheduler }) => {
-      scheduler.suspend();
-      for (const move of moves) scheduler.apply(move);
+  return failureOf(program, faults, violation, retrier(program, outcome, violation));
+}
+
+/** Plays the ending after shorter faults, until the budget leaves only the last failure to return. */
+function retrier(program: Program, outcome: Outcome, violation: Violation): StillFails {
+  const { scenario, rules } = outcome;
+  let last = { faults: JSON.stringify(outcome.faults), run: outcome.run, violation };
+  let movesLeft = RETRY_MOVES_MAX;
+  return (candidate) => {
+    const faults = JSON.stringify(candidate);
+    if (faults === last.faults) return last;
+    if (movesLeft <= 0) return undefined;
+    const again = playWith(new TestRun(program, candidate.options, rules), scenario, (run) => {
+      run.scheduler.suspend();
+      for (const move of candidate.moves) run.scheduler.apply(move);
     });
+    movesLeft -= again.run.moves.length;
     if (again.violation?.property !== violation.property) return undefined;
-    return { run: again.run, violation: again.violation };
-  });
+    last = { faults, run: again.run, violation: again.violation };
+    return last;
+  };
 }
 
 function playWith(run: TestRun, scenario: Scenario, playFaults: (run: TestRun) => void): Outcome {

@@ -13,7 +13,7 @@ import { Limits } from './limits.ts';
 import type { Violation } from './replay.ts';
 import { Safety } from './safety.ts';
 
-/** What a step's programs must tolerate. */
+/** The limits on the faults of a run. */
 export interface Rules {
   /** The run ends without a verdict on progress if more leaders than this are elected. */
   readonly leadersMax: number;

@@ -6,7 +6,7 @@ import type { Cluster } from './cluster.ts';
 import type { ClusterEvent } from './events.ts';
 import type { Move } from './moves.ts';
 
-/** What the clients need from the scheduler. */
+/** The part of the scheduler that the clients use. */
 interface Timeline {
   readonly cluster: Cluster;
   readonly ids: readonly number[];
@@ -19,9 +19,9 @@ interface Attempt {
 }
 
 export class Clients {
-  /** How long a client waits for a response. */
+  /** The time that a client waits for a response. */
   timeoutMs = 150;
-  /** How long a client waits after a refusal. */
+  /** The time that a client waits after a refusal. */
   backoffMs = 20;
   /** The servers that clients choose from. */
   targets: readonly number[];

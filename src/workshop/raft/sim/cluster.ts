@@ -17,8 +17,9 @@ import type { Host, Surroundings } from './host.ts';
 import type { ClusterOptions, Move } from './moves.ts';
 import { ServerHost } from './server-host.ts';
 
-/** Far more than any correct handler sends. */
+/** Far more than any correct handler needs. */
 const SENDS_PER_MOVE_MAX = 500;
+const EVENTS_PER_MOVE_MAX = 5000;
 
 export class Cluster implements Surroundings {
   readonly program: Program;
@@ -36,6 +37,7 @@ export class Cluster implements Surroundings {
   readonly #onevent: (event: ClusterEvent) => void;
 
   #sendsInMove = 0;
+  #eventsInMove = 0;
 
   /** `onevent` runs in the middle of a move, so it must not call `apply`. */
   constructor(program: Program, options: ClusterOptions, onevent: (event: ClusterEvent) => void) {
@@ -63,6 +65,7 @@ export class Cluster implements Surroundings {
   apply(move: Move): boolean {
     this.nowMs = Math.max(this.nowMs, move.atMs ?? 0);
     this.#sendsInMove = 0;
+    this.#eventsInMove = 0;
     for (const server of this.servers) server.savesUntilCrash = move.crashAtSave ?? 0;
     if (move.do === 'deliver') return this.#deliver(move.message, move.keep);
     if (move.do === 'drop') return this.#drop(move.message);
@@ -82,6 +85,10 @@ export class Cluster implements Surroundings {
   }
 
   emit(node: number, body: EventBody, line?: number): void {
+    if (++this.#eventsInMove > EVENTS_PER_MOVE_MAX && body.type !== 'error')
+      this.#reject(
+        `One handler made more than ${EVENTS_PER_MOVE_MAX} calls to node or console. Check for a loop that never ends.`,
+      );
     const event = body as EventBody & { node: number; atMs: number; line: number | undefined };
     event.node = node;
     event.atMs = this.nowMs;

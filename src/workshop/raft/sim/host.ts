@@ -9,8 +9,9 @@ import type { ClusterOptions } from './moves.ts';
 
 /** Ties must end, because an election can finish only if timeouts differ. */
 const TIES_END_MS = 2000;
+const TIMERS_MAX = 1000;
 
-/** What a host needs from its cluster. */
+/** The part of the cluster that a host uses. */
 export interface Surroundings {
   readonly program: Program;
   readonly options: ClusterOptions;
@@ -80,6 +81,8 @@ export abstract class Host {
         if (typeof name !== 'string' || !(Number.isFinite(ms) && ms >= 0))
           this.reject('node.timer takes a name and a delay, as in node.timer("retry", 100).');
         if (!this.isUp) return;
+        if (this.timers.size >= TIMERS_MAX)
+          this.reject(`More than ${TIMERS_MAX} timers are pending. Reuse names, or cancel timers.`);
         const delayMs = Math.max(ms, 1);
         const dueMs = this.cluster.nowMs + delayMs;
         this.delays.set(name, delayMs);

@@ -84,7 +84,7 @@ export const lostMessages = lossy(({ scheduler }) => {
 export const outage = lossy(({ scheduler, random }) => {
   scheduler.advance(random.between(0, 300));
   scheduler.links.conditions = { ...HEALTHY, lossPercent: 100 };
-  scheduler.advance(1500);
+  scheduler.advance(3000);
 });
 
 /** The reader's clients run while messages are lost, duplicated and delayed. */
