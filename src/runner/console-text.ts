@@ -65,7 +65,10 @@ function containerText(name: string, value: object, text: (child: unknown) => st
     const entries = listed(value, value.size, ([key, item]) => `${text(key)} => ${text(item)}`);
     return `${name}(${value.size}) ${braced(entries)}`;
   }
-  const fields = Object.entries(value);
+  // Methods would bury the data of an object such as a file, so they appear only if there is none.
+  const all = Object.entries(value);
+  const data = all.filter(([, item]) => typeof item !== 'function');
+  const fields = data.length > 0 ? data : all;
   const body = listed(fields, fields.length, ([key, item]) => `${keyText(key)}: ${text(item)}`);
   return name === 'Object' ? braced(body) : `${name} ${braced(body)}`;
 }

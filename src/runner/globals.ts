@@ -9,7 +9,7 @@ import { consoleText } from './console-text.ts';
 import type { Ambient } from './harness.ts';
 import { dateWith, type VirtualTime } from './virtual-time.ts';
 
-/** What the globals need from their program. */
+/** The parts of a program that its globals use. */
 export interface Environment {
   readonly time: VirtualTime;
   ambient(): Ambient;

@@ -42,7 +42,7 @@ export interface Program {
   line(): number | undefined;
   /** The program's timers and clocks. */
   readonly time: VirtualTime;
-  /** What the program's globals are connected to. A case can replace it at any time. */
+  /** The program's randomness, clock and console. A case can replace them at any time. */
   ambient: Ambient;
   /** Rewinds the default sequence of `Math.random`, as happens before every case. */
   reseed(): void;

@@ -1,7 +1,7 @@
 // Transforms the reader's code into a module that is loaded once and can be started many times.
 //
 //     in the editor                         in the module
-//     1  export function open(files) {      export default (ferrisRound, {...}, open) => (globalThis) => {... function open(files) {
+//     1  export function open(files) {      export default (ferrisRound, ..., open) => (globalThis) => {... function open(files) {
 //     2    for (const name of files.list())   for (const name of files.list())
 //     3      read(name);                      {ferrisRound(2);read(name);}
 //     4  }                                  }

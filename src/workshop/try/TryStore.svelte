@@ -1,6 +1,7 @@
 <script lang="ts">
 // A console for the reader's store. It runs typed statements, and shows their results and the files.
 import { onMount, tick } from 'svelte';
+import LineButton from '../../runner/LineButton.svelte';
 import { Connection } from './connection.ts';
 import { piecesOf, statusOf } from './file-text.ts';
 import type { Action, FileState, Line } from './protocol.ts';
@@ -8,8 +9,8 @@ import type { Action, FileState, Line } from './protocol.ts';
 interface Props {
   /** The code in the editor. */
   code: string;
-  /** Selects a line in the editor. Without it, line numbers are plain text. */
-  online?: (line: number) => void;
+  /** Selects a line in the editor. */
+  online: (line: number) => void;
 }
 let { code, online }: Props = $props();
 
@@ -73,8 +74,8 @@ function onkeydown(event: KeyboardEvent): void {
 
 <div class="try not-content" role="group" aria-label="Try your store">
   <p class="help">
-    Call <code>store</code> or <code>files</code> with any statement. Variables last until the store
-    is reopened.
+    Type a statement that uses <code>store</code> or <code>files</code>. Variables that you declare
+    last until the store is reopened.
   </p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
@@ -84,19 +85,15 @@ function onkeydown(event: KeyboardEvent): void {
     tabindex={lines.length > 0 ? 0 : -1}
     bind:this={transcript}
   >
-    {#each lines as { kind, text, line }}
-      <p class={kind}>
-        <span class="text">{text}</span>
-        {#if line !== undefined && online}
-          <button type="button" onclick={() => online(line)}>line {line}</button>
-        {:else if line !== undefined}
-          (line {line})
-        {/if}
+    {#each lines as one (one)}
+      <p class={one.kind}>
+        <span class="text">{one.text}</span>
+        <LineButton line={one.line} onselect={online} />
       </p>
     {/each}
-    {#if pendingCount > 0}<p class="note pending" aria-hidden="true">Running…</p>{/if}
+    {#if pendingCount > 0}<p class="note" aria-hidden="true">Running…</p>{/if}
   </div>
-  <form onsubmit={submit}>
+  <div class="prompt">
     <textarea
       bind:value={input}
       {onkeydown}
@@ -108,8 +105,8 @@ function onkeydown(event: KeyboardEvent): void {
       autocomplete="off"
       enterkeyhint="send"
     ></textarea>
-    <button class="action" type="submit">Enter</button>
-  </form>
+    <button class="action" type="button" onclick={submit}>Enter</button>
+  </div>
   <div class="actions">
     <button class="action" type="button" onclick={() => send({ do: 'reopen' })}>Reopen</button>
     <button class="action" type="button" data-kind="fault" onclick={() => send({ do: 'cut' })}>
@@ -216,19 +213,7 @@ function onkeydown(event: KeyboardEvent): void {
     padding-inline-start: 0;
   }
 
-  .error button {
-    min-block-size: 1.5rem;
-    padding: 0 var(--space-1);
-    background: none;
-    border: 0;
-    font: inherit;
-    color: var(--accent);
-    text-decoration: underline;
-    text-underline-offset: 0.2em;
-    cursor: pointer;
-  }
-
-  form,
+  .prompt,
   .actions {
     display: flex;
     align-items: start;

@@ -125,6 +125,7 @@ export class Session {
 
 /** Applies the loop limit to each call separately, so that a typed loop can make many calls. */
 function guarded(store: object, program: Program): object {
+  if (Object.isFrozen(store)) return store; // a proxy cannot replace a frozen method
   return new Proxy(store, {
     get(target, name) {
       const value = Reflect.get(target, name);

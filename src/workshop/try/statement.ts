@@ -14,7 +14,7 @@ import { withoutTypes } from '../../runner/without-types.ts';
 
 export type Variables = Readonly<Record<string, unknown>>;
 
-/** What the generated function returns. */
+/** The result of the generated function. */
 export interface Evaluated {
   readonly value: unknown;
   readonly variables: Variables;

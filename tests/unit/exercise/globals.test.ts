@@ -75,6 +75,7 @@ describe('console output', () => {
     [[Uint8Array.of(104, 105), Uint8Array.of(0)], 'Uint8Array(2) <68 69> "hi" Uint8Array(1) <00>'],
     [[new (class Store {})(), new RangeError('no')], 'Store {} RangeError: no'],
     [['%s has %d%', 'ada', 5, 6], 'ada has 5% 6'],
+    [[{ size: 1, sync() {} }, { sync() {} }], '{ size: 1 } { sync: [Function sync] }'],
     [[cycle], '{ self: [Circular] }'],
     [[Array(40).fill(0)], `[${'0, '.repeat(32)}… 8 more]`],
   ])('is readable: %#', (given, text) => {

@@ -49,6 +49,11 @@ test.each([
   expect((await panel(FAULTY).type(input)).join('\n')).toMatch(expected);
 });
 
+test('a frozen store can be called', async () => {
+  const { type } = panel('export const open = () => Object.freeze({ get: () => 1 });');
+  expect(await type('store.get()')).toEqual(['result: 1']);
+});
+
 test('changed code is opened on the same files, also after a syntax error', async () => {
   const { type } = panel(solutionOf(4));
   await type('store.put("a", "1")');
