@@ -14,21 +14,28 @@ interface Props {
   cursor: number;
   /** The index of the highlighted event. */
   focus: number;
-  /** How far the current message has traveled, from 0 to 1. */
+  /** The progress of the current message, from 0 to 1. */
   progress: number;
   onseek: (cursor: number) => void;
 }
 let { replay, servers, cursor, focus, progress, onseek }: Props = $props();
 
-/** The space to keep visible around the current row. */
-const MARGIN_PX = 64;
+/** The space below the current row. At the end, it also holds the rows after the divergence. */
+const BELOW_PX = 56;
+const BELOW_PART_AT_END = 0.45;
 
 const lanes = $derived(lanesOf(replay));
 const rows = $derived(rowsOf(replay));
 const outages = $derived(outagesOf(rows));
 const isEnd = $derived(cursor > replay.events.length);
 
+/** Of the calls in a history that is not linearizable, only the last has a wrong result. */
+const wrong = $derived(
+  replay.property === 'linearizability' ? [Math.max(...replay.evidence)] : replay.evidence,
+);
+
 let scroller: HTMLElement;
+let isScrolled = $state(false);
 
 /** Returns the grid line of a node's lane. */
 const lineOf = (node: number) => 2 * lanes.indexOf(node) + 2;
@@ -37,16 +44,17 @@ const placeOf = (node: number) => (lanes.indexOf(node) + 0.5) / lanes.length;
 /** Returns the grid line above a row. The first grid row is padding. */
 const topOf = (row: number) => row + 2;
 
-// Keep the current event in view.
+// Keep the current event near the bottom, because the rows below it are still invisible.
 $effect(() => {
   void cursor;
-  const current = isEnd ? null : scroller.querySelector<HTMLElement>('[data-current]');
-  if (!current) scroller.scrollTop = isEnd ? scroller.scrollHeight : 0;
-  else {
-    const top = current.getBoundingClientRect().top - scroller.getBoundingClientRect().top;
-    const below = top + MARGIN_PX + 40 - scroller.clientHeight;
-    scroller.scrollTop += below > 0 ? below : Math.min(top - MARGIN_PX, 0);
+  const current = scroller.querySelector('[data-current]');
+  if (!current) {
+    scroller.scrollTop = isEnd ? scroller.scrollHeight : 0;
+    return;
   }
+  const belowPx = isEnd ? BELOW_PART_AT_END * scroller.clientHeight : BELOW_PX;
+  const { top } = current.getBoundingClientRect();
+  scroller.scrollTop += top + belowPx - scroller.getBoundingClientRect().bottom;
 });
 
 /** Moves the cursor to a clicked event. The playback controls do the same by keyboard. */
@@ -57,8 +65,8 @@ function onclick({ target }: MouseEvent): void {
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it scrolls by keys, and the playback controls seek) -->
-<div class="diagram" role="group" aria-label="Sequence diagram" tabindex="0" bind:this={scroller} {onclick}>
-  <div class="names">
+<div class="diagram" role="group" aria-label="Sequence diagram" tabindex="0" bind:this={scroller} {onclick} onscroll={() => (isScrolled = scroller.scrollTop > 0)}>
+  <div class="names" class:scrolled={isScrolled}>
     {#each lanes as id (id)}<span><NodeBadge {id} {servers} /></span>{/each}
   </div>
   <div class="rows" style:--lanes={lanes.length}>
@@ -110,21 +118,17 @@ function onclick({ target }: MouseEvent): void {
             {details}</span
           >
         </div>
-      {:else if row.kind === 'chips'}
+      {:else if row.kind === 'chip'}
         <div class="row" style:grid-row={topOf(index)} style:--at={placeOf(row.node)}>
-          <span class="chips" data-node={row.node} class:future={row.event >= cursor}>
-            <span class="sr-only">{nodeName(row.node)}:</span>
-            {#each row.chips as { event, type, text } (event)}
-              <span
-                class="chip"
-                class:future={event >= cursor}
-                class:wrong={isEnd && replay.evidence.includes(event)}
-                data-type={type}
-                data-event={event}
-                data-current={event === focus ? '' : undefined}>{text}</span
-              >
-            {/each}
-          </span>
+          <span
+            class="chip"
+            class:future={row.event >= cursor}
+            class:wrong={isEnd && wrong.includes(row.event)}
+            data-node={row.node}
+            data-type={row.type}
+            data-event={row.event}
+            data-current={row.event === focus ? '' : undefined}><b>{nodeName(row.node)}</b> {row.text}</span
+          >
         </div>
       {:else if row.kind === 'note'}
         <p
@@ -159,6 +163,10 @@ function onclick({ target }: MouseEvent): void {
     background: var(--surface);
   }
 
+  .names.scrolled {
+    box-shadow: 0 5px 6px -3px var(--line-strong);
+  }
+
   .names > span {
     display: grid;
     flex: 1 1 0;
@@ -170,6 +178,7 @@ function onclick({ target }: MouseEvent): void {
     display: grid;
     grid-template-columns: repeat(calc(2 * var(--lanes)), minmax(0, 1fr));
     grid-template-rows: var(--space-1);
+    padding-bottom: var(--space-1);
     font-family: var(--font-mono);
     font-size: var(--text-min);
     font-variant-ligatures: none;
@@ -198,7 +207,7 @@ function onclick({ target }: MouseEvent): void {
     background: var(--surface);
   }
 
-  /* Two spacers center the content on --at as far as it fits. */
+  /* Two spacers shrink by equal amounts, which centers the content on --at as far as it fits. */
   .row {
     z-index: 1;
     display: flex;
@@ -209,19 +218,23 @@ function onclick({ target }: MouseEvent): void {
   .row::before,
   .row::after {
     content: '';
-    flex: var(--at) 1 0;
+    flex: 0 calc(1 / var(--at)) calc(var(--at) * 100%);
   }
 
   .row::after {
-    flex-grow: calc(1 - var(--at));
+    flex: 0 calc(1 / (1 - var(--at))) calc((1 - var(--at)) * 100%);
+  }
+
+  .row > span {
+    flex: none;
+    max-width: 100%;
   }
 
   .row.message {
-    padding-block: 3px 10px;
+    padding-block: 2px 12px;
   }
 
   .label {
-    min-width: 0;
     padding-inline: 3px;
     overflow: hidden;
     background: var(--surface);
@@ -303,14 +316,6 @@ function onclick({ target }: MouseEvent): void {
 
   .flight.leftward {
     scale: -1 1;
-  }
-
-  .chips {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: center;
-    gap: 3px;
-    min-width: 0;
   }
 
   .chip {

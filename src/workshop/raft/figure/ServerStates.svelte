@@ -41,9 +41,9 @@ function sizeOf(server: ServerView): number {
   {#if usesSaves}
     <span class="concept" data-concept="durable">saved</span>
     {#each savedFields(server) as field, index (index)}
-      {index > 0 ? ', ' : ''}<code class:changed={isSaving && field.isChanged}>{field.text}</code>
+      {' '}<code class:changed={isSaving && field.isChanged}>{field.text}</code>
     {:else}
-      nothing
+      {' '}nothing
     {/each}
   {/if}
   {#if volatileText(server)}
@@ -90,6 +90,7 @@ function sizeOf(server: ServerView): number {
   }
 
   .state code {
+    margin-inline-start: var(--space-2);
     padding: 0;
     background: none;
     border: 0;

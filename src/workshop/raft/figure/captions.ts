@@ -1,4 +1,4 @@
-// What the replay says about an event: a sentence for the caption, and a few words for the diagram.
+// Text for each event: a sentence for the caption, and a few words for the diagram.
 
 import type { Caption } from '../../../player/caption.ts';
 import {
@@ -77,7 +77,7 @@ function changes(server: ServerView): string {
   return clipped(changed.map(({ text }) => text).join(', '), CHIP_CHARACTERS_MAX);
 }
 
-/** Returns the words for an event that is drawn on its node's lane, or undefined for a message. */
+/** Returns the words that follow a node's name on its lane, or undefined for a message. */
 export function chipOf(event: ClusterEvent, servers: Servers): string | undefined {
   const server = servers[event.node - 1] as ServerView;
   switch (event.type) {
@@ -86,21 +86,21 @@ export function chipOf(event: ClusterEvent, servers: Servers): string | undefine
     case 'crash':
       return event.unsaved === undefined ? 'crashes' : 'crashes before saving';
     case 'fire':
-      return `timer ${clipped(event.name, 24)}`;
+      return `timer ${clipped(event.name, 24)} fires`;
     case 'save':
       return `saves ${changes(server) || 'the same state'}`;
     case 'leads':
       return `leads term ${event.term}`;
     case 'applied':
-      return `applies ${event.index}: ${event.request ? entryText(event.request) : 'empty'}`;
+      return `applies ${entryText(event.request)} at ${event.index}`;
     case 'call':
-      return callText(event.call);
+      return `calls ${callText(event.call)}`;
     case 'return':
-      return `returns ${resultText(event.result)}`;
+      return `finishes with ${resultText(event.result)}`;
     case 'log':
-      return `> ${clipped(event.text, CHIP_CHARACTERS_MAX)}`;
+      return `prints ${clipped(event.text, CHIP_CHARACTERS_MAX)}`;
     case 'error':
-      return 'fails';
+      return `fails: ${clipped(event.text, CHIP_CHARACTERS_MAX)}`;
     default:
       return undefined;
   }

@@ -1,7 +1,7 @@
 // Lays out a replay as a sequence diagram, with a lane for each node and time running downward.
 //
 //        S1          S2          S3
-//     [timer]        |           |       chips: what a node does, on its lane
+//     [timer]        |           |       a chip: what a node does, on its lane
 //        |--Vote---->|           |       a message, in the row where it arrives
 //        |:       [saves]        |       a message that is still in flight
 //        |:--Vote--------------->|
@@ -13,13 +13,15 @@ import { type ClusterEvent, isClient, type Message } from '../sim/events.ts';
 import { chipOf } from './captions.ts';
 import { initialServers, serversAfter } from './frames.ts';
 
-interface Chip {
+interface ChipRow {
+  readonly kind: 'chip';
   readonly event: number;
+  readonly node: number;
   readonly type: ClusterEvent['type'];
   readonly text: string;
 }
 
-export interface MessageRow {
+interface MessageRow {
   readonly kind: 'message';
   readonly event: number;
   readonly message: Message;
@@ -28,10 +30,10 @@ export interface MessageRow {
   readonly remark: 'lost' | 'duplicate' | 'delayed' | undefined;
 }
 
-/** `event` is the index of the row's first event. */
+/** `event` is the index of the row's event. */
 export type Row =
   | MessageRow
-  | { readonly kind: 'chips'; readonly event: number; readonly node: number; chips: Chip[] }
+  | ChipRow
   | { readonly kind: 'note' | 'verdict'; readonly event: number; readonly say: string };
 
 /** Returns the IDs of the servers and of the clients that take part. */
@@ -65,18 +67,12 @@ export function rowsOf(replay: Replay): Row[] {
       rows.push(...waiting.splice(0));
       const time = index >= (replay.timedFrom ?? Number.POSITIVE_INFINITY) && event.type === 'fire';
       const text = `${chipOf(event, servers)}${time ? ` at ${Math.round(event.atMs)} ms` : ''}`;
-      addChip(rows, event.node, { event: index, type: event.type, text });
+      rows.push({ kind: 'chip', event: index, node: event.node, type: event.type, text });
     }
     const say = notes.get(index);
     if (say) (event.type === 'send' ? waiting : rows).push({ kind: 'note', event: index, say });
   }
   return [...rows, ...waiting, { kind: 'verdict', event: replay.events.length, say: replay.say }];
-}
-
-function addChip(rows: Row[], node: number, chip: Chip): void {
-  const last = rows.at(-1);
-  if (last?.kind === 'chips' && last.node === node && chip.type !== 'start') last.chips.push(chip);
-  else rows.push({ kind: 'chips', event: chip.event, node, chips: [chip] });
 }
 
 function remarkOn({ id, from, to }: Message, rows: readonly Row[]): MessageRow['remark'] {
@@ -100,12 +96,11 @@ interface Outage {
 
 export function outagesOf(rows: readonly Row[]): Outage[] {
   return rows.flatMap((row, from) => {
-    const crash = row.kind === 'chips' && row.chips.find(({ type }) => type === 'crash');
-    if (!crash) return [];
-    const { node } = row;
+    if (row.kind !== 'chip' || row.type !== 'crash') return [];
+    const { event, node } = row;
     const to = rows.findIndex(
-      (next, at) => at > from && next.kind === 'chips' && next.node === node,
+      (next, at) => at > from && next.kind === 'chip' && next.node === node,
     );
-    return { event: crash.event, node, from, to: to < 0 ? rows.length : to };
+    return { event, node, from, to: to < 0 ? rows.length : to };
   });
 }

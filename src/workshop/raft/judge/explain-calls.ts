@@ -37,6 +37,7 @@ export function explainCalls(story: Story, evidence: readonly ClusterEvent[]): E
   const latest = latestWrite(story, own, writes, operations);
   const cause =
     wrongResponse(symptom) ??
+    falseAcknowledgment(story, latest) ??
     deposedLeader(story, symptom, latest) ??
     repeatedWrite(story, symptom, [...writes, own]) ??
     missingWrite(story, symptom, latest);
@@ -127,6 +128,22 @@ function wrongResponse({ request, end, reply }: Symptom): Explanation | undefine
   return { say, notes: [{ event: end, say }], divergence: end };
 }
 
+/** Recognizes a server that reports its applied entries, and acknowledges a write without one. */
+function falseAcknowledgment(
+  story: Story,
+  latest: KnownWrite | undefined,
+): Explanation | undefined {
+  const reply = latest?.end && replyOf(story, latest.end);
+  if (!reply) return undefined;
+  const applied = story.all('applied', { node: reply.node, before: latest.end });
+  if (applied.length === 0 || applied.some((event) => applies(event, latest))) return undefined;
+  const say = `${nodeName(reply.node)} acknowledged ${latest.text} without having applied it.`;
+  return { say, notes: [{ event: reply, say }], divergence: reply };
+}
+
+const applies = ({ request }: EventOf<'applied'>, operation: Operation) =>
+  request?.client === operation.request.client && request.seq === operation.request.seq;
+
 /** Recognizes a response from a leader that a later leader has replaced. */
 function deposedLeader(
   story: Story,
@@ -167,12 +184,13 @@ function repeatedWrite(
   const [response] = story
     .all('send', { node: second.node, after: second })
     .filter(({ message }) => message.kind === 'response' && message.to === client);
-  const again = story
-    .all('applied', { after: second })
-    .findLast(({ request }) => request?.client === client && request.seq === write.request.seq);
-  const twice = `The request for ${write.text} arrived twice`;
+  const again = story.all('applied', { after: second }).findLast((event) => applies(event, write));
+  const rule =
+    write.end === end
+      ? 'Its request arrived twice, and every response must carry the result of the first execution.'
+      : `The request for ${write.text} arrived twice, and the result suggests that it was executed twice.`;
   return {
-    say: `${twice}, and the result suggests that it was executed twice.`,
+    say: rule,
     notes: [
       { event: first, say: `${nodeName(first.node)} receives ${write.text} for the first time.` },
       ...story.restartNotes({ node: second.node, after: first, before: second }),
@@ -202,8 +220,7 @@ function missingWrite(
   }
   const [start] = story.all('start', { node, before: reply }).slice(-1);
   const applied = story.all('applied', { node, after: start, before: reply });
-  const isIt = (one: EventOf<'applied'>) =>
-    one.request?.client === request.client && one.request.seq === request.seq;
+  const isIt = (event: EventOf<'applied'>) => applies(event, latest);
   if (!story.all('applied').some(isIt) || applied.some(isIt)) return undefined;
   const restart = receipt ? story.restartNotes({ node, after: receipt, before: reply }) : [];
   const since = restart.length > 0 ? ' since it restarted' : '';

@@ -25,9 +25,10 @@ interface Cause extends Explanation {
 
 export function explainLog(story: Story, first: Applied, second: Applied): Explanation {
   const [one, other] = entryTexts(first.request, second.request);
+  const next = second.node === first.node ? 'later' : nodeName(second.node);
   const say =
     `State machine safety is violated: ${nodeName(first.node)} applied ${one} at index ` +
-    `${first.index}, but ${nodeName(second.node)} applied ${other} there.`;
+    `${first.index}, but ${next} applied ${other} there.`;
   const commit = {
     event: first,
     say: `${nodeName(first.node)} applies ${one}, so index ${first.index} must never change.`,
@@ -107,7 +108,7 @@ function forgotten({ story, second, entry }: Conflict): Cause | undefined {
 }
 
 /** Finds the first save that permanently removes the entry from a server. */
-function removed({ story, second, entry }: Conflict): Cause | undefined {
+function removed({ story, first, second, entry }: Conflict): Cause | undefined {
   const holders = new Set<number>();
   const removals = new Map<number, ClusterEvent>();
   for (const save of story.all('save', { before: second })) {
@@ -119,7 +120,7 @@ function removed({ story, second, entry }: Conflict): Cause | undefined {
   const [event] = removals.values();
   if (!event) return undefined;
   const name = nodeName(event.node);
-  const why = isLate(story, event) ? ' when a delayed message arrived' : '';
+  const why = occasionOf(story, event, first);
   return {
     say: `${name} had saved ${entry.text}, but removed it${why}.`,
     notes: [{ event, say: `${name} removes ${entry.text} from its saved state.` }],
@@ -127,13 +128,19 @@ function removed({ story, second, entry }: Conflict): Cause | undefined {
   };
 }
 
-/** Reports whether an event was caused by a message that a later one on its link overtook. */
-function isLate(story: Story, event: ClusterEvent): boolean {
-  const [cause] = story.handlerOf(event);
-  if (cause?.type !== 'receive') return false;
-  return story
-    .heard({ node: event.node, before: cause })
-    .some(({ message }) => message.from === cause.message.from && message.id > cause.message.id);
+/** Describes the message that caused a removal, if it was out of date. */
+function occasionOf(story: Story, removal: ClusterEvent, first: Applied): string {
+  const [cause] = story.handlerOf(removal);
+  if (cause?.type !== 'receive') return '';
+  const { from, id } = cause.message;
+  const termOf = (node: number) => story.all('leads', { node, before: cause }).at(-1)?.term;
+  const [theirs, committed] = [termOf(from), termOf(first.node)];
+  if (theirs !== undefined && committed !== undefined && theirs < committed)
+    return ` on a message from ${nodeName(from)}, the leader of the earlier term ${theirs}`;
+  const isOvertaken = story
+    .heard({ node: removal.node, before: cause })
+    .some(({ message }) => message.from === from && message.id > id);
+  return isOvertaken ? ' when a delayed message arrived' : '';
 }
 
 /** Finds a leader of a later term that had not obtained the entry when it won. */

@@ -29,6 +29,17 @@ export function explain(story: Story, { property, evidence, say }: Violation): E
   };
 }
 
+/** Adds a note on every restart. In a shrunk run, each one contributes to the violation. */
+export function withRestarts(story: Story, explanation: Explanation): Explanation {
+  const restarts = story
+    .all('crash')
+    .flatMap((crash) =>
+      story.restartNotes({ node: crash.node, after: story.events[story.indexOf(crash) - 1] }),
+    )
+    .filter(({ event }) => !explanation.notes.some((note) => note.event === event));
+  return { ...explanation, notes: [...explanation.notes, ...restarts] };
+}
+
 function explainError(event: EventOf<'error'>): Explanation {
   return { say: `${nodeName(event.node)} failed: ${event.text}`, notes: [], divergence: event };
 }

@@ -3,7 +3,7 @@
 import type { Failure, Program } from '../../../runner/harness.ts';
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Run } from '../sim/moves.ts';
-import { explain } from './explain.ts';
+import { explain, withRestarts } from './explain.ts';
 import { type Explanation, type Note, Story } from './explain-story.ts';
 import type { Replay, Violation } from './replay.ts';
 import { Safety } from './safety.ts';
@@ -46,7 +46,7 @@ function safetyFailure(program: Program, run: Run): ReplayedFailure | undefined 
   for (const event of story.events) safety.observe(event);
   const violation = safety.verdict();
   if (!violation) return undefined;
-  const explanation = explain(story, violation);
+  const explanation = withRestarts(story, explain(story, violation));
   const { notes, divergence } = explanation;
   const needed = new Set([...violation.evidence, ...notes.map(({ event }) => event)]);
   if (divergence) needed.add(divergence);

@@ -35,7 +35,7 @@ export interface Step {
   readonly move: Move;
   /** The message that the step delivers. If absent, the ID in the move is used. */
   readonly origin?: Origin | undefined;
-  /** How many times a timer fires. The default is once. */
+  /** The number of times that a timer fires. The default is 1. */
   readonly ticks?: number | 'until effect' | undefined;
 }
 

@@ -1,13 +1,15 @@
-// Chooses the events of a run that the replay shows. It hides timers that do nothing, messages that
-// never arrive and don't matter, and the repetitions in a run that has stalled.
+// Chooses the events of a run that the replay shows. It hides timers that do nothing, saves that
+// the next event replaces, lost messages that don't matter, and the repetitions in a stalled run.
 
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Handler, Story } from './explain-story.ts';
 
 /** The faults of a stalled run are left out if they have more messages than this. */
-const FAULT_MESSAGES_MAX = 24;
+const FAULT_MESSAGES_MAX = 20;
 /** Enough of a stalled run's ending to show what the servers keep doing. */
 const ENDING_MESSAGES_MAX = 16;
+/** The faults and the ending together. */
+const STALL_MESSAGES_MAX = 30;
 /** If shrinking leaves more messages than this, only the last ones are shown. */
 const SHRUNK_MESSAGES_MAX = 100;
 /** Showing a handler twice is enough to show that it repeats. */
@@ -49,14 +51,16 @@ export function stalledView(
   const [sign] = evidence;
   const target = sign ? handlers.indexOf(story.handlerOf(sign)) : -1;
   const call = sign?.type === 'call' ? sign : sign && story.all('call', { before: sign }).at(-1);
-  const isShown = (from: number) => opening(handlers.slice(from)).includes(handlers[target] ?? []);
+  const room = Math.min(ENDING_MESSAGES_MAX, STALL_MESSAGES_MAX - (first === 0 ? count : 0));
+  const isShown = (from: number) =>
+    opening(handlers.slice(from), room).includes(handlers[target] ?? []);
   const candidates = [faultMoves, call ? handlers.indexOf(story.handlerOf(call)) : -1];
   const from =
     target < faultMoves
       ? faultMoves
       : (candidates.find((index) => index >= faultMoves && isShown(index)) ?? target);
   const before = from === faultMoves ? faults.slice(first) : [];
-  const ending = opening(handlers.slice(from));
+  const ending = opening(handlers.slice(from), room);
   const losses = [
     ...relevantLosses(story, before),
     ...before.flat().filter(isClientLoss),
@@ -72,12 +76,12 @@ const isClientLoss = (event: ClusterEvent) =>
   event.type === 'lose' && event.message.kind !== 'peer';
 
 /** Returns the first handlers, up to a number of messages, without those that merely repeat. */
-function opening(handlers: readonly Handler[]): Handler[] {
+function opening(handlers: readonly Handler[], messagesMax: number): Handler[] {
   const counts = new Map<string, number>();
   const shown: Handler[] = [];
   let messages = 0;
   for (const handler of handlers) {
-    if (messages >= ENDING_MESSAGES_MAX || shown.length >= ENDING_HANDLERS_MAX) break;
+    if (messages >= messagesMax || shown.length >= ENDING_HANDLERS_MAX) break;
     const key = JSON.stringify(handler, (name, value) =>
       name === 'atMs' || name === 'id' || name === 'line' ? undefined : value,
     );
@@ -118,9 +122,11 @@ function visibleEvents(
       messages.add(event.message.id);
   const down = new Set<number>();
   return handlers.flatMap((handler) => {
-    const events = handler.filter(
-      (event) => !('message' in event) || messages.has(event.message.id),
-    );
+    const events = handler.filter((event, index) => {
+      if ('message' in event) return messages.has(event.message.id);
+      const isSuperseded = event.type === 'save' && handler[index + 1]?.type === 'save';
+      return !isSuperseded || needed.has(event);
+    });
     const [cause] = events;
     const isRestart = cause?.type === 'start' && (down.has(cause.node) || cause.atMs > 0);
     for (const { type, node } of events) if (type === 'crash') down.add(node);

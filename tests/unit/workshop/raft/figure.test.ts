@@ -1,0 +1,77 @@
+// The replay figure's rows, server states and captions.
+
+import { expect, test } from 'vitest';
+import { captionText } from '../../../../src/player/caption.ts';
+import { run, scriptOf } from '../../../../src/player/history.ts';
+import { describeReplay } from '../../../../src/workshop/raft/figure/describe.ts';
+import { lanesOf, outagesOf, rowsOf } from '../../../../src/workshop/raft/figure/diagram.ts';
+import { isLeader } from '../../../../src/workshop/raft/figure/frames.ts';
+import { focusOf, scenarioOf } from '../../../../src/workshop/raft/figure/scenario.ts';
+import type { Replay } from '../../../../src/workshop/raft/judge/replay.ts';
+import type { ClusterEvent, EventBody } from '../../../../src/workshop/raft/sim/events.ts';
+
+const at = (node: number, body: EventBody, line?: number): ClusterEvent => ({
+  ...body,
+  node,
+  atMs: 0,
+  line,
+});
+const ping = (id: number) =>
+  ({ id, from: 1, to: 2, kind: 'peer', json: `{"type":"ping","n":${id}}` }) as const;
+
+const REPLAY: Replay = {
+  servers: 2,
+  earlier: [at(1, { type: 'save', json: '{"term":1,"vote":1}' })],
+  events: [
+    at(1, { type: 'leads', term: 1 }),
+    at(1, { type: 'send', message: ping(0) }, 2),
+    at(1, { type: 'send', message: ping(1) }),
+    at(2, { type: 'receive', message: ping(1) }),
+    at(1, { type: 'save', json: '{"term":2,"vote":1}' }),
+    at(1, { type: 'crash' }),
+    at(2, { type: 'receive', message: ping(0) }),
+    at(2, { type: 'receive', message: ping(0) }),
+    at(1, { type: 'start', json: '{"term":2,"vote":1}' }),
+  ],
+  property: 'error',
+  say: 'It fails.',
+  evidence: [],
+  notes: [{ event: 2, say: 'A note.' }],
+  divergence: 1,
+};
+
+test('the text form has a row for each arrival and each action', () => {
+  expect(describeReplay(REPLAY, 'one\n  two').split('\n')).toEqual([
+    '  (The start of the run is not shown.)',
+    '  S1 leads term 1',
+    '  S1 -> S2: ping n: 1',
+    '      * A note.',
+    '  S1 saves term: 2',
+    '  S1 crashes',
+    '  S1 -> S2 (delayed): ping n: 0',
+    '  S1 -> S2 (duplicate): ping n: 0',
+    '  S1 restarts',
+    'It fails.',
+    'Line 2: two',
+  ]);
+});
+
+test('a lane is interrupted from a crash to the restart', () => {
+  expect(lanesOf(REPLAY)).toEqual([1, 2]);
+  expect(outagesOf(rowsOf(REPLAY))).toEqual([{ event: 5, node: 1, from: 4, to: 7 }]);
+});
+
+test('a restart keeps only the saved state, and the last step is the verdict', () => {
+  const scenario = scenarioOf(REPLAY);
+  let servers = scenario.initial;
+  const steps = run(scenario, scriptOf(scenario)).entries.map((entry) => {
+    servers = scenario.project(servers, entry);
+    const leads = servers.some((server) => isLeader(servers, server));
+    return { leads, caption: captionText(scenario.caption(entry, servers)) };
+  });
+  expect(steps.findLastIndex(({ leads }) => leads)).toBe(4);
+  expect(servers[0]).toMatchObject({ saved: '{"term":2,"vote":1}', term: undefined });
+  expect(steps[2]?.caption).toBe('S1 sends ping to S2. A note.');
+  expect(steps.at(-1)?.caption).toBe('It fails.');
+  expect(focusOf(REPLAY, steps.length)).toBe(REPLAY.divergence);
+});
