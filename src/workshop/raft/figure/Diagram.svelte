@@ -65,7 +65,7 @@ function onclick({ target }: MouseEvent): void {
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it scrolls by keys, and the playback controls seek) -->
-<div class="diagram" role="group" aria-label="Sequence diagram" tabindex="0" bind:this={scroller} {onclick} onscroll={() => (isScrolled = scroller.scrollTop > 0)}>
+<div class="diagram" role="group" aria-label="Sequence diagram" tabindex="0" bind:this={scroller} {onclick} onscroll={({ currentTarget }) => (isScrolled = currentTarget.scrollTop > 0)}>
   <div class="names" class:scrolled={isScrolled}>
     {#each lanes as id (id)}<span><NodeBadge {id} {servers} /></span>{/each}
   </div>

@@ -88,15 +88,21 @@ function endingNotes(story: Story, { events }: View, timedFrom: number): Note[] 
   const lastFault = events[timedFrom - 1];
   if (lastFault) notes.push({ event: lastFault, say: 'No new faults occur after this point.' });
   const last = events.at(-1);
-  const more = last ? story.all('send', { after: last }).length : 0;
-  const ms = (story.events.at(-1)?.atMs ?? 0) - (last?.atMs ?? 0);
-  const [time, count] = [ms, more].map((number) => Math.round(number).toLocaleString('en-US'));
-  if (last && more > 1 && ms >= 1)
-    notes.push({
-      event: last,
-      say: `The run continues for ${time} ms and ${count} more messages.`,
-    });
-  return notes;
+  const say = last && continuation(story, last);
+  return say ? [...notes, { event: last, say }] : notes;
+}
+
+/** Summarizes the part of a run that follows the last event shown. */
+function continuation(story: Story, after: ClusterEvent): string | undefined {
+  const messages = story.all('send', { after }).length;
+  const ms = Math.round((story.events.at(-1)?.atMs ?? 0) - after.atMs);
+  if (messages < 2 || ms === 0) return undefined;
+  const [time, count] = [ms, messages].map((number) => number.toLocaleString('en-US'));
+  const say = `The run continues for ${time} ms and ${count} more messages.`;
+  if (story.all('leads').length === 0) return say;
+  const wins = story.all('leads', { after }).length;
+  const elections = wins > 1 ? `${wins} elections are` : `${wins ? 'One' : 'No'} election is`;
+  return `${say} ${elections} won in that time.`;
 }
 
 function assemble(
