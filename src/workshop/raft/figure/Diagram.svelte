@@ -35,6 +35,7 @@ const wrong = $derived(
 );
 
 let scroller: HTMLElement;
+let heightPx = $state(0);
 let isScrolled = $state(false);
 
 /** Returns the grid line of a node's lane. */
@@ -46,13 +47,13 @@ const topOf = (row: number) => row + 2;
 
 // Keep the current event near the bottom, because the rows below it are still invisible.
 $effect(() => {
-  void cursor;
+  void [cursor, heightPx];
   const current = scroller.querySelector('[data-current]');
   if (!current) {
     scroller.scrollTop = isEnd ? scroller.scrollHeight : 0;
     return;
   }
-  const belowPx = isEnd ? BELOW_PART_AT_END * scroller.clientHeight : BELOW_PX;
+  const belowPx = isEnd ? BELOW_PART_AT_END * heightPx : BELOW_PX;
   const { top } = current.getBoundingClientRect();
   scroller.scrollTop += top + belowPx - scroller.getBoundingClientRect().bottom;
 });
@@ -65,7 +66,7 @@ function onclick({ target }: MouseEvent): void {
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it scrolls by keys, and the playback controls seek) -->
-<div class="diagram" role="group" aria-label="Sequence diagram" tabindex="0" bind:this={scroller} {onclick} onscroll={({ currentTarget }) => (isScrolled = currentTarget.scrollTop > 0)}>
+<div class="diagram" role="group" aria-label="Sequence diagram" tabindex="0" bind:this={scroller} bind:clientHeight={heightPx} {onclick} onscroll={({ currentTarget }) => (isScrolled = currentTarget.scrollTop > 0)}>
   <div class="names" class:scrolled={isScrolled}>
     {#each lanes as id (id)}<span><NodeBadge {id} {servers} /></span>{/each}
   </div>
@@ -148,7 +149,8 @@ function onclick({ target }: MouseEvent): void {
 <style>
   .diagram {
     position: relative;
-    max-height: clamp(15rem, 100svh - 25rem, 40rem);
+    /* Takes the height that the window has left after the figure's other parts. */
+    max-height: clamp(18rem, 100svh - 16.5rem - var(--details-height, 0px), 44rem);
     overflow: hidden auto;
     border-bottom: 1px solid var(--line);
   }

@@ -26,6 +26,7 @@ const states = Array.from({ length: player.length + 1 }, (_, cursor) => player.s
 const focus = $derived(focusOf(replay, player.cursor));
 
 let place: HTMLElement;
+let detailsPx = $state(0);
 
 $effect(() => online(replay.events[focus]?.line));
 onMount(() => {
@@ -34,7 +35,7 @@ onMount(() => {
 });
 </script>
 
-<div class="replay" bind:this={place}>
+<div class="replay" style:--details-height="{detailsPx}px" bind:this={place}>
   <Figure
     {scenario}
     {player}
@@ -53,8 +54,10 @@ onMount(() => {
         progress={player.t}
         onseek={(cursor) => player.seek(cursor, true)}
       />
-      <EventDetails events={replay.events} {focus} {code} />
-      <ServerStates servers={player.state} {states} event={replay.events[player.cursor - 1]} />
+      <div bind:clientHeight={detailsPx}>
+        <EventDetails events={replay.events} {focus} {code} />
+        <ServerStates servers={player.state} {states} event={replay.events[player.cursor - 1]} />
+      </div>
     {/snippet}
   </Figure>
 </div>

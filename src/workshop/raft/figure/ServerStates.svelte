@@ -43,7 +43,7 @@ function sizeOf(server: ServerView): number {
     {#each savedFields(server) as field, index (index)}
       {' '}<code class:changed={isSaving && field.isChanged}>{field.text}</code>
     {:else}
-      {' '}nothing
+      <code>nothing</code>
     {/each}
   {/if}
   {#if volatileText(server)}

@@ -86,7 +86,7 @@ export function chipOf(event: ClusterEvent, servers: Servers): string | undefine
     case 'crash':
       return event.unsaved === undefined ? 'crashes' : 'crashes before saving';
     case 'fire':
-      return `timer ${clipped(event.name, 24)} fires`;
+      return `timer "${clipped(event.name, 24)}" fires`;
     case 'save':
       return `saves ${changes(server) || 'the same state'}`;
     case 'leads':

@@ -1,6 +1,6 @@
 // Formats a replay as text, for terminals.
 //
-//       S1 timer election fires
+//       S1 timer "election" fires
 //       S1 -> S2: RequestVote term: 1
 //       S2 saves term: 1
 //           * S2 votes for S1 in term 1.

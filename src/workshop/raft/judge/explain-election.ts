@@ -58,7 +58,10 @@ function staleSupport(
     const old = `a response from ${nodeName(voter)} that belongs to an earlier election`;
     const notes = [
       { event: response, say: `${nodeName(voter)} responds to this election of ${leader}.` },
-      { event: timeout, say: `${leader} times out again before that response arrives.` },
+      {
+        event: timeout,
+        say: `${leader} times out again before ${nodeName(voter)}’s response arrives.`,
+      },
       { event: leads, say: `${leader} claims term ${leads.term} after receiving ${old}.` },
     ];
     const isInOrder = story.compare(response, timeout) < 0;

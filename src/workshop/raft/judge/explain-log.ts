@@ -193,7 +193,10 @@ function earlierTerm({ story, first, second, entry }: Conflict): Cause | undefin
     notes: [
       origin.note,
       { event: rival, say: `${other}’s new entries will have a later term than ${entry.text}.` },
-      { event: first, say: `${leader} has committed ${old}.` },
+      {
+        event: first,
+        say: `But ${leader} now leads term ${current.term}, and the entry is from term ${origin.term}, so counting its replicas is not enough.`,
+      },
     ],
     divergence: first,
   };
