@@ -1,6 +1,6 @@
 <script lang="ts">
 // A figure that steps through a failed run of the reader's program, showing each disk operation and
-// the line of code that caused it.
+// console message with the line of code that caused it.
 import { onMount } from 'svelte';
 import type { EngineEvent, Recorded } from '../../../engine/index.ts';
 import FileLanes from '../../marks/FileLanes.svelte';
@@ -10,6 +10,7 @@ import Lazy from '../../player/Lazy.svelte';
 import { Player, type PlayerOf } from '../../player/player.svelte.ts';
 import { bytesOf, conceptAt } from '../../projections/files.ts';
 import type { RecordedRun } from '../recorded-run.ts';
+import RunOutput from './RunOutput.svelte';
 import { scenarioOf } from './scenario.ts';
 
 type RunPlayer = PlayerOf<ReturnType<typeof scenarioOf>>;
@@ -64,8 +65,7 @@ onMount(() => {
       <p class="source">
         {#if line !== undefined}
           <span>line {line}</span>
-          <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long line scrolls sideways, by keys too) -->
-          <code tabindex="0" data-now={player.entry?.event.line === undefined ? undefined : ''}>{lines[line - 1]?.trim()}</code>
+          <code data-now={player.entry?.event.line === undefined ? undefined : ''}>{lines[line - 1]?.trim()}</code>
         {/if}
       </p>
       <FileLanes
@@ -77,6 +77,7 @@ onMount(() => {
       />
     {/snippet}
   </Figure>
+  <RunOutput {run} cursor={player.cursor} />
 </div>
 
 {#snippet bytes(player: RunPlayer)}
@@ -106,9 +107,9 @@ onMount(() => {
 
   .source {
     display: grid;
-    grid-template-columns: 5.5rem minmax(0, 1fr);
+    grid-template-columns: min(5.5rem, 20%) minmax(0, 1fr);
     align-items: center;
-    min-height: 2rem;
+    min-height: 3.25rem; /* two lines, so that the files rarely move when a line wraps */
     margin: 0 0 var(--space-4);
     font-size: var(--text-label);
     color: var(--ink-soft);
@@ -116,14 +117,14 @@ onMount(() => {
 
   .source code {
     padding: var(--space-1) var(--space-2);
-    overflow-x: auto;
     background: none;
     border: 0;
     border-inline-start: 3px solid var(--line);
     font-family: var(--font-mono);
     font-size: 0.875rem;
     color: var(--ink-soft);
-    white-space: pre;
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
   }
 
   .source code[data-now] {

@@ -25,8 +25,13 @@ export const ANY_TEXT = [
   put('long', 'ab '.repeat(25_000)), // its length does not fit in two bytes
 ];
 
-/** Keys that differ by one bit, and one value that is longer than the others. */
-export const CLOSE = [put('a', '5'), put('b', '2000'), put('c', ''), put('a', '7')];
+/** Keys that differ by one bit, and a value long enough to expose a checksum that skips bytes. */
+export const CLOSE = [
+  put('a', '5'),
+  put('b', '2000 in a savings account'),
+  put('c', ''),
+  put('a', '7'),
+];
 
 export const oneFile: readonly Check[] = [
   {

@@ -66,7 +66,8 @@ export const tables: readonly Check[] = [
     ...holds('flush does not change the results of reads', SORTED, () => [
       straight(flush, put('ada', '5'), flush, get('ada'), scan()),
       restarted(...NAMES, flush, put('bo', '4'), flush, flush, put('ada', '9')),
-      restarted(...Array.from({ length: 12 }, (_, n) => [put('ada', String(n)), flush]).flat()),
+      // Creates more than 100 files, whose names must still sort in order.
+      restarted(...Array.from({ length: 30 }, (_, n) => [put('ada', String(n)), flush]).flat()),
       straight(...ANY_TEXT, flush),
     ]),
   },

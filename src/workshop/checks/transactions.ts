@@ -24,22 +24,24 @@ const together = (read: Call, one: Call, two: Call): Call[] => [
   ...[commit('t1'), commit('t2'), scan],
 ];
 
-/** One read of each kind races with a write before, inside, after and at each end of its range. */
+const UNRELATED_READS = [on('t1', get('A')), on('t1', { ...scan, from: 'A', to: 'B' })];
+
+/** A transaction reads and writes, and another write happens before it commits. */
+const race = (read: Call, write: Call): Call[] => [
+  ...[begin('t1'), ...UNRELATED_READS, on('t1', read), ...UNRELATED_READS],
+  ...[write, on('t1', put('Total', '0')), commit('t1')],
+];
+
+/** Each kind of read races with an insert or a delete before, inside and after its range. */
 const RACES: readonly Run[] = [
   get('b'),
   { ...scan, from: 'b' },
   { ...scan, from: 'b', to: 'd' },
 ].flatMap((read) =>
-  [...'abcde'].flatMap((key) => {
-    const race = (write: Call) => [
-      begin('t1'),
-      on('t1', read),
-      write,
-      on('t1', put('count', '0')),
-      commit('t1'),
-    ];
-    return [straight(...race(put(key, '1'))), straight(put(key, '1'), ...race(remove(key)))];
-  }),
+  [...'abcde'].flatMap((key) => [
+    straight(...race(read, put(key, '1'))),
+    straight(put(key, '1'), ...race(read, remove(key))),
+  ]),
 );
 
 export const transactions: readonly Check[] = [
@@ -95,6 +97,11 @@ export const transactions: readonly Check[] = [
           ...[put('ada', '5'), begin('t1'), put('ada', '6'), on('t1', read)],
           ...[on('t1', put('ada', '7')), commit('t1')],
         ),
+      ),
+      // An unrelated transaction commits between the conflicting write and the commit.
+      straight(
+        ...[begin('t1'), on('t1', get('ada')), put('ada', '6'), begin('t2')],
+        ...[on('t2', put('cy', '1')), commit('t2'), on('t1', put('bo', '1')), commit('t1')],
       ),
       // A flush and a compaction have since moved the conflicting write out of memory.
       straight(

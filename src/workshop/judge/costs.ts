@@ -6,14 +6,14 @@
 // 2. A call gets several attempts, because any one of them may trigger a compaction.
 // 3. A store with many files gets one more `compact` for each, in case it merges two at a time.
 
-import { FaultyFiles, tracedFiles } from '../../../engine/index.ts';
+import { type EngineEvent, FaultyFiles, tracedFiles } from '../../../engine/index.ts';
 import type { Case, Program } from '../../runner/harness.ts';
 import { shown } from '../../runner/shown.ts';
 import { type Call, callText, compact } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';
 
 export interface Cost {
-  /** The operation to measure, after running `before` and restarting the program. */
+  /** The operation to measure, after running `before`. The program restarts before a read. */
   readonly call: Call | 'open' | 'size';
   /** Counts bytes appended instead of bytes read. */
   readonly writes?: true;
@@ -22,7 +22,7 @@ export interface Cost {
   readonly bytesMax: number;
   /** The fraction of a file that may be read even if that exceeds `bytesMax`. */
   readonly fractionMax?: number;
-  /** Calls made after the restart and before measuring, for example to warm the store's caches. */
+  /** Calls made just before each measurement, for example to warm the store's caches. */
   readonly warm?: Call | readonly Call[];
   /** Advice shown if the limit is exceeded. */
   readonly hint?: string;
@@ -92,40 +92,48 @@ interface Traffic {
 class Meter {
   readonly before: readonly Call[];
   readonly #program: Program;
+  #onevent: ((event: EngineEvent) => void) | undefined;
   disk = new FaultyFiles();
   store: ReaderStore;
 
   constructor(program: Program, before: readonly Call[]) {
     this.before = before;
     this.#program = program;
-    this.store = new ReaderStore(program, this.disk);
+    this.store = this.#open();
     for (const call of before) this.store.call(call);
   }
 
-  /** Restarts the program and measures the call. */
-  traffic({ call, warm = [] }: Cost): Traffic {
-    const disk = this.disk.reopen();
-    let isMeasuring = call === 'open';
+  traffic({ call, writes, warm = [] }: Cost): Traffic {
     let written = 0;
     /** One element per byte of a file, which is 1 if the byte was read. */
     const marks = new Map<string, Uint8Array>();
-    const files = tracedFiles(disk, (event) => {
-      if (isMeasuring && event.type === 'file.append') written += event.bytes.length;
-      if (!isMeasuring || event.type !== 'file.read') return;
-      const marked = marks.get(event.file) ?? new Uint8Array(disk.bytesOf(event.file).length);
+    const measure = (event: EngineEvent) => {
+      if (event.type === 'file.append') written += event.bytes.length;
+      if (event.type !== 'file.read') return;
+      const marked = marks.get(event.file) ?? new Uint8Array(this.disk.bytesOf(event.file).length);
       marks.set(event.file, marked.fill(1, event.offset, event.offset + event.size));
-    });
-    this.disk = disk;
-    this.store = new ReaderStore(this.#program, files);
+    };
+    if (call === 'open') this.#onevent = measure;
+    // A restart empties the store's caches, but would also hide a memtable that is never cleared.
+    if (!writes) {
+      this.disk = this.disk.reopen();
+      this.store = this.#open();
+    }
     for (const one of [warm].flat()) this.store.call(one);
-    isMeasuring = true;
+    this.#onevent = measure;
     if (typeof call !== 'string') this.store.call(call);
+    this.#onevent = undefined;
     const reads = [...marks].map(([file, marked]) => ({
       file,
       bytes: marked.reduce((sum, mark) => sum + mark, 0),
       size: marked.length,
     }));
     return { written, reads };
+  }
+
+  #open(): ReaderStore {
+    const files = tracedFiles(this.disk, (event) => this.#onevent?.(event));
+    return new ReaderStore(this.#program, files);
   }
 }
 

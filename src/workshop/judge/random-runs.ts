@@ -11,6 +11,7 @@ import {
   begin,
   type Call,
   commit,
+  compact,
   type Ending,
   type Lifetime,
   on,
@@ -120,7 +121,7 @@ class RunGenerator {
     for (let left = random.between(1, callsMax); left > 0; left--) {
       const isOnSession = this.#sessions.length > 0 && random.chance(3, 5);
       const method = random.pick(this.#methods);
-      if (isOnSession) calls.push(this.#sessionCall());
+      if (isOnSession) calls.push(...this.#sessionCalls());
       else if (method === 'begin' && random.chance(1, 2)) calls.push(...this.#race());
       else calls.push(this.#call(method));
     }
@@ -148,27 +149,32 @@ class RunGenerator {
   }
 
   /**
-   * Generates a short transaction that races with one write. A long transaction has so many
+   * Generates a short transaction that races with one or two writes. A long transaction has so many
    * conflicts that it aborts even if the store overlooks one.
    */
   #race(): Call[] {
     const random = this.#random;
     const name = `t${++this.#started.begin}`;
     const write = () => this.#call(random.pick(['put', 'put', 'delete'] as const));
-    const calls = times(random.between(1, 3), () =>
-      on(name, this.#call(random.pick(['get', 'scan'] as const))),
-    );
-    for (const call of [on(name, write()), write()])
-      calls.splice(random.between(0, calls.length), 0, call);
-    return [begin(name), ...calls, commit(name)];
+    const read = () => this.#call(random.pick(['get', 'scan'] as const));
+    const rivals = times(random.between(1, 2), () => {
+      if (random.chance(1, 2)) return [write()];
+      const rival = `t${++this.#started.begin}`;
+      return [begin(rival), on(rival, write()), commit(rival)];
+    });
+    const groups = times(random.between(1, 3), () => [on(name, read())]);
+    for (const group of [[on(name, write())], ...rivals])
+      groups.splice(random.between(0, groups.length), 0, group);
+    return [begin(name), ...groups.flat(), commit(name)];
   }
 
-  #sessionCall(): Call {
+  #sessionCalls(): Call[] {
     const session = this.#random.pick(this.#sessions);
     const method = this.#random.pick<Call['do']>(SESSION_METHODS[session.end]);
-    if (method !== 'close' && method !== 'commit') return on(session.name, this.#call(method));
+    if (method !== 'close' && method !== 'commit') return [on(session.name, this.#call(method))];
     this.#sessions = this.#sessions.filter((other) => other !== session);
-    return { do: method, on: session.name };
+    // A compaction reveals whether the store has released files that another session still reads.
+    return [{ do: method, on: session.name }, ...(this.#random.chance(1, 2) ? [compact] : [])];
   }
 
   #call(method: Method): Call {

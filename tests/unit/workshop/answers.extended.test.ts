@@ -18,8 +18,11 @@ export interface StepAnswers {
    */
   readonly variants?: Readonly<Record<string, string>>;
   /** Mistakes, each with the message that the reader must get. */
-  readonly wrong: Readonly<Record<string, readonly [code: string, told: string | RegExp]>>;
+  readonly wrong: Readonly<Record<string, Mistake>>;
 }
+
+/** `title` is part of the failing case's title. It saves running the cases before that one. */
+type Mistake = readonly [code: string, told: string | RegExp, title?: string];
 
 const files = import.meta.glob<Record<string, StepAnswers>>('./answers/*.ts', { eager: true });
 const tables = Object.values(files)
@@ -45,12 +48,12 @@ async function failuresOf(step: number, code: string, isVariant: boolean): Promi
 }
 
 /** Runs the cases until one fails with the expected message. Returns all messages up to there. */
-async function feedbackOf(step: number, code: string, told: string | RegExp): Promise<string> {
+async function feedbackOf(step: number, [code, told, title = '']: Mistake): Promise<string> {
   const program = await programOf(code, 'open');
   if ('message' in program) return program.message;
   const messages: string[] = [];
   const harness = harnessOf(step);
-  for (const one of harness.cases) {
+  for (const one of harness.cases.filter((one) => one.title.includes(title))) {
     await judgeCode(
       { ...harness, cases: [one] },
       async () => program,
@@ -68,7 +71,7 @@ describe.each(tables)('step $step', ({ step, right, variants = {}, wrong }) => {
     expect(failures.map(({ title, say }) => `${title}: ${say}`)).toEqual([]);
   });
 
-  test.each(Object.entries(wrong))('wrong: %s', async (_, [code, told]) => {
-    expect(await feedbackOf(step, code, told)).toMatch(told);
+  test.each(Object.entries(wrong))('wrong: %s', async (_, mistake) => {
+    expect(await feedbackOf(step, mistake)).toMatch(mistake[1]);
   });
 });

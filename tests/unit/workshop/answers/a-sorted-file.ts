@@ -136,6 +136,7 @@ export const aSortedFile: StepAnswers = {
         'this.tables.push(new Table(file)); read(file);',
       ]),
       /open reads [\d,]+ of the [\d,]+ bytes in the file "000002\.table"/,
+      'open reads',
     ],
     'a table drops empty values': [
       changed(SOLUTION, [
@@ -144,6 +145,10 @@ export const aSortedFile: StepAnswers = {
       ]),
       'get("empty") returns undefined, but should return "".',
     ],
-    'the log stays': [changed(SOLUTION, [DELETE, '\n']), /the files occupy [\d,]+ bytes/],
+    'the log stays': [
+      changed(SOLUTION, [DELETE, '\n']),
+      /the files occupy [\d,]+ bytes/,
+      'reclaims',
+    ],
   },
 };

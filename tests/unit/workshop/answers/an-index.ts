@@ -58,6 +58,7 @@ export const anIndex: StepAnswers = {
         ],
       ),
       /returns undefined|omits the key/,
+      'random',
     ],
     'the first key of a block is not found': [
       changed(SOLUTION, ['first <= key', 'first < key']),
@@ -66,6 +67,7 @@ export const anIndex: StepAnswers = {
     'some keys are in no block': [
       changed(SOLUTION, ['at += ENTRIES_IN_BLOCK', 'at += ENTRIES_IN_BLOCK + 1']),
       /scan\("user-00040", "user-00060"\) omits the key "user-000\d\d", whose value is /,
+      'exactly the keys',
     ],
     'the index is made from the whole table': [
       changed(SOLUTION, [
@@ -75,12 +77,18 @@ export const anIndex: StepAnswers = {
       /open reads [\d,]+ of the .* The limit is 30,000: store the index in a file/,
     ],
     'a search that does not get over a damaged line break': [
-      changed(halves, ['(end > 0 || isAll)', 'end > 0']),
+      changed(halves, [
+        'const isAll = bytes.length === file.size;',
+        `const isAll = bytes.length === file.size;
+         for (let next = at; isAll && bytes[next] !== 10; ) next++;`,
+      ]),
       /Byte \d+ of the file "000003\.table" is corrupt\. The loop on line \d+ is still running/,
+      'corrupt byte in a table',
     ],
     'the index is durable before its blocks are': [
       changed(versions, [/file\.sync\(\); \/\/ a table.*/, '']),
       /After the power cut, .*throws/,
+      'power cut during a flush',
     ],
   },
 };

@@ -52,6 +52,7 @@ export const manyFilesAsOne: StepAnswers = {
         '.get(key) === "" ? null : new Map(this.scan(key)).get(key);\n  }\n\n  /** Reads only',
       ]),
       /get\(".*"\) returns undefined.* should (?:be|return) ""/,
+      'random',
     ],
     'the oldest value wins': [
       changed(SOLUTION, ['this.tables.toReversed()', 'this.tables']),
@@ -66,10 +67,17 @@ export const manyFilesAsOne: StepAnswers = {
          for (const { file } of old) this.files.delete(file.name);`,
       ]),
       /flush\(\) writes [\d,]+ bytes to disk\. The limit is 20,000: leave the older tables as they are/,
+      'only the new entries',
+    ],
+    'a flush does not clear the memtable': [
+      changed(SOLUTION, [/this\.memory\.clear\(\);(?=\n *this\.log =)/, '']),
+      /flush\(\) writes [\d,]+ bytes to disk/,
+      'only the new entries',
     ],
     'a scan reads every table': [
       changed(SOLUTION, ['table.scan(from, to)', "table.scan('')"]),
       /scan\(.*\) reads [\d,]+ of the .* The limit is 20,000/,
+      'short scan',
     ],
   },
 };

@@ -98,6 +98,7 @@ export const transactions: StepAnswers = {
     'only the last read is validated': [
       changed(SOLUTION, [RECORD_READ, 'this.looked = [[from, to]];']),
       MISSED_CONFLICT,
+      'random',
     ],
     'only the last scan is validated': [
       changed(SOLUTION, [
@@ -106,6 +107,7 @@ export const transactions: StepAnswers = {
          ${RECORD_READ}`,
       ]),
       MISSED_CONFLICT,
+      'range contains it',
     ],
     'a commit clears the history of earlier writes': [
       changed(SOLUTION, [
@@ -113,6 +115,7 @@ export const transactions: StepAnswers = {
         'this.store.commits.fill([]);\n if (this.writes.size > 0)',
       ]),
       MISSED_CONFLICT,
+      'random',
     ],
     'a scan with an upper bound does not detect phantoms': [
       changed(SOLUTION, [
@@ -121,6 +124,7 @@ export const transactions: StepAnswers = {
          else for (const [key] of this.snapshot.scan(from, to)) this.looked.push([key, key + '\\0']);`,
       ]),
       /t\d\.commit\(\) returns true, although t\d read ".+" as undefined/,
+      'random',
     ],
     'a scan in a transaction ignores its bounds': [
       changed(
@@ -129,6 +133,7 @@ export const transactions: StepAnswers = {
         ['tables).scan(from, to);', 'tables).scan();'],
       ),
       /t\d\.scan\(.+\) returns the key "\w", which is outside the range/,
+      'random',
     ],
     'an aborted transaction keeps its snapshot': [
       changed(

@@ -1,0 +1,87 @@
+// Tests how the storage workshop's judge reports failures: shrinking, console output and repeats.
+
+import { expect, test } from 'vitest';
+import type { CaseResult, Program } from '../../../src/runner/harness.ts';
+import { programOf } from '../../../src/runner/program-in-node.ts';
+import { harnessOf } from '../../../src/workshop/checks/harness.ts';
+import { flush, many, SORTED } from '../../../src/workshop/checks/tables.ts';
+import { straight } from '../../../src/workshop/judge/cases.ts';
+import { play } from '../../../src/workshop/judge/play.ts';
+import { reportOf } from '../exercise/answers/table.ts';
+import { changed, solutionOf } from './answers/solution.ts';
+
+async function resultsOf(step: number, title: RegExp, code: string): Promise<CaseResult[]> {
+  const harness = harnessOf(step);
+  const cases = harness.cases.filter((one) => title.test(one.title));
+  return [...(await reportOf({ ...harness, cases }, code)).cases];
+}
+
+/** Lists a failing run's calls and console output. */
+function transcriptOf(result: CaseResult | undefined): string[] {
+  return (result?.run ?? []).flatMap(({ event, line }) => {
+    if (event.type === 'program.call') return [event.call];
+    if (event.type === 'program.mute') return [`muted for the ${event.scope}`];
+    return event.type === 'program.log' ? [`line ${line}: ${event.text}`] : [];
+  });
+}
+
+/** A store that forgets every write, and runs `statement` on line 3. */
+const forgetful = (statement: string) => `export const open = () => ({
+  put(key, value) {
+    ${statement}
+  },
+  get(key) { console.log('no', key); },
+});`;
+
+test('a random failure shrinks to the calls and arguments that matter', async () => {
+  const code = changed(solutionOf(9), [
+    'this.scan())]',
+    'this.scan().filter(([, value]) => value))]',
+  ]);
+  const [result] = await resultsOf(9, /^random/, code);
+  expect(transcriptOf(result)).toEqual([
+    'open(files)',
+    'scan()',
+    'put("a", "")',
+    'compact()',
+    'get("a")',
+  ]);
+});
+
+test('the replay has the console output of the failing run only, with its lines', async () => {
+  const [result] = await resultsOf(1, /was put/, forgetful('console.log(key, value);'));
+  expect(transcriptOf(result)).toEqual([
+    'open(files)',
+    'put("ada", "5")',
+    'line 3: ada 5',
+    'get("ada")',
+    'line 5: no ada',
+  ]);
+});
+
+test('a call that floods the console does not hide the output of the next call', async () => {
+  const code = forgetful('for (let n = 1; n <= 1000; n++) console.log(n);');
+  const [result] = await resultsOf(1, /was put/, code);
+  expect(transcriptOf(result).slice(-4)).toEqual([
+    'line 3: 30',
+    'muted for the call',
+    'get("ada")',
+    'line 5: no ada',
+  ]);
+});
+
+test.each([
+  ['a missing method', 12, /transaction|commit|random/, solutionOf(11), /has no method begin/],
+  ['an exception', 1, /./, forgetful('key.encode();'), /encode is not a function/],
+])('%s is reported once', async (_, step, title, code, message) => {
+  const [first, ...others] = await resultsOf(step, title, code);
+  expect(first?.say).toMatch(message);
+  const says = new Set(others.map(({ say }) => say));
+  expect(says).toEqual(new Set([`Same failure as in “${first?.title}”.`]));
+});
+
+test.each([8, 9, 10, 11, 12])('solution %i scans a reversed range across blocks', async (step) => {
+  const program = (await programOf(solutionOf(step), 'open')) as Program;
+  const run = straight(...many(50), flush, { do: 'scan', from: 'z', to: 'a' });
+  expect(play(program, run, SORTED)).toBeUndefined();
+});
