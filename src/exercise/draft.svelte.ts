@@ -7,6 +7,7 @@
 // 4. If an edit cannot be saved, `problem` says why, and the browser asks before leaving the page.
 
 import { onMount } from 'svelte';
+import { on } from 'svelte/events';
 import { DRAFT_CHARACTERS_MAX } from './progress.ts';
 import type { SaveStatus } from './progress-keeper.ts';
 import { progress } from './progress-store.svelte.ts';
@@ -31,6 +32,8 @@ export class Draft {
     this.#id = id;
     this.#start = start;
     onMount(() => this.#load());
+    // This listener can keep a page out of the back/forward cache, so it exists only when needed.
+    $effect(() => this.problem && on(window, 'beforeunload', (event) => this.#onunload(event)));
   }
 
   get text(): string {
@@ -93,17 +96,17 @@ export class Draft {
     this.#isLoaded = true;
     // Text typed before hydration is an edit of the starter text, not of the stored draft.
     if (this.#edited === undefined) this.#own = this.#stored?.draft;
-    const watching = new AbortController();
-    const { signal } = watching;
-    const onleave = (event: Event) => {
-      this.save();
-      if (event.type === 'beforeunload' && this.problem) event.preventDefault();
-    };
-    for (const type of ['visibilitychange', 'pagehide', 'beforeunload'])
-      addEventListener(type, onleave, { signal });
+    const stops = ['visibilitychange', 'pagehide'].map((type) =>
+      on(window, type, () => this.save()),
+    );
     return () => {
       this.save();
-      watching.abort();
+      for (const stop of stops) stop();
     };
+  }
+
+  #onunload(event: Event): void {
+    this.save();
+    if (this.problem) event.preventDefault();
   }
 }

@@ -1,7 +1,3 @@
-<script lang="ts" module>
-export type Pane = 'task' | 'code' | 'results' | 'hints' | 'tools';
-</script>
-
 <script lang="ts">
 // The layout of a code exercise. In the page, its panes form one column. In the full window, the
 // reader selects one pane, and the code stays visible with it if there is room:
@@ -17,6 +13,8 @@ import { type Snippet, tick } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
 import { coverPage } from './cover-page.ts';
 
+type Pane = 'task' | 'code' | 'results' | 'hints' | 'tools';
+
 interface Props {
   title: string;
   /** Whether to offer the full window. */
@@ -29,7 +27,15 @@ interface Props {
   /** Set while there is a run for Escape to stop. */
   onstop: (() => void) | undefined;
 }
-let { title, isExpandable, isFull = $bindable(), panes, controls, verdict, onstop }: Props = $props();
+let {
+  title,
+  isExpandable,
+  isFull = $bindable(),
+  panes,
+  controls,
+  verdict,
+  onstop,
+}: Props = $props();
 
 const LABELS = { task: 'Task', code: 'Code', results: 'Results', hints: 'Hints', tools: 'Tools' };
 const wide = new MediaQuery('min-width: 60rem');

@@ -70,7 +70,7 @@ test('code exercise, by keyboard: a wrong answer, an infinite loop, and a correc
   page,
 }) => {
   await open(page);
-  const exercise = code(page);
+  const exercise = await startExercise(page, 'exercises/encode-varint');
   const editor = editorOf(exercise);
   const verdict = exercise.locator('.verdict');
 

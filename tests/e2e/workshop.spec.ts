@@ -64,6 +64,7 @@ test('a run is stopped by the button that started it, or by Escape', {
   await expect(run).toBeEnabled(); // the double click is over
   await page.keyboard.press('Enter');
   await expect(run).toHaveText('Stop');
+  await expect(verdict).toContainText('Running: ');
   await page.keyboard.press('Escape');
   await expect(verdict).toContainText('You stopped the run in the case “');
   await expect(run).toBeFocused();
