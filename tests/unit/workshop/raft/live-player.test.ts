@@ -62,6 +62,24 @@ test('an action on the poster starts the run, and an action after a rewind repla
   expect(player.timeline.frames).toEqual(frames.slice(0, 16));
 });
 
+test('a violation is explained, and a rewind reopens the run', async () => {
+  const player = playerOf(raftSolutionOf(8));
+  for (const node of [1, 2, 3]) player.act({ do: 'crash', node });
+  player.act({ do: 'repair' });
+  player.seek(4_000);
+  await player.settle();
+  expect(player.playing).toBe(false);
+  await player.settle();
+  expect(player.ending?.replay?.property).toMatch(/safety/);
+
+  player.scrub(30);
+  player.act({ do: 'kill' });
+  player.seek(4_000);
+  await player.settle();
+  expect(player.ending).toBeUndefined();
+  expect(player.frame.atTicks).toBe(4_000_000);
+});
+
 test('a reset discards the responses of the previous run', async () => {
   const player = playerOf(raftSolutionOf(11));
   player.act({ do: 'kill' });
