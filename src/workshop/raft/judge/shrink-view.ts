@@ -15,6 +15,10 @@ const SHRUNK_MESSAGES_MAX = 100;
 /** Showing a handler twice is enough to show that it repeats. */
 const REPEATS_MAX = 2;
 const ENDING_HANDLERS_MAX = 80;
+/** The number of handlers shown before evidence that comes late in a run, as in a flood. */
+const LEAD_IN_HANDLERS = 8;
+/** Keeps a handler with a loop from filling the replay. */
+const HANDLER_EVENTS_MAX = 30;
 
 export interface View {
   /** The events that determine the state before the first one that is shown. */
@@ -37,7 +41,7 @@ export function shrunkView(story: Story, needed: ReadonlySet<ClusterEvent>): Vie
 
 /**
  * Shows the faults of a stalled run, which are its first `faultMoves` moves, and the start of its
- * ending. If the evidence comes later than that, the view begins at the call that led to it.
+ * ending. If the evidence comes later than that, the view begins shortly before it.
  */
 export function stalledView(
   story: Story,
@@ -58,7 +62,8 @@ export function stalledView(
   const from =
     target < faultMoves
       ? faultMoves
-      : (candidates.find((index) => index >= faultMoves && isShown(index)) ?? target);
+      : (candidates.find((index) => index >= faultMoves && isShown(index)) ??
+        Math.max(target - LEAD_IN_HANDLERS, faultMoves));
   const before = from === faultMoves ? faults.slice(first) : [];
   const ending = opening(handlers.slice(from), room);
   const losses = [
@@ -125,7 +130,10 @@ function visibleEvents(
     const events = handler.filter((event, index) => {
       if ('message' in event) return messages.has(event.message.id);
       const isSuperseded = event.type === 'save' && handler[index + 1]?.type === 'save';
-      return !isSuperseded || needed.has(event);
+      return (
+        needed.has(event) ||
+        (!isSuperseded && (index < HANDLER_EVENTS_MAX || event.type === 'crash'))
+      );
     });
     const [cause] = events;
     const isRestart = cause?.type === 'start' && (down.has(cause.node) || cause.atMs > 0);

@@ -102,6 +102,15 @@ test('an error keeps its line, its cause and the console output', async () => {
   expect(replay.events.at(-2)).toMatchObject({ type: 'log', text: 'won 1' });
 });
 
+test('a handler with a long loop does not fill the replay', async () => {
+  const loop = '{ for (let i = 0; i < 999; i++) node.applied(i); node.missing(); }';
+  const program = await load(FORGETFUL.replace('node.leads(term)', loop));
+  const { run, violation } = longFailure(program);
+  const { events } = failureOf(program, run, violation).replay;
+  expect(events.length).toBeLessThan(50);
+  expect(events.at(-1)?.type).toBe('error');
+});
+
 test('a stalled run shows a window of its ending, and says how it continues', async () => {
   const program = await load(FORGETFUL.replace('node.leads(term)', ''));
   const options = { seed: 1, servers: 3 };
