@@ -220,5 +220,5 @@ function drawFault(
   // Clients can still reach the server, and so can one other server in half of the episodes.
   const group = random.chance(1, 2) ? [node] : [...new Set([node, random.pick(servers)])];
   const groups = [group, servers.filter((server) => !group.includes(server))];
-  return { begin: [{ do: 'partition', groups }], end: [{ do: 'partition', groups: [] }] };
+  return { begin: [{ do: 'partition', groups }], end: [{ do: 'partition', groups: [servers] }] };
 }
