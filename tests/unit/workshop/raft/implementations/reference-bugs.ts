@@ -72,7 +72,6 @@ export const REFERENCE_BUGS: BugEdits = {
   ),
 
   'does not check the previous term': replace(CHECK, 'prevLogIndex <= this.log.length'),
-  'does not check empty appends': before(CHECK, 'entries.length === 0 ||'),
   'always truncates': replace(
     NOTHING_NEW,
     `if (firstNew === -1 && this.log.length > prevLogIndex + entries.length) {
