@@ -36,7 +36,7 @@ const REMOVABLE_METHODS = new Set([
   'subarray',
   'toReversed',
 ]);
-/** Functions and constructors whose argument can stand in for their result. */
+/** Functions and constructors whose argument can replace their result. */
 const REMOVABLE_FUNCTIONS = new Set(['frame', 'Map', 'Number', 'sorted']);
 
 const NAME_CHARACTERS_MAX = 48;

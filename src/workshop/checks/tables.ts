@@ -134,6 +134,8 @@ export const tables: readonly Check[] = [
         ...[...many(300), flush, get('a'), get(`${numbered(7)}!`), get('zoe')],
         ...[scan(numbered(40), numbered(60)), scan('a', 'b'), scan(`${numbered(298)}!`)],
       ),
+      // For common block sizes, the last block is exactly full or has a single entry.
+      ...[128, 129].map((count) => straight(...many(count), flush)),
     ]),
   },
   {

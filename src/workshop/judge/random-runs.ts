@@ -19,7 +19,7 @@ import {
   type Run,
 } from './lives.ts';
 
-/** What the runs may contain. */
+/** The operations, strings and faults that the runs may contain. */
 export interface Workload {
   /** The store's methods. */
   readonly methods: readonly Method[];

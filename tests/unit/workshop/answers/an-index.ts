@@ -60,6 +60,11 @@ export const anIndex: StepAnswers = {
       /returns undefined|omits the key/,
       'random',
     ],
+    'a full last block is followed by an empty one': [
+      changed(SOLUTION, ['at < entries.length', 'at <= entries.length']),
+      /returns undefined, but should return/,
+      'exactly the keys',
+    ],
     'the first key of a block is not found': [
       changed(SOLUTION, ['first <= key', 'first < key']),
       /get\(".*"\) returns undefined, but should return "/,
