@@ -54,7 +54,10 @@ export function expectNewLeader(run: TestRun): void {
   if (run.scheduler.advance(DEADLINE_MS, () => run.elections.length > length)) return;
   const [leader, advice] =
     length === 0
-      ? ['No leader', 'A server that wins an election must call node.leads(term).']
+      ? [
+          'No leader',
+          'Election timeouts must be random, so that votes don’t split every time, and the winner must call node.leads(term).',
+        ]
       : ['No new leader', 'A server that hears from no leader must keep starting elections.'];
   fail(run, `${leader} was elected ${IN_TIME}, ${although(run)}. ${advice}`);
 }

@@ -1,7 +1,7 @@
 // Scenarios for gets that bypass the log: step 11.
 
 import { nodeName } from '../explain-text.ts';
-import { expectCall, expectNewLeader } from '../progress.ts';
+import { expectCall, expectNewLeader, expectStableLeader } from '../progress.ts';
 import type { Scenario } from '../scenario.ts';
 import { directed, warmUp } from './log.ts';
 
@@ -15,7 +15,7 @@ export const readsWithoutSaves: Scenario = {
     expectNewLeader(run);
     if (run.random.chance(1, 2)) expectCall(run, GET);
     expectCall(run, { kind: 'put', key: 'x', value: 'v1' });
-    scheduler.advance(500);
+    expectStableLeader(run);
     const saved = scheduler.cluster.servers.map((server) => server.saved);
     const { length } = elections;
     run.listeners.push((event) => {
