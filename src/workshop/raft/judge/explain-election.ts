@@ -7,8 +7,8 @@ import { namesText, nodeName } from './explain-text.ts';
 
 interface Campaign {
   readonly leads: EventOf<'leads'>;
-  /** The leader's last timeout that sent messages. */
-  readonly timeout: ClusterEvent | undefined;
+  /** The event at which the leader began to request votes. */
+  readonly start: ClusterEvent | undefined;
   /** The last message that each server sent to the leader, and that arrived during the campaign. */
   readonly support: ReadonlyMap<number, EventOf<'send'>>;
 }
@@ -33,38 +33,51 @@ export function explainElection(
 
 export function campaignOf(story: Story, leads: EventOf<'leads'>): Campaign {
   const { node } = leads;
-  const timeout = story
-    .all('fire', { node, before: leads })
-    .findLast((fire) => story.handlerOf(fire).some(({ type }) => type === 'send'));
+  const start = startOf(story, leads);
   const support = new Map<number, EventOf<'send'>>();
-  for (const { message } of story.heard({ node, after: timeout, before: leads })) {
+  for (const { message } of story.heard({ node, after: start, before: leads })) {
     const send = story.sendOf(message);
     if (send && message.from !== node) support.set(message.from, send);
   }
-  return { leads, timeout, support };
+  return { leads, start, support };
 }
 
-/** Finds a response to a message that the leader sent before its last timeout. */
-function staleSupport(
-  story: Story,
-  { leads, timeout, support }: Campaign,
-): Explanation | undefined {
+/**
+ * Returns the event at which a leader first sent its last request for votes. That is a timeout, or
+ * the end of a pre-vote. Resending the same request does not begin a new election.
+ */
+function startOf(story: Story, leads: EventOf<'leads'>): ClusterEvent | undefined {
+  const { node } = leads;
+  const after = story.all('start', { node, before: leads }).at(-1);
+  const sends = story
+    .all('send', { node, after, before: story.handlerOf(leads)[0] })
+    .filter(({ message }) => message.kind === 'peer');
+  const last = sends.findLast((send) => {
+    const handler = story.handlerOf(send);
+    return handler[0]?.type === 'fire' || sends.filter((one) => handler.includes(one)).length > 1;
+  });
+  const first = sends.find(({ message }) => message.json === last?.message.json);
+  return first && story.handlerOf(first)[0];
+}
+
+/** Finds a response to a message that the leader sent before its last election. */
+function staleSupport(story: Story, { leads, start, support }: Campaign): Explanation | undefined {
   const leader = nodeName(leads.node);
   for (const [voter, response] of support) {
     const [cause] = story.handlerOf(response);
-    if (!timeout || cause?.type !== 'receive' || cause.message.from !== leads.node) continue;
+    if (!start || cause?.type !== 'receive' || cause.message.from !== leads.node) continue;
     const request = story.sendOf(cause.message);
-    if (!request || story.compare(request, timeout) > 0) continue;
+    if (!request || story.compare(request, start) > 0) continue;
     const old = `a response from ${nodeName(voter)} that belongs to an earlier election`;
     const notes = [
       { event: response, say: `${nodeName(voter)} responds to this election of ${leader}.` },
       {
-        event: timeout,
-        say: `${leader} times out again before ${nodeName(voter)}’s response arrives.`,
+        event: start,
+        say: `${leader} starts another election before ${nodeName(voter)}’s response arrives.`,
       },
       { event: leads, say: `${leader} claims term ${leads.term} after receiving ${old}.` },
     ];
-    const isInOrder = story.compare(response, timeout) < 0;
+    const isInOrder = story.compare(response, start) < 0;
     return {
       say: `${leader} won after receiving ${old}.`,
       notes: isInOrder ? notes : notes.slice(2),
@@ -74,11 +87,11 @@ function staleSupport(
   return undefined;
 }
 
-function minority(story: Story, { leads, timeout, support }: Campaign): Explanation | undefined {
+function minority(story: Story, { leads, start, support }: Campaign): Explanation | undefined {
   const count = support.size + 1;
   if (story.isMajority(count)) return undefined;
   const leader = nodeName(leads.node);
-  const heard = story.heard({ node: leads.node, after: timeout, before: leads });
+  const heard = story.heard({ node: leads.node, after: start, before: leads });
   const repeats = heard.filter(({ message }, index) =>
     heard
       .slice(0, index)
@@ -95,10 +108,10 @@ function minority(story: Story, { leads, timeout, support }: Campaign): Explanat
   return { say, notes: [...notes, { event: leads, say }], divergence: leads };
 }
 
-/** Finds a server in both majorities. A candidate supports itself from its timeout on. */
+/** Finds a server in both majorities. A candidate supports itself from the start of its election. */
 function doubleSupport(story: Story, a: Campaign, b: Campaign): Explanation | undefined {
-  const supportOf = ({ leads, timeout, support }: Campaign, node: number) =>
-    node === leads.node ? timeout : support.get(node);
+  const supportOf = ({ leads, start, support }: Campaign, node: number) =>
+    node === leads.node ? start : support.get(node);
   const causes = [...a.support.keys(), a.leads.node].flatMap((node) => {
     const [forA, forB] = [supportOf(a, node), supportOf(b, node)];
     if (!forA || !forB) return [];

@@ -39,6 +39,11 @@ test.each<[Bug, RegExp, RegExp]>([
   expect(await explained(mutant(bug), 11, title)).toMatch(cause);
 });
 
+test('a pre-vote is not mistaken for a vote', async () => {
+  const code = mutantOf(IMPLEMENTATIONS[1] as Implementation, 'counts a duplicate vote');
+  expect(await explained(code, 11, /duplicated votes/)).toMatch(/which is not a majority/);
+});
+
 test.each<[number, RegExp, RegExp]>([
   [3, /arrived twice/, /reply/],
   [4, /S1 acknowledged .*, but S2 never received it/, /reply/],
