@@ -45,7 +45,7 @@ const ANSWER_CHARACTERS_MAX = 60;
 export const DRAFT_CHARACTERS_MAX = 100_000;
 const DISPLACED_MAX = 5;
 
-const ID = /^(?:workshop\/raft|[a-z0-9-]{1,60})\/[a-z0-9-]{1,60}$/;
+const ID = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}$/;
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
 
 /** Reports whether `id` is a valid exercise ID. */
@@ -56,10 +56,14 @@ export function isExerciseId(id: string): boolean {
 /** Pages whose exercise IDs use a shorter name than the page. IDs never change. */
 const PAGES: Readonly<Record<string, string>> = { bloom: 'bloom-and-compression' };
 
-/** The steps of each workshop, keyed by the workshop's path. */
-const WORKSHOPS = new Map([
-  ['workshop', workshopSteps],
-  ['workshop/raft', raftSteps],
+/** The page of each workshop step, by exercise ID. */
+const STEP_PAGES = new Map([
+  ...workshopSteps.map(
+    ({ number, slug }) => [`workshop/step-${number}`, `workshop/${slug}`] as const,
+  ),
+  ...raftSteps.map(
+    ({ number, slug }) => [`workshop/raft-step-${number}`, `workshop/raft/${slug}`] as const,
+  ),
 ]);
 
 /** Exercises that have moved away from the page named in their ID. */
@@ -75,12 +79,8 @@ const MOVED: Readonly<Record<string, string>> = {
  * `workshop/recovery`, because some share a name with a page of the book.
  */
 export function pageOf(id: string): string {
-  const moved = MOVED[id];
-  if (moved !== undefined) return moved;
-  const name = id.slice(0, id.lastIndexOf('/'));
-  const step = WORKSHOPS.get(name)?.find(({ number }) => id === `${name}/step-${number}`);
-  if (step) return `${name}/${step.slug}`;
-  return PAGES[name] ?? name;
+  const name = id.slice(0, id.indexOf('/'));
+  return MOVED[id] ?? STEP_PAGES.get(id) ?? PAGES[name] ?? name;
 }
 
 export function progressOf(progress: Progress, id: string): ExerciseProgress {

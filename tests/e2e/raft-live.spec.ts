@@ -77,7 +77,7 @@ test('the reader’s draft runs, with its console output and its exception', asy
     console.log('<b>up</b>', node.id);
     return { onRequest(request) { request.missing.field; } };
   }`;
-  const exercises = { 'workshop/raft/step-9': { attempts: 0, hints: 0, draft } };
+  const exercises = { 'workshop/raft-step-9': { attempts: 0, hints: 0, draft } };
   const progress = JSON.stringify({ format: 'ferrisdb progress', version: 1, exercises });
   await page.addInitScript(({ key, progress }) => localStorage.setItem(key, progress), {
     key: PROGRESS_KEY,

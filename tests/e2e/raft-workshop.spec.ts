@@ -13,7 +13,7 @@ const button = (step: Locator, name: string) => step.getByRole('button', { name,
 async function open(page: Page, slug: string, number: number): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`workshop/raft/${slug}/`);
-  return startExercise(page, `workshop/raft/step-${number}`);
+  return startExercise(page, `workshop/raft-step-${number}`);
 }
 
 test('the starter fails step 1, and passing code carries over to step 2', async ({ page }) => {

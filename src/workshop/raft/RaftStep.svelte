@@ -12,7 +12,7 @@ let step: StepProps = $props();
 
 const workshop: Workshop = {
   name: 'raft',
-  idPrefix: 'workshop/raft/step-',
+  idPrefix: 'workshop/raft-step-',
   subject: 'Your service',
   steps: raftSteps,
   solutionOf: raftSolutionOf,

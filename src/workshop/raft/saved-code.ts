@@ -21,7 +21,7 @@ export interface SavedCode {
 export async function savedRaftCode(): Promise<SavedCode> {
   const progress = new ProgressStorage(() => localStorage).read();
   const drafts = raftSteps.flatMap(({ number: step }) => {
-    const code = progressOf(progress, `workshop/raft/step-${step}`).draft;
+    const code = progressOf(progress, `workshop/raft-step-${step}`).draft;
     return code === undefined ? [] : [{ step, code }];
   });
   return { passed: furthestOf(await new Versions('raft').all()), draft: drafts.at(-1) };

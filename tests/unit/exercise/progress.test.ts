@@ -33,7 +33,7 @@ test.each([
   ['recovery/replay-twice', 'recovery'],
   ['read-path/scan', 'block-cache'],
   ['workshop/step-4', 'workshop/recovery'],
-  ['workshop/raft/step-2', 'workshop/raft/retries'],
+  ['workshop/raft-step-2', 'workshop/raft/retries'],
 ])('%s is on the page %s', (id, page) => {
   expect(pageOf(id)).toBe(page);
 });
