@@ -29,6 +29,8 @@ export abstract class Host {
   protected readonly cluster: Surroundings;
   /** False after a crash in the middle of a handler, whose remaining effects are discarded. */
   isUp = false;
+  /** The lead of this host's clock over the cluster's. It grows when a timer fires early. */
+  #aheadMs = 0;
   readonly #random: Random;
   readonly #ambient: Program['ambient'];
 
@@ -38,7 +40,7 @@ export abstract class Host {
     this.#random = new Random(cluster.options.seed).fork(`node ${id}`);
     this.#ambient = {
       random: () => this.#random.below(2 ** 30) / 2 ** 30,
-      nowMs: () => cluster.nowMs,
+      nowMs: () => cluster.nowMs + this.#aheadMs,
       log: (text) => this.emit({ type: 'log', text }),
     };
   }
@@ -47,7 +49,10 @@ export abstract class Host {
   protected abstract onTimer(name: string): void;
 
   fire(name: string): boolean {
-    if (!this.timers.delete(name)) return false;
+    const dueMs = this.timers.get(name);
+    if (dueMs === undefined) return false;
+    this.timers.delete(name);
+    this.#aheadMs += Math.max(dueMs - this.cluster.nowMs, 0);
     this.emit({ type: 'fire', name });
     this.onTimer(name);
     return true;

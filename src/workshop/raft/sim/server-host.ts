@@ -18,8 +18,8 @@ export class ServerHost extends Host {
     this.run(() => {
       this.#server = this.cluster.program.restart()(this.#node()) as Server | undefined;
       if (this.#server instanceof Promise) return this.#server;
-      if (typeof this.#server?.onRequest === 'function') return undefined;
-      throw new ProgramError('start must return an object with a function onRequest.');
+      if (this.#server instanceof Object) return undefined;
+      throw new ProgramError('start must return an object with handlers, such as onRequest.');
     });
   }
 

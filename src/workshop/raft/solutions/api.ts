@@ -45,7 +45,7 @@ export interface Node<Message = unknown, Saved = unknown> extends Timers {
 
 /** The handlers returned by `start`, which runs again with fresh variables after every crash. */
 export interface Server<Message = unknown> {
-  onRequest(request: Request): void;
+  onRequest?(request: Request): void;
   onMessage?(from: number, message: Message): void;
   onTimer?(name: string): void;
 }

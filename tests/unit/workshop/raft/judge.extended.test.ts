@@ -129,3 +129,43 @@ test('a case reports its progress after each seed', async () => {
   await first?.run(program.restart(), program, (fraction) => fractions.push(fraction));
   expect(fractions).toEqual([0.25, 0.5, 0.75, 1]);
 });
+
+/** Returns a step's solution with each text replaced. */
+function edited(step: number, ...edits: (readonly [find: string, replace: string])[]): string {
+  return edits.reduce((code, [find, replace]) => {
+    expect(code).toContain(find);
+    return code.replace(find, replace);
+  }, raftSolutionOf(step));
+}
+
+test('a program without onRequest passes the step that has no clients', async () => {
+  const code = edited(6, ['onRequest(', 'unused(']);
+  expect(await firstFailure(raftHarnessOf(6, { seeds: 3 }), code)).toBeUndefined();
+  const failure = await firstFailure(raftHarnessOf(7), code);
+  expect(failure?.say).toMatch(/needs a function onRequest/);
+});
+
+test('a read lease fails, because the servers’ clocks run at different speeds', async () => {
+  const code = edited(
+    11,
+    // A follower doesn't vote for 190 ms after a heartbeat.
+    [
+      'if (message.term < this.currentTerm) return;',
+      `if (message.term < this.currentTerm) return;
+      if (message.type === 'AppendEntries') this.heardMs = Date.now();
+      if (message.type === 'RequestVote' && Date.now() < this.heardMs + 190) return;`,
+    ],
+    // A round is its send time, and the leader's lease lasts 150 ms from a confirmed round.
+    ['broadcast(): void {', 'broadcast(): void { this.round = Math.max(this.round, Date.now());'],
+    [
+      'this.round++;',
+      `const leaseEndMs = this.reachedByMajority(this.round, this.ackedRound) + 150;
+      if (this.termAt(this.commitIndex) === this.currentTerm && Date.now() < leaseEndMs)
+        return this.node.reply(request, this.store.execute(request.call));
+      this.round++;`,
+    ],
+  );
+  const failure = await firstFailure(raftHarnessOf(11), code);
+  expect(failure).toMatchObject({ title: 'a deposed leader serves no stale value' });
+  expect(failure?.say).toMatch(/Linearizability/);
+});
