@@ -67,9 +67,13 @@ function checkedFile(file: File): File {
       file.append(bytes);
     },
     read(offset, into) {
-      if (typeof offset !== 'number' || !(into instanceof Uint8Array))
+      if (!(into instanceof Uint8Array))
         throw new TypeError(
           'read(offset, bytes) fills the Uint8Array that you pass, and returns the number of bytes read.',
+        );
+      if (!Number.isInteger(offset) || offset < 0)
+        throw new RangeError(
+          `The offset of a read must be a non-negative integer, not ${shown(offset)}.`,
         );
       return file.read(offset, into);
     },

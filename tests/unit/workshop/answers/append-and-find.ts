@@ -138,6 +138,14 @@ export const appendAndFind: StepAnswers = {
       changed(SOLUTION, ['this.log.read(0, bytes)', 'this.log.read()']),
       'read(offset, bytes) fills the Uint8Array that you pass',
     ],
+    'an offset that is null': [
+      changed(SOLUTION, ['this.log.read(0, bytes)', 'this.log.read(null, bytes)']),
+      'The offset of a read must be a non-negative integer, not null.',
+    ],
+    'an offset that is NaN': [
+      changed(SOLUTION, ['this.log.read(0, bytes)', 'this.log.read(NaN, bytes)']),
+      'The offset of a read must be a non-negative integer, not NaN.',
+    ],
     'put is async': [changed(SOLUTION, ['put(', 'async put(']), 'remove async and await'],
     'get is async': [changed(SOLUTION, ['get(', 'async get(']), 'remove async and await'],
     'open is async': [
