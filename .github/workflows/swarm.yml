@@ -1,6 +1,5 @@
-# Every night: swarm runs of the replicated store from seeds that nobody has run yet (each day has
-# a million of its own), and all deliberate bugs, each of which has to be caught.
-# A failure prints its seed and the line that runs it again; what it shrank to is kept.
+# Runs every night: the swarm on new seeds, and the mutants of the engine and of both workshops.
+# A swarm failure prints its seed and a command that reproduces it, and its shrunk run is uploaded.
 name: swarm
 
 on:
@@ -51,3 +50,6 @@ jobs:
           cache: npm
       - run: npm run setup
       - run: npm run sim:mutants
+      - run: npm run workshop:mutants
+      - run: npm run raft-workshop:mutants
+      - run: npm run raft-workshop:mutants -- --correct
