@@ -40,6 +40,8 @@ export interface Program {
   call<T>(act: () => T): T;
   /** Returns the line of the reader's code that is executing, or undefined if none is. */
   line(): number | undefined;
+  /** Returns that line and the lines of its callers in the reader's code, innermost first. */
+  stack(): number[];
   /** The program's timers and clocks. */
   readonly time: VirtualTime;
   /** The program's randomness, clock and console. A case can replace them at any time. */

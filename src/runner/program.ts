@@ -9,8 +9,8 @@ import { VirtualTime } from './virtual-time.ts';
 /** The file name of the reader's code in Node.js stack traces. Browsers show the blob URL. */
 export const SOURCE_NAME = 'your-code.js';
 
-/** Matches the first frame of the reader's code in a browser or Node.js stack trace. */
-const PLACE = new RegExp(`(?:blob:\\S*?|${SOURCE_NAME}):(\\d+):\\d+`);
+/** Matches each frame of the reader's code in a browser or Node.js stack trace. */
+const PLACE = new RegExp(`(?:blob:\\S*?|${SOURCE_NAME}):(\\d+):\\d+`, 'g');
 
 /** Loop iterations per call: more than a reasonable answer needs, but quick to reach. */
 const ROUNDS_MAX = 5_000_000;
@@ -97,6 +97,7 @@ export async function loadProgram(address: string, functionName: string): Promis
     restart,
     call,
     line: () => lineOf(deepError()),
+    stack: () => linesOf(deepError()),
     time,
     ambient: {},
     reseed: () => {
@@ -119,8 +120,11 @@ export async function loadInBrowser(text: string, functionName: string): Promise
 /** Returns the innermost 1-based line of the reader's code in a thrown error's stack. */
 export function lineOf(thrown: unknown): number | undefined {
   if (thrown instanceof ProgramError) return thrown.line;
-  const line = thrown instanceof Error ? PLACE.exec(thrown.stack ?? '')?.[1] : undefined;
-  return line === undefined ? undefined : Number(line);
+  return thrown instanceof Error ? linesOf(thrown)[0] : undefined;
+}
+
+function linesOf({ stack }: Error): number[] {
+  return Array.from(String(stack).matchAll(PLACE), ([, line]) => Number(line));
 }
 
 /** Raises V8's stack trace limit. Other engines keep enough frames by default. */

@@ -87,6 +87,14 @@ test('the current line is available from deep within the engine', async () => {
   expect(program.line()).toBeUndefined();
 });
 
+test('the stack lists the reader’s lines, innermost first', async () => {
+  const program = await load(
+    'const helper = (act) => act();\nexport function open(act) {\n  return helper(act);\n}',
+  );
+  expect(program.restart()(program.stack)).toEqual([1, 3]);
+  expect(program.stack()).toEqual([]);
+});
+
 describe('an infinite loop is stopped and correctly identified', () => {
   const says = (line: number) =>
     `The loop on line ${line} is still running after 5,000,000 iterations.`;

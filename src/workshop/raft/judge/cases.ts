@@ -109,7 +109,7 @@ export const CHECKS: readonly Check[] = [
   ]),
   ...step(7, [
     ['every server applies every request, in the same order', 10, random.healthyCluster],
-    ['late and duplicated messages do no harm', 60, log.lateEntries, log.lateRequest],
+    ['replicas agree in runs that delay and repeat messages', 60, log.lateEntries, log.lateRequest],
     ['followers catch up after lost messages', 60, random.unreliableFollowers],
   ]),
   ...step(8, [
@@ -137,8 +137,8 @@ export const CHECKS: readonly Check[] = [
     ['calls are linearizable while leaders change', 160, random.randomLeaders, random.randomFaults],
   ]),
   ...step(9, [
-    ['a server remembers its vote after a restart', 120, elections.rivalCandidates],
-    ['a server remembers its term after a restart', 30, log.deposedLeader],
+    ['each term has at most one leader when a voter restarts', 120, elections.rivalCandidates],
+    ['a deposed leader can’t commit after other servers restart', 30, log.deposedLeader],
     [
       'committed entries survive restarts',
       180,
@@ -162,7 +162,11 @@ export const CHECKS: readonly Check[] = [
     ['calls are linearizable with any number of leaders', 300, random.randomLeaders],
   ]),
   ...step(11, [
-    ['a get saves nothing', 8, reads.readsWithoutSaves],
+    [
+      'a healthy cluster elects a leader and serves gets without saving',
+      8,
+      reads.readsWithoutSaves,
+    ],
     ['a deposed leader serves no stale value', 100, reads.readFromOldLeader],
     ['a new leader serves no stale value', 40, reads.readFromNewLeader],
   ]),

@@ -3,6 +3,7 @@
 
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Request } from '../solutions/api.ts';
+import { campaignOf } from './explain-election.ts';
 import { contains, type EventOf, type Explanation, type Story } from './explain-story.ts';
 import { callText, listText, nodeName, resultText, valueText } from './explain-text.ts';
 
@@ -160,13 +161,34 @@ function deposedLeader(
   const isAlone = story.heard({ node: reply.node, after, before: reply }).length === 0;
   const how = isAlone ? ' without hearing from any other server since the request arrived' : '';
   return {
-    say: `${old}, the leader of term ${own.term}, responded after ${current} had won term ${successor.term}.`,
+    say: `${old}, the leader of term ${own.term}, responded after ${current} had won term ${successor.term}.${clockDrift(story, own, successor, reply)}`,
     notes: [
       { event: successor, say: `${current} replaces ${old} as the leader.` },
       { event: reply, say: `${old} is no longer the leader, but it responds${how}.` },
     ],
     divergence: reply,
   };
+}
+
+/** Returns a sentence on the clocks, if a deposed leader read one that had fallen behind. */
+function clockDrift(
+  story: Story,
+  own: EventOf<'leads'>,
+  successor: EventOf<'leads'>,
+  reply: ClusterEvent,
+): string {
+  if (!story.clockReaders.includes(own.node)) return '';
+  const before = campaignOf(story, successor).start ?? successor;
+  const contact = story
+    .heard({ node: successor.node, after: own, before })
+    .findLast(({ message }) => message.from === own.node);
+  const slowMs = story.elapsedMs(own.node, contact ?? own, reply);
+  const fastMs = story.elapsedMs(successor.node, contact ?? own, reply);
+  if (fastMs <= slowMs) return '';
+  const [old, current] = [nodeName(own.node), nodeName(successor.node)];
+  const since = contact ? `it heard from ${old}` : `${old} won`;
+  const [slow, fast] = [slowMs, fastMs].map((ms) => `${ms.toLocaleString('en-US')} ms`);
+  return ` Clocks can run at any speed: ${current}’s had advanced ${fast} since ${since}, but ${old}’s only ${slow}.`;
 }
 
 /** Recognizes a write whose request arrived twice, if that write explains the result. */

@@ -143,6 +143,15 @@ function twoVotes(story: Story, first: Vote, second: Vote): Explanation {
     ...restart,
     { event: second.event, say: `${voter} votes for ${other}, also in term ${term}.${why}` },
   ];
+  if (first.event.type === 'send' && story.unsavedAfter(first.event) !== undefined) {
+    const say = `${voter} sent its vote to ${one} and crashed before saving it. After restarting, it voted for ${other} in the same term.`;
+    const early = `${voter} votes for ${one} in term ${term}, but has not saved the vote.`;
+    return {
+      say,
+      notes: notes.with(0, { event: first.event, say: early }),
+      divergence: first.event,
+    };
+  }
   const between = restart.length > 0 ? ', restarted,' : '';
   const say = `${voter} voted for ${one}${between} and then voted for ${other} in the same term.`;
   const sent = story.handlerOf(second.event).find(({ type }) => type === 'send');

@@ -95,10 +95,16 @@ function forgotten({ story, second, entry }: Conflict): Cause | undefined {
     const [send] = story.all('send', scope).filter((one) => story.isDelivered(one));
     if (!send || story.all('save', scope).some(({ json }) => entry.isIn(json))) continue;
     const name = nodeName(node);
+    const to = nodeName(send.message.to);
     return {
-      say: `${name} received ${entry.text}, but restarted without having saved it.`,
+      say: entry.isIn(story.unsavedAfter(send))
+        ? `${name} received ${entry.text}, sent a message to ${to}, and crashed before saving the entry.`
+        : `${name} received ${entry.text}, but restarted without having saved it.`,
       notes: [
-        { event: send, say: `${name} sends this although it has not saved ${entry.text}.` },
+        {
+          event: send,
+          say: `${name} sends a message to ${to} without having saved ${entry.text}.`,
+        },
         ...story.restartNotes({ node, after: arrival, before: second }),
       ],
       divergence: send,

@@ -9,6 +9,7 @@ import type { ClusterEvent, Message } from '../sim/events.ts';
 import type { Run } from '../sim/moves.ts';
 import type { Request } from '../solutions/api.ts';
 import { isFields, jsonText, nodeName } from './explain-text.ts';
+import { skipWrappers } from './wrappers.ts';
 
 /** A handler with more events than this is in a loop, and the rest would add nothing. */
 const HANDLER_EVENTS_MAX = 100;
@@ -41,6 +42,10 @@ export class Story {
   /** One handler for each move. It is empty if the move was impossible. */
   readonly handlers: readonly Handler[];
   readonly events: readonly ClusterEvent[];
+  /** The servers whose code read the clock. */
+  readonly clockReaders: readonly number[];
+  /** The time on each server's clock at the end of each handler. */
+  readonly #clocks = new Map<Handler, number[]>();
   readonly #places = new Map<ClusterEvent, { index: number; handler: Handler }>();
   readonly #sends = new Map<number, EventOf<'send'>>();
 
@@ -60,9 +65,15 @@ export class Story {
       handler = [];
       cluster.recordsLines = needsLines(index);
       cluster.apply(move);
+      this.#clocks.set(
+        handler,
+        cluster.servers.map(({ clockMs }) => clockMs),
+      );
       return handler;
     });
     this.events = this.handlers.flat();
+    this.clockReaders = cluster.servers.filter((one) => one.hasReadClock).map(({ id }) => id);
+    skipWrappers(program, run.options, this.events);
   }
 
   indexOf(event: ClusterEvent): number {
@@ -75,6 +86,19 @@ export class Story {
 
   handlerOf(event: ClusterEvent): Handler {
     return this.#places.get(event)?.handler ?? [];
+  }
+
+  /** Returns the time that passed on a server's clock between two events. */
+  elapsedMs(server: number, from: ClusterEvent, to: ClusterEvent): number {
+    const at = (event: ClusterEvent) => this.#clocks.get(this.handlerOf(event))?.[server - 1] ?? 0;
+    return Math.round(at(to) - at(from));
+  }
+
+  /** Returns the state that a server was about to save when it crashed later in a send's handler. */
+  unsavedAfter(send: ClusterEvent): string | undefined {
+    const crash = this.handlerOf(send).find((event) => event.type === 'crash');
+    const saved = crash && this.all('save', { node: send.node, before: crash }).at(-1)?.json;
+    return crash?.unsaved === saved ? undefined : crash?.unsaved;
   }
 
   sendOf({ id }: Message): EventOf<'send'> | undefined {
@@ -118,7 +142,8 @@ export class Story {
     const [start] = crash ? this.all('start', { ...scope, node: crash.node, after: crash }) : [];
     if (!crash || !start) return [];
     const name = nodeName(crash.node);
-    const line = this.all('save', { node: crash.node, before: start }).at(-1)?.line;
+    // The call to node.save chooses what is saved, even if it is inside a wrapper.
+    const line = this.all('save', { node: crash.node, before: start }).at(-1)?.stack?.[0];
     const where = line === undefined ? '' : ` (line ${line})`;
     const kept = start.json
       ? `It had saved only ${jsonText(start.json)}${where}.`

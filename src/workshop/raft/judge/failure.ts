@@ -4,6 +4,7 @@ import type { Failure, Program } from '../../../runner/harness.ts';
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Run } from '../sim/moves.ts';
 import { explain, withRestarts } from './explain.ts';
+import { explainFlood, floodEvidence } from './explain-flood.ts';
 import { type Explanation, type Note, Story } from './explain-story.ts';
 import type { Replay, Violation } from './replay.ts';
 import { Safety } from './safety.ts';
@@ -61,12 +62,17 @@ function stalledFailure(
 ): ReplayedFailure {
   // The first pass finds the moves that are shown, and the second looks up their lines.
   const draft = new Story(program, run, () => false);
-  const { events } = stalledView(draft, faultMoves, sameEvents(draft, found.evidence));
-  const shown = new Set(events.map((event) => draft.handlerOf(event)));
+  const signs = found.isFlood ? floodEvidence(draft) : sameEvents(draft, found.evidence);
+  const count = found.isFlood ? 1 : signs.length;
+  const { events } = stalledView(draft, faultMoves, signs.slice(0, count));
+  const shown = new Set([...events, ...signs].map((event) => draft.handlerOf(event)));
   const story = new Story(program, run, (move) => shown.has(draft.handlers[move] ?? []));
-  const violation = { ...found, evidence: sameEvents(story, found.evidence) };
+  const traced = sameEvents(story, signs);
+  const violation = { ...found, evidence: traced.slice(0, count) };
   const view = stalledView(story, faultMoves, violation.evidence);
-  const explanation = explain(story, violation);
+  const explanation = found.isFlood
+    ? explainFlood(story, traced, found.say ?? '')
+    : explain(story, violation);
   const faultEvents = story.handlers.slice(0, faultMoves).flat().length;
   const timedFrom = view.events.findIndex((event) => story.indexOf(event) >= faultEvents);
   const notes = [...explanation.notes, ...endingNotes(story, view, timedFrom)];
@@ -76,7 +82,8 @@ function stalledFailure(
 
 /** Finds the events of an earlier execution of the same run. */
 function sameEvents(story: Story, events: readonly ClusterEvent[]): ClusterEvent[] {
-  const textOf = (event: ClusterEvent) => JSON.stringify({ ...event, line: undefined });
+  const textOf = (event: ClusterEvent) =>
+    JSON.stringify({ ...event, line: undefined, stack: undefined });
   return events.flatMap(
     (event) =>
       story.events.find((own) => own.atMs === event.atMs && textOf(own) === textOf(event)) ?? [],

@@ -24,7 +24,13 @@ export class Limits {
       this.#fires.clear();
     }
     const say = this.#excess(event);
-    return say === undefined ? undefined : { property: 'cost', evidence: [event], say };
+    if (say === undefined) return undefined;
+    return {
+      property: 'cost',
+      evidence: [event],
+      say,
+      isFlood: this.#sends > SENDS_PER_SECOND_MAX,
+    };
   }
 
   #excess(event: ClusterEvent): string | undefined {

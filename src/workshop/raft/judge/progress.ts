@@ -2,6 +2,7 @@
 
 import { FIRST_CLIENT } from '../sim/events.ts';
 import type { Call } from '../solutions/api.ts';
+import { ElectionWatch } from './explain-no-leader.ts';
 import { callText, namesText, nodeName } from './explain-text.ts';
 import type { Violation } from './replay.ts';
 import type { TestRun } from './test-run.ts';
@@ -51,14 +52,14 @@ export function expectReads(run: TestRun): void {
 
 export function expectNewLeader(run: TestRun): void {
   const { length } = run.elections;
-  if (run.scheduler.advance(DEADLINE_MS, () => run.elections.length > length)) return;
-  const [leader, advice] =
-    length === 0
-      ? [
-          'No leader',
-          'Election timeouts must be random, so that votes don’t split every time, and the winner must call node.leads(term).',
-        ]
-      : ['No new leader', 'A server that hears from no leader must keep starting elections.'];
+  const watch = new ElectionWatch();
+  const { listeners, scheduler } = run;
+  run.listeners = [...listeners, watch.observe];
+  scheduler.advance(DEADLINE_MS, () => run.elections.length > length);
+  run.listeners = listeners;
+  if (run.elections.length > length || run.isOver) return;
+  const leader = length === 0 ? 'No leader' : 'No new leader';
+  const advice = watch.advice(scheduler.nowMs, run.majority, length > 0);
   fail(run, `${leader} was elected ${IN_TIME}, ${although(run)}. ${advice}`);
 }
 

@@ -24,6 +24,8 @@ export interface Violation {
   readonly evidence: readonly ClusterEvent[];
   /** The explanation, for the properties that only the step's own checks can detect. */
   readonly say?: string;
+  /** Set if the evidence is only the message that happened to exceed the limit on messages. */
+  readonly isFlood?: boolean;
 }
 
 /** A short failing run, as plain data. */

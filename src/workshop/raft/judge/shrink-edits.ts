@@ -23,6 +23,16 @@ export function causalPast(
   return past;
 }
 
+/** Returns the IDs of the steps after the first evidence and before the next crash, if any. */
+export function beforeNextCrash(
+  steps: readonly DoneStep[],
+  [first]: readonly ClusterEvent[],
+): Set<number> {
+  const later = steps.slice(steps.findIndex(({ events }) => first && events.includes(first)) + 1);
+  const count = later.findIndex(({ move }) => move.do === 'crash' || move.crashAtSave);
+  return new Set(later.slice(0, Math.max(count, 0)).map(({ id }) => id));
+}
+
 /** Merges each tick that had no effect into the node's next step, if that is the same timer. */
 export function withMergedTicks(steps: readonly DoneStep[]): Step[] {
   const merged: (Step | undefined)[] = [];

@@ -57,7 +57,7 @@ export function stalledView(
   const call = sign?.type === 'call' ? sign : sign && story.all('call', { before: sign }).at(-1);
   const room = Math.min(ENDING_MESSAGES_MAX, STALL_MESSAGES_MAX - (first === 0 ? count : 0));
   const isShown = (from: number) =>
-    opening(handlers.slice(from), room).includes(handlers[target] ?? []);
+    opening(handlers.slice(from), room, handlers[target]).includes(handlers[target] ?? []);
   const candidates = [faultMoves, call ? handlers.indexOf(story.handlerOf(call)) : -1];
   const from =
     target < faultMoves
@@ -65,7 +65,7 @@ export function stalledView(
       : (candidates.find((index) => index >= faultMoves && isShown(index)) ??
         Math.max(target - LEAD_IN_HANDLERS, faultMoves));
   const before = from === faultMoves ? faults.slice(first) : [];
-  const ending = opening(handlers.slice(from), room);
+  const ending = opening(handlers.slice(from), room, handlers[target]);
   const losses = [
     ...relevantLosses(story, before),
     ...before.flat().filter(isClientLoss),
@@ -80,18 +80,22 @@ export function stalledView(
 const isClientLoss = (event: ClusterEvent) =>
   event.type === 'lose' && event.message.kind !== 'peer';
 
-/** Returns the first handlers, up to a number of messages, without those that merely repeat. */
-function opening(handlers: readonly Handler[], messagesMax: number): Handler[] {
+/** Returns the first handlers, up to a number of messages, without repetitions except `needed`. */
+function opening(
+  handlers: readonly Handler[],
+  messagesMax: number,
+  needed: Handler | undefined,
+): Handler[] {
   const counts = new Map<string, number>();
   const shown: Handler[] = [];
   let messages = 0;
   for (const handler of handlers) {
     if (messages >= messagesMax || shown.length >= ENDING_HANDLERS_MAX) break;
     const key = JSON.stringify(handler, (name, value) =>
-      name === 'atMs' || name === 'id' || name === 'line' ? undefined : value,
+      ['atMs', 'id', 'line', 'stack'].includes(name) ? undefined : value,
     );
     counts.set(key, (counts.get(key) ?? 0) + 1);
-    if ((counts.get(key) as number) > REPEATS_MAX) continue;
+    if ((counts.get(key) as number) > REPEATS_MAX && handler !== needed) continue;
     shown.push(handler);
     if (handler[0]?.type === 'receive' || handler[0]?.type === 'lose') messages++;
   }

@@ -19,6 +19,7 @@ import type { Program } from '../../../runner/harness.ts';
 import type { ClusterOptions, Run } from '../sim/moves.ts';
 import type { Property, Violation } from './replay.ts';
 import {
+  beforeNextCrash,
   causalPast,
   inCausalOrder,
   removableGroups,
@@ -100,6 +101,7 @@ class Search {
 
   run(): Trial {
     this.#keepCausalPast();
+    this.#removeQuietPeriod();
     this.#try(withMergedTicks(this.#best.steps));
     for (let before: Trial | undefined; before !== this.#best && this.#hasBudget; ) {
       before = this.#best;
@@ -125,6 +127,12 @@ class Search {
     if (!violation) return;
     const past = causalPast(steps, violation.evidence);
     this.#remove(new Set(steps.map(({ id }) => id).filter((id) => !past.has(id))));
+  }
+
+  /** A live run may be healthy for so long that removing chunks would exhaust the budget. */
+  #removeQuietPeriod(): void {
+    const { steps, violation } = this.#best;
+    if (violation) this.#remove(beforeNextCrash(steps, violation.evidence));
   }
 
   #removeGroups(): void {

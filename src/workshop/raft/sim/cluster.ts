@@ -21,6 +21,9 @@ import { ServerHost } from './server-host.ts';
 const SENDS_PER_MOVE_MAX = 500;
 const EVENTS_PER_MOVE_MAX = 5000;
 
+/** The fields that the cluster adds to the body of an event. */
+type Stamp = Exclude<keyof ClusterEvent, 'type'>;
+
 export class Cluster implements Surroundings {
   readonly program: Program;
   readonly options: ClusterOptions;
@@ -32,7 +35,7 @@ export class Cluster implements Surroundings {
   /** The number of messages sent so far, which is also the ID of the next one. */
   messageCount = 0;
   nowMs = 0;
-  /** Adds the reader's line to each event, which is slow. */
+  /** Adds the reader's line and stack to each event except `timer`, which is slow. */
   recordsLines = false;
   readonly #onevent: (event: ClusterEvent) => void;
 
@@ -89,10 +92,11 @@ export class Cluster implements Surroundings {
       this.#reject(
         `One handler made more than ${EVENTS_PER_MOVE_MAX} calls to node or console. Check for a loop that never ends.`,
       );
-    const event = body as EventBody & { node: number; atMs: number; line: number | undefined };
+    const event = body as EventBody & { -readonly [Key in Stamp]: ClusterEvent[Key] };
     event.node = node;
     event.atMs = this.nowMs;
-    event.line = line ?? (this.recordsLines ? this.program.line() : undefined);
+    if (this.recordsLines && body.type !== 'timer') event.stack = this.program.stack();
+    event.line = line ?? event.stack?.[0];
     this.#onevent(event);
   }
 

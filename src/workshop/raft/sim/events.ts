@@ -43,4 +43,6 @@ export type ClusterEvent = EventBody & {
   readonly atMs: number;
   /** The 1-based line of the reader's code. Only errors have it unless lines are recorded. */
   readonly line?: number | undefined;
+  /** The reader's lines that were executing, innermost first, if lines are recorded. */
+  readonly stack?: readonly number[] | undefined;
 };

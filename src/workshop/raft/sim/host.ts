@@ -29,6 +29,8 @@ export abstract class Host {
   protected readonly cluster: Surroundings;
   /** False after a crash in the middle of a handler, whose remaining effects are discarded. */
   isUp = false;
+  /** Set once the reader's code has used `Date` or `performance.now`. */
+  hasReadClock = false;
   /** The lead of this host's clock over the cluster's. It grows when a timer fires early. */
   #aheadMs = 0;
   readonly #random: Random;
@@ -40,9 +42,16 @@ export abstract class Host {
     this.#random = new Random(cluster.options.seed).fork(`node ${id}`);
     this.#ambient = {
       random: () => this.#random.below(2 ** 30) / 2 ** 30,
-      nowMs: () => cluster.nowMs + this.#aheadMs,
+      nowMs: () => {
+        this.hasReadClock = true;
+        return this.clockMs;
+      },
       log: (text) => this.emit({ type: 'log', text }),
     };
+  }
+
+  get clockMs(): number {
+    return this.cluster.nowMs + this.#aheadMs;
   }
 
   abstract receive(message: Message): void;

@@ -5,8 +5,9 @@ import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { describeReplay } from '../../../../src/workshop/raft/figure/describe.ts';
 import { messageText, valueText } from '../../../../src/workshop/raft/judge/explain-text.ts';
 import type { Replay } from '../../../../src/workshop/raft/judge/replay.ts';
+import { isClient } from '../../../../src/workshop/raft/sim/events.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
-import type { Bug } from './implementations/bugs.ts';
+import type { Bug, Edit } from './implementations/bugs.ts';
 import { IMPLEMENTATIONS, type Implementation, mutantOf } from './implementations/mutants.ts';
 import { firstFailure, messageCountOf } from './implementations/verdict.ts';
 
@@ -53,6 +54,109 @@ test.each<[number, RegExp, RegExp]>([
   const [say, source] = (await explained(raftSolutionOf(step - 1), step)).split('\n').slice(-2);
   expect(say).toMatch(cause);
   expect(source).toMatch(line);
+});
+
+/** Replaces each text, which must occur in the code. */
+function edited(code: string, ...edits: Edit[]): string {
+  return edits.reduce((text, [find, replace]) => {
+    expect(text).toContain(find);
+    return text.replaceAll(find, replace);
+  }, code);
+}
+
+const withMethods = (methods: string): Edit => ['  persist(): void {', `${methods}\n  persist() {`];
+const SEND_HELPER: Edit[] = [
+  ['this.node.send(', 'this.post('],
+  withMethods('post(to, message) { this.node.send(to, message); }'),
+];
+const NESTED_HELPERS: Edit[] = [
+  ['this.node.send(', 'this.post('],
+  withMethods(`post(to, message) { this.transmit(to, message); }
+    transmit(to, message) { this.node.send(to, message); }`),
+];
+const REPLY_HELPER: Edit[] = [
+  ['this.node.reply(', 'this.answer('],
+  withMethods('answer(request, result) { this.node.reply(request, result); }'),
+];
+
+test.each<[string, Bug, RegExp, Edit[], RegExp]>([
+  ['send', 'does not save the vote', /voter restarts/, SEND_HELPER, /post.*RequestVoteResponse/],
+  ['a helper', 'does not save the vote', /voter restarts/, NESTED_HELPERS, /RequestVoteResponse/],
+  ['reply', 'reads without confirming leadership', /leader serves/, REPLY_HELPER, /this\.answer/],
+  ['save', 'always truncates', /entry survives/, [], /this\.persist\(\)/],
+])('the caller of a helper around %s is marked', async (_, bug, title, edits, line) => {
+  const text = await explained(edited(mutant(bug), ...edits), 11, title);
+  expect(text.split('\n').at(-1)).toMatch(line);
+});
+
+test('a function that builds one type of message keeps its line, whoever calls it', async () => {
+  const code = mutant('commits without a majority');
+  const replay = (await firstFailure(raftHarnessOf(8), code))?.replay as Replay;
+  const lines = replay.events.flatMap(({ type, node, line = 0 }) =>
+    type === 'send' && !isClient(node) ? code.split('\n')[line - 1] : [],
+  );
+  expect(lines).toContain('    this.node.send(peer, {');
+  for (const line of lines) expect(line).toMatch(/node\.(send|reply|refuse)/);
+});
+
+test('the caller of a helper that sends every response in one format is marked', async () => {
+  const code = mutantOf(IMPLEMENTATIONS[2] as Implementation, 'does not save the vote');
+  expect(await explained(code, 9)).toMatch(/Line \d+: respond\(grants\)/);
+});
+
+test('with an outbox, a line of the flush is marked', async () => {
+  const code = mutantOf(IMPLEMENTATIONS[1] as Implementation, 'does not save the vote');
+  expect(await explained(code, 9)).toMatch(/Line \d+: .*(outbox|flush)/);
+});
+
+test.each<[Bug, RegExp, RegExp]>([
+  ['grants a vote before saving it', /voter restarts/, /sent its vote to S\d and crashed before/],
+  [
+    'acknowledges entries before saving them',
+    /survive restarts/,
+    /crashed before saving the entry/,
+  ],
+])('the verdict names the crash when a server %s', async (bug, title, verdict) => {
+  expect((await explained(mutant(bug), 9, title)).split('\n').at(-2)).toMatch(verdict);
+});
+
+test('a stale read mentions the clocks only if the program reads them', async () => {
+  const lease = edited(
+    raftSolutionOf(11),
+    ['this.serveReads();', 'this.leaseEndsMs = Date.now() + 100; this.serveReads();'],
+    [
+      'this.round++;',
+      `if (Date.now() < this.leaseEndsMs && this.termAt(this.commitIndex) === this.currentTerm)
+        return this.node.reply(request, this.store.execute(request.call));
+      this.round++;`,
+    ],
+  );
+  const title = /deposed leader serves/;
+  expect(await explained(lease, 11, title)).toMatch(/Clocks .* had advanced \d+ ms .* only \d+ ms/);
+  const direct = mutant('reads without confirming leadership');
+  expect(await explained(direct, 11, title)).not.toMatch(/clock/i);
+});
+
+test.each<[string, Edit, RegExp]>([
+  ['sets no timer', ["this.node.timer('election'", "void ('election'"], /No server sent/],
+  ['has a fixed timeout', ['ELECTION_MS_MAX = 400', 'ELECTION_MS_MAX = 200'], /must be random/],
+  ['does not report', ['this.node.leads(this.currentTerm);', ''], /never called node\.leads/],
+  ['counts no votes', ['this.votes.add(from);', ''], /a majority responded.*share no variables/],
+  ['sends no votes', ['this.node.send(from,', 'void (from,'], /too few.*share no variables/],
+])('the advice fits an election that fails because the code %s', async (_, edit, advice) => {
+  const failed = await firstFailure(
+    raftHarnessOf(6, { seeds: 1 }),
+    edited(raftSolutionOf(6), edit),
+  );
+  expect(failed?.say).toMatch(advice);
+});
+
+test('a flood marks the line that answers each response with a request', async () => {
+  const code = edited(raftSolutionOf(11), [
+    'this.serveReads();',
+    'this.sendAppendEntries(from); this.serveReads();',
+  ]);
+  expect(await explained(code, 11)).toMatch(/More than 10,000.*\nLine \d+: .*Entries\(from\)/);
 });
 
 test.each([

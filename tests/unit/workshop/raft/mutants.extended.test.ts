@@ -12,8 +12,8 @@ const HARNESS = raftHarnessOf(11);
 /** Bugs that random faults rarely expose, with a part of the case's title. */
 const SAMPLE: readonly (readonly [bug: Bug, title: string])[] = [
   ['counts a late vote from an earlier term', 'late and duplicated votes'],
-  ['does not save the vote', 'remembers its vote'],
-  ['grants a vote before saving it', 'remembers its vote'],
+  ['does not save the vote', 'voter restarts'],
+  ['grants a vote before saving it', 'voter restarts'],
   ['compares only log lengths', 'lacks a committed entry'],
   ['always truncates', 'survives late and duplicated messages'],
   ['commits entries of earlier terms by counting', 'the commit rule holds'],
