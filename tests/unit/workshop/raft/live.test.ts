@@ -3,7 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Program } from '../../../../src/runner/harness.ts';
 import { programOf } from '../../../../src/runner/program-in-node.ts';
+import { failureOf } from '../../../../src/workshop/raft/judge/failure.ts';
 import { choicesOf } from '../../../../src/workshop/raft/live/code-choices.ts';
+import { cargoOf } from '../../../../src/workshop/raft/live/run/cargo.ts';
 import { LiveRun } from '../../../../src/workshop/raft/live/run/live-run.ts';
 import { summaryOf } from '../../../../src/workshop/raft/live/run/saved-state.ts';
 import { RUN_MS_MAX, SAMPLES_MAX } from '../../../../src/workshop/raft/live/run/setup.ts';
@@ -102,6 +104,18 @@ describe('a live run', () => {
     expect(run.nowMs).toBeLessThan(2_000);
   });
 
+  test('has a short replay if it fails after a long healthy period', async () => {
+    const program = (await programOf(raftSolutionOf(8), 'start')) as Program;
+    const run = new LiveRun(program, 3);
+    run.advanceTo(25_000);
+    for (const node of [1, 2, 3]) run.act({ do: 'crash', node });
+    wait(run, 100);
+    run.act({ do: 'repair' });
+    wait(run, 2_000);
+    const { replay } = failureOf(program, run.recording, run.violation!);
+    expect(replay.events.length).toBeLessThan(60);
+  });
+
   test('crowns a restarted server that has forgotten a later term', async () => {
     const run = await runOf(`export function start(node) {
       if (node.id === 1) node.leads(1);
@@ -145,10 +159,18 @@ describe('a live run', () => {
 test.each([
   ['{"term":3,"log":[1,2],"seen":{}}', 'term: 3, log: [2 items], seen: {…}', 3],
   ['{"lastTerm":2,"currentTerm":4}', 'lastTerm: 2, currentTerm: 4', 4],
-  ['[7]', '[1 item]', undefined],
+  ['[7,2,[[1],[2],[3]]]', '[7, 2, [… 2 more, [3]]]', undefined],
   ['null', 'null', undefined],
 ])('summarizes the saved state %s', (json, text, term) => {
   expect(summaryOf(json)).toEqual({ text, term });
+});
+
+test.each([
+  ['{"type":"vote","term":2}', 'vote'],
+  ['[2,1]', '[2, 1]'],
+  ['[2,3,100,[[1],[2]],100,2]', '[2, 3, 100, [[1],…'],
+])('labels the message %s', (json, label) => {
+  expect(cargoOf({ id: 0, from: 1, to: 2, kind: 'peer', json }, []).label).toBe(label);
 });
 
 test('offers the reader’s code first, if it has a replicated log', () => {
