@@ -37,6 +37,7 @@ test('a run can be stopped, and a forgotten vote opens a replay next to its line
   page,
 }) => {
   const trouble = watchForTrouble(page);
+  await page.setViewportSize({ width: 1280, height: 800 });
   const step = await open(page, 'restarts', 9);
   await writeCode(step, solution('09-restarts'));
   await button(step, 'Full window').click();
@@ -51,7 +52,7 @@ test('a run can be stopped, and a forgotten vote opens a replay next to its line
   await page.keyboard.press('Control+Enter');
   const replay = step.locator('[data-figure][data-state="ready"]');
   await expect(replay).toContainText(/election safety/i);
-  await expect(replay).toBeInViewport();
+  await expect(replay).toBeInViewport({ ratio: 0.99 });
   await expect(step.locator('.cm-wrong')).toBeInViewport();
   await expect(step.locator('.cm-wrong')).toContainText('RequestVoteResponse');
   expect(trouble).toEqual([]);

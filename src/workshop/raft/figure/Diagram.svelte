@@ -135,7 +135,7 @@ function onclick({ target }: MouseEvent): void {
         <p
           class="note"
           class:future={row.event >= cursor}
-          class:divergence={row.event === replay.divergence}
+          class:divergence={row.isDivergence}
           style:grid-row={topOf(index)}
           data-event={row.event}
         >
@@ -150,7 +150,7 @@ function onclick({ target }: MouseEvent): void {
   .diagram {
     position: relative;
     /* Takes the height that the window has left after the figure's other parts. */
-    max-height: clamp(18rem, 100svh - 16.5rem - var(--details-height, 0px), 44rem);
+    max-height: clamp(16rem, 100svh - 4rem - var(--other-parts-height, 0px), 44rem);
     overflow: hidden auto;
     border-bottom: 1px solid var(--line);
   }

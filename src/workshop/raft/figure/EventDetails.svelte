@@ -34,7 +34,7 @@ function contentOf(event: ClusterEvent): [name: string, text: string] | undefine
 <div class="details">
   {#if event?.line !== undefined}
     <span>line {event.line}</span>
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long line scrolls sideways, by keys too) -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (a very long line scrolls, by keys too) -->
     <code class="source" tabindex="0">{lines[event.line - 1]?.trim()}</code>
   {/if}
   {#if content}
@@ -48,17 +48,18 @@ function contentOf(event: ClusterEvent): [name: string, text: string] | undefine
   /* The height is fixed, so that the playback controls stay under the pointer. */
   .details {
     display: grid;
-    grid-template: 1.5rem 2.3rem / 4.25rem minmax(0, 1fr);
+    grid-template: 2.3rem 2.3rem / 4.25rem minmax(0, 1fr);
     gap: 2px 0;
     margin-block: var(--space-2) var(--space-1);
     font-size: var(--text-min);
-    line-height: 1.5rem;
+    line-height: 1.15rem;
     color: var(--ink-soft);
   }
 
   .details code {
     padding: 0 var(--space-2);
     overflow: auto;
+    overflow-wrap: anywhere;
     background: none;
     border: 0;
     border-inline-start: 3px solid var(--line);
@@ -70,15 +71,13 @@ function contentOf(event: ClusterEvent): [name: string, text: string] | undefine
   }
 
   .details .source {
+    align-self: start;
+    max-height: 100%;
     background: var(--accent-wash);
     border-color: var(--c-current);
-    white-space: pre;
-    scrollbar-width: none;
   }
 
   .details .content {
     grid-row: 2;
-    line-height: 1.15rem;
-    overflow-wrap: anywhere;
   }
 </style>

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A figure that steps through a failed run of the reader's cluster. It opens at the end, where the
 // whole run is drawn and the line at which the servers diverged is marked.
-import { onMount } from 'svelte';
+import { onMount, tick } from 'svelte';
 import Figure from '../../../player/Figure.svelte';
 import { Player } from '../../../player/player.svelte.ts';
 import type { Replay } from '../judge/replay.ts';
@@ -26,16 +26,40 @@ const states = Array.from({ length: player.length + 1 }, (_, cursor) => player.s
 const focus = $derived(focusOf(replay, player.cursor));
 
 let place: HTMLElement;
-let detailsPx = $state(0);
+let widthPx = $state(0);
+let heightPx = $state(0);
+/** The height of everything except the diagram. */
+let otherPartsPx = $state(0);
+/** The height with the verdict, which is reserved so that a shorter caption moves no controls. */
+let endHeightPx = $state(0);
+const isEnd = $derived(player.cursor === player.length);
+
+// Measure while the caption shows the verdict, so that the diagram keeps its height during playback.
+$effect(() => {
+  void [widthPx, heightPx];
+  const diagramPx = place.querySelector<HTMLElement>('.diagram')?.offsetHeight;
+  if (!diagramPx || !isEnd) return;
+  endHeightPx = place.offsetHeight;
+  // Rounding must not resize the diagram, which would cause another measurement.
+  const restPx = endHeightPx - diagramPx;
+  if (Math.abs(restPx - otherPartsPx) > 1) otherPartsPx = restPx;
+});
 
 $effect(() => online(replay.events[focus]?.line));
 onMount(() => {
-  place.scrollIntoView({ block: 'nearest' });
+  void tick().then(() => place?.scrollIntoView({ block: 'nearest' }));
   return () => online(undefined);
 });
 </script>
 
-<div class="replay" style:--details-height="{detailsPx}px" bind:this={place}>
+<div
+  class="replay"
+  style:--other-parts-height="{otherPartsPx}px"
+  style:min-height={isEnd ? undefined : `${endHeightPx}px`}
+  bind:clientWidth={widthPx}
+  bind:clientHeight={heightPx}
+  bind:this={place}
+>
   <Figure
     {scenario}
     {player}
@@ -54,7 +78,7 @@ onMount(() => {
         progress={player.t}
         onseek={(cursor) => player.seek(cursor, true)}
       />
-      <div bind:clientHeight={detailsPx}>
+      <div>
         <EventDetails events={replay.events} {focus} {code} />
         <ServerStates servers={player.state} {states} event={replay.events[player.cursor - 1]} />
       </div>

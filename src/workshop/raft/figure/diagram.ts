@@ -30,11 +30,15 @@ interface MessageRow {
   readonly remark: 'lost' | 'duplicate' | 'delayed' | undefined;
 }
 
-/** `event` is the index of the row's event. */
-export type Row =
-  | MessageRow
-  | ChipRow
-  | { readonly kind: 'note' | 'verdict'; readonly event: number; readonly say: string };
+interface TextRow {
+  readonly kind: 'note' | 'verdict';
+  readonly event: number;
+  readonly say: string;
+  readonly isDivergence?: boolean;
+}
+
+/** `event` is the index of the event at which the row appears. */
+export type Row = MessageRow | ChipRow | TextRow;
 
 /** Returns the IDs of the servers and of the clients that take part. */
 export function lanesOf({ servers, events }: Replay): number[] {
@@ -49,8 +53,8 @@ export function rowsOf(replay: Replay): Row[] {
   const rows: Row[] = [];
   const sends = new Map<number, MessageRow['sent']>();
   const notes = new Map(replay.notes.map(({ event, say }) => [event, say]));
-  /** The notes on sends, which wait for their message if it arrives next. */
-  let waiting: Row[] = [];
+  /** The note on a send, which waits for its message if that arrives next. */
+  let waiting: TextRow | undefined;
   let servers = initialServers(replay);
   for (const [index, event] of replay.events.entries()) {
     servers = serversAfter(servers, event);
@@ -59,20 +63,36 @@ export function rowsOf(replay: Replay): Row[] {
       const { message } = event;
       const sent = sends.get(message.id) ?? { event: index, rows: rows.length };
       const remark = event.type === 'lose' ? 'lost' : remarkOn(message, rows);
-      const isOwn = (note: Row) => note.event === sent.event;
-      rows.push(...waiting.filter((note) => !isOwn(note)));
-      rows.push({ kind: 'message', event: index, message, sent, remark }, ...waiting.filter(isOwn));
-      waiting = [];
+      const appears = sent.rows === rows.length ? sent.event : index;
+      rows.push({ kind: 'message', event: index, message, sent, remark });
+      if (waiting) rows.push({ ...waiting, event: appears });
+      waiting = undefined;
     } else {
-      rows.push(...waiting.splice(0));
       const time = index >= (replay.timedFrom ?? Number.POSITIVE_INFINITY) && event.type === 'fire';
       const text = `${chipOf(event, servers)}${time ? ` at ${Math.round(event.atMs)} ms` : ''}`;
       rows.push({ kind: 'chip', event: index, node: event.node, type: event.type, text });
     }
     const say = notes.get(index);
-    if (say) (event.type === 'send' ? waiting : rows).push({ kind: 'note', event: index, say });
+    if (!say) continue;
+    const note: TextRow = {
+      kind: 'note',
+      event: index,
+      say,
+      isDivergence: index === replay.divergence,
+    };
+    if (arrivesNext(replay.events.slice(index))) waiting = note;
+    else rows.push(note);
   }
-  return [...rows, ...waiting, { kind: 'verdict', event: replay.events.length, say: replay.say }];
+  return [...rows, { kind: 'verdict', event: replay.events.length, say: replay.say }];
+}
+
+/** Reports whether the first event is a send whose message arrives as soon as its handler ends. */
+function arrivesNext([send, ...later]: readonly ClusterEvent[]): boolean {
+  const causes = ['receive', 'lose', 'fire', 'start', 'call'];
+  const next = later.find(({ type, node }) => node !== send?.node || causes.includes(type));
+  return (
+    send?.type === 'send' && !!next && 'message' in next && next.message.id === send.message.id
+  );
 }
 
 function remarkOn({ id, from, to }: Message, rows: readonly Row[]): MessageRow['remark'] {

@@ -56,6 +56,16 @@ test('the text form has a row for each arrival and each action', () => {
   ]);
 });
 
+test('a note on a send stays with its message when the handler continues', () => {
+  const events = [
+    at(1, { type: 'send', message: ping(0) }),
+    at(1, { type: 'crash', unsaved: '1' }),
+    at(2, { type: 'receive', message: ping(0) }),
+  ];
+  const rows = rowsOf({ ...REPLAY, events, notes: [{ event: 0, say: 'A note.' }] });
+  expect(rows.map(({ kind }) => kind)).toEqual(['chip', 'message', 'note', 'verdict']);
+});
+
 test('a lane is interrupted from a crash to the restart', () => {
   expect(lanesOf(REPLAY)).toEqual([1, 2]);
   expect(outagesOf(rowsOf(REPLAY))).toEqual([{ event: 5, node: 1, from: 4, to: 7 }]);
