@@ -140,7 +140,6 @@ test('a stale read mentions the clocks only if the program reads them', async ()
 test.each<[string, Edit, RegExp]>([
   ['sets no timer', ["this.node.timer('election'", "void ('election'"], /No server sent/],
   ['has a fixed timeout', ['ELECTION_MS_MAX = 400', 'ELECTION_MS_MAX = 200'], /must be random/],
-  ['does not report', ['this.node.leads(this.currentTerm);', ''], /never called node\.leads/],
   ['counts no votes', ['this.votes.add(from);', ''], /a majority responded.*share no variables/],
   ['sends no votes', ['this.node.send(from,', 'void (from,'], /too few.*share no variables/],
 ])('the advice fits an election that fails because the code %s', async (_, edit, advice) => {

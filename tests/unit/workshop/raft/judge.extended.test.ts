@@ -60,7 +60,13 @@ describe('the judge explains', () => {
         `${ACCEPTS} this.matchIndex.set((from % 4) + 2, message.index);`,
         /must wait until/,
       ],
-      ['a leader that is not reported', 6, 'this.node.leads(', 'void (', /must call node\.leads/],
+      [
+        'a leader that is not reported',
+        6,
+        'this.node.leads(',
+        'void (',
+        /never called node\.leads/,
+      ],
       ['slow heartbeats', 6, 'HEARTBEAT_MS = 50', 'HEARTBEAT_MS = 500', /heartbeats must prevent/],
       ['entries that are not reported', 7, 'this.node.applied(', 'void (', /node\.applied\(index/],
       [
