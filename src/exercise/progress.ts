@@ -57,7 +57,7 @@ export function isExerciseId(id: string): boolean {
 const PAGES: Readonly<Record<string, string>> = { bloom: 'bloom-and-compression' };
 
 /** The page of each workshop step, by exercise ID. */
-const STEP_PAGES = new Map([
+const STEP_PAGES = new Map<string, string>([
   ...workshopSteps.map(
     ({ number, slug }) => [`workshop/step-${number}`, `workshop/${slug}`] as const,
   ),
