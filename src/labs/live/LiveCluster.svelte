@@ -35,7 +35,6 @@ function takeOpening(): ReactiveRun {
   import LiveChart from './view/LiveChart.svelte';
   import LiveMap from './view/LiveMap.svelte';
   import LiveTransport from './view/LiveTransport.svelte';
-  import './view/live.css';
   import { narrate } from './view/narration.ts';
 
   type Closeup = { readonly node: number } | { readonly transaction: TransactionName | undefined };

@@ -7,7 +7,6 @@ import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import Icon from '../../../identity/Icon.svelte';
 import LiveChart from '../../../labs/live/view/LiveChart.svelte';
 import LiveTransport from '../../../labs/live/view/LiveTransport.svelte';
-import '../../../labs/live/view/live.css';
 import Lazy from '../../../player/Lazy.svelte';
 import type { Replay } from '../judge/replay.ts';
 import { savedRaftCode } from '../saved-code.ts';
