@@ -40,7 +40,7 @@ test('the leader is killed, another takes over, and the total stays', { tag: '@p
   const figure = await open(page);
   await expect(button(figure, 'Pause'), 'reduced motion starts paused').toHaveCount(0);
   await figure.evaluate((root) => root.scrollIntoView());
-  for (const part of [button(figure, 'Kill the leader'), figure.locator('.map')])
+  for (const part of [button(figure, 'Kill the leader'), figure.locator('.machine-map')])
     await expect(part).toBeInViewport({ ratio: 1 });
   await press(button(figure, 'Kill the leader'), hasTouch);
   await expect(button(figure, 'Coordinator A, off')).toBeVisible();
@@ -96,7 +96,7 @@ test('a cable is cut and reconnected by pressing it', { tag: '@phone' }, async (
   hasTouch,
 }) => {
   const figure = await open(page);
-  await figure.locator('.map').scrollIntoViewIfNeeded();
+  await figure.locator('.machine-map').scrollIntoViewIfNeeded();
   const pressCable = async () => {
     const { x, y, width, height } = (await figure.locator('[data-cable="1-102"]').boundingBox())!;
     const [atX, atY] = [x + width / 2, y + height / 2];

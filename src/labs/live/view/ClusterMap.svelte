@@ -140,7 +140,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
   </Machine>
 {/snippet}
 
-<div class="map">
+<div class="machine-map">
   <div
     class="rows"
     class:movable={onpick}
@@ -176,17 +176,6 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 </div>
 
 <style>
-  .map {
-    position: relative;
-    container: map / inline-size;
-    isolation: isolate;
-    user-select: none;
-  }
-
-  .map > :global(*) {
-    --unit: 1px;
-  }
-
   .rows {
     position: relative;
     padding-top: var(--storage-top);
@@ -254,18 +243,5 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 
   .legend {
     padding-top: 6px;
-  }
-
-  @container map (width < 22rem) {
-    .rows {
-      --machine-text: var(--text-min);
-    }
-  }
-
-  @container map (width > 32rem) {
-    .map > :global(*) {
-      --unit: 1.2px;
-      --machine-text: var(--text-ui);
-    }
   }
 </style>

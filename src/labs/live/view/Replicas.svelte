@@ -55,7 +55,7 @@ export interface ReplicaName {
   function onpointerup({ clientX, currentTarget }: PointerEvent & { currentTarget: HTMLElement }): void {
     drag = undefined;
     if (!wasDragged) return;
-    const slots = currentTarget.closest('.map')?.querySelectorAll<HTMLElement>('[data-place]') ?? [];
+    const slots = currentTarget.closest('.machine-map')?.querySelectorAll<HTMLElement>('[data-place]') ?? [];
     const target = [...slots].find((slot) => {
       const { left, right } = slot.getBoundingClientRect();
       return left <= clientX && clientX <= right;

@@ -92,7 +92,7 @@ function onpointerdown({ target }: PointerEvent): void {
 <svelte:window {onpointerdown} />
 
 <!-- svelte-ignore a11y_no_static_element_interactions (only hears Escape from the controls inside) -->
-<div class="map" class:has-menu={selected !== undefined} bind:this={root} onkeydown={({ key }) => key === 'Escape' && close()}>
+<div class="machine-map" class:has-menu={selected !== undefined} bind:this={root} onkeydown={({ key }) => key === 'Escape' && close()}>
   <div
     class="rows"
     role="group"
@@ -145,20 +145,9 @@ function onpointerdown({ target }: PointerEvent): void {
 </div>
 
 <style>
-  .map {
-    position: relative;
-    container: map / inline-size;
-    isolation: isolate;
-    user-select: none;
-  }
-
   /* The menu may extend over the caption. */
   .has-menu {
     z-index: 1;
-  }
-
-  .map > :global(*) {
-    --unit: 1px;
   }
 
   .rows {
@@ -177,18 +166,5 @@ function onpointerdown({ target }: PointerEvent): void {
 
   .laptop {
     --width: min(32%, 9.5rem);
-  }
-
-  @container map (width < 22rem) {
-    .rows {
-      --machine-text: var(--text-min);
-    }
-  }
-
-  @container map (width > 32rem) {
-    .map > :global(*) {
-      --unit: 1.2px;
-      --machine-text: var(--text-ui);
-    }
   }
 </style>
