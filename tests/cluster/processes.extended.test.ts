@@ -51,7 +51,7 @@ test('kill -9, a pause, a full disk, a machine that is gone: the sum holds', asy
   await transfers.untilGoingOn();
   await servers.kill(d);
   await servers.start(e, ['--cluster', `${b}`, '--coordinator']);
-  await expect.poll(async () => copiesOf(await db.status()), SOON).toEqual([3]);
+  await expect.poll(async () => replicaCounts(await db.status()), SOON).toEqual(new Set([3]));
   expect(await transfers.sum()).toBe(SUM);
 
   // The one that is gone has kept the log, too. With the new one in its place another may fail.
@@ -67,12 +67,13 @@ test('kill -9, a pause, a full disk, a machine that is gone: the sum holds', asy
   expect(verdict).toBe('strictly serializable');
 }, 180_000);
 
-/** How many servers that answer serve each range. */
-function copiesOf({ ranges, servers }: Awaited<ReturnType<Status>>): number[] {
+/** Returns the distinct numbers of live replicas per range. On a fast machine, ranges split. */
+function replicaCounts({ ranges, servers }: Awaited<ReturnType<Status>>): Set<number> {
   const present = new Set(servers.flatMap((one) => (one.state === 'silent' ? [] : [one.server])));
-  return ranges.map(
+  const counts = ranges.map(
     ({ copies }) => copies.filter(({ server, serves }) => serves && present.has(server)).length,
   );
+  return new Set(counts);
 }
 
 type Status = Awaited<ReturnType<typeof connect>>['status'];
