@@ -53,5 +53,5 @@ test.each(GUIDES)('%s names only files and npm scripts that exist', (guide) => {
     ...matches(/npx node ([\w./-]+\.(?:ts|mjs))/g),
   ];
   expect(paths.filter((path) => !existsSync(path))).toEqual([]);
-  expect(matches(/npm run ([\w:]+)/g).filter((name) => !(name in scripts))).toEqual([]);
+  expect(matches(/npm run ([\w:-]+)/g).filter((name) => !(name in scripts))).toEqual([]);
 });
