@@ -10,7 +10,7 @@ import type { LevelRequest } from './level-worker.ts';
 // How many assertions this version of the suite makes: fewer on a page, where no read is synchronous.
 const ASSERTIONS = { worker: 5162, page: 4702 };
 
-/** It opens a thousand databases, one after the other. */
+/** The suite opens a thousand databases in sequence. */
 const TIMEOUT_MS = 600_000;
 
 const worker = new Worker(new URL('./level-worker.ts', import.meta.url), { type: 'module' });

@@ -7,7 +7,7 @@ const SOLUTION = solutionOf(7);
 export const anIndex: StepAnswers = {
   step: 7,
   right: {
-    'every key in an index, in a file of its own': closures,
+    'a dense index in a separate file': closures,
     'an index at the end, of blocks in JSON': versions,
     'no index: the file is searched by halves': halves,
   },

@@ -24,7 +24,7 @@ const NEW_LIST = /const list = files\.create\(.*\);/;
 export const neverInBetween: StepAnswers = {
   step: 10,
   right: {
-    'a list in a file of its own each time': closures,
+    'each manifest in a new file': closures,
     'the list comes last in the numbers of all files': halves,
     'no list: the names say what replaces what': versions,
   },

@@ -35,7 +35,7 @@ export const skipping = `${IN_LINES}
     };
   }`;
 
-/** What is whole goes to a new file, and the old one is deleted when that is durable. */
+/** Copies the intact records to a new file, and deletes the old file once the copy is durable. */
 export const copying = `${IN_LINES}
   export const open = (files) => {
     const entries = new Map();

@@ -1,4 +1,4 @@
-// What the reader is told about typical mistakes: the property, the cause and the line.
+// Tests the explanations of typical mistakes: the property, the cause and the line.
 
 import { expect, test } from 'vitest';
 import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
