@@ -2,8 +2,9 @@
 
 import type { FilesSource } from '../env/files.ts';
 import type { UserMerge } from '../lsm/operators.ts';
-import { type RepairReport, repair as repairFiles } from '../lsm/repair.ts';
-import { type Clock, SYSTEM_CLOCK } from './clock.ts';
+import type { RepairReport } from '../lsm/repair.ts';
+import type { Clock } from './clock.ts';
+import { repairLocal } from './local/repair-local.ts';
 import { WorkerClient } from './worker/worker-client.ts';
 import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
 
@@ -25,24 +26,13 @@ export interface RepairSourceOptions {
  */
 export async function repair(
   files: FilesSource,
-  { clock = SYSTEM_CLOCK, merge }: RepairSourceOptions = {},
+  { clock, merge }: RepairSourceOptions = {},
 ): Promise<RepairReport> {
-  if (runsInWorker(files.kind)) {
-    if (merge !== undefined) throw functionOptionError('merge');
-    return repairInWorker(files.name);
-  }
-  const volume = await files.mount();
-  try {
-    return repairFiles({ files: volume.files, clock, merge });
-  } finally {
-    await volume.close();
-  }
-}
-
-async function repairInWorker(name: string): Promise<RepairReport> {
+  if (!runsInWorker(files.kind)) return repairLocal(files, clock, merge);
+  if (merge !== undefined) throw functionOptionError('merge');
   const client = new WorkerClient();
   try {
-    return await client.call('repair', { name });
+    return await client.call('repair', { name: files.name });
   } finally {
     client.end();
   }

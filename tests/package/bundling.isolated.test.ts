@@ -46,6 +46,16 @@ test.each(['worker', 'open'])('%s has no dynamic imports', (name) => {
   expect(found).toEqual([]);
 });
 
+// Turbopack waits forever for a worker whose code refers to the worker itself.
+test('no module that the worker imports starts a worker', () => {
+  const starters = (entry: string) =>
+    loadedWith(entry)
+      .filter(({ text }) => text.includes('new Worker('))
+      .map(({ path }) => path);
+  expect(starters('package/browser.ts')).toContain('engine/api/worker/start-worker.ts');
+  expect(starters('engine/api/worker.ts')).toEqual([]);
+});
+
 test('openLazy reports a failure to download the store', async () => {
   await expect(openLazy({ files: memoryFiles() })).rejects.toMatchObject({
     code: 'FERRIS_IO',

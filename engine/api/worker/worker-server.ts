@@ -1,13 +1,16 @@
 // The worker's side of the worker protocol, which opens, restores or repairs a database in OPFS.
 // backend-server.ts handles the requests to the open database.
+//
+// Nothing that this module imports may start a worker. The worker's script would then refer to
+// itself, and some bundlers hang on that cycle.
 
 import { FerrisError } from '../../base/errors.ts';
 import { opfsFiles } from '../../env/opfs/files-opfs.ts';
 import type { EngineEvent } from '../../trace/events.ts';
-import { Restoration } from '../backups.ts';
 import type { LocalBackend } from '../local/local-backend.ts';
 import { openLocal } from '../local/open-local.ts';
-import { repair } from '../repair.ts';
+import { repairLocal } from '../local/repair-local.ts';
+import { Restoration } from '../local/restoration.ts';
 import { BackendServer, type Port, type StorageHandlers } from './backend-server.ts';
 import type { Request } from './protocol.ts';
 
@@ -48,7 +51,7 @@ export class WorkerServer {
       if (restoration !== undefined) return restoration.end();
       throw new FerrisError('FERRIS_CLOSED', 'no restore is in progress; start one first');
     },
-    repair: ({ name }) => repair(opfsFiles(name)),
+    repair: ({ name }) => repairLocal(opfsFiles(name)),
   };
 
   #open(): LocalBackend {

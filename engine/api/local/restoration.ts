@@ -1,0 +1,52 @@
+// Restores a backup in the calling thread, on any storage backend.
+
+import type { FilesSource, Volume } from '../../env/files.ts';
+import { type RestoreReport, Restorer } from '../../lsm/backup-stream.ts';
+import { yieldIfDue } from '../scheduling.ts';
+
+/** A restore in progress. */
+export class Restoration {
+  readonly #volume: Volume;
+  readonly #restorer: Restorer;
+
+  /** Mounts the target. Throws the same errors as `restore`. */
+  static async begin(target: FilesSource): Promise<Restoration> {
+    const volume = await target.mount();
+    try {
+      return new Restoration(volume, new Restorer(volume.files));
+    } catch (error) {
+      await volume.close();
+      throw error;
+    }
+  }
+
+  private constructor(volume: Volume, restorer: Restorer) {
+    this.#volume = volume;
+    this.#restorer = restorer;
+  }
+
+  /** Writes the next part of the stream. If this throws, the caller must call `undo`. */
+  async push(chunk: Uint8Array): Promise<void> {
+    await yieldIfDue();
+    if (this.#volume.upkeepDue) await this.#volume.upkeep();
+    this.#restorer.push(chunk);
+  }
+
+  /** Completes the restore, or rolls it back and throws. */
+  async end(): Promise<RestoreReport> {
+    try {
+      const report = this.#restorer.finish();
+      await this.#volume.close();
+      return report;
+    } catch (error) {
+      await this.undo();
+      throw error;
+    }
+  }
+
+  /** Deletes the files written so far. */
+  async undo(): Promise<void> {
+    this.#restorer.undo();
+    await this.#volume.close();
+  }
+}
