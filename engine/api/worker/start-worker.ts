@@ -30,7 +30,9 @@ function workerAddress(Worker: typeof UrlProbe = UrlProbe): string {
 export function startWorker(): Worker {
   const address = workerAddress();
   try {
-    if (new URL(address).origin !== globalThis.origin) return startCrossOrigin(address);
+    // Some bundlers, such as those of Next.js, replace the URL with a path.
+    const { href, origin } = new URL(address, globalThis.location.href);
+    if (origin !== globalThis.origin) return startCrossOrigin(href);
     return new Worker(new URL('../worker.ts', import.meta.url), {
       type: 'module',
       name: 'ferrisdb',
