@@ -31,7 +31,7 @@ export function startWorker(): Worker {
   const address = workerAddress();
   try {
     // Some bundlers, such as those of Next.js, replace the URL with a path.
-    const { href, origin } = new URL(address, globalThis.location.href);
+    const { href, origin } = new URL(address, globalThis.location?.href);
     if (origin !== globalThis.origin) return startCrossOrigin(href);
     return new Worker(new URL('../worker.ts', import.meta.url), {
       type: 'module',
