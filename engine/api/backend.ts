@@ -129,7 +129,7 @@ export interface Backend {
    * @param end undefined if the range has no upper bound
    */
   watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void>;
-  /** Cancels a watch. Its promise may never settle. */
+  /** Cancels a watch and settles its promise, so that every layer that awaits it can forget it. */
   cancelWatch(id: WatchId): void;
   /** Returns a snapshot ID immediately, so that reads can follow without a round trip. */
   snapshotNow(): SnapshotId;

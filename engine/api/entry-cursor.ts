@@ -43,6 +43,7 @@ export class EntryCursor<T> {
   #offsets: number[] = [];
   #at = 0;
   #isClosed = false;
+  #closing: Promise<void> | undefined;
 
   constructor(source: PageSource, encodings: EncodingPair, signal: AbortSignal | undefined) {
     this.#source = source;
@@ -68,8 +69,10 @@ export class EntryCursor<T> {
         if (closing !== undefined) await closing;
         return false;
       }
+      this.#signal?.removeEventListener('abort', this.#onAbort);
       this.#load(await this.#source.next());
       this.#signal?.throwIfAborted();
+      if (this.#source.hasMore) this.#signal?.addEventListener('abort', this.#onAbort);
     }
     return true;
   }
@@ -99,8 +102,14 @@ export class EntryCursor<T> {
     this.#isClosed = true;
     this.#page = EMPTY_BYTES;
     this.#offsets = [];
-    return this.#source.close(isExhausted);
+    this.#signal?.removeEventListener('abort', this.#onAbort);
+    return this.#closing ?? this.#source.close(isExhausted);
   }
+
+  /** Releases the source between two pages, because the caller may never ask for another entry. */
+  readonly #onAbort = (): void => {
+    this.#closing = Promise.resolve(this.#source.close(false)).catch(() => {});
+  };
 
   #load(page: Uint8Array): void {
     this.#page = page;

@@ -42,6 +42,8 @@ export interface AttemptLimits {
 export interface OpenScan {
   /** Adds the entries that the caller has consumed so far to the read set. */
   recordProgress(): void;
+  /** Closes the backend's scan, which the caller may never finish. */
+  release(): void;
 }
 
 type Values = readonly (Uint8Array | undefined)[];
@@ -144,6 +146,7 @@ export class Attempt {
     this.#isAwaitMissing = this.#reading > 0;
     for (const scan of this.#openScans ?? []) {
       scan.recordProgress();
+      scan.release();
       this.#strayRead = 'scan';
     }
     if (this.#pendingGets > 0) this.#strayRead = 'get';

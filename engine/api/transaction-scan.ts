@@ -37,6 +37,7 @@ export class TransactionPages implements PageSource, OpenScan {
   /** The scan's entry in the read set. Undefined until the first page is requested. */
   #scanned: ScannedRange | undefined;
   #source: PageSource | undefined;
+  #fetching: Promise<Uint8Array> | undefined;
   #consumed = 0;
   /** The page of the last consumed key, until that key has been added to the read set. */
   #page: Uint8Array | undefined;
@@ -49,9 +50,11 @@ export class TransactionPages implements PageSource, OpenScan {
   }
 
   async next(): Promise<Uint8Array> {
+    this.#attempt.assertOpen();
     this.recordProgress();
     this.#source ??= this.#open();
     const fetching = this.#source.next();
+    this.#fetching = fetching;
     // A limit of 0 reads nothing from the backend.
     const page = await (this.#source === NO_PAGES ? fetching : this.#attempt.track(fetching));
     this.hasMore = this.#source.hasMore;
@@ -76,6 +79,10 @@ export class TransactionPages implements PageSource, OpenScan {
     this.#page = undefined;
   }
 
+  release(): void {
+    this.#fetching?.then(() => this.#source?.close(false)).catch(() => {});
+  }
+
   close(isExhausted: boolean): Promise<void> | undefined {
     const scanned = this.#scanned;
     if (scanned === undefined) return undefined;
@@ -91,7 +98,6 @@ export class TransactionPages implements PageSource, OpenScan {
 
   #open(): PageSource {
     const attempt = this.#attempt;
-    attempt.assertOpen();
     const { span, reverse, limit, isTracked } = this.#request;
     const { writes } = attempt.state;
     const { scanned, storedLimit } = attempt.state.scan(span, reverse, limit, isTracked);

@@ -61,10 +61,10 @@ export class RangeWatches {
     });
   }
 
-  /** Removes a watch without settling its promise. */
+  /** Removes a watch and resolves its promise. */
   cancel(id: WatchId): void {
     const watch = this.#byId.get(id);
-    if (watch !== undefined) this.#remove(watch);
+    if (watch !== undefined) this.#wake(watch);
   }
 
   /** Resolves the watches on the ranges that these applied batches modified. */

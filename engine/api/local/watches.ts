@@ -18,6 +18,7 @@ import type { Clock } from '../clock.ts';
 import { expiryDelayMs, RangeWatches } from './range-watches.ts';
 
 interface Watch {
+  readonly id: WatchId;
   readonly key: Uint8Array;
   readonly seen: Uint8Array | undefined;
   readonly resolve: () => void;
@@ -31,7 +32,7 @@ export class Watches {
   readonly #ranges: RangeWatches;
   readonly #byId = new Map<WatchId, Watch>();
   /** Sorted by key in ascending order. */
-  #sorted: Watch[] = [];
+  readonly #sorted: Watch[] = [];
 
   constructor(store: Store, clock: Clock) {
     this.#store = store;
@@ -46,7 +47,7 @@ export class Watches {
   /** Resolves when the value of `key` differs from `seen`, where undefined means absent. */
   add(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
-      const watch: Watch = { key: copyOf(key), seen: seen && copyOf(seen), resolve, reject };
+      const watch: Watch = { id, key: copyOf(key), seen: seen && copyOf(seen), resolve, reject };
       this.#byId.set(id, watch);
       this.#sorted.splice(this.#firstFrom(watch.key), 0, watch);
       this.#check(watch);
@@ -58,11 +59,13 @@ export class Watches {
     return this.#ranges.add(id, start, end);
   }
 
-  /** Removes a watch without settling its promise. */
+  /** Removes a watch and resolves its promise. */
   cancel(id: WatchId): void {
+    this.#ranges.cancel(id);
     const watch = this.#byId.get(id);
-    if (watch !== undefined) this.#remove(watch);
-    else this.#ranges.cancel(id);
+    if (watch === undefined) return;
+    this.#remove(watch);
+    watch.resolve();
   }
 
   /** Checks the watches on the keys that these applied batches modified. */
@@ -132,8 +135,8 @@ export class Watches {
 
   #remove(watch: Watch): void {
     clearTimeout(watch.timer);
-    this.#sorted = this.#sorted.filter((other) => other !== watch);
-    for (const [id, other] of this.#byId) if (other === watch) this.#byId.delete(id);
+    this.#sorted.splice(this.#sorted.indexOf(watch, this.#firstFrom(watch.key)), 1);
+    this.#byId.delete(watch.id);
   }
 
   /** Returns the index of the first watch whose key is at or after `key`. */

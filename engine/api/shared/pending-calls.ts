@@ -61,6 +61,7 @@ export class PendingCalls {
   }
 
   cancelWatch(id: WatchId): void {
+    this.#calls.get(id)?.resolve(undefined as never);
     if (this.#calls.delete(id)) this.#backend?.cancelWatch(id);
   }
 
