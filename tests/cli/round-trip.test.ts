@@ -1,9 +1,9 @@
 // Export followed by import is the identity, in every format.
 
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { fixturePath, releasesWith } from '../released/fixtures.ts';
 import { sampleSize } from '../suite.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli, contentsOf, databaseWith, type Entries, entriesOf } from './in-process.ts';
@@ -119,15 +119,14 @@ describe.each([...TEXT_FORMATS, 'ferrisdb'])('%s', (format) => {
   });
 });
 
-// Release 11223b8 exported each file. The matching .scan file is its `scan --json` after it
-// imported that file again.
-describe.each(['entries', 'rows', 'typed'])('%s exported by release 11223b8', (name) => {
-  test.each(TEXT_FORMATS)('imports from %s with the same result', async (format) => {
-    const file = join(
-      import.meta.dirname,
-      '../fixtures/released/11223b8/text',
-      `${name}.${format}`,
-    );
+// A release exported each file. The matching .scan file is its `scan --json` after it imported
+// that file again.
+describe.each(releasesWith('text'))('exports of release %s', (release) => {
+  const files = ['entries', 'rows', 'typed'].flatMap((name) =>
+    TEXT_FORMATS.map((format) => `${name}.${format}`),
+  );
+  test.each(files)('%s imports with the same result', async (name) => {
+    const file = fixturePath(release, `text/${name}`);
     const data = scratch();
     expect((await cli([data, 'import', file])).status).toBe(0);
     expect(await contentsOf(data)).toBe(readFileSync(`${file}.scan`, 'utf8'));

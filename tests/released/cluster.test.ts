@@ -10,18 +10,18 @@ import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
 import { decodeRecord, encodeRecord, stampRecord } from '../../engine/distributed/records.ts';
 import { FRAME_BYTES_MAX, FrameReader } from '../../engine/drivers/tcp/frames.ts';
 import { decodeControl } from '../../engine/drivers/tcp/greeting.ts';
+import { readDiskId, readServerFile } from '../../engine/drivers/tcp/server-file.ts';
 import { connect, hex, serve, text } from '../../engine/node.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
+import { fixturePath, readFixture, releasesWith } from './fixtures.ts';
 import { plainJson } from './plain-json.ts';
 
-const RELEASED = join(import.meta.dirname, '../fixtures/released');
-const releases = globSync('*/cluster.zip', { cwd: RELEASED }).map((path) => dirname(path));
 const fromHex = (digits: string) => new Uint8Array(Buffer.from(digits.replaceAll(' ', ''), 'hex'));
 
-describe.each(releases)('release %s', (release) => {
-  const read = (name: string) => readFileSync(join(RELEASED, release, name));
-  const wire = JSON.parse(read('wire.json').toString());
-  const cluster = JSON.parse(read('cluster.json').toString());
+describe.each(releasesWith('cluster.zip'))('release %s', (release) => {
+  const wire = readFixture(release, 'wire.json');
+  const cluster = readFixture(release, 'cluster.json');
+  const files = unzipSync(readFileSync(fixturePath(release, 'cluster.zip')));
 
   test('every message decodes to the same value and encodes to the same bytes', () => {
     for (const { value, bytes } of wire.messages) {
@@ -55,7 +55,7 @@ describe.each(releases)('release %s', (release) => {
     const ports = await freePorts(cluster.ports.length);
     const withFreePorts = (json: string) =>
       json.replace(/(?<=127\.0\.0\.1:)\d+/g, (port) => `${ports[cluster.ports.indexOf(+port)]}`);
-    for (const [name, bytes] of Object.entries(unzipSync(read('cluster.zip')))) {
+    for (const [name, bytes] of Object.entries(files)) {
       const path = join(directory, name);
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, name.endsWith('server.json') ? withFreePorts(text(bytes)) : bytes);
@@ -81,5 +81,17 @@ describe.each(releases)('release %s', (release) => {
     expect(await db.get('counter')).toEqual(Uint8Array.of(201, 0, 0, 0, 0, 0, 0, 0));
     const { servers } = await db.status();
     expect(servers.map(({ node }) => node).sort()).toEqual([11, 12, 13]);
+
+    // A server that had an identity keeps it, and counts this start as a new incarnation.
+    for (const name of cluster.ports) {
+      const { identity } = JSON.parse(text(files[`${name}/server.json`]!));
+      if (identity === undefined) continue;
+      const { node, disk, clusterId, members } = identity;
+      const current = readServerFile(join(directory, `${name}`))?.identity;
+      expect(current).toMatchObject({ node, disk, clusterId });
+      expect(current?.members[node]?.incarnation).toBeGreaterThan(members[node].incarnation);
+      for (const part of ['coordinator', 'storage'])
+        expect(readDiskId(join(directory, `${name}`, part))).toBe(disk);
+    }
   });
 });

@@ -30,12 +30,14 @@ import {
   World,
 } from '../../engine/node.ts';
 import { parseProgress, parseProgressFile } from '../../src/exercise/progress.ts';
+import { openLiveLink } from '../../src/labs/live/run/live-link.ts';
 import { decodeLink } from '../../src/player/link.ts';
 import type { Harness } from '../../src/runner/harness.ts';
 import { byCode } from '../unit/exercise/answers/table.ts';
+import { readFixture, releasesWith } from './fixtures.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
-import { scenariosIn } from './scenarios.ts';
+import { liveSetupsIn, scenariosIn } from './scenarios.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const RELEASED = join(ROOT, 'tests/fixtures/released');
@@ -184,6 +186,14 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
       ...parsed.progress.keys(),
     ]);
   });
+});
+
+test.each(releasesWith('live-links.json'))('live cluster links of release %s', async (release) => {
+  const setups = await liveSetupsIn(ROOT);
+  for (const { moment, link } of readFixture(release, 'live-links.json')) {
+    const setup = setups.find(({ id }) => id === moment.history.setup);
+    expect(setup && openLiveLink(link, setup), moment.history.setup).toEqual(moment);
+  }
 });
 
 /** What judges the code of an exercise. */

@@ -4,6 +4,7 @@ import { hex } from '../../engine/base/bytes.ts';
 export function plainJson(value: unknown): unknown {
   const text = JSON.stringify(value, (_key, part) => {
     if (part instanceof Uint8Array) return hex(part);
+    if (typeof part === 'bigint') return `${part}n`;
     return part instanceof Map ? [...part] : part;
   });
   return JSON.parse(text);

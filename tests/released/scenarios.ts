@@ -2,12 +2,13 @@
 
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
+import type { LiveSetup } from '../../src/labs/live/run/setup.ts';
 import type { AnyScenario } from '../../src/player/scenario.ts';
 
 /** The scenarios that the modules of a checkout export. */
 export async function scenariosIn(checkout: string): Promise<Map<string, AnyScenario>> {
   const found = new Map<string, AnyScenario>();
-  // Released checkouts keep their figures in src/widgets and src/exercise.
+  // Older releases keep their figures in src/widgets and src/exercise.
   const pattern = ['src/{figures,labs}/**/*.ts', 'src/{widgets,exercise}/*/*.ts'];
   for (const path of globSync(pattern, { cwd: checkout }).sort()) {
     if (/worker|svelte|facts|harness/.test(path)) continue; // they work when they are imported
@@ -16,6 +17,13 @@ export async function scenariosIn(checkout: string): Promise<Map<string, AnyScen
       if (isScenario(value) && !found.has(value.id)) found.set(value.id, value);
   }
   return found;
+}
+
+/** The setups of the live cluster, whose links have the same format. */
+export async function liveSetupsIn(checkout: string): Promise<LiveSetup[]> {
+  const { SANDBOX } = await import(join(checkout, 'src/labs/live/run/sandbox.ts'));
+  const { INCIDENTS } = await import(join(checkout, 'src/labs/live/incidents/incidents.ts'));
+  return [SANDBOX, ...INCIDENTS.map(({ setup }: { setup: LiveSetup }) => setup)];
 }
 
 function isScenario(value: unknown): value is AnyScenario {

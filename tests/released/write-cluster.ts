@@ -1,6 +1,7 @@
 // Freezes a release's cluster formats; write.ts calls it.
 //
-//     cluster.zip    the directories of three real servers that were stopped with SIGKILL
+//     cluster.zip    the directories of three real servers that were stopped with SIGKILL,
+//                    including their identity files
 //     cluster.json   their ports, and every entry that the cluster held
 //     wire.json      samples of every message and log record, and the TCP handshake
 
@@ -23,7 +24,7 @@ export async function writeCluster(checkout: string, scratch: string, target: st
   const directory = join(scratch, 'cluster');
   save('cluster.json', await runCluster(checkout, directory));
   writeFileSync(join(target, 'cluster.zip'), zipDirectory(directory));
-  save('wire.json', await wireSamples(checkout));
+  save('wire.json', await wireSamples(checkout, directory));
 }
 
 async function runCluster(checkout: string, directory: string) {
@@ -64,7 +65,7 @@ function zipDirectory(directory: string): Uint8Array {
   return zipSync(Object.fromEntries(files), { level: 9 });
 }
 
-async function wireSamples(checkout: string) {
+async function wireSamples(checkout: string, directory: string) {
   const load = (path: string) => import(join(checkout, 'engine', path));
   const { DATABASE_CODEC } = await load('distributed/codec.ts');
   const { encodeRecord, stampRecord } = await load('distributed/records.ts');
@@ -75,10 +76,15 @@ async function wireSamples(checkout: string) {
   const book = { 1: { address: '127.0.0.1:4501', sinceMs: 1_767_225_600_000 } };
   const coordinators = { version: 7, nodes: [1] };
   const common = { ferrisdb: PROTOCOL, cluster: '127.0.0.1:4501', coordinators, book };
+  const [serverFile] = globSync(join(directory, '*/server.json'));
+  const hello = { ...JSON.parse(readFileSync(serverFile!, 'utf8')).identity, isRunning: true };
   const handshake = [
     { ferrisdb: PROTOCOL, asks: 'client' },
     { ...common, id: 32771 },
     { ...common, nodes: [32771], sinceMs: 1_767_225_601_000 },
+    { ferrisdb: PROTOCOL, asks: 'client', cluster: common.cluster, hello },
+    { ...common, nodes: [1, 11], sinceMs: 1_767_225_601_000, hello },
+    { book, hello },
     { book },
     { coordinators },
     { refused: 'a reason', isReplaced: true },

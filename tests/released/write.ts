@@ -5,6 +5,7 @@
 // CHECKOUT is a checkout of the release with its packages installed. Run this once per release and
 // never regenerate a fixture: every later version must open these exact bytes.
 
+import { execFileSync } from 'node:child_process';
 import {
   cpSync,
   globSync,
@@ -18,8 +19,11 @@ import { join, resolve } from 'node:path';
 import type { Files, FilesSource } from '../../engine/index.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
-import { scenariosIn } from './scenarios.ts';
+import { recordTabs } from './record-tabs.ts';
+import { liveSetupsIn, scenariosIn } from './scenarios.ts';
 import { writeCluster } from './write-cluster.ts';
+import { publicNames } from './write-interface.ts';
+import { writeSql } from './write-sql.ts';
 
 const [checkoutPath, release] = process.argv.slice(2);
 if (!checkoutPath || !release) throw new Error('usage: node tests/released/write.ts CHECKOUT NAME');
@@ -202,15 +206,15 @@ async function writeProgress(): Promise<void> {
     'src/exercise/progress.ts',
   );
   const answers = (folder: string) =>
-    from<Record<string, string>>(`src/exercise/${folder}/answers.ts`);
-  const store = await answers('key-value-store');
+    from<Record<string, string>>(`src/figures/${folder}/exercises/answers.ts`);
+  const store = await answers('memory/key-value-store');
   const drafts: Record<string, string | undefined> = {
     'key-value-store/delete': store['DELETE_SOLUTION'],
     'key-value-store/expire': store['EXPIRE_SOLUTION'],
     'key-value-store/fold-case': store['FOLD_SOLUTION'],
     'key-value-store/prefix-scan': store['PREFIX_SOLUTION'],
-    'order/scan-reverse': (await answers('order'))['SOLUTION'],
-    'recovery/replay-twice': (await answers('replay-twice'))['SOLUTION'],
+    'order/scan-reverse': (await answers('memory/order'))['SOLUTION'],
+    'recovery/replay-twice': (await answers('durability/recovery'))['SOLUTION'],
   };
   let kept = progress.NO_PROGRESS;
   for (const path of globSync('{content,src}/**/*.{mdx,svelte}', { cwd: checkout }).sort())
@@ -229,24 +233,67 @@ async function writeProgress(): Promise<void> {
   save('progress-file.json', progress.progressFile(kept));
 }
 
-/** The browser storage of a reader who has finished the workshop. */
-async function writeWorkshop(): Promise<void> {
+/** A link to a live cluster in each of its setups, after a server has crashed. */
+async function writeLiveLinks(): Promise<void> {
+  const { liveLink } = await from<typeof import('../../src/labs/live/run/live-link.ts')>(
+    'src/labs/live/run/live-link.ts',
+  );
+  const actions = [{ atTicks: 1_000_000, action: { do: 'crash', node: 1 } }] as const;
+  const moments = (await liveSetupsIn(checkout)).map(({ id }) => ({
+    history: { setup: id, seed: 7, actions },
+    atTicks: 2_000_000,
+  }));
+  saveJson(
+    'live-links.json',
+    moments.map((moment) => ({ moment, link: liveLink(moment) })),
+  );
+}
+
+/**
+ * The browser storage of a reader who has solved some steps of a workshop.
+ * @param idPrefix the ID of a step's exercise, without its number
+ */
+async function workshopStorage(directory: string, idPrefix: string, steps: readonly number[]) {
   const progress = await from<typeof import('../../src/exercise/progress.ts')>(
     'src/exercise/progress.ts',
   );
-  const { LAYOUT } = await from<{ LAYOUT: string }>('src/workshop/work/layout-of-solution.ts');
-  const solutions = globSync(join(checkout, 'src/workshop/solutions/*.ts')).sort();
+  const solutionOf = (step: number) => {
+    const [path] = globSync(join(checkout, directory, `${String(step).padStart(2, '0')}-*.ts`));
+    return readFileSync(path!, 'utf8');
+  };
   let drafts = progress.NO_PROGRESS;
-  for (const [index, path] of solutions.entries())
-    drafts = progress.withDraft(drafts, `workshop/step-${index + 1}`, readFileSync(path, 'utf8'));
-  const code = readFileSync(solutions[0]!, 'utf8');
+  for (const step of steps) drafts = progress.withDraft(drafts, idPrefix + step, solutionOf(step));
   const versions = ['failed', 'passed', 'not run'].map((outcome, index) => ({
     step: 1,
-    code: `// ${outcome}\n${code}`,
+    code: `// ${outcome}\n${solutionOf(1)}`,
     outcome,
     atMs: NOW_MS + index,
   }));
-  saveJson('workshop.json', { progress: progress.progressText(drafts), layout: LAYOUT, versions });
+  return { progress: progress.progressText(drafts), versions };
+}
+
+async function writeWorkshops(): Promise<void> {
+  const { LAYOUT } = await from<{ LAYOUT: string }>('src/workshop/work/layout-of-solution.ts');
+  const last = globSync(join(checkout, 'src/workshop/solutions/*.ts')).length;
+  const storage = await workshopStorage('src/workshop/solutions', 'workshop/step-', [1, last]);
+  saveJson('workshop.json', { ...storage, layout: LAYOUT });
+  // These three steps use all of the node API between them.
+  const raft = workshopStorage('src/workshop/raft/solutions', 'workshop/raft-step-', [3, 5, 11]);
+  saveJson('raft-workshop.json', await raft);
+}
+
+/** Exports in each text format, and the result of importing each: see tests/cli/round-trip.test.ts. */
+function writeTextExports(): void {
+  const ferrisdb = (...args: string[]) =>
+    execFileSync(process.execPath, [join(checkout, 'cli/main.ts'), ...args], { cwd: scratch });
+  mkdirSync(join(target, 'text'));
+  const sources = join(target, '../11223b8/text');
+  for (const file of globSync('*.{jsonl,json,csv,tsv}', { cwd: sources })) {
+    ferrisdb(`${file}.source`, 'import', join(sources, file));
+    ferrisdb(`${file}.source`, 'export', join(target, 'text', file));
+    ferrisdb(`${file}.copy`, 'import', join(target, 'text', file));
+    save(`text/${file}.scan`, ferrisdb(`${file}.copy`, 'scan', '--json'));
+  }
 }
 
 await writeDatabase();
@@ -255,7 +302,14 @@ await writePool();
 writeServers('servers', 'map');
 writeServers('store-servers', 'store');
 await writeLinks();
+await writeLiveLinks();
 await writeProgress();
-await writeWorkshop();
+await writeWorkshops();
+writeTextExports();
+await writeSql(checkout, target);
+saveJson('interface.json', await publicNames(checkout));
+// One line for each message.
+const tabs = JSON.stringify(await recordTabs({ owner: checkout, client: checkout }));
+save('tabs.json', `${tabs.replaceAll('{"from":', '\n$&')}\n`);
 await writeCluster(checkout, scratch, target);
 rmSync(scratch, { recursive: true });

@@ -3,7 +3,8 @@
 import { deleteDB, openDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { passedOf, type Version, Versions } from '../../../src/workshop/versions.ts';
-import released from '../../fixtures/released/11223b8/workshop.json';
+import raftWorkshop from '../../fixtures/released/9ec5d873/raft-workshop.json';
+import storageWorkshop from '../../fixtures/released/11223b8/workshop.json';
 
 const version = (atMs: number, fields: Partial<Version> = {}): Version => ({
   step: 1,
@@ -88,13 +89,17 @@ test('without storage, versions are kept in memory', async () => {
   expect(versions.kept).toBe(false);
 });
 
-test('versions saved by release 11223b8 still load', async () => {
+test.each([
+  ['storage', 'ferrisdb-workshop', storageWorkshop.versions],
+  ['raft', 'ferrisdb-raft-workshop', raftWorkshop.versions],
+] as const)('versions that a release saved in the %s workshop load', async (id, name, versions) => {
+  await deleteDB(name);
   // The released schema. Do not update it when the current schema changes.
-  const database = await openDB('ferrisdb-workshop', 1, {
+  const database = await openDB(name, 1, {
     upgrade: (db) =>
       db.createObjectStore('versions', { autoIncrement: true }).createIndex('step', 'step'),
   });
-  for (const saved of released.versions) await database.add('versions', saved);
+  for (const saved of versions) await database.add('versions', saved);
   database.close();
-  expect(await new Versions().all()).toEqual(released.versions.toReversed());
+  expect(await new Versions(id).all()).toEqual(versions.toReversed());
 });

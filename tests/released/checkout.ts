@@ -1,0 +1,22 @@
+// Extracts the source of a release from git history.
+
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { TestContext } from 'vitest';
+
+export const ROOT = join(import.meta.dirname, '../..');
+
+/** Returns a directory that is removed after the test. Skips the test in a shallow clone. */
+export function checkOut(commit: string, context: TestContext): string {
+  const checkout = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
+  context.onTestFinished(() => rmSync(checkout, { recursive: true }));
+  const sources = ['LICENSE', 'package.json', 'package', 'cli', 'engine'];
+  const archive = ['archive', '--output', join(checkout, 'release.tar'), commit, ...sources];
+  const { status } = spawnSync('git', archive, { cwd: ROOT });
+  context.skip(status !== 0, `the git history does not contain ${commit}`);
+  execFileSync('tar', ['-xf', 'release.tar'], { cwd: checkout });
+  symlinkSync(join(ROOT, 'node_modules'), join(checkout, 'node_modules'), 'junction');
+  return checkout;
+}

@@ -1,0 +1,22 @@
+// Locates the files in tests/fixtures/released, which has one directory for each release.
+
+import { globSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+const RELEASED = join(import.meta.dirname, '../fixtures/released');
+
+/** Returns the releases that have this file. @throws if there is none */
+export function releasesWith(name: string): string[] {
+  const paths = globSync(`*/${name}`, { cwd: RELEASED });
+  if (paths.length === 0) throw new Error(`no release has ${name}`);
+  return paths.map((path) => dirname(path)).sort();
+}
+
+export function fixturePath(release: string, name: string): string {
+  return join(RELEASED, release, name);
+}
+
+/** Parses a JSON file. */
+export function readFixture(release: string, name: string) {
+  return JSON.parse(readFileSync(fixturePath(release, name), 'utf8'));
+}

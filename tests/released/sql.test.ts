@@ -1,0 +1,53 @@
+// SQL tables written by a release keep their rows, indexes and constraints. See write-sql.ts.
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { memoryFiles, open } from '../../engine/index.ts';
+import { sqlDatabase } from '../../engine/sql/index.ts';
+import { fixturePath, readFixture, releasesWith } from './fixtures.ts';
+import { plainJson } from './plain-json.ts';
+
+describe.each(releasesWith('sql.json'))('release %s', (release) => {
+  const { queries, violations } = readFixture(release, 'sql.json');
+
+  async function openTables() {
+    const db = await open({ files: memoryFiles() });
+    onTestFinished(() => db.close());
+    await db.import(new Blob([readFileSync(fixturePath(release, 'sql.export'))]).stream());
+    return sqlDatabase(db);
+  }
+
+  test('queries return the same rows through the same indexes', async () => {
+    const sql = await openTables();
+    for (const { text, index, rows } of queries) {
+      expect(plainJson((await sql.query(text)).rows), text).toEqual(rows);
+      if (index === undefined) continue;
+      const plan = (await sql.query(`EXPLAIN ${text}`)).rows.join('\n');
+      expect(plan).toMatch(new RegExp(`Index.* using \\w*${index}`));
+    }
+  });
+
+  test('every constraint is enforced', async () => {
+    const sql = await openTables();
+    for (const { text, code } of violations)
+      await expect(sql.query(text), text).rejects.toMatchObject({ code });
+  });
+
+  test('new rows get defaults, unused IDs and index entries', async () => {
+    const sql = await openTables();
+    const [customer] = await sql`INSERT INTO customers DEFAULT VALUES RETURNING id, name`;
+    expect(customer?.id).toBeGreaterThan(3);
+    expect(customer?.name).toBe('unknown');
+    await sql`INSERT INTO notes VALUES ('twice')`;
+    expect(await sql`SELECT count(*) AS n FROM notes`).toEqual([{ n: 4 }]);
+    await sql`UPDATE orders SET total = 30 WHERE total = 9.5`;
+    const totals = await sql`SELECT total FROM orders WHERE total > 1 ORDER BY total DESC`;
+    expect(totals).toEqual([{ total: 30 }, { total: 21 }]);
+  });
+
+  test('a new table does not share keys with an old or dropped one', async () => {
+    const sql = await openTables();
+    await sql`CREATE TABLE dropped (id INTEGER PRIMARY KEY)`;
+    expect(await sql`SELECT * FROM dropped`).toEqual([]);
+  });
+});
