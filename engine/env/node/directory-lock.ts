@@ -37,13 +37,12 @@ export class DirectoryLock {
   readonly #directory: string;
   #name = '';
   #kernelLock: KernelLock | undefined;
-  readonly #descriptor: number | undefined;
+  readonly #descriptor: number;
 
   /** @throws FERRIS_LOCKED if a running thread, including this one, holds the lock */
   constructor(directory: string) {
     this.#directory = directory;
-    // Windows cannot open a directory as a file descriptor.
-    this.#descriptor = process.platform === 'win32' ? undefined : openSync(directory, 'r');
+    this.#descriptor = openSync(directory, 'r');
     try {
       this.#checkOtherLocks(this.#make());
     } catch (error) {
@@ -54,7 +53,7 @@ export class DirectoryLock {
 
   release(): void {
     this.#kernelLock?.release();
-    if (this.#descriptor !== undefined) closeSync(this.#descriptor);
+    closeSync(this.#descriptor);
     if (this.#name !== '') removeIfExists(join(this.#directory, this.#name));
   }
 

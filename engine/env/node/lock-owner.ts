@@ -9,12 +9,21 @@
 //    owner's wall-clock start time, and a process that started later cannot be the owner.
 // 2. A thread has no ID that others can query, but Node closes a thread's descriptors when it
 //    exits, so the lock names a descriptor that was opened for this purpose. In a copy of the
-//    directory, that descriptor refers to a different directory, so the copy is not locked.
+//    directory, that descriptor refers to a different directory, so the copy is not locked. Without
+//    /proc, only the owner's own process can examine the descriptor.
 // 3. Containers cannot see each other's processes. Each has its own process IDs, starting at 1.
 // 4. If in doubt, the owner is assumed to be alive. The exception is a process in another container
 //    that has no kernel lock, because a killed container would lock its database forever.
 
-import { type BigIntStats, fstatSync, readFileSync, readlinkSync, statSync } from 'node:fs';
+import {
+  type BigIntStats,
+  closeSync,
+  fstatSync,
+  openSync,
+  readFileSync,
+  readlinkSync,
+  statSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks'; // fake timers replace the global one
 import { isLocked } from './kernel-lock.ts';
@@ -127,10 +136,20 @@ const BIG = { bigint: true } as const;
 function refersTo(directory: string, stat: () => BigIntStats): boolean {
   try {
     const open = stat();
-    const { dev, ino } = statSync(directory, BIG);
+    const { dev, ino } = statOfOpened(directory);
     return open.dev === dev && open.ino === ino;
   } catch (error) {
     return !['EBADF', 'ENOENT'].includes((error as NodeJS.ErrnoException).code ?? '');
+  }
+}
+
+/** Uses a descriptor, because on Windows stat and fstat can report different device numbers. */
+function statOfOpened(path: string): BigIntStats {
+  const descriptor = openSync(path, 'r');
+  try {
+    return fstatSync(descriptor, BIG);
+  } finally {
+    closeSync(descriptor);
   }
 }
 

@@ -112,7 +112,7 @@ export const limits: readonly Limit[] = [
   {
     topic: 'Exclusive access',
     area: 'general',
-    says: 'Only one tab, worker or process can open a database at a time; the others get `FERRIS_LOCKED`. With `shared: true`, browser tabs can share a database, but processes cannot. The lock doesn’t work across machines, so never open a directory on a network file system from two of them. On systems other than Linux, a lock can occasionally outlive a crashed process whose ID has been reused; the error then names the lock file to delete.',
+    says: 'Only one tab, worker or process can open a database at a time; the others get `FERRIS_LOCKED`. With `shared: true`, browser tabs can share a database, but processes cannot. The lock doesn’t work across machines, so never open a directory on a network file system from two of them. On systems other than Linux, a lock can occasionally outlive a crashed process whose ID has been reused; the error then names the lock file to delete. There, a worker thread that exits without closing the database also keeps other processes out until its own process reopens the database or exits.',
   },
   {
     topic: 'Checksums',

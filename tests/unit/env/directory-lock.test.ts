@@ -136,14 +136,18 @@ describe('worker threads', () => {
     await expectFree();
   });
 
-  test('a thread that died of an error releases the lock, for other processes too', async () => {
+  test('a thread that died of an error releases the lock, for other processes too', async (context) => {
+    context.skip(
+      !existsSync('/proc/self/fd'),
+      'only /proc shows the descriptors of other processes',
+    );
     const { worker } = await workerThatOpens("setTimeout(() => { throw new Error('a bug') });");
     await new Promise((resolve) => worker.on('exit', resolve));
     expect((await opener()).said).toBe('opened');
   });
 });
 
-test.skipIf(process.platform === 'win32')('a copy of an open directory can be opened', async () => {
+test('a copy of an open directory can be opened', async () => {
   const volume = await nodeFiles(directory).mount();
   cpSync(directory, `${directory} copy`, { recursive: true });
   const copy = await nodeFiles(`${directory} copy`).mount();

@@ -79,24 +79,27 @@ test.runIf(existsSync('/dev/full'))(
 );
 
 test('a system error is reported as FERRIS_IO with its cause', async () => {
-  const { files } = await nodeFiles(directory).mount();
+  const volume = await nodeFiles(directory).mount();
+  const { files } = volume;
   files.create('a').close();
   unlinkSync(join(directory, 'a'));
   expect(() => files.open('a').append(new Uint8Array(1))).toThrow(
     /FERRIS_IO: could not append to "a": ENOENT/,
   );
+  await volume.close();
   writeFileSync(join(directory, '..', 'file'), '');
   await expect(nodeFiles(join(directory, '..', 'file', 'db')).mount()).rejects.toThrow('FERRIS_IO');
 });
 
 test('truncation by another program is detected', async () => {
-  const { files } = await nodeFiles(directory).mount();
-  const a = files.create('a');
+  const volume = await nodeFiles(directory).mount();
+  const a = volume.files.create('a');
   a.append(new Uint8Array(10));
   writeFileSync(join(directory, 'a'), 'short');
   expect(() => a.read(0, new Uint8Array(10))).toThrow(
     'FERRIS_IO: "a" ends at 5 although 10 bytes were written',
   );
+  await volume.close();
 });
 
 test('unrelated files are neither listed nor destroyed', async () => {
@@ -113,9 +116,9 @@ test('unrelated files are neither listed nor destroyed', async () => {
   expect(readdirSync(directory).sort()).toEqual(['README', 'folder']);
 });
 
-test('closing a volume releases the descriptors of handles that are still open', async () => {
+test('closing a volume releases the descriptors of handles that are still open', async (context) => {
   const open = () => readdirSync('/proc/self/fd').length;
-  if (!existsSync('/proc/self/fd')) return;
+  context.skip(!existsSync('/proc/self/fd'), 'descriptors are counted in /proc');
   const unmounted = open();
   const volume = await nodeFiles(directory).mount();
   const before = open();
