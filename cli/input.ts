@@ -57,6 +57,9 @@ export async function withInput<T>(
     });
   } finally {
     stream.destroy();
+    // Windows may not remove the directory of an open file. Closing a pipe can block, however.
+    if (file && sizeBytes !== undefined && !file.closed)
+      await new Promise<void>((resolve) => file.once('close', resolve));
   }
 }
 
