@@ -7,12 +7,14 @@
 // query string on every import keeps the copy separate from the unmodified engine.
 
 import { readFileSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { normalizePath } from 'vite';
 import { MUTANTS } from '../../../../scripts/mutants/mutants.ts';
 
 const QUERY = '?without=';
-const root = fileURLToPath(new URL('../../../..', import.meta.url));
+/** Vite's module IDs have forward slashes, even on Windows. */
+const root = normalizePath(fileURLToPath(new URL('../../../..', import.meta.url)));
 /** The entry module for each import prefix. */
 const ENTRIES = {
   'virtual:engine-without/': `${root}engine/sim/swarm-world.ts`,
@@ -29,7 +31,7 @@ export function engineWithout() {
         if (id.startsWith(prefix)) return entry + QUERY + id.slice(prefix.length);
       const at = importer.indexOf(QUERY);
       if (at < 0 || !id.startsWith('.')) return undefined;
-      return resolve(dirname(importer.slice(0, at)), id) + importer.slice(at);
+      return posix.join(posix.dirname(importer.slice(0, at)), id) + importer.slice(at);
     },
     load(id) {
       const [file, name] = id.split(QUERY);
