@@ -16,16 +16,20 @@ process.env.ASTRO_TELEMETRY_DISABLED = '1';
 
 const root = new URL('..', import.meta.url);
 
-/** Runs a program from node_modules/.bin, and exits if it fails. */
-function run(program, ...args) {
-  const shell = process.platform === 'win32';
-  const { status } = spawnSync(program, args, { cwd: root, stdio: 'inherit', shell });
+// The commands in node_modules/.bin are batch files on Windows, which would need a shell and quoting.
+const ASTRO = 'node_modules/astro/bin/astro.mjs';
+const TSC = 'node_modules/@typescript/native/bin/tsc';
+const VITE = 'node_modules/vite/bin/vite.js';
+
+/** Runs a script with this Node, and exits if it fails. */
+function run(...args) {
+  const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' });
   if (status !== 0) process.exit(status ?? 1);
 }
 
 function buildLibrary() {
-  run('vite', 'build', '--config', 'vite.lib.config.ts', '--logLevel', 'warn');
-  run('tsc', '-p', 'tsconfig.lib.json');
+  run(VITE, 'build', '--config', 'vite.lib.config.ts', '--logLevel', 'warn');
+  run(TSC, '-p', 'tsconfig.lib.json');
   writeFileSync(new URL('public/ferrisdb.d.ts', root), "export * from './types/index.js';\n");
 }
 
@@ -33,24 +37,24 @@ const [verb, ...options] = process.argv.slice(2);
 switch (verb) {
   case 'dev':
     buildLibrary();
-    run('node', 'scripts/api-reference.mjs');
-    run('astro', 'dev', ...options);
+    run('scripts/api-reference.mjs');
+    run(ASTRO, 'dev', ...options);
     break;
   case 'library':
     buildLibrary();
     break;
   case 'build':
     buildLibrary();
-    run('node', 'scripts/api-reference.mjs');
-    run('astro', 'build', ...options);
-    run('node', 'scripts/check-links.mjs');
+    run('scripts/api-reference.mjs');
+    run(ASTRO, 'build', ...options);
+    run('scripts/check-links.mjs');
     if (!process.env.SITE_URL)
       console.warn(
         `No SITE_URL was given, so the pages name ${site} as their home. To publish them, build with SITE_URL=https://example.org`,
       );
     break;
   case 'preview':
-    run('astro', 'preview', ...options);
+    run(ASTRO, 'preview', ...options);
     break;
   default:
     console.error('Usage: node scripts/site.mjs dev|library|build|preview');

@@ -45,7 +45,7 @@ export async function inCopy<T>(
   const copy = mkdtempSync(join(tmpdir(), 'mutant-'));
   try {
     for (const part of parts) cpSync(join(ROOT, part), join(copy, part), { recursive: true });
-    symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'));
+    symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'), 'junction');
     for (const edit of mutant.edits) {
       const problem = problemOf(edit);
       if (problem !== undefined) throw new Error(`the mutant "${mutant.name}": ${problem}`);

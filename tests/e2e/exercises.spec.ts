@@ -90,7 +90,7 @@ test('code exercise, by keyboard: a wrong answer, an infinite loop, and a correc
   await expect(verdict).toContainText('Your code fails at line 2');
   await expect(message).toHaveText('SyntaxError: Unexpected ;');
 
-  await page.keyboard.press('Control+A');
+  await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.type(
     'function encodeVarint(n: number): number[] {\nif (n < 128) return [n];\nreturn [n % 128 + 128, ...encodeVarint(Math.floor(n / 128))];',
   );
@@ -120,7 +120,7 @@ test('code exercise: text typed before the editor loads is kept, and only the co
   await open(page);
   const exercise = code(page);
   await exercise.locator('textarea').click();
-  await page.keyboard.press('Control+A');
+  await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.type(`// early ${'and long '.repeat(20)}`);
   arrive();
   await expect(exercise.locator('.cm-content')).toBeFocused();

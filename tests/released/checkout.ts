@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import type { TestContext } from 'vitest';
 
 export const ROOT = join(import.meta.dirname, '../..');
@@ -19,4 +20,9 @@ export function checkOut(commit: string, context: TestContext): string {
   execFileSync('tar', ['-xf', 'release.tar'], { cwd: checkout });
   symlinkSync(join(ROOT, 'node_modules'), join(checkout, 'node_modules'), 'junction');
   return checkout;
+}
+
+/** Imports a module of a checkout. Node rejects an absolute Windows path, so this uses a URL. */
+export function importFrom(checkout: string, ...path: string[]) {
+  return import(pathToFileURL(join(checkout, ...path)).href);
 }

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { ERROR_CODES } from '../../engine/base/errors.ts';
 import manifest from '../../package.json';
 import { cli } from '../cli/in-process.ts';
+import { importFrom } from './checkout.ts';
 import { readFixture, releasesWith } from './fixtures.ts';
 import type { publicNames } from './write-interface.ts';
 
@@ -15,7 +16,7 @@ describe.each(releasesWith('interface.json'))('release %s', (release) => {
   const released: Awaited<ReturnType<typeof publicNames>> = readFixture(release, 'interface.json');
 
   test.each(Object.entries(released.exports))('exports and methods of %s', async (path, names) => {
-    const module = await import(join(ROOT, path));
+    const module = await importFrom(ROOT, path);
     /** Accepts `name`, `Class.staticMember` and `Class#member`. */
     const exists = (name: string) => {
       const [exported = '', member] = name.split(/[#.]/);

@@ -34,6 +34,7 @@ import { openLiveLink } from '../../src/labs/live/run/live-link.ts';
 import { decodeLink } from '../../src/player/link.ts';
 import type { Harness } from '../../src/runner/harness.ts';
 import { byCode } from '../unit/exercise/answers/table.ts';
+import { importFrom } from './checkout.ts';
 import { readFixture, releasesWith } from './fixtures.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
@@ -178,7 +179,7 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
       });
       expect(site.includes(`id="${id}"`), `the exercise ${id} is still there`).toBe(true);
       if (draft === undefined) continue;
-      const { harness } = (await import(join(ROOT, HARNESSES[id]!))) as { harness: Harness };
+      const { harness } = (await importFrom(ROOT, HARNESSES[id]!)) as { harness: Harness };
       expect(await byCode(harness)(draft), id).toMatchObject({ verdict: 'right' });
     }
     const file = parseProgressFile(read('progress-file.json').toString());

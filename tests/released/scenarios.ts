@@ -1,9 +1,9 @@
 // Every figure's scenario, looked up by its id, which is what a share link names.
 
 import { globSync } from 'node:fs';
-import { join } from 'node:path';
 import type { LiveSetup } from '../../src/labs/live/run/setup.ts';
 import type { AnyScenario } from '../../src/player/scenario.ts';
+import { importFrom } from './checkout.ts';
 
 /** The scenarios that the modules of a checkout export. */
 export async function scenariosIn(checkout: string): Promise<Map<string, AnyScenario>> {
@@ -12,7 +12,7 @@ export async function scenariosIn(checkout: string): Promise<Map<string, AnyScen
   const pattern = ['src/{figures,labs}/**/*.ts', 'src/{widgets,exercise}/*/*.ts'];
   for (const path of globSync(pattern, { cwd: checkout }).sort()) {
     if (/worker|svelte|facts|harness/.test(path)) continue; // they work when they are imported
-    const module: Record<string, unknown> = await import(join(checkout, path)).catch(() => ({}));
+    const module: Record<string, unknown> = await importFrom(checkout, path).catch(() => ({}));
     for (const value of Object.values(module))
       if (isScenario(value) && !found.has(value.id)) found.set(value.id, value);
   }
@@ -21,8 +21,8 @@ export async function scenariosIn(checkout: string): Promise<Map<string, AnyScen
 
 /** The setups of the live cluster, whose links have the same format. */
 export async function liveSetupsIn(checkout: string): Promise<LiveSetup[]> {
-  const { SANDBOX } = await import(join(checkout, 'src/labs/live/run/sandbox.ts'));
-  const { INCIDENTS } = await import(join(checkout, 'src/labs/live/incidents/incidents.ts'));
+  const { SANDBOX } = await importFrom(checkout, 'src/labs/live/run/sandbox.ts');
+  const { INCIDENTS } = await importFrom(checkout, 'src/labs/live/incidents/incidents.ts');
   return [SANDBOX, ...INCIDENTS.map(({ setup }: { setup: LiveSetup }) => setup)];
 }
 

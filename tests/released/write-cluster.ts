@@ -14,6 +14,7 @@ import { concatBytes, hex } from '../../engine/base/bytes.ts';
 import { Processes } from '../cluster/processes.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { MESSAGES, RECORDS } from '../unit/distributed/arbitraries.ts';
+import { importFrom } from './checkout.ts';
 import { plainJson } from './plain-json.ts';
 
 const CENTURY_MS = 100 * 365 * 86_400_000;
@@ -28,8 +29,9 @@ export async function writeCluster(checkout: string, scratch: string, target: st
 }
 
 async function runCluster(checkout: string, directory: string) {
-  const { connect }: typeof import('../../engine/node.ts') = await import(
-    join(checkout, 'engine/node.ts')
+  const { connect }: typeof import('../../engine/node.ts') = await importFrom(
+    checkout,
+    'engine/node.ts',
   );
   const ports = await freePorts(3);
   const servers = new Processes(directory, checkout);
@@ -66,7 +68,7 @@ function zipDirectory(directory: string): Uint8Array {
 }
 
 async function wireSamples(checkout: string, directory: string) {
-  const load = (path: string) => import(join(checkout, 'engine', path));
+  const load = (path: string) => importFrom(checkout, 'engine', path);
   const { DATABASE_CODEC } = await load('distributed/codec.ts');
   const { encodeRecord, stampRecord } = await load('distributed/records.ts');
   const { frameHeader } = await load('drivers/tcp/frames.ts');

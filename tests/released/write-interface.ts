@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { importFrom } from './checkout.ts';
 
 const ENTRY_POINTS = [
   'package/browser.ts',
@@ -16,7 +17,7 @@ const STANDALONE_COMMANDS = ['cluster', 'recover', 'serve'];
 const BUILT_IN_MEMBERS = ['constructor', 'length', 'name', 'prototype'];
 
 export async function publicNames(checkout: string) {
-  const load = (path: string) => import(join(checkout, path));
+  const load = (path: string) => importFrom(checkout, path);
   const read = (path: string) => readFileSync(join(checkout, path), 'utf8');
   const manifest = JSON.parse(read('package.json'));
 

@@ -5,6 +5,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { importFrom } from './checkout.ts';
 import { plainJson } from './plain-json.ts';
 
 const SCRIPT = `
@@ -63,11 +64,13 @@ const VIOLATIONS = [
 ];
 
 export async function writeSql(checkout: string, target: string): Promise<void> {
-  const { open, memoryFiles }: typeof import('../../engine/index.ts') = await import(
-    join(checkout, 'engine/index.ts')
+  const { open, memoryFiles }: typeof import('../../engine/index.ts') = await importFrom(
+    checkout,
+    'engine/index.ts',
   );
-  const { sqlDatabase }: typeof import('../../engine/sql/index.ts') = await import(
-    join(checkout, 'engine/sql/index.ts')
+  const { sqlDatabase }: typeof import('../../engine/sql/index.ts') = await importFrom(
+    checkout,
+    'engine/sql/index.ts',
   );
   const db = await open({ files: memoryFiles() });
   const sql = sqlDatabase(db);

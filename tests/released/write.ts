@@ -17,6 +17,7 @@ import {
 } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Files, FilesSource } from '../../engine/index.ts';
+import { importFrom } from './checkout.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
 import { recordTabs } from './record-tabs.ts';
@@ -29,7 +30,7 @@ const [checkoutPath, release] = process.argv.slice(2);
 if (!checkoutPath || !release) throw new Error('usage: node tests/released/write.ts CHECKOUT NAME');
 const checkout = resolve(checkoutPath);
 const target = join(import.meta.dirname, '../fixtures/released', release);
-const from = <T>(path: string): Promise<T> => import(join(checkout, path));
+const from = <T>(path: string): Promise<T> => importFrom(checkout, path);
 
 const engine = await from<typeof import('../../engine/node.ts')>('engine/node.ts');
 const { open, nodeFiles, utf8, hex } = engine;
