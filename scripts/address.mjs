@@ -3,7 +3,7 @@
 //   SITE_URL        origin of the published site      default http://localhost:4321
 //   BASE_PATH       folder it is served from          default /ferrisdb; '' or '/' for the root
 //   OUT_DIR         where `npm run build` writes      default dist
-//   REPOSITORY_URL  adds "edit this page" links       default: in GitHub Actions its repository, else none
+//   REPOSITORY_URL  target of source and edit links   default: in GitHub Actions its repository, else none
 //
 // `base` always starts and ends with a slash, so `base + 'page/'` is right under any base.
 
@@ -15,5 +15,5 @@ export const site = env.SITE_URL || 'http://localhost:4321';
 export const base = trimmed === '' ? '/' : `/${trimmed}/`;
 export const outDir = env.OUT_DIR || 'dist';
 export const repositoryUrl =
-  env.REPOSITORY_URL ||
+  env.REPOSITORY_URL?.replace(/\/+$/, '') ||
   (env.GITHUB_REPOSITORY ? `${env.GITHUB_SERVER_URL}/${env.GITHUB_REPOSITORY}` : undefined);

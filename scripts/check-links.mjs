@@ -7,10 +7,11 @@
 // 2. A link to a page ends in a slash, because a page is a directory with an index.html.
 // 3. A fragment names an ID on the target page or, with #f=, one of its figures. A lab, such
 //    as the live cluster, lists the figures that it can open in `data-opens`.
+// 4. A link to the repository (REPOSITORY_URL) names a file or directory of the project.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { base, outDir, site } from './address.mjs';
+import { base, outDir, repositoryUrl, site } from './address.mjs';
 
 const ATTRIBUTE = /\s(href|src|srcset|poster)=(?:"([^"]*)"|'([^']*)'|([^\s>"']+))/g;
 const ID = /\sid=(?:"([^"]*)"|'([^']*)'|([^\s>"']+))/g;
@@ -51,8 +52,17 @@ const figuresOf = (file) => [...pages.get(file).matchAll(FIGURES)].flatMap((m) =
 
 const addressOf = (file) => origin + base + file.replace(/(^|\/)index\.html$/, '$1');
 
+/** Returns the path in the project that a link to the repository names, or undefined. */
+function sourcePathOf(address) {
+  if (!repositoryUrl || !address.startsWith(`${repositoryUrl}/`)) return undefined;
+  return /^\/(?:blob|edit)\/main\/([^#]*)/.exec(address.slice(repositoryUrl.length))?.[1];
+}
+
 /** Returns the problem with a URL, or undefined if it is valid. */
 function problem(address, pageUrl) {
+  const source = sourcePathOf(address);
+  if (source !== undefined)
+    return existsSync(decodeURIComponent(source)) ? undefined : 'names no file of the project';
   let url;
   try {
     url = new URL(address, pageUrl);

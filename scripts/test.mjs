@@ -7,7 +7,8 @@
 //     node scripts/test.mjs --extended-only    npm run test:extended
 //     node scripts/test.mjs STAGE...           only these stages, in order
 //
-// Reports are written to .reports/.
+// The extended suite first installs the browsers and servers that it needs. With --strict, which
+// --ci implies, a program that cannot be installed is a failure. Reports are written to .reports/.
 
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -32,8 +33,21 @@ import {
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
+const args = process.argv.slice(2);
+const isStrict = args.includes('--strict') || args.includes('--ci');
+
 const REPORTS = '.reports';
-const ROOT_BUILD = { BASE_PATH: '/', OUT_DIR: 'dist-root' };
+/** The second build differs from the first in its base path, and links to a repository. */
+const ROOT_BUILD = {
+  BASE_PATH: '/',
+  OUT_DIR: 'dist-root',
+  REPOSITORY_URL: 'https://example.org/ferrisdb',
+};
+
+/** @param {string} name @param {string} options for setup.mjs @returns {Step} */
+function setup(name, options) {
+  return { name, run: `node scripts/setup.mjs ${options}${isStrict ? ' --strict' : ''}` };
+}
 
 /** @param {string} name @param {string} suite @param {string[]} projects @returns {Step} */
 function vitest(name, suite, projects) {
@@ -93,8 +107,10 @@ const STAGES = {
     { name: 'library types', run: 'tsc -p tests/consumer/tsconfig.json' },
   ],
   e2e: [playwright('e2e', ['core'])],
+  'setup-extended': [setup('browsers and servers', '--firefox --webkit --postgres')],
   'unit-extended': [vitest('extended', 'extended', ['node', 'isolated', 'browser'])],
   'e2e-extended': [playwright('e2e-extended', ['desktop', 'phone'])],
+  'setup-long': [setup('browsers and Wine', '--firefox --webkit --wine')],
   'unit-long': [vitest('long', 'long', ['node', 'isolated', 'browser'])],
   'build-root': [
     { name: 'build under /', run: 'astro build', env: ROOT_BUILD },
@@ -158,12 +174,14 @@ async function runDefaultSuite() {
 
 /** @param {string[]} builds the build stages that have not run yet */
 async function runExtendedStages(...builds) {
+  await runStages('setup-extended');
   await Promise.all([runStages(...builds), runStages('unit-extended')]);
   await runStages('e2e-extended');
 }
 
 /** @param {string[]} builds the build stages that have not run yet */
 async function runLongStages(...builds) {
+  await runStages('setup-long');
   await Promise.all([runStages(...builds, 'build-root'), runStages('unit-long')]);
   await runStages('e2e-long');
 }
@@ -176,9 +194,8 @@ const PLANS = {
   '--extended-only': [() => runExtendedStages('build'), runLongStages],
 };
 
-const args = process.argv.slice(2);
 const plan = args.map((arg) => PLANS[arg]).find(Array.isArray) ?? [runDefaultSuite];
-const stages = args.filter((arg) => !Object.hasOwn(PLANS, arg));
+const stages = args.filter((arg) => arg !== '--strict' && !Object.hasOwn(PLANS, arg));
 const unknown = stages.filter((stage) => !Object.hasOwn(STAGES, stage));
 if (unknown.length > 0) {
   console.error(`Unknown stage ${unknown.join(', ')}. Use: ${Object.keys(STAGES).join(', ')}.`);

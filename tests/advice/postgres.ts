@@ -2,19 +2,14 @@
 // socket in its own directory. Set POSTGRES_BIN to test a specific installation.
 
 import { execFileSync } from 'node:child_process';
-import { chownSync, existsSync, globSync, mkdtempSync, rmSync } from 'node:fs';
+import { chownSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import pg from 'pg';
+import { findPostgres } from '../../scripts/programs.mjs';
 
 /** The directory of the server's programs, or undefined if PostgreSQL is not installed. */
-export const POSTGRES_BIN = [
-  process.env['POSTGRES_BIN'] ?? [],
-  globSync('/usr/lib/postgresql/*/bin').sort((a, b) => b.localeCompare(a, 'en', { numeric: true })),
-  process.env['PATH']?.split(delimiter) ?? [],
-]
-  .flat()
-  .find((directory) => existsSync(join(directory, 'initdb')));
+export const POSTGRES_BIN: string | undefined = findPostgres();
 
 /** PostgreSQL refuses to run as root, so root runs it as `nobody`. */
 const USER = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : undefined;

@@ -15,8 +15,6 @@ test.skip(!firefoxPath, noFirefox);
 
 let browser: Browser;
 let page: Page;
-/** The figures whose hash was the one of Node. */
-const compared = new Set<string>();
 
 test.beforeAll(async () => {
   browser = await launchFirefox();
@@ -36,22 +34,27 @@ test('Firefox: the home page loads without an error', async ({ baseURL }) => {
   expect(errors).toEqual([]);
 });
 
-for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
-  test(`Firefox: ${name}: every figure runs and has the same trace hash as in Node`, async ({
-    baseURL,
-  }) => {
-    await page.goto(`${baseURL}${path}`, { waitUntil: 'load' });
-    for (const [id, hash] of await page.evaluate(figureHashes)) {
-      expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
-      if (!hashedFigures.has(id)) continue;
-      expect(hash, id).toBe(nodeHash(id));
-      compared.add(id);
-    }
-  });
-}
+test.describe('every page', { tag: '@long' }, () => {
+  /** The figures whose hash has been compared with Node's. */
+  const compared = new Set<string>();
 
-test('Firefox: every figure with a known trace hash was checked', () => {
-  expect(compared).toEqual(hashedFigures);
+  for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
+    test(`Firefox: ${name}: every figure runs and has the same trace hash as in Node`, async ({
+      baseURL,
+    }) => {
+      await page.goto(`${baseURL}${path}`, { waitUntil: 'load' });
+      for (const [id, hash] of await page.evaluate(figureHashes)) {
+        expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
+        if (!hashedFigures.has(id)) continue;
+        expect(hash, id).toBe(nodeHash(id));
+        compared.add(id);
+      }
+    });
+  }
+
+  test('Firefox: every figure with a known trace hash was checked', () => {
+    expect(compared).toEqual(hashedFigures);
+  });
 });
 
 test('Firefox: a swarm run of the database has the same trace hash as in Node', async ({

@@ -7,8 +7,7 @@ import { findFirefox } from '../../scripts/browsers.mjs';
 /** Path of the Firefox to test in, or undefined: then skip, and say `noFirefox`. */
 export const firefoxPath: string | undefined = findFirefox();
 
-export const noFirefox =
-  'There is no Firefox here: put firefox on the PATH or set FIREFOX_PATH to test in it.';
+export const noFirefox = 'Firefox is not installed; put it on the PATH or set FIREFOX_PATH';
 
 /** Starts a headless Firefox with a fresh profile. The caller closes it. */
 export function launchFirefox(): Promise<Browser> {

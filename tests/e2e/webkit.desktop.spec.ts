@@ -10,30 +10,33 @@ test.describe.configure({ mode: 'serial' });
 test.skip(!hasWebKit, noWebKit);
 
 let browser: WebKit;
-/** The figures whose hash was the one of Node. */
-const compared = new Set<string>();
 
 test.beforeAll(async () => {
   browser = await WebKit.launch();
 });
 test.afterAll(() => browser?.close());
 
-for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
-  test(`WebKit: ${name}: every figure runs and has the same trace hash as in Node`, async ({
-    baseURL,
-  }) => {
-    await browser.goto(`${baseURL}${path}`);
-    for (const [id, hash] of await browser.evaluate(figureHashes)) {
-      expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
-      if (!hashedFigures.has(id)) continue;
-      expect(hash, id).toBe(nodeHash(id));
-      compared.add(id);
-    }
-  });
-}
+test.describe('every page', { tag: '@long' }, () => {
+  /** The figures whose hash has been compared with Node's. */
+  const compared = new Set<string>();
 
-test('WebKit: every figure with a known trace hash was checked', () => {
-  expect(compared).toEqual(hashedFigures);
+  for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
+    test(`WebKit: ${name}: every figure runs and has the same trace hash as in Node`, async ({
+      baseURL,
+    }) => {
+      await browser.goto(`${baseURL}${path}`);
+      for (const [id, hash] of await browser.evaluate(figureHashes)) {
+        expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
+        if (!hashedFigures.has(id)) continue;
+        expect(hash, id).toBe(nodeHash(id));
+        compared.add(id);
+      }
+    });
+  }
+
+  test('WebKit: every figure with a known trace hash was checked', () => {
+    expect(compared).toEqual(hashedFigures);
+  });
 });
 
 test('WebKit: the first press of Share copies the link', async ({ baseURL }) => {

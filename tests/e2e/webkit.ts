@@ -10,8 +10,7 @@ import { findWebKit } from '../../scripts/browsers.mjs';
 const found = findWebKit();
 export const hasWebKit = found !== undefined;
 
-export const noWebKit =
-  'There is no WebKitGTK here: apt-get install --no-install-recommends webkit2gtk-driver xvfb';
+export const noWebKit = 'WebKitGTK is not installed; on Debian, install webkit2gtk-driver and xvfb';
 
 /** WebDriver's name for an element in JSON. */
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';

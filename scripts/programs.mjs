@@ -1,0 +1,34 @@
+// The browsers and servers that only the extended suite needs. Its tests use the same functions to
+// find a program, and are skipped if it is missing.
+
+import { existsSync, readdirSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { findFirefox, findWebKit } from './browsers.mjs';
+
+const PATH = (process.env.PATH ?? '').split(delimiter).filter(Boolean);
+const DEBIAN_POSTGRES = '/usr/lib/postgresql';
+
+/** Returns the directory of PostgreSQL's server programs, or undefined. */
+export function findPostgres() {
+  const versions = existsSync(DEBIAN_POSTGRES) ? readdirSync(DEBIAN_POSTGRES) : [];
+  const newestFirst = versions.sort((a, b) => Number(b) - Number(a));
+  return [
+    process.env.POSTGRES_BIN,
+    ...newestFirst.map((version) => join(DEBIAN_POSTGRES, version, 'bin')),
+    ...PATH,
+  ].find((directory) => directory && existsSync(join(directory, 'initdb')));
+}
+
+/** Returns the path of Wine, or undefined. The tests use it only on x64 Linux. */
+export function findWine() {
+  if (process.platform !== 'linux' || process.arch !== 'x64') return undefined;
+  return PATH.map((directory) => join(directory, 'wine')).find(existsSync);
+}
+
+/** Each key is an option of setup.mjs. `packages` are Debian's names. */
+export const PROGRAMS = {
+  firefox: { name: 'Firefox', find: findFirefox, packages: ['firefox-esr'] },
+  webkit: { name: 'WebKitGTK', find: findWebKit, packages: ['webkit2gtk-driver', 'xvfb'] },
+  postgres: { name: 'PostgreSQL', find: findPostgres, packages: ['postgresql'] },
+  wine: { name: 'Wine', find: findWine, packages: ['wine', 'wine64'] },
+};
