@@ -1,0 +1,60 @@
+# Runs the tests on the systems that site.yml does not cover, and on the oldest supported Node.
+# Publishing the site does not depend on these jobs.
+name: platforms
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: platforms-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  system:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    defaults:
+      run:
+        shell: bash # npm scripts still use the system's shell
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm test
+      - name: Test npm start and the installed package
+        if: ${{ !cancelled() }}
+        run: npx vitest run tests/platform
+      - name: Upload the results of failed tests
+        if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: test-results-${{ matrix.os }}
+          path: test-results
+          if-no-files-found: ignore
+
+  # This Node and its npm install the project and build the package, which then runs on it.
+  oldest-node:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20.19.0
+          cache: npm
+      - name: Build the package without the pinned Node
+        run: npm install --no-save
+      - run: npm run setup
+      - run: npx vitest run tests/platform tests/package/install

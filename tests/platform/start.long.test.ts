@@ -1,0 +1,75 @@
+// Runs `npm start` as a new reader does: in a fresh clone, with the system's Node and npm.
+
+import { execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { freePorts } from '../conformance/drivers/free-ports.ts';
+
+const TIMEOUT_MS = 900_000;
+const IS_WINDOWS = process.platform === 'win32';
+
+/** Copies the working tree, including uncommitted changes, to a path that contains a space. */
+function freshClone(): string {
+  const clone = realpathSync.native(mkdtempSync(join(tmpdir(), 'ferrisdb clone ')));
+  onTestFinished(() => rmSync(clone, { recursive: true, maxRetries: 10 }), TIMEOUT_MS);
+  const list = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+  for (const path of execFileSync('git', list, { encoding: 'utf8' }).split('\0'))
+    if (existsSync(path)) cpSync(path, join(clone, path));
+  return clone;
+}
+
+/** Returns the environment without what npm and Vitest added to it, such as the pinned Node. */
+function readersEnvironment(): NodeJS.ProcessEnv {
+  const added = /^(npm_|INIT_CWD$|VITEST|NODE_ENV$|BASE_|PATH$)/i;
+  const kept = Object.entries(process.env).filter(([name]) => !added.test(name));
+  const path = process.env['PATH']!.split(delimiter).filter((dir) => !dir.includes('node_modules'));
+  return { ...Object.fromEntries(kept), PATH: path.join(delimiter) };
+}
+
+/** Starts the server and waits until it listens. It is killed when the test finishes. */
+async function npmStart(cwd: string, port: number): Promise<void> {
+  // Without --ignore-lock, Astro may move itself to the background.
+  const child = spawn(`npm start -- -- --ignore-lock --port ${port}`, {
+    cwd,
+    env: readersEnvironment(),
+    shell: true,
+    detached: !IS_WINDOWS, // creates a process group
+  });
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
+  const closed = once(child, 'close');
+  onTestFinished(async () => {
+    if (child.exitCode !== null) return;
+    if (IS_WINDOWS) execFileSync('taskkill', ['/T', '/F', '/PID', `${child.pid}`]);
+    else process.kill(-child.pid!, 'SIGKILL');
+    await closed;
+  });
+  const hasSettled = () => output.includes('localhost:') || child.exitCode !== null;
+  await expect.poll(hasSettled, { timeout: TIMEOUT_MS, interval: 500 }).toBe(true);
+  expect(child.exitCode, output).toBe(null);
+}
+
+test.skipIf(!existsSync('.git'))(
+  'npm start serves the site from a fresh clone, and leaves the lock file unchanged',
+  { timeout: TIMEOUT_MS },
+  async () => {
+    const clone = freshClone();
+    const [port] = await freePorts(1);
+    await npmStart(clone, port!);
+    for (const [path, content] of [
+      ['', 'data-figure='],
+      ['reference/api/', 'nodeFiles'],
+      ['ferrisdb.js', 'FERRIS_LOCKED'],
+    ]) {
+      const response = await fetch(`http://localhost:${port}/ferrisdb/${path}`);
+      expect(response.status, path).toBe(200);
+      expect(await response.text(), path).toContain(content);
+    }
+    const lockIn = (directory: string) =>
+      readFileSync(join(directory, 'package-lock.json'), 'utf8');
+    expect(lockIn(clone)).toBe(lockIn('.'));
+  },
+);

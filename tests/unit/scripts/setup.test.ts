@@ -1,0 +1,28 @@
+// scripts/setup.mjs on a machine where a program is missing and cannot be installed.
+
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { scratch } from '../../cli/ferrisdb.ts';
+
+/** Runs a copy of the script. Its PATH has neither Wine nor apt, and an npm that does nothing. */
+function setUp(...options: string[]) {
+  const root = scratch();
+  for (const path of ['scripts', 'package-lock.json'])
+    cpSync(path, join(root, path), { recursive: true });
+  mkdirSync(join(root, 'node_modules'));
+  writeFileSync(join(root, 'npm'), '#!/bin/sh\n', { mode: 0o755 });
+  writeFileSync(join(root, 'npm.cmd'), '@exit /b 0\r\n');
+  const args = [join(root, 'scripts/setup.mjs'), ...options];
+  return spawnSync(process.execPath, args, { env: { PATH: root }, encoding: 'utf8' });
+}
+
+test.each([
+  [['--wine'], 0],
+  [['--wine', '--strict'], 1],
+])('a missing program is reported, and %j exits with %i', (options, expected) => {
+  const { status, stderr } = setUp(...options);
+  expect(stderr).toContain('Wine is missing, so its tests cannot run');
+  expect(status).toBe(expected);
+});
