@@ -1,6 +1,5 @@
-# Runs every test, in two parallel jobs. A pull request also gets a quick job for early feedback. A
-# push to main is deployed to GitHub Pages if both jobs pass, which requires "GitHub Actions" as the
-# Pages source in the repository's settings.
+# Runs every test on Linux, in two parallel jobs. A pull request also gets a quick job for early
+# feedback. If both jobs pass, a push to main is published to GitHub Pages (docs/hosting.md).
 name: site
 
 on:
@@ -37,13 +36,10 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
-    permissions:
-      contents: read
-      pages: read
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # pages show when they were last changed
+          fetch-depth: 0 # the upgrade tests run earlier releases
       - uses: actions/setup-node@v7
         with:
           node-version: ${{ env.NODE_VERSION }}
@@ -56,21 +52,6 @@ jobs:
           name: test-results
           path: test-results
           if-no-files-found: ignore
-      - name: Read the address of the site
-        if: github.ref == 'refs/heads/main'
-        id: pages
-        uses: actions/configure-pages@v6
-      - name: Build for that address
-        if: github.ref == 'refs/heads/main'
-        run: npm run build
-        env:
-          SITE_URL: ${{ steps.pages.outputs.origin }}
-          BASE_PATH: ${{ steps.pages.outputs.base_path }}
-      - name: Upload the site
-        if: github.ref == 'refs/heads/main'
-        uses: actions/upload-pages-artifact@v5
-        with:
-          path: dist
 
   # The stages that .ci/run leaves out.
   long:
@@ -84,11 +65,50 @@ jobs:
         with:
           node-version: ${{ env.NODE_VERSION }}
           cache: npm
-      - run: npm test -- --long-only
+      - run: npm test -- --long-only --strict
 
-  deploy:
+  # Finds the address of the site. If Pages is not enabled, there is none and nothing is published.
+  pages:
     if: github.ref == 'refs/heads/main'
-    needs: [test, long]
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    permissions:
+      pages: read
+    outputs:
+      origin: ${{ steps.pages.outputs.origin }}
+      base_path: ${{ steps.pages.outputs.base_path }}
+    steps:
+      - id: pages
+        uses: actions/configure-pages@v6
+        continue-on-error: true
+      - if: steps.pages.outcome == 'failure'
+        run: echo "::notice::The site was not published. To enable GitHub Pages, see docs/hosting.md."
+
+  build:
+    needs: [test, long, pages]
+    if: needs.pages.outputs.origin != ''
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # pages show when they were last changed
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ env.NODE_VERSION }}
+          cache: npm
+      - run: npm run setup
+      - run: npm run build
+        env:
+          SITE_URL: ${{ needs.pages.outputs.origin }}
+          BASE_PATH: ${{ needs.pages.outputs.base_path }}
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: dist
+
+  # A separate job, so that no installed package runs with permission to publish.
+  deploy:
+    needs: build
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
