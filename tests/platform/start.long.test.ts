@@ -1,4 +1,4 @@
-// Runs `npm start` as a new reader does: in a fresh clone, with the system's Node and npm.
+// Runs `npm start` as a new reader does: in a fresh clone, with the system's Node.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -9,6 +9,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 
 const TIMEOUT_MS = 900_000;
+/** The npm that comes with Node 20.19. Unlike npm 11, it needs help to link the pinned Node. */
+const NPM = 'npx --yes npm@10.8.2';
 const IS_WINDOWS = process.platform === 'win32';
 
 /** Copies the working tree, including uncommitted changes, to a path that contains a space. */
@@ -32,7 +34,7 @@ function readersEnvironment(): NodeJS.ProcessEnv {
 /** Starts the server and waits until it listens. It is killed when the test finishes. */
 async function npmStart(cwd: string, port: number): Promise<void> {
   // Without --ignore-lock, Astro may move itself to the background.
-  const child = spawn(`npm start -- -- --ignore-lock --port ${port}`, {
+  const child = spawn(`${NPM} start -- -- --ignore-lock --port ${port}`, {
     cwd,
     env: readersEnvironment(),
     shell: true,
@@ -59,6 +61,7 @@ test.skipIf(!existsSync('.git'))(
     const clone = freshClone();
     const [port] = await freePorts(1);
     await npmStart(clone, port!);
+    expect(existsSync(join(clone, 'node_modules/.bin/node'))).toBe(true);
     for (const [path, content] of [
       ['', 'data-figure='],
       ['reference/api/', 'nodeFiles'],

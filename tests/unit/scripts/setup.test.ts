@@ -6,14 +6,16 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratch } from '../../cli/ferrisdb.ts';
 
-/** Runs a copy of the script. Its PATH has neither Wine nor apt, and an npm that does nothing. */
+/** Runs a copy of the script. Its PATH has only a node and an npm that print a version. */
 function setUp(...options: string[]) {
   const root = scratch();
   for (const path of ['scripts', 'package-lock.json'])
     cpSync(path, join(root, path), { recursive: true });
   mkdirSync(join(root, 'node_modules'));
-  writeFileSync(join(root, 'npm'), '#!/bin/sh\n', { mode: 0o755 });
-  writeFileSync(join(root, 'npm.cmd'), '@exit /b 0\r\n');
+  for (const name of ['node', 'npm']) {
+    writeFileSync(join(root, name), '#!/bin/sh\necho 26.0.0\n', { mode: 0o755 });
+    writeFileSync(join(root, `${name}.cmd`), '@echo 26.0.0\r\n');
+  }
   const args = [join(root, 'scripts/setup.mjs'), ...options];
   return spawnSync(process.execPath, args, { env: { PATH: root }, encoding: 'utf8' });
 }
