@@ -50,6 +50,8 @@ export interface ErrorPlace {
   readonly offsetBytes?: number;
   /** Set if the file could not be opened (no free descriptors, for example) and so is unchanged. */
   readonly unopened?: true;
+  /** Set if the browser deleted the database while it was open, as when site data is cleared. */
+  readonly removed?: true;
 }
 
 /** The error that the engine throws for every failure that is not a bug in the engine. */

@@ -100,12 +100,13 @@ export interface Files {
   readonly directoryDurable: boolean;
   /**
    * Called when a watermark advances after its `sync` has returned, and once when `failure` is set.
-   * Backends that sync synchronously never call it.
+   * Backends that sync synchronously call it only for the latter.
    */
   onDurable: (() => void) | undefined;
   /**
-   * The error from a failed asynchronous sync. Once it is set, nothing more becomes durable until
-   * the next mount, and every call that modifies storage throws it. Reads still work.
+   * The error from a failed asynchronous sync, or from the removal of the storage. Once it is set,
+   * nothing more becomes durable until the next mount, and every call that modifies storage throws
+   * it. Reads still work, unless the storage was removed.
    */
   readonly failure: FerrisError | undefined;
 }
@@ -122,6 +123,12 @@ export interface Volume {
   readonly upkeepDue: boolean;
   /** Performs asynchronous maintenance, such as refilling a handle pool or draining a queue. */
   upkeep(): Promise<void>;
+  /**
+   * Checks that the storage still exists. A backend has this method if writes can succeed after its
+   * storage was removed. With `mayReuse`, it returns undefined if a check has only just succeeded.
+   * @throws (rejects) the file system's `failure` if the storage was removed
+   */
+  confirm?(mayReuse?: boolean): Promise<void> | undefined;
   /**
    * Waits for the requested syncs to complete, then releases handles and locks.
    * @throws the file system's `failure`, after releasing them, so that data loss is reported

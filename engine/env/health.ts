@@ -49,6 +49,13 @@ export function isCleanFailure(error: unknown): boolean {
   return code === 'FERRIS_NO_SPACE' || code === 'FERRIS_TOO_LARGE' || place.unopened === true;
 }
 
+/** Returns the error for a database that the browser deleted while it was open. */
+export function storageRemoved(cause?: unknown): FerrisError {
+  const message =
+    'the browser deleted this database, as it does when site data is cleared; reload the page, or close the database and open it again, to start with an empty one';
+  return new FerrisError('FERRIS_IO', message, { removed: true }, cause);
+}
+
 function asFailure(error: unknown): FerrisError {
   if (isFerrisError(error)) return error;
   return new FerrisError('FERRIS_IO', `a write was interrupted (${error})`, {}, error);

@@ -18,6 +18,8 @@
 //    microtask. A loop of such writes still yields to the event loop every few milliseconds.
 // 6. A transaction never commits early, because the wait is what exposes a missing `await` in its
 //    function (transaction-attempt.ts).
+// 7. If the volume's storage can be removed without notice, a write also waits for the volume to
+//    confirm that the storage exists. After a removal, reads fail too.
 //
 // On group commit, see Gawlick and Kinkade, "Varieties of Concurrency Control in IMS/VS Fast Path",
 // 1985, and DeWitt et al., 1984.
@@ -80,9 +82,11 @@ export class StoreDriver {
     if (this.#hasWork()) this.#firstTimer = setTimeout(() => this.#pump(), FIRST_WORK_MS);
   }
 
-  /** The store. @throws FERRIS_CLOSED if it was closed or has crashed */
+  /** The store. @throws FERRIS_CLOSED if it was closed or has crashed; FERRIS_IO if removed */
   get store(): Store {
     if (this.#ended) throw closed();
+    const { failure } = this.#volume.files;
+    if (failure?.place.removed) throw failure;
     return this.#store;
   }
 
@@ -94,11 +98,13 @@ export class StoreDriver {
     decide?: () => boolean,
   ): Promise<void> {
     if (this.#ended) return Promise.reject(closed());
-    return new Promise((resolve, reject) => {
+    const confirmed = this.#volume.confirm?.(sync !== 'full');
+    const written = new Promise<void>((resolve, reject) => {
       this.#writes.push({ payload, openEnded, sync, decide, resolve, reject });
       if (this.#writes.length === 1 && this.#writes.mayCommitEarly) soon(this.#commitEarly);
       this.#pump();
     });
+    return confirmed === undefined ? written : written.finally(() => confirmed);
   }
 
   /** Resolves when every write queued so far has been applied or rejected. */
@@ -110,6 +116,7 @@ export class StoreDriver {
   async flush(): Promise<void> {
     await this.applied();
     const upTo = this.store.lastSequence;
+    if (this.#volume.confirm !== undefined) await this.#volume.confirm();
     await this.maintainVolume();
     while (!this.store.flush(upTo)) await this.#untilDurable();
   }
@@ -147,9 +154,10 @@ export class StoreDriver {
     if (this.#volume.upkeepDue) await this.#volume.upkeep().catch(() => {});
   }
 
-  /** Resumes the writes that an import blocked. */
-  resume(): void {
+  /** Resumes the writes that an import blocked. @throws FERRIS_IO if the storage was removed */
+  async resume(): Promise<void> {
     this.#pump();
+    await this.#volume.confirm?.();
   }
 
   /** Stops accepting writes, and resolves when the queued ones have been applied. */

@@ -18,10 +18,11 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { StoredFile } from '../directory.ts';
+import { storageRemoved } from '../health.ts';
 import { Preallocation } from '../preallocation.ts';
-import { attempt } from './errors.ts';
+import { opfsError } from './errors.ts';
 import { POOL_HEADER_BYTES } from './header.ts';
-import { contentBytes, type PoolFile, writeAll } from './pool.ts';
+import { contentBytes, isRevoked, type PoolFile, writeAll } from './pool.ts';
 
 /** About 450 benchmark records, enough to make the call overhead a small part of a write. */
 const BUFFER_BYTES_MAX = 1 << 16;
@@ -33,6 +34,8 @@ export class OpfsFile implements StoredFile {
   durableBytes = 0;
   /** False from the file's creation until its first flush. */
   isNameDurable = true;
+  /** Set if the browser has deleted the file. */
+  failure: FerrisError | undefined;
   readonly #preallocation = new Preallocation();
   #writtenBytes: number;
   /**
@@ -103,7 +106,7 @@ export class OpfsFile implements StoredFile {
 
   /** Truncates the preallocated zeros. A deleted file has already been truncated. */
   release(): void {
-    if (contentBytes(this.pool) > this.size) this.#truncate();
+    if (!isRevoked(this.pool) && contentBytes(this.pool) > this.size) this.#truncate();
   }
 
   #addToBuffer(bytes: Uint8Array): void {
@@ -161,6 +164,13 @@ export class OpfsFile implements StoredFile {
   }
 
   #attempt<T>(verb: string, action: () => T): T {
-    return attempt(`${verb} "${this.name}"`, { file: this.name, offsetBytes: this.size }, action);
+    if (this.failure !== undefined) throw this.failure;
+    const offsetBytes = this.size;
+    try {
+      return action();
+    } catch (error) {
+      if (isRevoked(this.pool)) throw storageRemoved(error);
+      throw opfsError(`${verb} "${this.name}"`, { file: this.name, offsetBytes }, error);
+    }
   }
 }

@@ -11,6 +11,8 @@
 // 2. OPFS has no call to make the pool's own directory entries durable. They are created ahead of
 //    use, during a mount or maintenance.
 // 3. A Web Lock excludes a second opener. The exclusive handles would too, but less cleanly.
+// 4. The browser can delete the files while they are open. presence.ts detects this, and every later
+//    read or change then throws the file system's `failure`.
 
 import { FerrisError } from '../../base/errors.ts';
 import { Directory } from '../directory.ts';
@@ -22,6 +24,7 @@ import { attempt, opfsError } from './errors.ts';
 import { OpfsFile } from './file.ts';
 import { decodePoolHeader, POOL_HEADER_BYTES } from './header.ts';
 import { OpfsPool, type PoolFile, retryWhileLocked } from './pool.ts';
+import { Presence } from './presence.ts';
 
 /** A read-only view of a database file in OPFS. */
 export interface KeptFile {
@@ -200,7 +203,7 @@ async function mountPool(
   root: FileSystemDirectoryHandle,
   release: Release | undefined,
 ): Promise<Volume> {
-  const pool = new OpfsPool(await root.getDirectoryHandle(escapeName(name), { create: true }));
+  const pool = new OpfsPool(await directoryOf(name, root));
   try {
     return volumeOf(name, pool, new OpfsFiles(pool, await pool.open()), release);
   } catch (error) {
@@ -209,12 +212,23 @@ async function mountPool(
   }
 }
 
+async function directoryOf(
+  name: string,
+  root?: FileSystemDirectoryHandle,
+): Promise<FileSystemDirectoryHandle> {
+  return (root ?? (await openRoot())).getDirectoryHandle(escapeName(name), { create: true });
+}
+
 function volumeOf(
   name: string,
   pool: OpfsPool,
   files: OpfsFiles,
   release: Release | undefined,
 ): Volume {
+  const presence = new Presence(
+    () => pool.exists(),
+    (failure) => files.fail(failure),
+  );
   return {
     kind: 'opfs',
     name,
@@ -229,11 +243,14 @@ function volumeOf(
         throw opfsError('open more files', {}, error);
       }
     },
+    confirm: (mayReuse) => presence.confirm(mayReuse),
     async close() {
       const loss = files.settle();
       files.shut();
-      await pool.close();
+      await presence.close();
+      await pool.close(() => directoryOf(name));
       await release?.();
+      if (files.failure !== undefined) throw files.failure;
       if (loss !== undefined) throw loss;
     },
   };
@@ -250,6 +267,13 @@ export class OpfsFiles extends Directory<OpfsFile> {
     for (const [name, file] of named) this.stored.set(name, new OpfsFile(name, file));
   }
 
+  /** Records that the browser has deleted the files. */
+  fail(failure: FerrisError): void {
+    this.failure = failure;
+    for (const file of this.stored.values()) file.failure = failure;
+    this.onDurable?.();
+  }
+
   syncDirectory(): void {
     this.usable();
     for (const file of this.stored.values()) if (!file.isNameDurable) this.syncStored(file);
@@ -263,6 +287,7 @@ export class OpfsFiles extends Directory<OpfsFile> {
   }
 
   protected make(name: string): OpfsFile {
+    if (this.failure !== undefined) throw this.failure;
     const pooled = attempt(`create "${name}"`, { file: name }, () => this.#pool.name(name));
     const file = new OpfsFile(name, pooled);
     file.isNameDurable = false;
@@ -270,6 +295,7 @@ export class OpfsFiles extends Directory<OpfsFile> {
   }
 
   protected discard(file: OpfsFile): void {
+    if (this.failure !== undefined) throw this.failure;
     attempt(`delete "${file.name}"`, { file: file.name }, () => this.#pool.delete(file.pool));
     file.drop();
   }

@@ -1,8 +1,8 @@
 // A pool of open OPFS files, which makes file creation synchronous.
 //
-//     directory of the database        free: ready to be named (blank or deleted)
-//       pool-000001   "000001.wal"     named: in use by the engine
-//       pool-000002   (free)           damaged: set aside
+//     directory of the database                 free: ready to be named (blank or deleted)
+//       pool-000001-k3x9q2mf   "000001.wal"     named: in use by the engine
+//       pool-000002-k3x9q2mf   (free)           damaged: set aside
 //       ...
 //
 // A sync access handle gives one worker exclusive access to a file. Opening one is asynchronous and
@@ -14,8 +14,13 @@
 // 252 in Safari). The pool then continues with the files that it has. It reserves the last free
 // files for the next mount, so that deletions and compactions can still run and return files to the
 // pool.
+//
+// Each mount gives its new entries a random suffix. If the browser deletes the database and another
+// tab creates it again, the new entries are then not mistaken for the old ones, and the locks that
+// Chromium keeps on the old names do not affect them.
 
 import { FerrisError } from '../../base/errors.ts';
+import { storageRemoved } from '../health.ts';
 import { RELEASE_WAIT_MS } from '../web-lock.ts';
 import { isFull } from './errors.ts';
 import {
@@ -74,6 +79,9 @@ export class OpfsPool {
   readonly #directory: FileSystemDirectoryHandle;
   readonly #free: PoolFile[] = [];
   readonly #other = new Set<PoolFile>();
+  readonly #suffix = Math.random().toString(36).slice(2, 10);
+  /** A file that stays in the pool until it is closed, so that `exists` can look for it. */
+  #anchor: PoolFile | undefined;
   #sequence = 0;
   #entriesMade = 0;
   #upkeep: Promise<void> | undefined;
@@ -98,7 +106,19 @@ export class OpfsPool {
     }
     const named = this.#sort([...this.#other]);
     await this.#makeFree(FREE_FILES_READY);
+    [this.#anchor] = [...this.#other, ...this.#free];
     return named;
+  }
+
+  /** Returns false if the browser has deleted the pool's files. */
+  async exists(): Promise<boolean> {
+    if (this.#isRevoked) return false;
+    try {
+      if (this.#anchor !== undefined) await this.#directory.getFileHandle(this.#anchor.entry);
+      return true;
+    } catch (error) {
+      return (error as Error).name !== 'NotFoundError';
+    }
   }
 
   get upkeepDue(): boolean {
@@ -139,12 +159,14 @@ export class OpfsPool {
     this.#setFree(file);
   }
 
-  async close(): Promise<void> {
+  /** @param recreate creates the directory again if the browser has deleted it */
+  async close(recreate = async () => this.#directory): Promise<void> {
     await this.#upkeep?.catch(() => {});
     await this.#shrink(FREE_FILES_READY).catch(() => {}); // surplus files are harmless
-    for (const { handle } of [...this.#free, ...this.#other]) handle.close();
-    this.#free.length = 0;
+    const files = [...this.#free.splice(0), ...this.#other];
     this.#other.clear();
+    if (await this.exists()) for (const { handle } of files) handle.close();
+    else await Promise.allSettled(files.map(async (file) => closeDeleted(file, await recreate())));
   }
 
   /** Separates named files from free ones. If two files share a name, deletes the older one. */
@@ -180,7 +202,11 @@ export class OpfsPool {
 
   /** Removes free files until `count` are left. */
   async #shrink(count: number): Promise<void> {
-    while (this.#free.length > count) await this.#remove(this.#free.pop() as PoolFile);
+    while (this.#free.length > count) {
+      if (!(await this.exists())) throw storageRemoved(); // see `closeDeleted`
+      const [file] = this.#free.splice(this.#free.at(-1) === this.#anchor ? -2 : -1, 1);
+      await this.#remove(file as PoolFile);
+    }
   }
 
   async #remove(file: PoolFile): Promise<void> {
@@ -212,6 +238,10 @@ export class OpfsPool {
     return this.#free.length - this.#reserved;
   }
 
+  get #isRevoked(): boolean {
+    return this.#anchor !== undefined && isRevoked(this.#anchor);
+  }
+
   get #wasRecentlyRefused(): boolean {
     return this.#refusal !== undefined && Date.now() - this.#refusal.atMs < REFILL_RETRY_MS;
   }
@@ -230,7 +260,7 @@ export class OpfsPool {
   }
 
   #nextEntry(): string {
-    return `pool-${String(++this.#entriesMade).padStart(6, '0')}`;
+    return `pool-${String(++this.#entriesMade).padStart(6, '0')}-${this.#suffix}`;
   }
 
   /**
@@ -263,9 +293,11 @@ export class OpfsPool {
   /** Opens a file and reads its header, which overlaps with the browser opening other files. */
   async #openEntry(entry: SyncFileHandle): Promise<PoolFile> {
     const { name } = entry;
-    this.#entriesMade = Math.max(this.#entriesMade, Number(name.slice('pool-'.length)) || 0);
+    this.#entriesMade = Math.max(this.#entriesMade, Number(name.split('-')[1]) || 0);
     const handle = await retryWhileLocked(() => entry.createSyncAccessHandle());
     try {
+      // Firefox misses a handle that was still being opened, and then waits for it to be closed.
+      if (this.#isRevoked) throw storageRemoved();
       return { entry: name, handle, isBlank: handle.getSize() === 0, found: stateOf(handle) };
     } catch (error) {
       handle.close();
@@ -284,6 +316,26 @@ export async function retryWhileLocked<T>(action: () => Promise<T>): Promise<T> 
       if (!isLockedError(error) || Date.now() > endMs) throw error;
     }
     await new Promise((resolve) => setTimeout(resolve, HANDLE_RETRY_MS));
+  }
+}
+
+/**
+ * Closes a file that the browser has deleted. Chromium's `close` blocks the thread forever if the
+ * file's path does not exist, so an empty file takes its place during the call.
+ */
+async function closeDeleted(file: PoolFile, directory: FileSystemDirectoryHandle): Promise<void> {
+  await directory.getFileHandle(file.entry, { create: true });
+  file.handle.close();
+  await directory.removeEntry(file.entry);
+}
+
+/** Reports whether the browser has closed a file, as Firefox does before it deletes the file. */
+export function isRevoked({ handle }: PoolFile): boolean {
+  try {
+    handle.getSize();
+    return false;
+  } catch (error) {
+    return (error as Error).name === 'InvalidStateError';
   }
 }
 
@@ -330,8 +382,7 @@ export function writeAll(handle: SyncHandle, bytes: Uint8Array, at: number): voi
     const count = handle.write(done === 0 ? bytes : bytes.subarray(done), { at: at + done });
     if (count === 0 || count === CHROMIUM_NO_SPACE)
       throw new DOMException('the disk accepted no more bytes', 'QuotaExceededError');
-    if (count === CHROMIUM_NOT_FOUND)
-      throw new Error('the browser deleted the file, as it does when site data is cleared');
+    if (count === CHROMIUM_NOT_FOUND) throw storageRemoved();
     if (count > left) throw new Error(`the browser reported writing ${count} of ${left} bytes`);
     done += count;
   }

@@ -1,0 +1,67 @@
+// Detects that the browser has deleted an open database, as it does when site data is cleared.
+//
+// Chromium deletes the files but leaves their handles working, so writes and flushes succeed and
+// are lost. Only an asynchronous lookup in the directory reveals the removal.
+//
+// 1. A lookup starts after the `confirm` calls that share it. A write that is acknowledged after its
+//    lookup was therefore submitted before any removal, even if the two ran concurrently.
+// 2. A lookup costs far more than an unsynced write, so such a write may reuse a recent result.
+// 3. An idle database is checked periodically, so that it stops serving the deleted data.
+//
+// docs/decisions/0043-cleared-site-data.md has the measurements and the alternatives.
+
+import type { FerrisError } from '../../base/errors.ts';
+import { storageRemoved } from '../health.ts';
+
+/** The time for which a result can be reused. It is about ten times the duration of a lookup. */
+const REUSE_MS = 5;
+const IDLE_CHECK_MS = 1000;
+
+/** Tracks whether one mounted database still exists. */
+export class Presence {
+  readonly #exists: () => Promise<boolean>;
+  readonly #onRemoved: (failure: FerrisError) => void;
+  readonly #timer = setInterval(() => this.confirm(true), IDLE_CHECK_MS);
+  #failure: FerrisError | undefined;
+  /** When the last lookup that found the database returned. */
+  #foundMs = Number.NEGATIVE_INFINITY;
+  /** The lookup that has been requested but has not started. */
+  #next: Promise<void> | undefined;
+  /** Resolves when all requested lookups have finished. */
+  #idle = Promise.resolve();
+
+  /** @param onRemoved called once, before any `confirm` call rejects */
+  constructor(exists: () => Promise<boolean>, onRemoved: (failure: FerrisError) => void) {
+    this.#exists = exists;
+    this.#onRemoved = onRemoved;
+  }
+
+  /** Implements `Volume.confirm`. */
+  confirm(mayReuse = false): Promise<void> | undefined {
+    if (mayReuse && performance.now() - this.#foundMs < REUSE_MS) return undefined;
+    if (this.#next === undefined) {
+      this.#next = this.#idle.then(() => this.#lookUp());
+      this.#idle = this.#next.catch(() => {});
+    }
+    return this.#next;
+  }
+
+  /** Stops the periodic checks, and resolves after a final one. */
+  async close(): Promise<void> {
+    clearInterval(this.#timer);
+    await this.confirm()?.catch(() => {});
+  }
+
+  async #lookUp(): Promise<void> {
+    this.#next = undefined;
+    if (this.#failure !== undefined) throw this.#failure;
+    if (await this.#exists()) {
+      this.#foundMs = performance.now();
+      return;
+    }
+    this.#foundMs = Number.NEGATIVE_INFINITY;
+    this.#failure = storageRemoved();
+    this.#onRemoved(this.#failure);
+    throw this.#failure;
+  }
+}
