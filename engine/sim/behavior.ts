@@ -1,7 +1,7 @@
 // Behavior versions for share links. A link holds only the actions of a run, and the servers
 // recompute the rest, so each link records the version of the behavior that it depends on.
 //
-//     1   Release 0.1.0.
+//     1   The first 0.1.0 build.
 //     2   A leader whose disk hangs steps down. A membership change without a majority is
 //         rejected. A follower that has lost acknowledged entries stops. A removed leader asks
 //         another server to take over. A transfer to the leader itself cancels a pending one.

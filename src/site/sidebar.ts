@@ -56,6 +56,7 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
           'start/storage',
           'start/level',
           'start/command-line',
+          'start/upgrading',
         ],
       },
       {

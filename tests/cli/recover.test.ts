@@ -75,7 +75,7 @@ test('directories of different clusters are refused, even on the same port', asy
   }
 });
 
-test('one server of release 11223b8 yields every entry, even without its log', async () => {
+test('one server without cluster identity yields every entry, even without its log', async () => {
   const { directories, entries } = releasedCluster();
   const [survivor = '', other = ''] = directories;
   expect(await entriesIn((await recover(survivor)).output)).toEqual(entries);

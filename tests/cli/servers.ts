@@ -44,7 +44,7 @@ export async function startCluster(size: number, ports?: number[]): Promise<Runn
   return { flag: `--cluster=${cluster.join()}`, db, servers, stop };
 }
 
-/** Unpacks three stopped servers of release 11223b8. Entries are in hexadecimal. */
+/** Unpacks three stopped 0.1.0 servers without cluster identity. Entries are in hexadecimal. */
 export function releasedCluster(): { directories: string[]; entries: [string, string][] } {
   const root = scratch();
   const archive = unzipSync(readFileSync(join(RELEASE, 'cluster.zip')));

@@ -39,7 +39,7 @@ test('every member is listed in order, whether or not it responds', () => {
   expect(formatStatus(status)).toContain('1 total, 1 under-replicated, 0 unavailable');
 });
 
-test('the view of release 11223b8 gives the same counts', () => {
+test('the view of a 0.1.0 leader without cluster identity gives the same counts', () => {
   const cluster = new TestCluster();
   crashTwoNodes(cluster);
   const { leader, term, version, floor, tailBytes, sessions, metrics, ...view } = statusOf(cluster);

@@ -154,7 +154,7 @@ test('a step says whose code it starts from, and never replaces a draft', async 
   await expect(second.locator('.cm-content')).not.toContainText(MINE);
 });
 
-test('a draft saved by release 11223b8 opens in the editor', async ({ page }) => {
+test('a draft saved by version 0.1.0 opens in the editor', async ({ page }) => {
   const saved = JSON.parse(readFileSync('tests/fixtures/released/11223b8/workshop.json', 'utf8'));
   await page.addInitScript(
     (progress) => localStorage.setItem('ferrisdb.progress', progress),

@@ -65,7 +65,7 @@ export function restartedServer(stored: ServerState, options: BootstrapOptions):
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** Creates the identity of a new directory, or of one written by release 11223b8. */
+/** Creates the identity of a new directory, or of a legacy one (legacy.ts). */
 export function newIdentity(state: ServerState): Identity {
   const node = state.coordinator ?? state.storage;
   const identity = emptyIdentity(node, foundersOf(state.cluster), SYSTEM_RANDOM);

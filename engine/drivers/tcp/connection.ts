@@ -3,7 +3,7 @@
 // 1. The first frame must be a short control message (greeting.ts), and must arrive promptly.
 //    Otherwise the peer is told why, and the connection is closed.
 // 2. Both sides send heartbeats, and close the connection after 10 seconds of silence. TCP itself
-//    can take 15 minutes to detect a vanished peer. Peers of release 11223b8 send no heartbeats, so
+//    can take 15 minutes to detect a vanished peer. Legacy peers (legacy.ts) send no heartbeats, so
 //    their silence counts only on an outgoing connection with unanswered messages.
 // 3. A peer that stops reading is disconnected when its buffer is full. The buffered messages are
 //    lost, which the `Network` contract allows.

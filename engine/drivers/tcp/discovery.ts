@@ -60,7 +60,7 @@ export function discover(
   return new Promise((resolve, reject) => {
     const socket = dial(addressOf(address), key);
     const giveUp = (): void => {
-      // A server of release 11223b8 without a secret does not respond to a TLS handshake.
+      // A legacy server (legacy.ts) without a secret does not respond to a TLS handshake.
       const hint =
         key === undefined || socket.connecting ? '' : '; the server may not use a secret';
       socket.destroy(new Error(`no response${hint}`));

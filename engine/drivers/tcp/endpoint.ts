@@ -331,7 +331,7 @@ export class Endpoint {
     this.#reportUnreachable(this.#routes.remove(connection));
   }
 
-  /** Release 11223b8 accepts an update only if it has a book or coordinators. */
+  /** A legacy peer (legacy.ts) accepts an update only if it has a book or coordinators. */
   get #rosterUpdate(): MetadataUpdate {
     return { book: {}, hello: this.#gate.hello };
   }

@@ -12,7 +12,7 @@
 //     < the same from the other side
 //     < { "book": { "21": { "address": "127.0.0.1:4504", "sinceMs": ... } } }
 //
-// Every process forwards the addresses and coordinators that are new to it. Release 11223b8 neither
+// Every process forwards the addresses and coordinators that are new to it. A legacy peer neither
 // sends nor reads `hello` (legacy.ts).
 
 import { text, utf8 } from '../../base/bytes.ts';

@@ -1,7 +1,8 @@
-// Derives identities for the processes and directories of release 11223b8, which has no roster.
+// Derives identities for legacy processes and directories: those of version 0.1.0 without cluster
+// identity, which have no roster (content/docs/start/upgrading.mdx).
 //
-// Its address book records when each server last started. That time serves as the incarnation, so
-// wiped and stale directories are detected during a rolling upgrade too.
+// A legacy address book records when each server last started. That time serves as the incarnation,
+// so wiped and stale directories are detected during a rolling upgrade too.
 
 import type { Hello, Member } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';

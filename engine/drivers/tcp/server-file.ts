@@ -4,8 +4,8 @@
 //     DIR/coordinator/=disk     the disk ID, which ties each subdirectory to server.json
 //     DIR/storage/=disk
 //
-// `nodeFiles` ignores the name `=disk` (env/name-escape.ts), and release 11223b8 preserves the
-// fields of server.json that it does not know, so an upgraded server can be rolled back.
+// `nodeFiles` ignores the name `=disk` (env/name-escape.ts), and a legacy server (legacy.ts)
+// preserves unknown fields of server.json, so an upgraded server can be rolled back.
 
 import {
   closeSync,
@@ -41,7 +41,7 @@ export interface ServerState {
   /** The node IDs of the storage server and, if the server has one, of the coordinator. */
   readonly storage: NodeId;
   readonly coordinator?: NodeId | undefined;
-  /** Absent in a directory that only release 11223b8 has run. */
+  /** Absent in a directory that only a legacy server has run. */
   readonly identity?: Identity | undefined;
 }
 
