@@ -16,7 +16,7 @@ const SUMMARY: Record<string, string[]> = {
 
 const README = [
   ['page 20000', 'fillsync', 'Durable single-key writes from a Chromium page'],
-  ['page 20000', 'readrandom', 'Sequential random reads from a Chromium page'],
+  ['page 20000', 'readrandom', 'Random reads from a Chromium page, one at a time'],
   ['worker 20000', 'readrandom', 'Random reads in a Chromium worker'],
   ['node 100000', 'fillsync', 'Durable single-key writes in Node'],
   ['node 1000000', 'readrandom', 'Random reads of 1,000,000 records in Node'],

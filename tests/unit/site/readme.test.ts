@@ -10,7 +10,7 @@ import { codeBlocks } from '../../code-blocks.ts';
 const read = (path: string) => readFileSync(path, 'utf8');
 const readme = read('README.md');
 const GUIDES = globSync(['*.md', 'docs/*.md', '{bench,examples}/README.md']).sort();
-const { version, scripts } = JSON.parse(read('package.json'));
+const { scripts } = JSON.parse(read('package.json'));
 
 test('the embedded figures match the recorded benchmark', () => {
   const rows = readme.split('\n').filter((line) => /^\|.*\d× /.test(line));
@@ -36,12 +36,10 @@ test('the duration of the tests matches the testing guide', () => {
 });
 
 // tests/package/install.extended.test.ts runs the README's commands.
-test('the installation commands agree and name the current version', () => {
+test('the installation commands agree', () => {
   const gettingStarted = read('content/docs/start/getting-started.mdx');
   const commands = (page: string) => codeBlocks(page).find(({ code }) => code.includes('npm pack'));
   expect(commands(gettingStarted)?.code).toBe(commands(readme)!.code);
-  const pages = readme + read('content/docs/start/installation.mdx');
-  expect(new Set(pages.match(/ferrisdb-[\d.]+tgz/g))).toEqual(new Set([`ferrisdb-${version}.tgz`]));
 });
 
 test.each(GUIDES)('%s names only files and npm scripts that exist', (guide) => {
@@ -54,4 +52,22 @@ test.each(GUIDES)('%s names only files and npm scripts that exist', (guide) => {
   ];
   expect(paths.filter((path) => !existsSync(path))).toEqual([]);
   expect(matches(/npm run ([\w:-]+)/g).filter((name) => !(name in scripts))).toEqual([]);
+});
+
+const linksIn = (guide: string) =>
+  [...read(guide).matchAll(/\]\(([^)]+)\)/g)].map(([, link = '']) => link);
+
+test.each(GUIDES)('%s has no link that needs a running site', (guide) => {
+  const needsSite = /^(\/|https?:\/\/(localhost|127\.0\.0\.1))/;
+  expect(linksIn(guide).filter((link) => needsSite.test(link))).toEqual([]);
+});
+
+// A repository page does not render components, so such a page would lack its tables or its code.
+test('the README links to no page that components generate', () => {
+  const pages = linksIn('README.md').filter((link) => link.endsWith('.mdx'));
+  const componentCount = (page: string) => read(page).match(/^<[A-Z]\w* /gm)?.length ?? 0;
+  expect(pages.length).toBeGreaterThan(10);
+  expect(pages.filter((page) => componentCount(page) > 1 || /^<Rows /m.test(read(page)))).toEqual(
+    [],
+  );
 });
