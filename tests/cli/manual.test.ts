@@ -1,8 +1,9 @@
 // Checks the Command line page against the command.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { codeBlocks } from '../code-blocks.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli } from './in-process.ts';
 
@@ -21,19 +22,38 @@ test('the page lists every command', async () => {
   expect(rows).toEqual(commands);
 });
 
-test('the samples run in order', async () => {
+test('the samples run in order, print their output and leave the sample file unchanged', async () => {
   const folder = scratch();
-  writeFileSync(
-    join(folder, 'customers.csv'),
-    'id,name,city,email\n1001,Ada Lovelace,London,ada@example.org\n',
-  );
-  const lines = [...page.matchAll(/^npx ferrisdb (.*)$/gm)].map(([, line = '']) => line);
-  expect(lines).toHaveLength(11);
-  for (const line of lines) {
-    const words = [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)];
-    const call = words.map(([, double, single, plain]) => double ?? single ?? plain ?? '');
-    expect(await cli(call, { cwd: folder }), line).toMatchObject({ status: 0 });
+  const blocks = codeBlocks(page);
+  const sample = blocks.find(({ language }) => language === 'csv')!;
+  writeFileSync(join(folder, sample.title!), sample.code);
+  const scripts = blocks.filter(({ language }) => language === 'sh');
+  expect(scripts.filter(({ output }) => output !== undefined)).not.toEqual([]);
+  for (const { code, output } of scripts) {
+    let printed = '';
+    for (const line of code.trim().split('\n')) {
+      const words = [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)];
+      const [npx, name, ...call] = words.map(([, ...forms]) => forms.join(''));
+      expect([npx, name]).toEqual(['npx', 'ferrisdb']);
+      const { status, stdout, stderr } = await cli(call, { cwd: folder });
+      expect(status, `${line}\n${stderr}`).toBe(0);
+      if (call[1] === 'get') printed += stdout;
+    }
+    if (output !== undefined) expect(printed).toBe(output);
   }
+  expect(readFileSync(join(folder, sample.title!), 'utf8')).toBe(sample.code);
+});
+
+test('no shell example in the documentation replaces or deletes a file', () => {
+  const paths = globSync(['*.md', 'docs/*.md', 'content/docs/**/*.mdx']);
+  const lines = paths
+    .flatMap((path) => codeBlocks(readFileSync(path, 'utf8')))
+    .flatMap(({ language, code }) => (language === 'sh' ? code.split('\n') : []));
+  expect(lines.length).toBeGreaterThan(50);
+  // `set -C` makes a redirection fail if its file exists.
+  const isDestructive = (line: string) =>
+    /--force|--all\b|\b(rm|mv) /.test(line) || (/ > /.test(line) && !line.includes('set -C'));
+  expect(lines.filter(isDestructive)).toEqual([]);
 });
 
 test.each(['restore', 'recover'])('the backup page mentions every flag of %s', async (command) => {
