@@ -63,13 +63,16 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
       expect(await walRecordsOf('UPDATE t SET c = 1 WHERE id = 3')).toBe(1);
     });
 
-    test('idx_scan is 0 for an index that no query has used', async () => {
+    test('idx_scan is 0 for an index that no query has used, even if it enforces a constraint', async () => {
+      await db.run('CREATE UNIQUE INDEX enforced ON orders ((id % 10000))');
+      await expect(db.run('UPDATE orders SET id = 10002 WHERE id = 1')).rejects.toThrow('enforced');
       await db.run('CREATE INDEX used ON orders (day); CREATE INDEX unused ON orders (total)');
       await db.run('SELECT * FROM orders WHERE day = 7');
       const scansOf = (index: string) =>
         db.number(`SELECT idx_scan FROM pg_stat_user_indexes WHERE indexrelname = '${index}'`);
       await expect.poll(() => scansOf('used'), { timeout: 30_000 }).toBe(1);
       expect(await scansOf('unused')).toBe(0);
+      expect(await scansOf('enforced')).toBe(0);
     });
   });
 
@@ -78,6 +81,13 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
       await db.run('CREATE INDEX ON orders (total)');
       expect(await planOf('SELECT * FROM orders WHERE total > 98')).toContain('Index Cond');
       expect(await planOf('SELECT * FROM orders WHERE total > 10')).toContain('Seq Scan');
+    });
+
+    test('since version 18, a skip scan uses an index without its first column', async () => {
+      await db.run('CREATE INDEX ON orders (status, day)');
+      const plan = await planOf('SELECT * FROM orders WHERE day = 4');
+      const skips = /Index Searches: (?!1\b)/.test(plan);
+      expect(skips, plan).toBe((await db.number('SHOW server_version_num')) >= 180_000);
     });
 
     test('a scan reports the rows that it read and discarded', async () => {
@@ -137,6 +147,13 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
       expect(await page('')).toContain('Sort');
       await db.run('CREATE INDEX ON orders (day, id)');
       expect(await page('')).not.toContain('Sort');
+    });
+
+    test('a page that ends on NULL is followed by an empty page', async () => {
+      await db.run('CREATE TABLE t (id int, n int); INSERT INTO t VALUES (1, 5), (2, NULL)');
+      const order = 'ORDER BY n DESC, id DESC LIMIT 1';
+      expect(await db.run(`SELECT n, id FROM t ${order}`)).toEqual([[null, 2]]);
+      expect(await db.run(`SELECT n, id FROM t WHERE (n, id) < (NULL, 2) ${order}`)).toEqual([]);
     });
 
     test('DECLARE CURSOR sees one snapshot, and ends with its transaction', async () => {

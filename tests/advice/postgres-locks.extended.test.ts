@@ -1,5 +1,6 @@
 // Runs the statements of sql/locks about PostgreSQL on a real server.
 
+import { readFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
 
@@ -11,6 +12,11 @@ let first: Session;
 let second: Session;
 let admin: Session;
 
+const page = readFileSync('content/docs/sql/locks.mdx', 'utf8');
+/** The chapter's statement for locking two rows in order, and its clause for avoiding an upgrade. */
+const [LOCK_BOTH] = /^SELECT id FROM customers.*/m.exec(page)!;
+const [, ADVISED_CLAUSE = ''] = /^A single row.*?in order to change it.*?`(.*?)`/m.exec(page)!;
+const ORDER = 'INSERT INTO orders VALUES (1)';
 const update = (id: number) => `UPDATE customers SET credit = credit + 1 WHERE id = ${id}`;
 const select = (clause: string) => `SELECT credit FROM customers WHERE id = 1 ${clause}`;
 
@@ -60,7 +66,14 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
     [select('FOR SHARE'), update(1), LOCK_NOT_AVAILABLE],
     [select('FOR SHARE'), 'DELETE FROM customers', LOCK_NOT_AVAILABLE],
     [select('FOR UPDATE'), update(1), LOCK_NOT_AVAILABLE],
-    ['INSERT INTO orders VALUES (1)', update(1), 'ok'],
+    [select('FOR NO KEY UPDATE'), update(1), LOCK_NOT_AVAILABLE],
+    [select('FOR NO KEY UPDATE'), select('FOR NO KEY UPDATE'), LOCK_NOT_AVAILABLE],
+    [ORDER, update(1), 'ok'],
+    [ORDER, 'DELETE FROM customers', LOCK_NOT_AVAILABLE],
+    [ORDER, 'UPDATE customers SET id = 3 WHERE id = 1', LOCK_NOT_AVAILABLE],
+    [select('FOR UPDATE'), ORDER, LOCK_NOT_AVAILABLE],
+    [select('FOR NO KEY UPDATE'), ORDER, 'ok'],
+    [LOCK_BOTH, ORDER, 'ok'],
   ])('with a lock_timeout, after %s, %s ends as %s', async (held, requested, expected) => {
     await first.run(held);
     expect(await outcome(second.run(`SET lock_timeout = '20ms'; ${requested}`))).toBe(expected);
@@ -113,20 +126,39 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
     expect(outcomes.toSorted()).toEqual([DEADLOCK_DETECTED, 'ok']);
   });
 
-  test('ORDER BY id FOR UPDATE locks in key order, although row 2 is stored first', async () => {
+  test.each([
+    ['FOR UPDATE', [DEADLOCK_DETECTED, 'ok'], 101],
+    [ADVISED_CLAUSE, ['ok', 'ok'], 102],
+  ])(
+    'two transactions that insert an order and read its customer %s',
+    async (clause, expected, credit) => {
+      for (const session of [first, second]) await session.run(ORDER);
+      const increment = async (session: Session) => {
+        const read = await session.number(select(clause));
+        await session.run(`UPDATE customers SET credit = ${read + 1} WHERE id = 1; COMMIT`);
+      };
+      const outcomes = await Promise.all([first, second].map((one) => outcome(increment(one))));
+      expect(outcomes.toSorted()).toEqual(expected);
+      expect(await admin.value(select(''))).toBe(credit);
+    },
+  );
+
+  test('ORDER BY id locks in key order, although row 2 is stored first', async () => {
     await first.run(update(1));
-    const lockBoth = 'SELECT id FROM customers WHERE id IN (1, 2) ORDER BY id FOR UPDATE';
-    const waiting = second.run(lockBoth);
+    const waiting = second.run(LOCK_BOTH);
     await untilWaiting(1);
     await first.run(`SELECT FROM customers WHERE id = 2 FOR UPDATE NOWAIT; COMMIT`);
     expect(await waiting).toEqual([[1], [2]]);
   });
 
-  test('NOWAIT fails on a locked row, and SKIP LOCKED omits it', async () => {
-    const next = 'SELECT id FROM customers ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED';
-    expect([await first.value(next), await second.value(next)]).toEqual([1, 2]);
-    expect(await outcome(second.run(select('FOR UPDATE NOWAIT')))).toBe(LOCK_NOT_AVAILABLE);
-  });
+  test.each(['FOR UPDATE', 'FOR NO KEY UPDATE'])(
+    '%s: NOWAIT fails on a locked row, and SKIP LOCKED omits it',
+    async (clause) => {
+      const next = `SELECT id FROM customers ORDER BY id LIMIT 1 ${clause} SKIP LOCKED`;
+      expect([await first.value(next), await second.value(next)]).toEqual([1, 2]);
+      expect(await outcome(second.run(select(`${clause} NOWAIT`)))).toBe(LOCK_NOT_AVAILABLE);
+    },
+  );
 
   test('FOR SHARE overtakes a waiting UPDATE', async () => {
     await first.run(select('FOR SHARE'));

@@ -148,6 +148,13 @@ function conflicts(): void {
     const byKey = 'UPDATE orders SET total = 0 WHERE id = 9000';
     expect(await race('SERIALIZABLE', discount(1), byKey)).toBe('ok');
   });
+
+  test('on a small table, an update by primary key scans too, and the conflict remains', async () => {
+    await createShop(3);
+    const byKey = 'UPDATE orders SET total = 0 WHERE id = 12';
+    expect(await bob.text(`EXPLAIN ${byKey}`)).toContain('Seq Scan');
+    expect(await race('SERIALIZABLE', discount(1), byKey)).toBe(SERIALIZATION_FAILURE);
+  });
 }
 
 function indexBuilds(): void {

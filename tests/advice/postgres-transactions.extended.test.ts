@@ -178,6 +178,24 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
     return Number(/(\d+) are dead but not yet removable/.exec(report)?.[1]);
   }
 
+  test.each([
+    ['', 1],
+    ['FOR NO KEY UPDATE', 2],
+  ])(
+    'transactions/mvcc: by default, two increments with SELECT %s give %i',
+    async (clause, total) => {
+      const read = (session: Session) => session.number(`BEGIN; SELECT n FROM counter ${clause}`);
+      const write = (session: Session, n: number) =>
+        session.run(`UPDATE counter SET n = ${n + 1}; COMMIT`);
+      const anns = await read(ann);
+      const bobs = read(bob);
+      await (clause === '' ? bobs : untilBlocked());
+      await write(ann, anns);
+      await write(bob, await bobs);
+      expect(await admin.number('TABLE counter')).toBe(total);
+    },
+  );
+
   test('transactions/mvcc: an old snapshot keeps every newer version and can be found', async () => {
     const pid = await ann.value('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_backend_pid()');
     expect(await versionsKept()).toBe(100);

@@ -161,3 +161,11 @@ test('workshop/compaction: the file shrinks only after VACUUM', () => {
   db.exec('VACUUM');
   expect(sizeOf('db')).toBeLessThan(size / 10);
 });
+
+test('sql/indexes: after ANALYZE, a skip scan uses an index without its first column', () => {
+  db.exec(`CREATE TABLE orders (status, day, total); ${FILL};
+    INSERT INTO orders SELECT rowid % 3, rowid, 0 FROM t;
+    CREATE INDEX by_status ON orders (status, day); ANALYZE`);
+  const plan = db.prepare('EXPLAIN QUERY PLAN SELECT * FROM orders WHERE day = 4').get();
+  expect(plan?.['detail']).toContain('by_status (ANY(status) AND day=?)');
+});
