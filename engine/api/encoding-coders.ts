@@ -3,6 +3,7 @@
 
 import { copyOf, isBytes, plain, text, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { exactItemsOf } from '../txn/exact-items.ts';
 import { pack, packStamped, type TupleItem, unpack, Versionstamp } from '../txn/tuple.ts';
 import type { Stamped } from '../txn/versionstamp.ts';
 import {
@@ -14,6 +15,7 @@ import {
   toBytes,
   type ValueEncoding,
 } from './encoding.ts';
+import { stringify } from './encoding-json.ts';
 import { warnOnce } from './warnings.ts';
 
 export interface Coder {
@@ -54,7 +56,7 @@ export function coderOf(option: 'keyEncoding' | 'valueEncoding', encoding: Value
   if (typeof encoding === 'string') {
     // JSON does not preserve order, and equal objects can have different text.
     if (Object.hasOwn(CODERS, encoding) && !(isKey && encoding === 'json')) return CODERS[encoding];
-  } else if (encoding === JSON_CODEC) return CODERS.json;
+  } else if (isJsonCodec(encoding)) return CODERS.json;
   else if (typeof encoding.encode === 'function' && typeof encoding.decode === 'function')
     return customCoder(encoding);
   const names = `'bytes', 'utf8', 'tuple'${isKey ? '' : ", 'json'"}`;
@@ -74,6 +76,11 @@ export function reasonOf(error: unknown): string {
 export function stampedOf(coder: Coder, role: Role, given: unknown): Stamped | undefined {
   if (coder.name !== 'tuple' || !Array.isArray(given) || !checkTuple(role, given)) return undefined;
   return packStamped(given);
+}
+
+/** Compares the functions, because the codec may be behind a proxy. */
+function isJsonCodec({ encode, decode }: Codec<unknown>): boolean {
+  return encode === JSON_CODEC.encode && decode === JSON_CODEC.decode;
 }
 
 function customCoder(codec: Codec<unknown>): Coder {
@@ -115,7 +122,11 @@ function checkTuple(role: Role, items: readonly TupleItem[], depth = 1): boolean
   if (depth > TUPLE_DEPTH_MAX)
     throw invalid(`a tuple ${role} can nest at most ${TUPLE_DEPTH_MAX} arrays; check for a cycle`);
   let isStamped = false;
-  for (const item of items) {
+  for (const item of exactItemsOf(items)) {
+    if (role !== 'value' && Object.is(item, -0))
+      warnOnce(
+        'a tuple key contains -0, which is a different key from 0; add 0 to the number to make it 0, or pass new tuple.Double(-0)',
+      );
     if (typeof item === 'string' && !item.isWellFormed())
       throw invalid(
         `a tuple ${role} contains a lone surrogate (half a character); call toWellFormed() on the string`,
@@ -130,7 +141,7 @@ function checkTuple(role: Role, items: readonly TupleItem[], depth = 1): boolean
 function encodeJson(role: Role, given: unknown): Uint8Array {
   let source: string | undefined;
   try {
-    source = isLostInJson(given) ? undefined : JSON.stringify(given);
+    source = isJsonRoot(given) ? stringify(given) : undefined;
   } catch (error) {
     const remedy = 'convert the value first, or use a custom codec';
     throw invalid(`cannot encode this ${role} as JSON: ${reasonOf(error)}; ${remedy}`, error);
@@ -143,15 +154,10 @@ function encodeJson(role: Role, given: unknown): Uint8Array {
   throw invalid(`a JSON ${role} cannot be ${type}${remedy}`);
 }
 
-/**
- * Reports whether `JSON.stringify` would silently store something else, such as null or `{}`.
- * Nested values are not checked, because a replacer function disables the fast serializer.
- */
-function isLostInJson(given: unknown): boolean {
-  if (typeof given === 'number') return !Number.isFinite(given);
-  if (typeof given !== 'object' || given === null) return false;
-  const isBinary = ArrayBuffer.isView(given) || given instanceof ArrayBuffer;
-  return isBinary || given instanceof Map || given instanceof Set || isThenable(given);
+/** Reports false for the values that are an error at the top level, but not inside another value. */
+function isJsonRoot(given: unknown): boolean {
+  if (typeof given === 'number') return Number.isFinite(given);
+  return !ArrayBuffer.isView(given) && !isThenable(given);
 }
 
 const strictDecoder = /* @__PURE__ */ new TextDecoder('utf-8', { ignoreBOM: true, fatal: true });

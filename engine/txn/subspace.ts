@@ -63,4 +63,9 @@ export class Subspace {
     const { gte, lt } = range(items);
     return { gte: concatBytes(this.prefix, gte), lt: concatBytes(this.prefix, lt) };
   }
+
+  /** Like `tuple.after`, with the subspace's prefix. */
+  after(items: readonly TupleItem[]): Uint8Array {
+    return this.range(items).lt;
+  }
 }

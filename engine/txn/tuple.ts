@@ -12,10 +12,15 @@
 // interchangeable. JavaScript has a single number type: safe integers are encoded as integers and
 // all other numbers as doubles, which sort after every integer. If a field can hold both, wrap it
 // in `Double`.
+//
+// Some elements decode to a value that would be encoded differently: the double 4.0 becomes the
+// number 4, which is an integer. `unpack` attaches the exact form of such elements to the array
+// that it returns (exact-items.ts), so `pack(unpack(key))` always equals `key`.
 
 import { concatBytes, copyAt, copyOf, fromHex, hex, isBytes, textAt, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { assertBinaryKey } from './binary-key.ts';
+import { exactItemsOf, rememberExactItems } from './exact-items.ts';
 import { Stamped, VERSIONSTAMP_BYTES } from './versionstamp.ts';
 
 /** A value that a tuple can contain. */
@@ -39,6 +44,15 @@ export class Double {
 
   constructor(value: number) {
     this.value = value;
+  }
+}
+
+/** An element in a form that only other writers produce, such as a 32-bit float. */
+class Verbatim {
+  readonly bytes: Uint8Array;
+
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
   }
 }
 
@@ -126,15 +140,35 @@ export function packStamped(items: readonly TupleItem[]): Stamped {
 }
 
 /**
- * Decodes a key. Integers beyond 2^53 become bigints. @throws FERRIS_INVALID_ARGUMENT if the key is
- * not a tuple
+ * Decodes a key. Integers beyond 2^53 become bigints. The result packs to the same key unless it is
+ * modified or copied; see `exact`.
+ * @throws FERRIS_INVALID_ARGUMENT if the key is not a tuple
  */
 export function unpack(key: Uint8Array): TupleItem[] {
   assertBinaryKey(key);
-  const unpacker = new Unpacker(key);
-  const items: TupleItem[] = [];
-  while (unpacker.at < key.length) items.push(unpacker.item());
-  return items;
+  return new Unpacker(key).items(false);
+}
+
+/**
+ * Returns the elements of a decoded tuple in a form that keeps their encoding when they are copied
+ * to another tuple. A double with an integer value becomes a `Double`. A NaN, or an element that
+ * `pack` cannot produce, such as a 32-bit float, becomes an opaque object.
+ * @example
+ * const key = tuple.unpack(tuple.pack(['price', new tuple.Double(4), 7])); // ['price', 4, 7]
+ * const prefix = tuple.exact(key).slice(0, 2); // ['price', new tuple.Double(4)]
+ */
+export function exact(items: readonly TupleItem[]): TupleItem[] {
+  assertTuple(items);
+  return exactItemsOf(items).map((item) => (Array.isArray(item) ? exact(item) : item));
+}
+
+/**
+ * Returns a bound that sorts after `items` and after every tuple that starts with `items`.
+ * @example
+ * const days = db.scan({ gte: tuple.pack(['day', 1]), lt: tuple.after(['day', 2]) }); // 1 and 2
+ */
+export function after(items: readonly TupleItem[]): Uint8Array {
+  return range(items).lt;
 }
 
 /** Returns the range of all longer tuples that start with `items`, for `scan` and `deleteRange`. */
@@ -157,15 +191,15 @@ class Packer {
 
   /** Returns the encoded items. Call it only once. */
   all(items: readonly TupleItem[]): Uint8Array<ArrayBuffer> {
-    if (!Array.isArray(items)) throw invalid('a tuple must be an array, such as ["user", 7]');
+    assertTuple(items);
     const first = this.#buffer;
     sparePackBuffer = undefined; // a getter or a proxy among the items may call `pack` too
-    for (const item of items) this.#item(item, false);
+    for (const item of exactItemsOf(items)) this.#item(item, false);
     sparePackBuffer = first;
     return copyAt(this.#buffer, 0, this.#size);
   }
 
-  #item(item: TupleItem, isNested: boolean): void {
+  #item(item: TupleItem | Verbatim, isNested: boolean): void {
     if (typeof item === 'string') this.#text(item);
     else if (typeof item === 'number') this.#number(item);
     else if (typeof item === 'bigint') this.#bigint(item);
@@ -176,7 +210,8 @@ class Packer {
     else if (item instanceof Uuid) this.#bytes([UUID, ...item.bytes]);
     else if (item instanceof Versionstamp) this.#versionstamp(item);
     else if (Array.isArray(item)) this.#nested(item);
-    else throw invalid(`a tuple cannot contain ${item === undefined ? 'undefined' : typeof item}`);
+    else if (item instanceof Verbatim) this.#bytes(item.bytes);
+    else throw unsupportedItem(item);
   }
 
   #byte(byte: number): void {
@@ -185,7 +220,7 @@ class Packer {
     this.#buffer[this.#size++] = byte;
   }
 
-  #bytes(bytes: readonly number[]): void {
+  #bytes(bytes: Iterable<number>): void {
     for (const byte of bytes) this.#byte(byte);
   }
 
@@ -216,7 +251,7 @@ class Packer {
 
   #nested(items: readonly TupleItem[]): void {
     this.#byte(NESTED);
-    for (const item of items) this.#item(item, true);
+    for (const item of exactItemsOf(items)) this.#item(item, true);
     this.#byte(0);
   }
 
@@ -275,13 +310,41 @@ class Unpacker {
     this.#key = key;
   }
 
-  item(): TupleItem {
+  /** Reads the rest of the key, or a nested tuple and its terminator. */
+  items(isNested: boolean): TupleItem[] {
+    const key = this.#key;
+    const items: TupleItem[] = [];
+    let exactItems: TupleItem[] | undefined;
+    while (isNested || this.at < key.length) {
+      const start = this.at;
+      const item = this.#item();
+      if (isNested && item === null) {
+        if (key[this.at] !== ESCAPE) break;
+        this.at++;
+      }
+      if (!isCanonical(item, key, start)) {
+        exactItems ??= [];
+        exactItems[items.length] = this.#exactItem(item, start);
+      }
+      items.push(item);
+    }
+    if (exactItems !== undefined) rememberExactItems(items, exactItems);
+    return items;
+  }
+
+  /** Returns an element that packs to the bytes just read, which decoded as `item`. */
+  #exactItem(item: TupleItem, start: number): TupleItem {
+    if (this.#key[start] === DOUBLE && !Number.isNaN(item)) return new Double(item as number);
+    return new Verbatim(copyAt(this.#key, start, this.at));
+  }
+
+  #item(): TupleItem {
     const code = this.#byte();
     if (code === TEXT) return this.#escaped(textAt);
     if (code >= NEGATIVE_LONG && code <= POSITIVE_LONG) return this.#integer(code);
     if (code === NULL) return null;
     if (code === BYTES) return this.#escaped(copyAt);
-    if (code === NESTED) return this.#nested();
+    if (code === NESTED) return this.items(true);
     if (code === FALSE || code === TRUE) return code === TRUE;
     if (code === FLOAT) return this.#float(4).getFloat32(0);
     if (code === DOUBLE) return this.#float(8).getFloat64(0);
@@ -330,17 +393,6 @@ class Unpacker {
     return decode(bytes, 0, bytes.length);
   }
 
-  #nested(): TupleItem[] {
-    const items: TupleItem[] = [];
-    for (;;) {
-      const isEnd = this.#key[this.at] === 0 && this.#key[this.at + 1] !== ESCAPE;
-      const isNull = this.#key[this.at] === 0 && !isEnd;
-      if (isEnd || isNull) this.#skip(isNull ? 2 : 1);
-      if (isEnd) return items;
-      items.push(isNull ? null : this.item());
-    }
-  }
-
   #integer(code: number): number | bigint {
     const isNegative = code < ZERO;
     const flip = isNegative ? 0xff : 0;
@@ -370,10 +422,40 @@ class Unpacker {
   }
 }
 
+/** Reports whether `item`, which was decoded from `key` at `start`, is sure to pack the same way. */
+function isCanonical(item: TupleItem, key: Uint8Array, start: number): boolean {
+  const code = key[start] as number;
+  // Invalid UTF-8 decodes to U+FFFD, and a NaN has many bit patterns.
+  if (code === TEXT) return !(item as string).includes('\ufffd');
+  if (code === DOUBLE) return !Number.isSafeInteger(item) && !Number.isNaN(item);
+  if (code < NEGATIVE_LONG || code > POSITIVE_LONG || code === ZERO) return code !== FLOAT;
+  // An integer must have its shortest form.
+  const flip = code < ZERO ? 0xff : 0;
+  const next = (key[start + 1] as number) ^ flip;
+  if (code !== NEGATIVE_LONG && code !== POSITIVE_LONG) return next !== 0;
+  return next > SHORT_BYTES_MAX && key[start + 2] !== flip;
+}
+
 /** Returns the bits to flip in byte `index` of a float: the sign bit, or all if it is negative. */
 function floatFlip(index: number, isNegative: boolean): number {
   if (isNegative) return 0xff;
   return index === 0 ? SIGN_BIT : 0;
+}
+
+function assertTuple(items: readonly TupleItem[]): void {
+  if (!Array.isArray(items)) throw invalid('a tuple must be an array, such as ["user", 7]');
+}
+
+function unsupportedItem(item: unknown): FerrisError {
+  const tag = Object.prototype.toString.call(item).slice('[object '.length, -1);
+  if (tag === 'Date')
+    return invalid(
+      'a tuple cannot contain a Date; pass date.getTime() or date.toISOString(), which sort by time',
+    );
+  const type = typeof item === 'object' && tag !== 'Object' ? tag : typeof item;
+  return invalid(
+    `a tuple cannot contain ${type}; use a string, number, bigint, boolean, null, Uint8Array or array`,
+  );
 }
 
 function invalid(message: string): FerrisError {

@@ -7,10 +7,12 @@ import {
   type Database,
   type Encoding,
   isFerrisError,
+  type KeyEncoding,
   type OpenOptions,
   open,
   opfsFiles,
   SimulatedCluster,
+  type ValueEncoding,
 } from '../../../engine/index.ts';
 import { Disk } from '../env/opfs-disk.ts';
 
@@ -81,6 +83,26 @@ export function opener<D extends Encoding>(
 /** Opens an empty database that returns strings. */
 export function openEmpty(backend: BackendName): Promise<Database<'utf8'>> {
   return opener(backend, 'utf8')();
+}
+
+/** Opens an empty database with these encodings. */
+export async function openWith<K extends KeyEncoding, V extends ValueEncoding>(
+  backend: BackendName,
+  keyEncoding: K,
+  valueEncoding: V,
+): Promise<Database<K, V>> {
+  // The helpers are typed for one encoding.
+  const choice = { keyEncoding, valueEncoding } as never;
+  const db = await (backend === 'cluster'
+    ? opener(backend, choice)()
+    : openOnOpfs(backend, new Disk(), choice));
+  onTestFinished(() => db.close());
+  return db as unknown as Database<K, V>;
+}
+
+/** Returns the keys of a scan. */
+export async function keysOf(scan: { all(): Promise<[unknown, unknown][]> }): Promise<unknown[]> {
+  return (await scan.all()).map(([key]) => key);
 }
 
 /** Returns the result of a call, or its error code. An error without a code fails the test. */
