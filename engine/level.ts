@@ -39,6 +39,7 @@ import {
 import { checkLocation, filesAt, filesKind, type LevelLocation } from './level/location.ts';
 import type { RangeOptions } from './level/pages.ts';
 import { FerrisSnapshot, releaseSnapshot, snapshotOf, takeSnapshot } from './level/snapshots.ts';
+import { tagHandles } from './level/tags.ts';
 import {
   deleteKeys,
   deleteRange,
@@ -92,6 +93,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
     const kind = filesKind(checkLocation(location));
     super(manifestOf(kind), options);
     this.#location = location;
+    tagHandles(this);
   }
 
   /** The directory or name of the database. */

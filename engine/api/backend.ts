@@ -75,7 +75,7 @@ export interface BackendFacts {
   readonly kind: FilesKind;
   readonly name: string;
   /** Where the store runs. */
-  readonly runsIn: 'this thread' | 'a worker' | 'another tab';
+  readonly runsIn: 'this thread' | 'a worker' | 'another tab' | 'a cluster' | 'a simulated cluster';
   readonly report: RecoveryReport;
   /** The time for which a read version stays readable. Absent if there is no limit. */
   readonly versionWindowMs?: number;

@@ -42,11 +42,13 @@ import {
   ORDERED_RANGE,
   type OrderedRange,
   rangeOf,
+  SCAN_ENCODINGS,
   type ScanEncodings,
   type ScanEntry,
   type ScanOptions,
 } from './entry-scan.ts';
 import { exportChunks, importChunks, scanRangeOf } from './exports.ts';
+import { Handle } from './handle.ts';
 import { type KnownOptions, optionsOf } from './known-options.ts';
 import type { LatencyReport } from './local/latencies.ts';
 import {
@@ -124,6 +126,7 @@ export interface Properties extends StoreStats {
 
 /** An open database. `K` and `V` are the encodings of its keys and values. */
 export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding = K>
+  extends Handle
   implements Reader<K, V>, AsyncDisposable
 {
   /** The reason why `open` fell back to another storage backend, or undefined if it did not. */
@@ -142,6 +145,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     clock: Clock = SYSTEM_CLOCK,
     merge?: UserMerge,
   ) {
+    super();
     this.#merge = merge;
     this.#backend = backend;
     this.#encodings = EncodingPair.of(typeof encoding === 'object' ? encoding : { encoding });
@@ -152,27 +156,27 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
 
   /** Returns the backend of `db`, for a layer that bypasses its encodings. @internal */
   static backendOf(db: Database<KeyEncoding, ValueEncoding>): Backend {
-    return db.#backend;
+    return db.self().#backend;
   }
 
-  /** The storage backend in use, such as 'opfs', 'idb', 'memory' or 'node'. */
+  /** The storage backend in use, such as 'opfs', 'idb', 'memory' or 'node', or else 'cluster'. */
   get kind(): FilesKind {
-    return this.#backend.facts.kind;
+    return this.self().#backend.facts.kind;
   }
 
   /** The database's name or directory. */
   get name(): string {
-    return this.#backend.facts.name;
+    return this.self().#backend.facts.name;
   }
 
   /** The location of the store. Only a shared database can run in another tab. */
-  get runsIn(): 'this thread' | 'a worker' | 'another tab' {
-    return this.#backend.facts.runsIn;
+  get runsIn(): 'this thread' | 'a worker' | 'another tab' | 'a cluster' | 'a simulated cluster' {
+    return this.self().#backend.facts.runsIn;
   }
 
   /** The results of the recovery that ran when the database was opened. */
   get report(): RecoveryReport {
-    return this.#backend.facts.report;
+    return this.self().#backend.facts.report;
   }
 
   /**
@@ -188,12 +192,12 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     options?: PutOptions & ValueOptions<E>,
   ): Promise<void> {
     const { sync, ttlMs, valueEncoding } = optionsOf('put', options, PUT_OPTIONS);
-    return this.#write([{ type: 'put', key, value, ttlMs }], sync, valueEncoding);
+    return this.self().#write([{ type: 'put', key, value, ttlMs }], sync, valueEncoding);
   }
 
   /** Deletes `key`. Deleting a missing key is not an error. Throws the same errors as `put`. */
   delete(key: Encodable<K>, options?: WriteOptions): Promise<void> {
-    return this.#write([{ type: 'delete', key }], syncOf('delete', options));
+    return this.self().#write([{ type: 'delete', key }], syncOf('delete', options));
   }
 
   /**
@@ -202,7 +206,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    */
   deleteRange(range: KeyRange<Encodable<K>>, options?: WriteOptions): Promise<void> {
     const bounds = optionsOf('deleteRange', range, KEY_RANGE);
-    return this.#write([{ ...bounds, type: 'deleteRange' }], syncOf('deleteRange', options));
+    return this.self().#write([{ ...bounds, type: 'deleteRange' }], syncOf('deleteRange', options));
   }
 
   /**
@@ -215,7 +219,10 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     operand: Operand,
     options?: WriteOptions,
   ): Promise<void> {
-    return this.#write([{ type: 'merge', key, operator, operand }], syncOf('merge', options));
+    return this.self().#write(
+      [{ type: 'merge', key, operator, operand }],
+      syncOf('merge', options),
+    );
   }
 
   /**
@@ -277,42 +284,42 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     operations: Iterable<BatchOperation<Encodable<K>, Encodable<V>>>,
     options?: WriteOptions,
   ): Promise<void> {
-    return this.#write(checkFields(operations), syncOf('batch', options));
+    return this.self().#write(checkFields(operations), syncOf('batch', options));
   }
 
   get<E extends ValueEncoding = V>(
     key: Encodable<K>,
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined> {
-    return this.#reader.get(key, options);
+    return this.self().#reader.get(key, options);
   }
 
   /**
    * Like `get`, but returns the value directly, and blocks the thread if it must read a file. It
    * sees every write whose promise has resolved.
-   * @throws FERRIS_UNSUPPORTED if the store runs in a worker or on a cluster, or the database is
-   *   shared; the errors of `get`
+   * @throws FERRIS_UNSUPPORTED if the store runs in a worker or on a cluster, or is shared
+   *   between tabs; the errors of `get`
    */
   getSync<E extends ValueEncoding = V>(
     key: Encodable<K>,
     options?: ReadOptions<E>,
   ): Encoded<E> | undefined {
-    return this.#reader.getSync(key, options);
+    return this.self().#reader.getSync(key, options);
   }
 
   getMany<E extends ValueEncoding = V>(
     keys: Iterable<Encodable<K>>,
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]> {
-    return this.#reader.getMany(keys, options);
+    return this.self().#reader.getMany(keys, options);
   }
 
   getNumber(key: Encodable<K>): Promise<bigint | undefined> {
-    return this.#reader.getNumber(key);
+    return this.self().#reader.getNumber(key);
   }
 
   has(key: Encodable<K>): Promise<boolean> {
-    return this.#reader.has(key);
+    return this.self().#reader.has(key);
   }
 
   scan<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
@@ -322,7 +329,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
   ): EntryScan<E, SV>;
   scan(options?: AnyScanOptions): unknown {
-    return this.#reader.scan(options as ScanOptions<never, never>);
+    return this.self().#reader.scan(options as ScanOptions<never, never>);
   }
 
   /**
@@ -341,11 +348,12 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     run: (tx: Transaction<K, V>) => T | PromiseLike<T>,
     options: TransactOptions = {},
   ): Promise<T> {
+    const self = this.self();
     const home = {
-      backend: this.#backend,
-      encodings: this.#encodings,
-      clock: this.#clock,
-      merge: this.#merge,
+      backend: self.#backend,
+      encodings: self.#encodings,
+      clock: self.#clock,
+      merge: self.#merge,
     };
     const given = optionsOf('transact', options, TRANSACT_OPTIONS);
     return transact(home, run, given);
@@ -364,37 +372,43 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     key: Encodable<K>,
     options: WatchOptions<Encodable<NoInfer<E>>> & ValueOptions<E> = {},
   ): Promise<void> {
-    return watch(this.#backend, this.#encodings, key, optionsOf('watch', options, WATCH_OPTIONS));
+    return watch(
+      this.self().#backend,
+      this.self().#encodings,
+      key,
+      optionsOf('watch', options, WATCH_OPTIONS),
+    );
   }
 
   /**
    * Calls `listener` with the current entries of a range, and again after each commit that changes
    * them. Updates may be combined, but never show part of a transaction. Returns a function that
    * ends the subscription. Errors, including those of decoding, go to `options.onError`. A result
-   * can have at most 10,000 entries and 16 MiB.
+   * can have at most 10,000 entries and 16 MiB. `keyEncoding` and `valueEncoding` apply as in a
+   * scan, and can be part of either `range` or `options`.
    * @throws FERRIS_INVALID_ARGUMENT
    * @example
    * const unsubscribe = db.subscribe({ prefix: 'order/' }, (entries) => console.log(entries));
    * await db.put('order/1', 'two coffees');
    * unsubscribe();
    */
-  subscribe(
-    range: OrderedRange<Encodable<K>>,
-    listener: (entries: ScanEntry<K, V>[]) => void,
-    options: SubscribeOptions = {},
+  subscribe<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    range: OrderedRange<Encodable<NoInfer<SK>>> & ScanEncodings<SK, SV>,
+    listener: (entries: ScanEntry<NoInfer<SK>, NoInfer<SV>>[]) => void,
+    options: SubscribeOptions & ScanEncodings<SK, SV> = {},
   ): () => void {
-    const encodings = this.#encodings;
-    const { gte, gt, lte, lt, prefix, reverse, limit } = optionsOf(
-      'subscribe',
-      range,
-      ORDERED_RANGE,
-    );
+    const query = optionsOf('subscribe', range, { ...ORDERED_RANGE, ...SCAN_ENCODINGS });
+    const given = optionsOf('subscribe', options, { ...SUBSCRIBE_OPTIONS, ...SCAN_ENCODINGS });
+    const encodings = this.self().#encodings.with({
+      keyEncoding: given.keyEncoding ?? query.keyEncoding,
+      valueEncoding: given.valueEncoding ?? query.valueEncoding,
+    });
     return subscribe(
-      { backend: this.#backend },
-      rangeOf({ gte, gt, lte, lt, prefix, reverse, limit }, encodings),
-      (key, value) => encodings.decodeEntry(key, value) as ScanEntry<K, V>,
+      { backend: this.self().#backend },
+      rangeOf(query, encodings),
+      (key, value) => encodings.decodeEntry(key, value) as ScanEntry<SK, SV>,
       listener,
-      optionsOf('subscribe', options, SUBSCRIBE_OPTIONS),
+      given,
     );
   }
 
@@ -408,8 +422,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * await snapshot.release();
    */
   async snapshot(): Promise<DatabaseSnapshot<K, V>> {
-    const id = await this.#backend.snapshot();
-    return new DatabaseSnapshot(this.#backend, this.#encodings, id);
+    const id = await this.self().#backend.snapshot();
+    return new DatabaseSnapshot(this.self().#backend, this.self().#encodings, id);
   }
 
   /**
@@ -417,7 +431,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @throws FERRIS_UNSUPPORTED on a cluster
    */
   flush(): Promise<void> {
-    return this.#backend.flush();
+    return this.self().#backend.flush();
   }
 
   /**
@@ -426,8 +440,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @throws FERRIS_UNSUPPORTED on a cluster
    */
   async compact(range?: KeyRange<Encodable<K>>): Promise<void> {
-    const { start, end } = boundsOf(optionsOf('compact', range, KEY_RANGE), this.#encodings);
-    await this.#backend.compact(start, end);
+    const { start, end } = boundsOf(optionsOf('compact', range, KEY_RANGE), this.self().#encodings);
+    await this.self().#backend.compact(start, end);
   }
 
   /**
@@ -436,7 +450,9 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    *   FERRIS_UNSUPPORTED on a cluster
    */
   async setOptions(options: TuningOptions): Promise<Tuning> {
-    return this.#backend.setOptions(optionsOf('setOptions', options, TUNING_OPTIONS));
+    return this.self().#backend.setOptions(
+      cloneable(optionsOf('setOptions', options, TUNING_OPTIONS)),
+    );
   }
 
   /**
@@ -444,8 +460,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * for `import`. The format is described in lsm/export-stream.ts.
    */
   export(range?: KeyRange<Encodable<K>>): ReadableStream<Uint8Array<ArrayBuffer>> {
-    const bounds = scanRangeOf(optionsOf('export', range, KEY_RANGE), this.#encodings);
-    return toStream(exportChunks(this.#backend, bounds, this.#clock));
+    const bounds = scanRangeOf(optionsOf('export', range, KEY_RANGE), this.self().#encodings);
+    return toStream(exportChunks(this.self().#backend, bounds, this.self().#clock));
   }
 
   /**
@@ -454,7 +470,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * Damaged input fails with FERRIS_CORRUPTION.
    */
   import(stream: ByteStream): Promise<number> {
-    return importChunks(this.#backend, stream);
+    return importChunks(this.self().#backend, stream);
   }
 
   /**
@@ -464,7 +480,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * await restore(db.backup(), nodeFiles('copy'));
    */
   backup(): ReadableStream<Uint8Array<ArrayBuffer>> {
-    return toStream(backupChunks(this.#backend, this.#clock));
+    return toStream(backupChunks(this.self().#backend, this.self().#clock));
   }
 
   /**
@@ -474,7 +490,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    *   runs in a worker or on a cluster, where `backup` works instead
    */
   checkpoint(target: FilesSource): Promise<CheckpointReport> {
-    return this.#backend.checkpoint(target);
+    return this.self().#backend.checkpoint(target);
   }
 
   /**
@@ -482,7 +498,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @throws FERRIS_UNSUPPORTED on a cluster
    */
   verify(): Promise<VerifyReport> {
-    return this.#backend.verify();
+    return this.self().#backend.verify();
   }
 
   /**
@@ -490,7 +506,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @throws FERRIS_UNSUPPORTED on a cluster
    */
   stats(): Promise<StoreStats> {
-    return this.#backend.stats();
+    return this.self().#backend.stats();
   }
 
   /**
@@ -499,8 +515,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    */
   async properties(): Promise<Properties> {
     const [stats, latencies] = await Promise.all([
-      this.#backend.stats(),
-      this.#backend.latencies(),
+      this.self().#backend.stats(),
+      this.self().#backend.latencies(),
     ]);
     return {
       ...stats,
@@ -516,7 +532,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * Watches and transactions whose function is still running fail with FERRIS_CLOSED.
    */
   close(): Promise<void> {
-    return this.#backend.close();
+    return this.self().#backend.close();
   }
 
   /**
@@ -525,7 +541,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @throws FERRIS_UNSUPPORTED on a cluster
    */
   crash(): Promise<void> {
-    return this.#backend.crash();
+    return this.self().#backend.crash();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -546,6 +562,11 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
       return Promise.reject(error);
     }
   }
+}
+
+/** Copies the only option that is an object, because a reactive proxy cannot be sent to a worker. */
+export function cloneable<T extends TuningOptions>(options: T): T {
+  return Array.isArray(options.codec) ? { ...options, codec: [...options.codec] } : options;
 }
 
 function syncOf(call: string, options: WriteOptions | undefined): SyncMode | undefined {

@@ -3,7 +3,7 @@
 // Encoding happens in the calling thread, above the backend. Backends, the worker protocol and the
 // stored formats therefore see only bytes, and two clients may read one database differently.
 
-import { concatBytes, copyOf, show, text } from '../base/bytes.ts';
+import { compareBytes, concatBytes, copyOf, prefixEnd, show, text } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import {
   checkEncoding,
@@ -88,21 +88,31 @@ export class EncodingPair {
 
   /**
    * Encodes the bounds of a range. They are copied, because a range is often read after the caller
-   * has reused its buffer.
+   * has reused its buffer. A prefix is converted to bounds.
    * @throws FERRIS_INVALID_ARGUMENT
    */
-  encodeRange(range: Bounds<unknown>): Bounds<Uint8Array> {
+  encodeRange(range: Bounds<unknown>): Omit<Bounds<Uint8Array>, 'prefix'> {
     const gte = this.#encodeBound(range.gte);
     const gt = this.#encodeBound(range.gt);
     const lte = this.#encodeBound(range.lte);
     const lt = this.#encodeBound(range.lt);
     const prefix = this.#encodeBound(range.prefix);
+    // Two bounds on one side are left for the range's consumer to reject.
+    if (prefix === undefined || (gte && gt) || (lte && lt)) return { gte, gt, lte, lt };
     const isTuple = this.keys.name === 'tuple' && Array.isArray(range.prefix);
-    // A prefix that is combined with a bound is left for the range's consumer to reject.
-    if (prefix === undefined || !isTuple || (gte ?? gt ?? lte ?? lt) !== undefined)
-      return { gte, gt, lte, lt, prefix };
     // As bytes, ['a'] is a prefix of ['a\0'], so the range must end before that key.
-    return { gte: prefix, lt: concatBytes(prefix, AFTER_ELEMENTS) };
+    const end = isTuple ? concatBytes(prefix, AFTER_ELEMENTS) : prefixEnd(prefix);
+    const lower = gte ?? gt;
+    const upper = lte ?? lt;
+    const isLowerInside = lower !== undefined && compareBytes(lower, prefix) >= 0;
+    const isUpperInside =
+      end === undefined || (upper !== undefined && compareBytes(upper, end) < 0);
+    return {
+      gte: isLowerInside ? gte : prefix,
+      gt: isLowerInside ? gt : undefined,
+      lte: isUpperInside ? lte : undefined,
+      lt: isUpperInside ? lt : end,
+    };
   }
 
   /** Decodes a key that the caller owns, unless the coder does not keep it. */

@@ -26,6 +26,11 @@ export class EntryIterator<T> implements AsyncGenerator<T, void, void> {
     this.#cursor = cursor;
   }
 
+  /** The tag of a native iterator, which keeps Vue from wrapping this one; see handle.ts. */
+  get [Symbol.toStringTag](): string {
+    return 'AsyncGenerator';
+  }
+
   [Symbol.asyncIterator](): this {
     return this;
   }

@@ -23,6 +23,7 @@ import type {
 import type { EncodingPair } from './encoding-pair.ts';
 import { EntryCursor, type PageSource } from './entry-cursor.ts';
 import { EntryIterator } from './entry-iterator.ts';
+import { Handle } from './handle.ts';
 import type { KnownOptions } from './known-options.ts';
 import { KEY_RANGE, type KeyRange } from './operations.ts';
 
@@ -60,11 +61,15 @@ export interface ScanEncodings<K extends KeyEncoding, V extends ValueEncoding>
 export type AnyScanOptions = ScanOptions<Encoding, unknown> &
   ScanEncodings<KeyEncoding, ValueEncoding>;
 
+export const SCAN_ENCODINGS: KnownOptions<ScanEncodings<KeyEncoding, ValueEncoding>> = {
+  keyEncoding: true,
+  valueEncoding: true,
+};
+
 export const SCAN_OPTIONS: KnownOptions<AnyScanOptions> = {
   ...ORDERED_RANGE,
   encoding: true,
-  keyEncoding: true,
-  valueEncoding: true,
+  ...SCAN_ENCODINGS,
   signal: true,
 };
 
@@ -91,6 +96,7 @@ export interface Entries<K extends KeyEncoding, V extends ValueEncoding = K>
 }
 
 export class EntryScan<K extends KeyEncoding, V extends ValueEncoding = K>
+  extends Handle
   implements Entries<K, V>
 {
   readonly #openSource: () => PageSource;
@@ -103,13 +109,14 @@ export class EntryScan<K extends KeyEncoding, V extends ValueEncoding = K>
     encodings: EncodingPair,
     signal: AbortSignal | undefined,
   ) {
+    super();
     this.#openSource = openSource;
     this.#encodings = encodings;
     this.#signal = checkSignal(signal);
   }
 
   async all(): Promise<ScanEntry<K, V>[]> {
-    const cursor = this.#openCursor();
+    const cursor = this.self().#openCursor();
     const entries: ScanEntry<K, V>[] = [];
     try {
       while (await cursor.fill()) while (cursor.hasEntry) entries.push(cursor.take());
@@ -121,7 +128,7 @@ export class EntryScan<K extends KeyEncoding, V extends ValueEncoding = K>
   }
 
   async *pages(): AsyncIterable<Iterable<ScanEntry<K, V>>> {
-    const cursor = this.#openCursor();
+    const cursor = this.self().#openCursor();
     let page: EntryPage<ScanEntry<K, V>> | undefined;
     try {
       while (await cursor.fill()) {
@@ -137,7 +144,7 @@ export class EntryScan<K extends KeyEncoding, V extends ValueEncoding = K>
   }
 
   [Symbol.asyncIterator](): AsyncGenerator<ScanEntry<K, V>, void, void> {
-    return new EntryIterator(this.#openCursor());
+    return new EntryIterator(this.self().#openCursor());
   }
 
   #openCursor(): EntryCursor<ScanEntry<K, V>> {
@@ -212,8 +219,8 @@ export function checkSignal(signal: AbortSignal | undefined): AbortSignal | unde
 }
 
 /** Converts scan options to a range with byte bounds. @throws FERRIS_INVALID_ARGUMENT */
-export function rangeOf(options: AnyScanOptions, encodings: EncodingPair): ScanRange {
-  const { keyEncoding, reverse, limit } = options;
-  const { gte, gt, lte, lt, prefix } = encodings.with({ keyEncoding }).encodeRange(options);
-  return { gte, gt, lte, lt, prefix, reverse, limit };
+export function rangeOf(options: OrderedRange<unknown>, encodings: EncodingPair): ScanRange {
+  const { reverse, limit } = options;
+  const { gte, gt, lte, lt } = encodings.encodeRange(options);
+  return { gte, gt, lte, lt, reverse, limit };
 }

@@ -28,13 +28,13 @@ import { type KnownOptions, optionsOf } from './known-options.ts';
 /** A merge operand: bytes, or an integer that is encoded as 8 little-endian bytes. */
 export type Operand = BytesLike | number | bigint;
 
-/** A range of keys, given by at most one lower and one upper bound, or by a prefix. */
+/** A range of keys, given by at most one lower bound, one upper bound and one prefix. */
 export interface KeyRange<Key = BytesLike> {
   /** Inclusive lower bound. */
   readonly gte?: Key | undefined;
   /** Exclusive lower bound. */
   readonly gt?: Key | undefined;
-  /** Inclusive upper bound. */
+  /** Inclusive upper bound. Tuples that extend it are greater; see `tuple.after`. */
   readonly lte?: Key | undefined;
   /** Exclusive upper bound. */
   readonly lt?: Key | undefined;
@@ -180,14 +180,9 @@ function deleteThrough(batch: Batch, start: Uint8Array, last: Uint8Array): void 
 
 /** Converts `range` to half-open bounds. `end` is undefined if there is no upper bound. */
 export function boundsOf(range: KeyRange<unknown>, encodings: EncodingPair): KeySpan {
-  const { gte, gt, lte, lt, prefix } = encodings.encodeRange(range);
+  const { gte, gt, lte, lt } = encodings.encodeRange(range);
   if (gte !== undefined && gt !== undefined) throw invalid('specify gte or gt, not both');
   if (lte !== undefined && lt !== undefined) throw invalid('specify lte or lt, not both');
-  if (prefix !== undefined) {
-    if ((gte ?? gt ?? lte ?? lt) !== undefined)
-      throw invalid('specify a prefix or bounds, not both');
-    return { start: prefix, end: prefixEnd(prefix) };
-  }
   const after = gt === undefined ? EMPTY_BYTES : keyAfter(gt);
   if (after === undefined) return { start: EMPTY_BYTES, end: EMPTY_BYTES }; // no key follows
   const through = lte === undefined ? undefined : keyAfter(lte);

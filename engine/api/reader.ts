@@ -21,6 +21,7 @@ import {
   type ScanEncodings,
   type ScanOptions,
 } from './entry-scan.ts';
+import { Handle } from './handle.ts';
 import { type KnownOptions, optionsOf } from './known-options.ts';
 import { mayBeLossy, recordLossyRead } from './lossy-reads.ts';
 import { numberOf } from './operations.ts';
@@ -81,6 +82,7 @@ export interface Reader<K extends KeyEncoding, V extends ValueEncoding = K> {
 
 /** Implements `Reader` on a backend. */
 export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
+  extends Handle
   implements Reader<K, V>
 {
   readonly #backend: Backend;
@@ -88,6 +90,7 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
   readonly #snapshot: SnapshotId | undefined;
 
   constructor(backend: Backend, encodings: EncodingPair, snapshot: SnapshotId | undefined) {
+    super();
     this.#backend = backend;
     this.#encodings = encodings;
     this.#snapshot = snapshot;
@@ -97,10 +100,11 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     key: Encodable<K>,
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined> {
-    const results = this.#resultEncodings('get', options);
-    const keyBytes = this.#encodings.encodeKey(key);
-    const value = await this.#backend.get(keyBytes, this.#snapshot);
-    return value && (this.#decode(results, keyBytes, value) as Encoded<E>);
+    const self = this.self();
+    const results = self.#resultEncodings('get', options);
+    const keyBytes = self.#encodings.encodeKey(key);
+    const value = await self.#backend.get(keyBytes, self.#snapshot);
+    return value && (self.#decode(results, keyBytes, value) as Encoded<E>);
   }
 
   /**
@@ -111,37 +115,41 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     key: Encodable<K>,
     options?: ReadOptions<E>,
   ): Encoded<E> | undefined {
-    const backend = this.#backend;
+    const self = this.self();
+    const backend = self.#backend;
     if (!isInThisThread(backend)) throw noSyncReads();
-    const results = this.#resultEncodings('getSync', options);
-    const keyBytes = this.#encodings.encodeKey(key);
-    const view = backend.getNow(keyBytes, this.#snapshot);
+    const results = self.#resultEncodings('getSync', options);
+    const keyBytes = self.#encodings.encodeKey(key);
+    const view = backend.getNow(keyBytes, self.#snapshot);
     if (view === undefined) return undefined;
     const value = results.values.keepsBytes ? view.slice() : view;
-    return this.#decode(results, keyBytes, value) as Encoded<E>;
+    return self.#decode(results, keyBytes, value) as Encoded<E>;
   }
 
   async getMany<E extends ValueEncoding = V>(
     keys: Iterable<Encodable<K>>,
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]> {
-    const results = this.#resultEncodings('getMany', options);
-    const keyBytes = Array.from(checkIterable(keys), (key) => this.#encodings.encodeKey(key));
-    const values = await this.#backend.getMany(keyBytes, this.#snapshot);
+    const self = this.self();
+    const results = self.#resultEncodings('getMany', options);
+    const keyBytes = Array.from(checkIterable(keys), (key) => self.#encodings.encodeKey(key));
+    const values = await self.#backend.getMany(keyBytes, self.#snapshot);
     return values.map(
       (value, i) =>
-        value && (this.#decode(results, keyBytes[i] as Uint8Array, value) as Encoded<E>),
+        value && (self.#decode(results, keyBytes[i] as Uint8Array, value) as Encoded<E>),
     );
   }
 
   async getNumber(key: Encodable<K>): Promise<bigint | undefined> {
-    const keyBytes = this.#encodings.encodeKey(key);
-    const value = await this.#backend.get(keyBytes, this.#snapshot);
-    return value && numberOf(this.#encodings.checkCounter(value, keyBytes));
+    const self = this.self();
+    const keyBytes = self.#encodings.encodeKey(key);
+    const value = await self.#backend.get(keyBytes, self.#snapshot);
+    return value && numberOf(self.#encodings.checkCounter(value, keyBytes));
   }
 
   async has(key: Encodable<K>): Promise<boolean> {
-    return this.#backend.has(this.#encodings.encodeKey(key), this.#snapshot);
+    const self = this.self();
+    return self.#backend.has(self.#encodings.encodeKey(key), self.#snapshot);
   }
 
   scan<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
@@ -151,10 +159,11 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
   ): EntryScan<E, SV>;
   scan(options?: AnyScanOptions): unknown {
+    const self = this.self();
     const given: AnyScanOptions = optionsOf('scan', options, SCAN_OPTIONS);
-    const results = this.#encodings.with(given);
-    const range = rangeOf(given, this.#encodings);
-    const openPages = () => new BackendPages(this.#backend, range, this.#snapshot);
+    const results = self.#encodings.with(given);
+    const range = rangeOf(given, self.#encodings.with({ keyEncoding: given.keyEncoding }));
+    const openPages = () => new BackendPages(self.#backend, range, self.#snapshot);
     return new EntryScan(openPages, results, given.signal);
   }
 
@@ -186,7 +195,7 @@ export class DatabaseSnapshot<K extends KeyEncoding, V extends ValueEncoding = K
 
   /** Releases the snapshot. Later reads from it fail with FERRIS_CLOSED. */
   release(): Promise<void> {
-    return this.#release();
+    return this.self().#release();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -203,6 +212,6 @@ export function checkIterable<Key>(keys: Iterable<Key>): Iterable<Key> {
 
 function noSyncReads(): FerrisError {
   const message =
-    'getSync needs a store in this thread, not in a worker, a shared database or a cluster; use await get()';
+    'getSync needs a store in this thread, not one in a worker, shared between tabs or on a cluster; use await get()';
   return new FerrisError('FERRIS_UNSUPPORTED', message);
 }

@@ -19,6 +19,7 @@ import {
   type ScanEncodings,
   type ScanOptions,
 } from './entry-scan.ts';
+import { Handle } from './handle.ts';
 import { optionsOf } from './known-options.ts';
 import { numberOf } from './operations.ts';
 import { checkIterable, READ_OPTIONS, type Reader, type ReadOptions } from './reader.ts';
@@ -27,6 +28,7 @@ import { TransactionPages } from './transaction-scan.ts';
 
 /** Reads from a transaction's snapshot, including the transaction's own writes. */
 export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = K>
+  extends Handle
   implements Reader<K, V>
 {
   protected readonly attempt: Attempt;
@@ -35,6 +37,7 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
   readonly #isTracked: boolean;
 
   constructor(attempt: Attempt, encodings: EncodingPair, isTracked: boolean) {
+    super();
     this.attempt = attempt;
     this.encodings = encodings;
     this.#isTracked = isTracked;
@@ -44,32 +47,32 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
     key: Encodable<K>,
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined> {
-    const decode = this.#decoder('get', options);
-    return this.#get(key, (value, keyBytes) => value && decode(value, keyBytes));
+    const decode = this.self().#decoder('get', options);
+    return this.self().#get(key, (value, keyBytes) => value && decode(value, keyBytes));
   }
 
   getMany<E extends ValueEncoding = V>(
     keys: Iterable<Encodable<K>>,
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]> {
-    const decode = this.#decoder('getMany', options);
+    const decode = this.self().#decoder('getMany', options);
     return this.attempt.read(
-      () => Array.from(checkIterable(keys), (key) => this.#copyKey(key)),
-      this.#isTracked,
+      () => Array.from(checkIterable(keys), (key) => this.self().#copyKey(key)),
+      this.self().#isTracked,
       (values, keyBytes) =>
         values.map((value, i) => value && decode(value, keyBytes[i] as Uint8Array)),
     );
   }
 
   getNumber(key: Encodable<K>): Promise<bigint | undefined> {
-    return this.#get(
+    return this.self().#get(
       key,
       (value, keyBytes) => value && numberOf(this.encodings.checkCounter(value, keyBytes)),
     );
   }
 
   has(key: Encodable<K>): Promise<boolean> {
-    return this.#get(key, (value) => value !== undefined);
+    return this.self().#get(key, (value) => value !== undefined);
   }
 
   scan<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
@@ -81,12 +84,12 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
   scan(options?: AnyScanOptions): unknown {
     const given: AnyScanOptions = optionsOf('scan', options, SCAN_OPTIONS);
     const results = this.encodings.with(given);
-    const range = rangeOf(given, this.encodings);
+    const range = rangeOf(given, this.encodings.with({ keyEncoding: given.keyEncoding }));
     const request = {
       span: boundsOf(range),
       reverse: range.reverse ?? false,
       limit: limitOf(range),
-      isTracked: this.#isTracked,
+      isTracked: this.self().#isTracked,
     };
     return new EntryScan(() => new TransactionPages(this.attempt, request), results, given.signal);
   }

@@ -124,17 +124,17 @@ export class Transaction<
     const valueBytes = this.attempt.checkValue(bytesOf(encodedValue));
     this.attempt.state.write((batch) => {
       if (ttlMs === undefined) batch.put(keyBytes, valueBytes);
-      else batch.putExpiring(keyBytes, valueBytes, this.#clock.nowMs() + checkTtl(ttlMs));
+      else batch.putExpiring(keyBytes, valueBytes, this.self().#clock.nowMs() + checkTtl(ttlMs));
     });
     if (encodedKey instanceof Stamped || encodedValue instanceof Stamped)
-      this.#addStamps(encodedKey, encodedValue, ttlMs);
+      this.self().#addStamps(encodedKey, encodedValue, ttlMs);
   }
 
   /** Deletes `key`, which need not exist. Throws the same errors as `put`. */
   delete(key: Encodable<K>): void;
   delete(key: Encodable<K>, options?: unknown): void {
     warnOfOptions('delete', options);
-    this.attempt.state.write((batch) => batch.delete(this.#key(key)));
+    this.attempt.state.write((batch) => batch.delete(this.self().#key(key)));
   }
 
   /**
@@ -157,43 +157,43 @@ export class Transaction<
    */
   merge(key: Encodable<K>, operator: OperatorName, operand: Operand): void;
   merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options?: unknown): void {
-    this.#merge(key, operator, operand, options);
+    this.self().#merge(key, operator, operand, options);
   }
 
   /** See `Database.add`. */
   add(key: Encodable<K>, amount?: Operand): void;
   add(key: Encodable<K>, amount: Operand = 1, options?: unknown): void {
-    this.#merge(key, 'add', amount, options);
+    this.self().#merge(key, 'add', amount, options);
   }
 
   /** See `Database.and`. */
   and(key: Encodable<K>, bits: Operand): void;
   and(key: Encodable<K>, bits: Operand, options?: unknown): void {
-    this.#merge(key, 'and', bits, options);
+    this.self().#merge(key, 'and', bits, options);
   }
 
   /** See `Database.or`. */
   or(key: Encodable<K>, bits: Operand): void;
   or(key: Encodable<K>, bits: Operand, options?: unknown): void {
-    this.#merge(key, 'or', bits, options);
+    this.self().#merge(key, 'or', bits, options);
   }
 
   /** See `Database.xor`. */
   xor(key: Encodable<K>, bits: Operand): void;
   xor(key: Encodable<K>, bits: Operand, options?: unknown): void {
-    this.#merge(key, 'xor', bits, options);
+    this.self().#merge(key, 'xor', bits, options);
   }
 
   /** See `Database.min`. */
   min(key: Encodable<K>, number: Operand): void;
   min(key: Encodable<K>, number: Operand, options?: unknown): void {
-    this.#merge(key, 'min', number, options);
+    this.self().#merge(key, 'min', number, options);
   }
 
   /** See `Database.max`. */
   max(key: Encodable<K>, number: Operand): void;
   max(key: Encodable<K>, number: Operand, options?: unknown): void {
-    this.#merge(key, 'max', number, options);
+    this.self().#merge(key, 'max', number, options);
   }
 
   /**
@@ -223,7 +223,7 @@ export class Transaction<
       const message = `onCommit needs a function, not ${describeType(then)}; write tx.onCommit(() => ...)`;
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
     }
-    this.#onCommit.push(then);
+    this.self().#onCommit.push(then);
   }
 
   #merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options: unknown): void {

@@ -356,6 +356,7 @@ const STORAGE_NAMES: Record<FilesKind, string> = {
   memory: 'memory',
   node: 'the disk',
   faulty: 'a simulated disk',
+  cluster: 'its storage servers',
 };
 
 /** Returns the site's base URL: the module's directory, without any `_astro/…/` suffix. */

@@ -17,6 +17,7 @@ import { holdIds } from '../api/cluster/cluster-holds.ts';
 import { PendingRequests } from '../api/cluster/pending-requests.ts';
 import { Database } from '../api/database.ts';
 import { checkEncoding, type Encoding } from '../api/encoding.ts';
+import { Handle } from '../api/handle.ts';
 import { later, sleep } from '../api/scheduling.ts';
 import { FerrisError } from '../base/errors.ts';
 import { toJsonRequest } from '../distributed/client/json-requests.ts';
@@ -50,7 +51,7 @@ export interface SimulatedClusterOptions extends DatabaseSetup {
   readonly onAct?: ((action: WorldAction) => void) | undefined;
 }
 
-export class SimulatedCluster {
+export class SimulatedCluster extends Handle {
   readonly world: World;
   readonly #onAct: SimulatedClusterOptions['onAct'];
   readonly #backends: ClusterBackend[] = [];
@@ -66,6 +67,7 @@ export class SimulatedCluster {
 
   /** @throws FERRIS_INVALID_ARGUMENT */
   constructor({ trace, onAct, ...setup }: SimulatedClusterOptions) {
+    super();
     this.#onAct = onAct;
     this.world = databaseWorld({
       ...setup,
@@ -79,9 +81,10 @@ export class SimulatedCluster {
 
   /** Returns a new handle to the database. Closing a handle does not affect the others. */
   open<D extends Encoding>(encoding: D): Database<D> {
-    const client: ClusterClient = { request: (request, signal) => this.#request(request, signal) };
-    const backend = new ClusterBackend('a simulated cluster', client, undefined, this.#nextHoldId);
-    this.#backends.push(backend);
+    const self = this.self();
+    const client: ClusterClient = { request: (request, signal) => self.#request(request, signal) };
+    const backend = new ClusterBackend('a simulated cluster', client, undefined, self.#nextHoldId);
+    self.#backends.push(backend);
     return new Database(
       backend.asBackend(),
       checkEncoding(encoding),
@@ -92,7 +95,7 @@ export class SimulatedCluster {
 
   /** The number of read versions in use by transactions and snapshots. */
   get heldMoments(): number {
-    return this.#backends.reduce((sum, backend) => sum + backend.heldMoments, 0);
+    return this.self().#backends.reduce((sum, backend) => sum + backend.heldMoments, 0);
   }
 
   /**
@@ -101,7 +104,7 @@ export class SimulatedCluster {
    * @throws FERRIS_NO_QUORUM if no coordinator responds
    */
   async system(): Promise<SystemEntry[]> {
-    const status = await this.#request({ type: 'inspect' });
+    const status = await this.self().#request({ type: 'inspect' });
     if (status !== undefined) return systemEntries(status);
     const message = 'no coordinator responded; retry when a majority of them are running';
     throw new FerrisError('FERRIS_NO_QUORUM', message);
@@ -109,7 +112,7 @@ export class SimulatedCluster {
 
   /** Applies an action, such as a crash or a partition, to the simulation. */
   act(action: WorldAction): void {
-    this.#onAct?.(action);
+    this.self().#onAct?.(action);
     this.world.act(action);
   }
 

@@ -111,8 +111,8 @@ export interface Files {
   readonly failure: FerrisError | undefined;
 }
 
-/** Identifies a storage backend. */
-export type FilesKind = 'memory' | 'node' | 'opfs' | 'idb' | 'faulty';
+/** Identifies a storage backend. A database whose files belong to its servers reports 'cluster'. */
+export type FilesKind = 'memory' | 'node' | 'opfs' | 'idb' | 'faulty' | 'cluster';
 
 /** A mounted file system with the asynchronous operations that only its driver uses. */
 export interface Volume {

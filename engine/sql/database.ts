@@ -49,7 +49,8 @@ export interface SqlOptions {
 
 const SQL_OPTIONS: KnownOptions<SqlOptions> = { subspace: true, limits: true, transaction: true };
 
-const drivers = new WeakMap<SqlDatabase, TransactDriver>();
+/** The key is a method of the interface, which is the same behind a proxy. */
+const drivers = new WeakMap<SqlDatabase['in'], TransactDriver>();
 
 /** Runs statements, either each in its own transaction, or all in the caller's. */
 interface Scope {
@@ -95,13 +96,13 @@ export function sqlDatabase<K extends KeyEncoding, V extends ValueEncoding>(
       streamRows<R>(driver, () => bind(cache.parse(text), parameters)),
     in: (tx: unknown) => statementsIn(transactionScope(driver, driver.attemptOf(tx))),
   });
-  drivers.set(sql, driver);
+  drivers.set(sql.in, driver);
   return sql;
 }
 
 /** Returns the driver behind `sql`, for imports and dumps. @throws FERRIS_INVALID_ARGUMENT */
 export function driverOf(sql: SqlDatabase): TransactDriver {
-  const driver = drivers.get(sql);
+  const driver = drivers.get(sql?.in);
   if (driver === undefined) throw invalidArgument('pass the object that sqlDatabase(db) returned');
   return driver;
 }

@@ -19,6 +19,7 @@ import { Batch, BatchHeader, checkBatch, readBatch } from '../../lsm/batch.ts';
 import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../../lsm/expiry.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
+import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
 import type {
   Backend,
@@ -62,6 +63,17 @@ import {
 /** The default `windowTicks` of coordinators and storage servers, in milliseconds. */
 const VERSION_WINDOW_MS = 5_000;
 
+/** Connecting recovers nothing, because each server recovers its own files. */
+const NO_RECOVERY: RecoveryReport = {
+  mode: 'absolute',
+  logs: [],
+  records: 0,
+  lossy: false,
+  vouchedLoss: false,
+  lastLog: 0,
+  lastEndBytes: 0,
+};
+
 type WatchTarget =
   | { readonly key: Uint8Array; readonly seen: Uint8Array | undefined }
   | { readonly span: KeySpan };
@@ -83,22 +95,21 @@ export class ClusterBackend {
   #closing: Promise<void> | undefined;
 
   /**
-   * @param name a description of the cluster, for messages
+   * @param name what the database reports as its name and its location
    * @param end stops the client when the database is closed
    * @param nextHoldId must be shared by all backends that use the same client
    */
   constructor(
-    name: string,
+    name: 'a cluster' | 'a simulated cluster',
     client: ClusterClient,
     end: () => Promise<void> = async () => {},
     nextHoldId?: () => number,
   ) {
-    const report = { logs: [], mode: 'absolute', vouchedLoss: false } as const;
     this.facts = {
-      kind: 'memory',
+      kind: 'cluster',
       name,
-      runsIn: 'this thread',
-      report: report as never,
+      runsIn: name,
+      report: NO_RECOVERY,
       versionWindowMs: VERSION_WINDOW_MS,
     };
     this.#client = client;

@@ -72,18 +72,20 @@ export class ClusterDatabase<
    * await db.restore(createReadStream('shop.backup'), { staging: nodeFiles('staging') });
    */
   async restore(stream: ByteStream, options: ClusterRestoreOptions): Promise<ClusterRestoreReport> {
-    if (this.#restore) return this.#restore(this.#backend, this.#client, stream, options);
+    const self = this.self();
+    if (self.#restore) return self.#restore(self.#backend, self.#client, stream, options);
     throw new FerrisError('FERRIS_UNSUPPORTED', 'restore requires connect(); use import instead');
   }
 
   /** Returns the ranges and servers as the leader sees them. @throws FERRIS_NO_QUORUM */
   async status(): Promise<ClusterStatus> {
-    const status = (await this.#client.request({ type: 'inspect' })) as ClusterStatus | undefined;
+    const self = this.self();
+    const status = (await self.#client.request({ type: 'inspect' })) as ClusterStatus | undefined;
     if (status === undefined) throw noResponse();
-    if (this.#addressOf === undefined) return status;
+    if (self.#addressOf === undefined) return status;
     const addresses: Record<NodeId, string> = {};
     for (const { node } of [...(status.coordinators ?? []), ...status.servers]) {
-      const address = this.#addressOf(node);
+      const address = self.#addressOf(node);
       if (address !== undefined) addresses[node] = address;
     }
     return { ...status, addresses };
@@ -95,7 +97,7 @@ export class ClusterDatabase<
    * @throws FERRIS_NOT_FOUND, FERRIS_NO_QUORUM
    */
   async drain(node: NodeId, isWanted = true): Promise<void> {
-    await this.#administer({ admin: 'drain', node, isWanted });
+    await this.self().#administer({ admin: 'drain', node, isWanted });
   }
 
   /**
@@ -103,7 +105,7 @@ export class ClusterDatabase<
    * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NOT_FOUND, FERRIS_NO_QUORUM
    */
   async removeServer(node: NodeId): Promise<void> {
-    if ((await this.#administer({ admin: 'remove', node })) === 'done') return;
+    if ((await this.self().#administer({ admin: 'remove', node })) === 'done') return;
     const message = `storage server ${node} was not removed; drain it and stop it first`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
@@ -114,7 +116,7 @@ export class ClusterDatabase<
    * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM
    */
   async coordinate(nodes: readonly NodeId[]): Promise<void> {
-    const result = await this.#administer({ admin: 'coordinate', nodes });
+    const result = await this.self().#administer({ admin: 'coordinate', nodes: [...nodes] });
     if (result === 'done') return;
     const message = `cannot make ${nodes.join(', ')} the voters: a majority of them must be running as coordinators`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);

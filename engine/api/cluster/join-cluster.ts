@@ -48,7 +48,7 @@ export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding
   const { coordinators, network, addressOf, patienceMs = DEFAULT_TIMEOUT_MS } = membership;
   const encoding = checkEncoding(membership.encoding);
   const options = {
-    coordinators,
+    coordinators: [...coordinators],
     patienceTicks: patienceMs * TICKS_PER_MS,
     // Message channels never duplicate a message.
     deliversAtMostOnce: network === undefined || network.deliversAtMostOnce === true,

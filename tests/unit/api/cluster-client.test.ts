@@ -3,6 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { ClusterBackend } from '../../../engine/api/cluster/cluster-backend.ts';
 import type { ClusterClient } from '../../../engine/api/cluster/cluster-client.ts';
+import { SimulatedCluster } from '../../../engine/console/simulated-cluster.ts';
 import {
   fromJsonRequest,
   toJsonRequest,
@@ -75,7 +76,7 @@ test('a commit is not affected by a caller that reuses its buffer', async () => 
       return DONE as never;
     },
   };
-  const backend = new ClusterBackend('a fake cluster', client);
+  const backend = new ClusterBackend('a cluster', client);
   const writes = new Batch().put(utf8('a'), utf8('1')).bytes;
   await new Lender().during((lender) => backend.write(lender.lend(writes), undefined, undefined));
   expect(requests.map(toJsonRequest)).toMatchObject([{ ask: 'commit', writes: hex(writes) }]);
@@ -119,4 +120,16 @@ test('every request survives its JSON form', () => {
   ];
   for (const request of requests)
     expect(fromJsonRequest(JSON.parse(JSON.stringify(toJsonRequest(request))))).toEqual(request);
+});
+
+test('a cluster reports its kind and location', async () => {
+  await using real = new ClusterDatabase(
+    'utf8',
+    async () => undefined,
+    async () => {},
+  );
+  await using simulated = new SimulatedCluster({ seed: 1 }).open('utf8');
+  expect([real.kind, real.runsIn]).toEqual(['cluster', 'a cluster']);
+  expect([simulated.kind, simulated.runsIn]).toEqual(['cluster', 'a simulated cluster']);
+  expect(real.report).toMatchObject({ logs: [], records: 0, lossy: false });
 });

@@ -151,7 +151,7 @@ test('errors name the invalid argument', async () => {
     'FERRIS_INVALID_ARGUMENT',
   );
   expect(await bad(() => db.scan({ gt: 'a', gte: 'b' }).all())).toBe('FERRIS_INVALID_ARGUMENT');
-  expect(await bad(() => db.scan({ prefix: 'a', gte: 'b' }).all())).toBe('FERRIS_INVALID_ARGUMENT');
+  expect(await bad(() => db.scan({ gt: 'a', gte: 'b' }).all())).toBe('FERRIS_INVALID_ARGUMENT');
   expect(await bad(() => db.scan({ limit: -1 }).all())).toBe('FERRIS_INVALID_ARGUMENT');
   expect(await bad(() => open({ files: memoryFiles(), memtableBytes: 3 }))).toBe(
     'FERRIS_INVALID_ARGUMENT',

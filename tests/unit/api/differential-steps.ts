@@ -102,7 +102,7 @@ export const INVALID_CALLS: readonly ((target: Database | Transaction) => unknow
   (target) => target.getMany('ab'),
   (target) => target.scan({ limit: -1 }).all(),
   (target) => target.scan({ gte: 'a', gt: 'a' }).all(),
-  (target) => target.scan({ prefix: 'a', lt: 'b' }).all(),
+  (target) => target.scan({ prefix: 'a', lt: 'b', lte: 'b' }).all(),
   (target) => target.scan({ encoding: 'hex' as never }).all(),
   (target) => target.scan({ signal: {} as never }).all(),
 ];

@@ -1,39 +1,12 @@
 // Tuple keys, JSON values and custom codecs, on every backend.
 
-import { describe, expect, onTestFinished, test } from 'vitest';
-import {
-  type Codec,
-  type Database,
-  json,
-  type KeyEncoding,
-  memoryFiles,
-  open,
-  type ValueEncoding,
-} from '../../../engine/index.ts';
+import { describe, expect, test } from 'vitest';
+import { type Codec, json, memoryFiles, open } from '../../../engine/index.ts';
 import { Subspace } from '../../../engine/txn/subspace.ts';
-import { Versionstamp } from '../../../engine/txn/tuple.ts';
-import { Disk } from '../env/opfs-disk.ts';
-import { BACKENDS, type BackendName, opener, openOnOpfs, outcomeOf } from './backends.ts';
+import { pack, Versionstamp } from '../../../engine/txn/tuple.ts';
+import { BACKENDS, keysOf, openWith, outcomeOf } from './backends.ts';
 
 const INVALID = 'FERRIS_INVALID_ARGUMENT';
-
-async function openWith<K extends KeyEncoding, V extends ValueEncoding>(
-  backend: BackendName,
-  keyEncoding: K,
-  valueEncoding: V,
-): Promise<Database<K, V>> {
-  // The helpers are typed for one encoding.
-  const choice = { keyEncoding, valueEncoding } as never;
-  const db = await (backend === 'cluster'
-    ? opener(backend, choice)()
-    : openOnOpfs(backend, new Disk(), choice));
-  onTestFinished(() => db.close());
-  return db as unknown as Database<K, V>;
-}
-
-async function keysOf(scan: { all(): Promise<[unknown, unknown][]> }): Promise<unknown[]> {
-  return (await scan.all()).map(([key]) => key);
-}
 
 describe.each(BACKENDS)('%s', (backend) => {
   test('falsy JSON values are distinct from missing keys in every kind of read', async () => {
@@ -64,7 +37,7 @@ describe.each(BACKENDS)('%s', (backend) => {
     expect(await db.transact((tx) => keysOf(tx.scan({ prefix: ['a'] })))).toEqual(inside);
     expect(await keysOf(db.scan({ gt: ['a', 7], lte: ['a', 200] }))).toEqual([['a', 200]]);
     expect(await keysOf(db.scan(new Subspace(['a']).range()))).toEqual(inside.slice(1));
-    expect(await outcomeOf(() => db.scan({ prefix: ['a'], lt: ['b'] }).all())).toBe(INVALID);
+    expect(await keysOf(db.scan({ prefix: ['a'], lt: ['b'] }))).toEqual(inside);
     await db.deleteRange({ prefix: ['a'] });
     expect(await keysOf(db.scan())).toEqual(outside);
     await db.transact((tx) => tx.deleteRange({ prefix: [] }));
@@ -98,6 +71,23 @@ describe.each(BACKENDS)('%s', (backend) => {
     await db.watch(['a'], { seen: { n: 1 } });
     await expect.poll(() => latest).toEqual([[['a'], { n: 2 }]]);
     unsubscribe();
+  });
+
+  test('subscribe accepts encodings in its range or its options', async () => {
+    const db = await openWith(backend, 'tuple', 'json');
+    await db.add(['visits'], 2);
+    const counter = Uint8Array.of(2, 0, 0, 0, 0, 0, 0, 0);
+    const prefix = pack(['visits']);
+    let values: Uint8Array[] = [];
+    let keys: Uint8Array[] = [];
+    db.subscribe({ prefix: ['visits'], valueEncoding: 'bytes' }, (entries) => {
+      values = entries.map(([, value]) => value);
+    });
+    const encodings = { keyEncoding: 'bytes', valueEncoding: 'bytes' } as const;
+    db.subscribe({ prefix }, (entries) => (keys = entries.map(([key]) => key)), encodings);
+    await expect.poll(() => [keys, values]).toEqual([[prefix], [counter]]);
+    const subscribe = () => db.subscribe({}, () => {}, { valueEncoding: 'hex' as never });
+    expect(await outcomeOf(subscribe)).toBe(INVALID);
   });
 
   test('getSync works only if the store runs in this thread', async () => {

@@ -238,7 +238,7 @@ test('errors name the invalid argument of an advanced operation', async () => {
   expect(await codeOf(db.deleteRange({}))).toBe(bad);
   expect(await codeOf(db.deleteRange({ gte: 'a', gt: 'b' }))).toBe(bad);
   expect(await codeOf(db.deleteRange({ lt: 'a', lte: 'b' }))).toBe(bad);
-  expect(await codeOf(db.deleteRange({ prefix: 'a', lt: 'b' }))).toBe(bad);
+  expect(await codeOf(db.deleteRange({ lte: 'a', lt: 'b' }))).toBe(bad);
   expect(await codeOf(db.deleteRange({ gte: 5 as never }))).toBe(bad);
   expect(await codeOf(db.compact({ gte: 5 as never }))).toBe(bad);
   for (const ttlMs of [0, -1, 1.5, Number.NaN, '5', null])

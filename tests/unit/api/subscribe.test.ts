@@ -255,7 +255,7 @@ test('invalid arguments throw at once', async () => {
   const calls = [
     () => db.subscribe({}, undefined as never),
     () => db.subscribe({ limit: -1 }, () => {}),
-    () => db.subscribe({ prefix: 'a', gte: 'a' }, () => {}),
+    () => db.subscribe({ prefix: 'a', gte: 'a', gt: 'a' }, () => {}),
     () => db.subscribe({}, () => {}, { onError: 'log' as never }),
     () => db.subscribe({}, () => {}, { signal: {} as never }),
   ];
