@@ -111,8 +111,7 @@ export function describeType(given: unknown): string {
  */
 export function keyBytes(key: string): Uint8Array {
   if (key.isWellFormed()) return utf8(key);
-  const message =
-    'key contains a lone surrogate (half a character); pass key.toWellFormed(), the form that version 0.1.0 stored';
+  const message = 'key contains a lone surrogate (half a character); pass key.toWellFormed()';
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 

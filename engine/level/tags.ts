@@ -11,7 +11,7 @@ import {
 
 /** The members of a database or sublevel through which all of its other objects pass. */
 interface Owner {
-  readonly hooks: { readonly newsub: { add(hook: (sublevel: Owner) => void): void } };
+  sublevel(...parameters: never[]): Owner;
   attachResource(resource: never): void;
 }
 
@@ -24,16 +24,19 @@ const RESOURCES = [
 ];
 
 /** Tags `db`, and the sublevels, iterators, batches and snapshots that it creates later. */
-export function tagHandles(db: Owner): void {
+export function tagHandles(db: Owner): Owner {
   tag(db);
-  db.hooks.newsub.add(tagHandles);
+  const sublevel = db.sublevel.bind(db);
+  db.sublevel = (...parameters) => tagHandles(sublevel(...parameters));
   const attach = db.attachResource.bind(db);
   db.attachResource = (resource) => {
     if (RESOURCES.some((type) => (resource as object) instanceof type)) tag(resource);
     attach(resource);
   };
+  return db;
 }
 
 function tag(handle: object): void {
-  Object.defineProperty(handle, Symbol.toStringTag, { value: handle.constructor.name });
+  const value = handle.constructor.name;
+  Object.defineProperty(handle, Symbol.toStringTag, { value, configurable: true });
 }

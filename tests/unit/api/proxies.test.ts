@@ -1,6 +1,6 @@
 // Handles and arguments behind the proxies of reactive frameworks.
 
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ClusterDatabase } from '../../../engine/api/cluster/cluster-database.ts';
 import { json, memoryFiles, SimulatedCluster, Subspace, tuple } from '../../../engine/index.ts';
 import { FerrisLevel } from '../../../engine/level.ts';
@@ -59,6 +59,8 @@ describe.each(BACKENDS)('%s', (backend) => {
 });
 
 test('no method of a database reads a private field of its proxy', async () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue(undefined); // about the arguments
+  onTestFinished(() => warn.mockRestore());
   const cluster = new ClusterDatabase(
     'utf8',
     () => Promise.reject(new Error('unreachable')),
