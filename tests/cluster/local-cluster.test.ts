@@ -31,8 +31,14 @@ test('the cluster survives a killed server, and stops on SIGINT', async () => {
   await expect.poll(() => cluster.output.stderr, POLL).toMatch(/Server c .* ferrisdb serve /);
   await expect.poll(async () => (await cli([flag, 'get', 'a'])).stdout, POLL).toBe('1\n');
   cluster.child.kill('SIGINT');
-  expect(await once(cluster.child, 'close')).toEqual([0, null]);
-  expect(cluster.pids.filter(isRunning)).toEqual([]);
+  const ended = await once(cluster.child, 'close');
+  if (process.platform === 'win32') {
+    // Windows kills the process instead of delivering the signal, and the servers follow.
+    await expect.poll(() => cluster.pids.filter(isRunning), POLL).toEqual([]);
+  } else {
+    expect(ended).toEqual([0, null]);
+    expect(cluster.pids.filter(isRunning)).toEqual([]);
+  }
 });
 
 test('a port in use is skipped by default, and is an error if it was requested', async () => {

@@ -12,6 +12,7 @@ import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { type TestContext, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Worker } from 'node:worker_threads';
 
 const require = createRequire(import.meta.url);
 const { connect, nodeFiles, open }: typeof import('../../package/node.ts') = require('ferrisdb');
@@ -103,6 +104,35 @@ test('a second open in the same process is rejected until the first is closed', 
   await assert.rejects(openText(directory), { code: 'FERRIS_LOCKED' });
   await db.close();
   await (await openText(directory)).close();
+});
+
+test('a terminated thread releases its lock', async () => {
+  const directory = scratch();
+  const holder = `
+    const { parentPort, workerData } = require('node:worker_threads');
+    const { nodeFiles, open } = require('ferrisdb');
+    open({ files: nodeFiles(workerData) }).then(() => parentPort.postMessage('open'));
+    setInterval(() => {}, 1000);`;
+  const worker = new Worker(holder, { eval: true, workerData: directory });
+  await once(worker, 'message');
+  await assert
+    .rejects(openText(directory), { code: 'FERRIS_LOCKED' })
+    .finally(() => worker.terminate());
+  await (await openText(directory)).close();
+});
+
+test('the name of a file can be reused while a sync of the deleted file is pending', async () => {
+  const directory = scratch();
+  const volume = await nodeFiles(directory, { syncs: 'later' }).mount();
+  for (const byte of [1, 2]) {
+    if (volume.files.exists('log')) volume.files.delete('log');
+    const file = volume.files.create('log');
+    file.append(Uint8Array.of(byte));
+    file.sync();
+  }
+  await volume.close();
+  assert.deepEqual(readdirSync(directory), ['log']);
+  assert.deepEqual([...readFileSync(join(directory, 'log'))], [2]);
 });
 
 test('a killed process loses no acknowledged write, and its lock is released', async (context) => {

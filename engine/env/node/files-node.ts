@@ -37,7 +37,7 @@ import { DirectoryLock, throwIfLocked } from './directory-lock.ts';
 import { attempt, failureOf, readOnlyError } from './errors.ts';
 import { NodeFile } from './file.ts';
 import { type Syncable, SyncQueue } from './sync-queue.ts';
-import { unlinkInBackground } from './unlink.ts';
+import { finishDeletions, unlinkInBackground } from './unlink.ts';
 
 export interface NodeFilesOptions {
   /**
@@ -115,6 +115,7 @@ function volumeOf(name: string, files: NodeFiles, lock?: DirectoryLock): Volume 
 function destroy(path: string): void {
   const lock = new DirectoryLock(path);
   for (const name of namesIn(path)) unlinkSync(join(path, escapeName(name)));
+  finishDeletions(path);
   lock.release();
   if (readdirSync(path).length === 0) rmdirSync(path);
 }
@@ -133,6 +134,7 @@ class NodeFiles extends Directory<NodeFile> {
     if (readOnly) this.failure = readOnlyError(path);
     if (syncs === 'later') this.syncs = new SyncQueue(() => this.#hasSynced());
     attempt(`list the directory ${path}`, {}, () => {
+      if (!readOnly) finishDeletions(path);
       for (const name of namesIn(path)) {
         const size = statSync(join(path, escapeName(name))).size;
         this.stored.set(name, new NodeFile(path, name, size, this.syncs, readOnly));

@@ -102,6 +102,17 @@ test('truncation by another program is detected', async () => {
   await volume.close();
 });
 
+test('a deletion that a crash interrupted is finished by the next writable mount', async () => {
+  mkdirSync(directory);
+  writeFileSync(join(directory, '=deleted.x'), 'table');
+  const reader = await nodeFiles(directory, { readOnly: true }).mount();
+  expect(reader.files.list()).toEqual([]);
+  await reader.close();
+  expect(readdirSync(directory)).toEqual(['=deleted.x']);
+  await (await nodeFiles(directory).mount()).close();
+  expect(readdirSync(directory)).toEqual([]);
+});
+
 test('unrelated files are neither listed nor destroyed', async () => {
   const source = nodeFiles(directory);
   const volume = await source.mount();
