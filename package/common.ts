@@ -60,7 +60,7 @@ export {
 } from '../engine/console/simulated-cluster.ts';
 
 // Storage backends. node.ts and browser.ts export `nodeFiles`.
-export type { FilesKind, FilesSource } from '../engine/env/files.ts';
+export type { DestroyOptions, FilesKind, FilesSource } from '../engine/env/files.ts';
 export { type MemoryOptions, memoryFiles } from '../engine/env/files-memory.ts';
 export { idbFiles } from '../engine/env/idb/files-idb.ts';
 export { opfsFiles } from '../engine/env/opfs/files-opfs.ts';

@@ -41,12 +41,30 @@ export interface PageRange extends ScanRange {
   readonly firstPageBytes?: number | undefined;
 }
 
+/** Identifies a write to a shared database, so that its outcome can be found after a takeover. */
+export interface Ticket {
+  readonly writer: string;
+  /** Increases with each of the writer's writes. */
+  readonly number: number;
+  /** The lowest number for which the writer still awaits a response. */
+  readonly oldest: number;
+}
+
+/** The writes of one writer that a store has applied; see local/receipts.ts. */
+export interface WriterReceipts {
+  /** The list is complete for the writes after this sequence number. */
+  readonly since: number;
+  /** The number of each ticket, and the sequence number of its write's first entry. */
+  readonly applied: readonly (readonly [number: number, sequence: number])[];
+}
+
 /** A transaction submitted for commit. */
 export interface CommitRequest extends Commit {
   /** The snapshot that it read, which the commit releases. Undefined if no read can conflict. */
   readonly snapshot: SnapshotId | undefined;
   /** Indexes of the range deletes that have no upper bound; see operations.ts. */
   readonly openEnded: readonly number[] | undefined;
+  readonly ticket?: Ticket | undefined;
 }
 
 /** The outcome of a commit. */
@@ -55,6 +73,8 @@ export interface CommitResult {
   readonly conflict: Uint8Array | undefined;
   /** The position in commit order. Undefined if the transaction wrote nothing or aborted. */
   readonly versionstamp: Uint8Array | undefined;
+  /** Set if nothing was written because the snapshot was lost in a takeover. */
+  readonly isSnapshotLost?: true;
 }
 
 /** Identifies a backup that a backend keeps open while it is read. */
@@ -79,6 +99,8 @@ export interface BackendFacts {
   readonly report: RecoveryReport;
   /** The time for which a read version stays readable. Absent if there is no limit. */
   readonly versionWindowMs?: number;
+  /** The last sequence number when the store was opened. Present if the store keeps receipts. */
+  readonly receiptsSince?: number | undefined;
 }
 
 export interface Backend {
@@ -91,6 +113,7 @@ export interface Backend {
     payload: Uint8Array,
     sync: SyncMode | undefined,
     openEnded?: readonly number[],
+    ticket?: Ticket,
   ): Promise<void>;
   /** Returns a copy of the value, which the caller may keep and modify. */
   get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined>;
@@ -135,7 +158,7 @@ export interface Backend {
   snapshotNow(): SnapshotId;
   /** Settles when a `snapshotNow` snapshot has its read version. Absent if that is immediate. */
   begun?(id: SnapshotId): Promise<unknown> | undefined;
-  /** Reports whether a read of a snapshot failed in a takeover. Absent if there are no takeovers. */
+  /** Reports whether a snapshot was lost in a takeover. Absent if there are no takeovers. */
   isLost?(id: SnapshotId): boolean;
   snapshot(): Promise<SnapshotId>;
   releaseSnapshot(id: SnapshotId): Promise<void>;
@@ -167,6 +190,10 @@ export interface Backend {
   /** @throws FERRIS_UNSUPPORTED if the store runs in a worker */
   checkpoint(target: FilesSource): Promise<CheckpointReport>;
   verify(): Promise<VerifyReport>;
+  /** Waits until all earlier writes are durable. Returns undefined if the store keeps no receipts. */
+  receiptsOf?(writer: string): Promise<WriterReceipts | undefined>;
+  /** Asks the owner of a shared database to reopen its store if its storage has failed. */
+  reopenIfFailed?(): void;
   close(): Promise<void>;
   /** Simulates a process crash: nothing is synced, flushed or shut down cleanly. */
   crash(): Promise<void>;

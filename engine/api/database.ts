@@ -129,7 +129,10 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   extends Handle
   implements Reader<K, V>, AsyncDisposable
 {
-  /** The reason why `open` fell back to another storage backend, or undefined if it did not. */
+  /**
+   * The reason why `open` fell back to another storage backend, or a report that the fallback has
+   * data that is not in use. Otherwise undefined.
+   */
   readonly notice: string | undefined;
   readonly #backend: Backend;
   readonly #encodings: EncodingPair;
@@ -137,6 +140,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   readonly #clock: Clock;
   readonly #merge: UserMerge | undefined;
   readonly #nowMs = (): number => this.#clock.nowMs();
+  #isClosed = false;
 
   constructor(
     backend: Backend,
@@ -404,7 +408,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
       valueEncoding: given.valueEncoding ?? query.valueEncoding,
     });
     return subscribe(
-      { backend: this.self().#backend },
+      { backend: this.self().#backend, isClosed: () => this.self().#isClosed },
       rangeOf(query, encodings),
       (key, value) => encodings.decodeEntry(key, value) as ScanEntry<SK, SV>,
       listener,
@@ -532,6 +536,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * Watches and transactions whose function is still running fail with FERRIS_CLOSED.
    */
   close(): Promise<void> {
+    this.self().#isClosed = true;
     return this.self().#backend.close();
   }
 
@@ -541,6 +546,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @throws FERRIS_UNSUPPORTED on a cluster
    */
   crash(): Promise<void> {
+    this.self().#isClosed = true;
     return this.self().#backend.crash();
   }
 

@@ -1,21 +1,16 @@
 // The implementation of `open` and `openLazy`, which open a database on a storage backend.
 //
-// OPFS provides synchronous handles only in workers, so a page runs such a store in a worker. If a
-// storage backend is unavailable (OPFS in a private window, for example), `open` falls back to the
-// next one and explains why in `notice`:
-//
-//     OPFS  ->  IndexedDB  ->  memory
-//
-// If a database with that name already exists in OPFS but is unreachable, `open` fails instead.
+// OPFS provides synchronous handles only in workers, so a page runs such a store in a worker.
+// fallback.ts decides what happens if a storage backend is unavailable.
 
-import { FerrisError, isFerrisError } from '../base/errors.ts';
+import { FerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
-import { existsInOpfs } from '../env/opfs/files-opfs.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { Backend } from './backend.ts';
 import { Database } from './database.ts';
 import type { Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';
 import { chooseEncodings } from './encoding-pair.ts';
+import { openWithFallback } from './fallback.ts';
 import type * as InThread from './in-thread.ts';
 import { optionsOf } from './known-options.ts';
 import {
@@ -24,10 +19,12 @@ import {
   type OpenBackend,
   type OpenedBackend,
   type OpenOptions,
+  type OwnerOptions,
 } from './open-options.ts';
 import type * as Shared from './shared/open-shared.ts';
 import { warnOnce } from './warnings.ts';
 import { RemoteBackend } from './worker/remote-backend.ts';
+import { WorkerClient } from './worker/worker-client.ts';
 import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
 
 /** The code that only some options need. `open` has it already, and `openLazy` downloads it. */
@@ -45,7 +42,7 @@ export async function openDatabase<
   const given = optionsOf('open', options, OPEN_OPTIONS) as OpenOptions<D, K, V>;
   const { encoding, keyEncoding, valueEncoding, shared, ...rest } = given;
   const encodings = chooseEncodings({ encoding, keyEncoding, valueEncoding });
-  const openBackend: OpenBackend = (options, kind) => openFirstAvailable(modules, options, kind);
+  const openBackend: OpenBackend = (options, owner) => openFirstAvailable(modules, options, owner);
   const { backend, notice } = shared
     ? await (await modules.shared()).openShared(rest, openBackend)
     : await openBackend(rest);
@@ -62,38 +59,26 @@ export async function openDatabase<
 export async function openFirstAvailable(
   modules: OpenModules,
   options: BackendOptions,
-  kind?: FilesKind,
+  owner?: OwnerOptions,
 ): Promise<OpenedBackend> {
   const { files, fallback = true, ...store } = options;
   checkSource(files);
-  const failures: string[] = [];
-  for await (const source of withFallbacks(modules, files)) {
-    if (kind !== undefined && source.kind !== kind) continue;
-    try {
-      const backend = await openOn(modules, source, store);
-      const notice = noticeOf(failures, source);
-      if (notice !== undefined && source.kind === 'memory')
-        warnOnce(`${notice} To fail instead, pass { fallback: false } to open.`);
-      return { backend, notice };
-    } catch (error) {
-      if (!isUnsupportedStorage(error) || !fallback || source.kind === 'memory') throw error;
-      // Falling back to an empty database would make the existing data appear lost.
-      if (source.kind === 'opfs' && (await existsInOpfs(source.name))) throw error;
-      const { code, message } = error as FerrisError;
-      failures.push(message.slice(code.length + 2));
-    }
-  }
-  throw new FerrisError(
-    'FERRIS_UNSUPPORTED',
-    `no storage backend is available: ${failures.join('; ')}`,
-  );
+  const openKind = async (kind: FilesKind): Promise<Backend> => {
+    if (kind === files.kind) return openOn(modules, files, store, owner);
+    const { idbFiles, memoryFiles } = await modules.inThread();
+    return openOn(modules, (kind === 'idb' ? idbFiles : memoryFiles)(files.name), store, owner);
+  };
+  if (owner?.kind === undefined) return openWithFallback(files, fallback, openKind);
+  return { backend: await openKind(owner.kind), notice: undefined };
 }
 
 async function openOn(
   modules: OpenModules,
   source: FilesSource,
-  options: Omit<StoreOptions, 'files'>,
+  store: Omit<StoreOptions, 'files'>,
+  owner: OwnerOptions | undefined,
 ): Promise<Backend> {
+  const options = { ...store, keepsReceipts: owner !== undefined && source.kind !== 'memory' };
   if (!runsInWorker(source.kind)) {
     const { openLocal } = await modules.inThread();
     return openLocal(source, options);
@@ -102,33 +87,8 @@ async function openOn(
   const { clock: _clock, trace, merge, compactionFilter, ...remote } = options;
   if (merge !== undefined) throw functionOptionError('merge');
   if (compactionFilter !== undefined) throw functionOptionError('compactionFilter');
-  return RemoteBackend.open(source.name, remote, trace);
-}
-
-/** Yields `files` and then its fallbacks, whose code is loaded only if the caller asks for one. */
-async function* withFallbacks(
-  modules: OpenModules,
-  files: FilesSource,
-): AsyncGenerator<FilesSource, void, void> {
-  yield files;
-  if (files.kind !== 'opfs' && files.kind !== 'idb') return;
-  const { idbFiles, memoryFiles } = await modules.inThread();
-  if (files.kind === 'opfs') yield idbFiles(files.name);
-  yield memoryFiles(files.name);
-}
-
-/** An unsupported format version, whose error names a file, must not cause a fallback. */
-function isUnsupportedStorage(error: unknown): boolean {
-  return isFerrisError(error, 'FERRIS_UNSUPPORTED') && error.place.file === undefined;
-}
-
-function noticeOf(failures: readonly string[], source: FilesSource): string | undefined {
-  if (failures.length === 0) return undefined;
-  const location =
-    source.kind === 'memory'
-      ? 'in memory and is lost when the page or process ends'
-      : 'in IndexedDB';
-  return `The database is stored ${location}. (${failures.join('; ')})`;
+  const worker = owner?.takeWorker() ?? new WorkerClient(trace);
+  return RemoteBackend.open(worker, { name: source.name, options: remote, traced: !!trace });
 }
 
 function checkSource(files: FilesSource | undefined): void {

@@ -7,6 +7,7 @@ import { TUNING_OPTIONS } from './database.ts';
 import type { Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';
 import type { DatabaseEncodings } from './encoding-pair.ts';
 import type { KnownOptions } from './known-options.ts';
+import type { WorkerClient } from './worker/worker-client.ts';
 
 export interface OpenOptions<
   D extends Encoding = 'bytes',
@@ -19,7 +20,10 @@ export interface OpenOptions<
    * `nodeFiles(directory)`.
    */
   readonly files: FilesSource;
-  /** Whether to fall back to another storage backend if `files` is unsupported. Default true. */
+  /**
+   * Whether to fall back to another storage backend if `files` is unsupported. A database that has
+   * fallen back to IndexedDB stays there. Default true.
+   */
   readonly fallback?: boolean | undefined;
   /**
    * Lets any number of tabs, and repeated opens in one tab, use the database at the same time. One
@@ -50,11 +54,18 @@ export const OPEN_OPTIONS: KnownOptions<OpenOptions> = {
   ...TUNING_OPTIONS,
 };
 
-/** An opened backend, with the reason for the fallback if there was one. */
+/** An opened backend, with the text for `Database.notice`. */
 export interface OpenedBackend {
   readonly backend: Backend;
   readonly notice: string | undefined;
 }
 
-/** @param kind the only storage backend to try, among `options.files` and its fallbacks */
-export type OpenBackend = (options: BackendOptions, kind?: FilesKind) => Promise<OpenedBackend>;
+/** The options with which the owner of a database that is shared between tabs opens its store. */
+export interface OwnerOptions {
+  /** The storage backend of the previous owner, which is the only one to try. */
+  readonly kind: FilesKind | undefined;
+  /** Returns the worker in which to run a store on OPFS. */
+  takeWorker(): WorkerClient;
+}
+
+export type OpenBackend = (options: BackendOptions, owner?: OwnerOptions) => Promise<OpenedBackend>;

@@ -1,9 +1,11 @@
 // `repair`, for a database that fails to open or in which `verify` finds damage.
 
 import type { FilesSource } from '../env/files.ts';
+import { idbFiles } from '../env/idb/files-idb.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { RepairReport } from '../lsm/repair.ts';
 import type { Clock } from './clock.ts';
+import { isInFallback } from './fallback.ts';
 import { repairLocal } from './local/repair-local.ts';
 import { WorkerClient } from './worker/worker-client.ts';
 import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
@@ -28,6 +30,8 @@ export async function repair(
   files: FilesSource,
   { clock, merge }: RepairSourceOptions = {},
 ): Promise<RepairReport> {
+  if (files.kind === 'opfs' && (await isInFallback(files.name)))
+    return repairLocal(idbFiles(files.name), clock, merge);
   if (!runsInWorker(files.kind)) return repairLocal(files, clock, merge);
   if (merge !== undefined) throw functionOptionError('merge');
   const client = new WorkerClient();

@@ -35,6 +35,13 @@ export interface SubscribeOptions {
 
 export const SUBSCRIBE_OPTIONS: KnownOptions<SubscribeOptions> = { onError: true, signal: true };
 
+/** The database that a subscription reads. */
+interface SubscriptionHome {
+  readonly backend: Backend;
+  /** Reports whether the application has closed the database. */
+  readonly isClosed?: () => boolean;
+}
+
 /** The range of a subscription's scan, which `close` does not have to wait for. */
 export interface BackgroundRange extends PageRange {
   readonly isBackground?: boolean;
@@ -64,7 +71,7 @@ let lastId: WatchId = 0;
 
 /** See `Database.subscribe`. @throws FERRIS_INVALID_ARGUMENT */
 export function subscribe<T>(
-  { backend }: { readonly backend: Backend },
+  home: SubscriptionHome,
   range: ScanRange,
   decode: Decode<T>,
   listener: (entries: T[]) => void,
@@ -72,7 +79,7 @@ export function subscribe<T>(
 ): () => void {
   checkFunction('listener', listener);
   checkFunction('onError', onError);
-  const subscription = new Subscription(backend, range, decode, listener, onError);
+  const subscription = new Subscription(home, range, decode, listener, onError);
   const unsubscribe = (): void => subscription.end();
   if (checkSignal(signal)?.aborted) return unsubscribe;
   signal?.addEventListener('abort', unsubscribe);
@@ -82,6 +89,8 @@ export function subscribe<T>(
 
 class Subscription<T> {
   readonly #backend: Backend;
+  /** Reports whether FERRIS_CLOSED is the result of a `close` after the subscription started. */
+  readonly #wasClosedSince: () => boolean;
   readonly #span: KeySpan;
   readonly #reverse: boolean;
   readonly #limit: number;
@@ -99,13 +108,14 @@ class Subscription<T> {
   #hasEnded = false;
 
   constructor(
-    backend: Backend,
+    { backend, isClosed = () => false }: SubscriptionHome,
     range: ScanRange,
     decode: Decode<T>,
     listener: (entries: T[]) => void,
     onError: (error: unknown) => void,
   ) {
     this.#backend = backend;
+    this.#wasClosedSince = isClosed() ? () => false : isClosed;
     this.#span = boundsOf(range);
     this.#reverse = range.reverse ?? false;
     this.#limit = limitOf(range);
@@ -170,8 +180,10 @@ class Subscription<T> {
       };
       this.#backend.watchRange(id, start, end).then(settle, (error: unknown) => {
         isPending = false;
-        if (isFerrisError(error, 'FERRIS_CLOSED')) this.end();
-        else reject(error);
+        if (!isFerrisError(error, 'FERRIS_CLOSED')) return reject(error);
+        const isExpected = this.#hasEnded || this.#wasClosedSince();
+        this.end();
+        if (!isExpected) this.#report(error);
       });
     });
   }

@@ -8,6 +8,7 @@
 // 2. Only conflicts are retried. After any other commit error the transaction may have been
 //    committed, so the error goes to the caller.
 // 3. The promise always settles: it rejects after `ageMsMax` even if fn is still running.
+// 4. If a shared database changes its owner, fn starts over with fresh limits.
 
 import { show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -86,8 +87,13 @@ export async function transact<T, K extends KeyEncoding, V extends ValueEncoding
     warnOnce(
       `ageMsMax cannot extend the ${versionWindowMs} ms for which a cluster keeps a transaction's read version; split the transaction, or use db.snapshot() for long reads`,
     );
-  const startedMs = performance.now();
+  let startedMs = performance.now();
   let retries: Retries | undefined;
+  const restart = (): void => {
+    signal?.throwIfAborted();
+    startedMs = performance.now();
+    retries = undefined;
+  };
   for (;;) {
     const attempt = new Attempt(home.backend, isolation, limits, home.merge);
     const callbacks: ((committed: Committed) => void)[] = [];
@@ -101,10 +107,14 @@ export async function transact<T, K extends KeyEncoding, V extends ValueEncoding
       const { isSnapshotLost } = attempt;
       attempt.abandon();
       if (!isSnapshotLost) throw error;
-      signal?.throwIfAborted();
+      restart();
       continue;
     }
-    const { conflict, versionstamp } = await attempt.commit(sync);
+    const { conflict, versionstamp, isSnapshotLost } = await attempt.commit(sync);
+    if (isSnapshotLost) {
+      restart();
+      continue;
+    }
     if (conflict === undefined) {
       for (const callback of callbacks) callLater(callback, { versionstamp });
       return result;

@@ -54,7 +54,7 @@ export class Attempt {
   /** The merge function that the database was opened with. */
   readonly merge: UserMerge | undefined;
   readonly limits: AttemptLimits;
-  /** Called when the transaction starts to wait for a read version from a cluster. */
+  /** Called when the transaction starts to wait for a read version from a cluster or a tab. */
   onBeginning: ((begun: Promise<unknown>) => void) | undefined;
   #snapshot: SnapshotId | undefined;
   /** Backend reads in flight. */
@@ -158,7 +158,7 @@ export class Attempt {
     return this.#settleStrayReads().then(() => this.#commit(sync));
   }
 
-  /** Whether a read failed because the snapshot was lost, which another attempt can fix. */
+  /** Whether the snapshot was lost in a takeover, which another attempt can fix. */
   get isSnapshotLost(): boolean {
     return this.#snapshot !== undefined && this.backend.isLost?.(this.#snapshot) === true;
   }

@@ -119,6 +119,8 @@ export interface Volume {
   readonly kind: FilesKind;
   readonly name: string;
   readonly files: Files;
+  /** True during an event after which the page may stop, so that a write must not wait for a task. */
+  readonly isLeaving?: boolean;
   /** True if maintenance is due, so `upkeep` should be awaited before creating more files. */
   readonly upkeepDue: boolean;
   /** Performs asynchronous maintenance, such as refilling a handle pool or draining a queue. */
@@ -146,5 +148,14 @@ export interface FilesSource {
    */
   mount(): Promise<Volume>;
   /** Permanently deletes all files, if there are any. @throws FERRIS_LOCKED if it is open */
-  destroy(): Promise<void>;
+  destroy(options?: DestroyOptions): Promise<void>;
+}
+
+/** The options of `destroy`. */
+export interface DestroyOptions {
+  /**
+   * First closes the database in every tab and worker that has opened it with `shared: true`. It
+   * applies to `opfsFiles` and `idbFiles`. Default false.
+   */
+  readonly force?: boolean | undefined;
 }

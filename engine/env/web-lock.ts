@@ -38,6 +38,13 @@ export function surrenderWebLock(kind: string, name: string): void {
   held.get(lockName(kind, name))?.();
 }
 
+/** Reports whether any tab or worker holds a database's lock. */
+export async function isWebLockHeld(kind: string, name: string): Promise<boolean> {
+  const locks = globalThis.navigator?.locks as LockManager | undefined;
+  const state = await locks?.query().catch(() => undefined);
+  return state?.held?.some((lock) => lock.name === lockName(kind, name)) ?? false;
+}
+
 /** Returns the error for a database that is already open. */
 export function lockedElsewhere(name: string): FerrisError {
   const message = `the database "${name}" is open in another tab or worker, or already in this page (after a hot reload, for example); close it there and try again, or pass { shared: true } to every open`;

@@ -44,6 +44,11 @@ export class Logs {
     return this.#durability.durableSequence;
   }
 
+  /** File number of the newest log, or 0 if there is none. */
+  get number(): number {
+    return this.#log?.fileNumber ?? this.#recovered.lastLog;
+  }
+
   /** Size of the current log in bytes, or 0 if there is none yet. */
   get size(): number {
     return this.#log?.size ?? 0;

@@ -165,6 +165,11 @@ export class Store {
     return Math.max(this.#logs.durableSequence, this.#durableIngestSequence);
   }
 
+  /** File number of the newest log, or 0 if there is none. The first write starts a new one. */
+  get logNumber(): number {
+    return this.#logs.number;
+  }
+
   /** The oldest sequence number that a snapshot or `keepAfter` still lets readers use. */
   get horizon(): number {
     const { keptAfter } = this.#snapshots;

@@ -4,6 +4,7 @@
 import type { Database } from '../../engine/api/database.ts';
 import { type OpenOptions, open } from '../../engine/api/open.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';
+import type { FilesSource } from '../../engine/env/files.ts';
 import { idbFiles } from '../../engine/env/idb/files-idb.ts';
 import { opfsFiles } from '../../engine/env/opfs/files-opfs.ts';
 
@@ -28,9 +29,17 @@ export class Bank {
   #isRunning = false;
   #running: Promise<void> | undefined;
 
+  files(storage: Storage): FilesSource {
+    return storage === 'opfs' ? opfsFiles('bank') : idbFiles('bank');
+  }
+
   async open(storage: Storage, options?: BankOptions): Promise<string> {
-    const files = storage === 'opfs' ? opfsFiles('bank') : idbFiles('bank');
-    this.db = await open({ files, shared: true, encoding: 'utf8', ...options });
+    this.db = await open({
+      files: this.files(storage),
+      shared: true,
+      encoding: 'utf8',
+      ...options,
+    });
     return this.db.runsIn;
   }
 

@@ -1,7 +1,8 @@
 // A shared database in real tabs that are closed, reloaded, crashed and frozen.
 
-import type { Page } from 'playwright';
+import type { Page, Worker } from 'playwright';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { audit, progress } from './audit.ts';
 import type { Outcomes } from './bank.ts';
 import {
   FAULTS,
@@ -24,28 +25,6 @@ beforeEach(async () => {
   site = await browser.newSite();
 });
 afterEach(() => site.close());
-
-/** Waits until a tab has made a few more transfers. */
-async function progress(tab: Page): Promise<void> {
-  const count = () => tab.evaluate(() => bank.outcomes.acknowledged.length);
-  const before = await count();
-  await expect.poll(count).toBeGreaterThan(before + 5);
-}
-
-/** Stops the tabs, and checks their outcomes and those of dead tabs against the database. */
-async function audit(tabs: Page[], ofDeadTabs: Outcomes[]): Promise<void> {
-  const stopped = await Promise.all(tabs.map((tab) => tab.evaluate(() => bank.stop())));
-  const outcomes = [...ofDeadTabs, ...stopped];
-  expect(outcomes.flatMap(({ problems }) => problems)).toEqual([]);
-  const applied = await tabs[0]!.evaluate(() => bank.applied());
-  const acknowledged = outcomes.flatMap((one) => one.acknowledged);
-  expect(acknowledged.filter((id) => !(id in applied))).toEqual([]);
-  expect(new Set(Object.values(applied))).toEqual(new Set([1]));
-  const accounts = await tabs[0]!.evaluate(() => bank.db.scan({ prefix: 'account/' }).all());
-  for (const tab of tabs)
-    await expect.poll(() => tab.evaluate(() => bank.accounts)).toEqual(accounts);
-  expect(await tabs[0]!.evaluate(async () => (await bank.db.verify()).problems)).toEqual([]);
-}
 
 describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {
   test('unsynced transfers survive owners that crash, close, reload and freeze', async () => {
@@ -72,6 +51,7 @@ describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {
     await progress(frozen);
     expect(await openBank(reloaded, storage)).toBe('another tab');
     await audit([frozen, last], ofDeadTabs);
+    expect(await last.evaluate(() => bank.outcomes.unknown)).toEqual([]);
   });
 
   test('closing the database hands it over without an unknown outcome', async () => {
@@ -85,6 +65,99 @@ describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {
     for (const tab of clients) expect(await tab.evaluate(() => bank.outcomes.unknown)).toEqual([]);
   });
 
+  test.each(['reload', 'close'] as const)(
+    'writes during a %s are stored in either role',
+    async (how) => {
+      const [owner, client, other] = await openTabs(site, 3, storage);
+      for (const [role, tab] of Object.entries({ client, owner })) {
+        await tab.bringToFront();
+        await tab.evaluate((role) => {
+          for (const type of ['pagehide', 'visibilitychange'])
+            addEventListener(type, () => void bank.db.put(`${role} ${type}`, ''));
+        }, role);
+        await FAULTS[how](tab);
+      }
+      await expect
+        .poll(() => other.evaluate(async () => (await bank.db.scan().all()).map(([key]) => key)))
+        .toEqual([
+          'client pagehide',
+          'client visibilitychange',
+          'owner pagehide',
+          'owner visibilitychange',
+        ]);
+    },
+  );
+
+  test('destroy fails while a tab shares the database, unless it is forced', async () => {
+    const [owner, client, other] = await openTabs(site, 3, storage);
+    const destroy = (tab: Page, force: boolean) =>
+      tab.evaluate(
+        async ([storage, force]) => {
+          await bank.db.close();
+          return bank.files(storage).destroy({ force }).catch(String);
+        },
+        [storage, force] as const,
+      );
+    await other.evaluate(async () => {
+      await bank.db.put('a', 'private');
+      bank.db.subscribe({}, () => {}, {
+        onError: (error) => bank.outcomes.problems.push(`${error}`),
+      });
+    });
+    for (const tab of [owner, client])
+      expect(await destroy(tab, false)).toMatch(/FERRIS_LOCKED.*force: true/);
+    expect(await destroy(client, true)).toBeUndefined();
+    const closed = /FERRIS_CLOSED.*closed by destroy/;
+    expect(await other.evaluate(() => bank.db.get('a').catch(String))).toMatch(closed);
+    expect(await other.evaluate(() => bank.outcomes.problems)).toEqual([
+      expect.stringMatching(closed),
+    ]);
+    await openBank(other, storage);
+    expect(await other.evaluate(() => bank.db.scan().all())).toEqual([]);
+  });
+
+  describe('after site data is cleared', () => {
+    const put = (tab: Page, key: string) =>
+      tab.evaluate((key) => bank.db.put(key, '').catch(String), key);
+    const keys = (tab: Page) =>
+      tab.evaluate(async () => (await bank.db.scan().all()).map(([key]) => key));
+    const REMOVED = /FERRIS_IO: the browser deleted this database/;
+
+    async function clearedTabs() {
+      const tabs = await openTabs(site, 2, storage);
+      await put(tabs[1], 'cleared');
+      const session = await tabs[0].context().newCDPSession(tabs[0]);
+      const origin = new URL(tabs[0].url()).origin;
+      await session.send('Storage.clearDataForOrigin', { origin, storageTypes: 'all' });
+      return tabs;
+    }
+
+    test('writes fail in every tab, until one of them opens the database again', async () => {
+      const [owner, client] = await clearedTabs();
+      for (const tab of [owner, client]) expect(await put(tab, 'lost')).toMatch(REMOVED);
+      await client.evaluate(() => bank.db.close());
+      await openBank(client, storage);
+      expect(await put(client, 'new')).toBeUndefined();
+      expect(await keys(owner)).toEqual(['new']);
+    });
+
+    test('new tabs share a new database, and old tabs cannot write to it', async () => {
+      const [owner, client] = await clearedTabs();
+      const [first, second] = await openTabs(site, 2, storage);
+      expect(await put(second, 'new')).toBeUndefined();
+      for (const tab of [owner, client]) expect(await put(tab, 'lost')).toMatch(REMOVED);
+      expect(await keys(first)).toEqual(['new']);
+    });
+
+    test('an old tab does not take over and lock out the tab that was reloaded', async () => {
+      const [owner, client] = await clearedTabs();
+      await owner.reload();
+      expect(await put(client, 'lost')).toMatch(REMOVED);
+      await openBank(owner, storage);
+      expect(await keys(owner)).toEqual([]);
+    });
+  });
+
   test('an opener that does not share locks out one that does, and the reverse', async () => {
     const [first, second] = await Promise.all([site.newTab(), site.newTab()]);
     await openBank(first, storage, { shared: false });
@@ -93,6 +166,108 @@ describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {
     expect(await openBank(second, storage)).toMatch(/^(a worker|this thread)$/);
     expect(await openBank(first, storage, { shared: false })).toMatch(/LOCKED.*shared: true/);
   });
+});
+
+describe('without the worker’s script', () => {
+  /** Resolves when a tab has this many workers that have loaded their script. */
+  async function workersLoaded(tab: Page, count: number): Promise<void> {
+    const isLoaded = (worker: Worker) => worker.evaluate(() => !!onmessage).catch(() => false);
+    const loaded = async () => (await Promise.all(tab.workers().map(isLoaded))).filter(Boolean);
+    await expect.poll(loaded).toHaveLength(count);
+  }
+
+  test('a client takes over, and continues after being frozen', async () => {
+    const [owner, client] = await openTabs(site, 2, 'opfs');
+    await workersLoaded(client, 1);
+    await owner.close();
+    await client.evaluate(() => bank.db.put('a', 'kept'));
+    const [other] = await openTabs(site, 1, 'opfs');
+    await workersLoaded(client, 2);
+    await workersLoaded(other, 1);
+    site.worker.status = 404;
+    const thaw = await FAULTS.freeze(client);
+    expect(await other.evaluate(() => bank.db.get('a'))).toBe('kept');
+    await other.close();
+    await thaw();
+    expect(await client.evaluate(() => bank.db.get('a'))).toBe('kept');
+  });
+
+  test('a client that never loaded it waits for a tab that did', async () => {
+    const [owner] = await openTabs(site, 1, 'opfs');
+    site.worker.status = 404;
+    const [without] = await openTabs(site, 1, 'opfs');
+    site.worker.status = 200;
+    const [able] = await openTabs(site, 1, 'opfs');
+    await workersLoaded(able, 1);
+    site.worker.status = 404;
+    await without.evaluate(() => bank.start('without'));
+    await owner.close();
+    await progress(without);
+    await audit([without], []);
+  });
+
+  test('calls fail with a retryable error, and subscriptions resume', async () => {
+    const [owner] = await openTabs(site, 1, 'opfs');
+    site.worker.status = 404;
+    const [client] = await openTabs(site, 1, 'opfs');
+    await owner.close();
+    const code = await client.evaluate(() => {
+      bank.db.subscribe({}, (accounts) => Object.assign(bank, { accounts }), { onError() {} });
+      return bank.db.get('a').catch((error) => error.code);
+    });
+    expect(code).toBe('FERRIS_IO');
+    site.worker.status = 200;
+    await client.evaluate(() => bank.db.put('a', '1'));
+    await expect.poll(() => client.evaluate(() => bank.accounts)).toEqual([['a', '1']]);
+  });
+
+  test('a tab that is frozen while it opens the store lets another tab open it', async () => {
+    const [first, second] = await Promise.all([site.newTab(), site.newTab()]);
+    const { promise, resolve } = Promise.withResolvers();
+    site.worker.gate = promise;
+    await first.evaluate(() => void bank.open('opfs'));
+    const held = () => first.evaluate(async () => JSON.stringify(await navigator.locks.query()));
+    await expect.poll(held).toMatch('ferrisdb:choice');
+    const thaw = await FAULTS.freeze(first);
+    resolve(undefined);
+    expect(await openBank(second, 'opfs')).toBe('a worker');
+    await thaw();
+    await expect.poll(() => first.evaluate(() => bank.db?.runsIn)).toBe('another tab');
+  });
+});
+
+test('a tab joins an owner that is busy, while other tabs keep pinging it', async () => {
+  const [owner] = await openTabs(site, 1, 'opfs');
+  const newcomer = await site.newTab();
+  await newcomer.evaluate(() => {
+    const lobby = new BroadcastChannel('ferrisdb-shared:opfs:bank');
+    setInterval(() => lobby.postMessage({ type: 'ping' }), 20);
+  });
+  await owner.evaluate(() => {
+    setInterval(() => {
+      for (const endMs = Date.now() + 200; Date.now() < endMs; );
+    });
+  });
+  expect(await openBank(newcomer, 'opfs')).toBe('another tab');
+});
+
+test('a client recovers from a full quota by deleting and reopening', async () => {
+  const [owner, client] = await openTabs(site, 2, 'opfs');
+  const session = await owner.context().newCDPSession(owner);
+  const origin = new URL(owner.url()).origin;
+  await session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize: 10 << 20 });
+  const codes = await client.evaluate(async () => {
+    const value = () => crypto.getRandomValues(new Uint8Array(60_000));
+    let code: string | undefined;
+    for (let i = 0; !code; i++) code = await bank.db.put(`${i}`, value()).catch((e) => e.code);
+    await bank.db.deleteRange({ gte: '' });
+    await bank.db.close();
+    await bank.open('opfs');
+    await bank.db.put('first', value());
+    return code;
+  });
+  expect(codes).toBe('FERRIS_NO_SPACE');
+  expect(await owner.evaluate(() => bank.db.has('first'))).toBe(true);
 });
 
 test('an owner that stops without notice causes errors until it continues', async () => {

@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -20,7 +20,10 @@ declare global {
 
 /** A separate origin, with empty storage. */
 export interface Site {
-  newTab(): Promise<Page>;
+  /** Controls the responses to requests for the worker's script. */
+  readonly worker: { status: number; gate: Promise<unknown> | undefined };
+  /** @param isOld whether the tab runs the checkout that was passed to `startBrowser` */
+  newTab(isOld?: boolean): Promise<Page>;
   /** Closes the site's tabs. */
   close(): Promise<void>;
 }
@@ -30,14 +33,22 @@ export interface TestBrowser {
   close(): Promise<void>;
 }
 
-const PAGE = '<!doctype html><script type="module" src="/bank.js"></script>';
+const pageFor = (script: string) =>
+  `<!doctype html><script type="module" src="${script}"></script>`;
 
 /**
  * Starts Chromium and attaches to it. A browser that Playwright launches treats every page as
  * focused, and therefore never freezes one.
+ * @param oldCheckout the source of an earlier release, for tabs that run it
  */
-export async function startBrowser(): Promise<TestBrowser> {
-  const bundle = await buildBundle();
+export async function startBrowser(oldCheckout?: string): Promise<TestBrowser> {
+  const bank = join(import.meta.dirname, 'bank.ts');
+  const bundle = await buildBundle(bank, 'bank.js');
+  if (oldCheckout !== undefined) {
+    const oldBank = join(oldCheckout, 'tests/shared/bank.ts');
+    cpSync(bank, oldBank);
+    bundle.push(...(await buildBundle(oldBank, 'old-bank.js')));
+  }
   const { executablePath = chromium.executablePath() } = await testLaunchOptions();
   const profile = mkdtempSync(join(tmpdir(), 'ferrisdb-tabs-'));
   const flags = ['--headless', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage'];
@@ -63,9 +74,10 @@ export async function startBrowser(): Promise<TestBrowser> {
   };
 }
 
-async function buildBundle(): Promise<Rolldown.RolldownOutput> {
-  const input = `${import.meta.dirname}/bank.ts`;
-  return (await build({
+type Bundle = Rolldown.RolldownOutput['output'][number][];
+
+async function buildBundle(input: string, entryFileNames: string): Promise<Bundle> {
+  const { output } = (await build({
     configFile: false,
     publicDir: false,
     logLevel: 'error',
@@ -74,29 +86,40 @@ async function buildBundle(): Promise<Rolldown.RolldownOutput> {
       write: false,
       minify: false,
       modulePreload: false,
-      rolldownOptions: { input, output: { entryFileNames: 'bank.js' } },
+      rolldownOptions: { input, output: { entryFileNames } },
     },
   })) as Rolldown.RolldownOutput;
+  return [...output];
 }
 
-async function serve({ output }: Rolldown.RolldownOutput, context: BrowserContext): Promise<Site> {
-  const server = createServer((request, response) => {
+async function serve(output: Bundle, context: BrowserContext): Promise<Site> {
+  const worker: Site['worker'] = { status: 200, gate: undefined };
+  const server = createServer(async (request, response) => {
+    if (request.url?.includes('/worker-')) {
+      await worker.gate;
+      if (worker.status !== 200) return void response.writeHead(worker.status).end();
+    }
     const file = output.find(({ fileName }) => `/${fileName}` === request.url);
     response.setHeader('content-type', file === undefined ? 'text/html' : 'text/javascript');
-    if (file === undefined) response.end(PAGE);
+    if (file === undefined)
+      response.end(pageFor(request.url === '/old' ? '/old-bank.js' : '/bank.js'));
     else response.end(file.type === 'chunk' ? file.code : file.source);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const tabs: Page[] = [];
   return {
-    async newTab() {
+    worker,
+    async newTab(isOld) {
       const tab = await context.newPage();
       tabs.push(tab);
-      await tab.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+      await tab.goto(
+        `http://127.0.0.1:${(server.address() as AddressInfo).port}/${isOld ? 'old' : ''}`,
+      );
       return tab;
     },
     async close() {
       await Promise.all(tabs.map((tab) => tab.close()));
+      server.closeAllConnections();
       server.close();
     },
   };

@@ -8,13 +8,23 @@ import { Session } from '../../engine/api/shared/session.ts';
 import { TabBackend } from '../../engine/api/shared/tab-backend.ts';
 import { idbFiles } from '../../engine/env/idb/files-idb.ts';
 import { sqlDatabase } from '../../engine/sql/index.ts';
+import { versionstampOf } from '../../engine/txn/versionstamp.ts';
 
 type Tab = Database<'utf8'>;
 
-async function openTabs(): Promise<{ owner: Tab; client: Tab }> {
+/** The number of times that a tab of the current test has started to open the store. */
+let elected = 0;
+
+/** @param delay awaited before a tab opens the store */
+async function openTabs(delay?: () => unknown): Promise<{ owner: Tab; client: Tab }> {
+  elected = 0;
   const files = idbFiles(crypto.randomUUID());
   const openTab = async (): Promise<Tab> => {
-    const { backend } = await TabBackend.open({ files }, openBackend);
+    const { backend } = await TabBackend.open({ files }, async (...args) => {
+      elected++;
+      await delay?.();
+      return openBackend(...args);
+    });
     onTestFinished(() => backend.close());
     const session = new Session({ backend, lastWatchId: 0 }, 'full', backend);
     return new Database<'utf8'>(session, chooseEncodings({ encoding: 'utf8' }));
@@ -34,16 +44,57 @@ async function startScan(db: Tab): Promise<() => Promise<string[]>> {
   };
 }
 
-test('after a crash, a read is repeated and a write in flight has an unknown outcome', async () => {
+test('after a crash, a read and a write that the owner never received are repeated', async () => {
   const { owner, client } = await openTabs();
   await client.put('a', '1');
   const read = client.get('a');
-  const write = expect(client.add('n', 1)).rejects.toThrow('FERRIS_UNKNOWN_OUTCOME');
+  const write = client.add('n', 1);
   await owner.crash();
   expect(await read).toBe('1');
   await write;
-  expect(await client.getNumber('n')).toBeUndefined();
+  expect(await client.getNumber('n')).toBe(1n);
 });
+
+test('after a crash, a commit that was applied but not answered succeeds once', async () => {
+  const { owner, client } = await openTabs();
+  // A watch fires when the write is applied, before it is durable and answered.
+  const crashed = owner.watch('n', { seen: undefined }).then(() => owner.crash());
+  let runs = 0;
+  let versionstamp: unknown;
+  await client.transact((tx) => {
+    runs++;
+    tx.add('n', 1);
+    tx.onCommit((committed) => {
+      versionstamp = committed.versionstamp;
+    });
+  });
+  await crashed;
+  expect([runs, await client.getNumber('n')]).toEqual([1, 1n]);
+  expect(versionstamp).toEqual(versionstampOf(1));
+});
+
+test.each(['before', 'after'])(
+  'a takeover that begins %s the first read does not count toward a transaction’s limits',
+  async (when) => {
+    let gate: Promise<void> | undefined;
+    const { owner, client } = await openTabs(() => gate);
+    const takeOver = async () => {
+      gate = new Promise((resolve) => setTimeout(resolve, 1500));
+      await owner.crash();
+      await expect.poll(() => elected).toBe(2);
+    };
+    if (when === 'before') await takeOver();
+    await client.transact(
+      async (tx) => {
+        await tx.get('a');
+        if (gate === undefined) await takeOver();
+        tx.put('b', (await tx.get('b')) ?? 'written');
+      },
+      { ageMsMax: 1000, triesMax: 1 },
+    );
+    expect(await client.get('b')).toBe('written');
+  },
+);
 
 test('after a close, the writes in flight are applied once and in order', async () => {
   const { owner, client } = await openTabs();

@@ -6,7 +6,7 @@
 
 import type { FilesSource, Volume } from '../../env/files.ts';
 import type { CheckpointReport } from '../../lsm/backup.ts';
-import { BatchHeader } from '../../lsm/batch.ts';
+import { Batch, BatchHeader } from '../../lsm/batch.ts';
 import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { Snapshot } from '../../lsm/snapshots.ts';
 import type { Store } from '../../lsm/store.ts';
@@ -27,13 +27,16 @@ import type {
   ScanId,
   ScanPage,
   SnapshotId,
+  Ticket,
   WatchId,
+  WriterReceipts,
 } from '../backend.ts';
 import { type Clock, SYSTEM_CLOCK } from '../clock.ts';
 import { returnAfterYield, yieldIfDue } from '../scheduling.ts';
 import { Imports } from './imports.ts';
 import { Latencies, type LatencyReport } from './latencies.ts';
 import { OpenReaders } from './open-readers.ts';
+import type { Receipts } from './receipts.ts';
 import { closed, StoreDriver } from './store-driver.ts';
 import { TableJobs } from './table-jobs.ts';
 import { Watches } from './watches.ts';
@@ -54,25 +57,40 @@ export class LocalBackend implements Backend {
   readonly #committer: Committer;
   readonly #watches: Watches;
   readonly #driver: StoreDriver;
+  readonly #receipts: Receipts | undefined;
   #closing: Promise<void> | undefined;
   #lookups = 0;
 
-  constructor(volume: Volume, store: Store, clock: Clock = SYSTEM_CLOCK, trace?: Trace) {
+  constructor(
+    volume: Volume,
+    store: Store,
+    clock: Clock = SYSTEM_CLOCK,
+    trace?: Trace,
+    receipts?: Receipts,
+  ) {
     this.#volume = volume;
     this.#store = store;
+    this.#receipts = receipts;
     this.#readers = new OpenReaders(store);
     this.#jobs = new TableJobs(volume.files, clock);
     this.#committer = new Committer(store, trace);
     const watches = new Watches(store, clock);
     this.#watches = watches;
-    this.#driver = new StoreDriver(volume, store, this.#imports, this.#latencies, (payloads) =>
-      watches.wrote(payloads),
+    const onWrote = (payloads: readonly Uint8Array[]): void => watches.wrote(payloads);
+    this.#driver = new StoreDriver(
+      volume,
+      store,
+      this.#imports,
+      this.#latencies,
+      onWrote,
+      receipts,
     );
     this.facts = {
       kind: volume.kind,
       name: volume.name,
       runsIn: 'this thread',
       report: store.report,
+      receiptsSince: receipts && store.lastSequence,
     };
   }
 
@@ -80,8 +98,9 @@ export class LocalBackend implements Backend {
     payload: Uint8Array,
     sync: SyncMode | undefined,
     openEnded?: readonly number[],
+    ticket?: Ticket,
   ): Promise<void> {
-    return this.#driver.write(payload, sync, openEnded);
+    return this.#driver.write(payload, sync, openEnded, ticket);
   }
 
   async commit(
@@ -89,7 +108,7 @@ export class LocalBackend implements Backend {
     sync: SyncMode = this.#store.options.sync,
     validate?: () => void,
   ): Promise<CommitResult> {
-    const { snapshot, openEnded } = commit;
+    const { snapshot, openEnded, ticket } = commit;
     const held = this.#readers.snapshot(snapshot);
     try {
       const isEmpty = commit.writes.length === BatchHeader.size;
@@ -102,7 +121,7 @@ export class LocalBackend implements Backend {
         verdict = isEmpty ? undefined : this.#committer.decide(commit, held);
         return verdict?.conflict === undefined;
       };
-      await this.#driver.write(commit.writes, sync, openEnded, decide);
+      await this.#driver.write(commit.writes, sync, openEnded, ticket, decide);
       if (verdict === undefined) return NOTHING_WRITTEN;
       const { conflict, version } = verdict as Verdict;
       return {
@@ -112,6 +131,11 @@ export class LocalBackend implements Backend {
     } finally {
       if (snapshot !== undefined) this.#readers.releaseSnapshot(snapshot);
     }
+  }
+
+  async receiptsOf(writer: string): Promise<WriterReceipts | undefined> {
+    await this.write(new Batch().bytes, 'full');
+    return this.#receipts?.of(writer);
   }
 
   async watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {

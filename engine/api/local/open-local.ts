@@ -6,18 +6,22 @@ import { Store } from '../../lsm/store.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import { SYSTEM_CLOCK } from '../clock.ts';
 import { LocalBackend } from './local-backend.ts';
+import { Receipts } from './receipts.ts';
+
+export interface LocalOptions extends Omit<StoreOptions, 'files'> {
+  /** Whether to record the tickets of writes; see receipts.ts. */
+  readonly keepsReceipts?: boolean;
+}
 
 /** @throws as `Store.open` and the source's `mount` do, after releasing any lock */
-export async function openLocal(
-  source: FilesSource,
-  options: Omit<StoreOptions, 'files'>,
-): Promise<LocalBackend> {
+export async function openLocal(source: FilesSource, options: LocalOptions): Promise<LocalBackend> {
   useDeflate();
   const volume = await source.mount();
   try {
     const clock = options.clock ?? SYSTEM_CLOCK;
     const store = Store.open({ ...options, clock, driven: true, files: volume.files });
-    return new LocalBackend(volume, store, clock, options.trace);
+    const receipts = options.keepsReceipts ? new Receipts(volume.files, store) : undefined;
+    return new LocalBackend(volume, store, clock, options.trace, receipts);
   } catch (error) {
     await volume.close().catch(() => {}); // report the original error
     throw error;

@@ -28,10 +28,12 @@ import { FerrisError } from '../../base/errors.ts';
 import type { Volume } from '../../env/files.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
+import type { Ticket } from '../backend.ts';
 import { closeRanges } from '../operations.ts';
 import { isYieldDue, later, soon } from '../scheduling.ts';
 import type { Imports, PauseHandler } from './imports.ts';
 import type { Latencies } from './latencies.ts';
+import type { Receipts } from './receipts.ts';
 import { WorkSlices } from './work-slices.ts';
 import { partsOf, type QueuedWrite, strongestSync, WriteQueue } from './write-queue.ts';
 
@@ -51,6 +53,7 @@ export class StoreDriver {
   readonly #imports: Imports;
   readonly #slices: WorkSlices;
   readonly #writes: WriteQueue;
+  readonly #receipts: Receipts | undefined;
   readonly #onWrote: (payloads: readonly Uint8Array[]) => void;
   /** Callbacks to run when more data becomes durable or the file system fails. */
   #durabilityWaiters: (() => void)[] = [];
@@ -71,7 +74,9 @@ export class StoreDriver {
     imports: Imports,
     latencies: Latencies,
     onWrote: (payloads: readonly Uint8Array[]) => void,
+    receipts?: Receipts,
   ) {
+    this.#receipts = receipts;
     this.#onWrote = onWrote;
     this.#volume = volume;
     this.#store = store;
@@ -95,12 +100,14 @@ export class StoreDriver {
     payload: Uint8Array,
     sync: SyncMode = this.#store.options.sync,
     openEnded?: readonly number[],
+    ticket?: Ticket,
     decide?: () => boolean,
   ): Promise<void> {
     if (this.#ended) return Promise.reject(closed());
     const confirmed = this.#volume.confirm?.(sync !== 'full');
     const written = new Promise<void>((resolve, reject) => {
-      this.#writes.push({ payload, openEnded, sync, decide, resolve, reject });
+      this.#writes.push({ payload, openEnded, sync, ticket, decide, resolve, reject });
+      if (this.#volume.isLeaving) soon(this.#commitAll);
       if (this.#writes.length === 1 && this.#writes.mayCommitEarly) soon(this.#commitEarly);
       this.#pump();
     });
@@ -238,6 +245,11 @@ export class StoreDriver {
     this.#commitQueued();
   };
 
+  /** Commits every queued write now, because the page may not run another task. */
+  readonly #commitAll = (): void => {
+    while (this.#writes.length > 0 && !this.#imports.holdsWrites) this.#commitQueued();
+  };
+
   #commitQueued(): void {
     const group = this.#writes.takeGroup();
     if (group.length === 0) return;
@@ -257,7 +269,13 @@ export class StoreDriver {
     const writes = part.filter((write) => isAllowed(write) && this.#addPayload(write, payloads));
     if (writes.length === 0) return;
     try {
-      const sequence = this.#store.writeGroup(payloads, sync);
+      const write = (): number => this.#store.writeGroup(payloads, sync);
+      const sequence =
+        this.#receipts?.record(
+          payloads,
+          writes.map(({ ticket }) => ticket),
+          write,
+        ) ?? write();
       this.#writes.applied(writes, sequence, this.#store.durableSequence);
       this.#onWrote(payloads);
     } catch (error) {

@@ -7,6 +7,7 @@
 // Every write settles exactly once: it is either acknowledged or rejected with an error.
 
 import type { SyncMode } from '../../lsm/options.ts';
+import type { Ticket } from '../backend.ts';
 import type { Latencies } from './latencies.ts';
 
 /** A submitted write and the callbacks that settle it. */
@@ -15,6 +16,7 @@ export interface WriteRequest {
   /** See operations.ts. */
   readonly openEnded: readonly number[] | undefined;
   readonly sync: SyncMode;
+  readonly ticket?: Ticket | undefined;
   /** A transaction's conflict check, run after all earlier writes are applied. False aborts. */
   readonly decide?: (() => boolean) | undefined;
   readonly resolve: () => void;
@@ -61,8 +63,8 @@ export class WriteQueue {
 
   push(write: WriteRequest): void {
     const queuedMs = this.#queued[0]?.queuedMs ?? performance.now();
-    const { payload, openEnded, sync, decide, resolve, reject } = write;
-    this.#queued.push({ payload, openEnded, sync, decide, resolve, reject, queuedMs });
+    const { payload, openEnded, sync, ticket, decide, resolve, reject } = write;
+    this.#queued.push({ payload, openEnded, sync, ticket, decide, resolve, reject, queuedMs });
   }
 
   /**

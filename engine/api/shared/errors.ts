@@ -6,7 +6,12 @@ export function closed(): FerrisError {
   return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
 }
 
-/** For a write that was in flight when its owner disappeared or stopped responding. */
+export function destroyed(name: string): FerrisError {
+  const message = `the database "${name}" was closed by destroy({ force: true }) in this or another tab; open it again to start with an empty one`;
+  return new FerrisError('FERRIS_CLOSED', message);
+}
+
+/** For a write that was in flight when its link ended, and whose outcome no receipt shows. */
 export function unknownOutcome(): FerrisError {
   const message =
     'the tab that ran the database closed or stopped responding before it acknowledged this write; check whether the write took effect before retrying it';

@@ -36,6 +36,18 @@ interface Envelope<E extends End> {
   readonly body: Incoming[E] | undefined;
 }
 
+/** The writes that a client makes while it unloads can arrive after its lock was released. */
+const LAST_WRITES_MS = 500;
+
+/**
+ * Reports whether the client of a link holds its lock. After site data was cleared, Chromium
+ * separates the locks of older and newer pages, and each set can have its own owner.
+ */
+export async function hasClient(id: string): Promise<boolean> {
+  const state = await navigator.locks.query().catch(() => undefined);
+  return state?.held?.some(({ name }) => name === `${id}:client`) ?? false;
+}
+
 export class Link<E extends End> {
   /** Resolves when this end holds its lock, after which the other end may be told about it. */
   readonly ready: Promise<void>;
@@ -83,7 +95,8 @@ export class Link<E extends End> {
     const notify = (): void => {
       if (!signal.aborted) this.#onBroken();
     };
-    navigator.locks.request(`${this.#id}:${this.#peer}`, { signal }, notify).catch(() => {});
+    const released = this.#peer === 'client' ? () => setTimeout(notify, LAST_WRITES_MS) : notify;
+    navigator.locks.request(`${this.#id}:${this.#peer}`, { signal }, released).catch(() => {});
   }
 
   close(): void {

@@ -13,8 +13,10 @@
 // 1. This lock only elects the owner. The storage backend's own lock excludes a second writer.
 // 2. A link ID is used for one hello, so a link never has two owners.
 // 3. Every release must keep the names of the lock and the channels, and the lobby's messages.
+//    Version 0.1.0 treats an unknown message as `alive`.
 
 import { isFerrisError } from '../../base/errors.ts';
+import { type DestroyMessage, groupName } from '../../env/sharing-group.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
 import type { BackendOptions, OpenedBackend } from '../open-options.ts';
 import { sleep } from '../scheduling.ts';
@@ -22,18 +24,24 @@ import { RemoteBackend } from '../worker/remote-backend.ts';
 import { WorkerClient } from '../worker/worker-client.ts';
 import { type Incoming, Link, type Welcome } from './link.ts';
 import { Owner } from './owner.ts';
-import { acceptTerms, termsOf } from './terms.ts';
+import { acceptTerms, noticeOf, termsOf } from './terms.ts';
 
 type LobbyMessage =
-  | { readonly type: 'hello'; readonly link: string }
-  | { readonly type: 'ready' | 'ping' | 'alive' };
+  | { readonly type: 'hello'; readonly link: string; readonly writer?: string }
+  | { readonly type: 'ready' | 'ping' | 'alive' }
+  | DestroyMessage;
 
 /** The tab that a membership belongs to. */
 export interface Member {
   readonly options: BackendOptions;
-  openStore(): Promise<OpenedBackend>;
+  /** The name on this tab's tickets. */
+  readonly writer: string;
+  /** @param leaving aborted if the store is no longer wanted */
+  openStore(leaving: AbortSignal): Promise<OpenedBackend>;
   /** Calls can now be sent to `backend`. */
   connected(backend: Backend, facts: BackendFacts, notice: string | undefined): void;
+  /** New calls must wait for the next owner. `disconnected` follows. */
+  paused(): void;
   /** @param isOrderly true if it is certain that no unanswered write was applied */
   disconnected(isOrderly: boolean): void;
   /** This tab cannot use the current owner. `disconnected` follows when that owner is gone. */
@@ -42,12 +50,16 @@ export interface Member {
   failed(error: unknown): void;
   /** The elected tab has shown that it is running. */
   heard(): void;
+  /** The database is about to be destroyed, so this tab must close it. */
+  evicted(): void;
 }
 
 /** The pause after failing to open the store, during which other members can try. */
 const RETRY_MS = 1000;
 /** A dead owner's worker can take longer to release the storage than one open waits. */
 const TAKEOVER_TRIES = 3;
+/** The time after which a running owner is assumed to have missed a hello. It doubles each time. */
+const WELCOME_WAIT_MS = 2000;
 
 export class Membership {
   readonly #name: string;
@@ -58,6 +70,8 @@ export class Membership {
   /** Set while the link has an owner. Resolves when that owner is gone. */
   #ownerGone: Deferred | undefined;
   #hasMetOwner = false;
+  #dialedMs = 0;
+  #welcomeWaitMs = WELCOME_WAIT_MS;
   #owner: Owner | undefined;
   /** Set while this member holds the lock. Resolving it releases the lock. */
   #tenure: Deferred | undefined;
@@ -66,7 +80,7 @@ export class Membership {
 
   constructor(member: Member) {
     const { kind, name } = member.options.files;
-    this.#name = `ferrisdb-shared:${kind}:${name}`;
+    this.#name = groupName(kind, name);
     this.#member = member;
     this.#lobby = new BroadcastChannel(this.#name);
     this.#lobby.onmessage = ({ data }) => this.#receive(data);
@@ -102,7 +116,10 @@ export class Membership {
     };
     const link: Link<'client'> = new Link(id, 'client', receive, () => this.redial());
     this.#link = link;
-    void link.ready.then(() => this.#post({ type: 'hello', link: id }));
+    this.#dialedMs = performance.now();
+    void link.ready.then(() =>
+      this.#post({ type: 'hello', link: id, writer: this.#member.writer }),
+    );
   }
 
   /** Leaves the group. An owner first answers the writes in flight and closes the store. */
@@ -127,14 +144,11 @@ export class Membership {
     }
   }
 
-  /** Leaves the group before returning, unless the store is still being opened. */
+  /** Leaves the group before returning. A store that is being opened is crashed once it is open. */
   abandon(): void {
-    if (this.#owner === undefined) {
-      this.crash().catch(() => {});
-      return;
-    }
     this.#withdraw();
-    this.#owner.abandon();
+    if (this.#owner === undefined) void this.#opening?.then(() => this.#owner?.abandon());
+    else this.#owner.abandon();
     this.#release();
   }
 
@@ -150,15 +164,24 @@ export class Membership {
   }
 
   #receive(message: LobbyMessage): void {
-    if (message.type === 'hello') void this.#owner?.serve(message.link);
+    if (message.type === 'hello') void this.#owner?.serve(message.link, message.writer);
     else if (message.type === 'ping') {
       if (this.isElected) this.#post({ type: 'alive' });
-    } else {
+    } else if (message.type === 'destroy') this.#member.evicted();
+    else {
       this.#member.heard();
-      // Without a link, a hello was lost or came too early. An existing link is left to end by
-      // itself, because a goodbye may still arrive on it.
-      if (this.#ownerGone === undefined) this.redial();
+      // An existing link is left to end by itself, because a goodbye may still arrive on it.
+      if (this.#ownerGone !== undefined) return;
+      if (message.type === 'ready') this.redial();
+      else this.#redialIfOverdue();
     }
+  }
+
+  /** A busy owner is slow to send its welcome, and a new hello would make it start over. */
+  #redialIfOverdue(): void {
+    if (performance.now() - this.#dialedMs < this.#welcomeWaitMs) return;
+    this.#welcomeWaitMs *= 2;
+    this.redial();
   }
 
   #post(message: LobbyMessage): void {
@@ -167,6 +190,7 @@ export class Membership {
 
   #connect(link: Link<'client'>, { terms, facts }: Welcome): WorkerClient | undefined {
     this.#hasMetOwner = true;
+    this.#welcomeWaitMs = WELCOME_WAIT_MS;
     this.#ownerGone = deferred();
     link.watchPeer();
     try {
@@ -180,7 +204,7 @@ export class Membership {
       terminate: () => link.close(),
     });
     const backend = new RemoteBackend(client, { ...facts, runsIn: 'another tab' });
-    this.#member.connected(backend, backend.facts, terms.notice);
+    this.#member.connected(backend, backend.facts, noticeOf(terms));
     return client;
   }
 
@@ -198,35 +222,39 @@ export class Membership {
     while (!signal.aborted) {
       try {
         await navigator.locks.request(this.#name, { signal }, () => this.#lead());
+        this.redial();
       } catch (error) {
-        if (!signal.aborted) this.#member.failed(error);
+        if (signal.aborted) return;
+        this.#member.failed(error);
+        this.redial();
+        await sleep(RETRY_MS);
       }
-      if (signal.aborted) return;
-      this.redial();
-      await sleep(RETRY_MS);
     }
   }
 
-  /** Runs while this member holds the lock. */
+  /** Runs while this member holds the lock. @throws if the store cannot be opened */
   async #lead(): Promise<void> {
     await this.#ownerGone?.promise;
     if (this.#leaving.signal.aborted) return;
     this.#hangUp(false);
     const tenure = deferred();
     this.#tenure = tenure;
-    this.#opening = this.#takeOver().catch((error: unknown) => {
-      this.#member.failed(error);
-      tenure.resolve();
-    });
-    await tenure.promise;
-    this.#tenure = undefined;
-    this.#opening = undefined;
-    this.#owner = undefined;
+    const opening = this.#takeOver();
+    this.#opening = opening.catch(() => {});
+    try {
+      await Promise.race([tenure.promise, opening.then(() => tenure.promise)]);
+    } finally {
+      this.#tenure = undefined;
+      this.#opening = undefined;
+      this.#owner = undefined;
+    }
   }
 
   async #takeOver(): Promise<void> {
-    const { backend, notice } = await this.#openStore();
-    const owner = new Owner(backend, termsOf(this.#member.options, notice));
+    const opened = await this.#openStore();
+    const { backend, notice } = opened;
+    const terms = termsOf(this.#member.options, opened);
+    const owner: Owner = new Owner(backend, terms, () => void this.#handOver(owner));
     this.#owner = owner;
     if (this.#leaving.signal.aborted) return;
     if (backend instanceof RemoteBackend) backend.onWorkerFailure(() => this.#stepDown(owner));
@@ -237,13 +265,23 @@ export class Membership {
   async #openStore(): Promise<OpenedBackend> {
     for (let tries = 1; ; tries++) {
       try {
-        return await this.#member.openStore();
+        return await this.#member.openStore(this.#leaving.signal);
       } catch (error) {
         const mayRetry = this.#hasMetOwner && !this.#leaving.signal.aborted;
         if (!mayRetry || !isFerrisError(error, 'FERRIS_LOCKED') || tries === TAKEOVER_TRIES)
           throw error;
       }
     }
+  }
+
+  /** Closes a store whose storage has failed, so that a member opens it again. */
+  async #handOver(owner: Owner): Promise<void> {
+    this.#member.paused();
+    const onGoodbye = (): void => {
+      if (!this.#leaving.signal.aborted) this.#member.disconnected(true);
+    };
+    await owner.close(onGoodbye).catch(() => {}); // the failure has been reported to its caller
+    this.#tenure?.resolve();
   }
 
   /** Gives up a store whose worker has died, so that a member opens it again. */

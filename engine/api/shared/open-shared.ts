@@ -10,13 +10,14 @@
 
 import { isFerrisError } from '../../base/errors.ts';
 import type { FilesSource } from '../../env/files.ts';
+import { canReachTabs } from '../../env/sharing-group.ts';
 import { settingsOf } from '../../lsm/options.ts';
 import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
 import { functionOptionError, runsInWorker } from '../worker-only-storage.ts';
 import { notShared } from './errors.ts';
 import { Session, type SharedStore } from './session.ts';
 import { TabBackend } from './tab-backend.ts';
-import { acceptTerms, type Terms, termsOf } from './terms.ts';
+import { acceptTerms, noticeOf, type Terms, termsOf } from './terms.ts';
 
 interface RegisteredStore extends SharedStore {
   /** Every release must keep this field. */
@@ -40,8 +41,11 @@ export async function openShared(
   if (typeof options.files?.mount !== 'function') return openBackend(options); // reports the error
   checkOptions(options);
   const key = keyOf(options.files);
-  const store = await inTurn(key, async (current) => {
+  const store = await inTurn(key, async (registered) => {
+    // The store of a destroyed database stays registered until its sessions are closed.
+    const current = (registered?.backend as TabBackend)?.hasEnded ? undefined : registered;
     if (current !== undefined) acceptTerms(current.terms, options);
+    current?.backend.reopenIfFailed?.();
     const joined = current ?? (await openStore(options, openBackend));
     joined.sessions++;
     return joined;
@@ -50,7 +54,7 @@ export async function openShared(
     close: () => leave(key, store),
     crash: () => crash(key, store),
   });
-  return { backend, notice: store.terms.notice };
+  return { backend, notice: noticeOf(store.terms) };
 }
 
 /** Checks the options now, because an opener may not run the store until much later. */
@@ -90,27 +94,16 @@ async function openStore(
 ): Promise<RegisteredStore> {
   const { kind, name } = options.files;
   const isBrowserStorage = kind === 'opfs' || kind === 'idb';
-  const openStorage: OpenBackend = (given, only) =>
-    openBackend(given, only).catch((error: unknown) => {
+  const openStorage: OpenBackend = (given, owner) =>
+    openBackend(given, owner).catch((error: unknown) => {
       const isHeld = isBrowserStorage && isFerrisError(error, 'FERRIS_LOCKED');
       throw isHeld ? notShared(name, error) : error;
     });
-  const { backend, notice } =
+  const opened =
     isBrowserStorage && (await canReachTabs())
       ? await TabBackend.open(options, openStorage)
       : await openStorage(options);
-  return { backend, terms: termsOf(options, notice), lastWatchId: 0, sessions: 0 };
-}
-
-/** Node has Web Locks too, but no secure context. Locks fail if site data is blocked. */
-async function canReachTabs(): Promise<boolean> {
-  if (!globalThis.isSecureContext || typeof BroadcastChannel !== 'function') return false;
-  try {
-    await navigator.locks.query();
-    return true;
-  } catch {
-    return false;
-  }
+  return { backend: opened.backend, terms: termsOf(options, opened), lastWatchId: 0, sessions: 0 };
 }
 
 async function leave(key: string, store: RegisteredStore): Promise<void> {

@@ -5,7 +5,7 @@ import type { Backend } from '../backend.ts';
 import { later } from '../scheduling.ts';
 import { BackendServer } from '../worker/backend-server.ts';
 import type { Request } from '../worker/protocol.ts';
-import { Link } from './link.ts';
+import { hasClient, Link } from './link.ts';
 import { Session, type SharedStore } from './session.ts';
 import type { Terms } from './terms.ts';
 
@@ -15,30 +15,38 @@ export class Owner {
   readonly #store: SharedStore;
   readonly #terms: Terms;
   readonly #clients = new Map<Link<'owner'>, Session>();
+  /** The function that ends each client's current link. */
+  readonly #hangUps = new Map<string, () => void>();
   #accepts = true;
   #responds = true;
 
-  constructor(backend: Backend, terms: Terms) {
-    this.#store = { backend, lastWatchId: 0 };
+  /** @param reopen called if an opener arrives after the storage has failed; must `close` this */
+  constructor(backend: Backend, terms: Terms, reopen: () => void) {
+    this.#store = { backend, lastWatchId: 0, reopen };
     this.#terms = terms;
     this.session = new Session(this.#store);
   }
 
   /** Serves the client that is waiting on the link with this ID, until that client is gone. */
-  async serve(id: string): Promise<void> {
-    if (!this.#accepts) return;
+  async serve(id: string, writer: string = id): Promise<void> {
+    if (!(await hasClient(id)) || !this.#accepts) return;
+    // The client will ask which of its writes were applied, so no more may arrive on its old link.
+    this.#hangUps.get(writer)?.();
     const session = new Session(this.#store);
     const server = new BackendServer(
       { postMessage: (responses) => this.#responds && link.post(responses) },
       () => session,
     );
     const receive = (requests: readonly Request[]): void => {
-      if (this.#accepts) for (const request of requests) void server.handle(request);
+      for (const request of requests) if (this.#accepts) void server.handle(request);
     };
-    const link: Link<'owner'> = new Link(id, 'owner', receive, () => {
+    const hangUp = (): void => {
       link.close();
+      this.#hangUps.delete(writer);
       void session.end().then(() => this.#clients.delete(link));
-    });
+    };
+    const link: Link<'owner'> = new Link(id, 'owner', receive, hangUp);
+    this.#hangUps.set(writer, hangUp);
     this.#clients.set(link, session);
     link.watchPeer();
     await link.ready;
@@ -48,12 +56,15 @@ export class Owner {
   /**
    * Answers the writes that it has received, says goodbye and closes the store. The clients close
    * the links, because a released lock could overtake the goodbye and look like a crash.
+   * @param onGoodbye called when no write is in flight, before the store closes
    */
-  async close(): Promise<void> {
+  async close(onGoodbye?: () => void): Promise<void> {
     this.#accepts = false;
-    await Promise.all([...this.#clients.values()].map((session) => session.writesSettled()));
+    const sessions = [this.session, ...this.#clients.values()];
+    await Promise.all(sessions.map((session) => session.writesSettled()));
     await new Promise<void>(later); // responses are posted in microtasks
     this.#responds = false;
+    onGoodbye?.();
     for (const link of this.#clients.keys()) link.post({ type: 'goodbye' });
     await this.#store.backend.close();
   }

@@ -28,7 +28,9 @@ import type {
   ScanId,
   ScanPage,
   SnapshotId,
+  Ticket,
   WatchId,
+  WriterReceipts,
 } from '../backend.ts';
 import type { LatencyReport } from '../local/latencies.ts';
 import { closed } from './errors.ts';
@@ -37,6 +39,10 @@ import { closed } from './errors.ts';
 export interface SharedStore {
   readonly backend: Backend;
   lastWatchId: WatchId;
+  /** Set once a call has failed with FERRIS_NO_SPACE or FERRIS_IO, whose remedy is to reopen. */
+  hasFailed?: boolean;
+  /** Closes the store and has it opened again. Present if the store is shared between tabs. */
+  readonly reopen?: () => void;
 }
 
 /** Callbacks that update the store when a session closes or crashes. */
@@ -81,8 +87,13 @@ export class Session implements Backend {
     return this.#backend.facts;
   }
 
-  write(payload: Uint8Array, sync = this.#sync, openEnded?: readonly number[]): Promise<void> {
-    return this.#write(sync, (backend) => backend.write(payload, sync, openEnded));
+  write(
+    payload: Uint8Array,
+    sync = this.#sync,
+    openEnded?: readonly number[],
+    ticket?: Ticket,
+  ): Promise<void> {
+    return this.#write(sync, (backend) => backend.write(payload, sync, openEnded, ticket));
   }
 
   commit(request: CommitRequest, sync = this.#sync, validate?: () => void): Promise<CommitResult> {
@@ -146,6 +157,11 @@ export class Session implements Backend {
     const storeId = this.#callNow((backend) => backend.snapshotNow());
     this.#snapshots.set(id, storeId);
     return id;
+  }
+
+  begun(id: SnapshotId): Promise<unknown> | undefined {
+    const storeId = this.#snapshots.get(id);
+    return storeId === undefined ? undefined : this.#backend.begun?.(storeId);
   }
 
   isLost(id: SnapshotId): boolean {
@@ -233,6 +249,14 @@ export class Session implements Backend {
 
   verify(): Promise<VerifyReport> {
     return this.#call((backend) => backend.verify());
+  }
+
+  receiptsOf(writer: string): Promise<WriterReceipts | undefined> {
+    return this.#call(async (backend) => backend.receiptsOf?.(writer));
+  }
+
+  reopenIfFailed(): void {
+    if (this.#store.hasFailed) this.#store.reopen?.();
   }
 
   /** Resolves when the writes that are now in flight have settled. */
@@ -329,6 +353,8 @@ export class Session implements Backend {
     try {
       return await this.#callNow(call);
     } catch (error) {
+      const { code } = error as FerrisError;
+      if (code === 'FERRIS_NO_SPACE' || code === 'FERRIS_IO') this.#store.hasFailed = true;
       throw ownError(error);
     }
   }

@@ -10,6 +10,7 @@ import { BatchHeader } from '../../lsm/batch.ts';
 import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { StoreStats } from '../../lsm/store-stats.ts';
 import type { VerifyReport } from '../../lsm/verify.ts';
+import { versionstampOf } from '../../txn/versionstamp.ts';
 import type {
   Backend,
   BackendFacts,
@@ -22,6 +23,7 @@ import type {
   ScanId,
   ScanPage,
   SnapshotId,
+  Ticket,
   WatchId,
 } from '../backend.ts';
 import type { LatencyReport } from '../local/latencies.ts';
@@ -34,7 +36,11 @@ import { type OwnerId, TabReaders } from './tab-readers.ts';
 type Value = Uint8Array | undefined;
 
 /** Makes `transact` run its function again. */
-const SNAPSHOT_LOST: CommitResult = { conflict: EMPTY_BYTES, versionstamp: undefined };
+const SNAPSHOT_LOST: CommitResult = {
+  conflict: EMPTY_BYTES,
+  versionstamp: undefined,
+  isSnapshotLost: true,
+};
 
 export class TabBackend implements Backend {
   readonly #connection: TabConnection;
@@ -48,7 +54,7 @@ export class TabBackend implements Backend {
   static async open(options: BackendOptions, openBackend: OpenBackend): Promise<OpenedBackend> {
     const connection = new TabConnection(options, openBackend);
     try {
-      await connection.calls.read(async () => {});
+      await connection.calls.read(async (owner) => owner.reopenIfFailed?.());
       return { backend: new TabBackend(connection), notice: connection.notice };
     } catch (error) {
       await connection.end('close');
@@ -65,12 +71,20 @@ export class TabBackend implements Backend {
     return this.#connection.facts as BackendFacts;
   }
 
+  /** True once the database was closed, crashed or destroyed. */
+  get hasEnded(): boolean {
+    return this.#calls.isClosed;
+  }
+
   write(
     payload: Uint8Array,
     sync: SyncMode | undefined,
     openEnded?: readonly number[],
   ): Promise<void> {
-    return this.#calls.write((owner) => owner.write(payload, safeSync(owner, sync), openEnded));
+    return this.#calls.write(
+      (owner, ticket) => owner.write(payload, safeSync(owner, sync), openEnded, ticket),
+      () => undefined,
+    );
   }
 
   async commit(
@@ -79,15 +93,15 @@ export class TabBackend implements Backend {
     validate?: () => void,
   ): Promise<CommitResult> {
     const id = request.snapshot;
-    const send = async (owner: Backend): Promise<CommitResult> => {
-      if (id !== undefined && !this.#readers.isHeldBy(owner, id)) return SNAPSHOT_LOST;
+    const send = async (owner: Backend, ticket?: Ticket): Promise<CommitResult> => {
+      if (id !== undefined && this.#readers.holderOf(id) !== owner) return SNAPSHOT_LOST;
       const snapshot = this.#readers.snapshotOn(owner, id);
-      return owner.commit({ ...request, snapshot }, safeSync(owner, sync), validate);
+      return owner.commit({ ...request, snapshot, ticket }, safeSync(owner, sync), validate);
     };
     const isReadOnly = request.writes.length === BatchHeader.size;
     let result: CommitResult | undefined;
     try {
-      result = await (isReadOnly ? this.#calls.read(send) : this.#calls.write(send));
+      result = await (isReadOnly ? this.#calls.read(send) : this.#calls.write(send, committedAt));
       return result;
     } finally {
       // An owner that received the commit has released the snapshot.
@@ -153,8 +167,14 @@ export class TabBackend implements Backend {
     return this.#readers.beginTransaction(this.#calls.backend);
   }
 
+  /** Pauses a transaction's time limit while there is no owner. */
+  begun(): Promise<unknown> | undefined {
+    return this.#calls.backend === undefined ? this.#calls.read(async () => {}) : undefined;
+  }
+
   isLost(id: SnapshotId): boolean {
-    return this.#readers.isLost(id);
+    const holder = this.#readers.holderOf(id);
+    return holder !== undefined && holder !== this.#calls.backend;
   }
 
   snapshot(): Promise<SnapshotId> {
@@ -236,6 +256,10 @@ export class TabBackend implements Backend {
     return this.#calls.read((owner) => owner.verify());
   }
 
+  reopenIfFailed(): void {
+    this.#calls.read(async (owner) => owner.reopenIfFailed?.()).catch(() => {});
+  }
+
   close(): Promise<void> {
     return this.#connection.end('close');
   }
@@ -263,6 +287,10 @@ export class TabBackend implements Backend {
     if (held !== undefined && held.backend === this.#calls.backend)
       held.backend[call](held.id).catch(() => {});
   }
+}
+
+function committedAt(sequence: number): CommitResult {
+  return { conflict: undefined, versionstamp: versionstampOf(sequence) };
 }
 
 /**

@@ -1,19 +1,32 @@
 // A tab's connection to whichever tab owns the store, through changes of owner and frozen pages.
 //
 // 1. A page leaves the group when it is frozen or enters the back/forward cache, because it could
-//    neither serve others nor take over. It joins again when it resumes. An owner that is unloading
-//    leaves too, because the browser can be slow to stop its worker.
+//    neither serve others nor take over. It joins again when it resumes. A page that is unloading
+//    stays, so that the writes of its last listeners are stored.
 // 2. An owner can also stop without notice, at a breakpoint for example. A client with pending
 //    calls pings it, and fails its reads and writes if the owner stays silent.
 // 3. A new owner uses the previous owner's storage backend, because a different fallback would
 //    make the data appear lost.
+// 4. A takeover does not need the network, because each page keeps a spare worker.
+// 5. A tab that finds the database deleted does not take over, unless the owner said goodbye, as
+//    it does when an application opens the database again.
 
+import { FerrisError } from '../../base/errors.ts';
+import type { FilesKind } from '../../env/files.ts';
+import { storageRemoved } from '../../env/health.ts';
+import { isAbsentFromIdb } from '../../env/idb/connection.ts';
+import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
+import { isUnavailable } from '../fallback.ts';
 import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
 import { warnOnce } from '../warnings.ts';
-import { unresponsive } from './errors.ts';
+import type { WorkerClient } from '../worker/worker-client.ts';
+import { runsInWorker } from '../worker-only-storage.ts';
+import { closed, destroyed, unresponsive } from './errors.ts';
 import { type Member, Membership } from './membership.ts';
+import { followPageLifecycle } from './page-lifecycle.ts';
 import { PendingCalls } from './pending-calls.ts';
+import { SpareWorker } from './spare-worker.ts';
 
 const PING_MS = 1000;
 /** Pings are counted instead of time, so that a pause of this tab is not blamed on the owner. */
@@ -21,29 +34,56 @@ const UNANSWERED_PINGS_MAX = 4;
 
 export class TabConnection implements Member {
   readonly options: BackendOptions;
-  readonly calls = new PendingCalls(() => this.#startPinging());
+  readonly writer = crypto.randomUUID();
+  readonly calls = new PendingCalls(this.writer, () => this.#startPinging());
   /** Describes the latest owner. Undefined until there has been one. */
   facts: BackendFacts | undefined;
   notice: string | undefined;
   readonly #openBackend: OpenBackend;
+  readonly #spare: SpareWorker;
   readonly #listeners = new AbortController();
   /** Undefined while the page is frozen, and after closing. */
   #membership: Membership | undefined;
   #pingTimer: ReturnType<typeof setInterval> | undefined;
   #unansweredPings = 0;
+  /** Whether this tab has failed to take over since it was last connected. */
+  #hasFailed = false;
+  #heardGoodbye = false;
 
   constructor(options: BackendOptions, openBackend: OpenBackend) {
     this.options = options;
     this.#openBackend = openBackend;
+    this.#spare = new SpareWorker(options.trace);
+    this.#spare.keep(runsInWorker(options.files.kind));
     this.#membership = new Membership(this);
-    if (typeof document !== 'undefined') this.#followPageLifecycle();
+    const resume = (): void => {
+      this.#membership ??= new Membership(this);
+    };
+    followPageLifecycle(() => this.#suspend(), resume, this.#listeners.signal);
   }
 
-  async openStore(): Promise<OpenedBackend> {
-    const { options, facts } = this;
-    if (facts === undefined || facts.kind === 'memory') return this.#openBackend(options);
-    const { backend } = await this.#openBackend({ ...options, fallback: false }, facts.kind);
-    return { backend, notice: this.notice };
+  async openStore(leaving: AbortSignal): Promise<OpenedBackend> {
+    const kind = this.facts?.kind === 'memory' ? undefined : this.facts?.kind;
+    if (kind !== undefined && !this.#heardGoodbye) await this.#assertNotRemoved(kind);
+    let worker: WorkerClient | undefined;
+    const takeWorker = (): WorkerClient => {
+      if (leaving.aborted) throw closed();
+      worker = this.#spare.take();
+      return worker;
+    };
+    // A worker that is frozen with its page would keep the storage locked.
+    const stop = (): void => worker?.end();
+    leaving.addEventListener('abort', stop);
+    try {
+      const { backend, notice } = await this.#openBackend(this.options, { kind, takeWorker });
+      return { backend, notice: kind === undefined ? notice : this.notice };
+    } catch (error) {
+      if (kind === undefined || !isUnavailable(error)) throw error;
+      // Another tab, or a later attempt, may succeed.
+      throw new FerrisError('FERRIS_IO', error.message.slice(error.code.length + 2), {}, error);
+    } finally {
+      leaving.removeEventListener('abort', stop);
+    }
   }
 
   connected(backend: Backend, facts: BackendFacts, notice: string | undefined): void {
@@ -53,10 +93,17 @@ export class TabConnection implements Member {
       );
     this.facts = facts;
     this.notice = notice;
-    this.calls.connect(backend);
+    this.#hasFailed = false;
+    this.#spare.keep(runsInWorker(facts.kind));
+    void this.calls.connect(backend);
+  }
+
+  paused(): void {
+    this.calls.pause();
   }
 
   disconnected(isOrderly: boolean): void {
+    this.#heardGoodbye = isOrderly;
     this.calls.disconnect(isOrderly);
   }
 
@@ -64,8 +111,14 @@ export class TabConnection implements Member {
     this.calls.refuse(error);
   }
 
+  /** The lock is granted in order, so a second failure means that every tab has had its turn. */
   failed(error: unknown): void {
-    this.calls.fail(error);
+    if (this.facts === undefined || this.#hasFailed) this.calls.fail(error);
+    this.#hasFailed = true;
+  }
+
+  evicted(): void {
+    this.end('close', destroyed(this.options.files.name)).catch(() => {});
   }
 
   heard(): void {
@@ -73,28 +126,23 @@ export class TabConnection implements Member {
   }
 
   /** Leaves the group for good, and rejects the pending calls. */
-  async end(how: 'close' | 'crash'): Promise<void> {
+  async end(how: 'close' | 'crash', reason: FerrisError = closed()): Promise<void> {
     const membership = this.#membership;
     this.#membership = undefined;
     this.#listeners.abort();
     this.#stopPinging();
-    this.calls.close();
+    this.#spare.keep(false);
+    this.calls.close(reason);
     await membership?.[how]();
   }
 
-  /** These listeners do not capture, so they run after those of IndexedDB; see `Owner.abandon`. */
-  #followPageLifecycle(): void {
-    const { signal } = this.#listeners;
-    const resume = (): void => {
-      this.#membership ??= new Membership(this);
-    };
-    const hide = ({ persisted }: PageTransitionEvent): void => {
-      if (persisted || this.#membership?.isElected) this.#suspend();
-    };
-    document.addEventListener('freeze', () => this.#suspend(), { signal });
-    document.addEventListener('resume', resume, { signal });
-    addEventListener('pagehide', hide, { signal });
-    addEventListener('pageshow', resume, { signal });
+  /** Ends the connection rather than continue with an empty database (rule 5). */
+  async #assertNotRemoved(kind: FilesKind): Promise<void> {
+    const isAbsent = kind === 'opfs' ? isAbsentFromOpfs : isAbsentFromIdb;
+    if (!(await isAbsent(this.options.files.name))) return;
+    const error = storageRemoved();
+    this.end('close', error).catch(() => {});
+    throw error;
   }
 
   #suspend(): void {

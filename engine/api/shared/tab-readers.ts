@@ -19,8 +19,6 @@ export interface OwnerId {
 interface Snapshot {
   /** Undefined until a transaction's first read reaches an owner. */
   held: OwnerId | undefined;
-  /** Whether a read has failed because the owner that held the snapshot is gone. */
-  isLost: boolean;
 }
 
 interface Scan {
@@ -38,14 +36,14 @@ export class TabReaders {
 
   async takeSnapshot(backend: Backend): Promise<SnapshotId> {
     const held = { backend, id: await backend.snapshot() };
-    this.#snapshots.set(++this.#lastId, { held, isLost: false });
+    this.#snapshots.set(++this.#lastId, { held });
     return this.#lastId;
   }
 
   /** @param backend the current owner, if there is one */
   beginTransaction(backend: Backend | undefined): SnapshotId {
     const held = backend && { backend, id: backend.snapshotNow() };
-    this.#snapshots.set(++this.#lastId, { held, isLost: false });
+    this.#snapshots.set(++this.#lastId, { held });
     return this.#lastId;
   }
 
@@ -57,17 +55,12 @@ export class TabReaders {
       throw new FerrisError('FERRIS_CLOSED', 'this snapshot was released; take a new one');
     snapshot.held ??= { backend, id: backend.snapshotNow() };
     if (snapshot.held.backend === backend) return snapshot.held.id;
-    snapshot.isLost = true;
     throw lostInTakeover('snapshot');
   }
 
-  isLost(id: SnapshotId): boolean {
-    return this.#snapshots.get(id)?.isLost ?? false;
-  }
-
-  /** Reports whether `backend` holds a snapshot. */
-  isHeldBy(backend: Backend, id: SnapshotId): boolean {
-    return this.#snapshots.get(id)?.held?.backend === backend;
+  /** Returns the connection on which a snapshot was taken, if it has been taken. */
+  holderOf(id: SnapshotId): Backend | undefined {
+    return this.#snapshots.get(id)?.held?.backend;
   }
 
   /** Forgets a snapshot, and returns where it is held. */

@@ -1,12 +1,13 @@
 // The terms on which a store is shared, and the check that a later opener can accept them.
 
 import { FerrisError } from '../../base/errors.ts';
-import type { BackendOptions } from '../open-options.ts';
+import type { BackendOptions, OpenedBackend } from '../open-options.ts';
 import { warnOnce } from '../warnings.ts';
 
 /**
- * Increment this after any change to the worker protocol, to the messages in this directory or to
- * `Backend`, because tabs and module instances from different releases can meet.
+ * Tabs and module instances from different releases can meet. Increment this after a change to the
+ * worker protocol, to the messages in this directory or to `Backend`, unless the change is an
+ * addition that the other side can ignore.
  */
 const SHARING_VERSION = 1;
 
@@ -19,13 +20,28 @@ export interface Terms {
   readonly settings: string;
   /** The reason why the store fell back to another storage backend, if it did. */
   readonly notice: string | undefined;
+  /** A notice about something other than a fallback. */
+  readonly otherNotice?: string | undefined;
 }
 
-export function termsOf(options: BackendOptions, notice: string | undefined): Terms {
+/** @param opened the store, if this opener has started it */
+export function termsOf(options: BackendOptions, opened?: OpenedBackend): Terms {
   const { files: _files, fallback: _fallback, sync: _sync, clock: _clock, ...store } = options;
   // JSON omits functions and undefined values.
   const settings = JSON.stringify(store, Object.keys(store).sort());
-  return { version: SHARING_VERSION, hasMerge: options.merge !== undefined, settings, notice };
+  const hasFallenBack = opened?.backend.facts.kind !== options.files.kind;
+  return {
+    version: SHARING_VERSION,
+    hasMerge: options.merge !== undefined,
+    settings,
+    notice: hasFallenBack ? opened?.notice : undefined,
+    otherNotice: hasFallenBack ? undefined : opened?.notice,
+  };
+}
+
+/** Returns the text for `Database.notice`. */
+export function noticeOf(terms: Terms): string | undefined {
+  return terms.notice ?? terms.otherNotice;
 }
 
 /**
@@ -33,7 +49,7 @@ export function termsOf(options: BackendOptions, notice: string | undefined): Te
  * @throws FERRIS_UNSUPPORTED, FERRIS_INVALID_ARGUMENT
  */
 export function acceptTerms(terms: Terms, options: BackendOptions): void {
-  const wanted = termsOf(options, undefined);
+  const wanted = termsOf(options);
   const subject = `the shared database "${options.files.name}"`;
   if (terms.version !== wanted.version) {
     const message = `${subject} is run by an incompatible version of FerrisDB; reload all tabs of this site, or restart the process`;

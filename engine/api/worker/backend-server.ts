@@ -73,10 +73,12 @@ export class BackendServer {
   }
 
   readonly #handlers: Handlers<Exclude<CallName, StorageCall>> = {
-    write: async ({ group, sync, openEnded }) => {
+    write: async ({ group, sync, openEnded, tickets }) => {
       const backend = this.#backend();
       const payloads = splitGroup(group);
-      await Promise.all(payloads.map((payload) => backend.write(payload, sync, openEnded)));
+      await Promise.all(
+        payloads.map((payload, i) => backend.write(payload, sync, openEnded, tickets?.[i])),
+      );
       return undefined;
     },
     get: ({ key, snapshot }) => this.#backend().get(key, snapshot),
@@ -150,6 +152,11 @@ export class BackendServer {
       return undefined;
     },
     verify: () => this.#backend().verify(),
+    receiptsOf: async (writer) => this.#backend().receiptsOf?.(writer),
+    reopenIfFailed: async () => {
+      this.#backend().reopenIfFailed?.();
+      return undefined;
+    },
     close: async () => {
       await this.#backend().close();
       return undefined;

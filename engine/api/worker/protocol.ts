@@ -14,7 +14,7 @@ import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { type ErrorCode, type ErrorPlace, FerrisError } from '../../base/errors.ts';
 import { viewOf } from '../../base/layout.ts';
 import type { RestoreReport } from '../../lsm/backup-stream.ts';
-import type { StoreOptions, SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
+import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { RepairReport } from '../../lsm/repair.ts';
 import type { StoreStats } from '../../lsm/store-stats.ts';
 import type { VerifyReport } from '../../lsm/verify.ts';
@@ -30,15 +30,15 @@ import type {
   ScanId,
   ScanPage,
   SnapshotId,
+  Ticket,
   WatchId,
+  WriterReceipts,
 } from '../backend.ts';
 import type { LatencyReport } from '../local/latencies.ts';
+import type { LocalOptions } from '../local/open-local.ts';
 
 /** The store options that can be sent to a worker, which excludes functions. */
-export type RemoteOptions = Omit<
-  StoreOptions,
-  'files' | 'clock' | 'trace' | 'merge' | 'compactionFilter'
->;
+type RemoteOptions = Omit<LocalOptions, 'clock' | 'trace' | 'merge' | 'compactionFilter'>;
 
 /** The request and response types of each call. */
 export interface Calls {
@@ -52,6 +52,8 @@ export interface Calls {
       sync: SyncMode | undefined;
       /** Set only if the group consists of one batch; see operations.ts. */
       openEnded: readonly number[] | undefined;
+      /** The tickets of the batches that have one, by index. */
+      tickets?: readonly (Ticket | undefined)[] | undefined;
     };
     response: undefined;
   };
@@ -109,6 +111,8 @@ export interface Calls {
   };
   closeBackup: { request: BackupId; response: undefined };
   verify: { request: undefined; response: VerifyReport };
+  receiptsOf: { request: string; response: WriterReceipts | undefined };
+  reopenIfFailed: { request: undefined; response: undefined };
   close: { request: undefined; response: undefined };
   /** Starts a restore, which needs no open database. `restorePart` and `restoreEnd` follow. */
   restoreBegin: { request: { name: string }; response: undefined };

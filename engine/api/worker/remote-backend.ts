@@ -12,7 +12,6 @@ import type { CheckpointReport } from '../../lsm/backup.ts';
 import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { StoreStats } from '../../lsm/store-stats.ts';
 import type { VerifyReport } from '../../lsm/verify.ts';
-import type { EngineEvent } from '../../trace/events.ts';
 import type {
   Backend,
   BackendFacts,
@@ -25,18 +24,21 @@ import type {
   ScanId,
   ScanPage,
   SnapshotId,
+  Ticket,
   WatchId,
+  WriterReceipts,
 } from '../backend.ts';
 import type { LatencyReport } from '../local/latencies.ts';
 import { GetBatcher } from './get-batcher.ts';
-import { type CallName, type Calls, joinGroup, type RemoteOptions } from './protocol.ts';
-import { WorkerClient } from './worker-client.ts';
+import { type CallName, type Calls, joinGroup } from './protocol.ts';
+import type { WorkerClient } from './worker-client.ts';
 
 /** Writes that will be sent together at the end of the tick. */
 interface PendingWrites {
   readonly sync: SyncMode | undefined;
   readonly payloads: Uint8Array[];
   readonly openEnded: readonly number[] | undefined;
+  tickets?: Ticket[];
   readonly done: Promise<void>;
   readonly settle: (result: Promise<void>) => void;
 }
@@ -49,16 +51,13 @@ export class RemoteBackend implements Backend {
   #lastOwnSnapshot = 0;
   #closing: Promise<void> | undefined;
 
-  /** Starts a worker and opens the database in it. @throws as `open` does */
+  /** Opens a database in a worker, which it ends on failure. @throws as `open` does */
   static async open(
-    name: string,
-    options: RemoteOptions,
-    trace: ((event: EngineEvent) => void) | undefined,
+    client: WorkerClient,
+    request: Calls['open']['request'],
   ): Promise<RemoteBackend> {
-    const client = new WorkerClient(trace);
     try {
-      const facts = await client.call('open', { name, options, traced: trace !== undefined });
-      return new RemoteBackend(client, facts);
+      return new RemoteBackend(client, await client.call('open', request));
     } catch (error) {
       client.end();
       throw error;
@@ -80,10 +79,12 @@ export class RemoteBackend implements Backend {
     payload: Uint8Array,
     sync: SyncMode | undefined,
     openEnded?: readonly number[],
+    ticket?: Ticket,
   ): Promise<void> {
     this.#gets.send();
     if (this.#pending?.sync !== sync || openEnded !== undefined) this.#sendWrites();
     const pending = (this.#pending ??= this.#startGroup(sync, openEnded));
+    if (ticket !== undefined) (pending.tickets ??= [])[pending.payloads.length] = ticket;
     pending.payloads.push(payload);
     if (openEnded !== undefined) this.#sendWrites();
     return pending.done;
@@ -222,6 +223,15 @@ export class RemoteBackend implements Backend {
     return this.#call('verify', undefined);
   }
 
+  receiptsOf(writer: string): Promise<WriterReceipts | undefined> {
+    return this.#call('receiptsOf', writer);
+  }
+
+  /** An owner of version 0.1.0 does not know this call and responds with an error. */
+  reopenIfFailed(): void {
+    this.#call('reopenIfFailed', undefined).catch(() => {});
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -259,9 +269,9 @@ export class RemoteBackend implements Backend {
     pending.settle(this.#sendGroup(pending));
   }
 
-  async #sendGroup({ payloads, sync, openEnded }: PendingWrites): Promise<void> {
+  async #sendGroup({ payloads, sync, openEnded, tickets }: PendingWrites): Promise<void> {
     const group = joinGroup(payloads);
-    await this.#call('write', { group, sync, openEnded }, [group.buffer]);
+    await this.#call('write', { group, sync, openEnded, tickets }, [group.buffer]);
   }
 
   #call<N extends CallName>(

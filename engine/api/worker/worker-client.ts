@@ -6,6 +6,7 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { EngineEvent } from '../../trace/events.ts';
+import { protectLastWrites } from './last-writes.ts';
 import { MessageBatcher } from './message-batcher.ts';
 import {
   type CallName,
@@ -17,6 +18,7 @@ import {
 import { notStarted, startWorker } from './start-worker.ts';
 
 interface Pending {
+  readonly call: CallName;
   readonly resolve: (body: never) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -68,7 +70,7 @@ export class WorkerClient {
     if (this.#ended) return Promise.reject(closed());
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
-      this.#pending.set(id, { resolve, reject });
+      this.#pending.set(id, { call, resolve, reject });
       this.#batcher.add({ id, call, body } as Request, transfer);
     });
   }
@@ -85,12 +87,25 @@ export class WorkerClient {
     this.#rejectAll(closed());
   }
 
-  #startWorker(): Worker {
+  #startWorker(): Server {
     const worker = startWorker();
     worker.onmessage = ({ data }) => this.receive(data);
     worker.onerror = ({ message }) => this.#fail(message);
     worker.onmessageerror = () => this.#fail('a response could not be read');
-    return worker;
+    const isWriting = (): boolean =>
+      [...this.#pending.values()].some(({ call }) => call === 'write' || call === 'commit');
+    const listeners = new AbortController();
+    const afterPost = protectLastWrites(isWriting, listeners.signal);
+    return {
+      postMessage(requests, transfer) {
+        worker.postMessage(requests, transfer);
+        afterPost();
+      },
+      terminate() {
+        listeners.abort();
+        worker.terminate();
+      },
+    };
   }
 
   #rejectUnsendable(id: number, error: Error): void {

@@ -15,8 +15,9 @@
 //    data is gone.
 
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
-import { FerrisError } from '../../base/errors.ts';
-import { lockedElsewhere, RELEASE_WAIT_MS } from '../web-lock.ts';
+import { FerrisError, isFerrisError } from '../../base/errors.ts';
+import { storageRemoved } from '../health.ts';
+import { lockedElsewhere, RELEASE_WAIT_MS, takeWebLock } from '../web-lock.ts';
 
 interface Schema extends DBSchema {
   names: { key: number; value: { id: number; name: string } };
@@ -54,8 +55,65 @@ export async function connect(
   }
 }
 
+/** Reports whether it is certain that a database does not exist. */
+export async function isAbsentFromIdb(name: string): Promise<boolean> {
+  const existing = await indexedDB.databases?.().catch(() => undefined);
+  return existing?.every((found) => found.name !== databaseName(name)) ?? false;
+}
+
+/**
+ * Runs `use` on a connection that excludes nobody. Returns undefined if the database does not exist
+ * or cannot be used, and never creates it.
+ */
+export async function peek<T>(
+  name: string,
+  use: (database: Database) => Promise<T>,
+): Promise<T | undefined> {
+  try {
+    if (await isAbsentFromIdb(name)) return undefined;
+    const attempt = new OpenAttempt(name, () => {});
+    attempt.mayUpgrade = false;
+    const database = await attempt.open(undefined, QUEUED_TIMEOUT_MS);
+    return await use(database).finally(() => database.close());
+  } catch {
+    return undefined;
+  }
+}
+
 /** Deletes a database if it exists. @throws as `connect` does */
-export async function remove(name: string, hasLock: boolean): Promise<void> {
+export async function destroyIdb(name: string): Promise<void> {
+  requireIndexedDb();
+  const release = await takeWebLock('idb', name);
+  try {
+    await remove(name, release !== undefined);
+  } catch (error) {
+    throw idbError(`delete the database "${name}"`, error);
+  } finally {
+    await release?.();
+  }
+}
+
+/** @throws FERRIS_UNSUPPORTED if there is no IndexedDB */
+export function requireIndexedDb(): void {
+  if (globalThis.indexedDB !== undefined) return;
+  throw new FerrisError(
+    'FERRIS_UNSUPPORTED',
+    'IndexedDB is not available; use memoryFiles(), or nodeFiles() in Node',
+  );
+}
+
+/** Converts a browser error to a FerrisError that names the failed operation. */
+export function idbError(what: string, error: unknown): FerrisError {
+  if (isFerrisError(error)) return error;
+  const { name, message } = error as Error;
+  if (name === 'QuotaExceededError') {
+    const full = `could not ${what}: the site's storage quota is full, and deleting also needs space; copy the data with scan(), call destroy({ force: true }) on the files, open the database again and write the data back`;
+    return new FerrisError('FERRIS_NO_SPACE', full, {}, error);
+  }
+  return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, {}, error);
+}
+
+async function remove(name: string, hasLock: boolean): Promise<void> {
   const own = hasLock ? undefined : await connect(name, false, () => {});
   const deletion = withTimeout(
     (blocked) => deleteDB(databaseName(name), { blocked }),
@@ -74,9 +132,10 @@ function databaseName(name: string): string {
 class OpenAttempt {
   /** True if the request upgraded the database, which proves that it had no other connection. */
   hasUpgraded = false;
+  /** If false, the request fails rather than create or upgrade the database. */
+  mayUpgrade = true;
   readonly #name: string;
   readonly #onTerminated: OnTerminated;
-  #isAbandoned = false;
 
   constructor(name: string, onTerminated: OnTerminated) {
     this.#name = name;
@@ -93,7 +152,7 @@ class OpenAttempt {
     try {
       return await withTimeout(request, () => lockedElsewhere(this.#name), timeoutMs);
     } catch (error) {
-      this.#isAbandoned = true;
+      this.mayUpgrade = false;
       opening?.then((database) => database.close()).catch(() => {});
       throw this.#reason(error);
     }
@@ -102,7 +161,7 @@ class OpenAttempt {
   #request(version: number | undefined, blocked: () => void): Promise<Database> {
     return openDB<Schema>(databaseName(this.#name), version, {
       upgrade: (database, _old, _new, transaction) => {
-        if (this.#isAbandoned) {
+        if (!this.mayUpgrade) {
           transaction.done.catch(() => {}); // the abort is expected
           transaction.abort();
           return;
@@ -119,10 +178,7 @@ class OpenAttempt {
         (event.target as IDBDatabase).close();
         this.#onTerminated(new Error('the database was deleted by another tab or the browser'));
       },
-      terminated: () =>
-        this.#onTerminated(
-          new Error('the browser closed the database, as it does when site data is cleared'),
-        ),
+      terminated: () => this.#onTerminated(storageRemoved()),
     });
   }
 

@@ -15,14 +15,14 @@
 //    quota until the browser cleans up. Deleting therefore cannot free space once the quota is
 //    full.
 
-import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { Directory, type StoredFile } from '../directory.ts';
 import { checkFileName } from '../file-name.ts';
 import type { FilesSource, Volume } from '../files.ts';
 import { GrowingBytes } from '../growing-bytes.ts';
+import { whileUnshared } from '../sharing-group.ts';
 import { type Release, takeWebLock } from '../web-lock.ts';
 import { type ChunkPlan, ChunkPlanner } from './chunks.ts';
-import { connect, type Database, remove } from './connection.ts';
+import { connect, type Database, destroyIdb, idbError, requireIndexedDb } from './connection.ts';
 import { type LoadedFile, load, Writer } from './records.ts';
 import { type QueuedFile, WriteBehind } from './write-behind.ts';
 
@@ -48,26 +48,8 @@ export function idbFiles(name: string): FilesSource {
         throw idbError(`open the database "${name}"`, error);
       }
     },
-    async destroy() {
-      requireIndexedDb();
-      const release = await takeWebLock('idb', name);
-      try {
-        await remove(name, release !== undefined);
-      } catch (error) {
-        throw idbError(`delete the database "${name}"`, error);
-      } finally {
-        await release?.();
-      }
-    },
+    destroy: (options) => whileUnshared('idb', name, options, () => destroyIdb(name)),
   };
-}
-
-function requireIndexedDb(): void {
-  if (globalThis.indexedDB !== undefined) return;
-  throw new FerrisError(
-    'FERRIS_UNSUPPORTED',
-    'IndexedDB is not available; use memoryFiles(), or nodeFiles() in Node',
-  );
 }
 
 async function mount(name: string, release: Release | undefined): Promise<Volume> {
@@ -90,11 +72,14 @@ function volumeOf(
   files: IdbFiles,
   release: Release | undefined,
 ): Volume {
-  const unsubscribe = whenLeaving(() => files.queue.hurry());
+  const unsubscribe = whenLeaving(() => files.queue.leave());
   return {
     kind: 'idb',
     name,
     files,
+    get isLeaving() {
+      return files.queue.isLeaving;
+    },
     get upkeepDue() {
       return files.queue.isBacklogged;
     },
@@ -219,15 +204,4 @@ class IdbFile implements StoredFile, QueuedFile {
   copy(from: number, to: number): Uint8Array {
     return this.#bytes.view(from, to).slice();
   }
-}
-
-/** Converts a browser error to a FerrisError that names the failed operation. */
-function idbError(what: string, error: unknown): FerrisError {
-  if (isFerrisError(error)) return error;
-  const { name, message } = error as Error;
-  if (name === 'QuotaExceededError') {
-    const full = `could not ${what}: the site's storage quota is full, and deleting also needs space; copy the data with scan(), destroy() the files, open the database again and write the data back`;
-    return new FerrisError('FERRIS_NO_SPACE', full, {}, error);
-  }
-  return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, {}, error);
 }

@@ -4,7 +4,8 @@
 //     pieces    [id, offset] -> bytes        chunks.ts
 //               [0, 0] or [0, 1] -> empty    a marker; see `Writer`
 //
-// No file has ID 0. The first release wrote a dummy name with that ID to have something to sync.
+// No file has ID 0. The name with that ID is the database's role (role.ts), or a dummy name that
+// version 0.1.0 wrote to have something to sync.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';

@@ -6,7 +6,7 @@
 //
 // 1. A transaction includes all changes pending at its start, and the next one starts after it
 //    completes. Syncs therefore take effect in order, and those requested in the meantime share one
-//    transaction (group commit). Only a page that may be about to end skips the wait; see `hurry`.
+//    transaction (group commit). Only a page that may be about to end skips the wait; see `leave`.
 // 2. A watermark advances only after its transaction has completed.
 // 3. If a transaction fails, the queue stops permanently and records the error, because later
 //    changes may depend on the lost ones.
@@ -52,6 +52,8 @@ interface SyncRequest {
 export class WriteBehind {
   failure: FerrisError | undefined;
   onProgress: () => void = () => {};
+  /** True from `leave` until the next task. */
+  isLeaving = false;
   readonly #write: (job: Job) => Promise<void>;
   readonly #toError: (error: unknown) => FerrisError;
   #created = new Set<QueuedFile>();
@@ -61,7 +63,7 @@ export class WriteBehind {
   #directoryRequests = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #running: Promise<void> | undefined;
-  /** The overlapping transactions that `hurry` started. */
+  /** The overlapping transactions that `#hurry` started. */
   #overlapping: Promise<unknown> | undefined;
 
   constructor(write: (job: Job) => Promise<void>, toError: (error: unknown) => FerrisError) {
@@ -114,14 +116,13 @@ export class WriteBehind {
     await this.#overlapping;
   }
 
-  /**
-   * Starts writing all pending changes before it returns, even if a transaction is in flight. The
-   * writer must ensure that the new transaction fails if the earlier one does.
-   */
-  hurry(): void {
-    if (this.failure !== undefined || !this.#hasWork) return;
-    if (this.#running === undefined) void this.#run();
-    else this.#overlapping = Promise.all([this.#overlapping, this.#transact()]);
+  /** Writes the pending changes, and those that the current task still makes, without waiting. */
+  leave(): void {
+    this.isLeaving = true;
+    setTimeout(() => {
+      this.isLeaving = false;
+    });
+    this.#hurry();
   }
 
   /** Stops the queue permanently, for example because the database was deleted. */
@@ -134,7 +135,18 @@ export class WriteBehind {
     return this.#created.size + this.#deleted.length + this.#dirty.size + this.#requests.length > 0;
   }
 
+  /**
+   * Starts writing all pending changes before it returns, even if a transaction is in flight. The
+   * writer must ensure that the new transaction fails if the earlier one does.
+   */
+  #hurry(): void {
+    if (this.failure !== undefined || !this.#hasWork) return;
+    if (this.#running === undefined) void this.#run();
+    else this.#overlapping = Promise.all([this.#overlapping, this.#transact()]);
+  }
+
   #later(): void {
+    if (this.isLeaving) queueMicrotask(() => this.#hurry());
     if (this.#running !== undefined) return;
     this.#timer ??= setTimeout(() => this.#run(), WRITE_BEHIND_MS);
   }

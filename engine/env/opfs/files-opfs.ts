@@ -14,11 +14,14 @@
 // 4. The browser can delete the files while they are open. presence.ts detects this, and every later
 //    read or change then throws the file system's `failure`.
 
-import { FerrisError } from '../../base/errors.ts';
+import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { Directory } from '../directory.ts';
 import { checkFileName } from '../file-name.ts';
 import type { FilesSource, Volume } from '../files.ts';
+import { destroyIdb } from '../idb/connection.ts';
+import { describeIdb } from '../idb/role.ts';
 import { escapeName, unescapeName } from '../name-escape.ts';
+import { whileUnshared } from '../sharing-group.ts';
 import { type Release, takeWebLock } from '../web-lock.ts';
 import { attempt, opfsError } from './errors.ts';
 import { OpfsFile } from './file.ts';
@@ -62,18 +65,29 @@ export function opfsFiles(name: string): FilesSource {
         throw opfsError(`open the database "${name}"`, {}, error);
       }
     },
-    async destroy() {
-      const { root, release } = await begin(name);
-      try {
-        await retryWhileLocked(() => root.removeEntry(escapeName(name), { recursive: true }));
-      } catch (error) {
-        const absent = (error as Error).name === 'NotFoundError';
-        if (!absent) throw opfsError(`delete the database "${name}"`, {}, error);
-      } finally {
-        await release?.();
-      }
-    },
+    destroy: (options) => whileUnshared('opfs', name, options, () => destroyWithFallback(name)),
   };
+}
+
+/** Also deletes the fallback in IndexedDB, which the next `open` would otherwise find. */
+async function destroyWithFallback(name: string): Promise<void> {
+  const hasFallback = (await describeIdb(name))?.role === 'fallback';
+  await destroy(name).catch((error: unknown) => {
+    if (!hasFallback || !isFerrisError(error, 'FERRIS_UNSUPPORTED')) throw error;
+  });
+  if (hasFallback) await destroyIdb(name);
+}
+
+async function destroy(name: string): Promise<void> {
+  const { root, release } = await begin(name);
+  try {
+    await retryWhileLocked(() => root.removeEntry(escapeName(name), { recursive: true }));
+  } catch (error) {
+    const absent = (error as Error).name === 'NotFoundError';
+    if (!absent) throw opfsError(`delete the database "${name}"`, {}, error);
+  } finally {
+    await release?.();
+  }
 }
 
 /** Acquires the database's lock and opens the root directory concurrently. */
@@ -135,15 +149,27 @@ export async function browseOpfs(): Promise<KeptFile[]> {
 /** Reports whether a non-empty database with this name exists in OPFS. Also works on a page. */
 export async function existsInOpfs(name: string): Promise<boolean> {
   try {
-    const origin = await navigator.storage.getDirectory();
-    const root = await origin.getDirectoryHandle(ROOT);
-    const database = await root.getDirectoryHandle(escapeName(name));
-    for await (const entry of database.values())
-      if (entry.kind === 'file' && (await entry.getFile()).size > 0) return true;
+    for await (const entry of (await findDirectory(name)).values()) {
+      // A file that cannot be examined, because it is in use for example, may contain data.
+      if (entry.kind === 'file' && (await entry.getFile().catch(() => {}))?.size !== 0) return true;
+    }
   } catch {
     // The database does not exist or OPFS is unavailable, so no data is stored there.
   }
   return false;
+}
+
+/** Reports whether it is certain that a database was never opened, or has been deleted. */
+export function isAbsentFromOpfs(name: string): Promise<boolean> {
+  return findDirectory(name).then(
+    () => false,
+    (error: Error) => error.name === 'NotFoundError',
+  );
+}
+
+async function findDirectory(name: string): Promise<FileSystemDirectoryHandle> {
+  const origin = await navigator.storage.getDirectory();
+  return (await origin.getDirectoryHandle(ROOT)).getDirectoryHandle(escapeName(name));
 }
 
 async function browseFile(

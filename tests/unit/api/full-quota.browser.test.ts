@@ -62,7 +62,7 @@ test('idb: copying the data out, destroying the files and writing it back recove
     const files = idbFiles('full');
     const db = await open({ files, fallback: false });
     const { said } = await fill(db);
-    expect(said).toMatch(/FERRIS_NO_SPACE.*scan\(\).*destroy\(\).*write the data back/);
+    expect(said).toMatch(/FERRIS_NO_SPACE.*scan\(\).*destroy\(.*write the data back/);
     const kept = await db.scan({ lt: 'key 120' }).all();
     await rejects('FERRIS_NO_SPACE', db.close());
     await files.destroy();

@@ -145,6 +145,13 @@ describe.each(BACKENDS)('%s', (backend) => {
     expect([...idle.errors, ...starting.errors]).toEqual([]);
   });
 
+  test('subscribing to a closed database reports an error', async () => {
+    const db = await openEmpty(backend);
+    await db.close();
+    const { errors } = new Subscriber(db, {});
+    await expect.poll(() => errors.map(String)).toEqual([expect.stringMatching('FERRIS_CLOSED')]);
+  });
+
   test('a result that outgrows the limit ends the subscription', async () => {
     const db = await openEmpty(backend);
     await fill(db, 10_000);

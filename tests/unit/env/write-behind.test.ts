@@ -122,12 +122,12 @@ test('an urgent write starts immediately, even while a transaction is in flight'
   const { queue, jobs } = held();
   const [a, b] = [fileOf(1, 10), fileOf(2, 20)];
   queue.append(a);
-  queue.hurry();
+  queue.leave();
   expect(jobs).toHaveLength(1);
   queue.append(b);
   queue.sync(b);
-  queue.hurry();
-  queue.hurry();
+  queue.leave();
+  queue.leave();
   expect(jobs.map(({ job }) => job.written)).toEqual([[a], [b]]);
   jobs[0]?.end();
   let isDrained = false;

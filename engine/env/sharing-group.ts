@@ -1,0 +1,59 @@
+// The group of tabs that share a database (api/shared/), as `destroy` sees it.
+//
+// Between two owners, nobody holds the lock on the storage. The group's own lock has no such gap,
+// because every member queues for it, so `destroy` takes that lock first.
+
+import { FerrisError } from '../base/errors.ts';
+import type { DestroyOptions, FilesKind } from './files.ts';
+import { RELEASE_WAIT_MS } from './web-lock.ts';
+
+/** The request, on the group's channel, that every member close the database. */
+export interface DestroyMessage {
+  readonly type: 'destroy';
+}
+
+/** The time that the members get to finish their writes and close. */
+const CLOSE_WAIT_MS = 10_000;
+
+/** Returns the name of the group's lock and channel. Every release must keep it. */
+export function groupName(kind: FilesKind, name: string): string {
+  return `ferrisdb-shared:${kind}:${name}`;
+}
+
+/** Runs `destroy` while no tab shares the database. @throws FERRIS_LOCKED if one does */
+export async function whileUnshared(
+  kind: FilesKind,
+  name: string,
+  options: DestroyOptions | undefined,
+  destroy: () => Promise<void>,
+): Promise<void> {
+  if (!(await canReachTabs())) return destroy();
+  const group = groupName(kind, name);
+  const force = options?.force === true;
+  if (force) {
+    const channel = new BroadcastChannel(group);
+    channel.postMessage({ type: 'destroy' } satisfies DestroyMessage);
+    channel.close();
+  }
+  const signal = AbortSignal.timeout(force ? CLOSE_WAIT_MS : RELEASE_WAIT_MS);
+  try {
+    await navigator.locks.request(group, { signal }, destroy);
+  } catch (error) {
+    if (error instanceof FerrisError || !signal.aborted) throw error;
+    const message = force
+      ? `the database "${name}" is open in a tab that did not close it on request; close or reload the other tabs of this site`
+      : `the database "${name}" is still open in this or another tab; close it everywhere, or call destroy({ force: true })`;
+    throw new FerrisError('FERRIS_LOCKED', message);
+  }
+}
+
+/** Node has Web Locks too, but no secure context. Locks fail if site data is blocked. */
+export async function canReachTabs(): Promise<boolean> {
+  if (!globalThis.isSecureContext || typeof BroadcastChannel !== 'function') return false;
+  try {
+    await navigator.locks.query();
+    return true;
+  } catch {
+    return false;
+  }
+}
