@@ -1,0 +1,26 @@
+// Tests a page's table of contents: in the sidebar on a desktop, and above the page on a phone.
+
+import { expect, test } from '@playwright/test';
+
+// A chapter near the end of the sidebar, and a page with two levels of headings.
+const CASES = ['sql/locks/', 'reference/api/'].flatMap((path) => [
+  [path, 'on a desktop'],
+  [path, 'on a touch screen @phone'],
+]);
+
+for (const [path = '', screen] of CASES)
+  test(`${path} has a table of contents that leads to its sections ${screen}`, async ({ page }) => {
+    await page.goto(path);
+    const isPhone = page.viewportSize()!.width < 800;
+    if (isPhone) await page.locator('mobile-starlight-toc summary').click();
+    const links = page.locator(isPhone ? 'mobile-starlight-toc a' : '.sidebar-pane .sections a');
+    expect(await links.count()).toBeGreaterThan(3);
+    await expect(links.filter({ visible: false })).toHaveCount(0);
+    await expect(links.nth(3)).toBeInViewport({ ratio: 1 });
+
+    const link = links.nth(2);
+    const id = decodeURIComponent((await link.getAttribute('href'))!.slice(1));
+    await link.click();
+    await expect(page.locator(`[id="${id}"]`)).toBeInViewport();
+    await expect(link).toHaveAttribute('aria-current', 'true');
+  });
