@@ -9,6 +9,7 @@ import { idbFiles, open, opfsFiles } from '../../engine/index.ts';
 import { makeCalls } from './tab-calls.ts';
 import {
   DATABASE_NAME,
+  pack,
   type Recording,
   type Storage,
   unpack,
@@ -251,9 +252,19 @@ function typesOf(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, typesOf(member)]));
 }
 
-/** Ignores new fields and the negative snapshot IDs that the client chooses. */
+/** Ignores new fields, the form of a range, and the snapshot IDs that the client chooses. */
 function isSameRequest({ call, body }: Request, recorded: Request): boolean {
   const textOf = (value: unknown) => JSON.stringify(value).replace(/(?<="snapshot":-)\d+/, '');
-  const known = withoutAdditions(body, recorded.body);
-  return call === recorded.call && textOf(known) === textOf(recorded.body);
+  const expected = withBounds(recorded.body);
+  const known = withoutAdditions(withBounds(pack(body)), expected);
+  return call === recorded.call && textOf(known) === textOf(expected);
+}
+
+/** Replaces the prefix of a packed scan request with the equivalent bounds. */
+function withBounds(body: unknown): unknown {
+  const { range } = (body ?? {}) as { range?: { prefix?: unknown } };
+  if (!range?.prefix) return body;
+  const prefix = unpack(range.prefix) as Uint8Array;
+  const lt = pack(prefix.with(-1, prefix.at(-1)! + 1));
+  return { ...(body as object), range: { ...range, prefix: null, gte: range.prefix, lt } };
 }
