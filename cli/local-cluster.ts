@@ -22,6 +22,8 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const READY_TIMEOUT_MS = 10_000;
 /** A server that takes longer than this to shut down is killed. */
 const SHUTDOWN_TIMEOUT_MS = 10_000;
+/** Windows has no signals, so a killed process reports an exit code. A server's errors exit with 2. */
+const KILLED_EXIT_CODE = process.platform === 'win32' ? 1 : undefined;
 
 export function localClusterCommand(): Command {
   return new Command('ferrisdb cluster')
@@ -111,7 +113,7 @@ class ServerProcess {
       child.once('close', (code, signal) =>
         resolve({
           outcome: signal === null ? `exited with code ${code}` : `was killed by ${signal}`,
-          isError: signal === null && code !== 0,
+          isError: signal === null && code !== 0 && code !== KILLED_EXIT_CODE,
         }),
       );
     });

@@ -212,12 +212,14 @@ test('a cluster survives a killed server, and keeps its data when all are killed
     assert.equal(pids.length, 3, output);
     const db = await connect(ports.join(), { encoding: 'utf8', patienceMs: 60_000 });
     context.after(() => db.close());
-    return { child, pids, db };
+    return { child, pids, db, output: () => output };
   };
 
   const first = await launch();
   await first.db.put('before', '1');
   process.kill(first.pids[0]!, 'SIGKILL');
+  await waitUntil(() => first.output().includes('Server a '));
+  assert.match(first.output(), /Server a .* ferrisdb serve /);
   await first.db.transact(async (tx) => tx.put('after', `${await tx.get('before')}2`));
   await first.db.close();
   await kill(first.child);
