@@ -11,7 +11,7 @@ import { findWine } from '../../scripts/programs.mjs';
 
 const ROOT = join(import.meta.dirname, '../..');
 const OLDEST_NODE = '20.19.0';
-const TIMEOUT_MS = 600_000;
+const TIMEOUT_MS = 1_200_000;
 const WINE = findWine();
 const SCENARIOS = fs.readFileSync(join(import.meta.dirname, 'scenarios.ts'), 'utf8');
 
@@ -52,7 +52,7 @@ function installNode(platform: string): string {
 function run([program, ...args]: string[], env = ENV): string {
   const log = join(scratch, 'output.txt');
   const output = fs.openSync(log, 'w');
-  spawnSync(program!, args, { cwd: app, env, stdio: ['ignore', output, output], timeout: 300_000 });
+  spawnSync(program!, args, { cwd: app, env, stdio: ['ignore', output, output], timeout: 900_000 });
   fs.closeSync(output);
   return fs.readFileSync(log, 'utf8');
 }

@@ -207,7 +207,8 @@ test('a cluster survives a killed server, and keeps its data when all are killed
     let output = '';
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (text) => (output += text));
-    await waitUntil(() => output.includes('Ctrl+C') || child.exitCode !== null);
+    const isReady = () => output.includes('server is ready') && output.includes('Ctrl+C');
+    await waitUntil(() => isReady() || child.exitCode !== null);
     const pids = [...output.matchAll(/^[abc] +(\d+) /gm)].map(([, pid]) => Number(pid));
     assert.equal(pids.length, 3, output);
     const db = await connect(ports.join(), { encoding: 'utf8', patienceMs: 60_000 });
