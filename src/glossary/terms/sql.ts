@@ -38,6 +38,11 @@ export const sql: readonly Term[] = [
     markedIn: ['sql'],
   },
   {
+    word: 'skip scan',
+    text: 'A way to use a composite index without a condition on its first column. The database reads one range for each distinct value of that column.',
+    page: INDEXES,
+  },
+  {
     word: 'covering index',
     text: 'An index whose entries contain every column that a query uses. The query can then be answered without reading the table’s rows.',
     page: INDEXES,
