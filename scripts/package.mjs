@@ -1,13 +1,17 @@
 // node scripts/package.mjs      Builds lib/, the contents of the installed package.
 //
 // Node does not run TypeScript under node_modules, so each file is compiled to JavaScript with type
-// declarations. npm runs this script as `prepare`, before packing and when installing from git. It
-// must therefore work with only the devDependencies of package.json, on every supported Node.
+// declarations. lib/browser/ has the same code as a bundle, for pages without a bundler.
+//
+// npm runs this script as `prepare`, before packing and when installing from git. It must therefore
+// work with only the devDependencies of package.json, on every supported Node.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { build } from 'rolldown';
+import { target } from './target.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const lib = join(root, 'lib');
@@ -61,6 +65,40 @@ function dropUnseenTypes() {
     if (name.endsWith('.d.ts') && !seen.has(join(lib, name))) rmSync(join(lib, name));
 }
 
+/** Bundles compiled modules into lib/browser/. `input` maps each file's name to its module. */
+function bundle(input, codeSplitting) {
+  return build({
+    cwd: lib,
+    input,
+    platform: 'browser',
+    tsconfig: false, // the project's configuration needs the site's packages
+    transform: { target },
+    preserveEntrySignatures: 'allow-extension',
+    checks: { ineffectiveDynamicImport: false }, // `openLazy` finds its parts already loaded
+    plugins: [
+      {
+        name: 'worker-url',
+        transform: (code) => code.replaceAll("URL('../worker.js'", "URL('./ferrisdb-worker.js'"),
+      },
+    ],
+    output: {
+      dir: 'browser',
+      codeSplitting,
+      comments: false,
+      minify: { mangle: { keepNames: { class: true, function: false } } },
+    },
+  });
+}
+
+/** The bundle is copied without the package, so it has the licenses of the code in it. */
+function writeLicenses() {
+  const texts = ['.', 'node_modules/fflate', 'node_modules/idb'].map((directory) => {
+    const read = (name) => readFileSync(join(root, directory, name), 'utf8');
+    return `${JSON.parse(read('package.json')).name}\n\n${read('LICENSE')}`;
+  });
+  writeFileSync(join(lib, 'browser/LICENSES.txt'), texts.join('\n\n'));
+}
+
 rmSync(lib, { recursive: true, force: true });
 compile();
 rewriteWorkerUrls();
@@ -69,3 +107,10 @@ writeFileSync(
   join(lib, 'package.json'),
   `${JSON.stringify({ type: 'module', sideEffects: PROGRAMS })}\n`,
 );
+// The shared code goes in ferrisdb.js, from which ferrisdb-sql.js imports it.
+await bundle(
+  { ferrisdb: './package/browser.js', 'ferrisdb-sql': './engine/sql/index.js' },
+  { groups: [{ name: 'ferrisdb', test: (path) => !/engine[\\/]sql[\\/]/.test(path) }] },
+);
+await bundle({ 'ferrisdb-worker': './engine/api/worker.js' });
+writeLicenses();

@@ -18,8 +18,8 @@ import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { codeBlocks } from '../code-blocks.ts';
+import { ROOT, run } from './project.ts';
 
-const ROOT = join(import.meta.dirname, '../..');
 const TIMEOUT_MS = 600_000; // npm, on a slow network and a shared machine
 
 const JOB = `
@@ -39,15 +39,6 @@ beforeAll(() => {
 });
 
 afterAll(() => rmSync(scratch, { recursive: true, force: true }), TIMEOUT_MS);
-
-function run(command: string, args: readonly string[], cwd: string): string {
-  // The npm variables of this process describe the repository, not `cwd`.
-  const env = Object.fromEntries(
-    Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD)/i.test(name)),
-  );
-  const shell = process.platform === 'win32';
-  return execFileSync(command, args, { cwd, env, encoding: 'utf8', shell, stdio: 'pipe' });
-}
 
 /** Installs the package into an empty folder. */
 function install(name: string, what: string): string {
@@ -117,6 +108,19 @@ function expectSql(folder: string): void {
     for (const file of ['sql.mjs', 'sql.cjs']) expect(run(node, [file], folder)).toBe('2\n');
 }
 
+/** Checks that the browser bundle has the package's exports, and that its two modules share them. */
+function expectBundle(folder: string): void {
+  const job = `
+    import * as installed from 'ferrisdb';
+    import * as bundled from './node_modules/ferrisdb/lib/browser/ferrisdb.js';
+    import { sqlDatabase } from './node_modules/ferrisdb/lib/browser/ferrisdb-sql.js';
+    const sql = sqlDatabase(await bundled.openLazy({ files: bundled.memoryFiles() }));
+    const missing = Object.keys(installed).filter((name) => !(name in bundled));
+    console.log(missing, await sql.query('SELECT FROM').catch(bundled.isFerrisError));`;
+  writeFileSync(join(folder, 'bundle.mjs'), job);
+  expect(run(process.execPath, ['bundle.mjs'], folder)).toBe('[] true\n');
+}
+
 /** A program that fails to compile where the types are missing, wrong, or `any`. */
 const TYPED = `
 import { type Database, FerrisError, isFerrisError, json, nodeFiles, open, type SyncMode } from 'ferrisdb';
@@ -178,6 +182,7 @@ test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {
   expect(existsSync(join(folder, 'node_modules/.bin/node'))).toBe(false);
   expectOtherEntryPoints(folder);
   expectSql(folder);
+  expectBundle(folder);
 
   // Tools that shrink node_modules delete license files.
   const installed = join(folder, 'node_modules/ferrisdb');
@@ -220,6 +225,8 @@ test.skipIf(!existsSync(join(ROOT, '.git')))(
     git('init', '--quiet');
     git('add', '--all');
     git('commit', '--quiet', '--message', 'all');
-    expectToWork(install('from-git', `git+${pathToFileURL(clone)}`));
+    const folder = install('from-git', `git+${pathToFileURL(clone)}`);
+    expectToWork(folder);
+    expectBundle(folder);
   },
 );
