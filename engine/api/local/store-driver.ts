@@ -62,6 +62,11 @@ export class StoreDriver {
   #earlyCommits = 0;
   #ended = false;
   #hasCrashed = false;
+  /**
+   * Set while the store is being changed. It remains set if the browser interrupts the script, as
+   * Firefox does when a page navigates, and the store's state in memory is then inconsistent.
+   */
+  #isChanging = false;
   /** The error from the last slice of background work, if it failed. */
   #workFailure: unknown;
   #idleTimer: ReturnType<typeof setTimeout> | undefined;
@@ -253,6 +258,11 @@ export class StoreDriver {
   #commitQueued(): void {
     const group = this.#writes.takeGroup();
     if (group.length === 0) return;
+    if (this.#isChanging) {
+      for (const { reject } of group) reject(interrupted());
+      return;
+    }
+    this.#isChanging = true;
     this.#slices.wrote();
     const sync = strongestSync(group);
     const parts = partsOf(group);
@@ -261,6 +271,7 @@ export class StoreDriver {
       for (const part of parts) this.#apply(part, 'none');
       this.#syncApplied(sync);
     }
+    this.#isChanging = false;
     if (sync === 'normal') this.#syncWhenIdle();
   }
 
@@ -322,17 +333,21 @@ export class StoreDriver {
 
   /** If a flush fails here, the next write that needs space retries it and gets the error. */
   #workSlice(): void {
-    if (this.#ended || !this.#store.workDue) return;
+    if (this.#ended || this.#isChanging || !this.#store.workDue) return;
+    this.#isChanging = true;
     try {
       this.#slices.run();
       this.#workFailure = undefined;
     } catch (error) {
       this.#workFailure = error;
     }
+    this.#isChanging = false;
   }
 
   #hasWork(): boolean {
-    return !this.#ended && this.#store.workDue && this.#workFailure === undefined;
+    return (
+      !this.#ended && !this.#isChanging && this.#store.workDue && this.#workFailure === undefined
+    );
   }
 
   #syncWhenIdle(): void {
@@ -370,6 +385,11 @@ function isAllowed({ decide, resolve, reject }: QueuedWrite): boolean {
 /** Returns the error for a call on a closed database. */
 export function closed(): FerrisError {
   return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
+}
+
+function interrupted(): FerrisError {
+  const message = 'the browser interrupted an earlier write; reload the page';
+  return new FerrisError('FERRIS_IO', message);
 }
 
 function notDurable(): FerrisError {

@@ -119,6 +119,7 @@ class IdbFiles extends Directory<IdbFile> {
     this.queue = new WriteBehind(
       (job) => writer.write(job),
       (error) => idbError('write', error),
+      writer.jobsMax,
     );
     this.queue.onProgress = () => {
       this.failure = this.queue.failure;

@@ -10,6 +10,8 @@
 // 2. A watermark advances only after its transaction has completed.
 // 3. If a transaction fails, the queue stops permanently and records the error, because later
 //    changes may depend on the lost ones.
+// 4. Firefox can interrupt a script at any point when its page is closed or navigates, and then
+//    still runs the `pagehide` listeners. An interrupted job counts as a failed one.
 
 import type { FerrisError } from '../../base/errors.ts';
 import type { ChunkPlan } from './chunks.ts';
@@ -56,6 +58,9 @@ export class WriteBehind {
   isLeaving = false;
   readonly #write: (job: Job) => Promise<void>;
   readonly #toError: (error: unknown) => FerrisError;
+  readonly #jobsMax: number;
+  #jobsInFlight = 0;
+  #isStartingJob = false;
   #created = new Set<QueuedFile>();
   #deleted: number[] = [];
   #dirty = new Set<QueuedFile>();
@@ -66,7 +71,13 @@ export class WriteBehind {
   /** The overlapping transactions that `#hurry` started. */
   #overlapping: Promise<unknown> | undefined;
 
-  constructor(write: (job: Job) => Promise<void>, toError: (error: unknown) => FerrisError) {
+  /** @param jobsMax the number of transactions that may overlap */
+  constructor(
+    write: (job: Job) => Promise<void>,
+    toError: (error: unknown) => FerrisError,
+    jobsMax = 2,
+  ) {
+    this.#jobsMax = jobsMax;
     this.#write = write;
     this.#toError = toError;
   }
@@ -137,12 +148,13 @@ export class WriteBehind {
 
   /**
    * Starts writing all pending changes before it returns, even if a transaction is in flight. The
-   * writer must ensure that the new transaction fails if the earlier one does.
+   * writer must ensure that the new transaction fails if an earlier one does.
    */
   #hurry(): void {
     if (this.failure !== undefined || !this.#hasWork) return;
     if (this.#running === undefined) void this.#run();
-    else this.#overlapping = Promise.all([this.#overlapping, this.#transact()]);
+    else if (this.#jobsInFlight < this.#jobsMax)
+      this.#overlapping = Promise.all([this.#overlapping, this.#transact()]);
   }
 
   #later(): void {
@@ -174,11 +186,18 @@ export class WriteBehind {
 
   async #transact(): Promise<void> {
     const requests = this.#requests;
+    this.#jobsInFlight++;
     try {
-      await this.#write(this.#takeJob());
+      if (this.#isStartingJob) throw new Error('the browser interrupted an earlier write');
+      this.#isStartingJob = true;
+      const written = this.#write(this.#takeJob());
+      this.#isStartingJob = false;
+      await written;
     } catch (error) {
       this.fail(error);
       return;
+    } finally {
+      this.#jobsInFlight--;
     }
     for (const request of requests) this.#complete(request);
     if (requests.length > 0) this.onProgress();

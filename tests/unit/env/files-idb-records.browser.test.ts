@@ -5,7 +5,7 @@ import { connect } from '../../../engine/env/idb/connection.ts';
 import { load, Writer } from '../../../engine/env/idb/records.ts';
 import type { Job, QueuedFile } from '../../../engine/env/idb/write-behind.ts';
 
-const BYTES = Uint8Array.of(1, 2, 3, 4, 5, 6);
+const BYTES = new Uint8Array(16);
 
 /** A job that appends the bytes from `from` to `to`. */
 function appending(from: number, to: number): Job {
@@ -16,7 +16,7 @@ function appending(from: number, to: number): Job {
   return { created: from === 0 ? written : [], deleted: [], written, strict: true };
 }
 
-test('a job fails if the previous one fails, even if it had already started', async () => {
+test('a job fails if any earlier one fails, even if it had already started', async () => {
   const name = `records ${Date.now()}`;
   const database = await connect(name, true, () => {});
   for (const from of [0, 2]) {
@@ -29,11 +29,12 @@ test('a job fails if the previous one fails, even if it had already started', as
       add.call(this, value, key);
       return add.call(this, value, key);
     };
-    const outcomes = await Promise.allSettled([
-      writer.write(appending(from + 2, from + 3)),
-      writer.write(appending(from + 3, from + 4)),
-    ]);
-    expect(outcomes.map(({ status }) => status)).toEqual(['rejected', 'rejected']);
+    const outcomes = await Promise.allSettled(
+      Array.from({ length: writer.jobsMax }, (_, i) =>
+        writer.write(appending(from + 2 + i, from + 3 + i)),
+      ),
+    );
+    expect(outcomes.map(({ status }) => status)).toEqual(Array(8).fill('rejected'));
     const [file] = await load(database);
     expect(file?.bytes.size).toBe(from + 2);
   }

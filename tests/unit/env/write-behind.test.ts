@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { FerrisError } from '../../../engine/base/errors.ts';
 import { type Job, type QueuedFile, WriteBehind } from '../../../engine/env/idb/write-behind.ts';
@@ -128,6 +129,8 @@ test('an urgent write starts immediately, even while a transaction is in flight'
   queue.sync(b);
   queue.leave();
   queue.leave();
+  queue.append(a);
+  queue.leave(); // a third transaction may not overlap
   expect(jobs.map(({ job }) => job.written)).toEqual([[a], [b]]);
   jobs[0]?.end();
   let isDrained = false;
@@ -135,6 +138,20 @@ test('an urgent write starts immediately, even while a transaction is in flight'
   await settled();
   expect([isDrained, b.durableBytes]).toEqual([false, 0]);
   jobs[1]?.end();
+  jobs[2]?.end();
   await drained;
   expect(b.durableBytes).toBe(20);
+});
+
+test('no job follows one that was interrupted while it was being issued', async () => {
+  let jobs = 0;
+  // A timeout of `vm` ends the script without running `catch` or `finally`, as Firefox does.
+  const queue = new WriteBehind(async () => {
+    for (jobs++; jobs === 1; );
+  }, toError);
+  queue.append(fileOf(1, 10));
+  expect(() => runInNewContext('queue.leave()', { queue }, { timeout: 500 })).toThrow('timed out');
+  queue.append(fileOf(2, 10));
+  await queue.drain();
+  expect([jobs, queue.failure?.message]).toEqual([1, expect.stringMatching('interrupted')]);
 });
