@@ -12,26 +12,34 @@ export interface Area {
   readonly tests: number;
 }
 
-const AREAS: readonly [area: string, what: string, patterns: string[]][] = [
-  ['tests/unit', 'individual modules, in Node and in Chromium', ['tests/unit/**/*.test.ts']],
-  [
-    'tests/conformance',
-    'one suite, run against every storage backend',
-    ['tests/conformance/**/*.ts'],
-  ],
-  ['tests/model', 'random operations, compared with a sorted map', ['tests/model/**/*.test.ts']],
-  ['tests/crash', 'a power failure at every disk operation', ['tests/crash/**/*.test.ts']],
-  ['tests/fuzz', 'files corrupted or truncated at every byte', ['tests/fuzz/**/*.test.ts']],
-  ['tests/sql', 'SQL statements, compared with SQLite', ['tests/sql/**/*.test.ts']],
-  ['tests/tidy.test.ts', 'import rules, and APIs banned from the core', ['tests/*.test.ts']],
-  ['tests/e2e', 'the built site, on desktop and mobile', ['tests/e2e/**/*.spec.ts']],
+const AREAS: readonly [directory: string, what: string][] = [
+  ['tests/unit', 'individual modules, in Node and in Chromium'],
+  ['tests/conformance', 'one suite, run against every storage backend'],
+  ['tests/model', 'random operations, compared with a sorted map'],
+  ['tests/crash', 'a power failure at every disk operation'],
+  ['tests/fuzz', 'files corrupted or truncated at every byte'],
+  ['tests/sql', 'SQL statements, compared with SQLite'],
+  ['tests/sim', 'simulated clusters under random faults'],
+  ['tests/cluster', 'clusters of real processes'],
+  ['tests/cli', 'the command line'],
+  ['tests/released', 'the data and interfaces of earlier releases'],
+  ['tests/e2e', 'the built site, on desktop and mobile'],
+  ['tests', 'everything else, such as packaging, examples and import rules'],
 ];
 
+/** Each file belongs to the first area that contains it. */
 export function testAreas(): Area[] {
-  return AREAS.map(([area, what, patterns]) => {
-    const files = paths(...patterns);
-    const tests = files.reduce((sum, path) => sum + testsIn(path), 0);
-    return { area, what, files: files.length, tests };
+  const areaOf = (path: string) => AREAS.find(([area]) => path.startsWith(`${area}/`))?.[0];
+  const sources = paths('tests/**/*.ts').filter((path) => !path.startsWith('tests/fixtures/'));
+  return AREAS.map(([area, what]) => {
+    const own = sources.filter((path) => areaOf(path) === area);
+    const tests = own.reduce((sum, path) => sum + testsIn(path), 0);
+    return {
+      area,
+      what,
+      files: own.filter((path) => /\.(test|spec)\.ts$/.test(path)).length,
+      tests,
+    };
   });
 }
 
@@ -44,10 +52,8 @@ export function testsIn(path: string): number {
 
 function isTest(node: ts.Node): boolean {
   if (!ts.isCallExpression(node)) return false;
-  const { expression } = node;
-  const called = ts.isPropertyAccessExpression(expression) ? expression.name : expression;
   const [title, ...rest] = node.arguments;
-  return CALLS.test(called.getText()) && isTitle(title) && rest.some(ts.isFunctionLike);
+  return isTitle(title) && rest.some(ts.isFunctionLike) && CALLS.test(node.expression.getText());
 }
 
 function isTitle(node: ts.Node | undefined): boolean {
@@ -55,7 +61,7 @@ function isTitle(node: ts.Node | undefined): boolean {
 }
 
 /** `files` and `source` add a case to the conformance suite. */
-const CALLS = /^(test|it|files|source)$/;
+const CALLS = /^(test|it)($|\.(each|for|skipIf|runIf)\b)|(^|\.)(files|source)$/;
 
 export interface SampleSize {
   readonly variable: string;
