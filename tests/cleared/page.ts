@@ -1,6 +1,7 @@
 // The script of the page that site-data.extended.test.ts drives.
 
 import { open } from '../../engine/api/open.ts';
+import { idbFiles } from '../../engine/env/idb/files-idb.ts';
 import { opfsFiles } from '../../engine/env/opfs/files-opfs.ts';
 import { type Outcomes, outcomeOf, run, type Scenario } from './scenario.ts';
 
@@ -14,8 +15,9 @@ function runInWorker(scenario: Scenario): Promise<Outcomes> {
 
 const page = {
   run: (scenario: Scenario) => (scenario.isInWorker ? runInWorker(scenario) : run(scenario)),
-  async open(): Promise<void> {
-    const db = await open({ files: opfsFiles('app'), encoding: 'utf8', fallback: false });
+  async open(kind: Scenario['kind'] = 'opfs'): Promise<void> {
+    const files = kind === 'opfs' ? opfsFiles('app') : idbFiles('app');
+    const db = await open({ files, encoding: 'utf8', fallback: false });
     page.put = (key) => outcomeOf(db.put(key, '1'));
     page.close = () => outcomeOf(db.close());
     page.keys = async () => (await db.scan().all()).map(([key]) => key);

@@ -5,6 +5,7 @@ import type { Database } from '../../engine/api/database.ts';
 import { open } from '../../engine/api/open.ts';
 import { sleep } from '../../engine/api/scheduling.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';
+import { idbFiles } from '../../engine/env/idb/files-idb.ts';
 import { opfsFiles } from '../../engine/env/opfs/files-opfs.ts';
 import type { SyncMode } from '../../engine/lsm/options.ts';
 
@@ -13,6 +14,7 @@ export interface Scenario {
   readonly clear: '/header' | '/devtools' | '/devtools-files';
   /** The call that is the first to follow the clearing. */
   readonly first: keyof typeof CALLS;
+  readonly kind?: 'opfs' | 'idb';
   readonly sync?: SyncMode;
   /** Keeps the store writing, flushing and compacting during the clearing. */
   readonly isBusy?: boolean;
@@ -23,6 +25,7 @@ export interface Scenario {
 export interface Outcomes {
   readonly first: string;
   readonly get: string;
+  readonly watch: string;
   readonly close: string;
   readonly locks: readonly (string | undefined)[];
   readonly reopened: readonly string[];
@@ -51,8 +54,8 @@ export function outcomeOf(call: Promise<unknown>): Promise<string> {
 }
 
 export async function run(scenario: Scenario): Promise<Outcomes> {
-  const { sync = 'full' } = scenario;
-  const files = opfsFiles('app');
+  const { kind = 'opfs', sync = 'full' } = scenario;
+  const files = kind === 'opfs' ? opfsFiles('app') : idbFiles('app');
   const options = {
     files,
     sync,
@@ -64,6 +67,7 @@ export async function run(scenario: Scenario): Promise<Outcomes> {
   const db = await open(options);
   await db.put('old', '1');
   const exported = await new Response(db.export()).arrayBuffer();
+  const watch = outcomeOf(db.watch('old'));
   const writing = scenario.isBusy ? writeUntilFailure(db) : undefined;
   while (writing && (await db.get('busy 100')) === undefined) await sleep(1);
   await fetch(scenario.clear);
@@ -82,7 +86,7 @@ export async function run(scenario: Scenario): Promise<Outcomes> {
   const reopened = (await again.scan().all()).map(([key]) => key);
   await again.close();
   await files.destroy(); // fails if the browser still holds a lock on a deleted file
-  return { first, get, close, locks: held.map(({ name }) => name), reopened };
+  return { first, get, watch: await watch, close, locks: held.map(({ name }) => name), reopened };
 }
 
 async function writeUntilFailure(db: Database<'utf8'>): Promise<void> {

@@ -60,9 +60,11 @@ async function newSite(): Promise<() => Promise<Page>> {
 
 async function expectRemoval(scenario: Scenario): Promise<void> {
   const tab = await (await newSite())();
+  const later = scenario.first === 'close' ? expect.stringContaining('FERRIS_CLOSED') : 'removed';
   expect(await tab.evaluate((scenario) => cleared.run(scenario), scenario)).toEqual({
     first: 'removed',
-    get: scenario.first === 'close' ? expect.stringContaining('FERRIS_CLOSED') : 'removed',
+    get: later,
+    watch: scenario.first === 'close' ? expect.stringMatching(/removed|FERRIS_CLOSED/) : 'removed',
     close: 'removed',
     locks: [],
     reopened: ['again'],
@@ -90,6 +92,7 @@ describe('Chromium', () => {
     { clear: '/header', first: 'flush' },
     { clear: '/header', first: 'close' },
     { clear: '/header', first: 'put', isBusy: true },
+    { clear: '/header', first: 'read', kind: 'idb' },
     { clear: '/devtools', first: 'put' },
     { clear: '/devtools', first: 'put', isBusy: true, sync: 'normal' },
     { clear: '/devtools-files', first: 'put' },
@@ -108,6 +111,21 @@ describe('Chromium', () => {
     await expect(old.evaluate(() => cleared.open())).rejects.toThrow('FERRIS_LOCKED');
     expect(await fresh.evaluate(() => cleared.close())).toBe('ok');
     expect(await old.evaluate(() => cleared.open().then(() => cleared.keys()))).toEqual(['fresh']);
+  });
+
+  test('a tab that reopens IndexedDB after the clearing is fenced off by a new tab', async () => {
+    const newTab = await newSite();
+    const old = await newTab();
+    await old.evaluate(() => cleared.open('idb').then(() => fetch('/header')));
+    await expect.poll(() => old.evaluate(() => cleared.put('old'))).toBe('removed');
+    await old.evaluate(() => cleared.close().then(() => cleared.open('idb')));
+    const fresh = await newTab();
+    expect(await old.evaluate(() => cleared.put('before'))).toBe('ok');
+    await fresh.evaluate(() => cleared.open('idb'));
+    for (let i = 0; i < 8; i++) await fresh.evaluate(() => cleared.put('fresh'));
+    expect(await old.evaluate(() => cleared.put('after'))).toMatch(/FERRIS_IO.*another tab/);
+    await fresh.evaluate(() => cleared.close().then(() => cleared.open('idb')));
+    expect(await fresh.evaluate(() => cleared.keys())).toEqual(['before', 'fresh']);
   });
 
   test('a reloaded tab can open a database whose deleted files were never closed', async () => {

@@ -85,6 +85,7 @@ export class LocalBackend implements Backend {
       onWrote,
       receipts,
     );
+    this.#driver.onRemoved = (failure) => watches.rejectAll(failure);
     this.facts = {
       kind: volume.kind,
       name: volume.name,

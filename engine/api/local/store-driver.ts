@@ -48,6 +48,8 @@ const FIRST_WORK_MS = 200;
 const EARLY_COMMITS_MAX = 256;
 
 export class StoreDriver {
+  /** Called if the storage is removed while the store is open. */
+  onRemoved: ((failure: FerrisError) => void) | undefined;
   readonly #volume: Volume;
   readonly #store: Store;
   readonly #imports: Imports;
@@ -326,7 +328,9 @@ export class StoreDriver {
   }
 
   #onDurable(): void {
-    this.#writes.durable(this.#store.durableSequence, this.#volume.files.failure);
+    const { failure } = this.#volume.files;
+    this.#writes.durable(this.#store.durableSequence, failure);
+    if (failure?.place.removed) this.onRemoved?.(failure);
     for (const wake of this.#durabilityWaiters.splice(0)) wake();
     if (this.#hasWork()) this.#pump();
   }

@@ -8,6 +8,8 @@
 
 import { copyOf } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { storageRemoved } from '../../env/health.ts';
+import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
 import type { CheckpointReport } from '../../lsm/backup.ts';
 import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { StoreStats } from '../../lsm/store-stats.ts';
@@ -29,6 +31,7 @@ import type {
   WriterReceipts,
 } from '../backend.ts';
 import type { LatencyReport } from '../local/latencies.ts';
+import { sleep } from '../scheduling.ts';
 import { GetBatcher } from './get-batcher.ts';
 import { type CallName, type Calls, joinGroup } from './protocol.ts';
 import type { WorkerClient } from './worker-client.ts';
@@ -244,10 +247,18 @@ export class RemoteBackend implements Backend {
   async #close(): Promise<void> {
     if (this.#client.ended) return;
     try {
-      await this.#call('close', undefined);
+      const closed = this.#call('close', undefined);
+      const isWorker = this.facts.runsIn === 'a worker';
+      await (isWorker ? Promise.race([closed, this.#rejectIfRemoved()]) : closed);
     } finally {
       this.#client.end();
     }
+  }
+
+  /** Chromium blocks the worker forever if it deletes a file just before the worker closes it. */
+  async #rejectIfRemoved(): Promise<void> {
+    for (await sleep(1000); !this.#client.ended; await sleep(1000))
+      if (await isAbsentFromOpfs(this.facts.name)) throw storageRemoved();
   }
 
   #startGroup(sync: SyncMode | undefined, openEnded: readonly number[] | undefined): PendingWrites {

@@ -110,7 +110,10 @@ export function idbError(what: string, error: unknown): FerrisError {
     const full = `could not ${what}: the site's storage quota is full, and deleting also needs space; copy the data with scan(), call destroy({ force: true }) on the files, open the database again and write the data back`;
     return new FerrisError('FERRIS_NO_SPACE', full, {}, error);
   }
-  return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, {}, error);
+  // A marker that should be missing exists; see records.ts.
+  const reason =
+    name === 'ConstraintError' ? 'another tab has opened the database; reload this page' : message;
+  return new FerrisError('FERRIS_IO', `could not ${what}: ${reason}`, {}, error);
 }
 
 async function remove(name: string, hasLock: boolean): Promise<void> {

@@ -2,7 +2,7 @@
 //
 //     names     id -> { id, name }
 //     pieces    [id, offset] -> bytes        chunks.ts
-//               [0, 2 to 9] -> empty         a marker; see `Writer`
+//               [0, n] -> empty              a marker; see `Writer`
 //
 // No file has ID 0. The name with that ID is the database's role (role.ts), or a dummy name that
 // version 0.1.0 wrote to have something to sync.
@@ -13,9 +13,10 @@ import { GrowingBytes } from '../growing-bytes.ts';
 import type { Database } from './connection.ts';
 import type { Job } from './write-behind.ts';
 
-/** Version 0.1.0 uses the markers 0 and 1. */
-const FIRST_MARKER = 2;
-const RING = [FIRST_MARKER, 3, 4, 5, 6, 7, 8, 9];
+/** The first ring starts here too, because version 0.1.0 uses the markers 0 and 1. */
+const RING_SIZE = 8;
+/** A writer stays fenced off until the database has been opened this many times. */
+const RINGS_KEPT = 100;
 
 /** A file loaded from IndexedDB. */
 export interface LoadedFile {
@@ -52,35 +53,44 @@ export async function load(database: Database): Promise<LoadedFile[]> {
 
 /**
  * Writes each job in its own transaction. A job can start before the earlier ones have finished,
- * and must fail if any of them fails. To ensure this, the database has a ring of markers with one
+ * and must fail if any of them fails. To ensure this, the writer has a ring of markers with one
  * gap. Each job moves the gap: it adds the missing marker and deletes the next one.
  *
  *     job 1: + A, - B        job 2: + B, - C (fails if job 1 was rolled back, because B exists)
+ *
+ * Each writer starts a new ring and fills the gap in the previous one, which fences off the previous
+ * writer. It may still be running, because Web Locks do not exclude it after site data was cleared.
  */
 export class Writer {
-  /** The number of jobs that may be in flight. With more, the ring could wrap around. */
+  /** The number of jobs that may be in flight. With more, the gap could wrap around. */
   readonly jobsMax: number;
   readonly #database: Database;
-  #gap: number;
+  /** The first marker of the ring. */
+  readonly #first: number;
+  #jobs = 0;
 
+  /** Call it before `load`, so that the previous writer cannot change what was loaded. */
   static async begin(database: Database): Promise<Writer> {
-    const keys = await database.getAllKeys('pieces', range(0, 0, Number.MAX_SAFE_INTEGER));
-    const gaps = RING.filter((marker) => !keys.some(([, offset]) => offset === marker));
-    const [gap = FIRST_MARKER, ...missing] = gaps;
-    try {
-      if (missing.length > 0) {
-        const { store, done } = database.transaction('pieces', 'readwrite');
-        await Promise.all([...missing.map((marker) => store.add(EMPTY_BYTES, [0, marker])), done]);
-      }
-      return new Writer(database, gap, RING.length);
-    } catch {
-      return new Writer(database, gap, 1); // the database must open even if the quota is full
-    }
+    const { store, done } = database.transaction('pieces', 'readwrite');
+    const committed = done.then(
+      () => true,
+      () => false,
+    );
+    const last = await store.openKeyCursor(range(0, 0, Number.MAX_SAFE_INTEGER), 'prev');
+    const first = (Math.floor((last?.key[1] ?? 0) / RING_SIZE) + 1) * RING_SIZE;
+    const requests: Promise<unknown>[] = [];
+    for (let marker = Math.max(first - RING_SIZE, RING_SIZE); marker < first + RING_SIZE; marker++)
+      if (marker !== first) requests.push(store.put(EMPTY_BYTES, [0, marker]));
+    const oldest = first - RINGS_KEPT * RING_SIZE;
+    if (oldest > RING_SIZE) requests.push(store.delete(range(0, RING_SIZE, oldest)));
+    await Promise.allSettled(requests);
+    // The database must open even if the quota is full.
+    return new Writer(database, first, (await committed) ? RING_SIZE : 1);
   }
 
-  private constructor(database: Database, gap: number, jobsMax: number) {
+  private constructor(database: Database, first: number, jobsMax: number) {
     this.#database = database;
-    this.#gap = gap;
+    this.#first = first;
     this.jobsMax = jobsMax;
   }
 
@@ -96,7 +106,7 @@ export class Writer {
     // If the browser interrupts this function (write-behind.ts), it would commit a part of the job.
     let isComplete = false;
     const requests: Promise<unknown>[] = [marking.then(() => isComplete || transaction.abort())];
-    this.#gap = RING[RING.indexOf(this.#gap) + 1] ?? FIRST_MARKER;
+    this.#jobs++;
     requests.push(pieces.delete([0, this.#gap]));
     for (const { id, name } of job.created) requests.push(names.put({ id, name }));
     for (const file of job.written) {
@@ -117,6 +127,10 @@ export class Writer {
       // A request may report only that it was aborted. The transaction has the cause.
       throw transaction.error ?? error;
     }
+  }
+
+  get #gap(): number {
+    return this.#first + (this.#jobs % RING_SIZE);
   }
 }
 
