@@ -571,7 +571,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
 }
 
 /** Copies the only option that is an object, because a reactive proxy cannot be sent to a worker. */
-function cloneable<T extends TuningOptions>(options: T): T {
+export function cloneable<T extends TuningOptions>(options: T): T {
   return Array.isArray(options.codec) ? { ...options, codec: [...options.codec] } : options;
 }
 

@@ -7,7 +7,7 @@ import { FerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { Backend } from './backend.ts';
-import { Database } from './database.ts';
+import { cloneable, Database } from './database.ts';
 import type { Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';
 import { chooseEncodings } from './encoding-pair.ts';
 import { openWithFallback } from './fallback.ts';
@@ -88,7 +88,11 @@ async function openOn(
   if (merge !== undefined) throw functionOptionError('merge');
   if (compactionFilter !== undefined) throw functionOptionError('compactionFilter');
   const worker = owner?.takeWorker() ?? new WorkerClient(trace);
-  return RemoteBackend.open(worker, { name: source.name, options: remote, traced: !!trace });
+  return RemoteBackend.open(worker, {
+    name: source.name,
+    options: cloneable(remote),
+    traced: !!trace,
+  });
 }
 
 function checkSource(files: FilesSource | undefined): void {
