@@ -223,13 +223,15 @@ describe('without the worker’s script', () => {
 
   test('a tab that is frozen while it opens the store lets another tab open it', async () => {
     const [first, second] = await Promise.all([site.newTab(), site.newTab()]);
-    const { promise, resolve } = Promise.withResolvers();
-    site.worker.gate = promise;
+    let deliver = () => {};
+    site.worker.gate = new Promise<void>((resolve) => {
+      deliver = resolve;
+    });
     await first.evaluate(() => void bank.open('opfs'));
     const held = () => first.evaluate(async () => JSON.stringify(await navigator.locks.query()));
     await expect.poll(held).toMatch('ferrisdb:choice');
     const thaw = await FAULTS.freeze(first);
-    resolve(undefined);
+    deliver();
     expect(await openBank(second, 'opfs')).toBe('a worker');
     await thaw();
     await expect.poll(() => first.evaluate(() => bank.db?.runsIn)).toBe('another tab');

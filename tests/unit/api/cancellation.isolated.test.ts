@@ -14,10 +14,10 @@ type Db = Database<'utf8'>;
 /** Starts and cancels an operation. Returns an object that only the operation refers to. */
 const CANCELED: Record<string, (db: Db) => Promise<object>> = {
   async 'a subscription'(db) {
-    const { promise, resolve } = Promise.withResolvers();
-    const listener = () => resolve(undefined);
+    let calls = 0;
+    const listener = () => void calls++;
     const unsubscribe = db.subscribe({}, listener);
-    await promise;
+    await expect.poll(() => calls, { interval: 1 }).toBe(1);
     unsubscribe();
     return listener;
   },
