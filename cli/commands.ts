@@ -18,7 +18,7 @@ Examples:
   ferrisdb data get order/1
   ferrisdb data scan --prefix order/ --json
   ferrisdb data import customers.csv
-  ferrisdb data export customers.csv
+  ferrisdb data export copy.csv
   ferrisdb data import orders.csv --table orders
   ferrisdb data sql "SELECT count(*) FROM orders"
   ferrisdb data                          start an interactive prompt

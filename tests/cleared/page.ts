@@ -1,4 +1,4 @@
-// The script of the page that site-data.extended.test.ts drives.
+// The script of the page that site-data.long.test.ts drives.
 
 import { open } from '../../engine/api/open.ts';
 import { idbFiles } from '../../engine/env/idb/files-idb.ts';
