@@ -1,6 +1,6 @@
 // The group of tabs that share a database (api/shared/), as `destroy` sees it.
 //
-// Between two owners, nobody holds the lock on the storage. The group's own lock has no such gap,
+// Between two owners, the lock on the storage is free. The group's own lock has no such gap,
 // because every member queues for it, so `destroy` takes that lock first.
 
 import { FerrisError } from '../base/errors.ts';

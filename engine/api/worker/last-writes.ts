@@ -5,7 +5,7 @@
 
 /** A worker normally logs a write within a millisecond. The sync may finish after the page. */
 const NAVIGATING_MS = 50;
-/** A tab that closes is already hidden, so nobody waits for it. Its worker is ended sooner. */
+/** A tab that closes is already hidden, so the user does not wait. Its worker is ended sooner. */
 const CLOSING_MS = 200;
 
 /**

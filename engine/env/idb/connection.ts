@@ -62,7 +62,7 @@ export async function isAbsentFromIdb(name: string): Promise<boolean> {
 }
 
 /**
- * Runs `use` on a connection that excludes nobody. Returns undefined if the database does not exist
+ * Runs `use` on a connection that is not exclusive. Returns undefined if the database does not exist
  * or cannot be used, and never creates it.
  */
 export async function peek<T>(
