@@ -2,15 +2,14 @@
 //
 // Between two owners, the lock on the storage is free. The group's own lock has no such gap,
 // because every member queues for it, so `destroy` takes that lock first.
+//
+// A page that is frozen or in the back/forward cache has left the queue, and must not continue with
+// the next database of that name. It still listens for `destroy`. A browser discards a cached page
+// that receives a message.
 
 import { FerrisError } from '../base/errors.ts';
 import type { DestroyOptions, FilesKind } from './files.ts';
 import { RELEASE_WAIT_MS } from './web-lock.ts';
-
-/** The request, on the group's channel, that every member close the database. */
-export interface DestroyMessage {
-  readonly type: 'destroy';
-}
 
 /** The time that the members get to finish their writes and close. */
 const CLOSE_WAIT_MS = 10_000;
@@ -30,14 +29,13 @@ export async function whileUnshared(
   if (!(await canReachTabs())) return destroy();
   const group = groupName(kind, name);
   const force = options?.force === true;
-  if (force) {
-    const channel = new BroadcastChannel(group);
-    channel.postMessage({ type: 'destroy' } satisfies DestroyMessage);
-    channel.close();
-  }
+  if (force) announceDestroy(group, true);
   const signal = AbortSignal.timeout(force ? CLOSE_WAIT_MS : RELEASE_WAIT_MS);
   try {
-    await navigator.locks.request(group, { signal }, destroy);
+    await navigator.locks.request(group, { signal }, () => {
+      announceDestroy(group, false);
+      return destroy();
+    });
   } catch (error) {
     if (error instanceof FerrisError || !signal.aborted) throw error;
     const message = force
@@ -45,6 +43,23 @@ export async function whileUnshared(
       : `the database "${name}" is still open in this or another tab; close it everywhere, or call destroy({ force: true })`;
     throw new FerrisError('FERRIS_LOCKED', message);
   }
+}
+
+/** Calls `listener` whenever the database is about to be destroyed, until `signal` is aborted. */
+export function listenForDestroy(
+  group: string,
+  listener: (isForced: boolean) => void,
+  signal: AbortSignal,
+): void {
+  const channel = new BroadcastChannel(`${group}:destroy`);
+  channel.onmessage = ({ data }) => listener(data.isForced);
+  signal.addEventListener('abort', () => channel.close());
+}
+
+function announceDestroy(group: string, isForced: boolean): void {
+  const channel = new BroadcastChannel(`${group}:destroy`);
+  channel.postMessage({ isForced });
+  channel.close();
 }
 
 /** Node has Web Locks too, but no secure context. Locks fail if site data is blocked. */

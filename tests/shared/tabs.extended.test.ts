@@ -313,6 +313,15 @@ test('a page in the back/forward cache hands over, and rejoins when it is shown'
   expect(await owner.evaluate(() => bank.db.get('a'))).toBe('while cached');
 });
 
+test('a frozen page does not continue with the database that has replaced its own', async () => {
+  const [frozen, other] = await openTabs(site, 2, 'opfs');
+  const thaw = await FAULTS.freeze(frozen);
+  await other.evaluate(() => bank.db.close().then(() => bank.files('opfs').destroy()));
+  await openBank(other, 'opfs');
+  await thaw();
+  expect(await frozen.evaluate(() => bank.db.put('a', '').catch(String))).toMatch('FERRIS_CLOSED');
+});
+
 test('the snapshots of a dead client are released', async () => {
   const [owner, client] = await openTabs(site, 2, 'opfs');
   const snapshots = () => owner.evaluate(async () => (await bank.db.stats()).snapshots);

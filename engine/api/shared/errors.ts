@@ -7,7 +7,7 @@ export function closed(): FerrisError {
 }
 
 export function destroyed(name: string): FerrisError {
-  const message = `the database "${name}" was closed by destroy({ force: true }) in this or another tab; open it again to start with an empty one`;
+  const message = `the database "${name}" was closed by destroy() in this or another tab; open it again to start with an empty one`;
   return new FerrisError('FERRIS_CLOSED', message);
 }
 

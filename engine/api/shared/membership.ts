@@ -13,10 +13,9 @@
 // 1. This lock only elects the owner. The storage backend's own lock excludes a second writer.
 // 2. A link ID is used for one hello, so a link never has two owners.
 // 3. Every release must keep the names of the lock and the channels, and the lobby's messages.
-//    Version 0.1.0 treats an unknown message as `alive`.
 
 import { isFerrisError } from '../../base/errors.ts';
-import { type DestroyMessage, groupName } from '../../env/sharing-group.ts';
+import { groupName } from '../../env/sharing-group.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
 import type { BackendOptions, OpenedBackend } from '../open-options.ts';
 import { sleep } from '../scheduling.ts';
@@ -28,8 +27,7 @@ import { acceptTerms, noticeOf, termsOf } from './terms.ts';
 
 type LobbyMessage =
   | { readonly type: 'hello'; readonly link: string; readonly writer?: string }
-  | { readonly type: 'ready' | 'ping' | 'alive' }
-  | DestroyMessage;
+  | { readonly type: 'ready' | 'ping' | 'alive' };
 
 /** The tab that a membership belongs to. */
 export interface Member {
@@ -50,8 +48,6 @@ export interface Member {
   failed(error: unknown): void;
   /** The elected tab has shown that it is running. */
   heard(): void;
-  /** The database is about to be destroyed, so this tab must close it. */
-  evicted(): void;
 }
 
 /** The pause after failing to open the store, during which other members can try. */
@@ -167,8 +163,7 @@ export class Membership {
     if (message.type === 'hello') void this.#owner?.serve(message.link, message.writer);
     else if (message.type === 'ping') {
       if (this.isElected) this.#post({ type: 'alive' });
-    } else if (message.type === 'destroy') this.#member.evicted();
-    else {
+    } else {
       this.#member.heard();
       // An existing link is left to end by itself, because a goodbye may still arrive on it.
       if (this.#ownerGone !== undefined) return;

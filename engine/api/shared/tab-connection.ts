@@ -16,6 +16,7 @@ import type { FilesKind } from '../../env/files.ts';
 import { storageRemoved } from '../../env/health.ts';
 import { isAbsentFromIdb } from '../../env/idb/connection.ts';
 import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
+import { groupName, listenForDestroy } from '../../env/sharing-group.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
 import { isUnavailable } from '../fallback.ts';
 import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
@@ -60,6 +61,12 @@ export class TabConnection implements Member {
       this.#membership ??= new Membership(this);
     };
     followPageLifecycle(() => this.#suspend(), resume, this.#listeners.signal);
+    const { kind, name } = options.files;
+    const evict = (isForced: boolean): void => {
+      // A first open that has queued behind the deletion gets the new database.
+      if (isForced || this.facts !== undefined) this.end('close', destroyed(name)).catch(() => {});
+    };
+    listenForDestroy(groupName(kind, name), evict, this.#listeners.signal);
   }
 
   async openStore(leaving: AbortSignal): Promise<OpenedBackend> {
@@ -115,10 +122,6 @@ export class TabConnection implements Member {
   failed(error: unknown): void {
     if (this.facts === undefined || this.#hasFailed) this.calls.fail(error);
     this.#hasFailed = true;
-  }
-
-  evicted(): void {
-    this.end('close', destroyed(this.options.files.name)).catch(() => {});
   }
 
   heard(): void {

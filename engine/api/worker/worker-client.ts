@@ -29,6 +29,9 @@ interface Server {
   terminate(): void;
 }
 
+/** A download that stalls causes no error event. */
+const LOAD_TIMEOUT_MS = 30_000;
+
 export class WorkerClient {
   /** Called if the worker dies, before the pending requests are rejected. */
   onFailure: (() => void) | undefined;
@@ -42,6 +45,7 @@ export class WorkerClient {
   #nextId = 1;
   #hasResponded = false;
   #ended = false;
+  #loadTimer: ReturnType<typeof setTimeout> | undefined;
 
   /**
    * @param server a server whose responses the caller passes to `receive`. Default: a new worker.
@@ -50,6 +54,7 @@ export class WorkerClient {
   constructor(trace?: ((event: EngineEvent) => void) | undefined, server?: Server) {
     this.#server = server ?? this.#startWorker();
     this.#trace = trace;
+    if (server === undefined) this.#limitLoadTime();
   }
 
   /** True once the worker has been terminated. */
@@ -83,6 +88,7 @@ export class WorkerClient {
   /** Terminates the worker immediately and rejects all pending requests. */
   end(): void {
     this.#ended = true;
+    clearTimeout(this.#loadTimer);
     this.#server.terminate();
     this.#rejectAll(closed());
   }
@@ -106,6 +112,13 @@ export class WorkerClient {
         worker.terminate();
       },
     };
+  }
+
+  /** The first real call can take long, so this makes one that the worker rejects at once. */
+  #limitLoadTime(): void {
+    const reason = `it did not load within ${LOAD_TIMEOUT_MS / 1000} seconds`;
+    this.#loadTimer = setTimeout(() => this.#fail(reason), LOAD_TIMEOUT_MS);
+    this.call('latencies', undefined).catch(() => clearTimeout(this.#loadTimer));
   }
 
   #rejectUnsendable(id: number, error: Error): void {

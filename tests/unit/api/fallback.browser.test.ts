@@ -16,7 +16,10 @@ let name: string;
 beforeEach(() => {
   name = crypto.randomUUID();
 });
-afterEach(() => vi.unstubAllGlobals());
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.useRealTimers();
+});
 
 function breakWorker(): void {
   vi.stubGlobal('Worker', () => {
@@ -51,6 +54,22 @@ test.each([false, true])('data in the fallback is found later (shared: %s)', asy
     keys: ['first', 'second'],
     notice: expect.stringMatching(/stored in IndexedDB/),
   });
+});
+
+test('a download of the worker that stalls ends in the fallback', async () => {
+  const postMessage = vi.fn();
+  vi.stubGlobal(
+    'Worker',
+    class {
+      postMessage = postMessage;
+      terminate() {}
+    },
+  );
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+  const visiting = visit(opfsFiles(name));
+  while (postMessage.mock.calls.length === 0) await new Promise((resolve) => setTimeout(resolve));
+  vi.advanceTimersByTime(30_000);
+  expect((await visiting).notice).toMatch(/IndexedDB.*did not load within 30 seconds/);
 });
 
 test('a fallback without data is forgotten once it is closed', async () => {
