@@ -92,9 +92,9 @@ function bundle(input, codeSplitting) {
 
 /** The bundle is copied without the package, so it has the licenses of the code in it. */
 function writeLicenses() {
-  const texts = ['.', 'node_modules/fflate', 'node_modules/idb'].map((directory) => {
-    const read = (name) => readFileSync(join(root, directory, name), 'utf8');
-    return `${JSON.parse(read('package.json')).name}\n\n${read('LICENSE')}`;
+  const texts = ['ferrisdb', 'fflate', 'idb'].map((name) => {
+    const license = new URL('LICENSE', import.meta.resolve(`${name}/package.json`));
+    return `${name}\n\n${readFileSync(license, 'utf8')}`;
   });
   writeFileSync(join(lib, 'browser/LICENSES.txt'), texts.join('\n\n'));
 }

@@ -14,7 +14,9 @@ const PACKAGE_SOURCES = [
   'engine',
   'package',
   'package.json',
+  'LICENSE',
   'scripts/package.mjs',
+  'scripts/target.mjs',
   'tsconfig.package.json',
 ];
 

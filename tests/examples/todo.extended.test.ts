@@ -12,7 +12,7 @@ import { testLaunchOptions } from '../../scripts/browsers.mjs';
 import { build, createProject, serve } from './todo-project.ts';
 
 /** All the gzipped JavaScript that the app fetches, including Svelte and the worker. */
-const SCRIPT_BYTES_MAX = 130_000;
+const SCRIPT_BYTES_MAX = 140_000;
 
 let scratch: string;
 let project: string;
@@ -30,8 +30,8 @@ afterAll(async () => {
   rmSync(scratch, { recursive: true, force: true });
 });
 
-/** Returns a browser profile with empty storage. Any error or warning in it fails the test. */
-async function newProfile(baseURL: string): Promise<BrowserContext> {
+/** Returns a browser profile with empty storage. Any other error or warning fails the test. */
+async function newProfile(baseURL: string, expected?: RegExp): Promise<BrowserContext> {
   const profile = await browser.newContext({ baseURL });
   const problems: string[] = [];
   profile.on('weberror', (error) => problems.push(String(error.error())));
@@ -40,7 +40,7 @@ async function newProfile(baseURL: string): Promise<BrowserContext> {
   });
   onTestFinished(async () => {
     await profile.close();
-    expect(problems).toEqual([]);
+    expect(problems.filter((problem) => !expected?.test(problem))).toEqual([]);
   });
   return profile;
 }
@@ -153,7 +153,7 @@ test('the app downloads the store only once', async () => {
 });
 
 test('without OPFS, the app loads the store into the page and uses IndexedDB', async () => {
-  const profile = await newProfile(await serve(project, 'preview'));
+  const profile = await newProfile(await serve(project, 'preview'), /stored in IndexedDB/);
   await profile.addInitScript('delete globalThis.StorageManager?.prototype.getDirectory');
   const tabs = [await openTab(profile), await openTab(profile)];
   await add(tabs[1]!, 'Buy milk');

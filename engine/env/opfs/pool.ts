@@ -165,7 +165,9 @@ export class OpfsPool {
     await this.#shrink(FREE_FILES_READY).catch(() => {}); // surplus files are harmless
     const files = [...this.#free.splice(0), ...this.#other];
     this.#other.clear();
-    if (await this.exists()) for (const { handle } of files) handle.close();
+    const exists = await this.exists();
+    this.#anchor = undefined; // once it is closed, it would look revoked
+    if (exists) for (const { handle } of files) handle.close();
     else await Promise.allSettled(files.map(async (file) => closeDeleted(file, await recreate())));
   }
 
