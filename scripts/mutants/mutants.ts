@@ -4,7 +4,11 @@
 // file, so a test reports any mutant that an engine change has outdated.
 
 import { DATABASE_MUTANTS } from './database.ts';
+import { FILE_MUTANTS } from './files.ts';
+import { MEMBERSHIP_MUTANTS } from './membership.ts';
 import { OPERATIONS_MUTANTS } from './operations.ts';
+import { COMMIT_MUTANTS } from './slow-commits.ts';
+import { READ_MUTANTS } from './slow-reads.ts';
 
 export interface Edit {
   readonly file: string;
@@ -295,4 +299,8 @@ export const MUTANTS: readonly Mutant[] = [
   },
   ...DATABASE_MUTANTS,
   ...OPERATIONS_MUTANTS,
+  ...COMMIT_MUTANTS,
+  ...READ_MUTANTS,
+  ...FILE_MUTANTS,
+  ...MEMBERSHIP_MUTANTS,
 ];

@@ -14,7 +14,7 @@ import type { WorldAction } from '../actions.ts';
 import { drawEpisodes, drawFaultPlans, FAULT_KINDS, type TimedAction } from '../nemesis.ts';
 import { type DatabasePlan, drawCalls, drawWatches } from './database-plan.ts';
 import { type DatabaseSetup, databaseNodes } from './database-world.ts';
-import { nodesOf, SERVERS } from './deployment.ts';
+import { type Deployment, nodesOf, SERVERS } from './deployment.ts';
 
 /** The part of a plan that is specific to one scenario. */
 export interface OperationsFaults {
@@ -27,6 +27,16 @@ export interface OperationsFaults {
   readonly startMs?: number;
   readonly disk?: DatabaseSetup['disk'];
 }
+
+export interface Scenario extends OperationsFaults {
+  /** Changes the common plan, for example its network or its limits. */
+  adjust?(plan: DatabasePlan): DatabasePlan;
+  check(cluster: Deployment): void;
+  /** Returns true if the faults have legitimately kept the cluster from being founded. */
+  isUnfounded?(cluster: Deployment): boolean;
+}
+
+export type Scenarios = readonly (readonly [name: string, draw: (random: Random) => Scenario])[];
 
 export const TAIL_BYTES_MAX = 8_192;
 export const LOG_BYTES_MAX = 4_096;
@@ -41,6 +51,17 @@ const TRANSIENT_FAULTS = FAULT_KINDS.filter((kind) => kind !== 'rot');
 /** Schedules actions at a time given in milliseconds. */
 export function at(ms: number, actions: readonly WorldAction[]): TimedAction[] {
   return actions.map((action) => ({ atTicks: ms * TICKS_PER_MS, action }));
+}
+
+export function onServer(server: NodeId, verb: 'crash' | 'restart' | 'resume'): WorldAction[] {
+  return nodesOf(server).map((node) => ({ do: verb, node }));
+}
+
+export function onDisks(
+  server: NodeId,
+  fault: 'copy' | 'empty' | 'older' | 'foreign',
+): WorldAction[] {
+  return nodesOf(server).map((node) => ({ do: 'disk', node, fault }));
 }
 
 export function drawFaultTimeMs(random: Random): number {

@@ -16,9 +16,12 @@ import type { DiskImage } from '../../env/simulated/disk-image.ts';
 import type { WorldAction } from '../actions.ts';
 import type { TimedAction } from '../nemesis.ts';
 import type { SwarmVerdict } from '../run-swarm.ts';
+import { COMMIT_SCENARIOS } from './commit-scenarios.ts';
 import type { DatabasePlan } from './database-plan.ts';
 import type { Harness } from './database-swarm.ts';
 import { Deployment, nodesOf, SERVERS, sleepActions } from './deployment.ts';
+import { FILE_SCENARIOS } from './file-scenarios.ts';
+import { MEMBERSHIP_SCENARIOS } from './membership-scenarios.ts';
 import {
   checkAdmitted,
   checkCorruptionHeals,
@@ -38,26 +41,28 @@ import {
   drawTransfers,
   FAULTS_END_MS,
   FAULTS_START_MS,
-  type OperationsFaults,
+  onDisks,
+  onServer,
+  type Scenario,
+  type Scenarios,
 } from './operations-plan.ts';
-
-interface Scenario extends OperationsFaults {
-  check(cluster: Deployment): void;
-  /** Returns true if the faults have legitimately kept the cluster from being founded. */
-  isUnfounded?(cluster: Deployment): boolean;
-}
+import { READ_SCENARIOS } from './read-scenarios.ts';
 
 const HOUR_MS = 3_600_000;
 /** Roughly when an undisturbed cluster has exchanged promises, started, and made its range map. */
 const FOUNDING_SPANS_MS = [10, 150, 1_000];
 
-const SCENARIOS = new Map<string, (random: Random) => Scenario>([
+const SCENARIOS = new Map<string, Scenarios[number][1]>([
   ['database-bootstrap', bootstrap],
   ['database-outage', outage],
   ['database-disks', disks],
   ['database-corruption', corruption],
   ['database-clocks', clocks],
   ['database-transfers', transfers],
+  ...MEMBERSHIP_SCENARIOS,
+  ...FILE_SCENARIOS,
+  ...READ_SCENARIOS,
+  ...COMMIT_SCENARIOS,
 ]);
 
 export const OPERATIONS_NAMES: readonly string[] = [...SCENARIOS.keys()];
@@ -69,8 +74,9 @@ export function operationsRun(
 ): { readonly plan: DatabasePlan; readonly harness: Harness } {
   const random = new Random(seed).fork(name);
   const scenario = SCENARIOS.get(name)!(random.fork('scenario'));
+  const plan = drawOperations(seed, random, scenario);
   return {
-    plan: drawOperations(seed, random, scenario),
+    plan: scenario.adjust?.(plan) ?? plan,
     harness(options) {
       const cluster = new Deployment(options);
       const check = (): SwarmVerdict | undefined =>
@@ -242,12 +248,4 @@ function clocks(random: Random): Scenario {
 
 function transfers(random: Random): Scenario {
   return { actions: drawTransfers(random, random.between(3, 20)), check: checkGracefulStop };
-}
-
-function onServer(server: NodeId, verb: 'crash' | 'restart' | 'resume'): WorldAction[] {
-  return nodesOf(server).map((node) => ({ do: verb, node }));
-}
-
-function onDisks(server: NodeId, fault: 'copy' | 'empty' | 'older' | 'foreign'): WorldAction[] {
-  return nodesOf(server).map((node) => ({ do: 'disk', node, fault }));
 }
