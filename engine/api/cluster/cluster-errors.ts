@@ -43,6 +43,13 @@ export function noResponse(): FerrisError {
   return new FerrisError('FERRIS_NO_QUORUM', message);
 }
 
+/** A request timed out, and a server had refused the client's connection for `reason`. */
+export function refused(reason: string, mayBeCommitted: boolean): FerrisError {
+  const outcome = mayBeCommitted ? 'the transaction may be committed' : 'nothing was written';
+  const message = `the cluster did not respond in time, and a server refused this client (${reason}); ${outcome}; if the cluster was restored or replaced, connect again`;
+  return new FerrisError(mayBeCommitted ? 'FERRIS_UNKNOWN_OUTCOME' : 'FERRIS_NO_QUORUM', message);
+}
+
 export function noReplica(nodes: readonly NodeId[]): FerrisError {
   const message = `no replica of the key range served the read (storage servers ${nodes.join(', ')}); check status, restart one of them, and retry`;
   return new FerrisError('FERRIS_NO_QUORUM', message);

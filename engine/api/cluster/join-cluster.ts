@@ -19,7 +19,7 @@ import {
 } from '../encoding.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import { type AddressLookup, ClusterDatabase, type Restorer } from './cluster-database.ts';
-import { closed, unknownOutcome } from './cluster-errors.ts';
+import { closed, refused, unknownOutcome } from './cluster-errors.ts';
 import { PendingRequests } from './pending-requests.ts';
 
 export type ClusterMembership<
@@ -35,6 +35,8 @@ export type ClusterMembership<
   readonly patienceMs?: number;
   /** Supplies the addresses that `status` reports. */
   readonly addressOf?: AddressLookup | undefined;
+  /** Returns the latest reason for which a server refused this client. Timeouts then quote it. */
+  readonly rejection?: (() => string | undefined) | undefined;
   /** Implements `ClusterDatabase.restore`. */
   readonly restore?: Restorer | undefined;
 };
@@ -57,12 +59,15 @@ export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding
     ...membership,
     volume: await memoryFiles().mount(),
   });
-  const client = clientOf(driven);
+  const client = clientOf(driven, membership.rejection);
   return new ClusterDatabase(encoding, client, () => driven.stop(), addressOf, membership.restore);
 }
 
 /** Returns the promise interface of a running `ClientProgram`. */
-function clientOf(driven: Driven): ClusterClient {
+function clientOf(
+  driven: Driven,
+  rejection: (() => string | undefined) | undefined,
+): ClusterClient {
   const send = (command: ClientCommand) => driven.command(command);
   const pending: PendingRequests = new PendingRequests({
     send: (id, request) => send({ id, request, respond: (value) => pending.resolve(id, value) }),
@@ -76,10 +81,21 @@ function clientOf(driven: Driven): ClusterClient {
   return {
     async request(request, signal) {
       if (hasEnded) throw closed();
-      const { response } = pending.start(request, signal);
-      if (request.type !== 'commit') return response;
-      // The client may have sent the commit before it stopped.
-      return response.catch((cause: unknown) => Promise.reject(unknownOutcome(cause)));
+      const isCommit = request.type === 'commit';
+      const response = await pending.start(request, signal).response.catch((cause: unknown) => {
+        // The client may have sent the commit before it stopped.
+        throw isCommit ? unknownOutcome(cause) : cause;
+      });
+      const reason = isTimeout(response) ? rejection?.() : undefined;
+      if (reason !== undefined) throw refused(reason, isCommit && response === undefined);
+      return response;
     },
   };
+}
+
+/** Reports whether a response (requests.ts) means that the request reached its deadline. */
+function isTimeout(response: unknown): boolean {
+  const outcome = (response as { readonly outcome?: string } | undefined)?.outcome;
+  if (outcome !== undefined) return outcome === 'no answer' || outcome === 'no effect';
+  return response === undefined || response === 'no answer';
 }

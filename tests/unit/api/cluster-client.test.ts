@@ -133,3 +133,20 @@ test('a cluster reports its kind and location', async () => {
   expect([simulated.kind, simulated.runsIn]).toEqual(['cluster', 'a simulated cluster']);
   expect(real.report).toMatchObject({ logs: [], records: 0, lossy: false });
 });
+
+test('a timeout quotes the reason for which a server refused the client', async () => {
+  let reason: string | undefined;
+  await using db = await joinCluster({
+    id: 100,
+    coordinators: [1],
+    network: { send() {}, listen() {}, close() {} },
+    encoding: 'utf8',
+    patienceMs: 10,
+    rejection: () => reason,
+  });
+  await expect(db.get('a')).rejects.toThrow('check that a majority');
+  reason = 'it belongs to another cluster';
+  const error = { code: 'FERRIS_NO_QUORUM', message: expect.stringContaining(reason) };
+  const calls = [db.get('a'), db.put('a', '1'), db.snapshot(), db.status(), db.drain(11)];
+  await Promise.all(calls.map((call) => expect(call).rejects.toMatchObject(error)));
+});
