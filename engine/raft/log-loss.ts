@@ -11,7 +11,8 @@
 // same way.
 //
 // Only the leader that received the acknowledgment can detect the loss. A later leader treats the
-// server as an ordinary lagging follower.
+// server as an ordinary lagging follower, so a deployed server keeps the verdict on its disk
+// (replication/log-watermark.ts).
 
 import { FerrisError } from '../base/errors.ts';
 import type { NodeId } from '../env/program.ts';

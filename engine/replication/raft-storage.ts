@@ -31,6 +31,8 @@
 //    one of its sectors is all zeros. (Alagappan et al., "Protocol-Aware Recovery for
 //    Consensus-Based Storage", FAST 2018, store each entry's identifier separately and repair
 //    entries from other servers. Here the server must be replaced.)
+// 7. A log that has lost its end, or all of its files, is valid by these rules. A deployed server
+//    therefore also keeps a watermark (log-watermark.ts).
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
@@ -44,6 +46,7 @@ import type { PersistRequest } from '../raft/effects.ts';
 import { REPLACE_SERVER_ADVICE } from '../raft/log-loss.ts';
 import { ByteWriter } from '../wire/byte-cursor.ts';
 import { numbersOf, raftLogSeal, serverFileName } from './file-names.ts';
+import { type LogPosition, LogWatermark, NO_LOG } from './log-watermark.ts';
 import { type RaftChange, RaftImage, readChange, writeChange } from './raft-record.ts';
 
 export const RAFT_FORMAT: FileFormat = {
@@ -56,9 +59,16 @@ export const RAFT_FORMAT: FileFormat = {
 /** A log of at least this size is rotated at the next snapshot. */
 const ROTATE_BYTES = 1 << 14;
 
+/** A persist request that is not durable yet, and the end of its record. */
+interface PendingRequest extends LogPosition {
+  readonly ticket: number;
+  readonly sequence: number;
+}
+
 export class RaftStorage {
   /** The state that the records appended so far describe. */
   readonly image: RaftImage;
+  readonly watermark: LogWatermark | undefined;
   readonly #files: Files;
   readonly #durability = new Durability(0);
   #scratch = new ByteWriter();
@@ -71,9 +81,11 @@ export class RaftStorage {
   #tickets = 0;
   /** The ticket that must be durable before the old files are deleted. */
   #deleteAt = 0;
-  /** The requests that are not durable yet, oldest first. */
-  readonly #requests: { readonly ticket: number; readonly sequence: number }[] = [];
+  /** Oldest first. */
+  readonly #requests: PendingRequest[] = [];
   #persisted = 0;
+  /** The end of the last request that was recovered or has become durable. */
+  #end: LogPosition;
   /** The last record whose sync was requested, and the last followed by an empty record. */
   #syncedTicket = 0;
   #confirmedTicket = 0;
@@ -82,23 +94,25 @@ export class RaftStorage {
    * Recovers the log and starts syncing it; see `ready`.
    * @throws FERRIS_CORRUPTION if the log is damaged; FERRIS_IO, FERRIS_UNSUPPORTED
    */
-  static open(files: Files): RaftStorage {
-    return new RaftStorage(files);
+  static open(files: Files, keepsWatermark = false): RaftStorage {
+    return new RaftStorage(files, keepsWatermark);
   }
 
-  private constructor(files: Files) {
+  private constructor(files: Files, keepsWatermark: boolean) {
     this.#files = files;
     const numbers = numbersOf('raft-log', files.list());
     this.#number = numbers.at(-1) ?? 0;
-    const { image, name } = recover(files, numbers);
+    const { image, end } = recover(files, numbers);
     this.image = image;
+    this.#end = end;
+    this.watermark = keepsWatermark ? new LogWatermark(files, end) : undefined;
     for (const number of numbers) this.#oldNames.push(serverFileName('raft-log', number));
     if (numbers.length === 0) return;
     // Even an unusable file must survive until a newer one replaces it; see `recover`.
     syncNames(files);
     this.#isReady = false;
-    if (name === undefined) return;
-    this.#recovered = files.open(name);
+    if (end === NO_LOG) return;
+    this.#recovered = files.open(serverFileName('raft-log', end.log));
     syncFile(this.#recovered);
   }
 
@@ -131,7 +145,9 @@ export class RaftStorage {
   /** Appends a request. Call `sync` to make it durable. @throws FERRIS_NO_SPACE, FERRIS_IO */
   persist(request: PersistRequest): void {
     this.#append(this.image.change(request));
-    this.#requests.push({ ticket: this.#tickets, sequence: request.sequence });
+    const { sequence } = request;
+    const endBytes = (this.#writer as LogWriter).size;
+    this.#requests.push({ ticket: this.#tickets, sequence, log: this.#number, endBytes });
   }
 
   /** Records the state machine's current generation. Throws the same errors as `persist`. */
@@ -156,24 +172,37 @@ export class RaftStorage {
     this.#sync(writer);
   }
 
-  /** Checks for completed syncs. Returns true if a request became durable. @throws FERRIS_IO */
+  /**
+   * Checks for completed syncs. Returns true if a request became durable.
+   * @throws FERRIS_IO; FERRIS_NO_SPACE if the watermark cannot be raised
+   */
   advance(): boolean {
-    // Fast path: everything is durable and has already been reported.
-    if (this.#confirmedTicket === this.#tickets) return false;
-    const durable = this.#durability.advance();
-    if (this.#deleteAt > 0 && durable >= this.#deleteAt) this.#deleteOld();
-    const before = this.#persisted;
-    while (this.#requests.length > 0 && (this.#requests[0]?.ticket as number) <= durable)
-      this.#persisted = this.#requests.shift()?.sequence as number;
-    if (durable === this.#tickets && this.#confirmedTicket < durable) this.#confirmDurable();
-    this.sync();
-    return this.#persisted > before;
+    const hasPersisted = this.#advanceLog();
+    if (this.#isReady) this.watermark?.raise(this.#end);
+    return hasPersisted;
   }
 
   /** Closes the files. Unsynced records may or may not become durable. */
   close(): void {
     this.#recovered?.close();
     this.#writer?.close();
+    this.watermark?.close();
+  }
+
+  #advanceLog(): boolean {
+    // Fast path: everything is durable and has already been reported.
+    if (this.#confirmedTicket === this.#tickets) return false;
+    const durable = this.#durability.advance();
+    if (this.#deleteAt > 0 && durable >= this.#deleteAt) this.#deleteOld();
+    const before = this.#persisted;
+    while (this.#requests.length > 0 && (this.#requests[0]?.ticket as number) <= durable) {
+      const request = this.#requests.shift() as PendingRequest;
+      this.#persisted = request.sequence;
+      this.#end = request;
+    }
+    if (durable === this.#tickets && this.#confirmedTicket < durable) this.#confirmDurable();
+    this.sync();
+    return this.#persisted > before;
   }
 
   #append(change: RaftChange): void {
@@ -231,34 +260,41 @@ export class RaftStorage {
 }
 
 /** Replays the newest usable file. If there is none, returns the state of a new server. */
-function recover(files: Files, numbers: readonly number[]): { image: RaftImage; name?: string } {
+function recover(files: Files, numbers: readonly number[]): { image: RaftImage; end: LogPosition } {
   for (const number of numbers.toReversed()) {
     const name = serverFileName('raft-log', number);
     const image = new RaftImage();
-    const log = replay(files, name, number, image);
+    const { log, endBytes } = replay(files, name, number, image);
     if (log.bad?.vouched === true) throw corruptionError(name, log);
-    if (log.records > 0) return { image, name };
+    if (log.records > 0) return { image, end: { log: number, endBytes } };
     // The power failed while this file was being created. The previous file has the same state, and
     // is deleted only once this one is durable. Only file 1 has no predecessor.
     if (number > 1 && number === numbers[0]) throw corruptionError(name, log);
   }
-  return { image: new RaftImage() };
+  return { image: new RaftImage(), end: NO_LOG };
 }
 
-function replay(files: Files, fileName: string, number: number, image: RaftImage): SingleLog {
-  let isFirst = true;
+/** Applies a file to `image`. `endBytes` is the end of its last record that is not empty. */
+function replay(
+  files: Files,
+  fileName: string,
+  number: number,
+  image: RaftImage,
+): { log: SingleLog; endBytes: number } {
+  let endBytes = 0;
   const fileNumber = raftLogSeal(number);
-  return readLog(files, { format: RAFT_FORMAT, fileName, fileNumber }, (payload) => {
+  const log = readLog(files, { format: RAFT_FORMAT, fileName, fileNumber }, (payload, record) => {
     if (payload.length === 0) return;
     const change = readChange(payload);
-    if (change.isWhole !== isFirst)
+    if (change.isWhole !== (endBytes === 0))
       throw new FerrisError(
         'FERRIS_CORRUPTION',
         'a Raft log must have exactly one full record, at its start',
       );
-    isFirst = false;
     image.apply(change);
+    endBytes = record.offset + record.size;
   });
+  return { log, endBytes };
 }
 
 function corruptionError(file: string, { bad, endBytes }: SingleLog): FerrisError {

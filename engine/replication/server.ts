@@ -21,12 +21,13 @@
 import { assert } from '../base/assert.ts';
 import { isFerrisError } from '../base/errors.ts';
 import type { File } from '../env/files.ts';
-import type {
-  NodeEffects,
-  NodeEnvironment,
-  NodeId,
-  NodeInput,
-  RunningProgram,
+import {
+  type NodeEffects,
+  type NodeEnvironment,
+  type NodeId,
+  type NodeInput,
+  type RunningProgram,
+  TICKS_PER_MS,
 } from '../env/program.ts';
 import type { RaftEffects, RaftOptions, ReceivedChunk } from '../raft/effects.ts';
 import type { Entry, LogIndex, Message, SnapshotMeta } from '../raft/message.ts';
@@ -47,7 +48,17 @@ export interface ServerOptions extends SnapshotOptions {
   readonly raft: Omit<RaftOptions, 'id'>;
   /** Pause between two slices of background work. Default 100. */
   readonly sliceTicks?: number | undefined;
+  /** Pause before a full disk is retried. Default: four times the longest election timeout. */
+  readonly fullPauseTicks?: number | undefined;
+  /** Refuses to start from a log that has lost records (log-watermark.ts). Default false. */
+  readonly detectsLogLoss?: boolean | undefined;
 }
+
+/** The options of a server that an operator runs, whether real or simulated. */
+export const DEPLOYED_SERVER: Partial<ServerOptions> = {
+  detectsLogLoss: true,
+  fullPauseTicks: 1_000 * TICKS_PER_MS,
+};
 
 /** A read-only view of a running server. */
 export interface ServerView<S extends ReplicatedState, D = unknown> extends RunningProgram {
@@ -70,7 +81,7 @@ export function serverOf<
   service: Service<S, M, D>,
   options: ServerOptions,
 ): (environment: NodeEnvironment) => ServerView<S, D> {
-  const pauseTicks = options.raft.electionTicksMax * FULL_PAUSE_TIMEOUTS;
+  const pauseTicks = options.fullPauseTicks ?? options.raft.electionTicksMax * FULL_PAUSE_TIMEOUTS;
   return (environment) => {
     const create = () => new Server(service, options, environment);
     return new RestartingServerView(create, pauseTicks, environment.trace);
@@ -184,7 +195,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
 
   /** Reads the log, and syncs both the log and the snapshot that it refers to. */
   #recover(): void {
-    this.storage = RaftStorage.open(this.#environment.files);
+    this.storage = RaftStorage.open(this.#environment.files, this.#options.detectsLogLoss);
     const { snapshot } = this.storage.image;
     if (snapshot !== undefined && snapshot.index > 0)
       this.#recoveredSnapshot = this.#snapshots.syncRecovered(snapshot.index);
@@ -244,7 +255,17 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
     }
     if (this.#service.isServiceMessage(message))
       this.handler.onMessage(raft, this.#nowTicks, from, message);
-    else raft.step(this.#nowTicks, { type: 'message', from, message });
+    else this.#onRaftMessage(raft, from, message);
+  }
+
+  #onRaftMessage(raft: Raft, from: NodeId, message: Message): void {
+    try {
+      raft.step(this.#nowTicks, { type: 'message', from, message });
+    } catch (error) {
+      if (message.type === 'amnesia' && isFerrisError(error, 'FERRIS_CORRUPTION'))
+        this.storage?.watermark?.recordLoss(error.message);
+      throw error;
+    }
   }
 
   // Effects, in the core's order.

@@ -11,6 +11,7 @@ import { storageServer } from '../../distributed/storage/storage-server.ts';
 import { PRODUCTION_STORAGE } from '../../distributed/storage/tuning.ts';
 import type { Volume } from '../../env/files.ts';
 import { type NodeId, type Program, TICKS_PER_MS } from '../../env/program.ts';
+import { DEPLOYED_SERVER } from '../../replication/server.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import { type Driven, drive } from '../driver.ts';
 import { type Address, formatAddress } from './address.ts';
@@ -189,6 +190,7 @@ export class ServerProcess {
     const voters = foundersOf(this.#directory.state.cluster);
     const timeoutTicks = (this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS) * TICKS_PER_MS;
     return coordinator({
+      ...DEPLOYED_SERVER,
       founders: Math.min(REPLICAS, voters.length),
       raft: {
         configuration: { voters, outgoing: [], learners: [], learnersNext: [], autoLeave: false },

@@ -13,6 +13,7 @@ import { gated, payloadOf } from '../../distributed/identity/gated-program.ts';
 import { nameDatabaseMessage } from '../../distributed/name-message.ts';
 import type { StorageView } from '../../distributed/storage/view.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
+import { DEPLOYED_SERVER } from '../../replication/server.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import type { WorldAction } from '../actions.ts';
 import { FIRST_CLIENT } from '../cluster-world.ts';
@@ -65,6 +66,7 @@ export class Deployment {
       wrap: (program, node) =>
         gated(program, { founders: SERVERS, role: node < FIRST_CLIENT ? 'server' : 'client' }),
       ...options,
+      coordinator: { ...DEPLOYED_SERVER, ...options.coordinator },
       describe: (bytes) => {
         const payload = payloadOf(bytes);
         return payload === undefined ? HANDSHAKE : describe(payload);

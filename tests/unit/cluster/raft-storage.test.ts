@@ -85,11 +85,11 @@ class Requests {
 }
 
 /** Runs a log until the power goes; returns what it may and must come back with. */
-function live(files: FaultyFiles, random: Random, steps: number, before: string) {
+function live(files: FaultyFiles, random: Random, steps: number, before: string, marks = false) {
   const states = [before];
   let persisted = 0;
   try {
-    const storage = RaftStorage.open(files);
+    const storage = RaftStorage.open(files, marks);
     expect(stateOf(storage.image), 'it comes back as it did the last time').toBe(before);
     while (!storage.ready) files.completeSync();
     const requests = new Requests(random, storage.image);
@@ -119,10 +119,11 @@ for (const durability of ['at-once', 'manual'] as const) {
         let last = NOTHING;
         for (let boot = 0; boot < 6; boot++) {
           files.cutAtCall(random.between(1, 60));
-          const { states, persisted } = live(files, random, 40, last);
+          // Without a watermark, the server behaves like a release that does not maintain one.
+          const { states, persisted } = live(files, random, 40, last, random.chance(2, 3));
           files.powerCut();
           files = files.restart();
-          const recovered = stateOf(RaftStorage.open(files).image);
+          const recovered = stateOf(RaftStorage.open(files, true).image);
           const at = states.indexOf(recovered, persisted);
           expect(at, `it has what was persisted: ${persisted}`).toBeGreaterThanOrEqual(persisted);
           last = recovered;
@@ -137,13 +138,13 @@ test('a short run survives a power failure at every call', () => {
   for (let call = 1; ; call++) {
     const files = new FaultyFiles({ random: new Random(call), durability: 'at-once' });
     files.cutAtCall(call);
-    const { states, persisted } = live(files, new Random(3), 30, NOTHING);
+    const { states, persisted } = live(files, new Random(3), 30, NOTHING, true);
     if (!files.isDead) {
       expect(call).toBeGreaterThan(60);
       return;
     }
     for (const policy of ['lose-all', 'keep-all', 'random'] as const) {
-      const recovered = stateOf(RaftStorage.open(files.restart({ policy })).image);
+      const recovered = stateOf(RaftStorage.open(files.restart({ policy }), true).image);
       expect(states.indexOf(recovered, persisted)).toBeGreaterThanOrEqual(persisted);
     }
   }
