@@ -129,6 +129,7 @@ class Driver implements Driven {
     this.#network.listen(
       (from, bytes) => this.#enqueue({ type: 'message', from, bytes }),
       (node) => this.#enqueue({ type: 'unreachable', node }),
+      (node) => this.#enqueue({ type: 'progress', node }),
     );
   }
 
@@ -143,7 +144,7 @@ class Driver implements Driven {
     if (failure !== undefined) throw failure;
     if (input.type === 'wake' && !this.#isWakeDue()) return;
     const { send, wakeAtTicks } = (this.#running as RunningProgram).step(this.#nowTicks(), input);
-    for (const { to, bytes } of send) this.#network.send(to, bytes);
+    for (const { to, bytes, isUrgent } of send) this.#network.send(to, bytes, isUrgent);
     this.#scheduleWake(wakeAtTicks);
   }
 

@@ -14,12 +14,17 @@ export interface Network {
   /** True if messages are never duplicated, so that a rejected commit is known not to apply. */
   readonly deliversAtMostOnce?: boolean;
   /** The bytes may be a view of a larger buffer, and must not be modified afterwards. */
-  send(to: NodeId, bytes: Uint8Array): void;
+  send(to: NodeId, bytes: Uint8Array, isUrgent?: boolean): void;
   /**
    * Called once, before the first `send`; messages that arrived earlier are delivered too. A network
    * that detects closed or refused connections reports them to `onUnreachable`, asynchronously.
+   * One that splits large messages reports their fragments to `onProgress` (env/program.ts).
    */
-  listen(onMessage: Hear, onUnreachable?: (node: NodeId) => void): void;
+  listen(
+    onMessage: Hear,
+    onUnreachable?: (node: NodeId) => void,
+    onProgress?: (node: NodeId) => void,
+  ): void;
   /** Stops sending and receiving. */
   close(): void;
 }

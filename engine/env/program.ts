@@ -32,6 +32,9 @@ import type { Files } from './files.ts';
 /** A tick is one microsecond on every clock. */
 export const TICKS_PER_MS = 1000;
 
+/** A network of limited bandwidth carries larger messages in fragments of this size. */
+export const FRAGMENT_BYTES = 16 << 10;
+
 /** A node ID: 1 to 99 for servers, 100 and up for clients, and 0 for no node. */
 export type NodeId = number;
 
@@ -47,6 +50,12 @@ export type NodeInput =
   | { readonly type: 'durable' }
   /** A connection to the node was closed or refused. This is only a hint, and may never come. */
   | { readonly type: 'unreachable'; readonly node: NodeId }
+  /**
+   * A fragment of a large message has arrived from the node, or has reached it. Later messages in
+   * that direction wait behind the large one, so their delay is no sign of a failure. This is only
+   * a hint, and may never come.
+   */
+  | { readonly type: 'progress'; readonly node: NodeId }
   /** A command to a client from a user or a test, as plain JSON. */
   | { readonly type: 'command'; readonly command: unknown };
 
@@ -54,6 +63,8 @@ export interface Outgoing {
   readonly to: NodeId;
   /** Must not be modified once it has been passed to the driver. */
   readonly bytes: Uint8Array;
+  /** Lets a small message overtake the large ones that are in transit to the same node. */
+  readonly isUrgent?: boolean | undefined;
 }
 
 /** The actions that a step asks the driver to perform. */

@@ -15,8 +15,7 @@ export class InputHash {
   }
 
   add(nowTicks: number, input: NodeInput): void {
-    const from =
-      input.type === 'message' ? input.from : input.type === 'unreachable' ? input.node : 0;
+    const from = input.type === 'message' ? input.from : 'node' in input ? input.node : 0;
     const command = input.type === 'command' ? JSON.stringify(input.command) : '';
     const head = utf8(`${nowTicks} ${input.type} ${from} ${command}`);
     this.#hash = crc32(head, 0, undefined, this.#hash);

@@ -8,9 +8,11 @@
 // 2. Each kind of fault has its own random stream, which is used only if its probability is not 0.
 // 3. The bytes in flight or waiting at the receiver are bounded, and excess messages are dropped.
 // 4. A link can be cut for several reasons at once, and works only when none remains.
+// 5. With limited bandwidth, a link behaves like a lane of the TCP driver (tcp/multiplexer.ts): a
+//    large message arrives in fragments, and an urgent message waits for one fragment at most.
 
 import type { Random } from '../base/random.ts';
-import type { NodeId } from '../env/program.ts';
+import { FRAGMENT_BYTES, type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { LATENCY_NETWORK, Latency, type LatencyTable } from './latency.ts';
 
 /** Probabilities are in parts per million, and apply to each message independently. */
@@ -111,9 +113,29 @@ export class Link {
     this.queuedBytes -= sizeBytes + HEADER_BYTES;
   }
 
+  /** The time that one fragment takes to send; 0 if the bandwidth is unlimited. */
+  get fragmentTicks(): number {
+    const { bandwidthBytesPerMs } = this.#options;
+    if (bandwidthBytesPerMs === 0) return 0;
+    return Math.floor((FRAGMENT_BYTES * TICKS_PER_MS) / bandwidthBytesPerMs);
+  }
+
+  /** The time at which the link finishes sending the messages that it has accepted. */
+  get idleAtTicks(): number {
+    return this.#leftTicks;
+  }
+
+  /** Frees the bandwidth that was reserved for messages that will not be sent. */
+  stopSending(nowTicks: number): void {
+    if (this.#leftTicks > nowTicks) this.#leftTicks = this.#lastArrivalTicks = nowTicks;
+  }
+
   /** Returns the arrival time of a message that is sent now. */
-  arrival(nowTicks: number, sizeBytes: number): number {
+  arrival(nowTicks: number, sizeBytes: number, isUrgent = false): number {
     this.#latency ??= new Latency(this.#options.latency, this.#stream('latency'));
+    const overtakesAtTicks = nowTicks + this.fragmentTicks;
+    if (isUrgent && overtakesAtTicks < this.#leftTicks)
+      return overtakesAtTicks + this.#latency.draw();
     const arrives = this.#left(nowTicks, sizeBytes) + this.#latency.draw();
     if (this.#chance('reordering', this.#options.reorderPpm)) return arrives;
     return (this.#lastArrivalTicks = Math.max(arrives, this.#lastArrivalTicks));

@@ -51,7 +51,7 @@ export interface NodeUsage {
 
 /** An input in the inbox: a flight's index, a timer, a flush, or an injected input. */
 type Waiting = number | Injected;
-type Injected = Extract<NodeInput, { type: 'command' | 'unreachable' }>;
+type Injected = Extract<NodeInput, { type: 'command' | 'unreachable' | 'progress' }>;
 const WAITING_WAKE = -1;
 const WAITING_FLUSH = -2;
 
@@ -288,8 +288,8 @@ export class Machine {
 
   #do({ send, wakeAtTicks }: NodeEffects): void {
     for (let i = 0; i < send.length; i++) {
-      const { to, bytes } = send[i] as NodeEffects['send'][number];
-      this.#network.send(this.id, to, bytes);
+      const { to, bytes, isUrgent } = send[i] as NodeEffects['send'][number];
+      this.#network.send(this.id, to, bytes, isUrgent);
     }
     this.#arm(wakeAtTicks);
     this.nodeDisk.poll();
@@ -356,6 +356,7 @@ export class Machine {
     this.#cancelWake();
     this.#cancelTurn();
     this.nodeDisk.abort();
+    this.#network.dropUnsent(this.id);
     const waiting = this.#inbox.splice(0);
     for (const item of waiting)
       if (typeof item === 'number' && item >= 0) this.#network.discard(item, 'node is down');

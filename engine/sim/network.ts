@@ -12,9 +12,11 @@
 //    the timing of later messages.
 // 5. A message that arrives at a paused or slow node waits in the node's inbox. Actions can no
 //    longer affect it, but it still counts toward the link's queue.
+// 6. With limited bandwidth, the event of a large message fires once for each fragment, and the last
+//    fragment delivers the message.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
-import type { NodeId } from '../env/program.ts';
+import { FRAGMENT_BYTES, type NodeId } from '../env/program.ts';
 import type { DropReason } from '../trace/events-sim.ts';
 import { EVENT_MESSAGE, type Kernel } from './kernel.ts';
 import {
@@ -52,6 +54,11 @@ class FlightRecord implements Flight {
   link: Link;
   /** The slot in the event queue, or -1 if the message is no longer in flight. */
   slot = -1;
+  /** The number of fragments that follow the next one, and the interval between two. */
+  fragmentsLeft = 0;
+  fragmentTicks = 0;
+  /** The time at which the last byte leaves the sender. */
+  leavesAtTicks = 0;
 
   constructor(link: Link) {
     this.link = link;
@@ -89,7 +96,7 @@ export class Network {
 
   // Messages.
 
-  send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
+  send(from: NodeId, to: NodeId, bytes: Uint8Array, isUrgent?: boolean): void {
     const message = ++this.messages;
     const link = this.linkOf(from, to);
     const reason = this.#dropReason(link, bytes.length);
@@ -98,7 +105,7 @@ export class Network {
       this.#traceDropped(message, from, to, reason ?? 'node is down');
       return;
     }
-    const arrivesAtTicks = link.arrival(this.#kernel.nowTicks, bytes.length);
+    const arrivesAtTicks = link.arrival(this.#kernel.nowTicks, bytes.length, isUrgent);
     if (link.isLossy) {
       this.#traceSent(message, from, to, bytes, undefined);
       this.#traceDropped(message, from, to, 'loss');
@@ -109,6 +116,27 @@ export class Network {
     const bit = link.corruptBit(bytes.length);
     if (bit >= 0) this.#corrupt(flight, bit);
     if (link.duplicates) this.#duplicate(flight);
+  }
+
+  /** Schedules the next fragment of a message. Returns false if the last one has arrived. */
+  advance(index: number): boolean {
+    const flight = this.#flights[index] as FlightRecord;
+    if (flight.fragmentsLeft === 0) return false;
+    const { heap, nowTicks } = this.#kernel;
+    flight.fragmentsLeft--;
+    flight.slot = heap.push(nowTicks + flight.fragmentTicks, EVENT_MESSAGE, index);
+    return true;
+  }
+
+  /** Drops the messages that a node had not finished sending when its process ended. */
+  dropUnsent(from: NodeId): void {
+    const { nowTicks } = this.#kernel;
+    for (const [index, flight] of this.#flights.entries()) {
+      if (flight.from !== from || flight.slot < 0 || flight.leavesAtTicks <= nowTicks) continue;
+      this.#kernel.heap.cancel(flight.slot);
+      this.discard(index, 'node is down');
+      flight.link.stopSending(nowTicks);
+    }
   }
 
   /** Marks a message as arrived, or drops it and returns false if its link is cut. */
@@ -150,9 +178,9 @@ export class Network {
   inFlight(): (Flight & { readonly arrivesAtTicks: number })[] {
     return this.#flights
       .filter((flight) => flight.slot >= 0)
-      .map(({ message, from, to, bytes, sentAtTicks, slot }) => {
-        const arrivesAtTicks = this.#kernel.heap.timeOf(slot);
-        return { message, from, to, bytes, sentAtTicks, arrivesAtTicks };
+      .map((flight) => {
+        const { message, from, to, bytes, sentAtTicks } = flight;
+        return { message, from, to, bytes, sentAtTicks, arrivesAtTicks: this.#arrivalOf(flight) };
       })
       .sort((a, b) => a.message - b.message);
   }
@@ -170,9 +198,8 @@ export class Network {
     const flight = this.#flights[this.#find(message)];
     if (flight === undefined) return;
     const { heap } = this.#kernel;
-    const arrivesAtTicks = heap.timeOf(flight.slot) + ticks;
-    heap.move(flight.slot, arrivesAtTicks);
-    this.#kernel.trace?.({ type: 'net.delay', message, arrivesAtTicks });
+    heap.move(flight.slot, heap.timeOf(flight.slot) + ticks);
+    this.#kernel.trace?.({ type: 'net.delay', message, arrivesAtTicks: this.#arrivalOf(flight) });
   }
 
   duplicate(message: number): void {
@@ -265,9 +292,18 @@ export class Network {
     flight.bytes = bytes;
     flight.sentAtTicks = this.#kernel.nowTicks;
     flight.link = link;
-    flight.slot = this.#kernel.heap.push(arrivesAtTicks, EVENT_MESSAGE, index);
+    flight.leavesAtTicks = Math.min(link.idleAtTicks, arrivesAtTicks);
+    flight.fragmentTicks = link.fragmentTicks;
+    const isSplit = flight.fragmentTicks > 0 && bytes.length > FRAGMENT_BYTES;
+    flight.fragmentsLeft = isSplit ? Math.ceil(bytes.length / FRAGMENT_BYTES) - 1 : 0;
+    const firstTicks = arrivesAtTicks - flight.fragmentsLeft * flight.fragmentTicks;
+    flight.slot = this.#kernel.heap.push(firstTicks, EVENT_MESSAGE, index);
     link.enqueue(bytes.length);
     return flight;
+  }
+
+  #arrivalOf({ slot, fragmentsLeft, fragmentTicks }: FlightRecord): number {
+    return this.#kernel.heap.timeOf(slot) + fragmentsLeft * fragmentTicks;
   }
 
   #land(index: number, flight: FlightRecord): void {

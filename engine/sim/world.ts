@@ -293,8 +293,18 @@ export class World {
 
   #arrive(flight: number): NodeId {
     const machine = this.#machines[this.#network.receiver(flight)] as Machine;
-    if (this.#network.arrive(flight)) machine.arrive(flight);
+    if (this.#network.advance(flight)) this.#reportFragment(this.#network.flight(flight), machine);
+    else if (this.#network.arrive(flight)) machine.arrive(flight);
     return machine.id;
+  }
+
+  /** Tells both ends that a fragment has arrived. The receipt's own latency is not simulated. */
+  #reportFragment({ from, to }: Flight, receiver: Machine): void {
+    const sender = this.#machines.find(({ id }) => id === from) as Machine;
+    if (sender.state !== 'up' || receiver.state !== 'up') return;
+    if (this.#network.linkOf(from, to)?.cutBy !== 0) return;
+    receiver.inject({ type: 'progress', node: from });
+    if (this.#network.linkOf(to, from)?.cutBy === 0) sender.inject({ type: 'progress', node: to });
   }
 
   #heal(): void {

@@ -5,6 +5,9 @@
 // 1. Every attempt has the same request ID, so a late response to an earlier attempt still counts.
 // 2. A request ends with a response, at its deadline, or when it is canceled. A refusal or an
 //    acknowledgment does not end it.
+// 3. The timeout and the deadline measure time without progress. Both restart when a large message
+//    to or from the destination advances, because the request or its response is that message or
+//    waits behind it. A rejection cancels the extension, so retries cannot postpone the deadline.
 
 import type { NodeId } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
@@ -22,6 +25,8 @@ export interface Call {
   refused?(message: MessageOf<'refused'>, from: NodeId): boolean;
   /** Called when the server confirms that it holds the request and will respond later. */
   acknowledged?(): void;
+  /** Called after progress has restarted the deadline, even if the attempt has timed out. */
+  progressed?(): void;
   /** Called when an attempt times out, before the next one is sent. */
   timedOut?(): void;
   /** Called when the network reports that the destination of the attempt in flight is down. */
@@ -40,11 +45,15 @@ export interface CallOptions {
 interface Pending {
   readonly call: Call;
   readonly options: CallOptions;
-  readonly giveUpAtTicks: number;
+  readonly startedAtTicks: number;
+  readonly totalTimeoutTicks: number;
+  giveUpAtTicks: number;
   sendAtTicks: number;
   attempts: number;
   /** The destination of the attempt in flight, or 0 between attempts. */
   sentTo: NodeId;
+  /** The node that may still respond to the latest attempt, even after its timeout; otherwise 0. */
+  awaited: NodeId;
 }
 
 export class Calls {
@@ -73,10 +82,13 @@ export class Calls {
     this.#pending.set(request, {
       call,
       options: options === undefined ? this.#options : { ...this.#options, ...options },
+      startedAtTicks: nowTicks,
+      totalTimeoutTicks,
       giveUpAtTicks: nowTicks + totalTimeoutTicks,
       sendAtTicks: nowTicks,
       attempts: 0,
       sentTo: 0,
+      awaited: 0,
     });
     return request;
   }
@@ -110,6 +122,9 @@ export class Calls {
       return;
     }
     if (message.type === 'refused') {
+      pending.awaited = 0;
+      if (message.reason !== 'not leader')
+        pending.giveUpAtTicks = pending.startedAtTicks + pending.totalTimeoutTicks;
       this.retryAt(request, nowTicks + (call.refused?.(message, from) ? 0 : options.pauseTicks));
       return;
     }
@@ -118,6 +133,12 @@ export class Calls {
     if (call.responded(message, from)) return;
     this.#pending.set(request, pending);
     this.retryAt(request, nowTicks);
+  }
+
+  /** Handles a `progress` input: restarts the timers of the requests that await `node`. */
+  progress(nowTicks: number, node: NodeId): void {
+    for (const pending of this.#pending.values())
+      if (pending.awaited === node) this.#extend(nowTicks, pending);
   }
 
   /** Notifies the requests that are in flight to `node`. */
@@ -154,6 +175,12 @@ export class Calls {
     return next;
   }
 
+  #extend(nowTicks: number, pending: Pending): void {
+    pending.giveUpAtTicks = nowTicks + pending.totalTimeoutTicks;
+    if (pending.sentTo !== 0) pending.sendAtTicks = nowTicks + pending.options.timeoutTicks;
+    pending.call.progressed?.();
+  }
+
   #runTimers(nowTicks: number): void {
     const due = this.#timers.filter(({ atTicks }) => atTicks <= nowTicks);
     if (due.length === 0) return;
@@ -167,6 +194,7 @@ export class Calls {
     pending.sentTo = to;
     pending.sendAtTicks = nowTicks + (to === 0 ? options.pauseTicks : options.timeoutTicks);
     if (to === 0) return;
+    pending.awaited = to;
     this.counts.requestsSent++;
     if (pending.attempts++ > 0) this.counts.requestsRepeated++;
     this.#outbox.send(to, call.message(request));

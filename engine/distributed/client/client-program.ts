@@ -47,6 +47,7 @@ export class ClientProgram implements RunningProgram {
     client.nowTicks = nowTicks;
     if (input.type === 'command') this.#command(input.command as ClientCommand);
     else if (input.type === 'unreachable') client.unreachable(nowTicks, input.node);
+    else if (input.type === 'progress') client.calls.progress(nowTicks, input.node);
     else if (input.type === 'message') {
       const message = DATABASE_CODEC.decode(input.bytes, input.from, this.#node);
       if (message !== undefined && isDatabaseMessage(message))

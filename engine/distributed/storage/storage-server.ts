@@ -146,6 +146,7 @@ class Storage implements SupervisedServer {
     if (input.type === 'start') this.#start(nowTicks);
     else if (input.type === 'message') this.#receive(input.from, input.bytes);
     else if (input.type === 'unreachable') this.#client.unreachable(nowTicks, input.node);
+    else if (input.type === 'progress') this.#client.calls.progress(nowTicks, input.node);
     if (this.#enlisted !== undefined) this.#serve(this.#enlisted);
     this.#client.work(nowTicks);
     if (nowTicks >= this.#syncAtTicks) this.#sync();

@@ -9,7 +9,6 @@
 //    lost, which the `Network` contract allows.
 
 import type { Socket } from 'node:net';
-import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { NodeId } from '../../env/program.ts';
 import { FRAME_BYTES_MAX, type FrameHandler, FrameReader, frameHeader } from './frames.ts';
@@ -19,21 +18,23 @@ import {
   decodeControl,
   encodeControl,
 } from './greeting.ts';
+import { BUFFER_BYTES_MAX, CONNECTION_NODE, Multiplexer } from './multiplexer.ts';
 import { explainSocketError, isTlsHello } from './sockets.ts';
 
 const GREETING_TIMEOUT_MS = 5_000;
 const CLOSE_TIMEOUT_MS = 1_000;
-const BUFFER_BYTES_MAX = 2 * FRAME_BYTES_MAX;
 /** Silence is counted in timer ticks, so a pause of this process does not count against the peer. */
 const TICK_MS = 1_000;
 const SILENT_TICKS_MAX = 10;
 const HEARTBEAT_TICKS = 3;
-/** A heartbeat is an empty frame from and to this ID. No node has it, so every release ignores it. */
-export const HEARTBEAT_NODE: NodeId = 0xffff;
+/** A heartbeat is a receipt (multiplexer.ts), or an empty frame to the same ID from an older release. */
+export const HEARTBEAT_NODE: NodeId = CONNECTION_NODE;
 
 export interface ConnectionListener {
   readonly onControl: (control: ControlMessage) => void;
   readonly onMessage: FrameHandler;
+  /** Called when a large message between the two nodes has advanced, in either direction. */
+  readonly onProgress?: (remote: NodeId, local: NodeId) => void;
   /** @param reason undefined after an orderly close */
   readonly onClose: (reason: Error | undefined) => void;
 }
@@ -45,6 +46,7 @@ export class Connection {
   readonly #socket: Socket;
   readonly #listener: ConnectionListener;
   readonly #reader: FrameReader;
+  readonly #multiplexer: Multiplexer;
   readonly #greetingTimer: ReturnType<typeof setTimeout>;
   readonly #ticker: ReturnType<typeof setInterval>;
   #hasGreeted = false;
@@ -63,6 +65,12 @@ export class Connection {
     this.#socket = socket;
     this.#listener = listener;
     this.#reader = new FrameReader(CONTROL_BYTES_MAX, (...frame) => this.#receiveFrame(...frame));
+    this.#multiplexer = new Multiplexer({
+      write: (...frame) => this.#write(...frame),
+      onMessage: listener.onMessage,
+      onProgress: (remote, local) => listener.onProgress?.(remote, local),
+      nowMs: () => performance.now(),
+    });
     this.#greetingTimer = setTimeout(() => this.refuse('handshake timed out'), GREETING_TIMEOUT_MS);
     this.#ticker = setInterval(() => this.#tick(), TICK_MS).unref();
     socket.on('data', (chunk) => this.#receive(chunk));
@@ -76,11 +84,14 @@ export class Connection {
 
   sendControl(control: ControlMessage): void {
     this.#write(0, 0, encodeControl(control));
+    // A receipt after the greeting tells the peer that it may send fragments.
+    if ('nodes' in control) this.#multiplexer.sendReceipt();
   }
 
-  send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
+  send(from: NodeId, to: NodeId, bytes: Uint8Array, isUrgent?: boolean): void {
     this.#awaitsResponse = this.isOutgoing;
-    this.#write(from, to, bytes);
+    this.#multiplexer.send(from, to, bytes, isUrgent);
+    this.#limitBuffer();
   }
 
   /** Sends the reason, and closes the connection. Nothing more is delivered from it. */
@@ -93,16 +104,22 @@ export class Connection {
 
   /** Closes the connection after the buffered frames are sent, or after a timeout. */
   close(): void {
+    this.#multiplexer.flush();
     this.#socket.end();
     setTimeout(() => this.#socket.destroy(), CLOSE_TIMEOUT_MS).unref();
   }
 
-  #write(from: NodeId, to: NodeId, bytes: Uint8Array): void {
+  #write(from: NodeId, to: NodeId, ...parts: Uint8Array[]): void {
     if (this.#socket.destroyed || this.#socket.writableEnded) return;
     this.#cork();
-    this.#socket.write(frameHeader(from, to, bytes.length));
-    this.#socket.write(bytes);
-    if (this.#socket.writableLength <= BUFFER_BYTES_MAX) return;
+    const length = parts.reduce((sum, part) => sum + part.length, 0);
+    this.#socket.write(frameHeader(from, to, length));
+    for (const part of parts) this.#socket.write(part);
+    this.#limitBuffer();
+  }
+
+  #limitBuffer(): void {
+    if (this.#socket.writableLength + this.#multiplexer.queuedBytes <= BUFFER_BYTES_MAX) return;
     this.#abort(`the peer is too slow: over ${BUFFER_BYTES_MAX} bytes are waiting to be sent`);
   }
 
@@ -119,8 +136,7 @@ export class Connection {
 
   #tick(): void {
     if (!this.#hasGreeted) return;
-    if (this.#ticks++ % HEARTBEAT_TICKS === 0)
-      this.#write(HEARTBEAT_NODE, HEARTBEAT_NODE, EMPTY_BYTES);
+    if (this.#ticks++ % HEARTBEAT_TICKS === 0) this.#multiplexer.sendReceipt();
     if (!this.#peerSendsHeartbeats && !this.#awaitsResponse) return;
     if (++this.#silentTicks < SILENT_TICKS_MAX) return;
     this.#abort(`no data received for ${(SILENT_TICKS_MAX * TICK_MS) / 1000} s`);
@@ -140,6 +156,7 @@ export class Connection {
     if (this.#reason !== undefined) return;
     try {
       this.#reader.push(chunk);
+      this.#multiplexer.endRead();
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
       this.refuse(error.message.replace(`${error.code}: `, ''));
@@ -149,12 +166,12 @@ export class Connection {
   #receiveFrame(from: NodeId, to: NodeId, bytes: Uint8Array): void {
     if (this.#reason !== undefined) return;
     if (to === HEARTBEAT_NODE) this.#peerSendsHeartbeats = true;
-    else if (to === 0) {
+    if (to === 0) {
       const control = decodeControl(bytes);
       clearTimeout(this.#greetingTimer);
       this.#hasGreeted = true;
       this.#reader.bytesMax = FRAME_BYTES_MAX;
       this.#listener.onControl(control);
-    } else if (this.#hasGreeted) this.#listener.onMessage(from, to, bytes);
+    } else if (this.#hasGreeted) this.#multiplexer.receive(from, to, bytes);
   }
 }

@@ -61,6 +61,7 @@ export interface EndpointOptions {
 interface Receiver {
   readonly onMessage: Hear;
   readonly onUnreachable: ((node: NodeId) => void) | undefined;
+  readonly onProgress: ((node: NodeId) => void) | undefined;
 }
 
 const REDIAL_MS = 200;
@@ -137,8 +138,9 @@ export class Endpoint {
   network(id: NodeId): Network {
     return {
       deliversAtMostOnce: true,
-      send: (to, bytes) => this.#send(id, to, bytes),
-      listen: (onMessage, onUnreachable) => this.#receivers.set(id, { onMessage, onUnreachable }),
+      send: (to, bytes, isUrgent) => this.#send(id, to, bytes, isUrgent),
+      listen: (onMessage, onUnreachable, onProgress) =>
+        this.#receivers.set(id, { onMessage, onUnreachable, onProgress }),
       close: () => this.#receivers.delete(id),
     };
   }
@@ -173,14 +175,14 @@ export class Endpoint {
 
   // Messages.
 
-  #send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
+  #send(from: NodeId, to: NodeId, bytes: Uint8Array, isUrgent?: boolean): void {
     if (this.#state !== 'started') return;
     if (this.#options.nodes.includes(to)) {
       this.#receivers.get(to)?.onMessage(from, copyOf(bytes));
       return;
     }
     if (!this.#routes.has(to)) this.#dial(to);
-    this.#routes.send(from, to, bytes);
+    this.#routes.send(from, to, bytes, isUrgent);
   }
 
   /** Messages follow the greeting without waiting for the response, and are lost if it is refused. */
@@ -227,6 +229,10 @@ export class Endpoint {
           const message = this.#routes.receive(connection, from, to, bytes);
           if (message !== undefined)
             this.#receivers.get(to)?.onMessage(message[0], copyOf(message[1]));
+        },
+        onProgress: (remote, local) => {
+          const node = this.#routes.localId(connection, remote);
+          if (node !== undefined) this.#receivers.get(local)?.onProgress?.(node);
         },
         onClose: (reason) => this.#detach(connection, reason),
       },

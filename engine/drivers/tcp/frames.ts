@@ -2,13 +2,14 @@
 //
 //     | length | from | to | the message ... | length | from | to | ...
 //
-// A frame with `to` = 0 is a control message for the process itself (greeting.ts).
+// A frame with `to` = 0 is a control message for the process itself (greeting.ts). Large messages
+// are split across several frames (multiplexer.ts).
 
 import { FerrisError } from '../../base/errors.ts';
 import { layout, u16, u32, viewOf } from '../../base/layout.ts';
 import type { NodeId } from '../../env/program.ts';
 
-const FrameHeader = layout('frame', {
+export const FrameHeader = layout('frame', {
   length: u32('message size in bytes', 'length'),
   from: u16('the sending node'),
   to: u16('the receiving node; 0: the process'),
@@ -46,23 +47,11 @@ export class FrameReader {
     this.#chunks.push(chunk);
     this.#haveBytes += chunk.length;
     while (this.#haveBytes >= this.#needBytes) {
-      const bytes = this.#joined();
+      const bytes = joined(this.#chunks, this.#haveBytes);
       const rest = this.#cut(bytes);
       this.#chunks = rest.length > 0 ? [rest] : [];
       this.#haveBytes = rest.length;
     }
-  }
-
-  #joined(): Uint8Array {
-    const [first] = this.#chunks;
-    if (this.#chunks.length === 1 && first !== undefined) return first;
-    const whole = new Uint8Array(this.#haveBytes);
-    let at = 0;
-    for (const chunk of this.#chunks) {
-      whole.set(chunk, at);
-      at += chunk.length;
-    }
-    return whole;
   }
 
   /**
@@ -86,6 +75,19 @@ export class FrameReader {
     }
     return bytes.subarray(at);
   }
+}
+
+/** Concatenates chunks of `sizeBytes` in total. A single chunk is not copied. */
+export function joined(chunks: readonly Uint8Array[], sizeBytes: number): Uint8Array {
+  const [first] = chunks;
+  if (chunks.length === 1 && first !== undefined) return first;
+  const whole = new Uint8Array(sizeBytes);
+  let at = 0;
+  for (const chunk of chunks) {
+    whole.set(chunk, at);
+    at += chunk.length;
+  }
+  return whole;
 }
 
 function tooLong(length: number, bytesMax: number): FerrisError {

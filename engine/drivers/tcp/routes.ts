@@ -60,11 +60,16 @@ export class Routes {
   }
 
   /** Drops the message if there is no route. */
-  send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
+  send(from: NodeId, to: NodeId, bytes: Uint8Array, isUrgent?: boolean): void {
     const connection = this.#routes.get(to);
     const peer = connection && this.#peers.get(connection);
     const realId = peer?.alias === undefined ? to : (peer.nodes[0] as NodeId);
-    connection?.send(from, realId, realId === to ? bytes : readdress(bytes, from, realId));
+    connection?.send(
+      from,
+      realId,
+      realId === to ? bytes : readdress(bytes, from, realId),
+      isUrgent,
+    );
   }
 
   /**
@@ -82,6 +87,12 @@ export class Routes {
     if (peer.alias !== undefined) return [peer.alias, readdress(bytes, peer.alias, to)];
     this.#routes.set(from, connection);
     return [from, bytes];
+  }
+
+  /** Returns the local ID of a peer's node, or undefined if the peer has no such node. */
+  localId(connection: Connection, node: NodeId): NodeId | undefined {
+    const peer = this.#peers.get(connection);
+    return peer?.nodes.includes(node) ? (peer.alias ?? node) : undefined;
   }
 
   #freeClientId(): NodeId | undefined {

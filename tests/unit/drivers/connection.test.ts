@@ -10,7 +10,9 @@ import { keyOf, serverOf } from '../../../engine/drivers/tcp/sockets.ts';
 
 const KEY = keyOf('a secret of sufficient length');
 const FIRST_MESSAGE = Buffer.from('{"book":{}}');
+/** Older releases send an empty frame, and this one sends a receipt. */
 const HEARTBEAT = frameHeader(0xffff, 0xffff, 0);
+const RECEIPT = frameHeader(0xffff, 0xffff, 4);
 
 afterEach(() => void vi.useRealTimers());
 
@@ -77,7 +79,7 @@ test('heartbeats keep a connection open until they stop', async () => {
     vi.advanceTimersByTime(9_000);
   }
   const [sent] = await once(peer, 'data');
-  expect([...sent.subarray(0, HEARTBEAT.length)]).toEqual([...HEARTBEAT]);
+  expect([...sent.subarray(0, RECEIPT.length)]).toEqual([...RECEIPT]);
   expect(listener.onMessage).not.toHaveBeenCalled();
   expect(socket.destroyed).toBe(false);
   vi.advanceTimersByTime(1_000);
