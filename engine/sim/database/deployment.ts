@@ -57,6 +57,7 @@ export class Deployment {
   readonly #client: NodeId;
   readonly #results: Extract<WorldEvent, { type: 'transaction.end' }>[] = [];
   readonly #eventCounts = new Map<WorldEvent['type'], number>();
+  readonly #latest = new Map<WorldEvent['type'], WorldEvent>();
 
   constructor(options: DeploymentOptions) {
     const { trace, stamp, describe = nameDatabaseMessage } = options;
@@ -106,6 +107,11 @@ export class Deployment {
   /** The number of events of this type so far, on all nodes. */
   count(type: WorldEvent['type']): number {
     return this.#eventCounts.get(type) ?? 0;
+  }
+
+  /** The most recent event of this type on the client that `request` uses. */
+  latest<T extends WorldEvent['type']>(type: T): Extract<WorldEvent, { type: T }> | undefined {
+    return this.#latest.get(type) as Extract<WorldEvent, { type: T }> | undefined;
   }
 
   kill(server: NodeId): void {
@@ -166,6 +172,7 @@ export class Deployment {
 
   #record(event: WorldEvent, node: NodeId): void {
     this.#eventCounts.set(event.type, this.count(event.type) + 1);
+    if (node === this.#client) this.#latest.set(event.type, event);
     // The client retries after a conflict, so a conflict is not a result.
     if (node === this.#client && event.type === 'transaction.end' && event.outcome !== 'conflict')
       this.#results.push(event);

@@ -20,7 +20,7 @@ const SETTLE_MS = 1_500;
 
 class CheckFailure extends Error {}
 
-function ensure(condition: boolean, property: string, message: string): void {
+export function ensure(condition: boolean, property: string, message: string): void {
   if (!condition) throw new CheckFailure(`${property}: ${message}`);
 }
 
@@ -41,7 +41,7 @@ export function runChecks(
   }
 }
 
-function commit(cluster: Deployment, call: ProgramCall): RequestResult {
+export function commit(cluster: Deployment, call: ProgramCall): RequestResult {
   const result = cluster.request(call);
   ensure(result.isCommitted, 'availability', `${call.run} failed: ${result.value}`);
   return result;
