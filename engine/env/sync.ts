@@ -3,6 +3,7 @@
 // An append that fails on a full disk changes nothing and can be retried. A sync that fails for the
 // same reason leaves the disk in an unknown state, so these helpers report it as FERRIS_IO.
 
+import { utf8 } from '../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { File, Files } from './files.ts';
 
@@ -26,6 +27,22 @@ export function discard(files: Files, name: string): void {
   } catch (error) {
     if (!isFerrisError(error)) throw error;
   }
+}
+
+/**
+ * Creates a file whose existence records a fact, on a best-effort basis. `text` only explains the
+ * fact to an operator, so a full disk or later damage to the file does not erase it.
+ */
+export function createMarker(files: Files, name: string, text: string): void {
+  let file: File | undefined;
+  try {
+    file = files.create(name);
+    syncNames(files);
+    file.append(utf8(`${text}\n`));
+  } catch (error) {
+    if (!isFerrisError(error)) throw error;
+  }
+  file?.close();
 }
 
 function syncOrFail(what: string, sync: () => void): void {

@@ -16,12 +16,11 @@
 // 5. If both files are rolled back together, only the leader can detect the loss (raft/log-loss.ts).
 //    Its verdict is kept in the file `log-loss`, because the next leader could not repeat it.
 
-import { utf8 } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
-import { FerrisError, isFerrisError } from '../base/errors.ts';
+import { FerrisError } from '../base/errors.ts';
 import { layout, u32, viewOf } from '../base/layout.ts';
 import type { File, Files } from '../env/files.ts';
-import { discard, syncFile, syncNames } from '../env/sync.ts';
+import { createMarker, discard, syncFile, syncNames } from '../env/sync.ts';
 import { REPLACE_SERVER_ADVICE } from '../raft/log-loss.ts';
 import { serverFileName } from './file-names.ts';
 
@@ -81,19 +80,9 @@ export class LogWatermark {
       for (const name of this.#oldNames.splice(0)) discard(this.#files, name);
   }
 
-  /** Rule 5. The file's existence is the verdict, and its text is for the operator. */
+  /** Rule 5. */
   recordLoss(reason: string): void {
-    try {
-      const file = this.#files.create(VERDICT_FILE);
-      try {
-        syncNames(this.#files);
-        file.append(utf8(`${reason}\n`));
-      } finally {
-        file.close();
-      }
-    } catch (error) {
-      if (!isFerrisError(error)) throw error; // the server stops with `reason` in any case
-    }
+    createMarker(this.#files, VERDICT_FILE, reason);
   }
 
   close(): void {

@@ -9,6 +9,8 @@
 //    version, so together those ranges contain each transaction entirely or not at all.
 // 3. Log entries that are not known to be committed are applied, because the lost leader may have
 //    acknowledged them. The exception is a log that a storage replica contradicts.
+// 4. A store that has diverged from the log is never mixed with the other directories. It is used
+//    only if no other kind of store is given, and the logs are then ignored.
 //
 // Decision 0033 gives the reasons.
 
@@ -24,6 +26,7 @@ import { checkBatch } from '../../lsm/batch.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import type { Version } from '../records.ts';
+import { hasDiverged } from '../storage/divergence.ts';
 import { generationsIn } from '../storage/generations.ts';
 import { commitsBetween, type History, mergeHistories, readHistory } from './history.ts';
 import { type Plan, planRecovery } from './plan.ts';
@@ -147,7 +150,9 @@ function readSurvivors(survivors: readonly Survivor[]): {
 } {
   const histories = new Map<string, History>();
   const replicas: Replica[] = [];
-  const sources = survivors.flatMap(splitGenerations).map(({ name, role, files }): SourceReport => {
+  const excluded = ofOtherHistory(survivors);
+  const usable = survivors.filter((survivor) => !excluded.includes(survivor));
+  const sources = usable.flatMap(splitGenerations).map(({ name, role, files }): SourceReport => {
     try {
       if (role === 'coordinator') {
         const history = readHistory(files);
@@ -163,8 +168,22 @@ function readSurvivors(survivors: readonly Survivor[]): {
       return { name, version: null, problems: [diagnosisOf(error)] };
     }
   });
+  for (const { name } of excluded)
+    sources.push({
+      name,
+      version: null,
+      problems: ['not used: a store and the log have diverged'],
+    });
   assertOneCluster(histories);
   return { histories: [...histories.values()], replicas, sources };
+}
+
+/** Rule 4. */
+function ofOtherHistory(survivors: readonly Survivor[]): Survivor[] {
+  const stores = survivors.filter(({ role }) => role === 'storage');
+  const diverged = stores.filter(({ files }) => hasDiverged(files));
+  if (diverged.length === 0 || diverged.length < stores.length) return diverged;
+  return survivors.filter(({ role }) => role === 'coordinator');
 }
 
 /** A storage server that is rebuilding has two stores, and either may have data that the other lacks. */

@@ -11,7 +11,8 @@
 // 1. FERRIS_CORRUPTION never leaves `step`, because a coordinator may share the process.
 // 2. The damaged store is deleted only after the rebuild (peer-survey.ts). Until then it may hold
 //    the last copy of some data.
-// 3. Only the stores themselves are persistent. After a restart, the damage is detected again.
+// 3. The states are not persistent. After a restart, the damage is detected again.
+// 4. A store that has diverged from the log stays offline (divergence.ts).
 
 import { type FerrisError, isFerrisError } from '../../base/errors.ts';
 import {
@@ -31,6 +32,7 @@ import { DATABASE_CODEC, isDatabaseMessage } from '../codec.ts';
 import type { DatabaseMessage, RangeLoad } from '../messages.ts';
 import type { NodeMetrics, StorageMetrics } from '../metrics.ts';
 import type { ServerId, Version } from '../records.ts';
+import { DIVERGENCE_REASON, DivergenceError, hasDiverged, markDiverged } from './divergence.ts';
 import { type Generation, generationsIn } from './generations.ts';
 import { countIrreplaceable, isRebuilt, survey } from './peer-survey.ts';
 import type { StoredCopy } from './range-replicas.ts';
@@ -153,8 +155,11 @@ export class Supervisor implements StorageView {
 
   #stepServer(nowTicks: number, input: NodeInput): NodeEffects {
     try {
+      if (input.type === 'start' && hasDiverged(this.#environment.files))
+        throw new DivergenceError();
       return this.#runner?.step(nowTicks, input) ?? NO_EFFECTS;
     } catch (error) {
+      if (error instanceof DivergenceError) markDiverged(this.#environment.files);
       // The step was interrupted, so the server's memory may no longer match its store.
       this.#report(error, 'offline');
       this.#runner?.current?.close();
@@ -173,7 +178,9 @@ export class Supervisor implements StorageView {
   }
 
   /** Omits the error's code and its advice, which applies to an embedded database. */
-  #reasonOf({ code, message, place }: FerrisError): string {
+  #reasonOf(error: FerrisError): string {
+    if (error instanceof DivergenceError) return DIVERGENCE_REASON;
+    const { code, message, place } = error;
     const [reason = message] = message.replace(`${code}: `, '').split(/[;.] /);
     const { file } = place;
     return file === undefined ? reason : reason.replace(file, this.#generation.fullName(file));
@@ -218,7 +225,8 @@ export class Supervisor implements StorageView {
   }
 
   #decide(status: DatabaseStatus): void {
-    const self = this.#environment.id;
+    const { id: self, files } = this.#environment;
+    if (hasDiverged(files)) return;
     if (this.#state === 'rebuilding') {
       if (this.id !== undefined && isRebuilt(status, self, this.id)) this.#finishRebuild();
     } else if (countIrreplaceable(status, self) === 0) this.#startRebuild();
