@@ -23,13 +23,15 @@ test('the HTTP port reports health and metrics, and the log explains an outage',
   await servers.stop('c');
   const metrics = async () => (await get(a, '/metrics')).body + (await get(b, '/metrics')).body;
   await expect.poll(metrics).toContain('\nferrisdb_cluster_under_replicated_ranges 1\n');
+  expect(await metrics()).toContain('\nferrisdb_cluster_fault_tolerance 0\n');
   for (const line of (await metrics()).trimEnd().split('\n'))
     expect(line).toMatch(/^(# (HELP|TYPE) \w+ .+|[a-z_]+ [\d.e+-]+)$/);
   const log = () => servers.log.join('\n');
   await expect.poll(log).toContain(`node 13 (127.0.0.1:${servers.ports[2]}) is unreachable`);
 
   await servers.stop('b');
-  await expect.poll(async () => (await get(a, '/health')).body).toContain('leader');
+  await expect.poll(async () => (await get(a, '/metrics')).body).not.toContain('ferrisdb_cluster');
+  expect((await get(a, '/metrics')).body).toMatch(/^ferrisdb_server_has_leader /m);
 });
 
 test('a leader that is stopped transfers leadership first', async () => {

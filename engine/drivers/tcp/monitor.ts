@@ -1,20 +1,24 @@
 // Observes the nodes of one server process for its log, health check and metrics.
 //
-// A server is healthy when its disk has space and its nodes are in contact with a leader. The
-// failure of another server does not make it unhealthy while a quorum remains. The monitor only
-// reads local state, so it also responds during an outage.
+// The monitor only reads local state, so it also responds during an outage.
 
+import {
+  faultToleranceOf,
+  processesOf,
+  votersOf,
+} from '../../distributed/client/fault-tolerance.ts';
 import {
   type CoordinatorView,
   coordinatorMetrics,
 } from '../../distributed/coordinator/coordinator.ts';
 import type { DatabaseView } from '../../distributed/coordinator/view.ts';
 import type { StorageView } from '../../distributed/storage/view.ts';
-import { type NodeEnvironment, type NodeId, TICKS_PER_MS } from '../../env/program.ts';
+import type { NodeEnvironment, NodeId } from '../../env/program.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import { addressOf } from './address.ts';
 import { type HttpListener, listenHttp, type Monitored } from './http.ts';
 import { formatMetrics } from './prometheus.ts';
+import { ServerHealth } from './server-health.ts';
 import { type AddressLookup, ServerLog } from './server-log.ts';
 
 type ProgramOf<View> = (environment: NodeEnvironment) => View;
@@ -22,24 +26,18 @@ type ProgramOf<View> = (environment: NodeEnvironment) => View;
 const CHECK_INTERVAL_MS = 1_000;
 /** A new leader has not heard from the other servers yet, so its first views are not logged. */
 const NEW_LEADER_CHECKS = 3;
-/** A leader responds to a storage server at least once a second, even when there are no writes. */
-const CONTACT_TIMEOUT_MS = 5_000;
-/** A disk counts as full until a node has run for this long without being suspended again. */
-const DISK_RECOVERY_MS = 5_000;
 
 export class ServerMonitor implements Monitored {
   readonly #log: ServerLog;
-  #coordinator: { readonly id: NodeId; readonly view: CoordinatorView } | undefined;
-  #storage: { readonly id: NodeId; readonly view: StorageView } | undefined;
+  readonly #addressOf: AddressLookup;
+  readonly #health = new ServerHealth(() => performance.now());
   #http: HttpListener | undefined;
   #timer: ReturnType<typeof setInterval> | undefined;
   #checksAsLeader = 0;
-  #pullsAnswered = 0;
-  #lastContactMs: number | undefined;
-  #diskFullUntilMs = 0;
 
   constructor(log: (message: string) => void, addresses: AddressLookup) {
     this.#log = new ServerLog(log, addresses);
+    this.#addressOf = addresses;
   }
 
   /**
@@ -56,59 +54,36 @@ export class ServerMonitor implements Monitored {
   }
 
   stop(): void {
-    if (this.#storage !== undefined) this.#log.update('health', 'shutting down');
+    if (this.#health.storage !== undefined) this.#log.update('health', 'shutting down');
     clearInterval(this.#timer);
     this.#http?.close();
   }
 
-  watchCoordinator(id: NodeId, program: ProgramOf<CoordinatorView>): ProgramOf<CoordinatorView> {
-    return (environment) => {
-      this.#coordinator = { id, view: program(environment) };
-      return this.#coordinator.view;
-    };
+  watchCoordinator(_id: NodeId, program: ProgramOf<CoordinatorView>): ProgramOf<CoordinatorView> {
+    return (environment) => (this.#health.coordinator = program(environment));
   }
 
-  watchStorage(id: NodeId, program: ProgramOf<StorageView>): ProgramOf<StorageView> {
-    return (environment) => {
-      this.#storage = { id, view: program(environment) };
-      return this.#storage.view;
-    };
+  watchStorage(_id: NodeId, program: ProgramOf<StorageView>): ProgramOf<StorageView> {
+    return (environment) => (this.#health.storage = program(environment));
   }
 
   record(node: NodeId, event: WorldEvent): void {
-    if (event.type === 'replica.full') {
-      const untilMs = performance.now() + event.pauseTicks / TICKS_PER_MS + DISK_RECOVERY_MS;
-      this.#diskFullUntilMs = Math.max(this.#diskFullUntilMs, untilMs);
-    }
+    this.#health.record(event);
     this.#log.record(node, event);
   }
 
   problem(): string | undefined {
-    const nowMs = performance.now();
-    const pulls = this.#storage?.view.pullsAnswered ?? 0;
-    // The count returns to 0 when the storage server reopens its store.
-    if (pulls !== this.#pullsAnswered && pulls > 0) this.#lastContactMs = nowMs;
-    this.#pullsAnswered = pulls;
-
-    if (nowMs < this.#diskFullUntilMs) return 'disk full; free some space and it will resume';
-    if (this.#storage === undefined) return 'waiting for other members to verify its directory';
-    if (this.#storage.view.metrics.storage?.damaged)
-      return `storage server ${this.#storage.id} has damaged data and is copying it from its peers`;
-    if (this.#lastContactMs === undefined) return 'starting; waiting for a leader';
-    if (this.#isLeaderless()) return 'no leader; an election needs a majority of the coordinators';
-    if (nowMs - this.#lastContactMs > CONTACT_TIMEOUT_MS)
-      return `storage server ${this.#storage.id} cannot reach a leader`;
-    return undefined;
+    return this.#health.check().problem;
   }
 
   metrics(): string {
-    const coordinator = this.#coordinator?.view;
+    const { coordinator, storage } = this.#health;
+    const view = this.#leaderView();
     return formatMetrics({
-      ...this.#storage?.view.metrics,
+      ...storage?.metrics,
       ...(coordinator && coordinatorMetrics(coordinator)),
-      cluster: this.#leaderView(),
-      isHealthy: this.problem() === undefined,
-      isDiskFull: performance.now() < this.#diskFullUntilMs,
+      cluster: view && { ...view, faultTolerance: this.#faultTolerance(view) },
+      health: this.#health.check(),
     });
   }
 
@@ -121,14 +96,14 @@ export class ServerMonitor implements Monitored {
   }
 
   #leaderView(): DatabaseView | undefined {
-    const { raft, desk } = this.#coordinator?.view ?? {};
+    const { raft, desk } = this.#health.coordinator ?? {};
     return raft?.role === 'leader' ? desk?.view(raft) : undefined;
   }
 
-  /** A coordinator that is not a voter receives no heartbeats, so it needs no leader. */
-  #isLeaderless(): boolean {
-    if (this.#coordinator === undefined) return false;
-    const { id, view } = this.#coordinator;
-    return view.raft?.leader === 0 && view.raft.status().configuration.voters.includes(id);
+  /** The leader does not know of damaged stores, so their replicas count until they withdraw. */
+  #faultTolerance(view: DatabaseView): number {
+    const voters = votersOf(view);
+    const processes = processesOf(voters, view.servers, this.#addressOf);
+    return faultToleranceOf(view, voters, processes, () => false).servers;
   }
 }

@@ -1,7 +1,8 @@
 // Formats one server's metrics in the Prometheus text exposition format, version 0.0.4.
 //
 // Names follow the Prometheus conventions: base units, and a `_total` suffix on counters only. Only
-// the leader exports `ferrisdb_cluster_*`, so aggregate those metrics across servers with max().
+// the leader exports `ferrisdb_cluster_*`, so those metrics vanish with the quorum. Every server
+// exports `ferrisdb_server_*` from the moment that it listens.
 
 import type { DatabaseView } from '../../distributed/coordinator/view.ts';
 import type {
@@ -10,23 +11,22 @@ import type {
   NodeMetrics,
   StorageMetrics,
 } from '../../distributed/metrics.ts';
+import type { HealthReport } from './server-health.ts';
+
+type ClusterMetrics = DatabaseView & { readonly faultTolerance: number };
 
 export interface ServerMetrics extends NodeMetrics {
-  readonly cluster: DatabaseView | undefined;
-  readonly isHealthy: boolean;
-  readonly isDiskFull: boolean;
+  readonly cluster: ClusterMetrics | undefined;
+  readonly health: HealthReport;
 }
 
 /** A metric whose value is undefined is omitted. */
 type Metric = readonly [name: string, value: number | boolean | undefined, help: string];
 
 export function formatMetrics(metrics: ServerMetrics): string {
-  const { coordinator, controller, cluster, storage } = metrics;
+  const { coordinator, controller, cluster, storage, health } = metrics;
   return [
-    format('ferrisdb_server', [
-      ['healthy', metrics.isHealthy, 'Whether /health returns 200.'],
-      ['disk_full', metrics.isDiskFull, 'Whether a full disk has suspended a node.'],
-    ]),
+    format('ferrisdb_server', ofServer(health)),
     coordinator && format('ferrisdb_coordinator', ofCoordinator(coordinator)),
     cluster && controller && format('ferrisdb_cluster', ofCluster(cluster, controller)),
     storage && format('ferrisdb_storage', ofStorage(storage)),
@@ -42,6 +42,15 @@ function format(prefix: string, metrics: readonly Metric[]): string {
     return `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${name} ${Number(value)}\n`;
   });
   return families.join('');
+}
+
+function ofServer(health: HealthReport): Metric[] {
+  return [
+    ['healthy', health.problem === undefined, 'Whether /health returns 200.'],
+    ['has_leader', health.hasLeader, 'Whether this server is in contact with a leader.'],
+    ['disk_full', health.isDiskFull, 'Whether a full disk has suspended a node.'],
+    ['disk_stalled', health.isDiskStalled, 'Whether the disk has stopped completing syncs.'],
+  ];
 }
 
 function ofCoordinator(m: CoordinatorMetrics): Metric[] {
@@ -62,9 +71,10 @@ function ofCoordinator(m: CoordinatorMetrics): Metric[] {
   ];
 }
 
-function ofCluster(view: DatabaseView, m: ControllerMetrics): Metric[] {
+function ofCluster(view: ClusterMetrics, m: ControllerMetrics): Metric[] {
   const unreachable = view.coordinators?.filter(({ health }) => health !== 'healthy');
   return [
+    ['fault_tolerance', view.faultTolerance, 'Server failures that the cluster can survive.'],
     ['coordinators', view.coordinators?.length, 'Coordinators in the Raft configuration.'],
     ['unreachable_coordinators', unreachable?.length, 'Coordinators that do not respond.'],
     ['storage_servers', view.servers.length, 'Registered storage servers.'],
