@@ -2,8 +2,11 @@
 
 import { type JsonRequest, toJsonRequest } from '../../distributed/client/json-requests.ts';
 import type { ClientRequest, ResponseTo } from '../../distributed/client/requests.ts';
+import type { NodeId } from '../../env/program.ts';
 
 export interface ClusterClient {
+  /** The voters, as far as the client knows without asking the leader. */
+  readonly coordinators?: readonly NodeId[];
   /**
    * Performs a request. The client keeps the request's buffers, so the caller must not reuse them.
    * @param signal rejects the promise, and cancels the request if it is a watch

@@ -4,6 +4,7 @@
 // because programs retry on that code. The message tells the cases apart.
 
 import { FerrisError } from '../../base/errors.ts';
+import { majorityOf } from '../../distributed/client/fault-tolerance.ts';
 import type { Rejection } from '../../distributed/client/leader.ts';
 import { isRejected, type Rejected } from '../../distributed/client/requests.ts';
 import { COMMIT_BYTES_MAX } from '../../distributed/records.ts';
@@ -41,6 +42,34 @@ export function noResponse(): FerrisError {
   const message =
     'the cluster did not respond in time; nothing was written; check that a majority of its servers are running and reachable, and retry';
   return new FerrisError('FERRIS_NO_QUORUM', message);
+}
+
+export interface ProbedVoter {
+  readonly node: NodeId;
+  readonly address: string | undefined;
+  readonly isUp: boolean;
+}
+
+/** No leader responded to an administrative request. `voters` is empty if they were not probed. */
+export function noLeader(voters: readonly ProbedVoter[] = []): FerrisError {
+  const error = (message: string): FerrisError => new FerrisError('FERRIS_NO_QUORUM', message);
+  if (voters.length === 0)
+    return error(
+      'no leader completed the request in time; check that a majority of the coordinators are running, and retry',
+    );
+  const [up, down] = [true, false].map((isUp) =>
+    voters
+      .filter((voter) => voter.isUp === isUp)
+      .map(({ node, address }) => (address ? `node ${node} at ${address}` : `node ${node}`)),
+  ) as [string[], string[]];
+  const missing = majorityOf(voters.length) - up.length;
+  const remedy =
+    missing > 0
+      ? `a majority needs ${missing} more, so restart the servers that are down or restore the network; if their directories are lost, see "ferrisdb recover --help"`
+      : 'a majority responds to this client, so check the network between the servers, their disks and their logs';
+  return error(
+    `no leader responds (voters that respond: ${up.join(', ') || 'none'}; voters that do not: ${down.join(', ') || 'none'}); ${remedy}`,
+  );
 }
 
 /** A request timed out, and a server had refused the client's connection for `reason`. */

@@ -59,7 +59,7 @@ export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding
     ...membership,
     volume: await memoryFiles().mount(),
   });
-  const client = clientOf(driven, membership.rejection);
+  const client = { ...clientOf(driven, membership.rejection), coordinators };
   return new ClusterDatabase(encoding, client, () => driven.stop(), addressOf, membership.restore);
 }
 

@@ -4,6 +4,7 @@
 import type { NodeId } from '../../env/program.ts';
 import type { DatabaseView } from '../coordinator/view.ts';
 import { type DatabaseMetrics, metricsByPart, type NodeMetrics } from '../metrics.ts';
+import type { Done } from './context.ts';
 import type { DatabaseClient } from './database-client.ts';
 import { type Steps, waitFor } from './steps.ts';
 
@@ -13,6 +14,9 @@ export interface DatabaseStatus extends DatabaseView {
 
 /** The metrics are undefined if the node did not respond. */
 type Measurement = readonly [NodeId, NodeMetrics | undefined];
+
+/** A probe is repeated for this many timeouts, 1 s by default, which allows for a new connection. */
+const PROBE_TIMEOUTS = 4;
 
 /** Returns undefined if no leader responds. @param self the node ID of the client */
 export function* statusOf(client: DatabaseClient, self: NodeId): Steps<DatabaseStatus | undefined> {
@@ -25,6 +29,24 @@ export function* statusOf(client: DatabaseClient, self: NodeId): Steps<DatabaseS
   const metrics = metricsByPart([...measured, [self, { client: client.metrics }]]);
   const coordinators = view.coordinators ?? inferCoordinators(client.coordinators, view, metrics);
   return { ...view, coordinators, metrics };
+}
+
+/** Reports whether `node` responds as a coordinator. It needs no leader. */
+export function probe(client: DatabaseClient, node: NodeId, done: Done<boolean>): void {
+  const { calls, nowTicks, timeoutTicks } = client;
+  const request = calls.start(nowTicks, PROBE_TIMEOUTS * timeoutTicks, {
+    message: (request) => ({ type: 'measure', request }),
+    to: () => node,
+    responded(response) {
+      done(response.type === 'view' && 'coordinator' in JSON.parse(response.text));
+      return true;
+    },
+    unreachable() {
+      calls.cancel(request);
+      done(false);
+    },
+    giveUp: () => done(false),
+  });
 }
 
 function measureAll(
