@@ -2,14 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { formatStatus } from '../../cli/status.ts';
+import { completeStatus } from '../../engine/api/cluster/cluster-status.ts';
 import { databaseMetrics } from '../../engine/sim/database/database-world.ts';
 import type { ClusterStatus } from '../../package/node.ts';
 import { TestCluster } from '../unit/distributed/test-cluster.ts';
 
 function statusOf(cluster: TestCluster): ClusterStatus {
-  const nodes = [1, 2, 3, 11, 12, 13];
-  const addresses = Object.fromEntries(nodes.map((node) => [node, `db${node % 10}:4501`]));
-  return { ...cluster.view, metrics: databaseMetrics(cluster.world), addresses };
+  const status = { ...cluster.view, metrics: databaseMetrics(cluster.world) };
+  return completeStatus(status, [], (node) => `db${node % 10}:4501`);
 }
 
 /** Returns the rows of the member table, with single spaces between the cells. */
@@ -43,7 +43,7 @@ test('the view of a 0.1.0 leader without cluster identity gives the same counts'
   const cluster = new TestCluster();
   crashTwoNodes(cluster);
   const { leader, term, version, floor, tailBytes, sessions, metrics, ...view } = statusOf(cluster);
-  const old: ClusterStatus = {
+  const oldView = {
     leader,
     term,
     version,
@@ -54,6 +54,7 @@ test('the view of a 0.1.0 leader without cluster identity gives the same counts'
     ranges: view.ranges.map(({ liveReplicas, ...range }) => range),
     servers: view.servers.map(({ health, isDraining, replicas, ...server }) => server),
   };
+  const old = completeStatus(oldView, [], undefined);
   expect(formatStatus(old)).toContain('1 total, 1 under-replicated, 0 unavailable');
   expect(formatStatus(old)).not.toMatch(/undefined|NaN/);
   expect(rowsOf(old)).toContain('13 - storage unreachable - 1 - -');

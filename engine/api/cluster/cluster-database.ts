@@ -2,7 +2,6 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { AdminCall, AdminResult } from '../../distributed/client/admin.ts';
-import type { DatabaseStatus } from '../../distributed/client/status.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { Backend } from '../backend.ts';
 import { Database } from '../database.ts';
@@ -10,24 +9,23 @@ import type { Encoding, EncodingChoice, KeyEncoding, ValueEncoding } from '../en
 import type { ByteStream } from '../streams.ts';
 import { ClusterBackend } from './cluster-backend.ts';
 import { type ClusterClient, type JsonTransport, jsonClient } from './cluster-client.ts';
+import { noLeader } from './cluster-errors.ts';
 import type {
   ClusterRestoreOptions,
   ClusterRestoreReport,
   restoreCluster,
 } from './cluster-restore.ts';
+import {
+  type AddressLookup,
+  type ClusterStatus,
+  type ClusterStatusOptions,
+  clusterStatus,
+} from './cluster-status.ts';
 
 /** Expiry times are relative to the commit, so a transaction's clock always reads 0. */
 export const COMMIT_RELATIVE_CLOCK = { nowMs: () => 0 };
 
-/** The leader's view of the cluster. */
-export interface ClusterStatus extends DatabaseStatus {
-  readonly leader: NodeId;
-  readonly term: number;
-  /** The known addresses of the coordinators and storage servers, if the network has addresses. */
-  readonly addresses?: Readonly<Record<NodeId, string>>;
-}
-
-export type AddressLookup = (node: NodeId) => string | undefined;
+export type { AddressLookup, ClusterStatus };
 
 /** `connect` passes this function in, which keeps its code out of browser bundles. */
 export type Restorer = typeof restoreCluster;
@@ -77,18 +75,13 @@ export class ClusterDatabase<
     throw new FerrisError('FERRIS_UNSUPPORTED', 'restore requires connect(); use import instead');
   }
 
-  /** Returns the ranges and servers as the leader sees them. @throws FERRIS_NO_QUORUM */
-  async status(): Promise<ClusterStatus> {
+  /**
+   * Returns the ranges and servers as the leader sees them, and the cluster's fault tolerance.
+   * @throws FERRIS_NO_QUORUM, with a message that lists the voters that respond
+   */
+  async status(options?: ClusterStatusOptions): Promise<ClusterStatus> {
     const self = this.self();
-    const status = (await self.#client.request({ type: 'inspect' })) as ClusterStatus | undefined;
-    if (status === undefined) throw noResponse();
-    if (self.#addressOf === undefined) return status;
-    const addresses: Record<NodeId, string> = {};
-    for (const { node } of [...(status.coordinators ?? []), ...status.servers]) {
-      const address = self.#addressOf(node);
-      if (address !== undefined) addresses[node] = address;
-    }
-    return { ...status, addresses };
+    return clusterStatus(self.#client, self.#addressOf, options);
   }
 
   /**
@@ -124,7 +117,7 @@ export class ClusterDatabase<
 
   async #administer(call: AdminCall): Promise<AdminResult> {
     const result = await this.#client.request({ type: 'administer', call });
-    if (result === 'no answer') throw noResponse();
+    if (result === 'no answer') throw noLeader();
     if (result === 'no such server')
       throw new FerrisError(
         'FERRIS_NOT_FOUND',
@@ -134,10 +127,4 @@ export class ClusterDatabase<
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', result.rejected);
     return result;
   }
-}
-
-function noResponse(): FerrisError {
-  const message =
-    'no leader completed the request in time; check that a majority of the coordinators are running, and retry';
-  return new FerrisError('FERRIS_NO_QUORUM', message);
 }

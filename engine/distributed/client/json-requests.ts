@@ -48,6 +48,7 @@ export type JsonRequest =
   | (JsonSpan & { readonly ask: 'hold later'; readonly hold: number; readonly moment: Moment })
   | { readonly ask: 'release'; readonly hold: number }
   | { readonly ask: 'inspect' }
+  | { readonly ask: 'probe'; readonly node: number }
   | { readonly ask: 'administer'; readonly call: AdminCall };
 
 export function toJsonRequest(request: ClientRequest): JsonRequest {
@@ -86,6 +87,8 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
     }
     case 'release':
       return { ask: 'release', hold: request.hold };
+    case 'probe':
+      return { ask: 'probe', node: request.node };
     case 'administer':
       return { ask: 'administer', call: request.call };
   }
@@ -124,6 +127,8 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
       return { type: 'hold later', hold: json.hold, span: fromJsonSpan(json), moment: json.moment };
     case 'release':
       return { type: 'release', hold: json.hold };
+    case 'probe':
+      return { type: 'probe', node: json.node };
     case 'administer':
       return { type: 'administer', call: json.call };
     default:

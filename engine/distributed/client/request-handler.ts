@@ -6,7 +6,7 @@ import { administer } from './admin.ts';
 import type { Done } from './context.ts';
 import type { DatabaseClient } from './database-client.ts';
 import type { ClientRequest, Rejected, ResponseTo } from './requests.ts';
-import { statusOf } from './status.ts';
+import { probe, statusOf } from './status.ts';
 import { rethrow, runSteps } from './steps.ts';
 import { VersionHolds } from './version-holds.ts';
 import type { KeyWatch } from './watch.ts';
@@ -68,6 +68,9 @@ export class ClientRequestHandler {
         break;
       case 'inspect':
         runSteps(statusOf(client, this.#node), respond, rethrow);
+        break;
+      case 'probe':
+        probe(client, request.node, respond);
         break;
       case 'administer':
         runSteps(administer(client, request.call), respond, rethrow);

@@ -3,6 +3,7 @@
 // Keys and batches are bytes. The client does not copy them and reads them again for each retry, so
 // the sender must not modify a buffer after it has put it in a request.
 
+import type { NodeId } from '../../env/program.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { EntryForm, Moment } from '../messages.ts';
@@ -49,6 +50,8 @@ export type ClientRequest =
   | { readonly type: 'release'; readonly hold: number }
   /** Collects the status of the cluster. */
   | { readonly type: 'inspect' }
+  /** Checks whether a node responds as a coordinator. */
+  | { readonly type: 'probe'; readonly node: NodeId }
   | { readonly type: 'administer'; readonly call: AdminCall };
 
 /** The response to each type of request. Undefined means that the request timed out. */
@@ -62,6 +65,7 @@ interface Responses {
   'hold later': 'later';
   release: 'released';
   inspect: DatabaseStatus | undefined;
+  probe: boolean;
   administer: AdminResult;
 }
 
