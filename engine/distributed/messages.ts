@@ -88,7 +88,10 @@ export type DatabaseMessage =
   | ({ readonly type: 'changed'; readonly outcome: 'changed' | 'moved' } & Numbered)
   /** Requests `changed` once the range may differ from what it was at `version`. */
   | ({ readonly type: 'watch range' } & Numbered & Moment & KeySpan)
-  /** Acknowledges a `watch range` that has not fired. The final response follows later. */
+  /**
+   * Acknowledges a request whose response follows later: a `watch range` that has not fired, or a
+   * `propose` that waits for replication over a slow link.
+   */
   | ({ readonly type: 'watching' } & Numbered)
   /** Cancels the `watch range` with this request ID. It has no response. */
   | ({ readonly type: 'unwatch' } & Numbered)

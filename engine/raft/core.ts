@@ -16,6 +16,7 @@ import type { WorldTrace } from '../trace/events.ts';
 import type { RaftRole, RoleReason } from '../trace/events-raft.ts';
 import { Configurations, decodeConfiguration, viewOf } from './configuration.ts';
 import type {
+  Addressed,
   Answer,
   RaftInput,
   ReceivedChunk,
@@ -27,7 +28,7 @@ import type { Leadership } from './leadership.ts';
 import { RaftLog } from './log.ts';
 import type { Entry, LogIndex, Message, SnapshotMeta, Term } from './message.ts';
 import type { Settings } from './options.ts';
-import { type Addressed, HeldMessages, Persistence } from './persistence.ts';
+import { HeldMessages, Persistence } from './persistence.ts';
 import { ForwardedReads } from './reads.ts';
 
 /** A snapshot that is being received. */
@@ -141,6 +142,11 @@ export class Core {
     const needed = Math.max(sequence, this.persistence.hardStateSequence);
     if (needed <= this.persistence.durableSequence) this.ready.push({ to, message });
     else this.held.add(needed, to, message);
+  }
+
+  /** Sends a leader's heartbeat ahead of large messages. A leader's term is always durable. */
+  sendUrgent(to: NodeId, message: Message): void {
+    this.ready.push({ to, message, isUrgent: true });
   }
 
   refuse(context: number, reason: RefusalReason): void {

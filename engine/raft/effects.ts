@@ -25,6 +25,8 @@ import type { Configuration, Entry, LogIndex, Message, SnapshotMeta, Term } from
 export type RaftInput =
   | { readonly type: 'wake' }
   | { readonly type: 'message'; readonly from: NodeId; readonly message: Message }
+  /** A large message to the node has advanced (env/program.ts). */
+  | { readonly type: 'progress'; readonly node: NodeId }
   /** All persist requests up to `sequence` are durable. */
   | { readonly type: 'persisted'; readonly sequence: number }
   | { readonly type: 'propose'; readonly context: number; readonly data: Uint8Array }
@@ -107,9 +109,22 @@ export type RefusalReason =
   | 'not leader'
   | 'lost leadership';
 
+/** A message to send. */
+export interface Addressed {
+  readonly to: NodeId;
+  readonly message: Message;
+  /** Set on a heartbeat that should overtake the entries in transit; see replicate.ts. */
+  readonly isUrgent?: boolean;
+}
+
+/** Reports whether a message may overtake others. Only the leader's appends and chunks have an order. */
+export function mayOvertake({ message, isUrgent }: Addressed): boolean {
+  return isUrgent ?? (message.type !== 'append' && message.type !== 'snapshot');
+}
+
 export interface RaftEffects {
   readonly persist: readonly PersistRequest[];
-  readonly send: readonly { readonly to: NodeId; readonly message: Message }[];
+  readonly send: readonly Addressed[];
   readonly receive: readonly ReceivedChunk[];
   readonly restore: SnapshotMeta | undefined;
   readonly apply: readonly Entry[];

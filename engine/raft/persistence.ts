@@ -14,7 +14,7 @@
 
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../env/program.ts';
-import type { PersistRequest } from './effects.ts';
+import type { Addressed, PersistRequest } from './effects.ts';
 import type { RaftLog } from './log.ts';
 import type { LogIndex, Message, SnapshotMeta, Term } from './message.ts';
 
@@ -140,11 +140,6 @@ export class Persistence {
       this.hardState = hardState;
     }
   }
-}
-
-export interface Addressed {
-  readonly to: NodeId;
-  readonly message: Message;
 }
 
 interface Waiting extends Addressed {

@@ -17,7 +17,7 @@
 //
 // The three states are those of etcd's raft package.
 
-import type { NodeId } from '../env/program.ts';
+import { FRAGMENT_BYTES, type NodeId } from '../env/program.ts';
 import type { ProgressState } from '../trace/events-raft.ts';
 import type { LogIndex, SnapshotMeta } from './message.ts';
 
@@ -68,7 +68,7 @@ export class Inflights {
 }
 
 /** Larger probes and snapshot chunks are too expensive to resend with every heartbeat. */
-const BLIND_RESEND_BYTES_MAX = 128 << 10;
+export const BLIND_RESEND_BYTES_MAX = FRAGMENT_BYTES;
 
 /** A snapshot that is being sent to a follower. */
 interface SnapshotSending {
@@ -98,6 +98,8 @@ export class Progress {
   #resendRound = 0;
   /** True if the follower has acknowledged anything new since the last heartbeat. */
   hasAdvanced = false;
+  /** True if a large message to the follower has advanced since the last heartbeat. */
+  isReceiving = false;
   /** The last heartbeat at which the follower had advanced or had every committed entry. */
   advancedTicks: number;
   sending: SnapshotSending | undefined;
@@ -116,6 +118,15 @@ export class Progress {
     this.#resendRound = sizeBytes > BLIND_RESEND_BYTES_MAX ? round + 1 : 0;
   }
 
+  recordTransfer(): void {
+    this.isReceiving = true;
+  }
+
+  /** The reply to a heartbeat that overtakes a chunk is no evidence that the chunk was lost. */
+  recordOvertaking(round: number): void {
+    this.#resendRound = round + 1;
+  }
+
   /**
    * Checked with each heartbeat. A large message counts as lost only if the follower has responded
    * to a later heartbeat, so it is not resent to a dead follower or while it crosses a slow link.
@@ -128,6 +139,7 @@ export class Progress {
   sampleProgress(commitIndex: LogIndex, nowTicks: number): void {
     if (this.hasAdvanced || this.matchIndex >= commitIndex) this.advancedTicks = nowTicks;
     this.hasAdvanced = false;
+    this.isReceiving = false;
   }
 
   /**

@@ -113,6 +113,9 @@ export class Raft {
       case 'message':
         onMessage(core, input.from, input.message);
         return;
+      case 'progress':
+        core.leadership?.progressOf(input.node)?.recordTransfer();
+        return;
       case 'persisted':
         onPersisted(core, input.sequence);
         return;

@@ -7,14 +7,17 @@
 //    interval, it is the last entry sent instead. A follower that never received that entry rejects
 //    the heartbeat and the leader resends, so no retransmission timer is needed.
 // 3. A follower whose next entry has been compacted receives a snapshot (paper, 7).
+// 4. On a slow link, one append can take longer than an election timeout. While the network reports
+//    that it is advancing, heartbeats overtake it and do not test for its loss. The follower's
+//    election timer, CheckQuorum and reads therefore work as on an idle link.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import { isFerrisError } from '../base/errors.ts';
 import type { Core } from './core.ts';
 import type { Leadership } from './leadership.ts';
 import { entryBytes } from './log.ts';
-import type { Entry, LogIndex } from './message.ts';
-import type { Progress } from './progress.ts';
+import type { Append, Entry, LogIndex } from './message.ts';
+import { BLIND_RESEND_BYTES_MAX, type Progress } from './progress.ts';
 
 const NO_ENTRIES: readonly Entry[] = [];
 
@@ -65,11 +68,14 @@ function replicateTo(core: Core, leadership: Leadership, peer: Progress): void {
 function sendEntries(core: Core, leadership: Leadership, peer: Progress): void {
   const previousIndex = peer.nextIndex - 1;
   const entries = core.log.batch(peer.nextIndex, core.settings.appendBytesMax);
-  sendAppend(core, leadership, peer, previousIndex, entries);
   if (peer.state === 'probe') {
-    peer.awaitReply(leadership.round, totalBytes(entries));
+    // A probe may be rejected or repeated, so large entries wait until the logs are known to match.
+    const carried = totalBytes(entries) > BLIND_RESEND_BYTES_MAX ? NO_ENTRIES : entries;
+    core.send(peer.id, buildAppend(core, leadership, peer, previousIndex, carried));
+    peer.awaitReply(leadership.round, totalBytes(carried));
     return;
   }
+  core.send(peer.id, buildAppend(core, leadership, peer, previousIndex, entries));
   peer.nextIndex += entries.length;
   peer.window.add(previousIndex + entries.length, totalBytes(entries));
 }
@@ -82,7 +88,16 @@ function totalBytes(entries: readonly Entry[]): number {
 
 /** Sends an append without entries (paper, 5.2). */
 export function sendHeartbeat(core: Core, leadership: Leadership, peer: Progress): void {
-  sendAppend(core, leadership, peer, heartbeatPrevious(core, peer), NO_ENTRIES);
+  if (!peer.isReceiving) {
+    core.send(
+      peer.id,
+      buildAppend(core, leadership, peer, heartbeatPrevious(core, peer), NO_ENTRIES),
+    );
+    return;
+  }
+  const previousIndex = core.log.termAt(peer.matchIndex) === undefined ? 0 : peer.matchIndex;
+  core.sendUrgent(peer.id, buildAppend(core, leadership, peer, previousIndex, NO_ENTRIES));
+  peer.recordOvertaking(leadership.round);
 }
 
 /** Returns the `previousIndex` for a heartbeat; see (2). Index 0 matches every log. */
@@ -93,16 +108,17 @@ function heartbeatPrevious(core: Core, peer: Progress): LogIndex {
   return peer.state === 'replicate' && core.log.termAt(sent) !== undefined ? sent : 0;
 }
 
-function sendAppend(
+/** Builds an append, and records the commit index that the follower will learn from it. */
+function buildAppend(
   core: Core,
   leadership: Leadership,
   peer: Progress,
   previousIndex: LogIndex,
   entries: readonly Entry[],
-): void {
+): Append {
   const adoptable = Math.min(core.commitIndex, previousIndex + entries.length);
   peer.sentCommitIndex = Math.max(peer.sentCommitIndex, adoptable);
-  core.send(peer.id, {
+  return {
     type: 'append',
     term: core.term,
     previousIndex,
@@ -110,7 +126,7 @@ function sendAppend(
     commitIndex: core.commitIndex,
     round: leadership.round,
     entries,
-  });
+  };
 }
 
 /** Starts sending a snapshot (paper, 7), provided that the log continues from the newest one. */

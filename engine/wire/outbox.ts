@@ -5,7 +5,8 @@ import type { AnyMessage, MessageCodec } from './message-codec.ts';
 
 /** A destination for outgoing messages of type `M`. */
 export interface Sender<M extends AnyMessage> {
-  send(to: NodeId, message: M): void;
+  /** @param isUrgent see `Outgoing` */
+  send(to: NodeId, message: M, isUrgent?: boolean): void;
 }
 
 export class Outbox<M extends AnyMessage> implements Sender<M> {
@@ -18,8 +19,8 @@ export class Outbox<M extends AnyMessage> implements Sender<M> {
     this.#codec = codec;
   }
 
-  send(to: NodeId, message: M): void {
-    this.#send.push({ to, bytes: this.#codec.encode(this.#from, to, message) });
+  send(to: NodeId, message: M, isUrgent?: boolean): void {
+    this.#send.push({ to, bytes: this.#codec.encode(this.#from, to, message), isUrgent });
   }
 
   /** Empties the outbox, and returns its messages with the node's next wake-up time. */

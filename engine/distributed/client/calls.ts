@@ -7,7 +7,9 @@
 //    acknowledgment does not end it.
 // 3. The timeout and the deadline measure time without progress. Both restart when a large message
 //    to or from the destination advances, because the request or its response is that message or
-//    waits behind it. A rejection cancels the extension, so retries cannot postpone the deadline.
+//    waits behind it. That is disproved if a request is overdue when a later one gets its response.
+// 4. A rejection cancels the time that its attempt has gained, so that a large request that is
+//    rejected again and again still reaches its deadline.
 
 import type { NodeId } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
@@ -15,6 +17,8 @@ import type { DatabaseMessage, MessageOf } from '../messages.ts';
 
 /** A request, its destination, and the handlers for its possible results. */
 export interface Call {
+  /** True if the request may overtake large messages (env/program.ts). */
+  readonly isUrgent?: boolean;
   /** Builds the message for one attempt. */
   message(request: number): DatabaseMessage;
   /** Returns the destination of the next attempt, or 0 to postpone the attempt. */
@@ -45,15 +49,21 @@ export interface CallOptions {
 interface Pending {
   readonly call: Call;
   readonly options: CallOptions;
-  readonly startedAtTicks: number;
   readonly totalTimeoutTicks: number;
   giveUpAtTicks: number;
+  /** The deadline when the latest attempt was sent. */
+  unextendedTicks: number;
   sendAtTicks: number;
   attempts: number;
   /** The destination of the attempt in flight, or 0 between attempts. */
   sentTo: NodeId;
-  /** The node that may still respond to the latest attempt, even after its timeout; otherwise 0. */
+  /** The node whose progress extends the request, even after a timeout; otherwise 0. */
   awaited: NodeId;
+  /** When the latest attempt would time out without progress. */
+  dueAtTicks: number;
+  /** The positions of the first and the latest attempt among all the attempts sent. */
+  firstSent: number;
+  lastSent: number;
 }
 
 export class Calls {
@@ -63,6 +73,8 @@ export class Calls {
   #timers: { readonly atTicks: number; readonly run: () => void }[] = [];
   #request: number;
   readonly counts = { requestsSent: 0, requestsRepeated: 0 };
+  /** The last time that progress extended any request. */
+  progressAtTicks = Number.NEGATIVE_INFINITY;
 
   /** @param firstRequest random for each boot, because responses to the last boot may still arrive */
   constructor(outbox: Sender<DatabaseMessage>, options: CallOptions, firstRequest: number) {
@@ -82,13 +94,16 @@ export class Calls {
     this.#pending.set(request, {
       call,
       options: options === undefined ? this.#options : { ...this.#options, ...options },
-      startedAtTicks: nowTicks,
       totalTimeoutTicks,
       giveUpAtTicks: nowTicks + totalTimeoutTicks,
+      unextendedTicks: nowTicks + totalTimeoutTicks,
       sendAtTicks: nowTicks,
       attempts: 0,
       sentTo: 0,
       awaited: 0,
+      dueAtTicks: nowTicks,
+      firstSent: 0,
+      lastSent: 0,
     });
     return request;
   }
@@ -123,11 +138,11 @@ export class Calls {
     }
     if (message.type === 'refused') {
       pending.awaited = 0;
-      if (message.reason !== 'not leader')
-        pending.giveUpAtTicks = pending.startedAtTicks + pending.totalTimeoutTicks;
+      if (message.reason !== 'not leader') pending.giveUpAtTicks = pending.unextendedTicks;
       this.retryAt(request, nowTicks + (call.refused?.(message, from) ? 0 : options.pauseTicks));
       return;
     }
+    if (!call.isUrgent) this.#stopAwaiting(from, pending.firstSent, nowTicks);
     // The handler may start other requests, and must not see this one as pending.
     this.#pending.delete(request);
     if (call.responded(message, from)) return;
@@ -141,8 +156,15 @@ export class Calls {
       if (pending.awaited === node) this.#extend(nowTicks, pending);
   }
 
+  /** Restarts the timers of a request, because its server reports that it is making progress. */
+  extend(nowTicks: number, request: number): void {
+    const pending = this.#pending.get(request);
+    if (pending !== undefined) this.#extend(nowTicks, pending);
+  }
+
   /** Notifies the requests that are in flight to `node`. */
   unreachable(node: NodeId): void {
+    this.#stopAwaiting(node, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
     for (const { call, sentTo } of this.#pending.values())
       if (sentTo === node) call.unreachable?.();
   }
@@ -175,7 +197,15 @@ export class Calls {
     return next;
   }
 
+  /** Records that the attempts at `node` before `position` and due by `ticks` are not in transit. */
+  #stopAwaiting(node: NodeId, position: number, ticks: number): void {
+    for (const pending of this.#pending.values())
+      if (pending.awaited === node && pending.lastSent < position && pending.dueAtTicks <= ticks)
+        pending.awaited = 0;
+  }
+
   #extend(nowTicks: number, pending: Pending): void {
+    this.progressAtTicks = nowTicks;
     pending.giveUpAtTicks = nowTicks + pending.totalTimeoutTicks;
     if (pending.sentTo !== 0) pending.sendAtTicks = nowTicks + pending.options.timeoutTicks;
     pending.call.progressed?.();
@@ -195,8 +225,11 @@ export class Calls {
     pending.sendAtTicks = nowTicks + (to === 0 ? options.pauseTicks : options.timeoutTicks);
     if (to === 0) return;
     pending.awaited = to;
-    this.counts.requestsSent++;
+    pending.dueAtTicks = pending.sendAtTicks;
+    pending.unextendedTicks = pending.giveUpAtTicks;
+    pending.lastSent = ++this.counts.requestsSent;
+    pending.firstSent ||= pending.lastSent;
     if (pending.attempts++ > 0) this.counts.requestsRepeated++;
-    this.#outbox.send(to, call.message(request));
+    this.#outbox.send(to, call.message(request), call.isUrgent);
   }
 }

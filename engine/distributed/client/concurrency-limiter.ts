@@ -35,8 +35,10 @@ export class ConcurrencyLimiter {
     while (this.inFlight < this.#max) {
       const next = this.#waiting.shift();
       if (next === undefined) break;
-      const { nowTicks, totalTimeoutTicks } = this.#client;
-      if (nowTicks - next.sinceTicks >= totalTimeoutTicks) next.giveUp();
+      const { calls, nowTicks, totalTimeoutTicks } = this.#client;
+      // The tasks ahead may have been slow only because they were large.
+      const sinceTicks = Math.max(next.sinceTicks, calls.progressAtTicks);
+      if (nowTicks - sinceTicks >= totalTimeoutTicks) next.giveUp();
       else this.#begin(next);
     }
     this.#isStarting = false;

@@ -4,6 +4,8 @@
 //    found a leader, so requests do not pile up at a dead or stalled node.
 // 2. A large request is never sent on a guess, and is resent to the same leader with exponential
 //    backoff. The leader is probably still replicating it, and a second copy would add to the delay.
+//    The backoff and the deadline restart while the request is in transit (calls.ts), and while the
+//    leader reports that it is replicating the log over a slow link.
 // 3. A request that reaches its deadline has had no effect if it was never sent, or if the leader
 //    rejected every attempt and the network cannot have duplicated one. `not leader` does not count
 //    as a rejection, because a leader that steps down also sends it for entries in its log.
@@ -37,6 +39,8 @@ const PAUSE_TIMEOUTS_MAX = 2;
 
 export class LeaderRequest<T> implements Call {
   readonly message: Call['message'];
+  /** Proposals keep their order. Other requests need not wait for the upload of a large one. */
+  isUrgent = false;
   readonly #client: LeaderContext;
   readonly #parse: (response: DatabaseMessage) => T | undefined;
   readonly #done: LeaderDone<T>;
@@ -48,6 +52,7 @@ export class LeaderRequest<T> implements Call {
   #sentTo: NodeId = 0;
   /** The earliest time for another attempt at the same node. */
   #resendAtTicks = 0;
+  #backOffTicks = 0;
   /** From this time on, the next attempt needs a search first. */
   #searchAtTicks = Number.POSITIVE_INFINITY;
   /** An attempt after this time might still be in flight at the deadline. */
@@ -69,6 +74,7 @@ export class LeaderRequest<T> implements Call {
   start(totalTimeoutTicks: number, options: LeaderRequestOptions | undefined): void {
     const { calls, leader, nowTicks, timeoutTicks } = this.#client;
     this.#sizeBytes = options?.sizeBytes ?? 0;
+    this.isUrgent = options?.sizeBytes === undefined;
     const marginTicks = Math.min(2 * timeoutTicks, totalTimeoutTicks / 4);
     this.#lastAttemptAtTicks = nowTicks + totalTimeoutTicks - marginTicks;
     this.#request = calls.start(nowTicks, totalTimeoutTicks, this, options);
@@ -101,6 +107,15 @@ export class LeaderRequest<T> implements Call {
     this.#backOff(Math.min(pauseTicks * 2 ** this.#rejections, PAUSE_TIMEOUTS_MAX * timeoutTicks));
     if (refusal.reason !== 'not leader') this.#rejections++;
     return leader.refused(refusal, from);
+  }
+
+  acknowledged(): void {
+    this.#client.calls.extend(this.#client.nowTicks, this.#request);
+  }
+
+  progressed(): void {
+    const { nowTicks, timeoutTicks } = this.#client;
+    this.#resendAtTicks = nowTicks + Math.max(this.#backOffTicks, timeoutTicks);
   }
 
   timedOut(): void {
@@ -145,6 +160,7 @@ export class LeaderRequest<T> implements Call {
   }
 
   #backOff(ticks: number): void {
-    this.#resendAtTicks = this.#client.nowTicks + (this.#sizeBytes < LARGE_BYTES ? 0 : ticks);
+    this.#backOffTicks = this.#sizeBytes < LARGE_BYTES ? 0 : ticks;
+    this.#resendAtTicks = this.#client.nowTicks + this.#backOffTicks;
   }
 }

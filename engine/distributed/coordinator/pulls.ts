@@ -5,6 +5,7 @@
 import type { NodeId } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
+import type { ServerId } from '../records.ts';
 import { ownEntries } from './own-writes.ts';
 import type { CoordinatorState } from './state.ts';
 
@@ -23,6 +24,7 @@ export class Pulls {
   readonly #outbox: Sender<DatabaseMessage>;
   readonly #holdTicks: number;
   readonly #held = new Map<NodeId, Pull>();
+  readonly #servers = new Map<NodeId, ServerId>();
 
   constructor(outbox: Sender<DatabaseMessage>, silentTicks: number) {
     this.#outbox = outbox;
@@ -33,7 +35,13 @@ export class Pulls {
   add(nowTicks: number, state: CoordinatorState, from: NodeId, message: MessageOf<'pull'>): void {
     const pull = { from, message, sinceTicks: nowTicks };
     this.#held.set(from, pull);
+    this.#servers.set(from, message.server);
     this.#respondIfDue(nowTicks, state, pull, false);
+  }
+
+  /** Returns the server ID in the latest pull from a node. */
+  serverAt(node: NodeId): ServerId | undefined {
+    return this.#servers.get(node);
   }
 
   /** Responds to the held pulls that are due. `isRound` is true once per round of leader tasks. */
@@ -48,6 +56,7 @@ export class Pulls {
       this.#outbox.send(from, { type: 'refused', request, reason: 'not leader', leader });
     }
     this.#held.clear();
+    this.#servers.clear();
   }
 
   #respondIfDue(nowTicks: number, state: CoordinatorState, pull: Pull, isRound: boolean): void {

@@ -10,7 +10,7 @@
 
 import type { Socket } from 'node:net';
 import { FerrisError } from '../../base/errors.ts';
-import type { NodeId } from '../../env/program.ts';
+import { FRAGMENT_BYTES, type NodeId } from '../../env/program.ts';
 import { FRAME_BYTES_MAX, type FrameHandler, FrameReader, frameHeader } from './frames.ts';
 import {
   CONTROL_BYTES_MAX,
@@ -33,8 +33,11 @@ export const HEARTBEAT_NODE: NodeId = CONNECTION_NODE;
 export interface ConnectionListener {
   readonly onControl: (control: ControlMessage) => void;
   readonly onMessage: FrameHandler;
-  /** Called when a large message between the two nodes has advanced, in either direction. */
-  readonly onProgress?: (remote: NodeId, local: NodeId) => void;
+  /**
+   * Called when a large message between the two nodes has advanced, in either direction. Both are
+   * undefined if an older release sends a large message whole, which delays every pair of nodes.
+   */
+  readonly onProgress?: (remote?: NodeId, local?: NodeId) => void;
   /** @param reason undefined after an orderly close */
   readonly onClose: (reason: Error | undefined) => void;
 }
@@ -157,6 +160,7 @@ export class Connection {
     try {
       this.#reader.push(chunk);
       this.#multiplexer.endRead();
+      if (this.#reader.pendingBytes > 2 * FRAGMENT_BYTES) this.#listener.onProgress?.();
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
       this.refuse(error.message.replace(`${error.code}: `, ''));

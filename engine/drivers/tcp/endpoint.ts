@@ -231,8 +231,9 @@ export class Endpoint {
             this.#receivers.get(to)?.onMessage(message[0], copyOf(message[1]));
         },
         onProgress: (remote, local) => {
-          const node = this.#routes.localId(connection, remote);
-          if (node !== undefined) this.#receivers.get(local)?.onProgress?.(node);
+          for (const node of this.#routes.localIds(connection, remote))
+            for (const [id, { onProgress }] of this.#receivers)
+              if (id === (local ?? id)) onProgress?.(node);
         },
         onClose: (reason) => this.#detach(connection, reason),
       },

@@ -89,10 +89,10 @@ export class Routes {
     return [from, bytes];
   }
 
-  /** Returns the local ID of a peer's node, or undefined if the peer has no such node. */
-  localId(connection: Connection, node: NodeId): NodeId | undefined {
-    const peer = this.#peers.get(connection);
-    return peer?.nodes.includes(node) ? (peer.alias ?? node) : undefined;
+  /** Returns the local IDs of a peer's nodes, or only that of `node` if it is one of them. */
+  localIds(connection: Connection, node?: NodeId): NodeId[] {
+    const { nodes = [], alias } = this.#peers.get(connection) ?? {};
+    return nodes.filter((id) => id === (node ?? id)).map((id) => alias ?? id);
   }
 
   #freeClientId(): NodeId | undefined {
