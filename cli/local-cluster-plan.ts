@@ -23,6 +23,8 @@ export interface PlannedServer {
   readonly address: string;
   /** True if the directory does not contain a server yet. */
   readonly isNew: boolean;
+  /** The address of its monitoring port, if it has one. */
+  readonly http?: string;
 }
 
 /**
@@ -48,7 +50,7 @@ export async function planCluster(
   if (savedPort !== undefined) {
     if (firstPorts !== DEFAULT_PORTS && !firstPorts.includes(savedPort))
       warn('--port is ignored because an existing cluster keeps its ports');
-    const problem = await portProblem(planFrom(savedPort));
+    const problem = await portProblem(planFrom(savedPort).map(({ address }) => address));
     if (problem === undefined) return planFrom(savedPort);
     const message = `cannot restart the cluster in ${directory}: ${problem}; stop the process on that port, which may be one of this cluster's servers`;
     throw new FerrisError('FERRIS_IO', message);
@@ -56,13 +58,27 @@ export async function planCluster(
 
   let firstProblem: string | undefined;
   for (const port of firstPorts) {
-    const problem = await portProblem(planFrom(port));
+    const problem = await portProblem(planFrom(port).map(({ address }) => address));
     firstProblem ??= problem;
     if (problem !== undefined) continue;
     if (firstProblem !== undefined) warn(`${firstProblem}; using ports ${port} to ${port + 2}`);
     return planFrom(port);
   }
   throw new FerrisError('FERRIS_IO', `${firstProblem}; choose other ports with --port`);
+}
+
+/** Gives the servers consecutive monitoring ports. @throws FERRIS_IO if a port is unavailable */
+export async function withMonitoring(
+  servers: readonly PlannedServer[],
+  firstPort: number,
+): Promise<PlannedServer[]> {
+  const addresses = servers.map((_, i) => formatAddress(addressOf(`${firstPort + i}`)));
+  const shared = servers.find(({ address }) => addresses.includes(address));
+  const problem = shared
+    ? `${shared.address} is the address of server ${shared.name}`
+    : await portProblem(addresses);
+  if (problem) throw new FerrisError('FERRIS_IO', `${problem}; choose other ports with --http`);
+  return servers.map((server, i) => ({ ...server, http: addresses[i] as string }));
 }
 
 function checkDirectory(directory: string): void {
@@ -77,8 +93,8 @@ function checkDirectory(directory: string): void {
 }
 
 /** Describes the first address that cannot be bound, if there is one. */
-async function portProblem(servers: readonly PlannedServer[]): Promise<string | undefined> {
-  for (const { address } of servers) {
+async function portProblem(addresses: readonly string[]): Promise<string | undefined> {
+  for (const address of addresses) {
     const error = await new Promise<NodeJS.ErrnoException | undefined>((resolve) => {
       const listener = createServer((socket) => socket.destroy()).once('error', resolve);
       listener.listen(addressOf(address), () => listener.close(resolve));

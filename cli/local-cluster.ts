@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { FerrisError } from '../package/node.ts';
-import { type PlannedServer, planCluster } from './local-cluster-plan.ts';
+import { type PlannedServer, planCluster, withMonitoring } from './local-cluster-plan.ts';
 import { integerIn } from './serve.ts';
 import { formatTable } from './table.ts';
 import { shellQuoted, tell, write } from './terminal.ts';
@@ -25,6 +25,11 @@ const SHUTDOWN_TIMEOUT_MS = 10_000;
 /** Windows has no signals, so a killed process reports an exit code. A server's errors exit with 2. */
 const KILLED_EXIT_CODE = process.platform === 'win32' ? 1 : undefined;
 
+interface Options {
+  readonly port?: number;
+  readonly http?: number;
+}
+
 export function localClusterCommand(): Command {
   return new Command('ferrisdb cluster')
     .argument('<dir>', 'directory for the data of all three servers, created if it does not exist')
@@ -36,13 +41,19 @@ export function localClusterCommand(): Command {
       'first of three consecutive ports for a new cluster; default: 4501 if available',
       integerIn(1, 65_533),
     )
+    .option(
+      '--http <port>',
+      'first of three consecutive ports on which to serve /health and /metrics',
+      integerIn(1, 65_533),
+    )
     .configureOutput({ outputError: () => {} }) // call.ts prints errors
     .exitOverride()
     .action(run);
 }
 
-async function run(directory: string, { port }: { readonly port?: number }): Promise<void> {
-  const plans = await planCluster(directory, port === undefined ? undefined : [port]);
+async function run(directory: string, { port, http }: Options): Promise<void> {
+  const planned = await planCluster(directory, port === undefined ? undefined : [port]);
+  const plans = http === undefined ? planned : await withMonitoring(planned, http);
   const addresses = plans.map(({ address }) => address).join();
   const servers = plans.map((plan) => new ServerProcess(plan, addresses));
   let isStopping = false;
@@ -54,7 +65,7 @@ async function run(directory: string, { port }: { readonly port?: number }): Pro
   const exits = servers.map(async ({ exited, plan }) => {
     const { outcome, isError } = await exited;
     if (isStopping) return;
-    const command = `ferrisdb serve ${shellQuoted(plan.directory)}`;
+    const command = ['ferrisdb serve', shellQuoted(plan.directory), ...httpOption(plan)].join(' ');
     const advice = isError
       ? `See its last [${plan.name}] line above.`
       : `To restart it, run in another terminal: ${command}`;
@@ -69,17 +80,24 @@ async function run(directory: string, { port }: { readonly port?: number }): Pro
   await Promise.all(exits);
   if (!isStopping)
     throw new FerrisError('FERRIS_NO_QUORUM', 'all three servers have exited; see the log above');
-  tell(`Stopped. To restart the cluster, run: ferrisdb cluster ${shellQuoted(directory)}`);
+  const words = `${shellQuoted(directory)}${http === undefined ? '' : ` --http ${http}`}`;
+  tell(`Stopped. To restart the cluster, run: ferrisdb cluster ${words}`);
+}
+
+function httpOption({ http }: PlannedServer): string[] {
+  return http === undefined ? [] : ['--http', http];
 }
 
 function instructions(servers: readonly ServerProcess[], addresses: string): string {
   const rows = servers.map(({ plan, pid }) => [plan.name, `${pid}`, plan.address, plan.directory]);
   const ports = addresses.replaceAll('127.0.0.1:', '');
   const kill = process.platform === 'win32' ? 'taskkill /F /PID' : 'kill -9';
+  const http = servers[0]?.plan.http;
+  const metrics = http === undefined ? '' : `\nRead metrics:    curl http://${http}/metrics`;
   return `
 ${formatTable([['SERVER', 'PID', 'ADDRESS', 'DIRECTORY'], ...rows])}
 Write a key:     ferrisdb --cluster ${ports} put greeting hello
-Check health:    ferrisdb --cluster ${ports} status
+Check health:    ferrisdb --cluster ${ports} status${metrics}
 From a program:  await connect('${ports}')
 Crash a server:  ${kill} ${servers[0]?.pid}
 Press Ctrl+C to stop the cluster.
@@ -98,7 +116,15 @@ class ServerProcess {
 
   constructor(plan: PlannedServer, addresses: string) {
     const bootstrap = plan.isNew ? ['--listen', plan.address, '--cluster', addresses] : [];
-    const words = [MAIN, 'serve', '--supervised', ...bootstrap, '--', plan.directory];
+    const words = [
+      MAIN,
+      'serve',
+      '--supervised',
+      ...bootstrap,
+      ...httpOption(plan),
+      '--',
+      plan.directory,
+    ];
     const child = spawn(process.execPath, words);
     this.plan = plan;
     this.#child = child;
