@@ -2,16 +2,19 @@
 
 import { tmpdir } from 'node:os';
 import { type ClusterDatabase, connect, type Database, FerrisError } from '../package/node.ts';
+import { secretIn } from './serve.ts';
 import { Session } from './session.ts';
 
 export class ClusterSession extends Session {
   override readonly isLocal = false;
+  override readonly secretFile: string | undefined;
   readonly #secret: string | undefined;
   #connected: ClusterDatabase | undefined;
 
-  constructor(addresses: string, secret: string | undefined) {
+  constructor(addresses: string, secretFile: string | undefined) {
     super(addresses);
-    this.#secret = secret;
+    this.secretFile = secretFile;
+    this.#secret = secretIn(secretFile);
   }
 
   override async cluster(): Promise<ClusterDatabase> {

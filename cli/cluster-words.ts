@@ -21,9 +21,6 @@ export async function clusterIn(
     const message = '--cluster requires a server address: ferrisdb --cluster 127.0.0.1:4501 ...';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
-  const [{ ClusterSession }, { secretIn }] = await Promise.all([
-    import('./cluster-session.ts'),
-    import('./serve.ts'),
-  ]);
-  return { session: new ClusterSession(cluster, secretIn(secret)), rest: words.slice(at) };
+  const { ClusterSession } = await import('./cluster-session.ts');
+  return { session: new ClusterSession(cluster, secret), rest: words.slice(at) };
 }

@@ -1,9 +1,11 @@
 // Declares the commands that administer a cluster, and implements those that change its members.
 
 import { type Command, InvalidArgumentError } from 'commander';
+import type { ClusterDatabase } from '../package/node.ts';
+import { Advice } from './advice.ts';
 import type { Session } from './session.ts';
 import { showStatus } from './status.ts';
-import { report } from './terminal.ts';
+import { report, warn } from './terminal.ts';
 
 interface ReportOptions {
   readonly json?: boolean;
@@ -15,7 +17,7 @@ const NODE_ID_MAX = 65_535;
 export function addClusterCommands(program: Command, session: Session): void {
   const reporting = (name: string, description: string) =>
     program.command(name).description(description).option('--json', 'report as JSON');
-  reporting('status', "show a cluster's members, ranges and health").action((options) =>
+  reporting('status', "show a cluster's members, health and fault tolerance").action((options) =>
     showStatus(session, options),
   );
   reporting('drain', 'move all replicas off a storage server')
@@ -36,7 +38,8 @@ async function drain(
   options: ReportOptions & { readonly undo?: boolean },
 ): Promise<void> {
   const isDraining = !options.undo;
-  await (await session.cluster()).drain(node, isDraining);
+  const check = (advice: Advice) => (isDraining ? advice.beforeDrain(node) : []);
+  await change(session, options, check, (cluster) => cluster.drain(node, isDraining));
   const sentence = isDraining
     ? `draining storage server ${node}; status shows how many replicas remain`
     : `storage server ${node} accepts replicas again`;
@@ -44,7 +47,8 @@ async function drain(
 }
 
 async function removeServer(session: Session, node: number, options: ReportOptions): Promise<void> {
-  await (await session.cluster()).removeServer(node);
+  const check = (advice: Advice) => advice.beforeRemove(node);
+  await change(session, options, check, (cluster) => cluster.removeServer(node));
   await report(options, { server: node, isRemoved: true }, `removed storage server ${node}`);
 }
 
@@ -53,9 +57,27 @@ async function coordinate(
   nodes: readonly number[],
   options: ReportOptions,
 ): Promise<void> {
-  await (await session.cluster()).coordinate(nodes);
+  const check = (advice: Advice) => advice.beforeCoordinate(nodes);
+  await change(session, options, check, (cluster) => cluster.coordinate(nodes));
   const sentence = `the voting coordinators are now ${nodes.join(', ')}`;
   await report(options, { coordinators: nodes }, sentence);
+}
+
+/**
+ * Prints the warnings for a change, and then makes it. With `--json`, the warnings wait for the
+ * change to succeed, because the error object of a failed command must be all of standard error.
+ */
+async function change(
+  session: Session,
+  options: ReportOptions,
+  check: (advice: Advice) => string[],
+  apply: (cluster: ClusterDatabase) => Promise<void>,
+): Promise<void> {
+  const cluster = await session.cluster();
+  const warnings = check(new Advice(await cluster.status(), session.secretFile));
+  if (!options.json) warnings.forEach(warn);
+  await apply(cluster);
+  if (options.json) warnings.forEach(warn);
 }
 
 function nodeId(text: string): number {

@@ -27,6 +27,8 @@ export class Session {
   readonly directory: string;
   /** False for a cluster. */
   readonly isLocal: boolean = true;
+  /** The file that `--secret` names, which only a cluster has. */
+  readonly secretFile: string | undefined = undefined;
   /** The prompt that is reading standard input, if there is one. */
   prompt: Interface | undefined;
   /** The transaction that the running command belongs to. */

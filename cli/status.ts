@@ -1,17 +1,20 @@
 // `ferrisdb --cluster ADDRESS status`: a summary of the cluster's health, and one row per member.
-//
-// A leader that runs an older release omits the optional fields of its view, so they are derived
-// from the range map and the servers' states.
 
 import type { ClusterStatus } from '../package/node.ts';
+import { Advice } from './advice.ts';
 import type { Session } from './session.ts';
+import {
+  isDraining,
+  isReachable,
+  replicasOf,
+  replicationFactorOf,
+  type Server,
+} from './status-fields.ts';
 import { formatTable } from './table.ts';
 import { counted, printable, write } from './terminal.ts';
 
-type Server = ClusterStatus['servers'][number];
 type Row = readonly (string | number)[];
 
-const DEFAULT_REPLICATION_FACTOR = 3;
 /** The size is that of a server's tables. It excludes the writes that have not been flushed yet. */
 const HEADER = ['NODE', 'ADDRESS', 'ROLE', 'HEALTH', 'LAG', 'REPLICAS', 'FLUSHED', 'REQUESTS/S'];
 const UNKNOWN = '-';
@@ -20,15 +23,19 @@ export async function showStatus(
   session: Session,
   options: { readonly json?: boolean },
 ): Promise<void> {
-  const status = await (await session.cluster()).status();
-  await write(options.json ? `${JSON.stringify(status)}\n` : formatStatus(status));
+  const status = await (await session.cluster()).status({ failFast: true });
+  await write(
+    options.json ? `${JSON.stringify(status)}\n` : formatStatus(status, session.secretFile),
+  );
 }
 
-export function formatStatus(status: ClusterStatus): string {
+export function formatStatus(status: ClusterStatus, secretFile?: string): string {
   const { leader, term, version, ranges } = status;
   const { factor, underReplicated, unavailable } = replicationOf(status);
   const summary = formatTable([
     ['Leader:', `node ${leader}, term ${term}, version ${version}`],
+    ...serversRows(status),
+    ['Fault tolerance:', toleranceOf(status)],
     [
       'Ranges:',
       `${ranges.length} total, ${underReplicated} under-replicated, ${unavailable} unavailable (replication factor ${factor})`,
@@ -36,12 +43,23 @@ export function formatStatus(status: ClusterStatus): string {
     ['Writes:', writesOf(status)],
   ]);
   const members = formatTable([HEADER, ...coordinatorRows(status), ...storageRows(status)]);
-  const notes = notesOf(status, factor).map((note) => `${note}\n`);
-  return [summary, members, notes.join('')].filter((part) => part !== '').join('\n');
+  const notes = [...healthNotes(status), ...new Advice(status, secretFile).notes()];
+  const lines = notes.map((note) => `${printable(note)}\n`).join('');
+  return [summary, members, lines].filter((part) => part !== '').join('\n');
+}
+
+/** Shows which nodes share a server, and therefore fail together. */
+function serversRows({ processes }: ClusterStatus): Row[] {
+  const groups = processes.map(({ nodes }) => nodes.join('+')).join(', ');
+  return processes.length === 0 ? [] : [['Servers:', `${processes.length} (nodes ${groups})`]];
+}
+
+function toleranceOf({ faultTolerance: { servers, voters, replicas } }: ClusterStatus): string {
+  return `${counted(servers, 'server failure')} (the voters allow ${voters}, the replicas ${replicas})`;
 }
 
 function replicationOf(status: ClusterStatus) {
-  const factor = status.replicationFactor ?? DEFAULT_REPLICATION_FACTOR;
+  const factor = replicationFactorOf(status);
   const live = new Set(status.servers.filter(isReachable).map(({ server }) => server));
   const counts = status.ranges.map(
     ({ liveReplicas, copies }) =>
@@ -61,13 +79,16 @@ function writesOf({ backPressure, tailBytes, tailBytesMax }: ClusterStatus): str
 }
 
 function coordinatorRows(status: ClusterStatus): Row[] {
-  return byNode(status.coordinators ?? []).map(({ node, role, health, lag }) => [
-    node,
-    addressOf(status, node),
-    `coordinator (${role})`,
-    health,
-    health === 'unreachable' ? UNKNOWN : lag,
-  ]);
+  const nonVoters = status.nonVoters.map((one) => ({ ...one, role: 'non-voter', lag: UNKNOWN }));
+  return byNode([...(status.coordinators ?? []), ...nonVoters]).map(
+    ({ node, role, health, lag }) => [
+      node,
+      addressOf(status, node),
+      `coordinator (${role})`,
+      health,
+      health === 'unreachable' ? UNKNOWN : lag,
+    ],
+  );
 }
 
 function storageRows(status: ClusterStatus): Row[] {
@@ -91,44 +112,26 @@ function storageRows(status: ClusterStatus): Row[] {
 }
 
 /** Explains the states whose remedy the table does not show. */
-function notesOf(status: ClusterStatus, factor: number): string[] {
+function healthNotes(status: ClusterStatus): string[] {
   const notes: string[] = [];
   if (status.backPressure)
     notes.push('Writes resume when the storage servers catch up. Restart or replace failed ones.');
-  const active = status.servers.filter((server) => !isDraining(server)).length;
-  if (active < factor)
-    notes.push(
-      `Add ${counted(factor - active, 'storage server')} to reach the replication factor.`,
-    );
   for (const server of byNode(status.servers)) {
     const name = `Storage server ${server.node}`;
     const health = healthOf(status, server);
     if (health === 'damaged')
       notes.push(`${name} found damaged files and is refetching its data from its peers.`);
     if (health === 'stalled') notes.push(`${name} is not persisting writes. Check its disk.`);
-    if (isDraining(server) && replicasOf(status, server) === 0)
-      notes.push(`${name} is drained. Once it is stopped, run "remove ${server.node}".`);
+    if (health === 'copying')
+      notes.push(`${name} is copying ranges. Let it finish before you stop another server.`);
   }
   return notes;
 }
 
-function healthOf({ metrics }: ClusterStatus, server: Server): string {
+function healthOf({ metrics, copyingServers }: ClusterStatus, server: Server): string {
   if (metrics.storage[server.node]?.damaged) return 'damaged';
-  return server.health ?? (isReachable(server) ? 'healthy' : 'unreachable');
-}
-
-function replicasOf({ ranges }: ClusterStatus, { server, replicas }: Server): number {
-  return (
-    replicas ?? ranges.filter(({ copies }) => copies.some((copy) => copy.server === server)).length
-  );
-}
-
-function isReachable({ state }: Server): boolean {
-  return state !== 'silent';
-}
-
-function isDraining(server: Server): boolean {
-  return server.isDraining ?? server.state === 'drains';
+  const health = server.health ?? (isReachable(server) ? 'healthy' : 'unreachable');
+  return health === 'healthy' && copyingServers.includes(server.node) ? 'copying' : health;
 }
 
 function addressOf({ addresses }: ClusterStatus, node: number): string {

@@ -1,0 +1,26 @@
+// Reads the optional fields of a cluster's status. A leader that runs an older release omits them,
+// so they are derived from the range map and the servers' states.
+
+import type { ClusterStatus } from '../package/node.ts';
+
+export type Server = ClusterStatus['servers'][number];
+
+const DEFAULT_REPLICATION_FACTOR = 3;
+
+export function replicationFactorOf({ replicationFactor }: ClusterStatus): number {
+  return replicationFactor ?? DEFAULT_REPLICATION_FACTOR;
+}
+
+export function replicasOf({ ranges }: ClusterStatus, { server, replicas }: Server): number {
+  return (
+    replicas ?? ranges.filter(({ copies }) => copies.some((copy) => copy.server === server)).length
+  );
+}
+
+export function isReachable({ state }: Server): boolean {
+  return state !== 'silent';
+}
+
+export function isDraining(server: Server): boolean {
+  return server.isDraining ?? server.state === 'drains';
+}
