@@ -182,12 +182,10 @@ export class ClusterBackend {
       return this.#page({ ...scan, moment: await this.#momentOf(snapshot) });
     // A partial export is useless, so an export holds its version before the first read.
     const isExport = range.expiries === true && scan.limit > 0;
-    const moment = isExport ? await this.#holds.take(scan.span) : await this.#begin();
-    const page = await this.#page({ ...scan, moment, ownsHold: true });
-    const open = page.scan === undefined ? undefined : this.#scans.get(page.scan);
-    if (page.scan !== undefined && open !== undefined && moment.hold === undefined)
-      this.#scans.set(page.scan, { ...open, moment: this.#holds.later(open.span, moment) });
-    return page;
+    let moment = isExport ? await this.#holds.take(scan.span) : await this.#begin();
+    // On a slow link, even the first page can outlast the version window.
+    if (!isExport && scan.limit > 1) moment = this.#holds.later(scan.span, moment);
+    return this.#page({ ...scan, moment, ownsHold: true });
   }
 
   async nextPage(scan: ScanId): Promise<ScanPage> {

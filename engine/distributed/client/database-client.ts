@@ -31,6 +31,7 @@ import { ConcurrencyLimiter } from './concurrency-limiter.ts';
 import type { ClientContext, Done } from './context.ts';
 import { HeldRead } from './held-read.ts';
 import type { HeldVersion } from './held-version.ts';
+import { LARGE_VALUE_BYTES, LargeValueWatch } from './large-value-watch.ts';
 import { Leader } from './leader.ts';
 import { type LeaderDone, LeaderRequest, type LeaderRequestOptions } from './leader-request.ts';
 import { type Location, Locations } from './locations.ts';
@@ -38,6 +39,7 @@ import { type PageRange, type PageResult, RangeRead } from './range-read.ts';
 import { RangeWatch } from './range-watch.ts';
 import { Replicas } from './replicas.ts';
 import { type CommitBody, Sessions } from './sessions.ts';
+import { Transfers } from './transfers.ts';
 import { KeyWatch, WatchMonitor } from './watch.ts';
 
 export interface DatabaseClientOptions extends Partial<CallOptions> {
@@ -80,6 +82,7 @@ export class DatabaseClient implements ClientContext {
   readonly locations = new Locations();
   readonly leader: Leader;
   readonly replicas: Replicas = new Replicas(this);
+  readonly transfers: Transfers = new Transfers(this);
   readonly watches: WatchMonitor = new WatchMonitor(this);
   readonly random: Random;
   readonly totalTimeoutTicks: number;
@@ -132,7 +135,11 @@ export class DatabaseClient implements ClientContext {
       if (held?.isHeld) new HeldRead(this, range, held, ended).start();
       else new RangeRead(this, range, moment, ended).start();
     };
-    this.#reads.run(begin, () => done({ outcome: 'no answer' }));
+    this.#reads.run(begin, () => {
+      // The read has been queued until its deadline, but behind reads that are making progress.
+      if (this.transfers.areProgressing) this.read(range, moment, done, held);
+      else done({ outcome: 'no answer' });
+    });
   }
 
   /** Commits a transaction. The result is undefined if the outcome is unknown. */
@@ -147,6 +154,11 @@ export class DatabaseClient implements ClientContext {
     moment: Moment,
     done: () => void,
   ): Pick<KeyWatch, 'cancel'> {
+    if (seen !== undefined && seen.length >= LARGE_VALUE_BYTES) {
+      const large = new LargeValueWatch(this, key, seen, done);
+      large.start(moment);
+      return large;
+    }
     const watch = new KeyWatch(this, key, seen, moment, done);
     watch.start();
     return watch;
@@ -251,6 +263,7 @@ export class DatabaseClient implements ClientContext {
     this.leader.unreachable(node);
     // A storage server also gets hints about its clients, which must not accumulate.
     if (node < FIRST_CLIENT_ID) this.replicas.markFailed(node);
+    this.transfers.noteUnreachable(node);
     this.calls.unreachable(node);
   }
 

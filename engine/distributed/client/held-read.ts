@@ -9,6 +9,7 @@
 
 import type { Done } from './context.ts';
 import type { HeldVersion, Holder } from './held-version.ts';
+import { PageAttempts } from './page-attempts.ts';
 import {
   type PageRange,
   type PageResult,
@@ -21,31 +22,25 @@ export class HeldRead {
   readonly #client: ReadContext;
   readonly #range: PageRange;
   readonly #held: HeldVersion;
-  readonly #done: Done<PageResult>;
-  readonly #giveUpAtTicks: number;
-  /** Every attempt so far; one that has timed out may still deliver the page. */
-  readonly #requests: number[] = [];
-  #isFinished = false;
+  readonly #attempts: PageAttempts<PageResult>;
 
   constructor(client: ReadContext, range: PageRange, held: HeldVersion, done: Done<PageResult>) {
     this.#client = client;
     this.#range = range;
     this.#held = held;
-    this.#done = done;
-    const { totalTimeoutTicks, nowTicks } = client;
     const isExport = range.form === 'expiring';
-    this.#giveUpAtTicks =
-      nowTicks + Math.max(totalTimeoutTicks, isExport ? held.lapseTicks / 2 : 0);
+    const timeoutTicks = Math.max(client.totalTimeoutTicks, isExport ? held.lapseTicks / 2 : 0);
+    this.#attempts = new PageAttempts(client, timeoutTicks, done);
   }
 
   start(): void {
-    if (this.#isFinished) return;
+    if (this.#attempts.isFinished) return;
     const { replicas } = this.#client;
     const { reverse, start, end } = this.#range;
     const holders = this.#held.holdersOf(reverse ? end : start, reverse);
     const preferred = replicas.preferred(holders);
     const chosen = replicas.choose(preferred);
-    if (chosen === undefined) this.#finish({ outcome: 'too old' });
+    if (chosen === undefined) this.#attempts.fail({ outcome: 'too old' });
     else this.#readFrom(chosen, holders);
     for (const { node, part } of holders.filter((holder) => !preferred.includes(holder)))
       replicas.probe(node, requestFor(this.#range, part, this.#held.moment));
@@ -53,9 +48,9 @@ export class HeldRead {
 
   #readFrom({ node, part }: Holder, holders: readonly Holder[]): void {
     const read = requestFor(this.#range, part, this.#held.moment);
-    const request = this.#client.replicas.read(node, read, {
+    this.#attempts.tryReplica(node, read, {
       responded: (page, isLate) => {
-        if (page.outcome === 'ok') this.#finish(resultOf(page, this.#range, part));
+        if (page.outcome === 'ok') this.#attempts.succeed(resultOf(page, this.#range, part));
         else {
           this.#held.noteLost(node);
           if (!isLate) this.start();
@@ -63,20 +58,13 @@ export class HeldRead {
       },
       failed: () => this.#retry(holders),
     });
-    this.#requests.push(request);
   }
 
   #retry(holders: readonly Holder[]): void {
     const { calls, nowTicks, replicas } = this.#client;
     const nodes = holders.map(({ node }) => node);
-    if (nowTicks >= this.#giveUpAtTicks) this.#finish({ outcome: 'no answer', replicas: nodes });
+    if (this.#attempts.isOverdue) this.#attempts.fail({ outcome: 'no answer', replicas: nodes });
     else if (nodes.some((node) => !replicas.hasFailed(node))) this.start();
     else calls.later(nowTicks, () => this.start());
-  }
-
-  #finish(result: PageResult): void {
-    this.#isFinished = true;
-    for (const request of this.#requests) this.#client.calls.cancel(request);
-    this.#done(result);
   }
 }

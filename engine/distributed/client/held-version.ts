@@ -73,12 +73,12 @@ export class HeldVersion {
     return this.#isHeld;
   }
 
-  /** Takes the hold on all servers. After a failure nothing is held. */
-  *take(): Steps<HoldResult> {
+  /** Takes the hold on `servers`, or else on all servers. After a failure nothing is held. */
+  *take(servers?: readonly NodeId[]): Steps<HoldResult> {
     const giveUpAtTicks = this.#client.nowTicks + this.#client.totalTimeoutTicks;
     if (!this.#isOver) this.#holdId = this.#client.random.u32();
     for (let isFirst = true; !this.#isOver; isFirst = false) {
-      const nodes = yield* storageNodes(this.#client, isFirst);
+      const nodes = servers ?? (yield* storageNodes(this.#client, isFirst));
       const haveAllResponded = yield* waitFor<boolean>((resume) => this.#send(nodes, resume));
       if (this.#isOver) break;
       if (isCovered(this.#span, this.#parts)) {
@@ -139,15 +139,18 @@ export class HeldVersion {
 
   /**
    * Sends the hold or its release to `nodes`. Calls `done` once every node has responded or timed
-   * out, but does not wait for nodes that are known to have failed if the others cover the span.
+   * out. If the others cover the span, it does not wait for nodes that are known to have failed, or
+   * whose responses are queued behind a large page, which could delay the next renewal for too long.
    */
   #send(nodes: readonly NodeId[], done: (haveAllResponded: boolean) => void): void {
     const { calls, nowTicks, replicas, timeoutTicks } = this.#client;
     const waiting = new Set(nodes);
+    const sending = new Set<NodeId>();
+    const isAwaited = (node: NodeId): boolean => !replicas.hasFailed(node) && !sending.has(node);
     let responses = 0;
     let isDone = false;
     const settle = (): void => {
-      if (isDone || [...waiting].some((node) => !replicas.hasFailed(node))) return;
+      if (isDone || [...waiting].some(isAwaited)) return;
       if (waiting.size > 0 && !isCovered(this.#span, this.#parts)) return;
       isDone = true;
       done(responses === nodes.length);
@@ -178,6 +181,10 @@ export class HeldVersion {
           waiting.delete(node);
           settle();
           return true;
+        },
+        progressed: () => {
+          sending.add(node);
+          settle();
         },
         timedOut: () => {
           replicas.markFailed(node);

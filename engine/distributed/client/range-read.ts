@@ -12,9 +12,10 @@ import type { NodeId } from '../../env/program.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { isBefore, isOneKey, type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { EntryForm, MessageOf, Moment, Place, ReadRequest } from '../messages.ts';
-import type { ClientContext, Done } from './context.ts';
+import type { Done } from './context.ts';
 import type { Location, Locations } from './locations.ts';
-import type { Replicas } from './replicas.ts';
+import { PageAttempts } from './page-attempts.ts';
+import type { ReplicaContext } from './replicas.ts';
 
 export interface PageRange extends KeySpan {
   readonly reverse: boolean;
@@ -43,9 +44,8 @@ export type PageResult =
 export type Page = Extract<PageResult, { outcome: 'ok' }>;
 
 /** The parts of the client that find and contact the replicas of a key. */
-export interface ReadContext extends ClientContext {
+export interface ReadContext extends ReplicaContext {
   readonly locations: Locations;
-  readonly replicas: Replicas;
   cachedLocation(key: Uint8Array | undefined, before: boolean): Location | undefined;
   locate(key: Uint8Array | undefined, done: Done<Location | undefined>, before?: boolean): void;
 }
@@ -54,20 +54,15 @@ export class RangeRead {
   readonly #client: ReadContext;
   readonly #range: PageRange;
   readonly #moment: Moment;
-  readonly #done: Done<PageResult>;
-  readonly #giveUpAtTicks: number;
-  /** Every attempt so far; one that has timed out may still deliver the page. */
-  readonly #requests: number[] = [];
+  readonly #attempts: PageAttempts<PageResult>;
   #untried: Place[] = [];
   #isTooOld = false;
-  #isFinished = false;
 
   constructor(client: ReadContext, range: PageRange, moment: Moment, done: Done<PageResult>) {
     this.#client = client;
     this.#range = range;
     this.#moment = moment;
-    this.#done = done;
-    this.#giveUpAtTicks = client.nowTicks + client.totalTimeoutTicks;
+    this.#attempts = new PageAttempts(client, client.totalTimeoutTicks, done);
   }
 
   start(): void {
@@ -78,11 +73,11 @@ export class RangeRead {
   }
 
   #locate(): void {
-    if (this.#isFinished) return;
+    if (this.#attempts.isFinished) return;
     const { reverse, start, end } = this.#range;
     const found = (location: Location | undefined): void => {
-      if (this.#isFinished) return;
-      if (location === undefined) this.#finish({ outcome: 'no answer' });
+      if (this.#attempts.isFinished) return;
+      if (location === undefined) this.#attempts.fail({ outcome: 'no answer' });
       else this.#readFrom(location);
     };
     this.#client.locate(reverse ? end : start, found, reverse);
@@ -111,10 +106,10 @@ export class RangeRead {
       this.#exhausted(location);
       return;
     }
-    const { locations, replicas } = this.#client;
-    const request = replicas.read(place.node, read, {
+    const { locations } = this.#client;
+    this.#attempts.tryReplica(place.node, read, {
       responded: (page, isLate) => {
-        if (page.outcome === 'ok') this.#finish(resultOf(page, this.#range, location));
+        if (page.outcome === 'ok') this.#attempts.succeed(resultOf(page, this.#range, location));
         else if (!isLate) {
           if (page.outcome === 'too old') this.#isTooOld = true;
           else if (place.serves) locations.forget(location);
@@ -123,21 +118,15 @@ export class RangeRead {
       },
       failed: () => this.#tryNext(location, read),
     });
-    this.#requests.push(request);
   }
 
   #exhausted(location: Location): void {
     const { calls, locations, nowTicks } = this.#client;
     locations.forget(location);
-    if (this.#isTooOld) this.#finish({ outcome: 'too old' });
-    else if (nowTicks < this.#giveUpAtTicks) calls.later(nowTicks, () => this.#locate());
-    else this.#finish({ outcome: 'no answer', replicas: location.places.map(({ node }) => node) });
-  }
-
-  #finish(result: PageResult): void {
-    this.#isFinished = true;
-    for (const request of this.#requests) this.#client.calls.cancel(request);
-    this.#done(result);
+    const replicas = location.places.map(({ node }) => node);
+    if (this.#isTooOld) this.#attempts.fail({ outcome: 'too old' });
+    else if (this.#attempts.isOverdue) this.#attempts.fail({ outcome: 'no answer', replicas });
+    else calls.later(nowTicks, () => this.#locate());
   }
 }
 

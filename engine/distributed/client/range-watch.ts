@@ -85,12 +85,18 @@ export class RangeWatch {
     }
     const moment = this.#moment;
     let isAcknowledged = false;
+    let renewAtTicks = 0;
     const call: Call = {
-      message: (request) => ({ type: 'watch range', request, start, end, ...moment }),
+      message: (request) => {
+        renewAtTicks = this.#client.nowTicks + RENEW_TICKS;
+        return { type: 'watch range', request, start, end, ...moment };
+      },
       to: () => node,
       acknowledged: () => {
         isAcknowledged = true;
       },
+      // The acknowledgment may be queued behind a page, but the renewal must still be on time.
+      progressed: () => calls.retryAt(request, renewAtTicks),
       timedOut: () => {
         if (!isAcknowledged) this.#giveUp();
         isAcknowledged = false;

@@ -8,14 +8,14 @@
 // 1. A replica is avoided if its latest read failed, or took much longer than another replica's.
 //    That covers servers that are dead, stopped, partitioned, overloaded or behind the log.
 // 2. A probe is a real read, because a replica that is catching up would respond to a ping at once
-//    and then stall every read of a recent version.
+//    and then stall every read of a recent version. It asks for no entries, which could be large.
 // 3. Avoided replicas are tried last but never excluded, so a wrong judgment only costs time.
-// 4. A response still counts after its timeout. Otherwise no read would ever finish while all
-//    replicas are slow.
+// 4. A read times out only when it has stopped making progress (transfers.ts).
 
 import type { NodeId } from '../../env/program.ts';
 import type { MessageOf, ReadRequest } from '../messages.ts';
 import type { ClientContext } from './context.ts';
+import { LARGE_PAGE_BYTES, type Transfer, type Transfers } from './transfers.ts';
 
 const FAILED = Number.POSITIVE_INFINITY;
 /** A replica is slow if it takes this many times as long as the fastest, plus the slack. */
@@ -24,12 +24,20 @@ const SLOW_FACTOR = 4;
 const SLACK_TIMEOUTS = 0.1;
 /** The interval between probes of one node, in timeouts. */
 const PROBE_TIMEOUTS = 2;
+/** A probe cannot reveal a slow link, so none is sent for this many times a large page's duration. */
+const PROBE_PAGE_DURATIONS = 10;
+
+/** The parts of the client that send reads. */
+export interface ReplicaContext extends ClientContext {
+  readonly replicas: Replicas;
+  readonly transfers: Transfers;
+}
 
 interface Replica {
   readonly node: NodeId;
 }
 
-interface ReadHandlers {
+export interface ReadHandlers {
   /** `isLate` is true if `failed` has already been called. */
   responded(page: MessageOf<'page'>, isLate: boolean): void;
   /** Called at most once, after a timeout or a lost connection. */
@@ -37,11 +45,11 @@ interface ReadHandlers {
 }
 
 export class Replicas {
-  readonly #client: ClientContext;
+  readonly #client: ReplicaContext;
   readonly #latencyTicks = new Map<NodeId, number>();
   readonly #probeAtTicks = new Map<NodeId, number>();
 
-  constructor(client: ClientContext) {
+  constructor(client: ReplicaContext) {
     this.#client = client;
   }
 
@@ -70,39 +78,69 @@ export class Replicas {
     return preferred[this.#client.random.below(Math.max(1, preferred.length))];
   }
 
-  /** Sends a read once. Returns its request ID; cancel it when a late response is of no more use. */
-  read(node: NodeId, read: ReadRequest, handlers: ReadHandlers): number {
-    const { calls, nowTicks: sentAtTicks, totalTimeoutTicks, timeoutTicks } = this.#client;
+  /** Sends a read once. Cancel the transfer when a late response is of no more use. */
+  read(node: NodeId, read: ReadRequest, handlers: ReadHandlers): Transfer {
+    const { calls, nowTicks, timeoutTicks, transfers } = this.#client;
     let isLate = false;
-    const fail = (): void => {
-      if (isLate) return;
-      isLate = true;
+    const check = (): void => {
+      if (isLate || !transfers.isPending(transfer)) return;
       calls.retryAt(request, Number.POSITIVE_INFINITY);
+      const ticksLeft = transfers.ticksLeft(transfer);
+      if (ticksLeft > 0) {
+        calls.later(this.#client.nowTicks, check, Math.min(ticksLeft, timeoutTicks));
+        return;
+      }
+      isLate = true;
       this.markFailed(node);
       handlers.failed();
     };
-    const request = calls.start(sentAtTicks, Math.max(totalTimeoutTicks, timeoutTicks), {
+    const request = calls.start(nowTicks, Number.POSITIVE_INFINITY, {
       message: (request) => ({ type: 'read', request, ...read }),
       to: () => node,
       responded: (response) => {
         if (response.type !== 'page') return false;
-        this.#latencyTicks.set(node, this.#client.nowTicks - sentAtTicks);
+        this.#notePage(transfer, response.entries.length);
         handlers.responded(response, isLate);
         return true;
       },
-      timedOut: fail,
-      unreachable: fail,
-      giveUp: fail,
+      progressed: () => {
+        transfers.notePart(transfer);
+        if (transfer.isLost) check();
+      },
+      timedOut: check,
+      unreachable: check,
+      giveUp: check,
     });
-    return request;
+    const transfer = transfers.add(node, request);
+    return transfer;
   }
 
   /** Measures an avoided replica in the background, unless it was probed recently. */
   probe(node: NodeId, read: ReadRequest): void {
-    const { calls, nowTicks, timeoutTicks } = this.#client;
+    const { nowTicks, timeoutTicks } = this.#client;
     if (nowTicks < (this.#probeAtTicks.get(node) ?? nowTicks)) return;
     this.#probeAtTicks.set(node, nowTicks + PROBE_TIMEOUTS * timeoutTicks);
-    const handlers = { responded: () => {}, failed: () => calls.cancel(request) };
-    const request: number = this.read(node, { ...read, limit: 1 }, handlers);
+    this.check(node, read, () => {});
+  }
+
+  /** Calls `failed` unless the replica responds in time to a read without entries (rule 2). */
+  check(node: NodeId, read: ReadRequest, failed: () => void): void {
+    const handlers: ReadHandlers = {
+      responded: () => {},
+      failed: () => {
+        this.#client.transfers.cancel(transfer);
+        failed();
+      },
+    };
+    const transfer = this.read(node, { ...read, limit: 0 }, handlers);
+  }
+
+  #notePage(transfer: Transfer, sizeBytes: number): void {
+    const { nowTicks, transfers } = this.#client;
+    const latencyTicks = nowTicks - transfer.sentAtTicks;
+    transfers.notePage(transfer, sizeBytes);
+    this.#latencyTicks.set(transfer.node, latencyTicks);
+    if (sizeBytes >= LARGE_PAGE_BYTES)
+      this.#probeAtTicks.set(transfer.node, nowTicks + PROBE_PAGE_DURATIONS * latencyTicks);
   }
 }

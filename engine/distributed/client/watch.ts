@@ -154,15 +154,10 @@ export class WatchMonitor {
   }
 
   #check(node: NodeId, start: Uint8Array, moment: Moment): void {
-    const { calls, replicas } = this.#client;
     const end = successor(start);
-    const read: ReadRequest = { ...moment, start, end, reverse: false, limit: 1, form: 'value' };
-    const request = replicas.read(node, read, {
-      responded: () => {},
-      failed: () => {
-        calls.cancel(request);
-        for (const [watch, holder] of this.#nodes) if (holder === node) watch.move();
-      },
+    const read: ReadRequest = { ...moment, start, end, reverse: false, limit: 0, form: 'value' };
+    this.#client.replicas.check(node, read, () => {
+      for (const [watch, holder] of this.#nodes) if (holder === node) watch.move();
     });
   }
 }

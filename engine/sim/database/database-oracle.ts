@@ -141,10 +141,10 @@ export class DatabaseOracle {
     const found: { key: Uint8Array; value: Uint8Array }[] = [];
     const inOrder = reverse ? this.#sorted.toReversed() : this.#sorted;
     for (const { key, changes } of inOrder) {
+      if (found.length === limit) break;
       if (compareBytes(key, start) < 0 || !isBefore(key, end)) continue;
       const value = valueAt(key, changes, version, timeMs);
       if (value !== undefined) found.push({ key, value });
-      if (found.length === limit) break;
     }
     return found;
   }
