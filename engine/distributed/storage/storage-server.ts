@@ -30,6 +30,7 @@ import type { DatabaseMessage, MessageOf, RangeLoad } from '../messages.ts';
 import type { NodeMetrics } from '../metrics.ts';
 import type { ServerId, Version } from '../records.ts';
 import { applyWrites } from './apply-writes.ts';
+import { DivergenceError } from './divergence.ts';
 import { Holds } from './holds.ts';
 import { decodeNumbers, encodeNumbers, IDENTITY_KEY, PROGRESS_KEY } from './keys.ts';
 import { Loads } from './loads.ts';
@@ -338,6 +339,7 @@ class Storage implements SupervisedServer {
    * the map still counts on the server, its store has lost writes but may hold the last copy of others.
    */
   #restartEmpty({ version, isMissed }: MessageOf<'trimmed'>): void {
+    if (version < this.applied) throw new DivergenceError();
     this.#environment.trace?.({ type: 'storage.trimmed', version });
     if (isMissed) throw lostWrites();
     this.#batch.clear();
