@@ -128,11 +128,12 @@ export class Network {
     return true;
   }
 
-  /** Drops the messages that a node had not finished sending when its process ended. */
-  dropUnsent(from: NodeId): void {
+  /** Drops the messages from and to a node that were not completely sent when its process ended. */
+  dropUnsent(node: NodeId): void {
     const { nowTicks } = this.#kernel;
     for (const [index, flight] of this.#flights.entries()) {
-      if (flight.from !== from || flight.slot < 0 || flight.leavesAtTicks <= nowTicks) continue;
+      if (flight.from !== node && flight.to !== node) continue;
+      if (flight.slot < 0 || flight.leavesAtTicks <= nowTicks) continue;
       this.#kernel.heap.cancel(flight.slot);
       this.discard(index, 'node is down');
       flight.link.stopSending(nowTicks);
