@@ -35,6 +35,7 @@ export function* statusOf(client: DatabaseClient, self: NodeId): Steps<DatabaseS
 export function probe(client: DatabaseClient, node: NodeId, done: Done<boolean>): void {
   const { calls, nowTicks, timeoutTicks } = client;
   const request = calls.start(nowTicks, PROBE_TIMEOUTS * timeoutTicks, {
+    isUrgent: true,
     message: (request) => ({ type: 'measure', request }),
     to: () => node,
     responded(response) {

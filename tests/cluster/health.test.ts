@@ -1,0 +1,125 @@
+// The verdict of /health, for nodes that run in the simulator.
+
+import { expect, test } from 'vitest';
+import type { CoordinatorView } from '../../engine/distributed/coordinator/coordinator.ts';
+import type { StorageView } from '../../engine/distributed/storage/view.ts';
+import { ServerHealth } from '../../engine/drivers/tcp/server-health.ts';
+import { type Program, TICKS_PER_MS } from '../../engine/env/program.ts';
+import type { DatabaseSetup } from '../../engine/sim/database/database-world.ts';
+import { TestCluster } from '../unit/distributed/test-cluster.ts';
+
+const CHECK_MS = 1_000;
+const VALUE = 'x'.repeat(100_000);
+/** 1 Mbit/s. */
+const SLOW_LINK = { do: 'network', options: { bandwidthBytesPerMs: 125 } } as const;
+
+/** Monitors the server that consists of coordinator 3 and one storage node. */
+function monitored(setup: DatabaseSetup = {}, storageNode = 13) {
+  let cluster: TestCluster | undefined;
+  const nowMs = () => (cluster?.world.nowTicks ?? 0) / TICKS_PER_MS;
+  let health = new ServerHealth(nowMs);
+  const wrap = (program: Program, node: number): Program => {
+    if (node !== 3 && node !== storageNode) return program;
+    return (environment) => {
+      const view = program({ ...environment, trace: (event) => health.record(event) });
+      if (node === 3) health.coordinator = view as CoordinatorView;
+      else health.storage = view as StorageView;
+      return view;
+    };
+  };
+  cluster = new TestCluster({ ...setup, wrap });
+  const { world } = cluster;
+  return {
+    cluster,
+    check: () => health.check(),
+    /** Checks once a second, and returns the verdicts without repetitions. */
+    watch(seconds: number, each = () => {}): string[] {
+      const verdicts: string[] = [];
+      for (let second = 0; second < seconds; second++) {
+        each();
+        cluster.run(CHECK_MS);
+        const verdict = health.check().problem?.split(';')[0] ?? 'healthy';
+        if (verdict !== verdicts.at(-1)) verdicts.push(verdict);
+      }
+      return verdicts;
+    },
+    stop() {
+      for (const node of [3, storageNode]) world.act({ do: 'crash', node });
+    },
+    start() {
+      health = new ServerHealth(nowMs);
+      for (const node of [3, storageNode]) world.act({ do: 'restart', node });
+    },
+  };
+}
+
+test('a server stays healthy through an election, and not through the loss of the quorum', () => {
+  const { cluster, watch, check } = monitored();
+  expect(watch(8)).toEqual(['healthy']);
+  for (const node of [1, 2]) {
+    cluster.world.act({ do: 'restart', node: 3 - node });
+    cluster.world.act({ do: 'crash', node });
+    expect(watch(8)).toEqual(['healthy']);
+  }
+  cluster.world.act({ do: 'crash', node: 1 });
+  expect(watch(8)).toEqual(['healthy', 'no leader']);
+  expect(check().hasLeader).toBe(false);
+  cluster.world.act({ do: 'restart', node: 1 });
+  expect(watch(3).at(-1)).toBe('healthy');
+});
+
+test('a voter that was replaced while it was down is healthy when it returns', () => {
+  const { cluster, watch, stop, start } = monitored();
+  stop();
+  expect(cluster.call({ admin: 'coordinate', nodes: [1, 2] }).outcome).toBe('done');
+  start();
+  expect(watch(8)).toEqual(['healthy']);
+});
+
+test('a server is not healthy before the cluster is founded', () => {
+  expect(monitored({ coordinator: { founders: 4 } }).watch(3)).toEqual(['starting']);
+});
+
+test.each([3, 13])('a stalled disk under node %i makes the server unhealthy', (node) => {
+  const { cluster, watch, check } = monitored();
+  const write = () => cluster.send({ run: 'put', key: 'k', value: 'v' });
+  cluster.world.act({ do: 'disk', node, fault: 'slow', syncTicks: 1_500 * TICKS_PER_MS });
+  expect(watch(10, write)).toEqual(['healthy']);
+  cluster.world.act({ do: 'disk', node, fault: 'stuck' });
+  expect(watch(10, write)).toEqual(['healthy', 'the disk is not completing writes']);
+  expect(check().isDiskStalled).toBe(true);
+  cluster.world.act({ do: 'disk', node, fault: 'well' });
+  expect(watch(3).at(-1)).toBe('healthy');
+});
+
+test('a server is unhealthy until it has recopied all of its ranges, even across a restart', () => {
+  const { cluster, watch, stop, start } = monitored();
+  for (const at of 'bcdef') cluster.call({ admin: 'split', at });
+  for (const key of 'abcdef') cluster.call({ run: 'put', key, value: VALUE });
+  cluster.run(1_000);
+  stop();
+  cluster.world.act({ do: 'disk', node: 13, fault: 'empty' });
+  cluster.world.act(SLOW_LINK);
+  start();
+  expect(watch(3)).toEqual(['copying its ranges from other replicas']);
+  stop();
+  start();
+  expect(cluster.view.underReplicatedRanges).toBeLessThan(6);
+  expect(watch(1)).toEqual(['copying its ranges from other replicas']);
+  while (cluster.view.underReplicatedRanges > 0) expect(watch(1)).not.toEqual(['healthy']);
+  expect(watch(5).at(-1)).toBe('healthy');
+});
+
+test('a server that receives one more range stays healthy', () => {
+  const { cluster, watch } = monitored();
+  cluster.call({ admin: 'split', at: 'b' });
+  for (const key of ['b1', 'b2', 'b3']) cluster.call({ run: 'put', key, value: VALUE });
+  const holders = () => cluster.view.ranges[1]!.copies.filter(({ serves }) => serves);
+  const isHolder = () => holders().some(({ node }) => node === 13);
+  cluster.world.act(SLOW_LINK);
+  cluster.call({ admin: 'leave', key: 'b', from: 13 });
+  expect(watch(1)).toEqual(['healthy']);
+  expect(isHolder()).toBe(false);
+  expect(watch(8)).toEqual(['healthy']);
+  expect(isHolder()).toBe(true);
+});
