@@ -29,7 +29,12 @@ import {
   type RunningProgram,
   TICKS_PER_MS,
 } from '../env/program.ts';
-import type { RaftEffects, RaftOptions, ReceivedChunk } from '../raft/effects.ts';
+import {
+  mayOvertake,
+  type RaftEffects,
+  type RaftOptions,
+  type ReceivedChunk,
+} from '../raft/effects.ts';
 import type { Entry, LogIndex, Message, SnapshotMeta } from '../raft/message.ts';
 import { Raft } from '../raft/raft.ts';
 import type { AnyMessage } from '../wire/message-codec.ts';
@@ -169,6 +174,10 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
     if (this.raft === undefined && !this.#start()) return this.#outbox.take(undefined);
     const raft = this.raft as unknown as Raft;
     if (input.type === 'message') this.#onMessage(raft, input.from, input.bytes);
+    else if (input.type === 'progress') {
+      raft.step(nowTicks, input);
+      this.handler.onProgress?.(raft, nowTicks, input.node);
+    }
     if (nowTicks >= this.#wakeAtTicks) raft.step(nowTicks, { type: 'wake' });
     if (nowTicks >= this.handler.wakeAtTicks) this.handler.wake(raft, nowTicks, this.machine as S);
     if (this.#workAtTicks !== undefined && nowTicks >= this.#workAtTicks) this.#work();
@@ -278,7 +287,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
       if (snapshot === undefined) continue;
       this.#whenDurable(storage, () => this.#dropBefore(snapshot.index));
     }
-    for (const { to, message } of effects.send) this.#outbox.send(to, message);
+    for (const one of effects.send) this.#outbox.send(one.to, one.message, mayOvertake(one));
     for (const chunk of effects.receive) this.#receive(chunk);
     if (effects.restore !== undefined) this.#restore(storage, effects.restore.index);
     for (const entry of effects.apply) this.#apply(raft, entry);

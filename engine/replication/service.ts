@@ -32,6 +32,8 @@ export interface RequestHandler<S extends ReplicatedState, M extends AnyMessage>
   answered(raft: Raft, answer: Answer): void;
   /** Called after each batch of effects, once its entries have been applied. */
   settled(raft: Raft, state: S): void;
+  /** Called when a large message to or from a node has advanced (env/program.ts). */
+  onProgress?(raft: Raft, nowTicks: number, node: NodeId): void;
   /** When to call `wake`, by the server's clock, or Infinity for never. */
   readonly wakeAtTicks: number;
   wake(raft: Raft, nowTicks: number, state: S): void;
