@@ -138,7 +138,14 @@ export class Link {
       return overtakesAtTicks + this.#latency.draw();
     const arrives = this.#left(nowTicks, sizeBytes) + this.#latency.draw();
     if (this.#chance('reordering', this.#options.reorderPpm)) return arrives;
-    return (this.#lastArrivalTicks = Math.max(arrives, this.#lastArrivalTicks));
+    const inOrder = Math.max(arrives, this.#lastArrivalTicks);
+    // The last fragment is scheduled late, so it would lose a tie with the next message.
+    this.#lastArrivalTicks = this.fragmentsOf(sizeBytes) > 1 ? inOrder + 1 : inOrder;
+    return inOrder;
+  }
+
+  fragmentsOf(sizeBytes: number): number {
+    return this.fragmentTicks > 0 && sizeBytes > 0 ? Math.ceil(sizeBytes / FRAGMENT_BYTES) : 1;
   }
 
   /** Returns the time at which the message's last byte is on the wire. */

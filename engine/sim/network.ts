@@ -16,7 +16,7 @@
 //    fragment delivers the message.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
-import { FRAGMENT_BYTES, type NodeId } from '../env/program.ts';
+import type { NodeId } from '../env/program.ts';
 import type { DropReason } from '../trace/events-sim.ts';
 import { EVENT_MESSAGE, type Kernel } from './kernel.ts';
 import {
@@ -295,8 +295,7 @@ export class Network {
     flight.link = link;
     flight.leavesAtTicks = Math.min(link.idleAtTicks, arrivesAtTicks);
     flight.fragmentTicks = link.fragmentTicks;
-    const isSplit = flight.fragmentTicks > 0 && bytes.length > FRAGMENT_BYTES;
-    flight.fragmentsLeft = isSplit ? Math.ceil(bytes.length / FRAGMENT_BYTES) - 1 : 0;
+    flight.fragmentsLeft = link.fragmentsOf(bytes.length) - 1;
     const firstTicks = arrivesAtTicks - flight.fragmentsLeft * flight.fragmentTicks;
     flight.slot = this.#kernel.heap.push(firstTicks, EVENT_MESSAGE, index);
     link.enqueue(bytes.length);
