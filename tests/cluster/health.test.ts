@@ -123,3 +123,18 @@ test('a server that receives one more range stays healthy', () => {
   expect(watch(8)).toEqual(['healthy']);
   expect(isHolder()).toBe(true);
 });
+
+test('a server stays healthy while one commit takes longer than the timeout to reach it', () => {
+  const { cluster, watch } = monitored({ coordinator: { silentTicks: 3_000 * TICKS_PER_MS } });
+  watch(1);
+  cluster.world.act({ do: 'sever', from: cluster.leader, to: 13 });
+  cluster.call({ run: 'put', key: 'k', value: VALUE.repeat(15) });
+  cluster.world.act({ do: 'heal' });
+  cluster.world.act(SLOW_LINK);
+  const { version } = cluster.view;
+  const applied = () => (cluster.world.node(13).program as StorageView).applied;
+  expect(watch(10)).toEqual(['healthy']);
+  expect(applied()).toBeLessThan(version);
+  expect(watch(10)).toEqual(['healthy']);
+  expect(applied()).toBeGreaterThanOrEqual(version);
+});

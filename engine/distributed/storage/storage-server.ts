@@ -147,7 +147,7 @@ class Storage implements SupervisedServer {
     if (input.type === 'start') this.#start(nowTicks);
     else if (input.type === 'message') this.#receive(input.from, input.bytes);
     else if (input.type === 'unreachable') this.#client.unreachable(nowTicks, input.node);
-    else if (input.type === 'progress') this.#client.calls.progress(nowTicks, input.node);
+    else if (input.type === 'progress') this.#progress(input.node);
     if (this.#enlisted !== undefined) this.#serve(this.#enlisted);
     this.#client.work(nowTicks);
     if (nowTicks >= this.#syncAtTicks) this.#sync();
@@ -276,6 +276,12 @@ class Storage implements SupervisedServer {
       },
       { timeoutTicks: PULL_TICKS },
     );
+  }
+
+  /** On a slow link, the response to a pull can take longer than any timeout to arrive. */
+  #progress(node: NodeId): void {
+    this.#client.calls.progress(this.#nowTicks, node);
+    if (node === this.#client.leader.node) this.pullsAnswered++;
   }
 
   #applyVersions({ after, upTo, timeMs, entries }: MessageOf<'versions'>): void {

@@ -42,7 +42,7 @@ export interface StorageView extends RunningProgram {
   readonly oldest: Version;
   /** The most recent load report sent to the coordinators. */
   readonly loads: readonly RangeLoad[];
-  /** The number of pulls that a coordinator has answered since the store was last opened. */
+  /** The responses to pulls since the store was last opened. Each fragment of a large one counts. */
   readonly pullsAnswered: number;
   readonly metrics: NodeMetrics;
   /** The server's store, for inspection only. Undefined while it is not open. */
