@@ -67,7 +67,7 @@ export class Inflights {
   }
 }
 
-/** Larger probes and snapshot chunks are too expensive to resend with every heartbeat. */
+/** Larger messages are too expensive to resend with every heartbeat. */
 export const BLIND_RESEND_BYTES_MAX = FRAGMENT_BYTES;
 
 /** A snapshot that is being sent to a follower. */

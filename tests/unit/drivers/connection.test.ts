@@ -34,7 +34,12 @@ async function socketPair(key?: Buffer) {
 async function established(address?: string) {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const { client: peer, accepted: socket } = await socketPair();
-  const listener = { onControl: vi.fn(), onMessage: vi.fn(), onClose: vi.fn() };
+  const listener = {
+    onControl: vi.fn(),
+    onMessage: vi.fn(),
+    onProgress: vi.fn(),
+    onClose: vi.fn(),
+  };
   const connection = new Connection(socket, listener, address);
   const receive = (...parts: Uint8Array[]) => {
     peer.write(Buffer.concat(parts));
@@ -84,6 +89,14 @@ test('heartbeats keep a connection open until they stop', async () => {
   expect(socket.destroyed).toBe(false);
   vi.advanceTimersByTime(1_000);
   expect(socket.destroyed).toBe(true);
+});
+
+test('a large frame of an older release is progress while it is incomplete', async () => {
+  const { listener, receive } = await established();
+  await receive(frameHeader(1, 2, 10), new Uint8Array(5));
+  expect(listener.onProgress).not.toHaveBeenCalled();
+  await receive(new Uint8Array(5), frameHeader(1, 2, 1 << 20), new Uint8Array(5));
+  expect(listener.onProgress.mock.calls).toEqual([[]]);
 });
 
 test('an idle client of a release without heartbeats stays connected', async () => {

@@ -83,6 +83,39 @@ test('a bandwidth limit queues messages and counts their headers', () => {
   expect(arrivals).toEqual([3000, 5000, 7000]);
 });
 
+/** 16 KiB take 8 ms. */
+const LIMITED: NetworkOptions = { ...SLOW, bandwidthBytesPerMs: 2_048 };
+const THREE_FRAGMENTS = Array(40_000).fill(0);
+
+test('both ends see the fragments of a large message, and later messages wait for it', () => {
+  const { world, send, heard } = three({ ...LIMITED, latency: [[1, 0, 5_000]] });
+  for (let i = 0; i < 10; i++) for (const bytes of [THREE_FRAGMENTS, [1]]) send(1, 2, bytes);
+  world.run(MILLION);
+  const inputs = (id: number) =>
+    heard[id]!.filter(({ input }) => input.type !== 'start' && input.type !== 'command').map(
+      ({ input }) => (input.type === 'message' ? input.bytes.length : input),
+    );
+  const progress = (node: number) => ({ type: 'progress', node });
+  expect(inputs(2)).toEqual(
+    Array(10)
+      .fill([progress(1), progress(1), 40_000, 1])
+      .flat(),
+  );
+  expect(inputs(1)).toEqual(Array(20).fill(progress(2)));
+});
+
+test.each([1, 2])('a crash of node %i ends a transfer and frees the link', (node) => {
+  const { world, send, messages } = three(LIMITED);
+  send(1, 2, THREE_FRAGMENTS);
+  world.run(5_000);
+  world.act({ do: 'crash', node });
+  world.act({ do: 'restart', node });
+  send(1, 2, [7]);
+  world.run(2_000);
+  expect(messages(2)).toEqual(['7']);
+  expect(world.inFlight()).toEqual([]);
+});
+
 test('a full queue drops messages and accepts more once it drains', () => {
   const { world, recorder, send, messages } = three({ ...SLOW, queueBytesMax: 300 });
   for (let i = 0; i < 3; i++) send(1, 2, Array(100).fill(i)); // 140 bytes each
