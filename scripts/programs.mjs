@@ -25,6 +25,11 @@ export function findWine() {
   return PATH.map((directory) => join(directory, 'wine')).find(existsSync);
 }
 
+/** Returns the path of Prometheus's promtool, or undefined. */
+export function findPromtool() {
+  return PATH.map((directory) => join(directory, 'promtool')).find(existsSync);
+}
+
 /** Each key is an option of setup.mjs. `packages` are Debian's names. */
 export const PROGRAMS = {
   firefox: { name: 'Firefox', find: findFirefox, packages: ['firefox-esr'] },

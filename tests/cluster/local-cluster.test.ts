@@ -22,9 +22,11 @@ test('the cluster survives a killed server, and stops on SIGINT', async () => {
   const directory = join(scratch(), 'demo');
   const port = await freeFirstPort();
   const flag = `--cluster=${port},${port + 1},${port + 2}`;
-  const cluster = await launch(directory, '--port', `${port}`);
+  const http = await freeFirstPort();
+  const cluster = await launch(directory, '--port', `${port}`, '--http', `${http}`);
   expect(cluster.pids).toHaveLength(3);
   await expect.poll(async () => (await cli([flag, 'put', 'a', '1'])).status, POLL).toBe(0);
+  await expect.poll(async () => (await fetch(`http://127.0.0.1:${http + 2}/health`)).ok).toBe(true);
   expect((await cli(['cluster', directory])).stderr).toContain('already in use');
 
   process.kill(cluster.pids[2]!, 'SIGKILL');
@@ -51,6 +53,10 @@ test('a port in use is skipped by default, and is an error if it was requested',
   const { status, stderr } = await cli(['cluster', directory, '--port', `${taken}`]);
   expect(status).toBe(2);
   expect(stderr).toContain(`${taken + 1} is already in use; choose other ports with --port`);
+  for (const http of [taken, free]) {
+    const { stderr } = await cli(['cluster', directory, '--port', `${free}`, '--http', `${http}`]);
+    expect(stderr).toContain('choose other ports with --http');
+  }
   expect(existsSync(directory)).toBe(false);
 });
 
