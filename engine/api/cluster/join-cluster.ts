@@ -28,6 +28,7 @@ export type ClusterMembership<
 > = Connected & {
   /** The client's node ID, which no other client or server may have. */
   readonly id: NodeId;
+  /** The voters. The caller may update the array in place when they change. */
   readonly coordinators: readonly NodeId[];
   /** The encoding of keys and values, as for `open`, or `{ keyEncoding, valueEncoding }`. */
   readonly encoding: (K & Encoding) | EncodingChoice<K, V>;
@@ -50,7 +51,7 @@ export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding
   const { coordinators, network, addressOf, patienceMs = DEFAULT_TIMEOUT_MS } = membership;
   const encoding = checkEncoding(membership.encoding);
   const options = {
-    coordinators: [...coordinators],
+    coordinators,
     patienceTicks: patienceMs * TICKS_PER_MS,
     // Message channels never duplicate a message.
     deliversAtMostOnce: network === undefined || network.deliversAtMostOnce === true,
