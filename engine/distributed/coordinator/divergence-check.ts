@@ -41,7 +41,7 @@ export class DivergenceCheck {
     if (raft.term !== this.#term) this.#startTerm(raft);
     if (after <= this.#inherited) this.#verified.add(server);
     if (this.#verified.has(server)) return true;
-    const seenAt = this.#suspects.get(server) ?? raft.log.lastIndex;
+    const seenAt = this.#suspects.get(server) ?? raft.status().log.lastIndex;
     this.#suspects.set(server, seenAt);
     const version = this.#inherited;
     if (applied > seenAt)
@@ -50,7 +50,8 @@ export class DivergenceCheck {
     return false;
   }
 
-  #startTerm({ term, log }: Raft): void {
+  #startTerm(raft: Raft): void {
+    const { term, log } = raft.status();
     let index = log.lastIndex;
     while (index > log.startIndex && log.termAt(index) === term) index--;
     this.#term = term;

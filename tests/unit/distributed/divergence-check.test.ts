@@ -13,7 +13,8 @@ function leader(terms: number[]) {
   const check = new DivergenceCheck(outbox, (_raft, record) => void proposed.push(record));
   const admits = (after: number) => {
     const log = { startIndex: 0, lastIndex: terms.length, termAt: (at: number) => terms[at - 1] };
-    const raft = { term: terms.at(-1), log } as unknown as Raft;
+    const term = terms.at(-1);
+    const raft = { term, status: () => ({ term, log }) } as unknown as Raft;
     const pull = { type: 'pull', request: 7, server: 1, after, durable: after, loads: [] } as const;
     return check.admits(raft, terms.length, 11, pull);
   };
