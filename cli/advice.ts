@@ -114,9 +114,9 @@ export class Advice {
     const notes = this.#voters
       .filter((node) => this.#isLeaving(node))
       .map((node) =>
-        this.#retiring.includes(node)
-          ? `Voter ${node} is on a server that is being drained. Replace it before you stop that server.`
-          : `Voter ${node} is unreachable. Restart its server, or replace it if the server is lost.`,
+        this.#isUnreachable(node)
+          ? `Voter ${node} is down, but still counts toward the majority. Restart its server, or replace it.`
+          : `Voter ${node} is on a server that is being drained. Replace it before you stop that server.`,
       );
     if (notes.length > 0)
       return [...notes, `To replace ${notes.length > 1 ? 'them' : 'it'}, ${this.#replacement()}`];

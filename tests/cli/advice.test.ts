@@ -53,7 +53,8 @@ function statusOf(layout: Layout): Promise<ClusterStatus> {
     metrics: { storage: { [layout.damaged ?? 0]: { damaged: 1 } } },
   } as unknown as DatabaseStatus;
   const request = async ({ node }: { node?: number }) => (node ? !down.includes(node) : view);
-  return clusterStatus({ request } as ClusterClient, (node) => book.get(node), undefined);
+  const client = { request, knownNodes: () => [...book.keys()] } as ClusterClient;
+  return clusterStatus(client, (node) => book.get(node), undefined);
 }
 
 async function adviceOn(layout: Layout, secretFile?: string): Promise<Advice> {
@@ -129,6 +130,7 @@ test('a drained server is ready for removal only when it no longer votes', async
   expect(notes).toMatch(/Replace it before you stop that server.\n.*coordinate 2,3,24$/);
   const stopped = await adviceOn({ ...drained, down: [1, 11] });
   expect(stopped.beforeRemove(11).join()).toMatch(/voter 1, which is down .* coordinate 2,3,24$/);
+  expect(stopped.notes()[0]).toContain('Voter 1 is down, but still counts toward the majority');
   const replaced = await adviceOn({ ...drained, voters: [2, 3, 24] });
   expect(replaced.notes().join()).toContain('run: ferrisdb --cluster db2:4501 remove 11');
   expect(replaced.beforeRemove(11)).toEqual([]);

@@ -7,6 +7,8 @@ import type { NodeId } from '../../env/program.ts';
 export interface ClusterClient {
   /** The voters, as far as the client knows without asking the leader. */
   readonly coordinators?: readonly NodeId[];
+  /** Returns the nodes in the client's address book, some of which may have left the cluster. */
+  readonly knownNodes?: (() => readonly NodeId[]) | undefined;
   /**
    * Performs a request. The client keeps the request's buffers, so the caller must not reuse them.
    * @param signal rejects the promise, and cancels the request if it is a watch

@@ -87,7 +87,9 @@ async function findNonVoters(
   { coordinators = [], servers }: DatabaseStatus,
 ): Promise<CoordinatorHealth[]> {
   const listed = new Set([...coordinators, ...servers].map(({ node }) => node));
-  const unlisted = COORDINATOR_IDS.filter((node) => !listed.has(node) && addressOf(node));
+  const unlisted = (client.knownNodes?.() ?? COORDINATOR_IDS).filter(
+    (node) => !listed.has(node) && addressOf(node),
+  );
   const found = unlisted.map(async (node): Promise<CoordinatorHealth[]> => {
     const neighbors = servers.filter((server) => addressOf(server.node) === addressOf(node));
     const isRunning = neighbors.some(({ state }) => state !== 'silent');

@@ -36,6 +36,8 @@ export type ClusterMembership<
   readonly patienceMs?: number;
   /** Supplies the addresses that `status` reports. */
   readonly addressOf?: AddressLookup | undefined;
+  /** Returns the nodes that have addresses. `status` looks for non-voters among them. */
+  readonly knownNodes?: (() => readonly NodeId[]) | undefined;
   /** Returns the latest reason for which a server refused this client. Timeouts then quote it. */
   readonly rejection?: (() => string | undefined) | undefined;
   /** Implements `ClusterDatabase.restore`. */
@@ -49,6 +51,7 @@ export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding
   membership: ClusterMembership<K, V>,
 ): Promise<ClusterDatabase<K, V>> {
   const { coordinators, network, addressOf, patienceMs = DEFAULT_TIMEOUT_MS } = membership;
+  const { knownNodes } = membership;
   const encoding = checkEncoding(membership.encoding);
   const options = {
     coordinators,
@@ -60,7 +63,7 @@ export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding
     ...membership,
     volume: await memoryFiles().mount(),
   });
-  const client = { ...clientOf(driven, membership.rejection), coordinators };
+  const client = { ...clientOf(driven, membership.rejection), coordinators, knownNodes };
   return new ClusterDatabase(encoding, client, () => driven.stop(), addressOf, membership.restore);
 }
 
