@@ -6,6 +6,7 @@
 // 2. `parseWorldAction` validates everything, because its input may come from an untrusted link.
 
 import type { NodeId } from '../env/program.ts';
+import { DAMAGES, type Damage } from '../env/simulated/file-damage.ts';
 import { RATE_PPM_MAX } from './clock.ts';
 import type { NetworkOptions } from './link.ts';
 import {
@@ -50,6 +51,16 @@ export type DiskFault =
   | { readonly fault: 'older' }
   /** Replaces the disk with `DiskOptions.foreign`. Only while its node is down. */
   | { readonly fault: 'foreign' }
+  /**
+   * Damages one of the files whose names contain `among`. `place` selects the file and the bit, and
+   * an older copy comes from `copy`. Only while the node is down.
+   */
+  | {
+      readonly fault: 'damage';
+      readonly damage: Damage;
+      readonly among: string;
+      readonly place: number;
+    }
   | {
       readonly fault: 'rot';
       readonly file: string;
@@ -156,6 +167,7 @@ const FAULTS: { readonly [F in DiskFault['fault']]: Checks } = {
   empty: {},
   older: {},
   foreign: {},
+  damage: { damage: (value) => isOneOf(value, DAMAGES), among: isName, place: isCount },
   rot: {
     file: isName,
     offset: isCount,

@@ -17,6 +17,7 @@ import type { Files } from '../env/files.ts';
 import { tracedFiles } from '../env/files-traced.ts';
 import type { NodeId } from '../env/program.ts';
 import { DiskImage } from '../env/simulated/disk-image.ts';
+import { withDamage } from '../env/simulated/file-damage.ts';
 import { FaultyFiles, type RestartOptions } from '../env/simulated/files-faulty.ts';
 import type { DiskFault, Survival } from './actions.ts';
 import { EVENT_DISK, type Kernel } from './kernel.ts';
@@ -156,6 +157,7 @@ export class NodeDisk {
     else if (fault.fault === 'empty') this.#replace(new DiskImage());
     else if (fault.fault === 'older') this.#replace(this.#copy);
     else if (fault.fault === 'foreign') this.#replace(this.#options.foreign?.(this.#id));
+    else if (fault.fault === 'damage') this.#damage(fault);
     else this.#rot(fault.file, fault.offset, fault.bit);
   }
 
@@ -187,6 +189,15 @@ export class NodeDisk {
     this.#copy = undefined;
     this.#kernel.trace?.({ type: 'node.disk.replace', files: by.names.size });
     this.#files = this.#files.replaced(by);
+  }
+
+  #damage({ damage, among, place }: Extract<DiskFault, { fault: 'damage' }>): void {
+    const files = this.#files;
+    const names = files.namesNow.filter((name) => name.includes(among));
+    const file = names[place % names.length] ?? '';
+    const current = new Map(files.namesNow.map((name) => [name, files.bytesOf(name)]));
+    const damaged = withDamage(current, this.#copy?.contents ?? new Map(), { file, damage, place });
+    this.#replace(damaged && DiskImage.of(damaged));
   }
 
   #rot(file: string, offset: number, bit: number): void {

@@ -216,8 +216,9 @@ export class Machine {
     // After a power cut, the disk's contents are not determined until the restart.
     const isDown = this.state === 'down';
     if (isDown && (fault.fault === 'decay' || fault.fault === 'copy')) return;
-    if (!isDown && ['empty', 'older', 'foreign'].includes(fault.fault)) return;
+    if (!isDown && ['empty', 'older', 'foreign', 'damage'].includes(fault.fault)) return;
     this.#kernel.as(this.id);
+    if (fault.fault === 'damage' && this.disk.isDead) this.nodeDisk.restart(this.#survive);
     this.nodeDisk.injectFault(fault);
   }
 

@@ -41,6 +41,20 @@ export class DiskImage {
   #operations: Operation[] = [];
   #settled = 0;
 
+  /** Returns a disk on which these files are durable. */
+  static of(contents: ReadonlyMap<string, Uint8Array>): DiskImage {
+    const image = new DiskImage();
+    for (const [name, bytes] of contents)
+      image.link(name, new Body(new GrowingBytes(bytes), bytes.length));
+    image.settle(image.operationCount);
+    return image;
+  }
+
+  /** The files that programs see, by name. */
+  get contents(): ReadonlyMap<string, Uint8Array> {
+    return new Map([...this.names].map(([name, { bytes }]) => [name, bytes.view()]));
+  }
+
   /** The total number of operations so far, which can be passed to `settle`. */
   get operationCount(): number {
     return this.#settled + this.#operations.length;

@@ -195,10 +195,8 @@ class Listener {
   readonly watches = new DatabaseWatches(this.#oracle);
   readonly #options: RunSwarmOptions;
   readonly #expectedCodes: RegExp;
-  /** Servers with corrupted disks, which may stop with FERRIS_CORRUPTION. */
+  /** Servers whose disk was damaged or replaced. Only they may report FERRIS_CORRUPTION. */
   readonly #corrupted = new Set<NodeId>();
-  /** Servers whose disk was replaced, possibly by an older copy. */
-  readonly #replaced = new Set<NodeId>();
   readonly #sentAtTicks = new Map<number, number>();
   readonly #healTicks: number;
   #isSaved: boolean;
@@ -233,8 +231,8 @@ class Listener {
     this.#options.onEntry?.(entry);
     const wrong = this.#checkEvent(event) ?? this.history.see(entry) ?? this.watches.see(entry);
     if (wrong !== undefined) this.#fail(wrong, entry.index);
-    if (event.type === 'disk.rot') this.#corrupted.add(this.#node);
-    if (event.type === 'node.disk.replace') this.#replaced.add(this.#node);
+    if (event.type === 'disk.rot' || event.type === 'node.disk.replace')
+      this.#corrupted.add(this.#node);
     const isRefusal =
       event.type === 'node.fail' &&
       event.code === 'FERRIS_CORRUPTION' &&
@@ -274,7 +272,7 @@ class Listener {
   /** A rebuild would otherwise hide a bug that damages a store on an intact disk. */
   #falseCorruption(reason: string): string | undefined {
     const node = this.#node;
-    if (this.#corrupted.has(node) || this.#replaced.has(node)) return undefined;
+    if (this.#corrupted.has(node)) return undefined;
     return `server ${node} reports corruption on an intact disk: ${reason}`;
   }
 

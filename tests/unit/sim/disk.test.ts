@@ -199,3 +199,29 @@ test('a crash at any step or inside any disk call loses nothing that was reporte
   }
   expect(lost).toBeGreaterThan(10); // else the crashes here take nothing at all
 });
+
+test.each([
+  ['delete', undefined],
+  ['empty', []],
+  ['truncate', [1]],
+  ['flip', [1, 2 ^ 2]],
+  ['older', [1]],
+] as const)('a file of a stopped node is damaged: %s', (damage, expected) => {
+  const { world, count } = counter();
+  const hurt = () =>
+    world.act({ do: 'disk', node: 1, fault: 'damage', damage, among: 'log', place: 9 });
+  const log = () => {
+    const { disk } = world.node(1);
+    return disk.namesNow.includes('log') ? [...disk.bytesOf('log')] : undefined;
+  };
+  count();
+  world.run(5000);
+  world.act({ do: 'disk', node: 1, fault: 'copy' });
+  count();
+  world.run(5000);
+  hurt(); // it is up: nothing happens
+  expect(log()).toEqual([1, 2]);
+  world.act({ do: 'crash', node: 1 });
+  hurt();
+  expect(log()).toEqual(expected);
+});
