@@ -6,7 +6,7 @@
 //     watermark-3    | log 7, 210 | log 7, 305 | log 7, 512 |     12 bytes each
 //
 // 1. A position is appended after the log is durable up to it, and before the server acts on that.
-//    The watermark therefore never overstates the log, and covers all that was acknowledged.
+//    The watermark therefore never overstates the log, and covers every acknowledgment.
 // 2. Only the first position of a file is synced, and no message waits for that sync. The others
 //    survive the end of the process, but after a power failure the watermark may lag.
 // 3. A missing or damaged watermark is not an error, and is rewritten from the log. Releases that

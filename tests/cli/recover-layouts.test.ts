@@ -4,6 +4,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { markDiverged } from '../../engine/distributed/storage/divergence.ts';
 import { FIRST_STORAGE } from '../../engine/sim/database/database-world.ts';
 import { TestCluster } from '../unit/distributed/test-cluster.ts';
 import { scratch } from './ferrisdb.ts';
@@ -132,4 +133,22 @@ test('a recovery in the middle of transfers contains whole transactions', async 
     expect(status).toBe(0);
     expect(accounts.reduce((sum, key) => sum + Number(data[key]), 0)).toBe(400);
   }
+});
+
+test('a store that has diverged from the log is used either alone or not at all', async () => {
+  const cluster = new TestCluster();
+  put(cluster, { a: 'only in the store' });
+  cluster.run(300);
+  cluster.world.act({ do: 'pause', node: 11 });
+  markDiverged(cluster.world.node(11).disk);
+  put(cluster, { a: 'in the log' });
+  const unused = (name: string) =>
+    expect.objectContaining({ name, problems: [expect.stringContaining('diverged')] });
+
+  const alone = await recover(cluster, [1, 11]);
+  expect(alone.data).toEqual({ a: 'only in the store' });
+  expect(alone.report.sources).toContainEqual(unused(join('1', 'coordinator')));
+  const mixed = await recover(cluster, [cluster.leader, 11, 12]);
+  expect(mixed.data).toEqual({ a: 'in the log' });
+  expect(mixed.report.sources).toContainEqual(unused(join('11', 'storage')));
 });

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { RaftInvariants } from '../../../engine/check/raft-invariants.ts';
+import { Deployment } from '../../../engine/sim/database/deployment.ts';
 import { World } from '../../../engine/sim/world.ts';
 import { client } from '../../../engine/teaching/raft-kv/client.ts';
 import { MAP_MACHINE } from '../../../engine/teaching/raft-kv/map-machine.ts';
@@ -139,4 +140,16 @@ describe.each(Object.entries(MACHINES))('on a %s', (_name, machine) => {
     expect(new Set(cluster.refusals).size).toBe(3);
     cluster.expectSound();
   });
+});
+
+test('a deployed coordinator retries every second, whatever its election timeout', () => {
+  const raft = { electionTicksMin: 1_000 * MS, electionTicksMax: 2_000 * MS };
+  const cluster = new Deployment({ seed: 1, coordinator: { raft } });
+  const put = () => cluster.request({ run: 'put', key: 'k', value: 'v' }).isCommitted;
+  cluster.waitUntil(put);
+  const node = SERVERS.find((server) => server !== cluster.leader) as number;
+  cluster.world.act({ do: 'disk', node, fault: 'full' });
+  expect(put()).toBe(true);
+  cluster.wait(4_900);
+  expect(cluster.count('replica.full')).toBe(5);
 });
