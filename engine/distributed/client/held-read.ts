@@ -13,9 +13,9 @@ import { PageAttempts } from './page-attempts.ts';
 import {
   type PageRange,
   type PageResult,
+  pageOf,
   type ReadContext,
   requestFor,
-  resultOf,
 } from './range-read.ts';
 
 export class HeldRead {
@@ -50,7 +50,7 @@ export class HeldRead {
     const read = requestFor(this.#range, part, this.#held.moment);
     this.#attempts.tryReplica(node, read, {
       responded: (page, isLate) => {
-        if (page.outcome === 'ok') this.#attempts.succeed(resultOf(page, this.#range, part));
+        if (page.outcome === 'ok') this.#attempts.finish(pageOf(page, this.#range, part));
         else {
           this.#held.noteLost(node);
           if (!isLate) this.start();

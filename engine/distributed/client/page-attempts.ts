@@ -6,7 +6,9 @@
 //    fail. A second copy would only take bandwidth from the first.
 // 3. If the page may be large, a silent replica gets the request with exponential backoff. It may
 //    be paused or cut off with the earlier requests queued, and would then respond to all of them.
-// 4. The deadline counts from the latest progress.
+// 4. A replica that is still receiving the read's version keeps acknowledging the request. The
+//    other replicas get their turns, but this one does not get the request again.
+// 5. The deadline counts from the latest progress or acknowledgment.
 
 import type { NodeId } from '../../env/program.ts';
 import type { ReadRequest } from '../messages.ts';
@@ -18,6 +20,8 @@ import type { Transfer } from './transfers.ts';
 const BACKOFF_ROUNDS_MAX = 16;
 /** Only this many attempts extend the deadline, so a page that always breaks off fails in the end. */
 const EXTENSIONS_MAX = 8;
+/** An acknowledgment is valid for this many timeouts: 1 s by default (storage/reads.ts). */
+const ACKNOWLEDGED_TIMEOUTS = 4;
 
 export class PageAttempts<Result> {
   readonly #client: ReplicaContext;
@@ -42,7 +46,9 @@ export class PageAttempts<Result> {
   get isOverdue(): boolean {
     const times = this.#transfers.map(({ progressAtTicks }) => progressAtTicks);
     const extensions = times.filter(Number.isFinite).slice(0, EXTENSIONS_MAX);
-    return this.#client.nowTicks >= Math.max(this.#startTicks, ...extensions) + this.#timeoutTicks;
+    const acknowledgments = this.#transfers.map(({ acknowledgedAtTicks }) => acknowledgedAtTicks);
+    const sinceTicks = Math.max(this.#startTicks, ...extensions, ...acknowledgments);
+    return this.#client.nowTicks >= sinceTicks + this.#timeoutTicks;
   }
 
   /** Gives a replica its turn. `failed` is also called if the turn passes without a request. */
@@ -50,12 +56,13 @@ export class PageAttempts<Result> {
     this.#whenSilent(() => {
       const silent = this.#silent.get(node);
       const turns = silent === undefined || silent.transfer.isLost ? 1 : ++silent.turns;
-      if (this.#mayBeLarge && !isDue(turns)) this.#later(handlers.failed);
+      if (this.#isQueuedAt(node) || (this.#mayBeLarge && !isDue(turns)))
+        this.#later(handlers.failed);
       else this.#send(node, read, handlers, turns);
     });
   }
 
-  succeed(result: Result): void {
+  finish(result: Result): void {
     this.isFinished = true;
     for (const transfer of this.#transfers) this.#client.transfers.cancel(transfer);
     this.#done(result);
@@ -63,7 +70,7 @@ export class PageAttempts<Result> {
 
   /** Ends the read with this result, unless a page that is still arriving completes it. */
   fail(result: Result): void {
-    this.#whenSilent(() => this.succeed(result));
+    this.#whenSilent(() => this.finish(result));
   }
 
   #send(node: NodeId, read: ReadRequest, handlers: ReadHandlers, turns: number): void {
@@ -76,6 +83,11 @@ export class PageAttempts<Result> {
     });
     this.#transfers.push(transfer);
     this.#silent.set(node, { transfer, turns });
+  }
+
+  #isQueuedAt(node: NodeId): boolean {
+    const sinceTicks = this.#client.nowTicks - ACKNOWLEDGED_TIMEOUTS * this.#client.timeoutTicks;
+    return this.#transfers.some((one) => one.node === node && one.acknowledgedAtTicks > sinceTicks);
   }
 
   #whenSilent(run: () => void): void {

@@ -17,6 +17,9 @@ import type { Location, Locations } from './locations.ts';
 import { PageAttempts } from './page-attempts.ts';
 import type { ReplicaContext } from './replicas.ts';
 
+/** A limit that leaves the size of a page to the server. */
+export const NO_LIMIT = 0xffffffff;
+
 export interface PageRange extends KeySpan {
   readonly reverse: boolean;
   /** The maximum number of entries. */
@@ -109,7 +112,7 @@ export class RangeRead {
     const { locations } = this.#client;
     this.#attempts.tryReplica(place.node, read, {
       responded: (page, isLate) => {
-        if (page.outcome === 'ok') this.#attempts.succeed(resultOf(page, this.#range, location));
+        if (page.outcome === 'ok') this.#attempts.finish(pageOf(page, this.#range, location));
         else if (!isLate) {
           if (page.outcome === 'too old') this.#isTooOld = true;
           else if (place.serves) locations.forget(location);
@@ -137,12 +140,12 @@ export function requestFor(range: PageRange, span: KeySpan, moment: Moment): Rea
   return { version: moment.version, timeMs: moment.timeMs, start, end, reverse, limit, form };
 }
 
-/** Converts the response for the part of `range` that lies in `asked`. */
-export function resultOf(
+/** Converts the response for the part of `range` that lies in `span`. */
+export function pageOf(
   { entries, more }: MessageOf<'page'>,
   range: PageRange,
   span: KeySpan,
-): PageResult {
+): Page {
   const own = copyOf(entries);
   return { outcome: 'ok', entries: own, rest: restAfter(own, more, range, span) };
 }

@@ -103,10 +103,10 @@ export class Replicas {
         handlers.responded(response, isLate);
         return true;
       },
-      progressed: () => {
-        transfers.notePart(transfer);
-        if (transfer.isLost) check();
+      acknowledged: () => {
+        transfer.acknowledgedAtTicks = this.#client.nowTicks;
       },
+      progressed: () => transfers.notePart(transfer),
       timedOut: check,
       unreachable: check,
       giveUp: check,

@@ -4,12 +4,9 @@
 //     sent       first part   more   more   page
 //      |------------|----------|------|------|      each gap must be shorter than the timeout
 //
-// 1. A read makes progress when part of a message arrives from its server (env/program.ts), or when
+// 1. A read makes progress when part of a large message arrives from its server (calls.ts), or when
 //    the pages of earlier reads arrive, because its own page is queued behind them.
-// 2. A server responds in the order of the requests. If it responds to a request that was sent a
-//    timeout later than another, the earlier read was lost or is waiting for its version, so the
-//    server's further data is not progress for it.
-// 3. While large pages are arriving, the timeout is twice the longest recent gap in them. A small
+// 2. While large pages are arriving, the timeout is twice the longest recent gap in them. A small
 //    response is cheap to request twice, so it does not extend the timeout.
 
 import type { NodeId } from '../../env/program.ts';
@@ -33,9 +30,11 @@ export interface Transfer {
   readonly sentAtTicks: number;
   /** The time of the latest progress, or negative infinity if there has been none. */
   progressAtTicks: number;
+  /** When the server last reported that it is still receiving the read's version from the log. */
+  acknowledgedAtTicks: number;
   /** The size of the earlier pages that have arrived and have not yet counted as progress. */
   aheadBytes: number;
-  /** True if the read was overtaken (rule 2) or its connection has closed. */
+  /** True if the connection has closed since the request. */
   isLost: boolean;
 }
 
@@ -60,7 +59,7 @@ export class Transfers {
     return this.#isWithinTimeout(this.#progressAtTicks);
   }
 
-  /** The silence after which a read times out (rule 3). */
+  /** The silence after which a read times out (rule 2). */
   get timeoutTicks(): number {
     const { timeoutTicks } = this.#client;
     const extendedTicks = this.areLarge ? 2 * this.#longestGap.ticks : 0;
@@ -69,7 +68,12 @@ export class Transfers {
 
   add(node: NodeId, request: number): Transfer {
     const sentAtTicks = this.#client.nowTicks;
-    const state = { progressAtTicks: NEVER, aheadBytes: 0, isLost: false };
+    const state = {
+      progressAtTicks: NEVER,
+      acknowledgedAtTicks: NEVER,
+      aheadBytes: 0,
+      isLost: false,
+    };
     const transfer = { node, request, sentAtTicks, ...state };
     this.#pending.add(transfer);
     return transfer;
@@ -99,7 +103,6 @@ export class Transfers {
 
   /** Records that part of a message has arrived from the server of a read. */
   notePart(transfer: Transfer): void {
-    if (transfer.isLost) return;
     this.#noteGap(transfer);
     this.#noteProgress(transfer);
   }
@@ -108,11 +111,9 @@ export class Transfers {
   notePage(transfer: Transfer, sizeBytes: number): void {
     if (sizeBytes >= LARGE_PAGE_BYTES) this.#noteGap(transfer);
     this.#pending.delete(transfer);
-    const overtakenTicks = transfer.sentAtTicks - this.#client.timeoutTicks;
     for (const other of this.#pending) {
-      if (other.node !== transfer.node) continue;
-      if (other.sentAtTicks <= overtakenTicks) other.isLost = true;
-      else if (other.request > transfer.request) other.aheadBytes += sizeBytes;
+      if (other.node !== transfer.node || other.request < transfer.request) continue;
+      other.aheadBytes += sizeBytes;
       if (other.aheadBytes >= PROGRESS_BYTES) this.#noteProgress(other);
     }
   }

@@ -50,7 +50,8 @@ interface Page {
 interface QueuedRead {
   readonly from: NodeId;
   readonly message: MessageOf<'read'>;
-  readonly sinceTicks: number;
+  /** When the read arrived, or was last acknowledged. */
+  sinceTicks: number;
 }
 
 interface Watch {
@@ -105,6 +106,15 @@ export class Reads {
     const watch = { from, message, sinceTicks: nowTicks, expiresMs: Number.POSITIVE_INFINITY };
     this.#watches.set(nameOf(watch), watch);
     this.#checkWatch(watch);
+  }
+
+  /** Tells the queued readers to keep waiting. Call it while a large part of the log is arriving. */
+  acknowledgeQueued(nowTicks: number): void {
+    for (const read of this.#queued) {
+      if (nowTicks - read.sinceTicks < QUEUED_TICKS_MAX / 4) continue;
+      read.sinceTicks = nowTicks;
+      this.#parts.outbox.send(read.from, { type: 'watching', request: read.message.request });
+    }
   }
 
   /** Serves the queued reads and the watches after `entries` have been applied. */

@@ -1,4 +1,4 @@
-// RangeReplicas a range from other replicas while the server continues to follow the log.
+// Copies a range from other replicas while the server continues to follow the log.
 //
 //     range      |#######|........... |         # copied        . remaining
 //     1  request the next page at the newest locally applied version
@@ -15,7 +15,7 @@ import { equalBytes } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { Batch } from '../../lsm/batch.ts';
 import type { DatabaseClient } from '../client/database-client.ts';
-import type { PageResult } from '../client/range-read.ts';
+import { NO_LIMIT, type Page } from '../client/range-read.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
 import type { Moment } from '../messages.ts';
 import type { ServerId } from '../records.ts';
@@ -33,9 +33,6 @@ interface Host {
   /** Writes a batch, and returns its last sequence number. */
   write(fill: (batch: Batch) => void): number;
 }
-
-/** Pages are limited by size rather than by entry count. */
-const NO_LIMIT = 0xffffffff;
 
 export class ReplicaFetcher {
   readonly #client: DatabaseClient;
@@ -87,11 +84,7 @@ export class ReplicaFetcher {
     });
   }
 
-  #writePage(
-    copy: StoredCopy,
-    { entries, rest }: Extract<PageResult, { outcome: 'ok' }>,
-    since: readonly TailWrites[],
-  ): void {
+  #writePage(copy: StoredCopy, { entries, rest }: Page, since: readonly TailWrites[]): void {
     const part = { start: copy.copiedTo as Uint8Array, end: rest?.start ?? copy.end };
     this.#writtenTo = this.#host.write((batch) => {
       applyWrites({ batch: entries, openEnded: [] }, [part], batch);
