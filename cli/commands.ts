@@ -9,7 +9,8 @@ import { count, get, put, remove, scan } from './entries.ts';
 import { FORMATS } from './formats.ts';
 import type { Session } from './session.ts';
 import { warn } from './terminal.ts';
-import { compact, repairFiles, stats, verify } from './upkeep.ts';
+import { compact, repairFiles, stats } from './upkeep.ts';
+import { verify } from './verify.ts';
 import { VERSION } from './version.ts';
 
 const EXAMPLES = `
@@ -170,9 +171,11 @@ function addUpkeepCommands(program: Command, session: Session, answer: Answer): 
       .description(description)
       .option('--json', 'report as JSON')
       .hook('preAction', (command) => session.requireDirectory(command.name()));
-  reporting('verify', 'verify every checksum and report damage').action(async (options) =>
-    answer(await verify(session, options)),
-  );
+  program
+    .command('verify')
+    .description("verify every checksum, or compare a cluster's replicas")
+    .option('--json', 'report as JSON')
+    .action(async (options) => answer(await verify(session, options)));
   reporting('repair', 'rebuild a damaged database from its readable data').action((options) =>
     repairFiles(session, options),
   );

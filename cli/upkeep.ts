@@ -1,45 +1,11 @@
-// The maintenance commands: verify, repair, compact and stats.
+// The maintenance commands: repair, compact and stats.
 
-import { verifyFiles } from '../engine/lsm/verify.ts';
-import { type Database, repair, type VerifyReport } from '../package/node.ts';
+import { type Database, repair } from '../package/node.ts';
 import type { Session } from './session.ts';
-import { counted, Progress, printable, report, tell, write } from './terminal.ts';
+import { counted, report, tell, write } from './terminal.ts';
 
 interface ReportOptions {
   readonly json?: boolean;
-}
-
-/** Resolves with true if the database is intact. Works even if the database cannot be opened. */
-export async function verify(session: Session, options: ReportOptions): Promise<boolean> {
-  const volume = await (await session.files(true)).mount();
-  const progress = new Progress('verify', 'step');
-  try {
-    const slices = verifyFiles(volume.files);
-    for (let steps = 1; ; steps++) {
-      const { done, value } = slices.next();
-      if (done) return await tellVerified(value, session.damageRemedy, options);
-      progress.show(steps);
-    }
-  } finally {
-    progress.end();
-    await volume.close();
-  }
-}
-
-async function tellVerified(
-  found: VerifyReport,
-  remedy: string,
-  options: ReportOptions,
-): Promise<boolean> {
-  const { sound, problems, files, bytes } = found;
-  if (!options.json)
-    for (const { file, message } of problems) tell(`${printable(file)}: ${printable(message)}`);
-  const what = `${counted(files.length, 'file')}, ${counted(bytes, 'byte')}`;
-  const sentence = sound
-    ? `sound: ${what}`
-    : `damaged: ${counted(problems.length, 'problem')} in ${what}; ${remedy}`;
-  await report(options, found, sentence);
-  return sound;
 }
 
 export async function repairFiles(session: Session, options: ReportOptions): Promise<void> {

@@ -498,8 +498,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   }
 
   /**
-   * Verifies every checksum, checks that the files are consistent, and reports any problems.
-   * @throws FERRIS_UNSUPPORTED on a cluster
+   * Verifies every checksum, checks that the files are consistent, and reports any problems. On a
+   * cluster, compares the replicas of each range instead.
    */
   verify(): Promise<VerifyReport> {
     return this.self().#backend.verify();

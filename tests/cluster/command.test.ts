@@ -32,11 +32,14 @@ test('the data commands and status work on a cluster', async () => {
   expect((await inCluster('status')).stdout).toMatch(
     new RegExp(`^1 +127.0.0.1:${port} +coordinator \\(leader\\) +healthy.*\\n11 +127`, 'm'),
   );
+  expect(await inCluster('verify')).toMatchObject({
+    status: 0,
+    stderr: 'sound: 1 replica of 1 range, 1 entry\n',
+  });
   expect((await cli(['--cluster'])).stderr).toContain('requires a server address');
 });
 
 test.each([
-  ['verify', 'verify is not available on a cluster'],
   ['compact', 'compact is not available on a cluster'],
   ['drain 99', 'no such storage server'],
   ['drain eleven', 'A node ID is an integer'],

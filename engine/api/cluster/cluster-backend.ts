@@ -19,6 +19,7 @@ import { Batch, BatchHeader, checkBatch, readBatch } from '../../lsm/batch.ts';
 import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../../lsm/expiry.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
+import type { VerifyReport } from '../../lsm/verify.ts';
 import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
 import type {
@@ -59,6 +60,7 @@ import {
   scanOf,
   toLocalExpiries,
 } from './cluster-scan.ts';
+import { verifyCluster } from './cluster-verify.ts';
 
 /** The default `windowTicks` of coordinators and storage servers, in milliseconds. */
 const VERSION_WINDOW_MS = 5_000;
@@ -309,6 +311,10 @@ export class ClusterBackend {
 
   async closeBackup(id: BackupId): Promise<void> {
     await this.#backups.close(id);
+  }
+
+  verify(): Promise<VerifyReport> {
+    return this.#track(() => verifyCluster(this.#client), true);
   }
 
   snapshotNow(): SnapshotId {

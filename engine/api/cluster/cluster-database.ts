@@ -6,6 +6,7 @@ import type { NodeId } from '../../env/program.ts';
 import type { Backend } from '../backend.ts';
 import { Database } from '../database.ts';
 import type { Encoding, EncodingChoice, KeyEncoding, ValueEncoding } from '../encoding.ts';
+import { optionsOf } from '../known-options.ts';
 import type { ByteStream } from '../streams.ts';
 import { ClusterBackend } from './cluster-backend.ts';
 import { type ClusterClient, type JsonTransport, jsonClient } from './cluster-client.ts';
@@ -21,6 +22,11 @@ import {
   type ClusterStatusOptions,
   clusterStatus,
 } from './cluster-status.ts';
+import {
+  type ClusterVerifyOptions,
+  type ClusterVerifyReport,
+  verifyCluster,
+} from './cluster-verify.ts';
 
 /** Expiry times are relative to the commit, so a transaction's clock always reads 0. */
 export const COMMIT_RELATIVE_CLOCK = { nowMs: () => 0 };
@@ -82,6 +88,17 @@ export class ClusterDatabase<
   async status(options?: ClusterStatusOptions): Promise<ClusterStatus> {
     const self = this.self();
     return clusterStatus(self.#client, self.#addressOf, options);
+  }
+
+  /**
+   * Compares the replicas of each range at one version, while reads and writes continue. The report
+   * is `sound` only if every replica was read and none differs from another.
+   * @throws FERRIS_NO_QUORUM if no leader responds
+   */
+  override async verify(options?: ClusterVerifyOptions): Promise<ClusterVerifyReport> {
+    const self = this.self();
+    const known = optionsOf('verify', options, { onProgress: true });
+    return verifyCluster(self.#client, self.#addressOf, known);
   }
 
   /**

@@ -47,6 +47,7 @@ export type JsonRequest =
   | (JsonSpan & { readonly ask: 'hold'; readonly hold: number })
   | (JsonSpan & { readonly ask: 'hold later'; readonly hold: number; readonly moment: Moment })
   | { readonly ask: 'release'; readonly hold: number }
+  | { readonly ask: 'compare'; readonly start: string }
   | { readonly ask: 'inspect' }
   | { readonly ask: 'probe'; readonly node: number }
   | { readonly ask: 'administer'; readonly call: AdminCall };
@@ -87,6 +88,8 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
     }
     case 'release':
       return { ask: 'release', hold: request.hold };
+    case 'compare':
+      return { ask: 'compare', start: hex(request.start) };
     case 'probe':
       return { ask: 'probe', node: request.node };
     case 'administer':
@@ -127,6 +130,8 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
       return { type: 'hold later', hold: json.hold, span: fromJsonSpan(json), moment: json.moment };
     case 'release':
       return { type: 'release', hold: json.hold };
+    case 'compare':
+      return { type: 'compare', start: fromHex(json.start) };
     case 'probe':
       return { type: 'probe', node: json.node };
     case 'administer':

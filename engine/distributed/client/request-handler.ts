@@ -3,6 +3,7 @@
 
 import type { NodeId } from '../../env/program.ts';
 import { administer } from './admin.ts';
+import { compareReplicas } from './compare-replicas.ts';
 import type { Done } from './context.ts';
 import type { DatabaseClient } from './database-client.ts';
 import type { ClientRequest, Rejected, ResponseTo } from './requests.ts';
@@ -65,6 +66,13 @@ export class ClientRequestHandler {
       case 'release':
         this.#holds.release(request.hold);
         respond('released');
+        break;
+      case 'compare':
+        runSteps(
+          compareReplicas(client, request.start),
+          (found) => respond(found ?? this.#rejected()),
+          rethrow,
+        );
         break;
       case 'inspect':
         runSteps(statusOf(client, this.#node), respond, rethrow);

@@ -8,6 +8,7 @@ import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { EntryForm, Moment } from '../messages.ts';
 import type { AdminCall, AdminResult } from './admin.ts';
+import type { RangeComparison } from './compare-replicas.ts';
 import type { Rejection } from './leader.ts';
 import type { PageResult } from './range-read.ts';
 import type { CommitBody } from './sessions.ts';
@@ -48,6 +49,8 @@ export type ClientRequest =
       readonly moment: Moment;
     }
   | { readonly type: 'release'; readonly hold: number }
+  /** Compares the replicas of the keys from `start` to the end of its range. */
+  | { readonly type: 'compare'; readonly start: Uint8Array }
   /** Collects the status of the cluster. */
   | { readonly type: 'inspect' }
   /** Checks whether a node responds as a coordinator. */
@@ -64,6 +67,7 @@ interface Responses {
   hold: Moment | Rejected | undefined;
   'hold later': 'later';
   release: 'released';
+  compare: RangeComparison | Rejected | undefined;
   inspect: DatabaseStatus | undefined;
   probe: boolean;
   administer: AdminResult;

@@ -107,7 +107,7 @@ test('a snapshot keeps its view under concurrent writes', async () => {
 
 test('operations that need a local store fail with FERRIS_UNSUPPORTED', async () => {
   const cluster = start();
-  for (const call of [() => cluster.flush(), () => cluster.compact(), () => cluster.verify()])
+  for (const call of [() => cluster.flush(), () => cluster.compact()])
     await expect(call()).rejects.toMatchObject({ code: 'FERRIS_UNSUPPORTED' });
 });
 
