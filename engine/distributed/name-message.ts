@@ -95,6 +95,8 @@ export function recordNote(record: LogRecord): string {
       return `${record.type} at ${show(record.at, KEY_BYTES)}`;
     case 'drain':
       return `drain ${record.server}`;
+    case 'roster':
+      return `roster of ${Object.keys(record.membership.members).length}`;
     case 'open':
       return 'open a session';
     case 'time':

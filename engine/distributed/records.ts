@@ -1,4 +1,4 @@
-// The records of the coordinators' log: whole transactions, and changes to the range map.
+// The records of the coordinators' log: whole transactions, and changes to the range map and roster.
 //
 //    0       4         5      6     8          16
 //    +-------+---------+------+-----+----------+------
@@ -13,13 +13,14 @@
 //    Versionstamps are filled in when the entry is applied.
 // 2. The byte arrays of a decoded record are views of the input.
 
-import { copyOf, show } from '../base/bytes.ts';
+import { copyOf, show, text, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, magic, reserved, type Span, u8, u16, u32, u64, viewOf } from '../base/layout.ts';
 import { putU64, u32At } from '../base/little-endian.ts';
 import type { NodeId } from '../env/program.ts';
 import { ByteReader, ByteWriter, readMany } from '../wire/byte-cursor.ts';
 import { describeCommit } from './describe-commit.ts';
+import { isMembership, type Membership } from './identity/roster.ts';
 
 /** An index in the coordinators' log, which identifies a state of the whole database. */
 export type Version = number;
@@ -101,7 +102,9 @@ export type LogRecord =
       readonly rightBasedOn: Version;
     }
   /** Starts or cancels an operator's request to move all replicas off a server. */
-  | { readonly type: 'drain'; readonly server: ServerId; readonly isWanted: boolean };
+  | { readonly type: 'drain'; readonly server: ServerId; readonly isWanted: boolean }
+  /** Replaces the roster of the cluster's servers. */
+  | { readonly type: 'roster'; readonly membership: Membership };
 
 /** The node ID in a removal marker. No real node has this ID. */
 export const REMOVAL_NODE: NodeId = 0;
@@ -291,14 +294,44 @@ const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
     },
     read: (r) => ({ type: 'drain', server: r.u64(), isWanted: r.u8() === 1 }),
   },
+  // A coordinator of version 0.1.0 would stop at an unknown kind. A roster is therefore a `leave` of
+  // server 0, which has no effect there.
+  roster: {
+    kind: 9,
+    fixed: layout('roster', { reserved: reserved(16) }),
+    write(w, r) {
+      w.u64(0);
+      w.u64(0);
+      w.raw(utf8(JSON.stringify(r.membership)));
+    },
+    read(r) {
+      r.raw(16);
+      return { type: 'roster', membership: decodeMembership(r.rest()) };
+    },
+  },
   time: { kind: 13, fixed: layout('time', {}), write() {}, read: () => ({ type: 'time' }) },
 };
 
-const BY_KIND: (RecordBody<LogRecord> | undefined)[] = [];
-const NAMES: string[] = [];
-for (const [type, body] of Object.entries(RECORDS)) {
-  BY_KIND[body.kind] = body as RecordBody<LogRecord>;
-  NAMES[body.kind] = type;
+const TYPES: RecordType[] = [];
+for (const [type, { kind }] of Object.entries(RECORDS)) TYPES[kind] ??= type as RecordType;
+
+/** Returns undefined for an unknown kind. */
+function typeOf(bytes: Uint8Array): RecordType | undefined {
+  const type = TYPES[bytes[RecordHead.at.kind] as number];
+  if (type !== 'leave') return type;
+  const fixed = bytes.subarray(RecordHead.size, RecordHead.size + RECORDS.leave.fixed.size);
+  return fixed.every((byte) => byte === 0) ? 'roster' : type;
+}
+
+/** @throws FERRIS_CORRUPTION */
+export function decodeMembership(bytes: Uint8Array): Membership {
+  try {
+    const membership: unknown = JSON.parse(text(bytes));
+    if (isMembership(membership)) return membership;
+  } catch {
+    // Reported below.
+  }
+  throw new FerrisError('FERRIS_CORRUPTION', 'the coordinator’s log has an invalid roster');
 }
 
 const scratch = new ByteWriter(1 << 10);
@@ -325,15 +358,15 @@ export function stampRecord(bytes: Uint8Array, timeMs: number): Uint8Array<Array
 export function decodeRecord(bytes: Uint8Array): { record: LogRecord; timeMs: number } {
   const reader = new ByteReader(bytes);
   const isOurs = reader.u32() === MAGIC && reader.u8() === VERSION;
-  const body = BY_KIND[reader.u8()];
-  if (!isOurs || body === undefined)
+  const type = typeOf(bytes);
+  if (!isOurs || type === undefined)
     throw new FerrisError(
       'FERRIS_CORRUPTION',
       'the coordinator’s log has a record of an unknown kind',
     );
-  reader.u16();
+  reader.raw(3);
   const timeMs = reader.u64();
-  const record = body.read(reader);
+  const record = RECORDS[type].read(reader);
   reader.finish();
   return { record, timeMs };
 }
@@ -351,15 +384,15 @@ export function isCommit(bytes: Uint8Array): boolean {
 /** Labels the bytes of a record. Offsets start at `offset`. */
 export function describeRecord(bytes: Uint8Array, offset: number): Span[] {
   const view = viewOf(bytes);
-  const kind = bytes[RecordHead.at.kind] as number;
-  const body = BY_KIND[kind];
+  const type = typeOf(bytes);
+  const body = type && RECORDS[type];
   const restAt = RecordHead.size + (body?.fixed.size ?? 0);
   const spans = RecordHead.spans(view, 0);
   if (body !== undefined && restAt <= bytes.length)
     spans.push(...body.fixed.spans(view, RecordHead.size));
   const named = spans.map((span) => ({ ...span, offset: span.offset + offset }));
   if (body !== undefined && restAt < bytes.length)
-    return [...named, ...describeRest(kind, bytes, restAt, offset)];
+    return [...named, ...describeRest(type, bytes, restAt, offset)];
   if (body !== undefined && restAt === bytes.length) return named;
   const size = bytes.length - RecordHead.size;
   const doc = 'unknown kind, or truncated';
@@ -368,12 +401,19 @@ export function describeRecord(bytes: Uint8Array, offset: number): Span[] {
 }
 
 /** Labels the variable part, which starts at `at`. */
-function describeRest(kind: number, bytes: Uint8Array, at: number, offset: number): Span[] {
+function describeRest(
+  type: RecordType | undefined,
+  bytes: Uint8Array,
+  at: number,
+  offset: number,
+): Span[] {
   const rest = bytes.subarray(at);
   const place = { offset: offset + at, size: rest.length };
-  if (NAMES[kind] === 'commit')
+  if (type === 'commit')
     return describeCommit(rest, place.offset, CommitBody.read(viewOf(bytes), RecordHead.size));
-  if (NAMES[kind] === 'found')
+  if (type === 'roster')
+    return [{ ...place, name: 'members', kind: 'value', doc: 'the roster, as JSON' }];
+  if (type === 'found')
     return [{ ...place, name: 'servers', kind: 'value', doc: 'the first replicas, 8 bytes each' }];
   const doc = 'the start of the range';
   return [{ ...place, name: 'key', kind: 'key', value: show(rest), doc }];

@@ -142,8 +142,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('a snapshot without sessions', 'a restored coordinator makes a request again', [
     'coordinator/snapshot.ts',
-    'for (const [id, session] of list(reader, readSession)) state.sessions.set(id, session);',
-    'list(reader, readSession);',
+    'if (id !== ROSTER_SESSION) state.sessions.set(id, session);',
+    'if (id !== ROSTER_SESSION) continue;',
   ]),
   bug('an answer when it is proposed', 'another leader cuts off what a client was told', [
     'coordinator/request-handler.ts',

@@ -26,7 +26,7 @@ test('a wiped coordinator is refused, and the write that it had acknowledged sur
   // The remedy in the message works, even on the old port.
   const [a, b] = servers.ports;
   await servers.start('d', { listen: b, cluster: [a!], coordinates: true });
-  await expect.poll(() => servers.log.join('\n')).toContain('coordinate 1,2,3,24');
+  await expect.poll(() => servers.log.join('\n')).toContain('coordinator 24 is not a voter');
   await db.coordinate([1, 3, 24]);
   await servers.stop('a');
   await db.put('k', 'newer');
@@ -48,13 +48,16 @@ test('a directory of an earlier cluster on the same ports is refused', async () 
 test('a copy of a directory neither displaces the original nor runs after it', async () => {
   const servers = await Servers.create();
   const db = await servers.foundAll();
+  const { coordinator: node } = servers.state('a');
+  const incarnation = () => servers.state('c').identity?.roster?.members[node!]?.incarnation;
+  await expect.poll(incarnation, { timeout: 20_000 }).toBe(1);
   await servers.stop('a');
   cpSync(servers.path('a'), servers.path('copy'), { recursive: true });
   const original = await servers.start('a');
   const onEnded = vi.fn();
   void original.ended.then(onEnded);
   await servers.stop('b');
-  await db.put('k', 'v'); // needs a and c, so c now knows that a has restarted
+  await expect.poll(incarnation, { timeout: 20_000 }).toBe(2);
 
   const listen = servers.ports[3];
   expect(await refusalOf(servers.start('copy', { listen }))).toMatchObject({
@@ -112,8 +115,28 @@ test('a second start of a running server does not change its directory', async (
   await expect(servers.start('a', { listen: second })).rejects.toThrow('FERRIS_LOCKED');
   expect(readFileSync(servers.path('a/server.json'), 'utf8')).not.toContain(`:${second}`);
   await servers.stop('a');
-  writeFileSync(servers.path('a/server.json'), '{"version":1,"cluster":""}');
-  await expect(servers.start('a')).rejects.toThrow('FERRIS_CORRUPTION');
+});
+
+test('either identity file is enough, but data without both is not a new directory', async () => {
+  const servers = await Servers.create();
+  const options = { listen: servers.ports[0] };
+  await servers.start('a', options);
+  const db = await servers.connect();
+  await db.put('k', 'v');
+  const damageCopy = () => writeFileSync(servers.path('a/server.json'), '{"version":1}');
+  const deleteIdentity = () => rmSync(servers.path('a/identity'), { recursive: true });
+  for (const damage of [damageCopy, deleteIdentity]) {
+    await servers.stop('a');
+    damage();
+    await servers.start('a', options);
+    expect(await db.get('k')).toBe('v');
+  }
+  await servers.stop('a');
+  damageCopy();
+  deleteIdentity();
+  await expect(servers.start('a', options)).rejects.toThrow('FERRIS_CORRUPTION');
+  rmSync(servers.path('a/server.json'));
+  await expect(servers.start('a', options)).rejects.toThrow("holds a server's data");
 });
 
 test('a one-server cluster still serves a store that an earlier release has repaired', async () => {

@@ -2,6 +2,7 @@
 
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { readServerFile } from '../../engine/drivers/tcp/server-file.ts';
 import { connect, type ServeOptions, type Server, serve } from '../../engine/node.ts';
 import { scratch } from '../cli/ferrisdb.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
@@ -24,6 +25,10 @@ export class Servers {
 
   path(...names: string[]): string {
     return join(this.root, ...names);
+  }
+
+  state(name: string) {
+    return readServerFile(this.path(name))!;
   }
 
   async start(name: string, options: Partial<ServeOptions> = {}): Promise<Server> {

@@ -32,7 +32,8 @@ const CONNECT_OPTIONS = {
 
 /**
  * Connects to a cluster. The address of any one server is enough; list several in case one is down.
- * @throws FERRIS_NO_QUORUM if no server responds; FERRIS_INVALID_ARGUMENT
+ * @throws FERRIS_NO_QUORUM if no server responds; FERRIS_INVALID_ARGUMENT, also if the servers belong
+ *   to different clusters
  * @example
  * const db = await connect('127.0.0.1:4501', { encoding: 'utf8' });
  * await db.transact(async (tx) => tx.put('stock', `${Number(await tx.get('stock')) - 1}`));
@@ -50,8 +51,9 @@ export async function connect<
   const addresses = [cluster].flat().flatMap((text) => text.split(','));
   const key = secret === undefined ? undefined : keyOf(secret);
   const canonical = addresses.map((address) => formatAddress(addressOf(address)));
-  const { id, ...known } = await requestNodeId(canonical, 'client', key);
+  const { id, hello, ...known } = await requestNodeId(canonical, 'client', key);
   const endpoint = new Endpoint({ ...known, nodes: [id], key });
+  if (hello !== undefined) endpoint.verify(hello, true);
   const own = endpoint.network(id);
   const network = { ...own, close: () => void endpoint.close() };
   const { coordinators } = endpoint;
@@ -62,6 +64,7 @@ export async function connect<
     encoding: encodings,
     restore: restoreCluster,
     addressOf: (node) => endpoint.addressOf(node),
+    rejection: () => endpoint.rejection,
     ...(patienceMs && { patienceMs }),
   });
 }

@@ -1,6 +1,6 @@
 // The leader's failure detector for storage servers. Every pull is a heartbeat.
 //
-//     unreachable   no pull for `silentTicks`
+//     unreachable   no pull, and no progress of a large response, for `silentTicks`
 //     stalled       pulls arrive, but the server is behind and persists nothing (a full disk, say)
 //     healthy       otherwise, however far behind the server is
 //
@@ -56,6 +56,12 @@ export function liveReplicas(seen: Observation, { copies }: Range, silentTicks: 
   return copies.filter(
     ({ server, serves }) => serves && healthOf(seen, server, silentTicks) === 'healthy',
   ).length;
+}
+
+/** Returns the storage servers that an operator has removed (see `removalOf`). */
+export function removedServers({ servers }: CoordinatorState): ReadonlySet<ServerId> {
+  const markers = [...servers.values()].filter(({ node }) => node === REMOVAL_NODE);
+  return new Set(markers.map(({ nonce }) => nonce));
 }
 
 /**

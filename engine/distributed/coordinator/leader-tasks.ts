@@ -70,6 +70,12 @@ export class LeaderTasks {
     });
   }
 
+  /** A server cannot pull while it receives a large response, so each fragment is a heartbeat. */
+  recordTransfer(nowTicks: number, server: ServerId): void {
+    const last = this.#reports.get(server);
+    if (last !== undefined) this.#reports.set(server, { ...last, atTicks: nowTicks });
+  }
+
   /** Discards all reports when the leader steps down. */
   stop(): void {
     this.#reports.clear();

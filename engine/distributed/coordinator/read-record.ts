@@ -12,6 +12,7 @@ import { decodeRecord, type LogRecord } from '../records.ts';
 export function readRecord(bytes: Uint8Array): LogRecord | undefined {
   try {
     const { record } = decodeRecord(bytes);
+    if (record.type === 'roster') return undefined; // only the leader itself proposes one
     if (record.type === 'commit') {
       let isKnown = true;
       const { reads, touched, writes, stamps } = record;

@@ -23,6 +23,7 @@ import type { Entry, Message } from '../../raft/message.ts';
 import type { Raft } from '../../raft/raft.ts';
 import type { RequestHandler } from '../../replication/service.ts';
 import type { Outbox } from '../../wire/outbox.ts';
+import type { Identity, Members } from '../identity/roster.ts';
 import type { DatabaseMessage, MessageOf, Refusal } from '../messages.ts';
 import type { CoordinatorMetrics, NodeMetrics } from '../metrics.ts';
 import {
@@ -36,10 +37,12 @@ import {
   type Version,
 } from '../records.ts';
 import { ClusterClock } from './clock.ts';
+import { DivergenceCheck } from './divergence-check.ts';
 import { type LeaderTaskOptions, LeaderTasks } from './leader-tasks.ts';
 import type { CoordinatorMachine } from './machine.ts';
 import { Pulls } from './pulls.ts';
 import { readRecord } from './read-record.ts';
+import { type RosterInput, rosterChange } from './roster-changes.ts';
 import { CoordinatorState, type Decision } from './state.ts';
 import { controllerMetrics, type DatabaseView, removalObstacle, viewOf } from './view.ts';
 import { VoterCheck } from './voter-check.ts';
@@ -47,13 +50,15 @@ import { VoterCheck } from './voter-check.ts';
 export interface RequestHandlerOptions extends LeaderTaskOptions {
   /** Reports whether a node has ever joined. It only affects the wording of a rejection. */
   readonly isKnownNode?: (node: NodeId) => boolean;
+  /** Turns away storage servers that hold commits which the log has lost. */
+  readonly detectsLogLoss?: boolean | undefined;
 }
 
 /** A request that awaits its response. `from` is 0 for the leader's own proposals. */
 interface Pending {
   readonly from: NodeId;
   readonly request: number;
-  readonly kind?: 'open' | 'commit' | 'membership';
+  readonly kind?: 'open' | 'commit' | 'membership' | 'roster';
   readonly session?: SessionId;
 }
 
@@ -76,6 +81,7 @@ export class CoordinatorRequestHandler
   readonly #clock: ClusterClock;
   readonly #tasks: LeaderTasks;
   readonly #pulls: Pulls;
+  readonly #divergence: DivergenceCheck | undefined;
   #context = 0;
   /** Requests that Raft has not accepted or refused yet. */
   readonly #contexts = new Map<number, Pending>();
@@ -94,6 +100,8 @@ export class CoordinatorRequestHandler
   };
   #appliedTerm = 0;
   #isLeading = false;
+  /** True if a large message to a follower has advanced since the last round of tasks. */
+  #isReplicating = false;
   #beginnings: (Pending & { readonly index: number })[] = [];
   /** `coordinate` requests whose new voters are being probed. */
   readonly #checks = new Set<VoterCheck>();
@@ -103,6 +111,7 @@ export class CoordinatorRequestHandler
   #publishedVersion: Version = 0;
   #nowTicks = 0;
   #state = new CoordinatorState();
+  #rosterInput: RosterInput | undefined;
 
   constructor(
     options: RequestHandlerOptions,
@@ -114,6 +123,9 @@ export class CoordinatorRequestHandler
     this.#clock = new ClusterClock(environment);
     this.#tasks = new LeaderTasks(options, this.#clock, environment.trace);
     this.#pulls = new Pulls(outbox, options.silentTicks);
+    const propose = (raft: Raft, record: Uint8Array) =>
+      this.#append(raft, { from: 0, request: 0 }, record);
+    if (options.detectsLogLoss) this.#divergence = new DivergenceCheck(outbox, propose);
   }
 
   onMessage(raft: Raft, nowTicks: number, from: NodeId, message: DatabaseMessage): void {
@@ -125,16 +137,22 @@ export class CoordinatorRequestHandler
     else this.#handle(raft, from, message);
   }
 
+  onProgress(raft: Raft, nowTicks: number, node: NodeId): void {
+    const server = this.#pulls.serverAt(node);
+    if (server !== undefined) this.#tasks.recordTransfer(nowTicks, server);
+    else this.#isReplicating ||= raft.status().peers.some(({ id }) => id === node);
+  }
+
   #handle(raft: Raft, from: NodeId, message: DatabaseMessage): void {
     const { request } = message;
-    if (!this.#isLeading) this.wakeAtTicks = this.#nowTicks;
-    this.#isLeading = true;
+    this.#startLeading(raft);
     if (message.type === 'begin') this.#begin(raft, from, message);
     else if (message.type === 'propose') this.#propose(raft, from, message);
     else if (message.type === 'locate') this.#locate(from, message);
     else if (message.type === 'inspect') this.#sendJson({ from, request }, this.view(raft));
     else if (message.type === 'coordinate') this.#coordinate(raft, from, message);
     else if (message.type === 'pull') {
+      if (this.#divergence?.admits(raft, this.#state.version, from, message) === false) return;
       this.#tasks.recordPull(this.#nowTicks, message, this.#state.version);
       this.#pulls.add(this.#nowTicks, this.#state, from, message);
     }
@@ -162,10 +180,22 @@ export class CoordinatorRequestHandler
     return { coordinator, controller: controllerMetrics(view, this.#tasks.changesProposed) };
   }
 
+  /** Passes on what the gate knows. A leader acts on new claims in its next step. */
+  offerClaims(identity: Identity, claims: Members): void {
+    if (claims !== this.#rosterInput?.claims && this.#isLeading) this.wakeAtTicks = 0;
+    this.#rosterInput = { identity, claims };
+  }
+
+  /** True once an entry of the current leader has been applied, which shows that the logs match. */
+  hasAppliedTerm(raft: Raft): boolean {
+    return raft.leader !== 0 && this.#appliedTerm === raft.term;
+  }
+
   applied(raft: Raft, { index, term, data }: Entry, decision: Decision | undefined): void {
     if (term > this.#appliedTerm) {
       this.#appliedTerm = term; // Every leader starts its term with an entry.
       if (raft.role === 'leader') this.#counts.electionsWon++;
+      if (this.#rosterInput !== undefined && term === raft.term) this.#startLeading(raft);
     }
     const pending = this.#proposed.get(index);
     if (pending === undefined) return;
@@ -226,9 +256,24 @@ export class CoordinatorRequestHandler
     if (raft.role !== 'leader') return;
     for (const record of this.#tasks.due(nowTicks, state))
       this.#append(raft, { from: 0, request: 0 }, encodeRecord(record));
+    this.#proposeRoster(raft, state);
     this.#pulls.respond(nowTicks, state, true);
     for (const check of this.#checks) this.#advanceCheck(raft, check);
+    if (this.#isReplicating) this.#acknowledgeProposals();
     this.wakeAtTicks = nowTicks + this.#options.dutyTicks;
+  }
+
+  #startLeading(raft: Raft): void {
+    if (this.#isLeading || raft.role !== 'leader') return;
+    this.#isLeading = true;
+    this.wakeAtTicks = this.#nowTicks;
+  }
+
+  /** Tells the waiting clients that the log is advancing, so that they neither resend nor give up. */
+  #acknowledgeProposals(): void {
+    this.#isReplicating = false;
+    for (const { from, request } of this.#proposed.values())
+      if (from !== 0) this.#outbox.send(from, { type: 'watching', request });
   }
 
   /** Redirects waiting requests, so that their senders do not have to time out. */
@@ -336,7 +381,20 @@ export class CoordinatorRequestHandler
       this.#inFlight.delete(session);
   }
 
-  // Membership of the Raft group.
+  // Membership of the cluster and of the Raft group.
+
+  #proposeRoster(raft: Raft, state: CoordinatorState): void {
+    if (this.#rosterInput === undefined || !this.hasAppliedTerm(raft)) return;
+    for (const { kind } of this.#contexts.values()) if (kind === 'roster') return;
+    for (const { kind, term } of this.#proposed.values())
+      if (kind === 'roster' && term === raft.term) return;
+    const { voters, outgoing } = raft.status().configuration;
+    const seen = this.#tasks.observe(this.#nowTicks, state);
+    const { silentTicks } = this.#options;
+    const record = rosterChange(seen, this.#rosterInput, [...voters, ...outgoing], silentTicks);
+    if (record !== undefined)
+      this.#append(raft, { from: 0, request: 0, kind: 'roster' }, encodeRecord(record));
+  }
 
   #coordinate(raft: Raft, from: NodeId, message: MessageOf<'coordinate'>): void {
     for (const check of this.#checks)

@@ -6,17 +6,22 @@
 // The tail makes up most of a snapshot, and is encoded in chunks. The state may change between
 // chunks, because the objects being encoded are never modified in place.
 
-import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { copyOf, EMPTY_BYTES, utf8 } from '../../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { layout, type Span, u64, viewOf } from '../../base/layout.ts';
 import { ByteReader, ByteWriter, readMany } from '../../wire/byte-cursor.ts';
-import type { Version } from '../records.ts';
+import { decodeMembership, type SessionId, type Version } from '../records.ts';
 import { type Range, RangeMap, type RoleChange } from './range-map.ts';
 import { CoordinatorState, type Decision, type Session } from './state.ts';
 import { Tail, type TailEntry } from './tail.ts';
 import { WrittenRanges } from './written-ranges.ts';
 
 const CHUNK_BYTES = 1 << 16;
+/**
+ * Version 0.1.0 rejects a snapshot with an additional list, so the roster is stored as the decision
+ * of a session that no client can open and that never expires.
+ */
+const ROSTER_SESSION: SessionId = 0;
 
 const StateHead = layout('coordinator state', {
   version: u64('the newest entry that was applied', 'sequence'),
@@ -82,7 +87,13 @@ export function stateFrom(bytes: Uint8Array): { state: CoordinatorState; stateHa
   state.expiresMs = reader.u64();
   const trimmed: Version = reader.u64();
   const stateHash = reader.u64();
-  for (const [id, session] of list(reader, readSession)) state.sessions.set(id, session);
+  for (const [id, session] of list(reader, readSession))
+    if (id !== ROSTER_SESSION) state.sessions.set(id, session);
+    else if (session.decision !== undefined)
+      state.roster = {
+        ...decodeMembership(session.decision.key),
+        version: session.decision.version,
+      };
   for (const [id, server] of list(reader, readServer)) state.servers.set(id, server);
   state.written = WrittenRanges.from(list(reader, readWritten));
   state.map = new RangeMap(list(reader, readRange));
@@ -169,9 +180,15 @@ export function readDecision(reader: ByteReader): Decision {
   return { outcome, version: reader.u64(), key: readKey(reader) };
 }
 
-function writeSessions(writer: ByteWriter, { sessions }: CoordinatorState): void {
-  writer.u32(sessions.size);
-  for (const [id, { request, decision, usedMs }] of sessions) {
+function writeSessions(writer: ByteWriter, { sessions, roster }: CoordinatorState): void {
+  const all = [...sessions];
+  if (roster !== undefined) {
+    const { version, ...membership } = roster;
+    const decision = { outcome: 'done', version, key: utf8(JSON.stringify(membership)) } as const;
+    all.push([ROSTER_SESSION, { request: 0, decision, usedMs: Number.MAX_SAFE_INTEGER }]);
+  }
+  writer.u32(all.length);
+  for (const [id, { request, decision, usedMs }] of all) {
     for (const number of [id, request, usedMs]) writer.u64(number);
     writer.u8(decision === undefined ? 0 : 1);
     if (decision !== undefined) writeDecision(writer, decision);

@@ -2,7 +2,8 @@
 //
 //     sessions   ID -> last request and its decision     written    range -> newest version
 //     servers    ID -> node                              map        range -> replicas
-//     floor, time, last expiry                           tail       version -> writes, recipients
+//     roster     node -> disk, incarnation               tail       version -> writes, recipients
+//     floor, time, last expiry
 //
 // A commit is decided when its entry is applied. Every replica checks these rules in order:
 //
@@ -25,6 +26,7 @@ import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
 import { successor } from '../../lsm/key-span.ts';
 import { someRead } from '../../txn/read-set.ts';
 import { fillIn } from '../../txn/versionstamp.ts';
+import type { Roster } from '../identity/roster.ts';
 import type { CommitRecord, LogRecord, ServerId, SessionId, Version } from '../records.ts';
 import { RangeMap, type RoleChange } from './range-map.ts';
 import { Tail, type TailEntry } from './tail.ts';
@@ -63,6 +65,8 @@ export class CoordinatorState {
   expiresMs = 0;
   readonly sessions = new Map<SessionId, Session>();
   readonly servers = new Map<ServerId, ServerRecord>();
+  /** Undefined in simulations whose servers do not verify their directories. */
+  roster: Roster | undefined;
   written = new WrittenRanges();
   map = new RangeMap();
   tail = new Tail();
@@ -88,6 +92,9 @@ export class CoordinatorState {
         return this.#enlist(record.node, record.nonce, version);
       case 'drain':
         return this.#drain(record.server, record.isWanted, version);
+      case 'roster':
+        this.roster = { ...record.membership, version };
+        return done(version);
       default:
         return this.#changeMap(record, version);
     }
@@ -157,18 +164,24 @@ export class CoordinatorState {
     return done(version);
   }
 
-  /** Deduplicates retries by node and nonce. */
+  /** Deduplicates retries by node and nonce. A node that was draining stays so with a new store. */
   #enlist(node: NodeId, nonce: number, version: Version): Decision {
-    for (const [id, server] of this.servers)
-      if (server.node === node && server.nonce === nonce) return done(id);
-    this.servers.set(version, { node, nonce, isDraining: false });
+    let isDraining = false;
+    for (const [id, server] of this.servers) {
+      if (server.node !== node) continue;
+      if (server.nonce === nonce) return done(id);
+      isDraining = server.isDraining;
+    }
+    this.servers.set(version, { node, nonce, isDraining });
     return done(version);
   }
 
+  /** Applies to every server ID of the node. */
   #drain(id: ServerId, isDraining: boolean, version: Version): Decision {
-    const server = this.servers.get(id);
-    if (server === undefined) return answer('no effect', version);
-    this.servers.set(id, { ...server, isDraining });
+    const node = this.servers.get(id)?.node;
+    if (node === undefined) return answer('no effect', version);
+    for (const [other, server] of this.servers)
+      if (server.node === node) this.servers.set(other, { ...server, isDraining });
     return done(version);
   }
 

@@ -4,9 +4,17 @@
 import { show } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { RaftStatus } from '../../raft/raft.ts';
+import { nodesInUse } from '../identity/roster.ts';
 import type { ControllerMetrics } from '../metrics.ts';
-import { REMOVAL_NODE, type ServerId, type Version } from '../records.ts';
-import { currentServers, type Health, healthOf, liveReplicas, type Observation } from './health.ts';
+import type { ServerId, Version } from '../records.ts';
+import {
+  currentServers,
+  type Health,
+  healthOf,
+  liveReplicas,
+  type Observation,
+  removedServers,
+} from './health.ts';
 import type { LeaderTaskOptions } from './leader-tasks.ts';
 import { hasReplica } from './range-map.ts';
 
@@ -152,9 +160,10 @@ export function removalObstacle(server: ServerView): string | undefined {
 }
 
 function serverViews(seen: Observation, silentTicks: number): ServerView[] {
-  const { version, map, servers } = seen.state;
+  const { version, map, servers, roster } = seen.state;
   const current = currentServers(seen);
-  const markers = [...servers.values()].filter(({ node }) => node === REMOVAL_NODE);
+  const removed = removedServers(seen.state);
+  const members = roster && nodesInUse(roster.members);
   return [...servers].flatMap(([server, { node, isDraining }]) => {
     if (!current.has(server)) return [];
     const { applied = 0, loads = [] } = seen.reports.get(server) ?? {};
@@ -170,9 +179,9 @@ function serverViews(seen: Observation, silentTicks: number): ServerView[] {
       isDraining,
       replicas: map.ranges.filter((range) => hasReplica(range, server)).length,
     };
-    // A removal marker never hides a server that is running or holds data.
-    const isMarked = markers.some(({ nonce }) => nonce === server);
-    return isMarked && removalObstacle(view) === undefined ? [] : [view];
+    // A server that is running or holds data is never hidden.
+    const hasDeparted = (removed.has(server) && isDraining) || members?.has(node) === false;
+    return hasDeparted && health === 'unreachable' && view.replicas === 0 ? [] : [view];
   });
 }
 

@@ -4,46 +4,64 @@
 //        └──────────┴──> refused
 //
 // A waiting server exchanges a hello with every peer. When all of them have responded or timed
-// out, the driver calls `decide`, and repeats the round if necessary. spec/Bootstrap.tla models
-// rules 1 to 3.
+// out, the driver calls `decide`, and repeats the round if necessary. The models in ../spec/ check
+// these rules. The first three apply while there is no log to consult:
 //
 // 1. A founder promises to vouch only for the first disk that it sees for each other founder.
 // 2. A majority of founders with new directories found the cluster once they have all promised
 //    each other. The group must include every founder that they have met.
 // 3. Any other new founder needs the promises of a majority of the *other* founders. It cannot
 //    count itself, because an empty directory doesn't know whether it has voted before.
+//
+// From then on, the roster in the log (roster.ts) is the authority:
+//
 // 4. A member restarts only after another coordinator has checked it. A copy that reaches no
 //    coordinator therefore never advances its incarnation past that of the original. Only
 //    coordinators accept a witness that is itself waiting, as they must after a full restart.
-// 5. A waiting server is refused if a peer's roster contradicts it. A running server is refused
-//    only after its own directory has been admitted again in another process.
+// 5. A joining server runs only once a committed roster lists it, because another one may have been
+//    offered the same node ID.
+// 6. A voter raises its incarnation only after a leader has accepted its log. Otherwise an old copy
+//    that the leader rejects would make the current directory look outdated.
+// 7. Only a committed roster can refuse a server that is running or that the roster lists, and its
+//    verdict is persisted. Any other server is refused if a peer's table contradicts it.
+// 8. A sole founder has no peer to ask, so it listens briefly before it founds a cluster. For as
+//    long as it is the only member, it yields to a cluster whose voters contact it as their founder.
 
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../env/program.ts';
 import {
   areDifferentClusters,
+  entriesOf,
   findMismatch,
   type Hello,
   type Identity,
+  isNews,
+  isTaken,
+  learnFrom,
   lowestId,
+  type Member,
+  type Members,
   type Mismatch,
-  mergeRoster,
+  newestRoster,
   ownEntry,
-  supersedes,
+  type Roster,
+  withRoster,
 } from './roster.ts';
 
 export type GateState = 'waiting' | 'running' | 'refused';
 
 export interface GateRefusal {
   /** `duplicate`: the directory is a copy, and the original is running. */
-  readonly kind: Mismatch | 'duplicate';
-  /** The hello that caused the refusal. */
-  readonly witness: Hello;
+  readonly kind: Mismatch | 'duplicate' | 'missing log';
+  /** The hello that caused the refusal; absent if the verdict is from a log or an earlier start. */
+  readonly witness?: Hello | undefined;
 }
 
 export interface GateOptions {
   readonly identity: Identity;
   readonly founders: readonly NodeId[];
+  /** The node ID of the storage server, if the process also runs a coordinator. */
+  readonly storage?: NodeId | undefined;
   /**
    * Persists the identity; returns false if the write failed. The driver must not send a hello
    * until the write is durable.
@@ -51,16 +69,13 @@ export interface GateOptions {
   readonly save: (identity: Identity) => boolean;
 }
 
+/** Rule 8. The members of a running cluster redial a missing server every 200 ms. */
+const SOLE_FOUNDER_WAIT_MS = 500;
+
 /** The identity of an empty directory. */
-export function emptyIdentity(
-  node: NodeId,
-  founders: readonly NodeId[],
-  random: Pick<Random, 'u32'>,
-): Identity {
+export function emptyIdentity(node: NodeId, random: Pick<Random, 'u32'>): Identity {
   const disk = [random.u32(), random.u32()].map((n) => n.toString(16).padStart(8, '0')).join('');
-  // A joining server was assigned an unused node ID, so it needs no promises.
-  const members = founders.includes(node) ? {} : { [node]: { disk, incarnation: 0 } };
-  return { node, disk, members, promises: {} };
+  return { node, disk, members: {}, promises: {} };
 }
 
 /** A client has no directory. It runs at once, and adopts the roster of the first running server. */
@@ -72,16 +87,22 @@ export class Gate {
   readonly #options: GateOptions;
   #identity: Identity;
   #isRunning: boolean;
+  /** The step to this start's incarnation. */
+  #raise: 'unconfirmed' | 'due' | 'done' = 'unconfirmed';
+  #nonce = 0;
   #refusal: GateRefusal | undefined;
+  #claims: Members = {};
   /** The latest hello of each server that was accepted while this one was waiting. */
   readonly #accepted = new Map<NodeId, Hello>();
   /** The servers that responded as members of another cluster. */
   readonly #foreign = new Map<NodeId, Hello>();
 
   constructor(options: GateOptions) {
+    const { identity } = options;
     this.#options = options;
-    this.#identity = options.identity;
-    this.#isRunning = options.identity.node === undefined;
+    this.#identity = identity;
+    this.#isRunning = identity.node === undefined;
+    this.#refusal = identity.refused && { kind: identity.refused };
   }
 
   get state(): GateState {
@@ -98,8 +119,17 @@ export class Gate {
     return this.#identity;
   }
 
+  /**
+   * What servers have said about themselves that the roster does not record yet. A new object
+   * whenever the contents have changed.
+   */
+  get claims(): Members {
+    return this.#claims;
+  }
+
   get hello(): Hello {
-    return { ...this.#identity, isRunning: this.state === 'running' };
+    const { storage } = this.#options;
+    return { ...this.#identity, isRunning: this.state === 'running', storage, commitsRoster: true };
   }
 
   /** True if this directory may belong to another cluster than the servers around it. */
@@ -116,6 +146,7 @@ export class Gate {
     const { node } = peer;
     if (areDifferentClusters(own, peer)) {
       if (isResponse && node !== undefined) this.#foreign.set(node, peer);
+      if (isWipedSoleFounder(own, peer)) this.#refuseForGood('wiped', peer);
       return 'foreign';
     }
     if (node === undefined) return undefined;
@@ -123,17 +154,23 @@ export class Gate {
       if (isResponse && peer.isRunning && !this.#isRunning) this.#refuse('duplicate', peer);
       return 'duplicate';
     }
-    const mismatch = findMismatch(peer, own);
+    // A stale peer's roster is not trusted: a copy of the only coordinator could have committed it.
+    if (peer.roster !== undefined && findMismatch(peer, own) !== 'stale')
+      if (own.node !== undefined || peer.isRunning) this.adopt(peer.roster, peer);
+    const mismatch = findMismatch(peer, this.#identity);
     if (mismatch !== undefined || this.#refusal !== undefined) return mismatch;
     this.#foreign.delete(node);
-    if (!this.#isRunning) this.#accepted.set(node, peer);
-    this.#checkSelf(peer);
+    this.#checkSelf(node, peer);
     this.#record(node, peer);
+    this.#noteClaim(peer);
     return undefined;
   }
 
-  /** Ends a round of hellos: starts the server, refuses it, or leaves it waiting. */
-  decide(coordinators: readonly NodeId[], random: Pick<Random, 'u32'>): void {
+  /**
+   * Ends a round of hellos: starts the server, refuses it, or leaves it waiting.
+   * @param waitedMs the time since the server began to listen
+   */
+  decide(coordinators: readonly NodeId[], random: Pick<Random, 'u32'>, waitedMs: number): void {
     const { node, disk } = this.#identity;
     if (this.state !== 'waiting' || node === undefined) return;
     const foreign = coordinators.flatMap((id) => this.#foreign.get(id) ?? []);
@@ -147,44 +184,120 @@ export class Gate {
       .filter((peer) => ownEntry(peer) && (peer.isRunning || coordinators.includes(node)));
     const needed = coordinators.some((id) => id !== node) ? Math.max(1, foreign.length) : 0;
     if (entry !== undefined && witnesses.length < needed) return;
-    const admitted = entry === undefined ? this.#admit(node) : this.#identity;
+    const admitted = entry === undefined ? this.#admit(node, witnesses, waitedMs) : this.#identity;
     if (admitted === undefined) return;
 
+    const { incarnation = 0, nonce } = entry ?? {};
     const isUpgraded = entry && (entry.disk === undefined || entry.isUpgraded);
-    const incarnation = (entry?.incarnation ?? 0) + 1;
-    const started = { disk, incarnation, nonce: random.u32(), isUpgraded };
-    const members = { ...admitted.members, [node]: started };
+    const members = { ...admitted.members, [node]: { disk, incarnation, nonce, isUpgraded } };
     const clusterId = admitted.clusterId ?? lowestId(Object.values(members).map((m) => m.disk));
     this.#isRunning = this.#update({ ...admitted, clusterId, members });
+    this.#nonce = random.u32();
+    this.#noteClaim(this.hello);
+    if (!coordinators.includes(node)) this.#raise = 'due';
+    this.#raiseIncarnation();
   }
 
-  /** Rule 5. */
-  #checkSelf(witness: Hello): void {
+  /** Rule 6: reports that a leader has accepted this server's log. */
+  confirmLog(): void {
+    if (!this.#identity.hasLog) this.#update({ ...this.#identity, hasLog: true });
+    if (this.#raise === 'unconfirmed') this.#raise = 'due';
+    this.#raiseIncarnation();
+  }
+
+  /** Reports that the coordinator has no log, which is normal only until it has had one. */
+  reportEmptyLog(): void {
+    if (this.#identity.hasLog) this.#refuse('missing log', undefined);
+  }
+
+  /** Adopts a committed roster if it is newer than the cached one. */
+  adopt(roster: Roster, witness?: Hello): void {
     const own = this.#identity;
+    if (newestRoster(own.roster, roster) === own.roster) return;
+    const mismatch = this.#verdictOf(roster);
+    if (mismatch !== undefined) this.#refuseForGood(mismatch, witness);
+    if (this.#refusal !== undefined) return;
+    // The roster is only a cache, so it is used even if it cannot be saved.
+    this.#identity = withRoster(own, roster);
+    this.#options.save(this.#identity);
+    const open = entriesOf(this.#claims).filter((claim) => isNews(roster.members, ...claim));
+    this.#claims = Object.fromEntries(open);
+    this.#noteClaim(this.hello);
+    this.#raiseIncarnation();
+  }
+
+  /**
+   * A directory stays at most one incarnation ahead of the roster. Otherwise a copy that has crashed
+   * repeatedly could overtake the directory that the cluster has been using.
+   */
+  #raiseIncarnation(): void {
+    if (this.#raise !== 'due' || this.state !== 'running') return;
+    const own = this.#identity;
+    const node = own.node as NodeId;
+    const entry = ownEntry(own) as Member;
+    if (own.roster && own.roster.members[node]?.incarnation !== entry.incarnation) return;
+    const started = { ...entry, incarnation: entry.incarnation + 1, nonce: this.#nonce };
+    if (this.#update({ ...own, members: { ...own.members, [node]: started } }))
+      this.#raise = 'done';
+    this.#noteClaim(this.hello);
+  }
+
+  /** Rules 4 and 7. */
+  #checkSelf(node: NodeId, witness: Hello): void {
+    const own = this.#identity;
+    if (witness.roster !== undefined && this.#verdictOf(witness.roster) === 'stale')
+      this.#refuseForGood('stale', witness);
+    if (this.#isRunning) return;
     const mismatch = findMismatch(own, witness);
-    if (mismatch === undefined) return;
-    const entry = ownEntry(own);
-    const recorded = witness.members[own.node as NodeId];
-    if (!this.#isRunning || (entry && recorded && supersedes(recorded, entry)))
-      this.#refuse(mismatch, witness);
+    if (mismatch === undefined) this.#accepted.set(node, witness);
+    else if (own.roster?.members[own.node as NodeId] === undefined) this.#refuse(mismatch, witness);
+    else this.#accepted.delete(node);
+  }
+
+  #verdictOf(roster: Roster): Mismatch | undefined {
+    const own = this.#identity;
+    const { node, disk } = own;
+    const claim = { disk, incarnation: 0, storage: this.#options.storage };
+    if (node !== undefined && !ownEntry(own) && isTaken(roster.members, node, claim))
+      return 'wiped';
+    return findMismatch(own, { ...roster, promises: {} });
   }
 
   /** Rule 1. A refused directory also records the promise, so rule 2 keeps it from founding later. */
   #record(node: NodeId, peer: Hello): void {
     let next = this.#identity;
-    if (this.#options.founders.includes(node) && peer.disk !== undefined)
+    if (this.#isFounder(node) && peer.disk !== undefined)
       next = { ...next, promises: { [node]: peer.disk, ...next.promises } };
-    // A client ignores the roster of a waiting server, whose directory may prove to be foreign.
+    // A client ignores the table of a waiting server, whose directory may prove to be foreign.
     const canMerge =
       next.node === undefined ? peer.isRunning : (ownEntry(next) ?? peer.members[next.node]);
-    if (canMerge && this.#refusal === undefined) next = mergeRoster(next, peer);
+    if (canMerge && this.#refusal === undefined) next = learnFrom(next, peer);
     this.#update(next);
   }
 
-  /** Rules 2 and 3. Returns the identity to start with, or undefined if promises are missing. */
-  #admit(node: NodeId): Identity | undefined {
+  /** A new founder claims nothing, because only rules 2 and 3 can admit it. */
+  #noteClaim(server: Hello): void {
+    const { node, disk, storage } = server;
+    if (node === undefined || this.#identity.node === undefined) return;
+    const entry = ownEntry(server) ?? (this.#isFounder(node) ? undefined : { incarnation: 0 });
+    if (entry === undefined) return;
+    const { incarnation, nonce, isUpgraded }: Member = entry;
+    const claim = { disk, incarnation, nonce, isUpgraded, storage };
+    const listed = this.#identity.roster?.members ?? {};
+    if (isNews(listed, node, claim) && isNews(this.#claims, node, claim))
+      this.#claims = { ...this.#claims, [node]: claim };
+  }
+
+  /** Returns the identity with which a new directory starts, or undefined if it must wait. */
+  #admit(node: NodeId, witnesses: readonly Hello[], waitedMs: number): Identity | undefined {
     const { founders } = this.#options;
     const own = this.#identity;
+    // Rule 5 cannot hold while a coordinator of version 0.1.0 may be the leader.
+    if (!this.#isFounder(node))
+      return witnesses.every((peer) => peer.commitsRoster)
+        ? undefined
+        : witnesses.reduce(learnFrom, own);
+    if (founders.length === 1 && waitedMs < SOLE_FOUNDER_WAIT_MS) return undefined;
     const peers = founders.flatMap((id) => this.#accepted.get(id) ?? []);
     const group = [own, ...peers];
     if (2 * group.length > founders.length && group.every((one) => canFoundWith(one, group))) {
@@ -193,11 +306,20 @@ export class Gate {
     }
     // A release without disk IDs makes no promises; it vouches by never having met this node.
     const vouchers = peers.filter((peer) => !peer.disk || peer.promises[node] === own.disk);
-    return 2 * vouchers.length > founders.length - 1 ? peers.reduce(mergeRoster, own) : undefined;
+    return 2 * vouchers.length > founders.length - 1 ? peers.reduce(learnFrom, own) : undefined;
   }
 
-  #refuse(kind: GateRefusal['kind'], witness: Hello): void {
+  #isFounder(node: NodeId): boolean {
+    return this.#options.founders.includes(node);
+  }
+
+  #refuse(kind: GateRefusal['kind'], witness: Hello | undefined): void {
     this.#refusal ??= { kind, witness };
+  }
+
+  #refuseForGood(kind: Mismatch, witness: Hello | undefined): void {
+    if (this.#refusal === undefined) this.#update({ ...this.#identity, refused: kind });
+    this.#refuse(kind, witness);
   }
 
   #update(next: Identity): boolean {
@@ -206,6 +328,13 @@ export class Gate {
     this.#identity = next;
     return true;
   }
+}
+
+/** Rule 8. @param peer a server of another cluster with the same founders */
+function isWipedSoleFounder({ node, members }: Identity, peer: Hello): boolean {
+  if (node === undefined || peer.node === node || Object.keys(members).length > 1) return false;
+  const listed = peer.roster?.members;
+  return peer.isRunning && listed?.[peer.node ?? 0]?.hasVoted === true && !listed[node]?.hasLeft;
 }
 
 /** True if the founder is new and has promised exactly the other disks of the group. */

@@ -17,14 +17,16 @@ import {
   type RunningProgram,
   TICKS_PER_MS,
 } from '../../env/program.ts';
+import type { CoordinatorView } from '../coordinator/coordinator.ts';
 import { clientGate, emptyIdentity, Gate, type GateRefusal, type GateState } from './gate.ts';
 import { IdentityFiles } from './identity-files.ts';
-import type { Hello } from './roster.ts';
+import { entriesOf, type Hello, type Identity, ownEntry } from './roster.ts';
+import { RosterKeeper } from './roster-keeper.ts';
 
 export interface GatedOptions {
   readonly founders: readonly NodeId[];
   /** A client keeps no identity on its disk. */
-  readonly role: 'server' | 'client';
+  readonly role: 'coordinator' | 'storage' | 'client';
 }
 
 export interface GatedProgram<Inner> extends RunningProgram {
@@ -32,6 +34,7 @@ export interface GatedProgram<Inner> extends RunningProgram {
   readonly inner: Inner;
   readonly state: GateState;
   readonly refusal: GateRefusal | undefined;
+  readonly identity: Identity;
 }
 
 const Header = layout('gated message', {
@@ -66,8 +69,9 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
   readonly #id: NodeId;
   readonly #founders: readonly NodeId[];
   readonly #random: Random;
-  readonly #files: IdentityFiles;
+  readonly #files: IdentityFiles<Identity>;
   readonly #gate: Gate;
+  readonly #program: RunningProgram;
   readonly #session: number;
   /** The session of each running peer that the gate has accepted. */
   readonly #sessions = new Map<NodeId, number>();
@@ -79,6 +83,7 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
   readonly #outbox: Outgoing[] = [];
   #isStored = true;
   #nowTicks = 0;
+  #startTicks: number | undefined;
   #wakeAtTicks: number | undefined;
 
   constructor(inner: Inner, { id, files, random }: NodeEnvironment, options: GatedOptions) {
@@ -92,10 +97,16 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     if (role === 'client') this.#gate = clientGate();
     else {
       const stored = this.#files.load();
-      const identity = stored ?? emptyIdentity(id, founders, random);
+      const identity = stored ?? emptyIdentity(id, random);
       this.#isStored = stored !== undefined;
       this.#gate = new Gate({ identity, founders, save: (next) => this.#files.save(next) });
     }
+    const coordinator = inner as RunningProgram as CoordinatorView;
+    this.#program = role === 'coordinator' ? new RosterKeeper(this.#gate, coordinator) : inner;
+  }
+
+  get identity(): Identity {
+    return this.#gate.identity;
   }
 
   get state(): GateState {
@@ -113,29 +124,45 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     this.#isStored ||= this.#files.save(identity);
     if (input.type === 'message') this.#receive(input.from, input.bytes);
     else if (this.state === 'running' || input.type !== 'wake') this.#inputs.push(input);
-    if (this.state === 'waiting' && nowTicks >= (this.#wakeAtTicks ?? nowTicks)) this.#nextRound();
-    if (this.state === 'running') {
-      if (identity.node !== undefined && this.#gate.identity !== identity) this.#broadcast();
-      for (const next of this.#inputs.splice(0)) this.#stepInner(next);
-    }
+    const isListed = ownEntry(identity) === undefined && ownEntry(this.identity) !== undefined;
+    if (this.state === 'waiting' && (isListed || nowTicks >= (this.#wakeAtTicks ?? nowTicks)))
+      this.#nextRound();
+    while (this.state === 'running' && this.#inputs.length > 0)
+      this.#stepInner(this.#inputs.shift() as NodeInput);
+    if (identity.node !== undefined && this.#gate.identity !== identity) this.#announce();
     const isDurable = this.#isStored && this.#files.settle();
     return { send: isDurable ? this.#outbox.splice(0) : [], wakeAtTicks: this.#wakeAtTicks };
   }
 
   #nextRound(): void {
-    this.#gate.decide(this.#founders, this.#random);
+    this.#startTicks ??= this.#nowTicks;
+    const waitedMs = (this.#nowTicks - this.#startTicks) / TICKS_PER_MS;
+    this.#gate.decide(this.#coordinators, this.#random, waitedMs);
     this.#wakeAtTicks = this.#nowTicks + ROUND_TICKS;
     if (this.state === 'waiting') this.#broadcast();
   }
 
+  /** No simulated cluster replaces a voter, so this includes every server that has been one. */
+  get #coordinators(): NodeId[] {
+    const voters = entriesOf(this.identity.members).filter(([, { hasVoted }]) => hasVoted);
+    return [...new Set([...this.#founders, ...voters.map(([node]) => node)])];
+  }
+
   #broadcast(): void {
-    for (const peer of this.#founders) if (peer !== this.#id) this.#sendHello(peer, REQUEST);
+    for (const peer of this.#coordinators) if (peer !== this.#id) this.#sendHello(peer, REQUEST);
+  }
+
+  /** As over TCP, a changed identity is also sent to every peer that has a session. */
+  #announce(): void {
+    if (this.state !== 'running') return;
+    for (const peer of new Set([...this.#coordinators, ...this.#sessions.keys()]))
+      if (peer !== this.#id) this.#sendHello(peer, REQUEST);
   }
 
   #stepInner(input: NodeInput): void {
-    const { send, wakeAtTicks } = this.inner.step(this.#nowTicks, input);
+    const { send, wakeAtTicks } = this.#program.step(this.#nowTicks, input);
     this.#wakeAtTicks = wakeAtTicks;
-    for (const { to, bytes } of send) this.#sendData(to, bytes);
+    for (const { to, bytes, isUrgent } of send) this.#sendData(to, bytes, isUrgent);
   }
 
   #receive(from: NodeId, bytes: Uint8Array): void {
@@ -156,9 +183,9 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     for (const message of this.#backlog.get(from)?.splice(0) ?? []) this.#sendData(from, message);
   }
 
-  #sendData(to: NodeId, bytes: Uint8Array): void {
+  #sendData(to: NodeId, bytes: Uint8Array, isUrgent?: boolean): void {
     const session = this.#sessions.get(to);
-    if (session !== undefined) this.#send(to, DATA, session, bytes);
+    if (session !== undefined) this.#send(to, DATA, session, bytes, isUrgent);
     else {
       this.#backlog.set(to, [...(this.#backlog.get(to) ?? []), bytes].slice(-BACKLOG_MAX));
       this.#connect(to);
@@ -176,10 +203,10 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     this.#send(to, kind, crc32(body), body);
   }
 
-  #send(to: NodeId, kind: number, check: number, body: Uint8Array): void {
+  #send(to: NodeId, kind: number, check: number, body: Uint8Array, isUrgent?: boolean): void {
     const bytes = new Uint8Array(Header.size + body.length);
     Header.write(viewOf(bytes), 0, { kind, sender: this.#session, check });
     bytes.set(body, Header.size);
-    this.#outbox.push({ to, bytes });
+    this.#outbox.push({ to, bytes, isUrgent });
   }
 }

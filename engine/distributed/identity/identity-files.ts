@@ -1,4 +1,4 @@
-// Stores a simulated node's identity on its disk. A real server uses `server.json` instead.
+// Stores a server's identity, in the simulator and on a real disk alike.
 //
 //     identity-7     CRC32 of the rest (u32), then the identity as JSON
 //
@@ -11,12 +11,12 @@ import { viewOf } from '../../base/layout.ts';
 import { u32At } from '../../base/little-endian.ts';
 import type { File, Files } from '../../env/files.ts';
 import { discard, syncFile, syncNames } from '../../env/sync.ts';
-import type { Identity } from './roster.ts';
 
 const PREFIX = 'identity-';
+const NAME = /^identity-\d+$/;
 const CRC_BYTES = 4;
 
-export class IdentityFiles {
+export class IdentityFiles<Contents extends object> {
   readonly #files: Files;
   #unsynced: File | undefined;
 
@@ -24,8 +24,8 @@ export class IdentityFiles {
     this.#files = files;
   }
 
-  /** The newest intact version; undefined on an empty disk. */
-  load(): Identity | undefined {
+  /** The newest intact version; undefined if there is none. */
+  load(): Contents | undefined {
     for (const version of this.#versions()) {
       const file = this.#files.open(PREFIX + version);
       const bytes = new Uint8Array(file.size);
@@ -39,8 +39,8 @@ export class IdentityFiles {
     return undefined;
   }
 
-  /** Returns false if the disk is full. */
-  save(identity: Identity): boolean {
+  /** Returns false if the disk is full. @throws FERRIS_IO */
+  save(identity: Contents): boolean {
     const version = (this.#versions()[0] ?? 0) + 1;
     const bytes = utf8(' '.repeat(CRC_BYTES) + JSON.stringify(identity));
     viewOf(bytes).setUint32(0, checksum(bytes, version), true);
@@ -49,10 +49,10 @@ export class IdentityFiles {
       file = this.#files.create(PREFIX + version);
       file.append(bytes);
     } catch (error) {
-      if (!isFerrisError(error, 'FERRIS_NO_SPACE')) throw error;
       file?.close();
       discard(this.#files, PREFIX + version);
-      return false;
+      if (isFerrisError(error, 'FERRIS_NO_SPACE')) return false;
+      throw error;
     }
     this.#sync(file);
     return true;
@@ -81,7 +81,7 @@ export class IdentityFiles {
 
   /** Newest first. */
   #versions(): number[] {
-    const names = this.#files.list().filter((name) => name.startsWith(PREFIX));
+    const names = this.#files.list().filter((name) => NAME.test(name));
     return names.map((name) => Number(name.slice(PREFIX.length))).sort((a, b) => b - a);
   }
 }

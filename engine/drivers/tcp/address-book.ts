@@ -28,6 +28,13 @@ export class AddressBook {
     return Object.keys(added).length > 0 ? added : undefined;
   }
 
+  /** Returns true if an entry was dropped. */
+  retain(isWanted: (id: NodeId) => boolean): boolean {
+    const { size } = this.#entries;
+    for (const id of this.#entries.keys()) if (!isWanted(id)) this.#entries.delete(id);
+    return this.#entries.size < size;
+  }
+
   get all(): AddressMap {
     return Object.fromEntries(this.#entries);
   }

@@ -3,11 +3,11 @@
 import { randomInt } from 'node:crypto';
 import { FerrisError } from '../../base/errors.ts';
 import { emptyIdentity } from '../../distributed/identity/gate.ts';
-import type { Identity } from '../../distributed/identity/roster.ts';
+import { type Identity, ownEntry } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import { requestNodeId } from './discovery.ts';
 import { legacyMembers } from './legacy.ts';
-import { COORDINATORS_MAX, FOUNDER_STORAGE_OFFSET } from './node-ids.ts';
+import { FOUNDER_STORAGE_OFFSET, FOUNDERS_MAX } from './node-ids.ts';
 import type { ServerState } from './server-file.ts';
 
 /** A seeded generator would give a disk ID only the 32 bits of its seed. */
@@ -27,19 +27,13 @@ export interface BootstrapOptions {
  * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM
  */
 export async function newServer(options: BootstrapOptions): Promise<ServerState> {
-  const { address, seeds, coordinates, key } = options;
+  const { address, seeds } = options;
   // Sorted, because a founder's position is its node ID.
   const founders = seeds.length === 0 ? [address] : [...new Set(seeds)].sort();
   const position = founders.indexOf(address) + 1;
-  if (position === 0) {
-    const { id: storage, ...known } = await requestNodeId(founders, 'server', key);
-    const coordinator = coordinates
-      ? (await requestNodeId(founders, 'coordinator', key)).id
-      : undefined;
-    return { version: 1, address, ...known, storage, coordinator };
-  }
-  if (founders.length > COORDINATORS_MAX) {
-    const message = `${founders.length} coordinators are over the limit of ${COORDINATORS_MAX}; found the cluster with 3 or 5 servers and let the others join`;
+  if (position === 0) return joiningServer(options);
+  if (founders.length > FOUNDERS_MAX) {
+    const message = `${founders.length} coordinators are over the limit of ${FOUNDERS_MAX}; found the cluster with 3 or 5 servers and let the others join`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
   const cluster = founders.join();
@@ -54,23 +48,60 @@ export async function newServer(options: BootstrapOptions): Promise<ServerState>
   };
 }
 
-/** A server may change its address, but not its cluster. @throws FERRIS_INVALID_ARGUMENT */
+/** Asks the seeds for node IDs. @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM */
+async function joiningServer(options: BootstrapOptions): Promise<ServerState> {
+  const { address, seeds, coordinates, key } = options;
+  const { id: storage, cluster, book, coordinators } = await requestNodeId(seeds, 'server', key);
+  const coordinator = coordinates ? (await requestNodeId(seeds, 'coordinator', key)).id : undefined;
+  return { version: 1, address, cluster, book, coordinators, storage, coordinator };
+}
+
+/**
+ * A server may change its address. Its seeds only tell it where to look for its peers, which may
+ * have moved too. @throws FERRIS_INVALID_ARGUMENT
+ */
 export function restartedServer(stored: ServerState, options: BootstrapOptions): ServerState {
   const { address, seeds } = options;
-  const { cluster, book } = stored;
-  const members = [...cluster.split(','), ...Object.values(book).map((entry) => entry.address)];
-  if (seeds.length === 0 || seeds.some((seed) => members.includes(seed)))
-    return { ...stored, address };
-  const message = `this directory belongs to the cluster ${cluster}; use a new directory to join another cluster`;
-  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  const { cluster, book, identity, coordinator, storage } = stored;
+  const addresses = Object.values(book).map((entry) => entry.address);
+  const isKnown = (seed: string): boolean => [...cluster.split(','), ...addresses].includes(seed);
+  const isAlone = Object.keys(book).every((id) => [coordinator, storage].includes(Number(id)));
+  if (isAlone && seeds.some((seed) => seed !== address) && !seeds.some(isKnown))
+    throw otherCluster(cluster);
+  // A sole founder that has yielded its address to another cluster may run at a new one.
+  const hasYielded = identity?.refused === 'wiped' && ownEntry(identity) !== undefined;
+  if (hasYielded && address !== stored.address)
+    return { ...stored, address, identity: { ...identity, refused: undefined } };
+  return { ...stored, address };
+}
+
+/** Gets new node IDs for a joining server whose own were given to another directory first. */
+export async function renumberedServer(
+  stored: ServerState,
+  options: BootstrapOptions,
+): Promise<ServerState> {
+  const seeds = stored.coordinators.nodes.flatMap((node) => stored.book[node]?.address ?? []);
+  const coordinates = stored.coordinator !== undefined;
+  const state = await joiningServer({ ...options, seeds, coordinates });
+  return { ...state, identity: { ...newIdentity(state), disk: stored.identity?.disk } };
+}
+
+export function otherCluster(own: string): FerrisError {
+  const message = `this directory belongs to the cluster ${own}; list one of its running servers, or use a new directory to join another cluster`;
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
 /** Creates the identity of a new directory, or of a legacy one (legacy.ts). */
 export function newIdentity(state: ServerState): Identity {
   const node = state.coordinator ?? state.storage;
-  const identity = emptyIdentity(node, foundersOf(state.cluster), SYSTEM_RANDOM);
+  const identity = emptyIdentity(node, SYSTEM_RANDOM);
   const members = legacyMembers(state.book);
   return node in members ? { ...identity, members } : identity;
+}
+
+/** True if the server is not a founder, and the cluster has not admitted it yet. */
+export function isJoiner(cluster: string, identity: Identity): boolean {
+  return ownEntry(identity) === undefined && !foundersOf(cluster).includes(identity.node ?? 0);
 }
 
 /** The node IDs of the founding coordinators. */

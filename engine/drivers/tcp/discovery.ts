@@ -1,53 +1,103 @@
 // Discovery: one request and one response on a dedicated connection. A new process uses it to get a
 // node ID and the cluster's addresses, and a starting server to verify its directory (admission.ts).
 
+import { setMaxListeners } from 'node:events';
 import { FerrisError } from '../../base/errors.ts';
+import { areDifferentClusters } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import { addressOf } from './address.ts';
 import { Connection } from './connection.ts';
-import type {
-  ClusterMetadata,
-  ControlMessage,
-  DiscoveryRequest,
-  DiscoveryResponse,
-  NodeKind,
-} from './greeting.ts';
+import type { ControlMessage, DiscoveryRequest, DiscoveryResponse, NodeKind } from './greeting.ts';
 import { PROTOCOL } from './greeting.ts';
 import { dial } from './sockets.ts';
 
-export interface NodeAssignment extends ClusterMetadata {
-  readonly cluster: string;
-  readonly id: NodeId;
-}
+export type NodeAssignment = DiscoveryResponse & { readonly id: NodeId };
 
 const RESPONSE_TIMEOUT_MS = 3_000;
+/** How long the other addresses get to respond after the first one has, unless it took longer. */
+const STRAGGLER_WAIT_MS = 250;
 
 /**
- * Asks the addresses in turn for a node ID, and then the coordinators that they name.
- * @throws FERRIS_NO_QUORUM with the reason for each address
+ * Asks all the addresses for a node ID, and if none offers one, the coordinators that they name.
+ * @throws FERRIS_NO_QUORUM with the reason for each address; FERRIS_INVALID_ARGUMENT if the servers
+ *   belong to different clusters
  */
 export async function requestNodeId(
   addresses: readonly string[],
   kind: NodeKind,
   key: Buffer | undefined,
 ): Promise<NodeAssignment> {
-  const reasons: string[] = [];
-  // Iterating over a set also visits the elements that are added meanwhile.
-  const candidates = new Set(addresses);
-  for (const address of candidates) {
-    try {
-      const request = { ferrisdb: PROTOCOL, asks: kind };
-      const { id, cluster, book, coordinators } = await discover(address, request, key);
-      if (id !== undefined) return { id, cluster, book, coordinators };
-      reasons.push(`${address}: not a coordinator of a running cluster`);
-      for (const node of coordinators.nodes) candidates.add(book[node]?.address ?? address);
-    } catch (error) {
-      reasons.push(`${address}: ${(error as Error).message}`);
-    }
+  const outcomes = await survey(addresses, kind, key);
+  assertOneCluster(outcomes);
+  if (assignmentIn(outcomes) === undefined) {
+    const named = [...outcomes.values()].flatMap(coordinatorAddresses);
+    const others = named.filter((address) => !outcomes.has(address));
+    for (const entry of await survey(others, kind, key)) outcomes.set(...entry);
   }
-  const hint = reasons.some((reason) => reason.includes('secret')) ? '' : '; is it running?';
+  const assignment = assignmentIn(outcomes);
+  if (assignment !== undefined) return assignment;
+  const reasons = [...outcomes].map(
+    ([address, outcome]) =>
+      `${address}: ${outcome instanceof Error ? outcome.message : 'not a coordinator of a running cluster'}`,
+  );
+  const hint = reasons.some((reason) => /secret|clients/.test(reason)) ? '' : '; is it running?';
   const message = `could not connect to the cluster (${reasons.join('; ')})${hint}`;
   throw new FerrisError('FERRIS_NO_QUORUM', message);
+}
+
+type Outcomes = Map<string, DiscoveryResponse | Error>;
+
+/** Asks the addresses concurrently, so that an unresponsive one causes only a short delay. */
+async function survey(
+  addresses: readonly string[],
+  asks: NodeKind,
+  key: Buffer | undefined,
+): Promise<Outcomes> {
+  const startMs = performance.now();
+  const enough = new AbortController();
+  setMaxListeners(0, enough.signal);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const ask = async (address: string): Promise<DiscoveryResponse> => {
+    const response = await discover(address, { ferrisdb: PROTOCOL, asks }, key, enough.signal);
+    const waitMs = Math.max(STRAGGLER_WAIT_MS, performance.now() - startMs);
+    if (response.id !== undefined) timer ??= setTimeout(() => enough.abort(), waitMs);
+    return response;
+  };
+  const outcomes = await Promise.all(
+    [...new Set(addresses)].map(
+      async (address) => [address, await ask(address).catch((error: Error) => error)] as const,
+    ),
+  );
+  clearTimeout(timer);
+  return new Map(outcomes);
+}
+
+/** The directory of a waiting server has not been verified, so it may be from another cluster. */
+function isRunning(outcome: DiscoveryResponse | Error): outcome is DiscoveryResponse {
+  return !(outcome instanceof Error) && outcome.hello?.isRunning !== false;
+}
+
+function assignmentIn(outcomes: Outcomes): NodeAssignment | undefined {
+  const offers = [...outcomes.values()].filter(
+    (outcome): outcome is NodeAssignment => !(outcome instanceof Error) && outcome.id !== undefined,
+  );
+  return offers.find(isRunning) ?? offers[0];
+}
+
+function coordinatorAddresses(outcome: DiscoveryResponse | Error): string[] {
+  if (outcome instanceof Error) return [];
+  return outcome.coordinators.nodes.flatMap((node) => outcome.book[node]?.address ?? []);
+}
+
+function assertOneCluster(outcomes: Outcomes): void {
+  for (const [first, a] of outcomes)
+    for (const [second, b] of outcomes) {
+      if (!isRunning(a) || !isRunning(b)) continue;
+      const isForeign = a.hello && b.hello && areDifferentClusters(a.hello, b.hello);
+      if (!isForeign && a.cluster === b.cluster) continue;
+      const message = `${first} and ${second} belong to different clusters; list the servers of one cluster only, and if one of these has lost its directory, stop it`;
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+    }
 }
 
 /** Rejects with an error whose message is suitable for users. */

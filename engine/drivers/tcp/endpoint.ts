@@ -11,18 +11,20 @@
 //    greeting, and only while the roster agrees with the peer's identity.
 // 3. A server announces its address and exchanges messages only after `start`, so a directory that
 //    has not been admitted cannot displace the member that it claims to be.
+// 4. Addresses spread by gossip among servers, and are dropped when the roster drops their server.
 
 import { once } from 'node:events';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { copyOf } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { clientGate, type Gate } from '../../distributed/identity/gate.ts';
-import { findMismatch, type Hello } from '../../distributed/identity/roster.ts';
+import { findMismatch, type Hello, nodesInUse } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { Hear, Network } from '../network.ts';
 import { type Address, addressOf, formatAddress } from './address.ts';
 import { AddressBook } from './address-book.ts';
 import { Connection } from './connection.ts';
+import type { ConnectionLimits } from './connection-limit.ts';
 import type {
   AddressMap,
   ClusterMetadata,
@@ -34,7 +36,7 @@ import type {
 } from './greeting.ts';
 import { PROTOCOL } from './greeting.ts';
 import { legacyHello } from './legacy.ts';
-import type { NodeIds } from './node-ids.ts';
+import { isClient, type NodeIds } from './node-ids.ts';
 import { describeRejection } from './refusal.ts';
 import { Routes } from './routes.ts';
 import { dial, serverOf } from './sockets.ts';
@@ -49,7 +51,8 @@ export interface EndpointOptions {
   readonly key?: Buffer | undefined;
   /** A server's gate. An endpoint without one is started at once. */
   readonly gate?: Gate | undefined;
-  /** Set if this process assigns node IDs. */
+  readonly limits?: ConnectionLimits | undefined;
+  /** Set if this process suggests node IDs. */
   readonly ids?: Pick<NodeIds, 'next'> | undefined;
   /** Called when the addresses or the coordinators have changed. */
   readonly onMetadata?: (() => void) | undefined;
@@ -69,6 +72,8 @@ const REDIAL_MS = 200;
 export class Endpoint {
   /** The current coordinators. The array is updated in place, because programs hold on to it. */
   readonly coordinators: NodeId[] = [];
+  /** The latest reason for which a server refused this process; cleared by a successful greeting. */
+  rejection: string | undefined;
   #coordinatorsVersion = -1;
   readonly #options: EndpointOptions;
   readonly #gate: Gate;
@@ -82,18 +87,22 @@ export class Endpoint {
   readonly #unreachable = new Set<NodeId>();
   /** The fraction tells apart clients that start in the same millisecond. */
   #sinceMs = Date.now() + Math.random();
+  /** The gate's identity as of the last `reconcile`. */
+  #identity: Gate['identity'];
   #server: Server | undefined;
   #state: 'waiting' | 'started' | 'closed';
 
   constructor(options: EndpointOptions) {
     this.#options = options;
     this.#gate = options.gate ?? clientGate();
+    this.#identity = this.#gate.identity;
     this.#state = options.gate === undefined ? 'started' : 'waiting';
     const founders = options.cluster.split(',').map((address) => ({ address, sinceMs: 0 }));
     this.#book.learn(Object.fromEntries(founders.map((entry, i) => [i + 1, entry])));
     this.#book.learn(options.book ?? {});
     this.#setCoordinators({ version: 0, nodes: founders.map((_, i) => i + 1) });
     if (options.coordinators !== undefined) this.#setCoordinators(options.coordinators);
+    this.#forgetDeparted();
   }
 
   get metadata(): ClusterMetadata {
@@ -101,7 +110,7 @@ export class Endpoint {
     return { coordinators, book: this.#book.all };
   }
 
-  /** True if no other server has ever been a member of the cluster. */
+  /** True if the cluster has no other member. */
   get isOnlyServer(): boolean {
     return Object.keys(this.#book.all).every((id) => this.#options.nodes.includes(Number(id)));
   }
@@ -115,6 +124,7 @@ export class Endpoint {
     const reject = (peer: string): void => this.#log(`rejected ${peer}: wrong or missing secret`);
     const server = serverOf(this.#options.key, (socket) => this.#attach(socket), reject);
     this.#server = server;
+    server.maxConnections = this.#options.limits?.total ?? Number.POSITIVE_INFINITY;
     try {
       await once(server.listen({ host, port }), 'listening');
     } catch (error) {
@@ -154,6 +164,28 @@ export class Endpoint {
     this.#broadcast({ book, coordinators } as MetadataUpdate, source);
   }
 
+  /** Passes a peer's identity to the gate (see `Gate.receive`), and acts on the result. */
+  verify(hello: Hello, isResponse: boolean): ReturnType<Gate['receive']> {
+    const mismatch = this.#gate.receive(hello, isResponse);
+    this.reconcile();
+    this.#options.onHello?.();
+    return mismatch;
+  }
+
+  /** If the gate's identity has changed, checks the peers against it again and tells them. */
+  reconcile(): void {
+    const before = this.#identity;
+    const { identity } = this.#gate;
+    if (identity === before) return;
+    this.#identity = identity;
+    for (const [connection, peer] of this.#routes.peers) {
+      const found = findMismatch(peer.hello, identity);
+      if (found !== undefined) this.#reject(connection, describeRejection(found, peer.hello));
+    }
+    if (identity.roster !== before.roster && this.#forgetDeparted()) this.#options.onMetadata?.();
+    if (identity.node !== undefined) this.#broadcast(this.#rosterUpdate);
+  }
+
   async close(): Promise<void> {
     this.#state = 'closed';
     for (const connection of this.#connections) connection.close();
@@ -167,6 +199,24 @@ export class Endpoint {
     this.#coordinatorsVersion = coordinators.version;
     this.coordinators.splice(0, this.coordinators.length, ...coordinators.nodes);
     return coordinators;
+  }
+
+  /** Returns true if an address was dropped. A founder may be unlisted because it has yet to start. */
+  #forgetDeparted(): boolean {
+    const { cluster, nodes } = this.#options;
+    const members = this.#gate.identity.roster?.members;
+    if (members === undefined) return false;
+    const founders = cluster.split(',').length;
+    const listed = [...nodesInUse(members), ...nodes];
+    // A server of version 0.1.0 is listed without its storage server, whose entry is the same.
+    const { all } = this.#book;
+    const processes = new Set(listed.map((id) => JSON.stringify(all[id])));
+    return this.#book.retain(
+      (id) =>
+        processes.has(JSON.stringify(all[id])) ||
+        this.#routes.isConnected(id) ||
+        (id <= founders && members[id] === undefined),
+    );
   }
 
   #log(message: string): void {
@@ -267,9 +317,10 @@ export class Endpoint {
 
   #receiveControl(connection: Connection, control: ControlMessage): void {
     if (this.#state === 'closed') return;
-    if ('refused' in control)
-      this.#log(`${connection.peer} closed the connection: ${control.refused}`);
-    else if ('asks' in control) this.#handleDiscovery(connection, control);
+    if ('refused' in control) {
+      this.rejection = `${connection.peer} closed the connection: ${control.refused}`;
+      this.#log(this.rejection);
+    } else if ('asks' in control) this.#handleDiscovery(connection, control);
     else if ('nodes' in control) this.#receiveGreeting(connection, control);
     else this.#receiveUpdate(connection, control);
   }
@@ -277,9 +328,13 @@ export class Endpoint {
   #handleDiscovery(connection: Connection, request: DiscoveryRequest): void {
     const { cluster, ids } = this.#options;
     const { asks, hello } = request;
-    const mismatch = hello && request.cluster === cluster ? this.#verify(hello) : undefined;
+    if (asks === 'client' && hello === undefined && this.#refuseIfFull(connection)) return;
+    const mismatch = hello && request.cluster === cluster ? this.verify(hello, false) : undefined;
     if (hello && mismatch) this.#log(`rejected a server: ${describeRejection(mismatch, hello)}`);
-    const id = hello || this.#gate.isDisputed ? undefined : ids?.next(asks, this.metadata);
+    const { members } = this.#gate.identity;
+    const isUsed = (node: NodeId): boolean =>
+      node in members || nodesInUse(members).has(node) || this.addressOf(node) !== undefined;
+    const id = hello || this.#gate.isDisputed ? undefined : ids?.next(asks, isUsed);
     connection.sendControl({
       ferrisdb: PROTOCOL,
       cluster,
@@ -289,6 +344,16 @@ export class Endpoint {
     });
   }
 
+  /** Refuses a client if the server has as many as it can afford. */
+  #refuseIfFull(connection: Connection): boolean {
+    const limit = this.#options.limits?.clients ?? Number.POSITIVE_INFINITY;
+    if (this.#routes.clients < limit) return false;
+    connection.refuse(
+      `the server has reached its limit of ${limit} clients; share one connection per process and close unused ones, or raise the server's "ulimit -n"`,
+    );
+    return true;
+  }
+
   #receiveGreeting(connection: Connection, greeting: Greeting): void {
     const { cluster } = this.#options;
     const { nodes, sinceMs, book } = greeting;
@@ -296,15 +361,17 @@ export class Endpoint {
       connection.refuse(`the clusters differ: ${greeting.cluster} and ${cluster}`);
       return;
     }
-    const hello = greeting.hello ?? legacyHello(book, nodes);
-    const mismatch = this.#verify(hello);
+    if (isClient(nodes) && this.#refuseIfFull(connection)) return;
+    const hello = { storage: nodes.at(-1), ...(greeting.hello ?? legacyHello(book, nodes)) };
+    const mismatch = this.verify(hello, false);
     if (mismatch !== undefined) this.#reject(connection, describeRejection(mismatch, hello));
     else if (this.#state !== 'started' || this.#gate.state !== 'running') connection.close();
     else if (!this.#routes.add(connection, { nodes, sinceMs, hello }))
       connection.refuse('too many clients');
     else {
       if (!connection.isOutgoing) connection.sendControl(this.#greeting);
-      this.learn(greeting, connection);
+      this.rejection = undefined;
+      if (!isClient(nodes)) this.learn(greeting, connection);
     }
   }
 
@@ -313,26 +380,14 @@ export class Endpoint {
     const { hello } = update;
     if (peer !== undefined && hello !== undefined) peer.hello = hello;
     // A hello without a greeting precedes a refusal, and may prove that this server was replaced.
-    if (hello !== undefined && (peer !== undefined || connection.isOutgoing)) this.#verify(hello);
-    if (this.#routes.peers.has(connection)) this.learn(update, connection);
-  }
-
-  /** Passes a peer's identity to the gate, and acts on any change in the roster. */
-  #verify(hello: Hello): ReturnType<Gate['receive']> {
-    const before = this.#gate.identity;
-    const mismatch = this.#gate.receive(hello, false);
-    const { identity } = this.#gate;
-    this.#options.onHello?.();
-    if (identity === before) return mismatch;
-    for (const [connection, peer] of this.#routes.peers) {
-      const found = findMismatch(peer.hello, identity);
-      if (found !== undefined) this.#reject(connection, describeRejection(found, peer.hello));
-    }
-    if (identity.node !== undefined) this.#broadcast(this.#rosterUpdate);
-    return mismatch;
+    if (hello !== undefined && (peer !== undefined || connection.isOutgoing))
+      this.verify({ storage: peer?.nodes.at(-1), ...hello }, false);
+    if (peer && !isClient(peer.nodes) && this.#routes.peers.has(connection))
+      this.learn(update, connection);
   }
 
   #reject(connection: Connection, reason: string): void {
+    this.rejection = reason;
     connection.sendControl(this.#rosterUpdate);
     connection.refuse(reason);
     this.#reportUnreachable(this.#routes.remove(connection));

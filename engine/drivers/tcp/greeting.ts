@@ -62,7 +62,7 @@ export interface DiscoveryResponse extends ClusterMetadata {
   readonly ferrisdb: number;
   readonly cluster: string;
   readonly hello?: Hello | undefined;
-  /** Only a server with a coordinator assigns IDs. */
+  /** Only a server with a coordinator suggests IDs. */
   readonly id?: NodeId | undefined;
 }
 
@@ -93,8 +93,8 @@ export type ControlMessage =
   | MetadataUpdate
   | CloseMessage;
 
-/** The limit for a first message, which is enough for about 500 servers. */
-export const CONTROL_BYTES_MAX = 1 << 17;
+/** The limit for a first message, which is enough for about 2,000 servers. */
+export const CONTROL_BYTES_MAX = 1 << 20;
 
 export function encodeControl(control: ControlMessage): Uint8Array {
   return utf8(JSON.stringify(control));

@@ -2,13 +2,14 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { GateRefusal } from '../../distributed/identity/gate.ts';
-import { type Identity, ownEntry } from '../../distributed/identity/roster.ts';
+import { type Hello, type Identity, ownEntry } from '../../distributed/identity/roster.ts';
 
 const PROBLEMS: Record<GateRefusal['kind'], string> = {
   wiped: 'is new, but the cluster knows that node by another directory',
   stale: 'is an outdated copy: that node has since started from a newer one',
   foreign: 'belongs to another cluster',
   duplicate: 'is a copy of a server that is running',
+  'missing log': 'has lost its Raft log',
 };
 
 /** The log message of the process that rejects a peer. */
@@ -21,8 +22,8 @@ export interface RefusedServer {
   readonly directory: string;
   readonly node: number;
   readonly isCoordinator: boolean;
-  /** The address of a server of the cluster, other than this one. */
-  readonly member: string;
+  /** The address of another voter, if the directory knows of one. */
+  readonly member: string | undefined;
   /** True if the server had been admitted and was running. */
   readonly wasRunning: boolean;
 }
@@ -31,21 +32,35 @@ export interface RefusedServer {
 export function refusalError({ kind, witness }: GateRefusal, server: RefusedServer): FerrisError {
   const { directory, node, wasRunning } = server;
   const problem = `cannot run ${directory} as node ${node}: the directory ${PROBLEMS[kind]}`;
-  if (kind === 'duplicate' || wasRunning) {
+  if (kind === 'duplicate' || (wasRunning && kind === 'stale')) {
     const remedy = 'run only one copy of a server; to rehearse a restore, use a backup';
     return new FerrisError('FERRIS_LOCKED', `${problem}; ${remedy}`);
   }
-  const remedy =
-    ownEntry(witness) === undefined
-      ? 'the cluster has not been founded yet, so delete the directories of all its servers and start them again'
-      : replacementRemedy(server);
+  const remedy = remedyOf(kind, witness, server);
   return new FerrisError('FERRIS_INVALID_ARGUMENT', `${problem}; ${remedy}`);
 }
 
+function remedyOf(
+  kind: GateRefusal['kind'],
+  witness: Hello | undefined,
+  server: RefusedServer,
+): string {
+  if (witness !== undefined && ownEntry(witness) === undefined)
+    return 'the cluster has not been founded yet, so delete the directories of all its servers and start them again';
+  if (kind === 'foreign' && witness !== undefined && !(server.node in witness.members))
+    return 'the other founders have formed a new cluster without this server; if their disks are not mounted, keep this directory, stop them, mount the disks and start all servers again; otherwise start this server with a new directory';
+  if (kind === 'wiped' && server.member === undefined)
+    return `a cluster that was founded at this address is still running; ${replacementRemedy({ ...server, member: 'RUNNING_SERVER' })}; for a separate cluster, use another address`;
+  return replacementRemedy(server);
+}
+
 export function replacementRemedy({
+  directory,
   member,
   isCoordinator,
-}: Pick<RefusedServer, 'member' | 'isCoordinator'>): string {
+}: Pick<RefusedServer, 'directory' | 'member' | 'isCoordinator'>): string {
+  if (member === undefined)
+    return `start the server with its current directory, or if that is lost, save the data with "ferrisdb recover ${directory} --output FILE" and restore it into a new cluster`;
   const join = `ferrisdb serve NEW_DIR --listen ADDRESS --cluster ${member}`;
   const steps = isCoordinator
     ? `"${join} --coordinator", then make it a voter with the coordinate command`

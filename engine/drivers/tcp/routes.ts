@@ -8,7 +8,7 @@ import type { Hello } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import { readdress } from '../../wire/envelope.ts';
 import { type Connection, HEARTBEAT_NODE } from './connection.ts';
-import { CLIENT_ID_MIN } from './node-ids.ts';
+import { CLIENT_ID_MIN, isClient } from './node-ids.ts';
 
 /** A process whose greeting has been accepted. */
 export interface Peer {
@@ -20,9 +20,20 @@ export interface Peer {
 export class Routes {
   readonly #routes = new Map<NodeId, Connection>();
   readonly #peers = new Map<Connection, Peer & { readonly alias: NodeId | undefined }>();
+  readonly #clients = new Set<Connection>();
 
   get peers(): ReadonlyMap<Connection, Peer> {
     return this.#peers;
+  }
+
+  get clients(): number {
+    return this.#clients.size;
+  }
+
+  /** Unlike `has`, ignores a connection whose greeting has not arrived yet. */
+  isConnected(node: NodeId): boolean {
+    const connection = this.#routes.get(node);
+    return connection !== undefined && this.#peers.get(connection)?.nodes.includes(node) === true;
   }
 
   has(node: NodeId): boolean {
@@ -37,13 +48,14 @@ export class Routes {
   /** Returns false if the peer is a client and no ID is left for it. */
   add(connection: Connection, peer: Peer): boolean {
     const [node = 0] = peer.nodes;
-    const route = node >= CLIENT_ID_MIN ? this.#routes.get(node) : undefined;
+    const route = isClient(peer.nodes) ? this.#routes.get(node) : undefined;
     const owner = route && this.#peers.get(route);
     const isTaken = owner !== undefined && owner.sinceMs !== peer.sinceMs;
     const alias = isTaken ? this.#freeClientId() : undefined;
     if (isTaken && alias === undefined) return false;
     this.remove(connection);
     this.#peers.set(connection, { ...peer, alias });
+    if (isClient(peer.nodes)) this.#clients.add(connection);
     for (const id of alias === undefined ? peer.nodes : [alias]) this.#routes.set(id, connection);
     return true;
   }
@@ -52,6 +64,7 @@ export class Routes {
   remove(connection: Connection): NodeId[] {
     const peer = this.#peers.get(connection);
     this.#peers.delete(connection);
+    this.#clients.delete(connection);
     const candidates =
       peer?.alias === undefined ? (peer?.nodes ?? this.#routes.keys()) : [peer.alias];
     const nodes = [...candidates].filter((node) => this.#routes.get(node) === connection);

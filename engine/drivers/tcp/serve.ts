@@ -2,7 +2,7 @@
 //
 //     serve({ directory: 'a', listen: '4501', cluster: ['4501', '4502', '4503'] })
 //
-//     a/server.json     its identity (server-file.ts)
+//     a/identity/       its identity, with a readable copy in a/server.json (server-directory.ts)
 //     a/coordinator/    node 1: a Raft voter, if its address is among the founders
 //     a/storage/        node 11: a storage server
 //
@@ -10,9 +10,9 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import { type Address, addressOf, formatAddress, isLocal, isWildcard } from './address.ts';
-import { newServer, restartedServer } from './bootstrap.ts';
-import { ServerDirectory } from './server-directory.ts';
-import { readServerFile, type ServerState } from './server-file.ts';
+import { newServer, renumberedServer, restartedServer } from './bootstrap.ts';
+import { loadServerState, ServerDirectory } from './server-directory.ts';
+import type { ServerState } from './server-file.ts';
 import { ServerProcess } from './server-process.ts';
 import { keyOf } from './sockets.ts';
 
@@ -54,11 +54,13 @@ export interface Server {
 }
 
 const DEFAULT_PORT = '4500';
+/** Of the servers that join at the same time, at least one gets its node ID in each attempt. */
+const JOIN_ATTEMPTS_MAX = 20;
 
 /**
  * Starts or restarts a server, and resolves once it is listening. The server votes and serves after
- * its peers have verified its directory. If they are down, that happens later, and a refusal is
- * reported through `ended`.
+ * its peers have verified its directory, and a new server after the leader has added it. If they are
+ * down, that happens later, and a refusal is reported through `ended`.
  * @throws FERRIS_INVALID_ARGUMENT, also for a wiped, outdated or foreign directory; FERRIS_IO;
  *   FERRIS_LOCKED if the server is already running; FERRIS_NO_QUORUM if the cluster to join is down
  */
@@ -67,7 +69,7 @@ export async function serve(options: ServeOptions): Promise<Server> {
   if (cacheBytes !== undefined && !(Number.isSafeInteger(cacheBytes) && cacheBytes >= 0))
     throw invalid(`cacheBytes must be a non-negative integer, not ${cacheBytes}`);
   const key = secret === undefined ? undefined : keyOf(secret);
-  const stored = readServerFile(directory);
+  const stored = await loadServerState(directory, options.log);
   const listen = addressOf(options.listen ?? stored?.listen ?? stored?.address ?? DEFAULT_PORT);
   if (key === undefined && !isLocal(listen))
     throw invalid(
@@ -78,11 +80,30 @@ export async function serve(options: ServeOptions): Promise<Server> {
   const bootstrap = { address, seeds, coordinates, key };
   const state = stored ? restartedServer(stored, bootstrap) : await newServer(bootstrap);
   const ownListen = address === formatAddress(listen) ? undefined : formatAddress(listen);
-  const files = new ServerDirectory(directory, { ...state, listen: ownListen });
-  const server = new ServerProcess(files, { ...options, key, seeds });
-  await server.start(listen);
-  const { httpAddress, ended } = server;
-  return { address: files.state.address, httpAddress, stop: () => server.stop(), ended };
+  const start = async (first: ServerState): Promise<ServerProcess> => {
+    const files = new ServerDirectory(directory, { ...first, listen: ownListen });
+    const started = new ServerProcess(files, { ...options, key, seeds });
+    await started.start(listen);
+    return started;
+  };
+  let server = await start(state);
+  let isStopping = false;
+  const run = async (): Promise<unknown> => {
+    let error = await server.ended;
+    for (let attempt = 1; server.hasLostNodeId && attempt < JOIN_ATTEMPTS_MAX; attempt++) {
+      if (isStopping) return undefined;
+      server = await start(await renumberedServer(server.state, bootstrap));
+      if (isStopping) await server.stop();
+      error = await server.ended;
+    }
+    return error;
+  };
+  const ended = run().catch((error: unknown) => error);
+  const stop = async (): Promise<void> => {
+    isStopping = true;
+    await Promise.all([server.stop(), ended]);
+  };
+  return { address: server.state.address, httpAddress: server.httpAddress, stop, ended };
 }
 
 function advertisedAddress(

@@ -1,11 +1,11 @@
-// The files in which a server records its identity.
+// The plain files in which a server records its identity.
 //
-//     DIR/server.json           its addresses, node IDs and roster
-//     DIR/coordinator/=disk     the disk ID, which ties each subdirectory to server.json
+//     DIR/server.json           its addresses, node IDs and roster; a copy of DIR/identity/
+//     DIR/coordinator/=disk     the disk ID, which ties each subdirectory to the identity
 //     DIR/storage/=disk
 //
-// `nodeFiles` ignores the name `=disk` (env/name-escape.ts), and a legacy server (legacy.ts)
-// preserves unknown fields of server.json, so an upgraded server can be rolled back.
+// `nodeFiles` ignores the name `=disk` (env/name-escape.ts), and version 0.1.0 preserves unknown
+// fields of server.json, so an upgraded server can be rolled back.
 
 import {
   closeSync,

@@ -5,23 +5,27 @@
 // The nodes are the programs that also run in the simulator. This file gives them their files and
 // their network.
 
+import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { coordinator } from '../../distributed/coordinator/coordinator.ts';
 import { Gate } from '../../distributed/identity/gate.ts';
+import { RosterKeeper } from '../../distributed/identity/roster-keeper.ts';
 import { storageServer } from '../../distributed/storage/storage-server.ts';
 import { PRODUCTION_STORAGE } from '../../distributed/storage/tuning.ts';
 import type { Volume } from '../../env/files.ts';
 import { type NodeId, type Program, TICKS_PER_MS } from '../../env/program.ts';
+import { REPLACE_SERVER_ADVICE } from '../../raft/log-loss.ts';
 import { DEPLOYED_SERVER } from '../../replication/server.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import { type Driven, drive } from '../driver.ts';
 import { type Address, formatAddress } from './address.ts';
 import { Admission } from './admission.ts';
-import { foundersOf } from './bootstrap.ts';
+import { foundersOf, isJoiner, otherCluster } from './bootstrap.ts';
+import { connectionLimits } from './connection-limit.ts';
 import { Endpoint } from './endpoint.ts';
 import { GracefulStop } from './graceful-stop.ts';
 import { ServerMonitor } from './monitor.ts';
 import { NodeIds } from './node-ids.ts';
-import { refusalError } from './refusal.ts';
+import { refusalError, replacementRemedy } from './refusal.ts';
 import type { Role, ServerDirectory } from './server-directory.ts';
 import { withoutRepeats } from './server-log.ts';
 
@@ -50,6 +54,8 @@ export class ServerProcess {
   readonly #gracefulStop = new GracefulStop();
   readonly #drivers = new Map<Role, Driven>();
   #admission: Admission | undefined;
+  #hasStarted = false;
+  #claims: Gate['claims'] | undefined;
   #stopped: Promise<void> | undefined;
   #resolveEnded: (error: unknown) => void = () => {};
 
@@ -63,8 +69,10 @@ export class ServerProcess {
     this.#gate = new Gate({
       identity,
       founders: foundersOf(cluster),
+      storage,
       save: (identity) => this.#persist({ identity }),
     });
+    const ids = new NodeIds();
     this.#endpoint = new Endpoint({
       cluster,
       nodes: coordinator === undefined ? [storage] : [coordinator, storage],
@@ -72,12 +80,23 @@ export class ServerProcess {
       book,
       key,
       gate: this.#gate,
-      ids: coordinator === undefined ? undefined : new NodeIds(coordinator),
+      ids: { next: (kind, isUsed) => (this.#offersIds ? ids.next(kind, isUsed) : undefined) },
+      limits: connectionLimits(),
       onMetadata: () => this.#persist(this.#endpoint.metadata),
-      onHello: () => this.#stopIfRefused(),
+      onHello: () => this.#handleHello(),
       log: this.#warn,
     });
     this.#monitor = new ServerMonitor(log, (node) => this.#endpoint.addressOf(node));
+  }
+
+  get state(): ServerDirectory['state'] {
+    return this.#directory.state;
+  }
+
+  /** True if this server was joining, and another directory got one of its node IDs first. */
+  get hasLostNodeId(): boolean {
+    const { refusal, identity } = this.#gate;
+    return isJoiner(this.state.cluster, identity) && /wiped|duplicate/.test(refusal?.kind ?? '');
   }
 
   /** Resolves after the first round of admission, which may leave the server waiting. */
@@ -95,11 +114,20 @@ export class ServerProcess {
       const peers = { endpoint: this.#endpoint, cluster, address, seeds, key };
       this.#admission = new Admission({ ...peers, gate: this.#gate, log: this.#warn });
       await this.#admission.round();
-      if (this.#gate.state === 'refused') throw this.#refusalError();
+      // A sole founder only has to listen for a moment (rule 8 of the gate).
+      if (
+        directory.state.coordinator === 1 &&
+        this.#endpoint.isOnlyServer &&
+        !cluster.includes(',')
+      )
+        await this.#admission.finish();
+      if (this.#admission.isMisdirected) throw otherCluster(cluster);
+      if (this.#gate.state === 'refused' && !this.hasLostNodeId) throw this.#refusalError();
     } catch (error) {
       await this.stop(error);
       throw error;
     }
+    this.#hasStarted = true;
     const admitted = this.#gate.state === 'waiting' ? this.#admission.finish() : undefined;
     if (admitted === undefined) this.#runNodes();
     else admitted.then(() => this.#runNodes()).catch((error: unknown) => this.stop(error));
@@ -124,14 +152,29 @@ export class ServerProcess {
     this.#resolveEnded(error ?? errors.find((one) => one !== undefined));
   }
 
+  /** A coordinator that has moved publishes its address only once it runs, too late for a client. */
+  get #offersIds(): boolean {
+    const { coordinator, address } = this.state;
+    if (coordinator === undefined) return false;
+    return (this.#endpoint.addressOf(coordinator) ?? address) === address;
+  }
+
   #persist(change: Parameters<ServerDirectory['update']>[0]): boolean {
     const error = this.#directory.update(change);
     if (error !== undefined) this.#warn(error.message);
     return error === undefined;
   }
 
+  /** A command makes the coordinator step, so that a leader records a new claim at once. */
+  #handleHello(): void {
+    const { claims } = this.#gate;
+    if (claims !== this.#claims) this.#drivers.get('coordinator')?.command('claims');
+    this.#claims = claims;
+    this.#stopIfRefused();
+  }
+
   #stopIfRefused(): void {
-    if (this.#gate.state === 'refused') void this.stop(this.#refusalError());
+    if (this.#hasStarted && this.#gate.state === 'refused') void this.stop(this.#refusalError());
   }
 
   #refusalError(): Error {
@@ -153,17 +196,32 @@ export class ServerProcess {
     const { coordinators } = this.#endpoint;
     log?.(`admitted to the cluster with disk ID ${identity.disk}`);
     this.#endpoint.start(address);
+    void this.#admission?.findMovedPeers();
     if (id !== undefined) {
       const program = this.#monitor.watchCoordinator(id, this.#coordinatorProgram());
-      this.#run('coordinator', id, this.#gracefulStop.watch(program));
-      const command = `ferrisdb --cluster ${address} coordinate ${[...coordinators, id]}`;
+      this.#run('coordinator', id, this.#keepRoster(this.#gracefulStop.watch(program)));
+      const command = `"ferrisdb --cluster ${address} status"`;
       if (!coordinators.includes(id))
-        log?.(`coordinator ${id} is not a voter; to add it: ${command}`);
+        log?.(`coordinator ${id} is not a voter; ${command} shows how to add it`);
     }
     const store = { ...PRODUCTION_STORAGE.store, blockCacheBytes: cacheBytes };
     const { isOnlyServer } = this.#endpoint;
     const program = storageServer({ ...PRODUCTION_STORAGE, store, coordinators, isOnlyServer });
     this.#run('storage', storage, this.#monitor.watchStorage(storage, program));
+  }
+
+  #keepRoster(program: ReturnType<typeof coordinator>): Program {
+    return (environment) => {
+      const keeper = new RosterKeeper(this.#gate, program(environment));
+      return {
+        step: (nowTicks, input) => {
+          const effects = keeper.step(nowTicks, input);
+          this.#endpoint.reconcile();
+          this.#stopIfRefused();
+          return effects;
+        },
+      };
+    };
   }
 
   #run(role: Role, id: NodeId, program: Program): void {
@@ -174,7 +232,18 @@ export class ServerProcess {
       trace: (event) => this.#observe(id, event),
     });
     this.#drivers.set(role, driver);
-    void driver.ended.then((error) => this.stop(error));
+    void driver.ended.then((error) => this.stop(this.#withRemedy(error)));
+  }
+
+  /** A coordinator knows neither its directory nor its peers' addresses, so its advice is general. */
+  #withRemedy(error: unknown): unknown {
+    if (!isFerrisError(error) || !error.message.includes(REPLACE_SERVER_ADVICE)) return error;
+    const { path: directory, member } = this.#directory;
+    const [problem = ''] = error.message
+      .replace(`${error.code}: `, '')
+      .split(/; (?:restore|remove)/);
+    const remedy = replacementRemedy({ directory, member, isCoordinator: true });
+    return new FerrisError(error.code, `${directory}: ${problem}; ${remedy}`, error.place, error);
   }
 
   #observe(node: NodeId, event: WorldEvent): void {

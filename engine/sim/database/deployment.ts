@@ -9,7 +9,7 @@
 // separate disks and clocks, so the methods below apply each fault to both.
 
 import type { CoordinatorView } from '../../distributed/coordinator/coordinator.ts';
-import { gated, payloadOf } from '../../distributed/identity/gated-program.ts';
+import { type GatedOptions, gated, payloadOf } from '../../distributed/identity/gated-program.ts';
 import { nameDatabaseMessage } from '../../distributed/name-message.ts';
 import type { StorageView } from '../../distributed/storage/view.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
@@ -51,6 +51,11 @@ export function sleepActions(node: NodeId, ticks: number): WorldAction[] {
   ];
 }
 
+function roleOf(node: NodeId): GatedOptions['role'] {
+  if (node < FIRST_STORAGE) return 'coordinator';
+  return node < FIRST_CLIENT ? 'storage' : 'client';
+}
+
 export class Deployment {
   readonly world: World;
   /** The last client is reserved for `request`. */
@@ -64,8 +69,7 @@ export class Deployment {
     this.#client = databaseNodes(options).clients.at(-1) as NodeId;
     let source: NodeId = 0;
     this.world = databaseWorld({
-      wrap: (program, node) =>
-        gated(program, { founders: SERVERS, role: node < FIRST_CLIENT ? 'server' : 'client' }),
+      wrap: (program, node) => gated(program, { founders: SERVERS, role: roleOf(node) }),
       ...options,
       coordinator: { ...DEPLOYED_SERVER, ...options.coordinator },
       describe: (bytes) => {

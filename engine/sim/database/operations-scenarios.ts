@@ -152,8 +152,9 @@ function disks(random: Random): Scenario {
   const victim = random.pick(SERVERS);
   const fault = random.pick(['empty', 'older', 'foreign'] as const);
   const foreignSeed = random.u32();
-  const stopMs = drawFaultTimeMs(random);
-  // A copy is detectable only if the original has restarted since, and its peers know that.
+  // A copy is detectable only if the original has restarted since, and the roster records that.
+  const startMs = FAULTS_START_MS + (fault === 'older' ? 800 : 0);
+  const stopMs = random.between(startMs, FAULTS_END_MS - 1);
   const copy = [
     ...onDisks(victim, 'copy'),
     ...onServer(victim, 'crash'),
@@ -162,9 +163,10 @@ function disks(random: Random): Scenario {
   return {
     victim,
     lost: victim,
+    startMs,
     disk: { foreign: (node) => foreignDisk(foreignSeed, node) },
     actions: [
-      ...at(FAULTS_START_MS - 400, fault === 'older' ? copy : []),
+      ...at(FAULTS_START_MS, fault === 'older' ? copy : []),
       ...at(stopMs, [...onServer(victim, 'crash'), ...onDisks(victim, fault)]),
       ...at(random.between(stopMs, FAULTS_END_MS), onServer(victim, 'restart')),
     ],

@@ -2,6 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
+import { rosterChange } from '../../../engine/distributed/coordinator/roster-changes.ts';
+import { CoordinatorState } from '../../../engine/distributed/coordinator/state.ts';
 import { clientGate, emptyIdentity, Gate } from '../../../engine/distributed/identity/gate.ts';
 import {
   type Hello,
@@ -13,6 +15,7 @@ import {
 const FOUNDERS = [1, 2, 3];
 const STORAGE = 21;
 const random = new Random(1);
+let lastIndex = 0;
 
 /** Starts a process on a directory. */
 function open(identity: Identity, founders = FOUNDERS): Gate {
@@ -20,7 +23,7 @@ function open(identity: Identity, founders = FOUNDERS): Gate {
 }
 
 function fresh(node: number, founders = FOUNDERS): Gate {
-  return open(emptyIdentity(node, founders, random), founders);
+  return open(emptyIdentity(node, random), founders);
 }
 
 function restart(gate: Gate): Gate {
@@ -33,13 +36,27 @@ function connect(gates: readonly Gate[], coordinators = FOUNDERS): void {
     for (const gate of gates)
       for (const peer of gates)
         if (peer !== gate && peer.state !== 'refused') gate.receive(peer.hello, true);
-    for (const gate of gates) gate.decide(coordinators, random);
+    for (const gate of gates) gate.decide(coordinators, random, 1_000);
+  }
+}
+
+/** Makes the first gate the leader, which accepts every log and commits the claims that it hears. */
+function commit(gates: readonly Gate[], voters = FOUNDERS): void {
+  const leader = gates[0]!;
+  for (let round = 0; round < 3; round++) {
+    for (const gate of gates) gate.confirmLog();
+    connect(gates, voters);
+    const seen = { nowTicks: 0, sinceTicks: 0, reports: new Map(), state: new CoordinatorState() };
+    const record = rosterChange(seen, leader, voters, 1);
+    if (record?.type === 'roster') leader.adopt({ ...record.membership, version: ++lastIndex });
+    connect(gates, voters);
   }
 }
 
 function cluster(): [Gate, Gate, Gate] {
   const gates: [Gate, Gate, Gate] = [fresh(1), fresh(2), fresh(3)];
   connect(gates);
+  commit(gates);
   return gates;
 }
 
@@ -99,7 +116,7 @@ describe('founding', () => {
 
   test('a server makes no promise and does not start while its identity cannot be saved', () => {
     let hasSpace = false;
-    const identity = emptyIdentity(1, FOUNDERS, random);
+    const identity = emptyIdentity(1, random);
     const [a, b] = [new Gate({ identity, founders: FOUNDERS, save: () => hasSpace }), fresh(2)];
     connect([a, b]);
     expect(a.hello.promises).toEqual({});
@@ -117,12 +134,38 @@ describe('restarting', () => {
     expect(a.state).toBe('waiting');
     connect([a, b]);
     expect(outcomes(a, b)).toEqual(['running', 'running']);
-    expect(ownEntry(a.identity)?.incarnation).toBe(2);
+  });
+
+  test('a voter raises its incarnation only after a leader has accepted its log', () => {
+    const [a, b, c] = cluster();
+    const [copy, current] = [restart(c), restart(c)];
+    connect([a, b, copy]);
+    expect(ownEntry(copy.identity)?.incarnation).toBe(1);
+    connect([a, b, current]);
+    commit([a, b, current]);
+    expect(outcomes(a, b, current)).toEqual(['running', 'running', 'running']);
+    expect(a.identity.roster?.members[3]?.incarnation).toBe(2);
+  });
+
+  test('a directory gets at most one incarnation ahead of the roster', () => {
+    let [a, , c] = cluster();
+    for (let starts = 0; starts < 3; starts++) {
+      c = restart(c);
+      connect([a, c]);
+      c.confirmLog();
+    }
+    expect(ownEntry(c.identity)?.incarnation).toBe(2);
+  });
+
+  test('an empty log is refused once the coordinator has had one', () => {
+    const gates = [fresh(1), restart(cluster()[0])];
+    for (const gate of gates) gate.reportEmptyLog();
+    expect(outcomes(...gates)).toEqual(['waiting', 'missing log']);
   });
 
   test('a stale coordinator and a stale storage server do not vouch for each other', () => {
     const [gates, storage] = [cluster(), fresh(STORAGE)];
-    connect([...gates, storage]);
+    commit([...gates, storage]);
     expect(storage.state).toBe('running');
     const copies = [restart(gates[0]), restart(storage)];
     connect(copies);
@@ -147,8 +190,10 @@ describe('the wrong directory', () => {
     const [a, b, c] = cluster();
     const [original, copy] = [restart(c), restart(c)];
     connect([a, b, original]);
+    commit([a, b, original]);
     connect([a, b, copy]);
     expect(outcomes(a, b, original, copy)).toEqual(['running', 'running', 'running', 'stale']);
+    expect(outcomes(restart(copy))).toEqual(['stale']);
   });
 
   test('a copy is refused while it can reach the running original', () => {
@@ -163,6 +208,8 @@ describe('the wrong directory', () => {
     const [first, second] = [restart(c), restart(c)];
     connect([a, first]);
     connect([b, second]);
+    second.confirmLog();
+    commit([a, first]);
     expect(a.receive(second.hello, false)).toBe('stale');
   });
 
@@ -170,6 +217,7 @@ describe('the wrong directory', () => {
     const [a, b, original] = cluster();
     const copy = restart(original);
     connect([a, b, copy]);
+    commit([a, b, copy]);
     connect([a, original]);
     expect(outcomes(original, copy)).toEqual(['stale', 'running']);
   });
@@ -191,6 +239,79 @@ describe('the wrong directory', () => {
     const gates = [a, b, cluster()[2]].map(restart);
     connect(gates);
     expect(outcomes(...gates)).toEqual(['running', 'running', 'foreign']);
+  });
+});
+
+describe('the roster in the log', () => {
+  test('a false claim about the leader neither stops it nor spreads', () => {
+    const [a, b, c] = cluster();
+    const { members } = c.identity;
+    const damaged = { ...members, 1: { ...members[1]!, incarnation: 9 } };
+    const liar = open({ ...c.identity, members: damaged, roster: undefined });
+    const restarted = restart(a);
+    connect([a, b, liar]);
+    connect([restarted, b, liar]);
+    expect(outcomes(a, restarted, b)).toEqual(['running', 'running', 'running']);
+    expect(b.identity.members[1]?.incarnation).toBe(1);
+  });
+
+  test('a false claim from before the first roster is not committed', () => {
+    const [a, b, c] = cluster().map(({ identity }) => ({ ...identity, roster: undefined }));
+    const members = { ...a!.members, 3: { disk: 'damaged', incarnation: 9 } };
+    const gates = [open({ ...a!, members }), open(b!)];
+    connect(gates);
+    commit(gates);
+    const [late, wiped] = [open(c!), fresh(3)];
+    connect([...gates, wiped]);
+    connect([...gates, late]);
+    expect(outcomes(late, wiped)).toEqual(['running', 'wiped']);
+  });
+
+  test('of two servers that join under one node ID, only the one in the log runs', () => {
+    const [a, b, c] = cluster();
+    const [first, second] = [fresh(24), fresh(24)];
+    connect([a, first]);
+    connect([b, second]);
+    expect(outcomes(first, second)).toEqual(['waiting', 'waiting']);
+    commit([a, c, first]);
+    commit([b, a]);
+    connect([b, second]);
+    expect(outcomes(first, second)).toEqual(['running', 'wiped']);
+  });
+
+  test('a copy from before the admission does not inherit the place of its original', () => {
+    const [gates, joiner] = [cluster(), fresh(STORAGE)];
+    const copy = restart(joiner);
+    commit([...gates, joiner]);
+    connect([...gates, copy]);
+    expect(outcomes(joiner, copy)).toEqual(['running', 'stale']);
+  });
+
+  describe('a cluster that has grown from one server', () => {
+    function grown(): Gate {
+      const gates = [1, 24, 25].map((node) => fresh(node, [1]));
+      connect(gates, [1]);
+      commit(gates, [1]);
+      commit(gates, [1, 24, 25]);
+      return gates[1]!;
+    }
+
+    test('refuses its wiped founder, which listens before it founds', () => {
+      const wiped = fresh(1, [1]);
+      wiped.decide([1], random, 0);
+      expect(wiped.state).toBe('waiting');
+      wiped.receive(grown().hello, false);
+      expect(outcomes(wiped, open(wiped.identity, [1]))).toEqual(['wiped', 'wiped']);
+    });
+
+    test('stops a wiped founder that has founded a second cluster meanwhile', () => {
+      const [member, wiped] = [grown(), fresh(1, [1])];
+      connect([wiped], [1]);
+      commit([wiped], [1]);
+      expect(wiped.state).toBe('running');
+      connect([member, wiped], [1, 24, 25]);
+      expect(outcomes(member, wiped)).toEqual(['running', 'wiped']);
+    });
   });
 });
 
@@ -223,12 +344,12 @@ describe('a release without disk IDs', () => {
   }
 
   function upgraded(node: number): Gate {
-    return open({ ...emptyIdentity(node, FOUNDERS, random), members: STARTED });
+    return open({ ...emptyIdentity(node, random), members: STARTED });
   }
 
   function meet(gate: Gate, ...peers: readonly Hello[]): Gate {
     for (const peer of peers) gate.receive(peer, true);
-    gate.decide(FOUNDERS, random);
+    gate.decide(FOUNDERS, random, 1_000);
     return gate;
   }
 

@@ -1,7 +1,7 @@
 // How an endpoint treats servers, clients, slow peers and invalid input.
 
 import { once } from 'node:events';
-import { connect as dial, type Socket } from 'node:net';
+import { type AddressInfo, createServer, connect as dial, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { DATABASE_CODEC } from '../../../engine/distributed/codec.ts';
 import { addressOf, formatAddress } from '../../../engine/drivers/tcp/address.ts';
@@ -111,16 +111,48 @@ test('two clients with the same ID both get their own responses', async () => {
   expect(senders.size).toBe(3);
 });
 
-test('a coordinator assigns distinct client IDs, and distinct last digits to new coordinators', () => {
-  const ids = new NodeIds(1);
-  const entry = { address: '127.0.0.1:1', sinceMs: 1 };
-  const knowledge = {
-    coordinators: { version: 0, nodes: [1, 2, 3] },
-    book: { 1: entry, 2: entry, 3: entry, 24: entry },
-  };
-  const clients = Array.from({ length: 3_000 }, () => ids.next('client', knowledge));
+test('a coordinator assigns distinct client IDs, and unused IDs to new coordinators', () => {
+  const ids = new NodeIds();
+  const isUsed = (id: number) => id === 24;
+  const clients = Array.from({ length: 3_000 }, () => ids.next('client', isUsed));
   expect(new Set(clients).size).toBe(3_000);
-  expect([1, 2].map(() => ids.next('coordinator', knowledge))).toEqual([25, 26]);
+  expect([1, 2].map(() => ids.next('coordinator', isUsed))).toEqual([25, 26]);
+});
+
+test('clients beyond the limit are refused with a remedy, but servers are not', async () => {
+  const server = await listening({ ids: { next: () => 32_771 }, limits: { clients: 1, total: 9 } });
+  const heard = heardBy(server.endpoint, 1);
+  const [first, second] = [32_771, 32_772].map((id) => calling(server.port, { nodes: [id] }));
+  first!.network(32_771).send(1, Uint8Array.of(1));
+  await expect.poll(() => heard).toHaveLength(1);
+  second!.network(32_772).send(1, Uint8Array.of(2));
+  await expect.poll(() => second!.rejection).toContain('limit of 1 clients');
+  const discover = () => requestNodeId([`127.0.0.1:${server.port}`], 'client', undefined);
+  await expect(discover()).rejects.toThrow('ulimit -n');
+  calling(server.port).network(2).send(1, Uint8Array.of(3));
+  await expect.poll(() => heard).toEqual(['32771: 1', '2: 3']);
+  await first!.close();
+  await expect.poll(discover).toMatchObject({ id: 32_771 });
+});
+
+test('an address that does not respond is not waited for', async () => {
+  let isClosed = false;
+  const silent = createServer((socket) => socket.resume().on('close', () => (isClosed = true)));
+  await once(silent.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void silent.close());
+  let wasOpenDuringRequest = false;
+  const watched = await listening({
+    ids: {
+      next() {
+        wasOpenDuringRequest = !isClosed;
+        return 32_771;
+      },
+    },
+  });
+  const ports = [(silent.address() as AddressInfo).port, watched.port];
+  const addresses = ports.map((port) => `127.0.0.1:${port}`);
+  expect(await requestNodeId(addresses, 'client', undefined)).toMatchObject({ id: 32_771 });
+  expect(wasOpenDuringRequest).toBe(true);
 });
 
 test('a closed or refused connection is reported as unreachable', async () => {
