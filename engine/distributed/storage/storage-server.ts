@@ -281,7 +281,9 @@ class Storage implements SupervisedServer {
   /** On a slow link, the response to a pull can take longer than any timeout to arrive. */
   #progress(node: NodeId): void {
     this.#client.calls.progress(this.#nowTicks, node);
-    if (node === this.#client.leader.node) this.pullsAnswered++;
+    if (node !== this.#client.leader.node) return;
+    this.pullsAnswered++;
+    this.#reads.acknowledgeQueued(this.#nowTicks);
   }
 
   #applyVersions({ after, upTo, timeMs, entries }: MessageOf<'versions'>): void {
