@@ -4,12 +4,6 @@
 // A server has up to two roles, and `drain` and `remove` retire only its storage node. A voter is
 // "leaving" if it is unreachable or its server is being drained; only `coordinate` replaces it.
 
-import {
-  type CoordinatorHealth,
-  colocated,
-  faultToleranceOf,
-  votersOf,
-} from '../engine/distributed/client/fault-tolerance.ts';
 import type { ClusterStatus } from '../package/node.ts';
 import { isDraining, isReachable, replicasOf, replicationFactorOf } from './status-fields.ts';
 import { counted, shellQuoted } from './terminal.ts';
@@ -31,10 +25,12 @@ export class Advice {
   constructor(status: ClusterStatus, secretFile: string | undefined, target?: number) {
     this.#status = status;
     this.#secretFile = secretFile;
-    this.#voters = votersOf(status).map(({ node }) => node);
+    this.#voters = (status.coordinators ?? [])
+      .filter(({ role }) => role !== 'learner')
+      .map(({ node }) => node);
     this.#retiring = status.servers
       .filter((server) => isDraining(server) || server.node === target)
-      .flatMap(({ node }) => colocated(status.processes, node));
+      .flatMap(({ node }) => this.#colocated(node));
   }
 
   /** Returns the notes of `status` on the membership. */
@@ -157,13 +153,12 @@ export class Advice {
 
   /** Predicts the fault tolerance with these voters. The leader verifies that new ones respond. */
   #toleranceWith(nodes: readonly number[], stopped?: number): number {
-    const status = this.#status;
-    const voters = nodes.map((node): CoordinatorHealth => {
-      const isDown = node === stopped || this.#isUnreachable(node);
-      return { node, health: isDown ? 'unreachable' : 'healthy' };
-    });
-    const predicted = faultToleranceOf(status, voters, status.processes, () => false);
-    return Math.min(predicted.voters, status.faultTolerance.replicas);
+    const { servers, faultTolerance } = this.#status;
+    const stalled = servers.filter(({ health }) => health === 'stalled');
+    const failed = [stopped, ...stalled.flatMap(({ node }) => this.#colocated(node))];
+    const down = nodes.filter((node) => failed.includes(node) || this.#isUnreachable(node));
+    const minority = Math.floor((nodes.length - 1) / 2);
+    return Math.min(Math.max(0, minority - down.length), faultTolerance.replicas);
   }
 
   /** The number of storage servers to add. One that is down cannot take over from a drain. */
@@ -176,10 +171,13 @@ export class Advice {
     return replicationFactorOf(this.#status) - usable.length;
   }
 
+  /** Returns the nodes on the same server as `node`, including itself. */
+  #colocated(node: number): readonly number[] {
+    return this.#status.processes.find(({ nodes }) => nodes.includes(node))?.nodes ?? [node];
+  }
+
   #voterWith(storageNode: number): number | undefined {
-    return colocated(this.#status.processes, storageNode).find((node) =>
-      this.#voters.includes(node),
-    );
+    return this.#colocated(storageNode).find((node) => this.#voters.includes(node));
   }
 
   #isLeaving(coordinator: number): boolean {

@@ -18,6 +18,7 @@ export type {
   ClusterRestoreReport,
   RestoreProgress,
 } from '../engine/api/cluster/cluster-restore.ts';
+export type { ClusterStatusOptions } from '../engine/api/cluster/cluster-status.ts';
 export type { ClusterVerifyReport } from '../engine/api/cluster/cluster-verify.ts';
 // A cluster on a network that the application provides.
 export { type ClusterMembership, joinCluster } from '../engine/api/cluster/join-cluster.ts';

@@ -64,11 +64,6 @@ export function processesOf(
   });
 }
 
-/** Returns the nodes that run in the same process as `node`, including itself. */
-export function colocated(processes: readonly ClusterProcess[], node: NodeId): readonly NodeId[] {
-  return processes.find(({ nodes }) => nodes.includes(node))?.nodes ?? [node];
-}
-
 /** @param isDamaged reports whether a storage server has found damaged data */
 export function faultToleranceOf(
   { ranges, servers }: DatabaseView,
@@ -79,7 +74,7 @@ export function faultToleranceOf(
   // A voter whose disk has stalled still responds to heartbeats, but cannot acknowledge entries.
   const stalled = servers
     .filter(({ health }) => health === 'stalled')
-    .flatMap(({ node }) => colocated(processes, node));
+    .flatMap(({ node }) => processes.find(({ nodes }) => nodes.includes(node))?.nodes ?? [node]);
   const liveVoters = voters.filter(
     ({ node, health }) => health === 'healthy' && !stalled.includes(node),
   );
