@@ -114,13 +114,15 @@ function storageRows(status: ClusterStatus): Row[] {
 /** Explains the states whose remedy the table does not show. */
 function healthNotes(status: ClusterStatus): string[] {
   const notes: string[] = [];
+  if (replicationOf(status).unavailable > 0)
+    notes.push('Some ranges have no live replica. Start their servers, or restore a backup.');
   if (status.backPressure)
     notes.push('Writes resume when the storage servers catch up. Restart or replace failed ones.');
   for (const server of byNode(status.servers)) {
     const name = `Storage server ${server.node}`;
     const health = healthOf(status, server);
     if (health === 'damaged')
-      notes.push(`${name} found damaged files and is refetching its data from its peers.`);
+      notes.push(`${name} found damaged files. Its log shows whether it is recovering.`);
     if (health === 'stalled') notes.push(`${name} is not persisting writes. Check its disk.`);
     if (health === 'copying')
       notes.push(`${name} is copying ranges. Let it finish before you stop another server.`);

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import type { CoordinatorView } from '../../engine/distributed/coordinator/coordinator.ts';
 import type { StorageView } from '../../engine/distributed/storage/view.ts';
 import { ServerHealth } from '../../engine/drivers/tcp/server-health.ts';
+import { ServerLog } from '../../engine/drivers/tcp/server-log.ts';
 import { type Program, TICKS_PER_MS } from '../../engine/env/program.ts';
 import type { DatabaseSetup } from '../../engine/sim/database/database-world.ts';
 import { TestCluster } from '../unit/distributed/test-cluster.ts';
@@ -137,4 +138,17 @@ test('a server stays healthy while one commit takes longer than the timeout to r
   expect(applied()).toBeLessThan(version);
   expect(watch(10)).toEqual(['healthy']);
   expect(applied()).toBeGreaterThanOrEqual(version);
+});
+
+test('a server that has lost the only replica of a range stays unhealthy', () => {
+  const setup = { storage: 1, coordinator: { founders: 1 } };
+  const { cluster, watch, stop, start } = monitored(setup, 11);
+  expect(watch(1)).toEqual(['healthy']);
+  stop();
+  cluster.world.act({ do: 'disk', node: 11, fault: 'empty' });
+  start();
+  expect(watch(10).at(-1)).toBe('the only replica of a range was lost');
+  const lines: string[] = [];
+  new ServerLog((line) => lines.push(line), String).observe(cluster.view);
+  expect(lines).toContainEqual(expect.stringContaining('no live replica'));
 });

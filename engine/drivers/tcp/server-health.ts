@@ -9,6 +9,8 @@
 //    that a rolling restart waits for it. A server that merely receives one more range is healthy.
 
 import type { CoordinatorView } from '../../distributed/coordinator/coordinator.ts';
+import type { CoordinatorState } from '../../distributed/coordinator/state.ts';
+import type { ServerId } from '../../distributed/records.ts';
 import type { StoredCopy } from '../../distributed/storage/range-replicas.ts';
 import type { StorageView } from '../../distributed/storage/view.ts';
 import { TICKS_PER_MS } from '../../env/program.ts';
@@ -78,15 +80,17 @@ export class ServerHealth {
     if (signals.isDiskFull) return 'disk full; free some space and it will resume';
     if (signals.isDiskStalled) return 'the disk is not completing writes; check the device';
     if (storage === undefined) return 'waiting for other members to verify its directory';
-    if (storage.metrics.storage?.damaged)
-      return 'the storage server has damaged data and is copying it from its peers';
+    if (storage.metrics.storage?.damaged) return 'the storage server has damaged data; see its log';
     if (this.#lastContactMs === undefined) return 'starting; waiting for a leader';
     if (!signals.hasLeader)
       return 'no leader; a majority of the coordinators must be running and reachable';
     // The state of a coordinator that is behind, as a non-voter is, says nothing about the cluster.
     const state = coordinator?.machine?.state;
-    if (state?.map.ranges.length === 0 && state.version >= storage.applied)
-      return 'starting; waiting for the other founding servers';
+    if (state !== undefined && state.version >= storage.applied) {
+      if (state.map.ranges.length === 0) return 'starting; waiting for the other founding servers';
+      if (hasLostOnlyReplica(state, storage.id))
+        return 'the only replica of a range was lost; put the directory back, or restore a backup';
+    }
     if (this.#lastRefillMs !== undefined) return 'copying its ranges from other replicas';
     return undefined;
   }
@@ -120,6 +124,15 @@ export class ServerHealth {
     } else if (nowMs - (this.#lastRefillMs ?? nowMs) >= COPY_PAUSE_MS)
       this.#lastRefillMs = undefined;
   }
+}
+
+/** Reports whether a range is served only by an earlier store of the server that now has this ID. */
+function hasLostOnlyReplica({ map, servers }: CoordinatorState, id: ServerId = 0): boolean {
+  const isEarlierStore = (other: ServerId): boolean =>
+    other !== id && servers.get(other)?.node === servers.get(id)?.node;
+  return map.ranges.some(({ copies }) =>
+    copies.every(({ server, serves }) => !serves || isEarlierStore(server)),
+  );
 }
 
 /** Measures for how long a file has had unsynced writes without completing a sync. */

@@ -58,9 +58,11 @@ export class ServerLog {
     const { coordinators = [], servers, underReplicatedRanges, backPressure } = view;
     for (const { node, health } of [...coordinators, ...servers])
       this.#alert(`node ${node}`, health !== 'healthy', `node ${this.#name(node)} is ${health}`);
-    const replication = underReplicatedRanges
-      ? 'some ranges are under-replicated: a storage server is down or still copying data'
-      : 'all ranges are fully replicated';
+    const replication = view.unavailableRanges
+      ? 'some ranges have no live replica; start the servers that hold them, put their directories back, or restore a backup'
+      : underReplicatedRanges
+        ? 'some ranges are under-replicated: a storage server is down or still copying data'
+        : 'all ranges are fully replicated';
     this.#alert('replication', Boolean(underReplicatedRanges), replication);
     const writes = backPressure
       ? 'back-pressure: rejecting writes until the storage servers catch up; if this persists, restart the server that is down or add one'
