@@ -89,7 +89,7 @@ test('five voters become three again, with a warning', async () => {
   await operator.expectSurvival('a', 'd', 'e');
 });
 
-test.each(['Moving one server'])('%s', async (procedure) => {
+test.each(['Moving one server', 'Moving all servers'])('%s', async (procedure) => {
   const operator = await Operator.withCluster();
   await operator.follow(procedure);
   await operator.expectSettled(FOUNDERS);
