@@ -60,6 +60,7 @@ export class Connection {
   #silentTicks = 0;
   #reason: Error | undefined;
   #isCorked = false;
+  #isReceiptScheduled = false;
 
   /** @param address the dialed address of an outgoing connection */
   constructor(socket: Socket, listener: ConnectionListener, address?: string) {
@@ -137,6 +138,16 @@ export class Connection {
     });
   }
 
+  /** Acknowledges all the reads of one event-loop tick with one receipt. */
+  #scheduleReceipt(): void {
+    if (this.#isReceiptScheduled) return;
+    this.#isReceiptScheduled = true;
+    setImmediate(() => {
+      this.#isReceiptScheduled = false;
+      this.#multiplexer.sendReceipt();
+    });
+  }
+
   #tick(): void {
     if (!this.#hasGreeted) return;
     if (this.#ticks++ % HEARTBEAT_TICKS === 0) this.#multiplexer.sendReceipt();
@@ -160,6 +171,7 @@ export class Connection {
     try {
       this.#reader.push(chunk);
       this.#multiplexer.endRead();
+      if (this.#multiplexer.owesReceipt) this.#scheduleReceipt();
       if (this.#reader.pendingBytes > 2 * FRAGMENT_BYTES) this.#listener.onProgress?.();
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;

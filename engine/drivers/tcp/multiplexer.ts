@@ -11,6 +11,8 @@
 //    buffer megabytes. So the receiver acknowledges fragments, and the sender limits the
 //    unacknowledged bytes to what the connection has recently delivered in one round trip plus
 //    `QUEUE_MS`. A small message then waits about that long, whatever the bandwidth.
+//    A busy process also delays receipts, but then they cover all fragments at once. That shows that
+//    the network had room for more, so the window doubles.
 // 3. A fragment is reported as progress to its receiver, and its receipt to its sender.
 // 4. Messages are sent whole until the first receipt arrives, because older releases send no
 //    receipts and cannot reassemble fragments.
@@ -38,6 +40,8 @@ const QUEUE_MS = 100;
 const WINDOW_BYTES_MIN = 4 * FRAGMENT_BYTES;
 /** Enough for 600 Mbit/s with a round trip of 100 ms. */
 const WINDOW_BYTES_MAX = 8 << 20;
+/** How long a doubled window lasts, because the bandwidth may change. */
+const DOUBLED_MS = 1_000;
 
 export interface MultiplexerHost {
   /** Writes one frame, whose body is the concatenation of `parts`. */
@@ -74,6 +78,9 @@ export class Multiplexer {
   /** The recent receipts, oldest first, and the sum of their bytes. */
   readonly #delivered: { readonly atMs: number; readonly sizeBytes: number }[] = [];
   #deliveredBytes = 0;
+  /** The bytes that the receipts of the current read have acknowledged. */
+  #acknowledgedBytes = 0;
+  #doubled = { sizeBytes: 0, untilMs: 0 };
   #roundTripMsMin = Number.POSITIVE_INFINITY;
   #peerReassembles = false;
   /** The incomplete message of each pair of nodes. */
@@ -121,19 +128,41 @@ export class Multiplexer {
       this.#receiveReceipt(Receipt.read(viewOf(bytes), 0).fragments);
   }
 
-  /** Acknowledges and reports the frames of one read from the socket together. */
+  /** True if fragments await `sendReceipt`. */
+  get owesReceipt(): boolean {
+    return this.#fragmentsReceived > 0;
+  }
+
+  /** Acts on the fragments and receipts of one read from the socket together. */
   endRead(): void {
     if (this.#advanced.size === 0) return;
-    if (this.#fragmentsReceived > 0) this.sendReceipt();
+    if (this.#acknowledgedBytes > 0) this.#advanceWindow(this.#acknowledgedBytes);
+    this.#acknowledgedBytes = 0;
     for (const pair of this.#advanced) this.#host.onProgress(pair >>> 16, pair & 0xffff);
     this.#advanced.clear();
   }
 
+  #advanceWindow(sizeBytes: number): void {
+    const atMs = this.#host.nowMs();
+    this.#unacknowledgedBytes -= sizeBytes;
+    this.#delivered.push({ atMs, sizeBytes });
+    this.#deliveredBytes += sizeBytes;
+    const isLarger = 2 * sizeBytes >= this.#doubled.sizeBytes || atMs >= this.#doubled.untilMs;
+    if (this.#unacknowledgedBytes === 0 && isLarger)
+      this.#doubled = { sizeBytes: 2 * sizeBytes, untilMs: atMs + DOUBLED_MS };
+    this.#fill(this.#windowBytes());
+  }
+
   #windowBytes(): number {
-    const sinceMs = this.#host.nowMs() - this.#roundTripMsMin - QUEUE_MS;
+    const nowMs = this.#host.nowMs();
+    const sinceMs = nowMs - this.#roundTripMsMin - QUEUE_MS;
     while ((this.#delivered[0]?.atMs ?? sinceMs) < sinceMs)
       this.#deliveredBytes -= this.#delivered.shift()?.sizeBytes ?? 0;
-    return Math.min(Math.max(this.#deliveredBytes, WINDOW_BYTES_MIN), WINDOW_BYTES_MAX);
+    const doubledBytes = nowMs < this.#doubled.untilMs ? this.#doubled.sizeBytes : 0;
+    return Math.min(
+      Math.max(this.#deliveredBytes, doubledBytes, WINDOW_BYTES_MIN),
+      WINDOW_BYTES_MAX,
+    );
   }
 
   #fill(windowBytes: number): void {
@@ -164,17 +193,11 @@ export class Multiplexer {
   #receiveReceipt(fragments: number): void {
     this.#peerReassembles = true;
     const atMs = this.#host.nowMs();
-    let deliveredBytes = 0;
     for (const { lane, sizeBytes, sentAtMs } of this.#unacknowledged.splice(0, fragments)) {
-      deliveredBytes += sizeBytes;
+      this.#acknowledgedBytes += sizeBytes;
       this.#roundTripMsMin = Math.min(this.#roundTripMsMin, atMs - sentAtMs);
       this.#advanced.add(pairOf(lane.to, lane.from));
     }
-    if (deliveredBytes === 0) return;
-    this.#unacknowledgedBytes -= deliveredBytes;
-    this.#delivered.push({ atMs, sizeBytes: deliveredBytes });
-    this.#deliveredBytes += deliveredBytes;
-    this.#fill(this.#windowBytes());
   }
 
   #receiveFragment(bytes: Uint8Array): void {

@@ -39,8 +39,9 @@ class Link {
     if (isNegotiated) this.sender.receive(CONNECTION_NODE, CONNECTION_NODE, new Uint8Array(4));
   }
 
-  run(ms: number): void {
-    for (const endMs = this.nowMs + ms; this.nowMs < endMs; this.nowMs++)
+  /** @param tickMs the interval at which both processes read their sockets */
+  run(ms: number, tickMs = 1): void {
+    for (const endMs = this.nowMs + ms; this.nowMs < endMs; this.nowMs += tickMs)
       for (const [index, end] of [this.receiver, this.sender].entries()) {
         const frames = this.frames[index]!;
         while (frames[0] !== undefined && frames[0][0] <= this.nowMs) {
@@ -48,6 +49,7 @@ class Link {
           end.receive(from, to, bytes);
         }
         end.endRead();
+        if (end.owesReceipt) end.sendReceipt();
       }
   }
 }
@@ -88,6 +90,15 @@ test.each([
   expect(link.received.map(({ pair }) => pair)).toEqual(['1 to 2', '11 to 2']);
   link.run(1_700);
   expect(link.received.slice(2).map(({ bytes }) => bytes.length)).toEqual([3_000 * rate, 3]);
+});
+
+test('busy processes do not keep the window of a fast link small', () => {
+  const link = new Link(MEGABYTE, 0);
+  link.sender.send(1, 2, new Uint8Array(2 * FRAGMENT_BYTES));
+  link.run(5);
+  link.sender.send(1, 2, new Uint8Array(4 * MEGABYTE));
+  link.run(2_500, 150);
+  expect(link.received).toHaveLength(2);
 });
 
 test('a peer that has sent no receipt gets whole messages', () => {
