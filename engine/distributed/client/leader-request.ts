@@ -31,6 +31,8 @@ export interface LeaderContext extends ClientContext {
 }
 
 const LARGE_BYTES = 16 << 10;
+/** Dozens of requests of this size fill a slow link, although the network reports no progress. */
+const QUEUED_BYTES = 1 << 10;
 /** The leader is expected to replicate at least this much per timeout: 2 MiB/s by default. */
 const BYTES_PER_TIMEOUT = 512 << 10;
 /** Limits on the backoff after a timeout and after a rejection, in timeouts. */
@@ -50,6 +52,7 @@ export class LeaderRequest<T> implements Call {
   #rejections = 0;
   /** The destination of the latest attempt. */
   #sentTo: NodeId = 0;
+  #sentAtTicks = 0;
   /** The earliest time for another attempt at the same node. */
   #resendAtTicks = 0;
   #backOffTicks = 0;
@@ -89,6 +92,7 @@ export class LeaderRequest<T> implements Call {
     const timeouts = (1 + this.#sizeBytes / BYTES_PER_TIMEOUT) * 2 ** withoutResponse;
     this.#backOff(Math.min(timeouts, RESEND_TIMEOUTS_MAX) * this.#client.timeoutTicks);
     this.#sentTo = node;
+    this.#sentAtTicks = this.#client.nowTicks;
     this.#searchAtTicks = Number.POSITIVE_INFINITY;
     return node;
   }
@@ -96,8 +100,12 @@ export class LeaderRequest<T> implements Call {
   responded(response: DatabaseMessage, from: NodeId): boolean {
     const result = this.#parse(response);
     if (result === undefined) return false;
-    this.#client.leader.node = from;
-    this.#client.leader.listeners.delete(this);
+    const { calls, leader, nowTicks, timeoutTicks } = this.#client;
+    leader.node = from;
+    leader.listeners.delete(this);
+    // A late response shows that the requests behind this one are in a queue that is moving.
+    const isLate = nowTicks - this.#sentAtTicks > timeoutTicks;
+    if (isLate && this.#sizeBytes >= QUEUED_BYTES) calls.progress(nowTicks, from);
     this.#done(result);
     return true;
   }
