@@ -32,7 +32,7 @@ import type { Files } from './files.ts';
 /** A tick is one microsecond on every clock. */
 export const TICKS_PER_MS = 1000;
 
-/** A network of limited bandwidth carries larger messages in fragments of this size. */
+/** A network of limited bandwidth carries larger messages in fragments of this size or more. */
 export const FRAGMENT_BYTES = 16 << 10;
 
 /** A node ID: 1 to 99 for servers, 100 and up for clients, and 0 for no node. */

@@ -172,7 +172,8 @@ export class Connection {
       this.#reader.push(chunk);
       this.#multiplexer.endRead();
       if (this.#multiplexer.owesReceipt) this.#scheduleReceipt();
-      if (this.#reader.pendingBytes > 2 * FRAGMENT_BYTES) this.#listener.onProgress?.();
+      if (!this.#multiplexer.isNegotiated && this.#reader.pendingBytes > FRAGMENT_BYTES)
+        this.#listener.onProgress?.();
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
       this.refuse(error.message.replace(`${error.code}: `, ''));

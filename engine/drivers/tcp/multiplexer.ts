@@ -40,6 +40,10 @@ const QUEUE_MS = 100;
 const WINDOW_BYTES_MIN = 4 * FRAGMENT_BYTES;
 /** Enough for 600 Mbit/s with a round trip of 100 ms. */
 const WINDOW_BYTES_MAX = 8 << 20;
+/** Fragments grow with the window, which saves work on a fast link. */
+const WINDOW_FRAGMENTS = 8;
+/** Each report costs a step of a program, and timeouts are much longer than this. */
+const REPORT_MS = 10;
 /** How long a doubled window lasts, because the bandwidth may change. */
 const DOUBLED_MS = 1_000;
 
@@ -70,6 +74,8 @@ interface Fragment {
 export class Multiplexer {
   /** The bytes that wait for room in the window. */
   queuedBytes = 0;
+  /** True once a receipt has shown that the peer uses fragments. */
+  isNegotiated = false;
   readonly #host: MultiplexerHost;
   /** The lanes that have messages, in the order of their turns. */
   readonly #lanes = new Map<number, Lane>();
@@ -82,13 +88,13 @@ export class Multiplexer {
   #acknowledgedBytes = 0;
   #doubled = { sizeBytes: 0, untilMs: 0 };
   #roundTripMsMin = Number.POSITIVE_INFINITY;
-  #peerReassembles = false;
   /** The incomplete message of each pair of nodes. */
   readonly #incoming = new Map<number, { readonly parts: Uint8Array[]; sizeBytes: number }>();
   #incomingBytes = 0;
   #fragmentsReceived = 0;
   /** The pairs, remote node first, whose progress has yet to be reported. */
   readonly #advanced = new Set<number>();
+  #reportAtMs = 0;
 
   constructor(host: MultiplexerHost) {
     this.#host = host;
@@ -98,7 +104,7 @@ export class Multiplexer {
     const pair = pairOf(from, to);
     const lane = this.#lanes.get(pair);
     const canBypass = bytes.length <= FRAGMENT_BYTES && (isUrgent || lane === undefined);
-    if (canBypass || !this.#peerReassembles) {
+    if (canBypass || !this.isNegotiated) {
       this.#host.write(from, to, bytes);
       return;
     }
@@ -138,6 +144,9 @@ export class Multiplexer {
     if (this.#advanced.size === 0) return;
     if (this.#acknowledgedBytes > 0) this.#advanceWindow(this.#acknowledgedBytes);
     this.#acknowledgedBytes = 0;
+    const nowMs = this.#host.nowMs();
+    if (nowMs < this.#reportAtMs) return;
+    this.#reportAtMs = nowMs + REPORT_MS;
     for (const pair of this.#advanced) this.#host.onProgress(pair >>> 16, pair & 0xffff);
     this.#advanced.clear();
   }
@@ -170,14 +179,14 @@ export class Multiplexer {
     for (const [pair, lane] of this.#lanes) {
       if (this.#unacknowledgedBytes >= windowBytes) return;
       this.#lanes.delete(pair);
-      this.#sendFragment(lane);
+      this.#sendFragment(lane, Math.max(FRAGMENT_BYTES, windowBytes / WINDOW_FRAGMENTS));
       if (lane.messages.length > 0) this.#lanes.set(pair, lane);
     }
   }
 
-  #sendFragment(lane: Lane): void {
+  #sendFragment(lane: Lane, sizeBytes: number): void {
     const message = lane.messages[0] as Uint8Array;
-    const part = message.subarray(lane.offsetBytes, lane.offsetBytes + FRAGMENT_BYTES);
+    const part = message.subarray(lane.offsetBytes, lane.offsetBytes + sizeBytes);
     lane.offsetBytes += part.length;
     if (lane.offsetBytes === message.length) {
       lane.messages.shift();
@@ -191,7 +200,7 @@ export class Multiplexer {
   }
 
   #receiveReceipt(fragments: number): void {
-    this.#peerReassembles = true;
+    this.isNegotiated = true;
     const atMs = this.#host.nowMs();
     for (const { lane, sizeBytes, sentAtMs } of this.#unacknowledged.splice(0, fragments)) {
       this.#acknowledgedBytes += sizeBytes;
@@ -207,7 +216,8 @@ export class Multiplexer {
     const pair = pairOf(from, to);
     const message = this.#incoming.get(pair) ?? { parts: [], sizeBytes: 0 };
     const isValid =
-      part.length === Math.min(FRAGMENT_BYTES, length - message.sizeBytes) &&
+      part.length >= Math.min(FRAGMENT_BYTES, length - message.sizeBytes) &&
+      part.length <= length - message.sizeBytes &&
       length <= FRAME_BYTES_MAX &&
       this.#incomingBytes <= BUFFER_BYTES_MAX;
     if (!isValid) throw invalidFragment();
