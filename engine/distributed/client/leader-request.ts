@@ -38,6 +38,8 @@ const BYTES_PER_TIMEOUT = 512 << 10;
 /** Limits on the backoff after a timeout and after a rejection, in timeouts. */
 const RESEND_TIMEOUTS_MAX = 20;
 const PAUSE_TIMEOUTS_MAX = 2;
+/** The least backoff after progress. It covers the gap between an upload and its acknowledgment. */
+const PROGRESS_TIMEOUTS = 4;
 
 export class LeaderRequest<T> implements Call {
   readonly message: Call['message'];
@@ -123,7 +125,7 @@ export class LeaderRequest<T> implements Call {
 
   progressed(): void {
     const { nowTicks, timeoutTicks } = this.#client;
-    this.#resendAtTicks = nowTicks + Math.max(this.#backOffTicks, timeoutTicks);
+    this.#resendAtTicks = nowTicks + Math.max(this.#backOffTicks, PROGRESS_TIMEOUTS * timeoutTicks);
   }
 
   timedOut(): void {
