@@ -104,5 +104,5 @@ export class PageAttempts<Result> {
 
 /** Reports whether a silent replica gets the request in its turn with this number: 1, 2, 4, 8, ... */
 function isDue(turn: number): boolean {
-  return Number.isInteger(Math.log2(turn)) || turn % BACKOFF_ROUNDS_MAX === 0;
+  return (turn & (turn - 1)) === 0 || turn % BACKOFF_ROUNDS_MAX === 0;
 }

@@ -52,6 +52,7 @@ interface QueuedRead {
   readonly message: MessageOf<'read'>;
   /** When the read arrived, or was last acknowledged. */
   sinceTicks: number;
+  isAcknowledged?: boolean;
 }
 
 interface Watch {
@@ -111,7 +112,8 @@ export class Reads {
   /** Tells the queued readers to keep waiting. Call it while a large part of the log is arriving. */
   acknowledgeQueued(nowTicks: number): void {
     for (const read of this.#queued) {
-      if (nowTicks - read.sinceTicks < QUEUED_TICKS_MAX / 4) continue;
+      if (read.isAcknowledged && nowTicks - read.sinceTicks < QUEUED_TICKS_MAX / 2) continue;
+      read.isAcknowledged = true;
       read.sinceTicks = nowTicks;
       this.#parts.outbox.send(read.from, { type: 'watching', request: read.message.request });
     }

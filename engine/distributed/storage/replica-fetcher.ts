@@ -10,12 +10,16 @@
 // 2. The replica can serve reads only from the version at which its last page arrived.
 // 3. The server proposes `serve` once the whole replica is durable. The record names the version of
 //    the join, so a delayed proposal cannot apply to a later replica.
+// 4. On a slow link, pages are limited to what arrives in about a second. An older release sends a
+//    page ahead of its coordinator's pull responses, and the join is abandoned if the pulls stop.
 
 import { equalBytes } from '../../base/bytes.ts';
-import type { NodeId } from '../../env/program.ts';
+import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { Batch } from '../../lsm/batch.ts';
+import type { KeySpan } from '../../lsm/key-span.ts';
 import type { DatabaseClient } from '../client/database-client.ts';
-import { NO_LIMIT, type Page } from '../client/range-read.ts';
+import { NO_LIMIT, unreadPart } from '../client/range-read.ts';
+import { LARGE_PAGE_BYTES } from '../client/transfers.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
 import type { Moment } from '../messages.ts';
 import type { ServerId } from '../records.ts';
@@ -34,6 +38,9 @@ interface Host {
   write(fill: (batch: Batch) => void): number;
 }
 
+/** The intended duration of a page (rule 4). */
+const PAGE_TICKS = 1_000 * TICKS_PER_MS;
+
 export class ReplicaFetcher {
   readonly #client: DatabaseClient;
   readonly #replicas: RangeReplicas;
@@ -41,6 +48,8 @@ export class ReplicaFetcher {
   /** The writes applied since the pending request was sent. Undefined if none is in flight. */
   #since: TailWrites[] | undefined;
   #isClaiming = false;
+  /** The maximum number of entries in the next page. */
+  #limit = NO_LIMIT;
   /** The last sequence number of the most recently written page. */
   #writtenTo: number;
 
@@ -69,22 +78,37 @@ export class ReplicaFetcher {
   #requestPage(copy: StoredCopy): void {
     this.#since = [];
     const { start, copiedTo = start, end } = copy;
-    const range = { start: copiedTo, end, reverse: false, limit: NO_LIMIT };
+    const range = { start: copiedTo, end, reverse: false, limit: this.#limit };
+    const sentAtTicks = this.#client.nowTicks;
     const options = { form: 'stored', without: this.#host.node } as const;
     this.#client.read({ ...range, ...options }, this.#host.moment(), (result) => {
       const since = this.#since as TailWrites[];
       this.#since = undefined;
+      if (result.outcome !== 'ok') return;
+      const { count, span: rest } = unreadPart(range, result);
+      this.#adjustLimit(count, result.entries.length, this.#client.nowTicks - sentAtTicks);
       const now = this.#replicas.incomplete;
       // The range map may have changed while the request was in flight.
       const isWanted =
         now?.joined === copy.joined &&
         equalBytes(now.start, start) &&
         equalBytes(now.copiedTo as Uint8Array, copiedTo);
-      if (result.outcome === 'ok' && isWanted) this.#writePage(now, result, since);
+      if (isWanted) this.#writePage(now, result.entries, rest, since);
     });
   }
 
-  #writePage(copy: StoredCopy, { entries, rest }: Page, since: readonly TailWrites[]): void {
+  /** The duration of a small page is mostly latency, so it says nothing about the bandwidth. */
+  #adjustLimit(count: number, sizeBytes: number, ticks: number): void {
+    const fitting = Math.ceil((count * PAGE_TICKS) / Math.max(1, ticks));
+    this.#limit = Math.min(sizeBytes < LARGE_PAGE_BYTES ? 2 * this.#limit : fitting, NO_LIMIT);
+  }
+
+  #writePage(
+    copy: StoredCopy,
+    entries: Uint8Array,
+    rest: KeySpan | undefined,
+    since: readonly TailWrites[],
+  ): void {
     const part = { start: copy.copiedTo as Uint8Array, end: rest?.start ?? copy.end };
     this.#writtenTo = this.#host.write((batch) => {
       applyWrites({ batch: entries, openEnded: [] }, [part], batch);
