@@ -15,7 +15,7 @@ test('a cluster that has grown from one server outlives its founder, which canno
   const db = await servers.connect([a]);
   await servers.start('b', { listen: b, cluster: [a], coordinates: true });
   await servers.start('c', { listen: c, cluster: [a], coordinates: true });
-  await expect.poll(() => db.coordinate([1, 24, 25]).then(() => true), SLOW).toBe(true);
+  await expect.poll(() => db.coordinate([1, 22, 23]).then(() => true), SLOW).toBe(true);
   await db.put('balance', '100');
   await expect.poll(async () => (await db.status()).underReplicatedRanges, SLOW).toBe(0);
   await servers.stop('a');

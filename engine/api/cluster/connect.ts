@@ -64,6 +64,7 @@ export async function connect<
     encoding: encodings,
     restore: restoreCluster,
     addressOf: (node) => endpoint.addressOf(node),
+    knownNodes: () => Object.keys(endpoint.metadata.book).map(Number),
     rejection: () => endpoint.rejection,
     ...(patienceMs && { patienceMs }),
   });

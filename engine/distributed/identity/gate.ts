@@ -24,8 +24,8 @@
 //    that the leader rejects would make the current directory look outdated.
 // 7. Only a committed roster can refuse a server that is running or that the roster lists, and its
 //    verdict is persisted. Any other server is refused if a peer's table contradicts it.
-// 8. A sole founder has no peer to ask, so it listens briefly before it founds a cluster. For as
-//    long as it is the only member, it yields to a cluster whose voters contact it as their founder.
+// 8. A sole founder has no peer to ask, so it listens briefly before it founds a cluster. Until
+//    that cluster has had a second voter, it yields to a cluster whose voters contact it as their founder.
 
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../env/program.ts';
@@ -245,8 +245,10 @@ export class Gate {
   /** Rules 4 and 7. */
   #checkSelf(node: NodeId, witness: Hello): void {
     const own = this.#identity;
-    if (witness.roster !== undefined && this.#verdictOf(witness.roster) === 'stale')
-      this.#refuseForGood('stale', witness);
+    // An older roster may list another disk under a reused ID, but it cannot be wrong about this one.
+    const { roster } = witness;
+    const isListed = roster !== undefined && roster.members[own.node ?? 0]?.disk === own.disk;
+    if (isListed && this.#verdictOf(roster) === 'stale') this.#refuseForGood('stale', witness);
     if (this.#isRunning) return;
     const mismatch = findMismatch(own, witness);
     if (mismatch === undefined) this.#accepted.set(node, witness);
@@ -331,8 +333,12 @@ export class Gate {
 }
 
 /** Rule 8. @param peer a server of another cluster with the same founders */
-function isWipedSoleFounder({ node, members }: Identity, peer: Hello): boolean {
-  if (node === undefined || peer.node === node || Object.keys(members).length > 1) return false;
+function isWipedSoleFounder({ node, members, roster }: Identity, peer: Hello): boolean {
+  // Only a roster tells which members have voted.
+  const others = entriesOf(members).filter(
+    ([id, { hasVoted }]) => id !== node && (hasVoted || !roster),
+  );
+  if (node === undefined || peer.node === node || others.length > 0) return false;
   const listed = peer.roster?.members;
   return peer.isRunning && listed?.[peer.node ?? 0]?.hasVoted === true && !listed[node]?.hasLeft;
 }

@@ -144,7 +144,9 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
 
   /** No simulated cluster replaces a voter, so this includes every server that has been one. */
   get #coordinators(): NodeId[] {
-    const voters = entriesOf(this.identity.members).filter(([, { hasVoted }]) => hasVoted);
+    const voters = entriesOf(this.identity.roster?.members ?? {}).filter(
+      ([, { hasVoted }]) => hasVoted,
+    );
     return [...new Set([...this.#founders, ...voters.map(([node]) => node)])];
   }
 

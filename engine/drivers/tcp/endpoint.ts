@@ -407,7 +407,7 @@ export class Endpoint {
 function listenError(address: Address, error: NodeJS.ErrnoException): FerrisError {
   const reason =
     error.code === 'EADDRINUSE'
-      ? 'another program listens there; choose another port'
+      ? 'another program listens there; if it is not this server, choose another port'
       : error.message;
   return new FerrisError(
     'FERRIS_IO',

@@ -72,7 +72,7 @@ export class ServerProcess {
       storage,
       save: (identity) => this.#persist({ identity }),
     });
-    const ids = new NodeIds();
+    const ids = new NodeIds(foundersOf(cluster).length);
     this.#endpoint = new Endpoint({
       cluster,
       nodes: coordinator === undefined ? [storage] : [coordinator, storage],

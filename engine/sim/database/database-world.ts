@@ -32,6 +32,8 @@ import { World, type WorldOptions } from '../world.ts';
 export interface DatabaseSetup {
   /** Default 3. */
   readonly coordinators?: number;
+  /** How many servers found the cluster. The other coordinators are not voters yet. Default: all. */
+  readonly founders?: number;
   /** Default 3. */
   readonly storage?: number;
   /** Default 1. */
@@ -100,13 +102,14 @@ export function databaseWorld(
   const { coordinator: options, server, client, wrap = (program) => program } = setup;
   const ids = databaseNodes(setup);
   const configuration = {
-    voters: ids.coordinators,
+    voters: ids.coordinators.slice(0, setup.founders),
     outgoing: [],
     learners: [],
     learnersNext: [],
     autoLeave: false,
   };
   const coordinatorProgram = coordinator({
+    ...(setup.founders && { founders: setup.founders }),
     ...options,
     raft: { ...RAFT, configuration, ...options?.raft },
   });

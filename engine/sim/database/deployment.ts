@@ -8,6 +8,7 @@
 // Server N consists of the nodes N and 10 + N. Unlike the two halves of a real server, they have
 // separate disks and clocks, so the methods below apply each fault to both.
 
+import type { AdminCall } from '../../distributed/client/admin.ts';
 import type { CoordinatorView } from '../../distributed/coordinator/coordinator.ts';
 import { type GatedOptions, gated, payloadOf } from '../../distributed/identity/gated-program.ts';
 import { nameDatabaseMessage } from '../../distributed/name-message.ts';
@@ -36,6 +37,7 @@ type Gate = ReturnType<ReturnType<typeof gated>>;
 export const SERVERS: readonly NodeId[] = [1, 2, 3];
 
 const WAIT_MS_MAX = 30_000;
+const ADMIN_ATTEMPTS_MAX = 20;
 const HANDSHAKE = { name: 'handshake', note: '' };
 
 /** The coordinator node and the storage node of a server. */
@@ -69,7 +71,8 @@ export class Deployment {
     this.#client = databaseNodes(options).clients.at(-1) as NodeId;
     let source: NodeId = 0;
     this.world = databaseWorld({
-      wrap: (program, node) => gated(program, { founders: SERVERS, role: roleOf(node) }),
+      wrap: (program, node) =>
+        gated(program, { founders: SERVERS.slice(0, options.founders), role: roleOf(node) }),
       ...options,
       coordinator: { ...DEPLOYED_SERVER, ...options.coordinator },
       describe: (bytes) => {
@@ -106,6 +109,11 @@ export class Deployment {
   admission(node: NodeId): Gate['state'] | 'down' {
     const gate = this.world.node(node).program as Partial<Gate> | undefined;
     return gate === undefined ? 'down' : (gate.state ?? 'running');
+  }
+
+  /** What a running node knows about itself and its peers. */
+  identity(node: NodeId): Gate['identity'] | undefined {
+    return (this.world.node(node).program as Partial<Gate> | undefined)?.identity;
   }
 
   /** The number of events of this type so far, on all nodes. */
@@ -172,6 +180,18 @@ export class Deployment {
       value: result?.value || 'no response',
       latencyMs: this.world.nowMs - startMs,
     };
+  }
+
+  /** Repeats an administrative request until it takes effect. Returns false if it never does. */
+  administer(call: AdminCall): boolean {
+    for (let attempt = 0; attempt < ADMIN_ATTEMPTS_MAX; attempt++) {
+      this.#latest.delete('database.change');
+      this.world.act({ do: 'command', node: this.#client, command: call });
+      this.waitUntil(() => this.#latest.has('database.change'));
+      if (this.latest('database.change')?.outcome === 'done') return true;
+      this.wait(500);
+    }
+    return false;
   }
 
   #record(event: WorldEvent, node: NodeId): void {

@@ -112,7 +112,7 @@ test('two clients with the same ID both get their own responses', async () => {
 });
 
 test('a coordinator assigns distinct client IDs, and unused IDs to new coordinators', () => {
-  const ids = new NodeIds();
+  const ids = new NodeIds(3);
   const isUsed = (id: number) => id === 24;
   const clients = Array.from({ length: 3_000 }, () => ids.next('client', isUsed));
   expect(new Set(clients).size).toBe(3_000);
