@@ -8,7 +8,7 @@ test('a single server grows to three voters, and status explains the loss of two
   await operator.follow('From one voter to three', (code) =>
     code.replace(/.* serve .*/g, '$& --election-timeout 300'),
   );
-  await operator.expectSettled({ voters: [1, 24, 25], servers: 3, tolerance: 1 });
+  await operator.expectSettled({ voters: [1, 22, 23], servers: 3, tolerance: 1 });
   expect(operator.warnings).toEqual([]);
 
   const { stdout, stderr } = await operator.attempt('drain', '11', '--json');
@@ -21,6 +21,6 @@ test('a single server grows to three voters, and status explains the loss of two
   const outage = await operator.attempt('status');
   expect(outage.status).toBe(2);
   expect(outage.stderr).toContain(
-    operator.localized('respond: node 25 at 127.0.0.1:4503; voters that do not: node 1 at'),
+    operator.localized('respond: node 23 at 127.0.0.1:4503; voters that do not: node 1 at'),
   );
 });

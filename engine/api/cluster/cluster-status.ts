@@ -40,8 +40,6 @@ export interface ClusterStatusOptions {
 
 export type AddressLookup = (node: NodeId) => string | undefined;
 
-/** Coordinators have node IDs below 100 (drivers/tcp/node-ids.ts). */
-const COORDINATOR_IDS = Array.from({ length: 99 }, (_, i) => i + 1);
 /** With `failFast`, the voters are probed whenever the leader has not responded for this long. */
 const PROBE_INTERVAL_MS = 1_000;
 
@@ -87,7 +85,7 @@ async function findNonVoters(
   { coordinators = [], servers }: DatabaseStatus,
 ): Promise<CoordinatorHealth[]> {
   const listed = new Set([...coordinators, ...servers].map(({ node }) => node));
-  const unlisted = (client.knownNodes?.() ?? COORDINATOR_IDS).filter(
+  const unlisted = (client.knownNodes?.() ?? []).filter(
     (node) => !listed.has(node) && addressOf(node),
   );
   const found = unlisted.map(async (node): Promise<CoordinatorHealth[]> => {

@@ -129,7 +129,8 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
       this.#nextRound();
     while (this.state === 'running' && this.#inputs.length > 0)
       this.#stepInner(this.#inputs.shift() as NodeInput);
-    if (identity.node !== undefined && this.#gate.identity !== identity) this.#announce();
+    if (this.state === 'running' && identity.node !== undefined && this.identity !== identity)
+      this.#broadcast();
     const isDurable = this.#isStored && this.#files.settle();
     return { send: isDurable ? this.#outbox.splice(0) : [], wakeAtTicks: this.#wakeAtTicks };
   }
@@ -150,14 +151,11 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     return [...new Set([...this.#founders, ...voters.map(([node]) => node)])];
   }
 
+  /** As over TCP, a waiting node greets every member, and a running node every connected peer. */
   #broadcast(): void {
-    for (const peer of this.#coordinators) if (peer !== this.#id) this.#sendHello(peer, REQUEST);
-  }
-
-  /** As over TCP, a changed identity is also sent to every peer that has a session. */
-  #announce(): void {
-    if (this.state !== 'running') return;
-    for (const peer of new Set([...this.#coordinators, ...this.#sessions.keys()]))
+    const members = entriesOf(this.identity.members).map(([node]) => node);
+    const peers = this.state === 'waiting' ? members : this.#sessions.keys();
+    for (const peer of new Set([...this.#coordinators, ...peers]))
       if (peer !== this.#id) this.#sendHello(peer, REQUEST);
   }
 

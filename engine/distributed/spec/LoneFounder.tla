@@ -9,15 +9,15 @@
 \* Modeled: the founder restarts with either directory, as when a disk is wiped or not mounted; both
 \* clusters grow and shrink; the other members are cut off at any time. A member that is not cut off is
 \* assumed to make contact while the founder listens.
-\* Not modeled: Raft; rosters, except for their size; clients.
+\* Not modeled: Raft; rosters, except for their number of voters; members that are not voters; clients.
 \*
 \* Run: java -cp tla2tools.jar tlc2.TLC -deadlock -config LoneFounder.cfg LoneFounder
 \* "Bug" removes one rule; README.md lists the values and the invariants that they break.
 EXTENDS Naturals
 CONSTANTS MaxSize, Bug
 VARIABLES state,      \* per cluster: its founder is "empty", "listening", "running", "stopped" or "refused"
-          size,       \* per cluster: the number of servers in its roster
-          grown,      \* the clusters that have ever had a second server
+          size,       \* per cluster: its number of voters
+          grown,      \* the clusters that have ever had a second voter
           isCutOff,   \* the other members are down, or cannot reach the founder
           contacted,  \* history: the clusters that were contacted before they had grown
           unheard     \* history: the old cluster had no member in reach when the new founder stopped listening

@@ -59,11 +59,11 @@ export class ServerMonitor implements Monitored {
     this.#http?.close();
   }
 
-  watchCoordinator(_id: NodeId, program: ProgramOf<CoordinatorView>): ProgramOf<CoordinatorView> {
+  watchCoordinator(program: ProgramOf<CoordinatorView>): ProgramOf<CoordinatorView> {
     return (environment) => (this.#health.coordinator = program(environment));
   }
 
-  watchStorage(_id: NodeId, program: ProgramOf<StorageView>): ProgramOf<StorageView> {
+  watchStorage(program: ProgramOf<StorageView>): ProgramOf<StorageView> {
     return (environment) => (this.#health.storage = program(environment));
   }
 

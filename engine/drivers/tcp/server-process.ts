@@ -198,7 +198,7 @@ export class ServerProcess {
     this.#endpoint.start(address);
     void this.#admission?.findMovedPeers();
     if (id !== undefined) {
-      const program = this.#monitor.watchCoordinator(id, this.#coordinatorProgram());
+      const program = this.#monitor.watchCoordinator(this.#coordinatorProgram());
       this.#run('coordinator', id, this.#keepRoster(this.#gracefulStop.watch(program)));
       const command = `"ferrisdb --cluster ${address} status"`;
       if (!coordinators.includes(id))
@@ -207,7 +207,7 @@ export class ServerProcess {
     const store = { ...PRODUCTION_STORAGE.store, blockCacheBytes: cacheBytes };
     const { isOnlyServer } = this.#endpoint;
     const program = storageServer({ ...PRODUCTION_STORAGE, store, coordinators, isOnlyServer });
-    this.#run('storage', storage, this.#monitor.watchStorage(storage, program));
+    this.#run('storage', storage, this.#monitor.watchStorage(program));
   }
 
   #keepRoster(program: ReturnType<typeof coordinator>): Program {
