@@ -66,7 +66,7 @@ test('a scan keeps its version even if its first page outlasts the version windo
   await db.put('b', 'old');
   cluster.act({ do: 'run', ticks: 100 * TICKS_PER_MS });
   cluster.act({ do: 'network', options: { bandwidthBytesPerMs: 125 } });
-  const scanning = db.scan({}).toArray();
+  const scanning = db.scan({}).all();
   await db.put('c', 'first');
   await db.put('b', 'new');
   expect((await scanning)[1]).toEqual(['b', 'old']);
