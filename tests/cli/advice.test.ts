@@ -1,6 +1,6 @@
 // The fault tolerance and the advice that the client derives from a leader's view.
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Advice } from '../../cli/advice.ts';
 import { formatStatus } from '../../cli/status.ts';
 import type { ClusterClient } from '../../engine/api/cluster/cluster-client.ts';
@@ -152,4 +152,25 @@ test.each<[number[], Layout, string | undefined]>([
 ])('coordinate %j on %j warns: %s', async (nodes, layout, warning) => {
   const expected = warning === undefined ? [] : [expect.stringContaining(warning)];
   expect((await adviceOn(layout)).beforeCoordinate(nodes)).toEqual(expected);
+});
+
+test.each([
+  [[3], true, 1_000, 'voters that do not: node 1 at db1, node 2 at db2); a majority needs 1 more'],
+  [[3], false, 10_000, 'voters that respond: node 3 at db3;'],
+  [[2, 3], true, 10_000, 'a majority responds'],
+])('with voters %j and failFast %s, status fails after %i ms', async (up, failFast, ms, text) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const request = async ({ node }: { node?: number }) =>
+    node ? up.includes(node) : new Promise((resolve) => setTimeout(resolve, 10_000));
+  const client = { request, coordinators: [1, 2, 3] } as ClusterClient;
+  let failure: unknown;
+  clusterStatus(client, (node) => `db${node}`, { failFast }).catch((error) => (failure = error));
+  await vi.advanceTimersByTimeAsync(ms - 1);
+  expect(failure).toBeUndefined();
+  await vi.advanceTimersByTimeAsync(1);
+  expect(failure).toMatchObject({
+    code: 'FERRIS_NO_QUORUM',
+    message: expect.stringContaining(text),
+  });
 });

@@ -96,3 +96,15 @@ test.each(['Moving one server', 'Moving all servers'])('%s', async (procedure) =
   expect((await operator.status()).addresses?.[1]).toBe(operator.localized('127.0.0.1:4511'));
   await operator.expectSurvival('b');
 });
+
+test('without a quorum, status lists the voters that respond', async () => {
+  const operator = await Operator.withCluster();
+  await operator.stop(['a', 'b'], 'SIGKILL');
+  // A surviving leader responds until it notices that it has lost the quorum.
+  await expect
+    .poll(() => operator.attempt('status'))
+    .toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining(operator.localized('respond: node 3 at 127.0.0.1:4503; ')),
+    });
+});

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { Operator } from './operator.ts';
 
-test('a single server grows to three voters, and status explains the loss of two', async () => {
+test('a single server grows to three voters, and a warning leaves the JSON output intact', async () => {
   const operator = await Operator.create();
   await operator.follow('From one voter to three', (code) =>
     code.replace(/.* serve .*/g, '$& --election-timeout 300'),
@@ -16,11 +16,4 @@ test('a single server grows to three voters, and status explains the loss of two
   expect(stderr).toContain('warning: the server of storage node 11 also runs voter 1');
   const refused = await operator.attempt('remove', '11', '--json');
   expect(JSON.parse(refused.stderr).error.code).toBe('FERRIS_INVALID_ARGUMENT');
-
-  await operator.stop(['a', 'b'], 'SIGKILL');
-  const outage = await operator.attempt('status');
-  expect(outage.status).toBe(2);
-  expect(outage.stderr).toContain(
-    operator.localized('respond: node 23 at 127.0.0.1:4503; voters that do not: node 1 at'),
-  );
 });
