@@ -296,6 +296,6 @@ function isDurable(files: Files, file: File): boolean {
 }
 
 function damaged(file: string, what: string): FerrisError {
-  const message = `${file} ${what}; to get another snapshot from the leader, ${REPLACE_SERVER_ADVICE}`;
+  const message = `${file} ${what}; ${REPLACE_SERVER_ADVICE}`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file });
 }
