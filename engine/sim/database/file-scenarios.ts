@@ -79,11 +79,15 @@ function damagedCoordinator(random: Random): Scenario {
   const victim = random.pick(SERVERS);
   const [intact, behind] = SERVERS.filter((server) => server !== victim) as [NodeId, NodeId];
   const damage = drawDamage(random, victim, COORDINATOR_FILES);
+  const copy: WorldAction = { do: 'disk', node: victim, fault: 'copy' };
+  // A recent copy of the log is usually a prefix of the same file, and an early one is another file.
+  const isCopyRecent = random.chance(2, 3);
   return {
     lost: victim,
-    actions: at(drawFaultTimeMs(random), [{ do: 'disk', node: victim, fault: 'copy' }]),
+    actions: at(drawFaultTimeMs(random), [copy]),
     check(cluster) {
       cluster.kill(behind);
+      if (isCopyRecent) cluster.world.act(copy);
       commit(cluster, { run: 'put', key: 'probe', value: 'acknowledged' });
       killProcess(cluster, victim);
       cluster.kill(intact);
