@@ -176,7 +176,8 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     }
     if (check !== crc32(body)) return;
     const hello: Hello = JSON.parse(text(body));
-    const mismatch = this.#gate.receive(hello, kind === RESPONSE);
+    // A response from this node itself was sent by its previous process.
+    const mismatch = this.#gate.receive(hello, kind === RESPONSE && from !== this.#id);
     if (kind === REQUEST) this.#sendHello(from, RESPONSE);
     if (mismatch !== undefined || !hello.isRunning) return;
     this.#sessions.set(from, sender);
