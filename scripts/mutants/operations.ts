@@ -32,6 +32,11 @@ export const OPERATIONS_MUTANTS: readonly Mutant[] = [
         replace: 'const admitted = this.#identity;',
       },
       {
+        file: 'engine/distributed/coordinator/request-handler.ts',
+        find: 'if (options.detectsLogLoss)',
+        replace: 'if (false)',
+      },
+      {
         file: 'engine/distributed/identity/roster.ts',
         find: 'if (a.clusterId === b.clusterId) return false;',
         replace: 'if (a.clusterId !== undefined) return false;',

@@ -108,3 +108,18 @@ test('without a quorum, status lists the voters that respond', async () => {
       stderr: expect.stringContaining(operator.localized('respond: node 3 at 127.0.0.1:4503; ')),
     });
 });
+
+test('a single server grows to three voters, and a warning leaves the JSON output intact', async () => {
+  const operator = await Operator.create();
+  await operator.follow('From one voter to three', (code) =>
+    code.replace(/.* serve .*/g, '$& --election-timeout 300'),
+  );
+  await operator.expectSettled({ voters: [1, 22, 23], servers: 3, tolerance: 1 });
+  expect(operator.warnings).toEqual([]);
+
+  const { stdout, stderr } = await operator.attempt('drain', '11', '--json');
+  expect(JSON.parse(stdout)).toEqual({ server: 11, isDraining: true });
+  expect(stderr).toContain('warning: the server of storage node 11 also runs voter 1');
+  const refused = await operator.attempt('remove', '11', '--json');
+  expect(JSON.parse(refused.stderr).error.code).toBe('FERRIS_INVALID_ARGUMENT');
+});

@@ -29,7 +29,7 @@ test('servers join across versions, and a cluster is rolled back and upgraded ag
     expect
       .poll(async () => {
         const { servers, coordinators, underReplicatedRanges } = await db.status();
-        const isWhole = coordinators.every(({ health }) => health === 'healthy');
+        const isWhole = coordinators?.every(({ health }) => health === 'healthy');
         const healthy = servers.filter(({ health }) => health === 'healthy').length;
         return { isWhole, healthy, underReplicatedRanges };
       }, SLOW)
