@@ -217,9 +217,9 @@ export class Gate {
     const mismatch = this.#verdictOf(roster);
     if (mismatch !== undefined) this.#refuseForGood(mismatch, witness);
     if (this.#refusal !== undefined) return;
-    // The roster is only a cache, so it is used even if it cannot be saved.
+    // The roster is only a cache, so it is used even if it is not saved.
     this.#identity = withRoster(own, roster);
-    this.#options.save(this.#identity);
+    if (ownEntry(own) !== undefined) this.#options.save(this.#identity);
     const open = entriesOf(this.#claims).filter((claim) => isNews(roster.members, ...claim));
     this.#claims = Object.fromEntries(open);
     this.#noteClaim(this.hello);

@@ -68,7 +68,7 @@ export class IdentityFiles<Contents extends object> {
     const obsolete = this.#versions().filter((version) => PREFIX + version !== file.name);
     for (const version of obsolete) discard(this.#files, PREFIX + version);
     // The wrapped program shares the directory, and may be waiting for it to become durable.
-    if (obsolete.length > 0) syncNames(this.#files);
+    if (!this.#files.directoryDurable) syncNames(this.#files);
     return true;
   }
 

@@ -70,7 +70,7 @@ function isValid(state: ServerState): boolean {
   return identity === undefined || isIdentity(identity);
 }
 
-/** @throws FERRIS_IO */
+/** A crash may leave the previous version, which is harmless for a copy. @throws FERRIS_IO */
 export function writeServerFile(directory: string, state: ServerState): void {
   replaceFile(join(directory, SERVER_FILE), `${JSON.stringify(state, undefined, 2)}\n`);
 }
@@ -82,7 +82,7 @@ export function readDiskId(subdirectory: string): string | undefined {
 
 /** @throws FERRIS_IO */
 export function writeDiskId(subdirectory: string, disk: string): void {
-  replaceFile(join(subdirectory, DISK_FILE), disk);
+  replaceFile(join(subdirectory, DISK_FILE), disk, syncDirectory);
 }
 
 function readIfExists(path: string): string | undefined {
@@ -95,13 +95,13 @@ function readIfExists(path: string): string | undefined {
   }
 }
 
-/** Replaces a file atomically and durably. */
-function replaceFile(path: string, contents: string): void {
+/** Replaces a file atomically. The replacement is durable once its directory has been synced. */
+function replaceFile(path: string, contents: string, sync?: (directory: string) => void): void {
   try {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(`${path}.new`, contents, { flush: true });
     renameSync(`${path}.new`, path);
-    syncDirectory(dirname(path));
+    sync?.(dirname(path));
   } catch (error) {
     throw new FerrisError('FERRIS_IO', `could not write ${path}: ${(error as Error).message}`);
   }

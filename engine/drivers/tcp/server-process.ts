@@ -82,7 +82,8 @@ export class ServerProcess {
       gate: this.#gate,
       ids: { next: (kind, isUsed) => (this.#offersIds ? ids.next(kind, isUsed) : undefined) },
       limits: connectionLimits(),
-      onMetadata: () => this.#persist(this.#endpoint.metadata),
+      // What a waiting server learns is saved with its own address, when it starts to run.
+      onMetadata: () => this.#gate.state === 'running' && this.#persist(this.#endpoint.metadata),
       onHello: () => this.#handleHello(),
       log: this.#warn,
     });
