@@ -150,3 +150,19 @@ test('a one-server cluster still serves a store that an earlier release has repa
   await servers.start('a');
   expect(await db.get('k')).toBe('v');
 });
+
+test('the only intact founder is not advised to give up its directory', async () => {
+  const servers = await Servers.create();
+  await (await servers.foundAll()).close();
+  await servers.stop('a', 'b', 'c');
+  await Promise.all([servers.found('unmounted a', 0), servers.found('unmounted b', 1)]);
+  await expect
+    .poll(() => servers.log.filter((line) => /^unmounted.*admitted/.test(line)))
+    .toHaveLength(2);
+  expect(await refusalOf(servers.start('c'))).toMatchObject(
+    error('FERRIS_INVALID_ARGUMENT', /keep this directory/),
+  );
+  await servers.stop('unmounted a', 'unmounted b');
+  await Promise.all([...'abc'].map((name) => servers.start(name)));
+  expect(await (await servers.connect()).get('founded')).toBe('yes');
+});

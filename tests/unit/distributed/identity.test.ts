@@ -304,7 +304,7 @@ describe('the roster in the log', () => {
       expect(outcomes(wiped, open(wiped.identity, [1]))).toEqual(['wiped', 'wiped']);
     });
 
-    test('stops a wiped founder that has founded a second cluster meanwhile', () => {
+    test('stops a wiped founder that has founded a second cluster in the meantime', () => {
       const [member, wiped] = [grown(), fresh(1, [1])];
       connect([wiped], [1]);
       commit([wiped], [1]);
