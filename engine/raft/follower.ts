@@ -10,6 +10,7 @@
 
 import type { NodeId } from '../env/program.ts';
 import type { Core } from './core.ts';
+import { divergedLogError } from './log-loss.ts';
 import type { Append, AppendReply, Entry, LogIndex, Message } from './message.ts';
 
 /**
@@ -68,6 +69,7 @@ function isWellFormed({ previousIndex, previousTerm, term, entries }: Append): b
 function reconcileLog(core: Core, entries: readonly Entry[]): void {
   const conflict = core.log.findConflict(entries);
   if (conflict === undefined) return;
+  if (conflict.index <= core.commitIndex) throw divergedLogError(conflict.index);
   if (conflict.index <= core.log.lastIndex) core.truncate(conflict.index - 1);
   core.append(conflict === entries[0] ? entries : entries.slice(entries.indexOf(conflict)));
 }

@@ -17,7 +17,7 @@
 import { FerrisError } from '../base/errors.ts';
 import type { NodeId } from '../env/program.ts';
 import type { Core } from './core.ts';
-import type { AppendReply, LogLoss } from './message.ts';
+import type { AppendReply, LogIndex, LogLoss } from './message.ts';
 import type { Progress } from './progress.ts';
 
 /**
@@ -49,4 +49,10 @@ export function onLogLoss(core: Core, from: NodeId, message: LogLoss): void {
     'FERRIS_CORRUPTION',
     `log loss detected: this server acknowledged entry ${index} of term ${entryTerm} to server ${from}, but the entry is missing from its log, which ends at ${core.log.lastIndex}; the disk may also have lost a vote; ${REPLACE_SERVER_ADVICE}`,
   );
+}
+
+/** A leader can contradict a committed entry only if several servers have lost theirs (paper, 5.4). */
+export function divergedLogError(index: LogIndex): FerrisError {
+  const message = `the leader's log contradicts the committed entry ${index}, so some servers were restored from older copies and the cluster has two histories; stop all servers, and recover the data from the directories that you trust`;
+  return new FerrisError('FERRIS_CORRUPTION', message);
 }

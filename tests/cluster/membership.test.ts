@@ -28,12 +28,14 @@ test('a cluster that has grown from one server outlives its founder, which canno
   expect(await db.get('balance')).toBe('100');
 });
 
-test('a client refuses to choose between two clusters', async () => {
+test('neither a client nor a founder accepts servers of two clusters', async () => {
   const servers = await Servers.create();
   const [a, b] = servers.ports as [string, string];
   await Promise.all([servers.start('a', { listen: a }), servers.start('b', { listen: b })]);
   for (const port of [a, b]) await (await servers.connect([port])).put('k', port);
   await expect(connect([a, b])).rejects.toThrow(/INVALID_ARGUMENT.*different clusters/);
+  const listen = servers.ports[2]!;
+  await expect(servers.start('c', { listen, cluster: [a, listen] })).rejects.toThrow('own address');
 });
 
 test('coordinators that are offered the same node ID end up with different ones', async () => {

@@ -89,7 +89,7 @@ export class Gate {
   #isRunning: boolean;
   /** The step to this start's incarnation. */
   #raise: 'unconfirmed' | 'due' | 'done' = 'unconfirmed';
-  #nonce = 0;
+  #nonce: number | undefined;
   #refusal: GateRefusal | undefined;
   #claims: Members = {};
   /** The latest hello of each server that was accepted while this one was waiting. */
@@ -129,7 +129,8 @@ export class Gate {
 
   get hello(): Hello {
     const { storage } = this.#options;
-    return { ...this.#identity, isRunning: this.state === 'running', storage, commitsRoster: true };
+    const isRunning = this.state === 'running';
+    return { ...this.#identity, isRunning, storage, nextNonce: this.#nonce, commitsRoster: true };
   }
 
   /** True if this directory may belong to another cluster than the servers around it. */
@@ -173,6 +174,7 @@ export class Gate {
   decide(coordinators: readonly NodeId[], random: Pick<Random, 'u32'>, waitedMs: number): void {
     const { node, disk } = this.#identity;
     if (this.state !== 'waiting' || node === undefined) return;
+    this.#nonce ??= random.u32();
     const foreign = coordinators.flatMap((id) => this.#foreign.get(id) ?? []);
     if (2 * foreign.length > coordinators.length) {
       this.#refuse('foreign', foreign[0] as Hello);
@@ -192,7 +194,6 @@ export class Gate {
     const members = { ...admitted.members, [node]: { disk, incarnation, nonce, isUpgraded } };
     const clusterId = admitted.clusterId ?? lowestId(Object.values(members).map((m) => m.disk));
     this.#isRunning = this.#update({ ...admitted, clusterId, members });
-    this.#nonce = random.u32();
     this.#noteClaim(this.hello);
     if (!coordinators.includes(node)) this.#raise = 'due';
     this.#raiseIncarnation();

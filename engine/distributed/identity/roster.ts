@@ -72,6 +72,8 @@ export interface Identity extends Membership {
 export interface Hello extends Identity {
   readonly isRunning: boolean;
   readonly storage?: NodeId | undefined;
+  /** The nonce of the incarnation that this process may start after sending the hello. */
+  readonly nextNonce?: number | undefined;
   /** Absent in version 0.1.0, whose leaders commit no roster. */
   readonly commitsRoster?: boolean | undefined;
 }
@@ -94,11 +96,15 @@ export function areDifferentClusters(a: Membership, b: Membership): boolean {
 }
 
 /** Checks `subject` against the records of `witness`. Both sides of a handshake run both checks. */
-export function findMismatch(subject: Identity, witness: Identity): Mismatch | undefined {
+export function findMismatch(subject: Identity | Hello, witness: Identity): Mismatch | undefined {
   if (areDifferentClusters(subject, witness)) return 'foreign';
   if (subject.node === undefined) return undefined;
   const recorded = witness.members[subject.node];
   const claimed = ownEntry(subject);
+  // The roster can overtake a hello, and then lists a later incarnation of the same process.
+  const nonce = 'nextNonce' in subject ? subject.nextNonce : undefined;
+  if (nonce !== undefined && recorded?.nonce === nonce && recorded.disk === subject.disk)
+    return undefined;
   if (claimed === undefined) {
     const expected = recorded ? recorded.disk : (witness.promises[subject.node] ?? subject.disk);
     if (expected !== subject.disk) return 'wiped';

@@ -66,7 +66,10 @@ export class Admission {
     const goal = isJoining
       ? 'a leader to add this server'
       : 'other members to verify this directory';
-    log(`waiting for ${goal}${details && ` (${details})`}`);
+    const hint = isJoining
+      ? ''
+      : '; if they have moved, restart with their new addresses as the cluster';
+    log(`waiting for ${goal}${details && ` (${details})`}${hint}`);
   }
 
   /** Repeats the rounds until the gate has decided or `cancel` is called. */

@@ -5,7 +5,8 @@ import { FerrisError } from '../../base/errors.ts';
 import { emptyIdentity } from '../../distributed/identity/gate.ts';
 import { type Identity, ownEntry } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
-import { requestNodeId } from './discovery.ts';
+import { discover, requestNodeId } from './discovery.ts';
+import { PROTOCOL } from './greeting.ts';
 import { legacyMembers } from './legacy.ts';
 import { FOUNDER_STORAGE_OFFSET, FOUNDERS_MAX } from './node-ids.ts';
 import type { ServerState } from './server-file.ts';
@@ -37,6 +38,7 @@ export async function newServer(options: BootstrapOptions): Promise<ServerState>
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
   const cluster = founders.join();
+  await assertNoOtherCluster(cluster, options);
   return {
     version: 1,
     address,
@@ -46,6 +48,19 @@ export async function newServer(options: BootstrapOptions): Promise<ServerState>
     storage: FOUNDER_STORAGE_OFFSET + position,
     coordinator: position,
   };
+}
+
+/** A server that was meant to join, but lists its own address, would found a second cluster. */
+async function assertNoOtherCluster(cluster: string, options: BootstrapOptions): Promise<void> {
+  const { address, seeds, key } = options;
+  const check = async (seed: string): Promise<void> => {
+    const request = { ferrisdb: PROTOCOL, asks: 'client' } as const;
+    const response = await discover(seed, request, key).catch(() => undefined);
+    if (!response || response.cluster === cluster || response.hello?.isRunning === false) return;
+    const message = `cannot found a cluster with ${seed}, which already belongs to one; to join that cluster, leave this server's own address out of the list of servers`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  };
+  await Promise.all(seeds.filter((seed) => seed !== address).map(check));
 }
 
 /** Asks the seeds for node IDs. @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM */

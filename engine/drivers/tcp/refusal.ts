@@ -24,6 +24,8 @@ export interface RefusedServer {
   readonly isCoordinator: boolean;
   /** The address of another voter, if the directory knows of one. */
   readonly member: string | undefined;
+  /** True if the directory has ever been admitted. */
+  readonly hasRun: boolean;
   /** True if the server had been admitted and was running. */
   readonly wasRunning: boolean;
 }
@@ -33,7 +35,10 @@ export function refusalError({ kind, witness }: GateRefusal, server: RefusedServ
   const { directory, node, wasRunning } = server;
   const problem = `cannot run ${directory} as node ${node}: the directory ${PROBLEMS[kind]}`;
   if (kind === 'duplicate' || (wasRunning && kind === 'stale')) {
-    const remedy = 'run only one copy of a server; to rehearse a restore, use a backup';
+    const remedy =
+      kind === 'duplicate'
+        ? 'run only one copy of a server; to rehearse a restore, use a backup'
+        : `run only the newest copy of a server; this one may hold writes that the cluster lacks, which ${recoverCommand(directory)} saves`;
     return new FerrisError('FERRIS_LOCKED', `${problem}; ${remedy}`);
   }
   const remedy = remedyOf(kind, witness, server);
@@ -48,9 +53,13 @@ function remedyOf(
   if (witness !== undefined && ownEntry(witness) === undefined)
     return 'the cluster has not been founded yet, so delete the directories of all its servers and start them again';
   if (kind === 'foreign' && witness !== undefined && !(server.node in witness.members))
-    return 'the other founders have formed a new cluster without this server; if their disks are not mounted, keep this directory, stop them, mount the disks and start all servers again; otherwise start this server with a new directory';
-  if (kind === 'wiped' && server.member === undefined)
-    return `a cluster that was founded at this address is still running; ${replacementRemedy({ ...server, member: 'RUNNING_SERVER' })}; for a separate cluster, use another address`;
+    return `the other founders have formed an empty cluster without this server, so keep this directory and stop them; if their disks are not mounted, mount them and start all servers again; if they are lost, save the data with ${recoverCommand(server.directory)} and restore it into a new cluster`;
+  if (kind === 'wiped' && server.member === undefined) {
+    const writes = server.hasRun
+      ? `; that cluster lacks any writes that this directory has accepted, which ${recoverCommand(server.directory)} saves`
+      : '';
+    return `a cluster that was founded at this address is still running${writes}; ${replacementRemedy({ ...server, member: 'RUNNING_SERVER' })}`;
+  }
   return replacementRemedy(server);
 }
 
@@ -59,11 +68,16 @@ export function replacementRemedy({
   member,
   isCoordinator,
 }: Pick<RefusedServer, 'directory' | 'member' | 'isCoordinator'>): string {
+  const remedy = 'start the server with its current directory, or if that is lost';
   if (member === undefined)
-    return `start the server with its current directory, or if that is lost, save the data with "ferrisdb recover ${directory} --output FILE" and restore it into a new cluster`;
+    return `${remedy}, save the data with ${recoverCommand(directory)} and restore it into a new cluster`;
   const join = `ferrisdb serve NEW_DIR --listen ADDRESS --cluster ${member}`;
   const steps = isCoordinator
     ? `"${join} --coordinator", then make it a voter with the coordinate command`
     : `"${join}"`;
-  return `start the server with its current directory, or if that is lost, join as a new server: ${steps}`;
+  return `${remedy}, join as a new server: ${steps}; if a majority of the voters is lost, stop all servers, run "ferrisdb recover" on the intact directories, and restore its output into a cluster with new directories`;
+}
+
+function recoverCommand(directory: string): string {
+  return `"ferrisdb recover ${directory} --output FILE"`;
 }

@@ -79,6 +79,8 @@ export async function serve(options: ServeOptions): Promise<Server> {
   const seeds = cluster.map((seed) => formatAddress(addressOf(seed)));
   const bootstrap = { address, seeds, coordinates, key };
   const state = stored ? restartedServer(stored, bootstrap) : await newServer(bootstrap);
+  if (coordinates && state.coordinator === undefined)
+    options.log?.('warning: this server has no coordinator, which only a new directory can get');
   const ownListen = address === formatAddress(listen) ? undefined : formatAddress(listen);
   const start = async (first: ServerState): Promise<ServerProcess> => {
     const files = new ServerDirectory(directory, { ...first, listen: ownListen });

@@ -25,7 +25,7 @@ const STEP_DOWN_REASONS: Partial<Record<RoleReason, string>> = {
 
 const REBUILD_STAGES: Record<EventOf<'storage.rebuild'>['stage'], string> = {
   blocked:
-    'is keeping its damaged store, because no running server has an intact replica; start the other servers, or restore a backup',
+    'is keeping its damaged store, because no running server has an intact replica; start the other servers; if they are all running, stop them, save the data with "ferrisdb recover" and restore it into a new cluster',
   started: 'is copying its ranges from other replicas',
   finished: 'has recovered, and has deleted its damaged store',
 };
@@ -102,7 +102,7 @@ export class ServerLog {
       case 'raft.snapshot.install':
         return `coordinator ${node} caught up from a snapshot at log index ${event.index}`;
       case 'raft.amnesia':
-        return `coordinator ${this.#name(event.peer)} lost log entries that it had acknowledged; replace that server`;
+        return `coordinator ${this.#name(event.peer)} lost log entries that it had acknowledged; start that server with its current directory, or replace it`;
       case 'raft.configuration': {
         const { voters, outgoing } = event.configuration;
         if (outgoing.length === 0) return `the coordinators are ${voters.join(', ')}`;

@@ -8,6 +8,7 @@
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { coordinator } from '../../distributed/coordinator/coordinator.ts';
 import { Gate } from '../../distributed/identity/gate.ts';
+import { ownEntry } from '../../distributed/identity/roster.ts';
 import { RosterKeeper } from '../../distributed/identity/roster-keeper.ts';
 import { storageServer } from '../../distributed/storage/storage-server.ts';
 import { PRODUCTION_STORAGE } from '../../distributed/storage/tuning.ts';
@@ -180,11 +181,15 @@ export class ServerProcess {
 
   #refusalError(): Error {
     const { path, state, member } = this.#directory;
-    return refusalError(this.#gate.refusal!, {
+    const { refusal, identity } = this.#gate;
+    // The witness is known to be running, whereas any other member may be lost too.
+    const witness = member && this.#endpoint.addressOf(refusal?.witness?.node ?? 0);
+    return refusalError(refusal!, {
       directory: path,
       node: state.coordinator ?? state.storage,
       isCoordinator: state.coordinator !== undefined,
-      member,
+      member: witness || member,
+      hasRun: ownEntry(identity) !== undefined,
       wasRunning: this.#drivers.size > 0,
     });
   }

@@ -47,7 +47,7 @@ export const limits: readonly Limit[] = [
   {
     topic: 'Server directories',
     area: 'cluster',
-    says: 'A wiped or foreign directory is rejected. An outdated copy is rejected only if the server has restarted since the copy was made and a running coordinator knows of that restart. Never roll a server back to a disk snapshot.',
+    says: 'A wiped or foreign directory is rejected. So is a damaged or shortened Raft log. An outdated copy of a whole directory is rejected only if the roster records a later start, or the leader has not changed since the server last ran. Never roll a server back to a disk snapshot.',
   },
   {
     topic: 'Clocks in a cluster',
@@ -62,7 +62,7 @@ export const limits: readonly Limit[] = [
   {
     topic: 'Disk failures',
     area: 'cluster',
-    says: 'A server stops if a sync fails, and the others continue without it. A server with a full disk is suspended until space is available, and a leader whose disk hangs steps down. If a follower loses log entries that it acknowledged, the leader that received the acknowledgment stops it, but a later leader can’t detect the loss. A Raft snapshot is restored in a single step rather than incrementally.',
+    says: 'A server stops if a sync fails, and the others continue without it. A server with a full disk is suspended until space is available, and a leader whose disk hangs steps down. If a disk falsely reports log entries as durable, the leader that received the acknowledgment stops that server, but a later leader may not detect the loss. A Raft snapshot is restored in a single step rather than incrementally.',
   },
   {
     topic: 'The end of a Raft log',

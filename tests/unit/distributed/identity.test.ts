@@ -157,6 +157,16 @@ describe('restarting', () => {
     expect(ownEntry(c.identity)?.incarnation).toBe(2);
   });
 
+  test('a hello that the roster has overtaken is not mistaken for an outdated copy', () => {
+    const [a, b, c] = cluster();
+    const restarted = restart(c);
+    connect([a, b, restarted]);
+    const { hello } = restarted;
+    commit([a, b, restarted]);
+    expect(b.receive(hello, false)).toBeUndefined();
+    expect(b.receive(c.hello, false)).toBe('stale');
+  });
+
   test('an empty log is refused once the coordinator has had one', () => {
     const gates = [fresh(1), restart(cluster()[0])];
     for (const gate of gates) gate.reportEmptyLog();

@@ -306,3 +306,16 @@ test('amnesia: a follower that lacks what it acknowledged is told, and stops', (
   cluster.receive(1, 2, { type: 'amnesia', term, index: 2, entryTerm: 1 });
   expectGolden('raft/amnesia.txt', cluster.transcript());
 });
+
+test('a follower stops with an error if a leader contradicts a committed entry', () => {
+  const cluster = new Cluster();
+  cluster.elect(1);
+  cluster.settle();
+  const { term, commitIndex } = cluster.server(1).raft.status();
+  expect(commitIndex).toBe(1);
+  const entry: Entry = { index: 1, term: term + 1, kind: 'command', data: utf8('x = 2') };
+  const append = { type: 'append', term: term + 1, round: 1, commitIndex: 0 } as const;
+  expect(() =>
+    cluster.receive(2, 1, { ...append, previousIndex: 0, previousTerm: 0, entries: [entry] }),
+  ).toThrow(/FERRIS_CORRUPTION: .* two histories/);
+});
