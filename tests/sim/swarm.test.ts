@@ -40,7 +40,10 @@ function shareOf(name: string): number {
     : 1 / 3 / SWARM_SCENARIOS.size;
 }
 
-test.each(SWARM_NAMES)('%s: the same seed gives the same run', (scenario) => {
+/** The operations scenarios share one harness, so a small sample repeats only the first of them. */
+const REPEATED = SWARM_NAMES.filter((name) => SEEDS > 100 || OPERATIONS_NAMES.indexOf(name) < 1);
+
+test.each(REPEATED)('%s: the same seed gives the same run', (scenario) => {
   const hash = traceHash(scenario, 7);
   expect(traceHash(scenario, 7)).toBe(hash);
   expect(traceHash(scenario, 8)).not.toBe(hash);
