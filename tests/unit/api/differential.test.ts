@@ -136,9 +136,14 @@ describe('intended differences', () => {
   }
 
   const notOnCluster = { local: 'ok', worker: 'ok', cluster: 'FERRIS_UNSUPPORTED' };
-  for (const name of ['flush', 'compact', 'verify', 'stats', 'properties', 'crash'] as const)
+  for (const name of ['flush', 'compact', 'stats', 'properties', 'crash'] as const)
     differs(name, notOnCluster, async (db) => void (await db[name]()));
   differs('setOptions', notOnCluster, async (db) => void (await db.setOptions({})));
+  differs(
+    'verify',
+    { local: true, worker: true, cluster: true },
+    async (db) => (await db.verify()).sound,
+  );
 
   differs(
     'checkpoint',
