@@ -8,7 +8,7 @@
 // a correct implementation fails.
 
 import { parseArgs } from 'node:util';
-import type { Harness } from '../src/runner/harness.ts';
+import type { Harness } from '../src/kit/runner/harness.ts';
 import { raftHarnessOf } from '../src/workshop/raft/checks.ts';
 import { describeReplay } from '../src/workshop/raft/figure/describe.ts';
 import {

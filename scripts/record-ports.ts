@@ -11,9 +11,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { INPUTS } from '../src/figures/memory/typescript/inputs.ts';
+import { INPUTS } from '../src/chapters/memory/typescript/inputs.ts';
 
-const folder = fileURLToPath(new URL('../src/figures/memory/typescript/ports/', import.meta.url));
+const folder = fileURLToPath(new URL('../src/chapters/memory/typescript/ports/', import.meta.url));
 const made = mkdtempSync(join(tmpdir(), 'ports-'));
 const program = join(made, 'varint');
 const given = INPUTS.map(({ hex }) => hex);

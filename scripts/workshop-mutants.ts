@@ -6,8 +6,8 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import type { Case } from '../src/runner/harness.ts';
-import { programOf } from '../src/runner/program-in-node.ts';
+import type { Case } from '../src/kit/runner/harness.ts';
+import { programOf } from '../src/kit/runner/program-in-node.ts';
 import { harnessOf, STEPS } from '../src/workshop/checks/harness.ts';
 import { type Mutant, mutantsOf } from './workshop-mutants/mutate.ts';
 

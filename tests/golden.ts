@@ -1,5 +1,5 @@
 // Golden files: what a test printed, kept under tests/golden and compared word for word.
-// `UPDATE_GOLDEN=1 npx vitest run tests/unit/wal` writes them anew. Read the difference
+// `UPDATE_GOLDEN=1 npx vitest run tests/unit/engine/lsm/wal` writes them anew. Read the difference
 // before you commit it: a line that you can't explain is a bug.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

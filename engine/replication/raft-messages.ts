@@ -6,7 +6,7 @@
 //    propose      | fixed part | a command
 //
 // The layouts serve only as documentation and for hex views. Messages are written and read field by
-// field, because a simulation handles 100,000 of them per second. tests/unit/cluster/codec.test.ts
+// field, because a simulation handles 100,000 of them per second. tests/unit/engine/teaching/raft-kv/codec.test.ts
 // checks that the two agree.
 
 import { layout, type Span, u8, u32, u64 } from '../base/layout.ts';

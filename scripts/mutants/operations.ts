@@ -1,5 +1,5 @@
 // Mutants that the operations scenarios must catch (engine/sim/database/operations-scenarios.ts). Each undoes
-// one fix. The Bugs page replays the first three (src/figures/reference/bugs/record-incidents.ts).
+// one fix. The Bugs page replays the first three (src/chapters/reference/bugs/record-incidents.ts).
 
 import type { Mutant } from './mutants.ts';
 

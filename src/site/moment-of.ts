@@ -1,8 +1,8 @@
 // Resolves a reference to an event in a figure into a page and a share-link fragment.
 
-import { type History, type Run, run, scriptOf } from '../player/history.ts';
-import { encodeLink } from '../player/link.ts';
-import type { AnyAction, AnyEvent, AnyScenario } from '../player/scenario.ts';
+import { type History, type Run, run, scriptOf } from '../kit/play/history.ts';
+import { encodeLink } from '../kit/play/link.ts';
+import type { AnyAction, AnyEvent, AnyScenario } from '../kit/play/scenario.ts';
 import { FIGURES } from './figure-pages.ts';
 
 /** An event of a figure's script: the first of its type, or the nth. */

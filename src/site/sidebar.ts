@@ -1,4 +1,4 @@
-// The site's navigation. src/overrides/Sidebar.astro expands only the groups that contain the
+// The site's navigation. src/site/overrides/Sidebar.astro expands only the groups that contain the
 // current page. The order here is also the order of the previous and next links.
 
 import type { StarlightUserConfig } from '@astrojs/starlight/types';

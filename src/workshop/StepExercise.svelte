@@ -4,10 +4,10 @@
 // The editor starts with the reader's draft for this step. Without a draft, it uses their newest
 // code that passed the previous step, or else the previous step's solution.
 import { onMount, type Snippet } from 'svelte';
-import { progress } from '../exercise/progress-store.svelte.ts';
-import CodeExercise from '../runner/CodeExercise.svelte';
-import { codeVerdict } from '../runner/code-verdict.ts';
-import type { CodeReport } from '../runner/harness.ts';
+import { progress } from '../kit/exercise/progress-store.svelte.ts';
+import CodeExercise from '../kit/runner/CodeExercise.svelte';
+import { codeVerdict } from '../kit/runner/code-verdict.ts';
+import type { CodeReport } from '../kit/runner/harness.ts';
 import CodeTools from './CodeTools.svelte';
 import StartNote from './StartNote.svelte';
 import { type Outcome, passedOf, type Version, Versions } from './versions.ts';

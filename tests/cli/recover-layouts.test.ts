@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { markDiverged } from '../../engine/distributed/storage/divergence.ts';
 import { FIRST_STORAGE } from '../../engine/sim/database/database-world.ts';
-import { TestCluster } from '../unit/distributed/test-cluster.ts';
+import { TestCluster } from '../unit/engine/distributed/test-cluster.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli } from './in-process.ts';
 

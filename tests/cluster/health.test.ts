@@ -7,7 +7,7 @@ import { ServerHealth } from '../../engine/drivers/tcp/server-health.ts';
 import { ServerLog } from '../../engine/drivers/tcp/server-log.ts';
 import { type Program, TICKS_PER_MS } from '../../engine/env/program.ts';
 import type { DatabaseSetup } from '../../engine/sim/database/database-world.ts';
-import { TestCluster } from '../unit/distributed/test-cluster.ts';
+import { TestCluster } from '../unit/engine/distributed/test-cluster.ts';
 
 const CHECK_MS = 1_000;
 const VALUE = 'x'.repeat(100_000);

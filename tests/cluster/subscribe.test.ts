@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { serve } from '../../engine/drivers/tcp/serve.ts';
 import { startCluster } from '../cli/servers.ts';
-import { Subscriber } from '../unit/api/subscriber.ts';
+import { Subscriber } from '../unit/engine/api/subscriber.ts';
 
 test('a subscription follows a cluster through a rolling restart', async ({ onTestFinished }) => {
   const { db, servers } = await startCluster(3);

@@ -2,9 +2,9 @@
 // exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { SOLUTION } from '../../src/figures/tree/b-tree/choose.ts';
-import { INSERTED } from '../../src/figures/tree/b-tree/facts.ts';
-import { shortBytes } from '../../src/marks/level-tree.ts';
+import { SOLUTION } from '../../src/chapters/tree/b-tree/choose.ts';
+import { INSERTED } from '../../src/chapters/tree/b-tree/facts.ts';
+import { shortBytes } from '../../src/kit/draw/level-tree.ts';
 import {
   moment,
   openElsewhere,

@@ -2,8 +2,8 @@
 // solving the exercise.
 
 import { expect, test } from '@playwright/test';
-import { election } from '../../src/figures/distribution/election/scenario.ts';
-import { run, scriptOf } from '../../src/player/history.ts';
+import { election } from '../../src/chapters/distribution/election/scenario.ts';
+import { run, scriptOf } from '../../src/kit/play/history.ts';
 import {
   type Hooked,
   moment,

@@ -3,7 +3,7 @@
 import { type Browser, expect, type Locator, type Page } from '@playwright/test';
 import { start } from './pages.ts';
 
-/** A figure's test hook; see FigureHook in src/player/Figure.svelte. */
+/** A figure's test hook; see FigureHook in src/kit/ui/Figure.svelte. */
 export interface Hook {
   readonly cursor: number;
   readonly length: number;

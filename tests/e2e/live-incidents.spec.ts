@@ -1,7 +1,7 @@
 // Works through an incident of the live cluster. Unit tests cover every incident's remedies.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { PROGRESS_KEY } from '../../src/exercise/progress-key.ts';
+import { PROGRESS_KEY } from '../../src/kit/exercise/progress-key.ts';
 import type { LivePlayer } from '../../src/labs/live/run/live-player.svelte.ts';
 import { press } from './figure.ts';
 import { overflowPx, start, violations, watchForTrouble } from './pages.ts';

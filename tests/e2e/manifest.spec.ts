@@ -2,8 +2,8 @@
 // the bytes of an edit, share links, damage and repair, and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { SOLUTION } from '../../src/figures/tree/manifest/check.ts';
-import { cutBeforeSync, FACTS } from '../../src/figures/tree/manifest/facts.ts';
+import { SOLUTION } from '../../src/chapters/tree/manifest/check.ts';
+import { cutBeforeSync, FACTS } from '../../src/chapters/tree/manifest/facts.ts';
 import {
   moment,
   openElsewhere,

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { base, outDir } from '../../scripts/address.mjs';
-import { writeServiceWorker } from '../../src/offline/integration.mjs';
+import { writeServiceWorker } from '../../src/site/offline/integration.mjs';
 import { moment, startFigure } from './figure.ts';
 import { builtPages, watchForTrouble } from './pages.ts';
 import { SiteServer } from './site-server.ts';

@@ -2,7 +2,7 @@
 // because a failover plays for ten seconds.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { PROGRESS_KEY } from '../../src/exercise/progress-key.ts';
+import { PROGRESS_KEY } from '../../src/kit/exercise/progress-key.ts';
 import type { RaftPlayer } from '../../src/workshop/raft/live/run/raft-player.svelte.ts';
 import { press } from './figure.ts';
 import { overflowPx, start, violations, watchForTrouble } from './pages.ts';

@@ -2,7 +2,7 @@
 // clicks over a network that loses responses.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { SOLUTION } from '../../src/figures/transactions/retries/exercises/answers.ts';
+import { SOLUTION } from '../../src/chapters/transactions/retries/exercises/answers.ts';
 import { writeCode } from './editor.ts';
 import {
   predict,

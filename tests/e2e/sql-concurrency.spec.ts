@@ -1,7 +1,7 @@
 // Tests the main interaction and the exercise of the pages on joins, conflicts and migrations.
 
 import { expect, test } from '@playwright/test';
-import { SOLUTION } from '../../src/figures/sql/joins/budget.ts';
+import { SOLUTION } from '../../src/chapters/sql/joins/budget.ts';
 import { press, startExercise, startFigure, toTheEnd, verdictOf } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 

@@ -2,7 +2,7 @@
 // keyboard, share links and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { puzzle } from '../../src/figures/tree/table/exercises/decode.ts';
+import { puzzle } from '../../src/chapters/tree/table/exercises/decode.ts';
 import { openElsewhere, press, startFigure, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 

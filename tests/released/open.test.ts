@@ -29,11 +29,11 @@ import {
   utf8,
   World,
 } from '../../engine/node.ts';
-import { parseProgress, parseProgressFile } from '../../src/exercise/progress.ts';
+import { parseProgress, parseProgressFile } from '../../src/kit/exercise/progress.ts';
 import { openLiveLink } from '../../src/labs/live/run/live-link.ts';
-import { decodeLink } from '../../src/player/link.ts';
-import type { Harness } from '../../src/runner/harness.ts';
-import { byCode } from '../unit/exercise/answers/table.ts';
+import { decodeLink } from '../../src/kit/play/link.ts';
+import type { Harness } from '../../src/kit/runner/harness.ts';
+import { byCode } from '../unit/chapters/answers/table.ts';
 import { importFrom } from './checkout.ts';
 import { readFixture, releasesWith } from './fixtures.ts';
 import { ownMerge } from './own-merge.ts';
@@ -199,13 +199,13 @@ test.each(releasesWith('live-links.json'))('live cluster links of release %s', a
 
 /** What judges the code of an exercise. */
 const HARNESSES: Record<string, string> = {
-  'key-value-store/delete': 'src/figures/memory/key-value-store/exercises/delete-harness.ts',
-  'key-value-store/expire': 'src/figures/memory/key-value-store/exercises/expire-harness.ts',
-  'key-value-store/fold-case': 'src/figures/memory/key-value-store/exercises/fold-case-harness.ts',
+  'key-value-store/delete': 'src/chapters/memory/key-value-store/exercises/delete-harness.ts',
+  'key-value-store/expire': 'src/chapters/memory/key-value-store/exercises/expire-harness.ts',
+  'key-value-store/fold-case': 'src/chapters/memory/key-value-store/exercises/fold-case-harness.ts',
   'key-value-store/prefix-scan':
-    'src/figures/memory/key-value-store/exercises/prefix-scan-harness.ts',
-  'order/scan-reverse': 'src/figures/memory/order/exercises/harness.ts',
-  'recovery/replay-twice': 'src/figures/durability/recovery/exercises/harness.ts',
+    'src/chapters/memory/key-value-store/exercises/prefix-scan-harness.ts',
+  'order/scan-reverse': 'src/chapters/memory/order/exercises/harness.ts',
+  'recovery/replay-twice': 'src/chapters/durability/recovery/exercises/harness.ts',
 };
 
 /** The program, on a disk that holds the files of a directory already. */

@@ -6,7 +6,7 @@ import { expect, onTestFinished } from 'vitest';
 import { connect } from '../../engine/node.ts';
 import { Processes } from '../cluster/processes.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
-import { Subscriber } from '../unit/api/subscriber.ts';
+import { Subscriber } from '../unit/engine/api/subscriber.ts';
 import { ROOT } from './checkout.ts';
 
 /** Follows the procedure in the manual's Upgrading page, starting from the release in `checkout`. */

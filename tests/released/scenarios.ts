@@ -2,7 +2,7 @@
 
 import { globSync } from 'node:fs';
 import type { LiveSetup } from '../../src/labs/live/run/setup.ts';
-import type { AnyScenario } from '../../src/player/scenario.ts';
+import type { AnyScenario } from '../../src/kit/play/scenario.ts';
 import { importFrom } from './checkout.ts';
 
 /** The scenarios that the modules of a checkout export. */

@@ -1,11 +1,11 @@
 // Workshop drafts saved by a release still load, and the judges still accept them.
 
 import { describe, expect, test } from 'vitest';
-import { parseProgress } from '../../src/exercise/progress.ts';
+import { parseProgress } from '../../src/kit/exercise/progress.ts';
 import { harnessOf } from '../../src/workshop/checks/harness.ts';
 import { raftHarnessOf } from '../../src/workshop/raft/checks.ts';
 import { readLayout } from '../../src/workshop/work/layout-text.ts';
-import { byCode } from '../unit/exercise/answers/table.ts';
+import { byCode } from '../unit/chapters/answers/table.ts';
 import { firstFailure } from '../unit/workshop/raft/implementations/verdict.ts';
 import { readFixture, releasesWith } from './fixtures.ts';
 

@@ -13,7 +13,7 @@ import { zipSync } from 'fflate';
 import { concatBytes, hex } from '../../engine/base/bytes.ts';
 import { Processes } from '../cluster/processes.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
-import { MESSAGES, RECORDS } from '../unit/distributed/arbitraries.ts';
+import { MESSAGES, RECORDS } from '../unit/engine/distributed/arbitraries.ts';
 import { importFrom } from './checkout.ts';
 import { plainJson } from './plain-json.ts';
 

@@ -181,9 +181,9 @@ function writeServers(name: string, machine: 'map' | 'store'): void {
 /** For each figure its script, and a few of the things that a reader may do then. */
 async function writeLinks(): Promise<void> {
   const { run, scriptOf } =
-    await from<typeof import('../../src/player/history.ts')>('src/player/history.ts');
+    await from<typeof import('../../src/kit/play/history.ts')>('src/player/history.ts');
   const { encodeLink } =
-    await from<typeof import('../../src/player/link.ts')>('src/player/link.ts');
+    await from<typeof import('../../src/kit/play/link.ts')>('src/player/link.ts');
   const links: Record<string, string> = {};
   for (const [id, scenario] of await scenariosIn(checkout)) {
     const random = new engine.Random(1);
@@ -203,7 +203,7 @@ async function writeLinks(): Promise<void> {
 
 /** A reader who has tried every exercise, with the code of those that are answered by code. */
 async function writeProgress(): Promise<void> {
-  const progress = await from<typeof import('../../src/exercise/progress.ts')>(
+  const progress = await from<typeof import('../../src/kit/exercise/progress.ts')>(
     'src/exercise/progress.ts',
   );
   const answers = (folder: string) =>
@@ -255,7 +255,7 @@ async function writeLiveLinks(): Promise<void> {
  * @param idPrefix the ID of a step's exercise, without its number
  */
 async function workshopStorage(directory: string, idPrefix: string, steps: readonly number[]) {
-  const progress = await from<typeof import('../../src/exercise/progress.ts')>(
+  const progress = await from<typeof import('../../src/kit/exercise/progress.ts')>(
     'src/exercise/progress.ts',
   );
   const solutionOf = (step: number) => {

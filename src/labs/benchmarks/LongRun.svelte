@@ -2,8 +2,8 @@
 // Stacked charts of the long-running benchmark, with a shared x-axis. The page lists the
 // numbers in a table below.
 import type { LongResult } from '../../../bench/long.ts';
-import ChartFrame from '../../marks/ChartFrame.svelte';
-import ChartKey from '../../marks/ChartKey.svelte';
+import ChartFrame from '../../kit/draw/ChartFrame.svelte';
+import ChartKey from '../../kit/draw/ChartKey.svelte';
 import { panels, xTicks } from './long-views.ts';
 
 interface Props {

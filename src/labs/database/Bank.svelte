@@ -1,6 +1,6 @@
 <script lang="ts">
 // Shows the total balance at the current version, and the transaction outcomes so far.
-import { type DatabaseState, moneyIn } from '../../figures/shared/database/state.ts';
+import { type DatabaseState, moneyIn } from '../../kit/worlds/database/state.ts';
 
 let { state: database }: { state: DatabaseState } = $props();
 

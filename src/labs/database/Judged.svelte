@@ -2,10 +2,10 @@
 // Shows recent transactions, and the serializability checker's verdict on the whole history. The
 // checker runs only while playback is paused.
 
-import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
-import ClientHistory from '../../marks/ClientHistory.svelte';
-import Stamp from '../../marks/Stamp.svelte';
-import type { PlayerOf } from '../../player/player.svelte.ts';
+import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
+import ClientHistory from '../../kit/draw/ClientHistory.svelte';
+import Stamp from '../../kit/draw/Stamp.svelte';
+import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import { barsOf, judge } from './judged.ts';
 
 let { player }: { player: PlayerOf<DatabaseScenario> } = $props();

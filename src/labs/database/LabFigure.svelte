@@ -6,13 +6,13 @@
 //     c p o s g   the selected server: crash or restart, pause or resume, isolate, disk, drain
 //     d l u       the selected message: drop, delay, duplicate
 
-import Violation from '../../figures/shared/cluster/Violation.svelte';
-import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
-import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
-import type { Selection } from '../../marks/cluster-selection.ts';
-import Figure from '../../player/Figure.svelte';
-import Lazy from '../../player/Lazy.svelte';
-import { Player, type PlayerOf } from '../../player/player.svelte.ts';
+import Violation from '../../kit/worlds/raft/Violation.svelte';
+import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
+import type { Selection } from '../../kit/draw/cluster-selection.ts';
+import Figure from '../../kit/ui/Figure.svelte';
+import Lazy from '../../kit/ui/Lazy.svelte';
+import { Player, type PlayerOf } from '../../kit/play/player.svelte.ts';
 import Picked from './Picked.svelte';
 import { messageSentence, offersOf } from './picked.ts';
 import Stage from './Stage.svelte';
@@ -111,7 +111,7 @@ function onkeydown(event: KeyboardEvent): void {
 
 {#snippet spaceTime(player: LabPlayer)}
   <Lazy
-    load={() => import('../../marks/SpaceTime.svelte')}
+    load={() => import('../../kit/draw/SpaceTime.svelte')}
     props={{
       state: player.state.cluster,
       nowTicks: player.nowTicks,

@@ -1,10 +1,10 @@
 <script lang="ts">
 // An annotated hex view of the selected message.
 import { describeDatabaseMessage } from '../../../engine/index.ts';
-import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
-import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
-import HexGrid from '../../marks/HexGrid.svelte';
-import type { History } from '../../player/history.ts';
+import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
+import HexGrid from '../../kit/draw/HexGrid.svelte';
+import type { History } from '../../kit/play/history.ts';
 import { bytesOfMessage } from './message-bytes.ts';
 
 interface Props {

@@ -1,8 +1,8 @@
 <script lang="ts">
 // A table of the metrics of one node role, with a row per metric and a column per node.
 
-import type { DatabaseState } from '../../figures/shared/database/state.ts';
-import { letterOf } from '../../marks/nodes.ts';
+import type { DatabaseState } from '../../kit/worlds/database/state.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
 import { metricRows, PARTS, type Part } from './metrics.ts';
 
 let { state: database }: { state: DatabaseState } = $props();

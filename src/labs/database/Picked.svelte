@@ -1,12 +1,12 @@
 <script lang="ts">
 // A panel that describes the selected node or message and offers its actions.
 import type { Snippet } from 'svelte';
-import Offers from '../../figures/shared/cluster/Offers.svelte';
-import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
-import type { DatabaseState } from '../../figures/shared/database/state.ts';
-import type { Selection } from '../../marks/cluster-selection.ts';
-import { letterOf } from '../../marks/nodes.ts';
-import { nodeOf } from '../../projections/cluster.ts';
+import Offers from '../../kit/worlds/raft/Offers.svelte';
+import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+import type { DatabaseState } from '../../kit/worlds/database/state.ts';
+import type { Selection } from '../../kit/draw/cluster-selection.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
+import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
 import { messageSentence, nodeSentence, offersOf } from './picked.ts';
 
 interface Props {

@@ -2,16 +2,16 @@
 // The stage of the database lab. From top to bottom, it shows the total balance, the coordinators,
 // their log and its followers, and the range map. Everything selectable is a button.
 import type { Snippet } from 'svelte';
-import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
-import KeyLine from '../../figures/shared/database/KeyLine.svelte';
-import type { KeyRange } from '../../figures/shared/database/key-line.ts';
-import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
-import { coordinatorsIn, rangesIn, storageIn } from '../../figures/shared/database/state.ts';
-import Tape from '../../figures/shared/database/Tape.svelte';
-import { tapeOf } from '../../figures/shared/database/tape.ts';
-import type { Selection } from '../../marks/cluster-selection.ts';
-import { letterOf } from '../../marks/nodes.ts';
-import type { PlayerOf } from '../../player/player.svelte.ts';
+import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+import KeyLine from '../../kit/worlds/database/KeyLine.svelte';
+import type { KeyRange } from '../../kit/worlds/database/key-line.ts';
+import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
+import { coordinatorsIn, rangesIn, storageIn } from '../../kit/worlds/database/state.ts';
+import Tape from '../../kit/worlds/database/Tape.svelte';
+import { tapeOf } from '../../kit/worlds/database/tape.ts';
+import type { Selection } from '../../kit/draw/cluster-selection.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
+import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import Bank from './Bank.svelte';
 import Picked from './Picked.svelte';
 

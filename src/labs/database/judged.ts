@@ -7,10 +7,10 @@ import {
   type SerializableVerdict,
   type WorldEvent,
 } from '../../../engine/index.ts';
-import type { DatabaseWorldEvent } from '../../figures/shared/database/machine.ts';
-import type { DatabaseState } from '../../figures/shared/database/state.ts';
-import type { HistoryBar, HistoryShape } from '../../marks/client-history.ts';
-import { letterOf } from '../../marks/nodes.ts';
+import type { DatabaseWorldEvent } from '../../kit/worlds/database/machine.ts';
+import type { DatabaseState } from '../../kit/worlds/database/state.ts';
+import type { HistoryBar, HistoryShape } from '../../kit/draw/client-history.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
 
 export interface Judgment extends SerializableVerdict {
   readonly count: number;

@@ -1,15 +1,15 @@
 // The actions available for the selected node. Message actions come from the cluster figures.
 
-import { VIOLATED } from '../../figures/shared/cluster/actions.ts';
-import { offersFor } from '../../figures/shared/cluster/picked.ts';
-import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
-import type { DatabaseState } from '../../figures/shared/database/state.ts';
-import type { Selection } from '../../marks/cluster-selection.ts';
-import { letterOf, msText } from '../../marks/nodes.ts';
-import type { Offer } from '../../player/scenario.ts';
-import { nodeOf } from '../../projections/cluster.ts';
-import type { MessageView } from '../../projections/cluster-network.ts';
-import type { NodeView } from '../../projections/cluster-node.ts';
+import { VIOLATED } from '../../kit/worlds/raft/actions.ts';
+import { offersFor } from '../../kit/worlds/raft/picked.ts';
+import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+import type { DatabaseState } from '../../kit/worlds/database/state.ts';
+import type { Selection } from '../../kit/draw/cluster-selection.ts';
+import { letterOf, msText } from '../../kit/draw/nodes.ts';
+import type { Offer } from '../../kit/play/scenario.ts';
+import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
+import type { MessageView } from '../../kit/worlds/projections/cluster-network.ts';
+import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
 
 export interface PickedOffer extends Offer<DatabaseAction> {
   readonly label: string;

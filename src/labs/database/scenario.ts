@@ -1,13 +1,13 @@
 // Free-play scenarios of the distributed database, for the database lab and for console links.
 
 import { DATABASE_CONSOLE_SETUP, FIRST_CLIENT, TICKS_PER_MS } from '../../../engine/index.ts';
-import type { DatabaseMachine } from '../../figures/shared/database/machine.ts';
+import type { DatabaseMachine } from '../../kit/worlds/database/machine.ts';
 import {
   type DatabaseScenario,
   databaseMark,
   databaseScenario,
   opened,
-} from '../../figures/shared/database/scenario.ts';
+} from '../../kit/worlds/database/scenario.ts';
 
 /** The selectable numbers of storage servers. */
 export const SIZES = [3, 5, 8] as const;

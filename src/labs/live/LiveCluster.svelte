@@ -20,11 +20,11 @@ function takeOpening(): ReactiveRun {
   // and zoom into. docs/decisions/0034-live-cluster.md explains the design.
   import { onMount, tick, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
-  import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
-  import { moneyIn, type TransactionName } from '../../figures/shared/database/state.ts';
-  import Icon from '../../identity/Icon.svelte';
-  import Lazy from '../../player/Lazy.svelte';
-  import { figureOfLink, reveal } from '../../player/link-figure.ts';
+  import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+  import { moneyIn, type TransactionName } from '../../kit/worlds/database/state.ts';
+  import Icon from '../../kit/ui/Icon.svelte';
+  import Lazy from '../../kit/ui/Lazy.svelte';
+  import { figureOfLink, reveal } from '../../kit/play/link-figure.ts';
   import IncidentAlert from './incidents/IncidentAlert.svelte';
   import { INCIDENTS } from './incidents/incidents.ts';
   import { type LiveMoment, liveLink, openLiveLink } from './run/live-link.ts';
@@ -32,9 +32,9 @@ function takeOpening(): ReactiveRun {
   import type { LiveSetup } from './run/setup.ts';
   import { actionName } from './view/faults.ts';
   import LiveActions from './view/LiveActions.svelte';
-  import LiveChart from './view/LiveChart.svelte';
+  import LiveChart from '../../kit/draw/cluster/LiveChart.svelte';
   import LiveMap from './view/LiveMap.svelte';
-  import LiveTransport from './view/LiveTransport.svelte';
+  import LiveTransport from '../../kit/ui/LiveTransport.svelte';
   import { narrate } from './view/narration.ts';
 
   type Closeup = { readonly node: number } | { readonly transaction: TransactionName | undefined };
@@ -246,6 +246,6 @@ function takeOpening(): ReactiveRun {
   {/if}
   <p class="figure-note" role="status" hidden={!notice}>{notice}</p>
   {#if sharedUrl}
-    <Lazy load={() => import('../../player/SharePanel.svelte')} props={{ figure: root, url: sharedUrl }} />
+    <Lazy load={() => import('../../kit/ui/SharePanel.svelte')} props={{ figure: root, url: sharedUrl }} />
   {/if}
 </figure>

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The SQL lab: an editor, and what the latest statement did on a simulated cluster.
-import PlanTree from '../../figures/sql/shared/PlanTree.svelte';
-import Figure from '../../player/Figure.svelte';
+import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
+import Figure from '../../kit/ui/Figure.svelte';
 import type { Connection, RunAction } from './actions.ts';
 import { counted } from './counted.ts';
 import type { LabEvent } from './events.ts';

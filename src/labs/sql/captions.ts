@@ -1,6 +1,6 @@
 // The captions of the lab's events.
 
-import type { Caption } from '../../player/caption.ts';
+import type { Caption } from '../../kit/play/caption.ts';
 import { counted } from './counted.ts';
 import type { LabEvent, Outcome } from './events.ts';
 import type { LabState, StatementState } from './state.ts';

@@ -2,8 +2,8 @@
 // none is lost while the worker is busy.
 
 import { crc32, utf8 } from '../../../engine/index.ts';
-import { actionsAt } from '../../player/history.ts';
-import { Player } from '../../player/player.svelte.ts';
+import { actionsAt } from '../../kit/play/history.ts';
+import { Player } from '../../kit/play/player.svelte.ts';
 import { CSV_BYTES_MAX, type LabAction, tableNameOf } from './actions.ts';
 import type { LabEvent } from './events.ts';
 import type { WorkerRequest, WorkerResponse } from './run/worker.ts';
@@ -33,7 +33,7 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
 
   override open(fragment: string): Promise<void> {
     return this.#enqueue(async () => {
-      const { decodeLink } = await import('../../player/link.ts');
+      const { decodeLink } = await import('../../kit/play/link.ts');
       const link = decodeLink(fragment, this.scenario);
       if (link.ok) await this.#simulate(link.shared.history.actions);
       await super.open(fragment);

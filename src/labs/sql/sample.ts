@@ -1,6 +1,6 @@
 // The lab's sample data, and the statements that it offers as buttons.
 
-import type { ShopSize } from '../../figures/sql/shared/shop.ts';
+import type { ShopSize } from '../../kit/worlds/sql/shop.ts';
 import type { Connection, RunAction } from './actions.ts';
 
 export const SEED = 1;

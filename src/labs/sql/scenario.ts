@@ -3,7 +3,7 @@
 //
 //     press ──► LabPlayer ──► worker: Simulator ──► Recording ──► this scenario ──► the drawing
 
-import type { Mark, Scenario } from '../../player/scenario.ts';
+import type { Mark, Scenario } from '../../kit/play/scenario.ts';
 import { type LabAction, parseAction } from './actions.ts';
 import { captionOf } from './captions.ts';
 import type { LabEvent } from './events.ts';

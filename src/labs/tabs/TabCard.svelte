@@ -1,6 +1,6 @@
 <script lang="ts">
 // A card for one tab's server: its letter, its Raft role, and the progress of its replica.
-import { letterOf } from '../../marks/nodes.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
 import type { TabView } from './protocol.ts';
 import { isSilent } from './situation.ts';
 import { isServer } from './slots.ts';

@@ -2,7 +2,7 @@
 // The browser tabs lab, in which each open tab is a server. It shows the tabs, their replicas, the
 // accounts, and how long the database was unavailable after a tab closed.
 import { onMount } from 'svelte';
-import { letterOf } from '../../marks/nodes.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
 import Accounts from './Accounts.svelte';
 import { situationOf } from './situation.ts';
 import { SERVERS } from './slots.ts';

@@ -3,7 +3,7 @@
 // interrupted by closing the tab is completed before any server starts.
 
 import { opfsFiles } from '../../../engine/index.ts';
-import { letterOf } from '../../marks/nodes.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
 import { filesOf, SERVERS, takeAllSlots, takenSlots } from './slots.ts';
 
 const MARK = 'ferrisdb:tabs:deleting';

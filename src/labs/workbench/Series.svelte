@@ -1,7 +1,7 @@
 <script lang="ts">
 // Four charts of the workbench's last two minutes, redrawn after each reading.
-import ChartFrame from '../../marks/ChartFrame.svelte';
-import ChartKey from '../../marks/ChartKey.svelte';
+import ChartFrame from '../../kit/draw/ChartFrame.svelte';
+import ChartKey from '../../kit/draw/ChartKey.svelte';
 import type { Panel } from './series.ts';
 
 const { panels }: { panels: readonly Panel[] } = $props();

@@ -1,7 +1,7 @@
 // Free-play cluster scenarios, for the cluster lab and for console links.
 
 import { TICKS_PER_MS } from '../../../engine/index.ts';
-import { type ClusterScenario, clusterScenario } from '../../figures/shared/cluster/world.ts';
+import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/world.ts';
 
 export const SIZES = [1, 2, 3, 4, 5, 6, 7] as const;
 /** The sizes that the page offers. A link can request any size. */

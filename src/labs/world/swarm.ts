@@ -11,8 +11,8 @@ import {
   type SwarmScenario,
   swarmWorld,
 } from '../../../engine/index.ts';
-import type { ClusterMachine } from '../../figures/shared/cluster/machine.ts';
-import { type ClusterScenario, clusterScenario } from '../../figures/shared/cluster/world.ts';
+import type { ClusterMachine } from '../../kit/worlds/raft/machine.ts';
+import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/world.ts';
 import { swarmId, swarmName } from './swarm-names.ts';
 
 /** Returns the scenario for a swarm figure ID, or undefined if there is none. */

@@ -2,7 +2,7 @@
 
 import ts from 'typescript';
 import { ERROR_CODES, type ErrorCode, FerrisError } from '../../../engine/index.ts';
-import { scanEngine } from '../../player/engine-scan.mjs';
+import { scanEngine } from '../build/engine-scan.mjs';
 import { headSentence, nodesOf, paths, textOf, treeOf } from './source.ts';
 
 /** A source file, with the summary from its header comment. */

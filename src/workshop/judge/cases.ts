@@ -1,6 +1,6 @@
 // Builders for workshop test cases, each a property of the store plus runs that could violate it.
 
-import type { Case, Failure, Program } from '../../runner/harness.ts';
+import type { Case, Failure, Program } from '../../kit/runner/harness.ts';
 import type { Call, Lifetime, Run, SurvivalPolicy } from './lives.ts';
 import { type Fault, play, type Rules } from './play.ts';
 import { Recorder } from './recorder.ts';

@@ -2,7 +2,7 @@
 // expected.
 
 import { FerrisError } from '../../../engine/index.ts';
-import { thrownText } from '../../runner/harness.ts';
+import { thrownText } from '../../kit/runner/harness.ts';
 import type { Ending } from './lives.ts';
 
 /** Describes the exit or power cut before the current open. Returns '' for the first open. */

@@ -2,8 +2,8 @@
 // open, but must never return a value that was not written.
 
 import { FaultyFiles, tracedFiles } from '../../../engine/index.ts';
-import { type Failure, type Program, ProgramError } from '../../runner/harness.ts';
-import { shown } from '../../runner/shown.ts';
+import { type Failure, type Program, ProgramError } from '../../kit/runner/harness.ts';
+import { shown } from '../../kit/runner/shown.ts';
 import type { RunsCase } from './cases.ts';
 import { type Call, callText } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';

@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { captionOf } from '../../exercise/check.ts';
-import { captionText } from '../../player/caption.ts';
-import { codeVerdict } from '../../runner/code-verdict.ts';
-import type { CaseResult, CodeMessage, CodeReport, Harness } from '../../runner/harness.ts';
-import { judgeCode } from '../../runner/judge-code.ts';
-import { keepDeepStacks } from '../../runner/program.ts';
-import { programOf } from '../../runner/program-in-node.ts';
+import { captionOf } from '../../kit/exercise/check.ts';
+import { captionText } from '../../kit/play/caption.ts';
+import { codeVerdict } from '../../kit/runner/code-verdict.ts';
+import type { CaseResult, CodeMessage, CodeReport, Harness } from '../../kit/runner/harness.ts';
+import { judgeCode } from '../../kit/runner/judge-code.ts';
+import { keepDeepStacks } from '../../kit/runner/program.ts';
+import { programOf } from '../../kit/runner/program-in-node.ts';
 import { PROJECTS, type ProjectKind } from './kinds.ts';
 
 export interface Workshop {

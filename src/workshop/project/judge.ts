@@ -4,10 +4,10 @@
 import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { nodeFiles } from '../../../engine/node.ts';
-import { captionText } from '../../player/caption.ts';
-import type { RecordedRun } from '../../runner/recorded-run.ts';
-import { scenarioOf } from '../../runner/run/scenario.ts';
-import { toJavaScript } from '../../runner/to-javascript.ts';
+import { captionText } from '../../kit/play/caption.ts';
+import type { RecordedRun } from '../../kit/runner/recorded-run.ts';
+import { scenarioOf } from '../../kit/runner/run/scenario.ts';
+import { toJavaScript } from '../../kit/runner/to-javascript.ts';
 import { harnessOf, STEPS } from '../checks/harness.ts';
 import { judgeFile, type Workshop } from './judge-file.ts';
 

@@ -1,6 +1,6 @@
 // Builds each step's test harness: the step's own cases, then those of the earlier steps.
 
-import type { Case, Harness } from '../../runner/harness.ts';
+import type { Case, Harness } from '../../kit/runner/harness.ts';
 import { CHECKS, type Check, settingOf } from './judge/cases.ts';
 import { failureIn, type Outcome, play, type Scenario } from './judge/scenario.ts';
 

@@ -1,7 +1,7 @@
 // Finds the Raft code that the reader has written in this browser.
 
-import { progressOf } from '../../exercise/progress.ts';
-import { ProgressStorage } from '../../exercise/progress-keeper.ts';
+import { progressOf } from '../../kit/exercise/progress.ts';
+import { ProgressStorage } from '../../kit/exercise/progress-keeper.ts';
 import { furthestOf, Versions } from '../versions.ts';
 import { raftSteps } from './steps.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A console for the reader's store. It runs typed statements, and shows their results and the files.
 import { onMount, tick } from 'svelte';
-import LineButton from '../../runner/LineButton.svelte';
+import LineButton from '../../kit/runner/LineButton.svelte';
 import { Connection } from './connection.ts';
 import { piecesOf, statusOf } from './file-text.ts';
 import type { Action, FileState, Line } from './protocol.ts';

@@ -1,7 +1,7 @@
 // The worker of the "Try your store" panel. It sends one response for each command.
 
-import { keepDeepStacks, loadInBrowser } from '../../runner/program.ts';
-import { programText } from '../../runner/program-text.ts';
+import { keepDeepStacks, loadInBrowser } from '../../kit/runner/program.ts';
+import { programText } from '../../kit/runner/program-text.ts';
 import type { Command, WorkerMessage } from './protocol.ts';
 import { Session } from './session.ts';
 

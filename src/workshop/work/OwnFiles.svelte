@@ -1,7 +1,7 @@
 <script lang="ts">
 // A hex viewer for the files of the reader's store, annotated by a layout that the reader writes.
 import { onMount } from 'svelte';
-import FileView from '../../labs/inspector/FileView.svelte';
+import FileView from '../../kit/draw/FileView.svelte';
 import { LAYOUT } from './layout-of-solution.ts';
 import { describeBy, type Layout, readLayout } from './layout-text.ts';
 import { ownProgram, run } from './own-program.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Benchmarks the reader's store against the engine, with the same calls and storage backend.
 import { onMount } from 'svelte';
-import RunButton from '../../runner/RunButton.svelte';
+import RunButton from '../../kit/runner/RunButton.svelte';
 import { ownProgram, run } from './own-program.ts';
 import type { Measured, Work } from './race.ts';
 

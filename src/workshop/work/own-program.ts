@@ -1,6 +1,6 @@
 // Loads the reader's store from this browser, or else the final solution, and runs it in a worker.
 
-import { programText } from '../../runner/program-text.ts';
+import { programText } from '../../kit/runner/program-text.ts';
 import { solutionOf } from '../solutions.ts';
 import { workshopSteps } from '../steps.ts';
 import { furthestOf, Versions } from '../versions.ts';

@@ -4,8 +4,8 @@
 //     { do: 'files', text }               ─>  files
 
 import { type Files, MemoryFiles, memoryFiles, opfsFiles } from '../../../engine/index.ts';
-import { type Program, thrownText } from '../../runner/harness.ts';
-import { loadInBrowser } from '../../runner/program.ts';
+import { type Program, thrownText } from '../../kit/runner/harness.ts';
+import { loadInBrowser } from '../../kit/runner/program.ts';
 import { engine, type Measured, race, yours } from './race.ts';
 
 /** `text` is the reader's code as transformed by `programText`. */

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { FIRST_CLIENT, SimulatedCluster, TICKS_PER_MS } from '../../../engine/index.ts';
 import { type SqlDatabase, sqlDatabase } from '../../../engine/sql/index.ts';
 import { startCluster } from '../../cli/servers.ts';
-import { outcomeOf } from '../../unit/api/backends.ts';
+import { outcomeOf } from '../../unit/engine/api/backends.ts';
 
 const ROWS = 3_000;
 

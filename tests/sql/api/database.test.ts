@@ -11,7 +11,7 @@ import {
   collect,
   openEmpty,
   outcomeOf,
-} from '../../unit/api/backends.ts';
+} from '../../unit/engine/api/backends.ts';
 
 const USERS = 'CREATE TABLE users (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE)';
 

@@ -6,7 +6,7 @@ import { type SqlOptions, sqlDatabase } from '../../../engine/sql/index.ts';
 import { executeStatement } from '../../../engine/sql/statement.ts';
 import type { Select, Statement } from '../../../engine/sql/syntax/ast.ts';
 import { parse } from '../../../engine/sql/syntax/parse.ts';
-import { collect, openEmpty } from '../../unit/api/backends.ts';
+import { collect, openEmpty } from '../../unit/engine/api/backends.ts';
 
 async function openItems(options?: SqlOptions) {
   const sql = sqlDatabase(await openEmpty('local'), options);

@@ -8,9 +8,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { colorsOf, type Theme } from '../../../src/site/look/tokens.ts';
-import { inks } from '../../../src/styles/code-themes.mjs';
+import { inks } from '../../../src/site/styles/code-themes.mjs';
 
-const css = readFileSync(new URL('../../../src/styles/tokens.css', import.meta.url), 'utf8');
+const css = readFileSync(new URL('../../../src/kit/styles/tokens.css', import.meta.url), 'utf8');
 
 type Triple = [number, number, number];
 

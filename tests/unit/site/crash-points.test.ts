@@ -1,7 +1,7 @@
 // Checks the number of crash points that the recovery chapter quotes against the crash test.
 
 import { expect, test } from 'vitest';
-import { CRASH_POINTS } from '../../../src/figures/durability/recovery/facts.ts';
+import { CRASH_POINTS } from '../../../src/chapters/durability/recovery/facts.ts';
 import { sampleSizes } from '../../../src/site/status/tests.ts';
 
 test('the recovery chapter quotes the sample size of the extended crash test', () => {

@@ -4,9 +4,9 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { markdownToHtml } from 'satteri';
 import { describe, expect, test } from 'vitest';
-import { markTerms } from '../../../src/glossary/mark-terms.mjs';
-import { anchorOf } from '../../../src/glossary/term.ts';
-import { terms } from '../../../src/glossary/terms.ts';
+import { markTerms } from '../../../src/site/glossary/mark-terms.mjs';
+import { anchorOf } from '../../../src/site/glossary/term.ts';
+import { terms } from '../../../src/site/glossary/terms.ts';
 import { momentOf } from '../../../src/site/moment-of.ts';
 
 const PAGES = 'content/docs';
@@ -71,7 +71,7 @@ test('every term that the book introduces in bold is in the glossary', () => {
       ),
     )
     .filter(([, name = '']) => !isKnown(name.toLowerCase()) && !NOT_TERMS.has(name));
-  expect(missing, 'Add it to src/glossary/terms/, or to NOT_TERMS in this test.').toEqual([]);
+  expect(missing, 'Add it to src/site/glossary/terms/, or to NOT_TERMS in this test.').toEqual([]);
 });
 
 describe('glossary links on a page', () => {

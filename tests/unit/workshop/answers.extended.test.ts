@@ -2,11 +2,11 @@
 // mistakes with their expected feedback. To add an answer, add it to its step's table in answers/.
 
 import { describe, expect, test } from 'vitest';
-import type { CaseResult } from '../../../src/runner/harness.ts';
-import { judgeCode } from '../../../src/runner/judge-code.ts';
-import { programOf } from '../../../src/runner/program-in-node.ts';
+import type { CaseResult } from '../../../src/kit/runner/harness.ts';
+import { judgeCode } from '../../../src/kit/runner/judge-code.ts';
+import { programOf } from '../../../src/kit/runner/program-in-node.ts';
 import { harnessOf } from '../../../src/workshop/checks/harness.ts';
-import { reportOf } from '../exercise/answers/table.ts';
+import { reportOf } from '../chapters/answers/table.ts';
 
 export interface StepAnswers {
   readonly step: number;

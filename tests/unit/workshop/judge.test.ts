@@ -1,13 +1,13 @@
 // Tests how the storage workshop's judge reports failures: shrinking, console output and repeats.
 
 import { expect, test } from 'vitest';
-import type { CaseResult, Program } from '../../../src/runner/harness.ts';
-import { programOf } from '../../../src/runner/program-in-node.ts';
+import type { CaseResult, Program } from '../../../src/kit/runner/harness.ts';
+import { programOf } from '../../../src/kit/runner/program-in-node.ts';
 import { harnessOf } from '../../../src/workshop/checks/harness.ts';
 import { flush, many, SORTED } from '../../../src/workshop/checks/tables.ts';
 import { straight } from '../../../src/workshop/judge/cases.ts';
 import { play } from '../../../src/workshop/judge/play.ts';
-import { reportOf } from '../exercise/answers/table.ts';
+import { reportOf } from '../chapters/answers/table.ts';
 import { changed, solutionOf } from './answers/solution.ts';
 
 async function resultsOf(step: number, title: RegExp, code: string): Promise<CaseResult[]> {

@@ -4,9 +4,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MemoryFiles, type Span } from '../../../engine/index.ts';
-import { leavesOf } from '../../../src/marks/hex-grid.ts';
-import type { Program } from '../../../src/runner/harness.ts';
-import { programOf } from '../../../src/runner/program-in-node.ts';
+import { leavesOf } from '../../../src/kit/draw/hex-grid.ts';
+import type { Program } from '../../../src/kit/runner/harness.ts';
+import { programOf } from '../../../src/kit/runner/program-in-node.ts';
 import { solutionOf } from '../../../src/workshop/solutions.ts';
 import { LAYOUT } from '../../../src/workshop/work/layout-of-solution.ts';
 import { describeBy, type Layout, readLayout } from '../../../src/workshop/work/layout-text.ts';

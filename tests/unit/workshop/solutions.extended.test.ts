@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { harnessOf, STEPS } from '../../../src/workshop/checks/harness.ts';
-import { reportOf } from '../exercise/answers/table.ts';
+import { reportOf } from '../chapters/answers/table.ts';
 
 const FOLDER = 'src/workshop/solutions';
 const solutions = readdirSync(FOLDER).sort();

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The panel of an incident: the measurements, the remedies, the hints and the verdict.
 import { onMount } from 'svelte';
-import { progress } from '../../../exercise/progress-store.svelte.ts';
+import { progress } from '../../../kit/exercise/progress-store.svelte.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { driverOf, type Report } from './incident-driver.ts';
 import type { Incident } from './incidents.ts';

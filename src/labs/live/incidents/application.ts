@@ -16,7 +16,7 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../../engine/index.ts';
-import type { DatabaseMachine } from '../../../figures/shared/database/machine.ts';
+import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 
 export const ACCOUNTS = 8;
 

@@ -6,8 +6,8 @@
 // that a phone can simulate.
 
 import { accountKey, FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
-import type { DatabaseMachine, DatabaseOptions } from '../../../figures/shared/database/machine.ts';
-import type { Sample } from '../run/meter.ts';
+import type { DatabaseMachine, DatabaseOptions } from '../../../kit/worlds/database/machine.ts';
+import type { Sample } from '../../../kit/worlds/database/meter.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { ACCOUNTS, type Policy } from './application.ts';
 import { ALERT_TICKS, driverOf, IncidentDriver, type Plan } from './incident-driver.ts';

@@ -4,7 +4,7 @@
 //     start ── healthy ──> fault ── symptoms ──> alert ── the reader's changes ──> resolved
 
 import { type Random, TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
-import type { DatabaseMachine, Driver } from '../../../figures/shared/database/machine.ts';
+import type { DatabaseMachine, Driver } from '../../../kit/worlds/database/machine.ts';
 import { ACCOUNTS, Application, type Policy, type Traffic } from './application.ts';
 import { type Checks, check, type Targets } from './judge.ts';
 import { INTERVAL_TICKS, Monitor, type ServerHealth, type Service } from './monitor.ts';

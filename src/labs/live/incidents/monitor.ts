@@ -8,8 +8,8 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../../engine/index.ts';
-import type { DatabaseMachine } from '../../../figures/shared/database/machine.ts';
-import { isClient } from '../../../marks/nodes.ts';
+import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
+import { isClient } from '../../../kit/draw/nodes.ts';
 import type { Outcomes } from './application.ts';
 
 export const INTERVAL_TICKS = 100 * TICKS_PER_MS;

@@ -7,9 +7,9 @@ import { DATABASE_BEHAVIOR_VERSION } from '../../../../engine/index.ts';
 import {
   type DatabaseAction,
   parseDatabaseAction,
-} from '../../../figures/shared/database/actions.ts';
-import type { DatabaseScenario } from '../../../figures/shared/database/scenario.ts';
-import { decodeLink, encodeLink } from '../../../player/link.ts';
+} from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseScenario } from '../../../kit/worlds/database/scenario.ts';
+import { decodeLink, encodeLink } from '../../../kit/play/link.ts';
 import type { LiveHistory, TimedAction } from './live-run.ts';
 import type { LiveSetup } from './setup.ts';
 

@@ -11,15 +11,15 @@
 // 4. Time only moves forward. To rewind, replay the history in a new run.
 
 import { databaseNodes, Random, type Recorded } from '../../../../engine/index.ts';
-import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import {
   DatabaseMachine,
   type DatabaseWorldEvent,
-} from '../../../figures/shared/database/machine.ts';
-import { type DatabaseState, databaseProjection } from '../../../figures/shared/database/state.ts';
-import { Meter, type Sample } from './meter.ts';
+} from '../../../kit/worlds/database/machine.ts';
+import { type DatabaseState, databaseProjection } from '../../../kit/worlds/database/state.ts';
+import { Meter, type Sample } from '../../../kit/worlds/database/meter.ts';
 import type { LiveSetup } from './setup.ts';
-import { projectTransfers, type Transfer, withOrder } from './transfers.ts';
+import { projectTransfers, type Transfer, withOrder } from '../../../kit/worlds/database/transfers.ts';
 
 export interface TimedAction {
   readonly atTicks: number;

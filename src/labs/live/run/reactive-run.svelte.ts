@@ -1,7 +1,7 @@
 // A `LiveRun` whose getters are tracked by Svelte. The run itself stays plain data, so simulating it
 // costs nothing extra; components are notified once per frame, by `publish`.
 
-import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import { LiveRun } from './live-run.ts';
 
 export class ReactiveRun extends LiveRun {

@@ -10,9 +10,9 @@ import {
   type Random,
   TICKS_PER_MS,
 } from '../../../../engine/index.ts';
-import type { DatabaseMachine } from '../../../figures/shared/database/machine.ts';
+import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 import type { LiveSetup } from './setup.ts';
-import type { Transfer, TransferOrder } from './transfers.ts';
+import type { Transfer, TransferOrder } from '../../../kit/worlds/database/transfers.ts';
 
 const ms = (count: number): number => count * TICKS_PER_MS;
 

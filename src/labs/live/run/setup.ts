@@ -1,10 +1,10 @@
 // The definition of a live cluster: its nodes, the actions that prepare it, and its workload.
 
 import type { Random } from '../../../../engine/index.ts';
-import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
-import type { DatabaseMachine, DatabaseOptions } from '../../../figures/shared/database/machine.ts';
-import type { Sample } from './meter.ts';
-import type { Transfer, TransferOrder } from './transfers.ts';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseMachine, DatabaseOptions } from '../../../kit/worlds/database/machine.ts';
+import type { Sample } from '../../../kit/worlds/database/meter.ts';
+import type { Transfer, TransferOrder } from '../../../kit/worlds/database/transfers.ts';
 
 export interface LiveSetup {
   /** Names the setup in share links: lowercase letters, digits and hyphens. */

@@ -1,8 +1,8 @@
 <script lang="ts">
 // The actions that apply to the whole cluster.
-import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
-import type { DatabaseState } from '../../../figures/shared/database/state.ts';
-import { leadersOf } from '../../../projections/cluster.ts';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
+import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { kill, repairs, unusedSpares } from './faults.ts';
 

@@ -1,17 +1,17 @@
 <script lang="ts">
 // The cluster map with direct manipulation: a menu for each server, cables that can be cut, and
 // replicas that can be moved or split.
-import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
-import type { DatabaseState, TransactionName } from '../../../figures/shared/database/state.ts';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseState, TransactionName } from '../../../kit/worlds/database/state.ts';
 import type { Frame } from '../run/live-run.ts';
 import type { LiveSetup } from '../run/setup.ts';
-import { accountRanges } from './balances.ts';
-import ClusterMap from './ClusterMap.svelte';
+import { accountRanges } from '../../../kit/draw/cluster/balances.ts';
+import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
 import { unusedSpares } from './faults.ts';
 import MachineActions from './MachineActions.svelte';
-import Menu from './Menu.svelte';
-import { accountName, machineName } from './names.ts';
-import type { ReplicaName } from './Replicas.svelte';
+import Menu from '../../../kit/ui/Menu.svelte';
+import { accountName, machineName } from '../../../kit/draw/cluster/names.ts';
+import type { ReplicaName } from '../../../kit/draw/cluster/Replicas.svelte';
 
 interface Props {
   frame: Frame;

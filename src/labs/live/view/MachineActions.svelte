@@ -1,11 +1,11 @@
 <script lang="ts">
 // The buttons of a server's menu: its power, its disk, its cables, and a look inside.
-import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
-import type { DatabaseState } from '../../../figures/shared/database/state.ts';
-import { leadersOf, nodeOf } from '../../../projections/cluster.ts';
-import type { NodeView } from '../../../projections/cluster-node.ts';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
+import { leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import { hasSlowDisk, slowDisk } from './faults.ts';
-import { machineName } from './names.ts';
+import { machineName } from '../../../kit/draw/cluster/names.ts';
 
 interface Props {
   node: number;

@@ -2,16 +2,16 @@
 // transfers, so it changes only when that condition does.
 
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
-import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
-import { type DatabaseState, moneyIn } from '../../../figures/shared/database/state.ts';
-import { isClient } from '../../../marks/nodes.ts';
-import { leadersOf, nodeOf } from '../../../projections/cluster.ts';
-import type { NodeView } from '../../../projections/cluster-node.ts';
+import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import { type DatabaseState, moneyIn } from '../../../kit/worlds/database/state.ts';
+import { isClient } from '../../../kit/draw/nodes.ts';
+import { leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { Frame, TimedAction } from '../run/live-run.ts';
 import type { LiveSetup } from '../run/setup.ts';
-import { type AccountRange, accountRanges } from './balances.ts';
+import { type AccountRange, accountRanges } from '../../../kit/draw/cluster/balances.ts';
 import { hasSlowDisk, unusedSpares } from './faults.ts';
-import { machineName } from './names.ts';
+import { machineName } from '../../../kit/draw/cluster/names.ts';
 
 interface Situation {
   readonly state: DatabaseState;

@@ -1,8 +1,8 @@
 <script lang="ts">
 // The annotated bytes of one record or block, and its position in the file.
-import HexGrid from '../../../marks/HexGrid.svelte';
-import { shortBytes } from '../../../marks/level-tree.ts';
-import { letterOf } from '../../../marks/nodes.ts';
+import HexGrid from '../../../kit/draw/HexGrid.svelte';
+import { shortBytes } from '../../../kit/draw/level-tree.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import ChapterLink from './ChapterLink.svelte';
 import { filePartOf } from './file-part.ts';
 import type { FilePlace, Instant } from './instant.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Follows one transaction of a running cluster through every layer.
 import { untrack } from 'svelte';
-import type { TransactionName } from '../../../figures/shared/database/state.ts';
+import type { TransactionName } from '../../../kit/worlds/database/state.ts';
 import type { Instant } from './instant.ts';
 import Levels from './Levels.svelte';
 

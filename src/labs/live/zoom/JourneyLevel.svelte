@@ -1,7 +1,7 @@
 <script lang="ts">
 // One transaction's steps through the layers. Each server that took part opens its own level.
-import type { TransactionName, TransactionView } from '../../../figures/shared/database/state.ts';
-import { letterOf } from '../../../marks/nodes.ts';
+import type { TransactionName, TransactionView } from '../../../kit/worlds/database/state.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
 import { headlineOf, journeyOf } from './journey.ts';

@@ -3,7 +3,7 @@
 //
 //     Cluster > Transaction > S2 > 000012.wal
 import { onMount, tick, untrack } from 'svelte';
-import { letterOf } from '../../../marks/nodes.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import BytesLevel from './BytesLevel.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
 import JourneyLevel from './JourneyLevel.svelte';

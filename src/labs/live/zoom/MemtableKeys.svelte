@@ -1,6 +1,6 @@
 <script lang="ts">
 // Draws a memtable: how full it is, and its keys in order, each with its versions, newest first.
-import type { TransactionName } from '../../../figures/shared/database/state.ts';
+import type { TransactionName } from '../../../kit/worlds/database/state.ts';
 import type { MemtableView } from './store.ts';
 import { isSameTransaction, isWrittenBy, keyName, type Write } from './writes.ts';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
 // One coordinator's Raft log: how it compares with the other logs, and what its entries contain.
 import { recordNote } from '../../../../engine/index.ts';
-import type { TransactionName } from '../../../figures/shared/database/state.ts';
-import LogMatrix from '../../../marks/LogMatrix.svelte';
-import { letterOf } from '../../../marks/nodes.ts';
+import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+import LogMatrix from '../../../kit/draw/LogMatrix.svelte';
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
 import { type RaftEntry, raftLogOf } from './raft-log.ts';

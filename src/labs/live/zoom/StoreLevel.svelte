@@ -1,12 +1,12 @@
 <script lang="ts">
 // One storage server's LSM tree, in the order that a write passes through it: the write-ahead log,
 // the memtable and the SSTables.
-import type { TransactionName } from '../../../figures/shared/database/state.ts';
-import LevelTree from '../../../marks/LevelTree.svelte';
-import LogRow from '../../../marks/LogRow.svelte';
-import { shortBytes } from '../../../marks/level-tree.ts';
-import { letterOf } from '../../../marks/nodes.ts';
-import { NO_LEVELS } from '../../../projections/levels.ts';
+import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+import LevelTree from '../../../kit/draw/LevelTree.svelte';
+import LogRow from '../../../kit/draw/LogRow.svelte';
+import { shortBytes } from '../../../kit/draw/level-tree.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import { NO_LEVELS } from '../../../kit/worlds/projections/levels.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { FilePlace, Instant, ZoomPath } from './instant.ts';
 import MemtableKeys from './MemtableKeys.svelte';

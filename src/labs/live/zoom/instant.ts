@@ -8,8 +8,8 @@ import type { Recorded } from '../../../../engine/index.ts';
 import type {
   DatabaseMachine,
   DatabaseWorldEvent,
-} from '../../../figures/shared/database/machine.ts';
-import type { DatabaseState, TransactionName } from '../../../figures/shared/database/state.ts';
+} from '../../../kit/worlds/database/machine.ts';
+import type { DatabaseState, TransactionName } from '../../../kit/worlds/database/state.ts';
 
 /** A run whose machine is stopped at the displayed instant. */
 export interface Instant {

@@ -11,9 +11,9 @@ import {
   type StorageView,
   text,
 } from '../../../../engine/index.ts';
-import type { TransactionName } from '../../../figures/shared/database/state.ts';
-import type { PlaceOfKey } from '../../../marks/level-tree.ts';
-import type { LevelTable } from '../../../projections/levels.ts';
+import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+import type { PlaceOfKey } from '../../../kit/draw/level-tree.ts';
+import type { LevelTable } from '../../../kit/worlds/projections/levels.ts';
 import type { FilePlace, Instant } from './instant.ts';
 import { attempt, type FileRecord, recordsIn } from './records.ts';
 import { isWrittenBy, putsIn, tagOffset, USER_PREFIX, type Write, writeOf } from './writes.ts';

@@ -2,8 +2,8 @@
 // log, the decision, and its writes in each store. journey.ts puts them into words.
 
 import { text } from '../../../../engine/index.ts';
-import type { TransactionView, VersionView } from '../../../figures/shared/database/state.ts';
-import { leaderOf } from '../../../projections/cluster-terms.ts';
+import type { TransactionView, VersionView } from '../../../kit/worlds/database/state.ts';
+import { leaderOf } from '../../../kit/worlds/projections/cluster-terms.ts';
 import type { Instant } from './instant.ts';
 import { type RaftEntry, raftLogOf } from './raft-log.ts';
 import { storeOf, type Whereabouts, whereaboutsOf } from './store.ts';

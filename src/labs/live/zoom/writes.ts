@@ -2,8 +2,8 @@
 // in `95 #100.7`, so a transaction can be recognized in any log, memtable or table.
 
 import { KIND_PUT, readBatch, text } from '../../../../engine/index.ts';
-import type { TransactionName } from '../../../figures/shared/database/state.ts';
-import { accountName } from '../view/names.ts';
+import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+import { accountName } from '../../../kit/draw/cluster/names.ts';
 
 export interface Write {
   readonly key: string;

@@ -23,7 +23,7 @@ import {
   customerRows,
   insertStatements,
   orderRows,
-} from '../../../figures/sql/shared/shop.ts';
+} from '../../../kit/worlds/sql/shop.ts';
 import {
   CONNECTIONS,
   type Connection,

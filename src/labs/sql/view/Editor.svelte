@@ -1,6 +1,6 @@
 <script lang="ts">
 // The text field, the choice of connection, and the import of a CSV file.
-import RadioRow from '../../../figures/shared/controls/RadioRow.svelte';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import { CONNECTIONS, type Connection, TEXT_LENGTH_MAX } from '../actions.ts';
 import { isInTransaction, type LabState } from '../state.ts';
 

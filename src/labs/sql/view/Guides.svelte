@@ -1,6 +1,6 @@
 <script lang="ts">
 // Statements that run with one press. In a sequence, the next step is highlighted.
-import RadioRow from '../../../figures/shared/controls/RadioRow.svelte';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import type { RunAction } from '../actions.ts';
 import { GUIDES, SLOW_QUERY, stepsTaken } from '../sample.ts';
 import type { StatementState } from '../state.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The rows that a statement returned, or the number that it changed.
-import { bare } from '../../../figures/sql/shared/events.ts';
+import { bare } from '../../../kit/worlds/sql/events.ts';
 import { counted } from '../counted.ts';
 import type { Outcome } from '../events.ts';
 

@@ -1,6 +1,6 @@
 // Text for each event: a sentence for the caption, and a few words for the diagram.
 
-import type { Caption } from '../../../player/caption.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
 import {
   callText,
   clipped,

@@ -2,8 +2,8 @@
 // rerun: the scenario's only action emits the recorded events, and then the verdict.
 
 import type { Recorded } from '../../../../engine/index.ts';
-import type { Caption } from '../../../player/caption.ts';
-import type { Mark, Scenario } from '../../../player/scenario.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import type { Replay } from '../judge/replay.ts';
 import type { ClusterEvent } from '../sim/events.ts';
 import { captionOf } from './captions.ts';

@@ -3,7 +3,7 @@
 // The judge does not know the reader's formats, so an explanation may state only what these queries
 // show: who sent what to whom, what was saved, and whether some JSON contains a client's request.
 
-import type { Program } from '../../../runner/harness.ts';
+import type { Program } from '../../../kit/runner/harness.ts';
 import { Cluster } from '../sim/cluster.ts';
 import type { ClusterEvent, Message } from '../sim/events.ts';
 import type { Run } from '../sim/moves.ts';

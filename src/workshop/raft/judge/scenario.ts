@@ -7,7 +7,7 @@
 // shrinks by removing moves from the faults and playing the ending again.
 
 import { Random } from '../../../../engine/index.ts';
-import type { Failure, Program } from '../../../runner/harness.ts';
+import type { Failure, Program } from '../../../kit/runner/harness.ts';
 import { HEALTHY } from '../sim/links.ts';
 import type { ClusterOptions, Run } from '../sim/moves.ts';
 import { failureOf } from './failure.ts';

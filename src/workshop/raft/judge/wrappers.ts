@@ -13,7 +13,7 @@
 //
 // The stack does not show which line filled an outbox, so such messages are attributed to the flush.
 
-import type { Program } from '../../../runner/harness.ts';
+import type { Program } from '../../../kit/runner/harness.ts';
 import { type ClusterEvent, FIRST_CLIENT, type Message } from '../sim/events.ts';
 import type { ClusterOptions } from '../sim/moves.ts';
 import { Scheduler } from '../sim/scheduler.ts';

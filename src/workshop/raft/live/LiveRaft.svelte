@@ -4,10 +4,10 @@
 import { onMount } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
-import Icon from '../../../identity/Icon.svelte';
-import LiveChart from '../../../labs/live/view/LiveChart.svelte';
-import LiveTransport from '../../../labs/live/view/LiveTransport.svelte';
-import Lazy from '../../../player/Lazy.svelte';
+import Icon from '../../../kit/ui/Icon.svelte';
+import LiveChart from '../../../kit/draw/cluster/LiveChart.svelte';
+import LiveTransport from '../../../kit/ui/LiveTransport.svelte';
+import Lazy from '../../../kit/ui/Lazy.svelte';
 import type { Replay } from '../judge/replay.ts';
 import { savedRaftCode } from '../saved-code.ts';
 import { type CodeChoice, choicesOf, SOLUTIONS } from './code-choices.ts';

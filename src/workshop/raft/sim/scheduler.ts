@@ -12,7 +12,7 @@
 //    `suspend` and `resume`, the caller makes all the moves.
 
 import { Random } from '../../../../engine/index.ts';
-import type { Program } from '../../../runner/harness.ts';
+import type { Program } from '../../../kit/runner/harness.ts';
 import { Agenda } from './agenda.ts';
 import { Clients } from './clients.ts';
 import { Cluster } from './cluster.ts';

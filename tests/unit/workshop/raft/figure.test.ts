@@ -1,8 +1,8 @@
 // The replay figure's rows, server states and captions.
 
 import { expect, test } from 'vitest';
-import { captionText } from '../../../../src/player/caption.ts';
-import { run, scriptOf } from '../../../../src/player/history.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { describeReplay } from '../../../../src/workshop/raft/figure/describe.ts';
 import { lanesOf, outagesOf, rowsOf } from '../../../../src/workshop/raft/figure/diagram.ts';
 import { isLeader } from '../../../../src/workshop/raft/figure/frames.ts';

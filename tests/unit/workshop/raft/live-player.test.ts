@@ -1,9 +1,9 @@
 // Tests the page's side of the live Raft cluster, with the worker's session in the same thread.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Program } from '../../../../src/runner/harness.ts';
-import { loadProgram } from '../../../../src/runner/program.ts';
-import { programOf } from '../../../../src/runner/program-in-node.ts';
+import type { Program } from '../../../../src/kit/runner/harness.ts';
+import { loadProgram } from '../../../../src/kit/runner/program.ts';
+import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
 import { connect } from '../../../../src/workshop/raft/live/run/connection.ts';
 import { posterOf } from '../../../../src/workshop/raft/live/run/poster.ts';
 import { RaftPlayer } from '../../../../src/workshop/raft/live/run/raft-player.svelte.ts';

@@ -9,9 +9,9 @@
 // 2. The run ends at the first violation, or at a limit that bounds its memory.
 
 import { Random, TICKS_PER_MS } from '../../../../../engine/index.ts';
-import type { Sample } from '../../../../labs/live/run/meter.ts';
-import type { Mark } from '../../../../labs/live/view/chart.ts';
-import type { Program } from '../../../../runner/harness.ts';
+import type { Sample } from '../../../../kit/worlds/database/meter.ts';
+import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
+import type { Program } from '../../../../kit/runner/harness.ts';
 import type { Violation } from '../../judge/replay.ts';
 import { Safety } from '../../judge/safety.ts';
 import type { ClusterEvent } from '../../sim/events.ts';

@@ -5,7 +5,7 @@
 // 3. While the reader scrubs, the map shows a cached frame. `settle` then moves the run there.
 
 import { TICKS_PER_MS } from '../../../../../engine/index.ts';
-import type { Mark } from '../../../../labs/live/view/chart.ts';
+import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
 import type { Property } from '../../judge/replay.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { Connection } from './connection.ts';
@@ -138,7 +138,7 @@ export class RaftPlayer {
     const connection = this.#connection;
     this.#enqueue(async () => {
       const written = await Promise.all([
-        import('../../../../runner/program-text.ts'),
+        import('../../../../kit/runner/program-text.ts'),
         this.#codeOf(),
       ]).then(
         ([{ programText }, code]) => programText(code, 'start'),

@@ -3,8 +3,8 @@
 //
 //     open ─> update      seek, act ─> update      explain ─> explanation
 
-import type { Mark } from '../../../../labs/live/view/chart.ts';
-import type { Program } from '../../../../runner/harness.ts';
+import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
+import type { Program } from '../../../../kit/runner/harness.ts';
 import { failureOf } from '../../judge/failure.ts';
 import type { Property, Replay } from '../../judge/replay.ts';
 import type { ClusterView } from './cluster-view.ts';

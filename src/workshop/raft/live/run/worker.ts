@@ -1,7 +1,7 @@
 // The worker in which the reader's Raft runs live. The page can terminate it at any time.
 
-import { thrownText } from '../../../../runner/harness.ts';
-import { loadProgram } from '../../../../runner/program.ts';
+import { thrownText } from '../../../../kit/runner/harness.ts';
+import { loadProgram } from '../../../../kit/runner/program.ts';
 import { type Command, type Response, Session } from './session.ts';
 
 const session = new Session((text) =>

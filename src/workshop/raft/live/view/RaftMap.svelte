@@ -1,14 +1,14 @@
 <script lang="ts">
 // The reader's cluster as laptops, machines and cables. The first three servers are in the live
 // database's row of coordinators, and the other two in its row of storage servers.
-import Cables from '../../../../labs/live/view/Cables.svelte';
-import type { Cargo } from '../../../../labs/live/view/cargo.ts';
-import Flights from '../../../../labs/live/view/Flights.svelte';
-import Laptop from '../../../../labs/live/view/Laptop.svelte';
-import { COORDINATOR_WIDTH, type Place, ROWS } from '../../../../labs/live/view/layout.ts';
-import Machine from '../../../../labs/live/view/Machine.svelte';
-import Menu from '../../../../labs/live/view/Menu.svelte';
-import { rovingStop } from '../../../../labs/live/view/roving-stop.ts';
+import Cables from '../../../../kit/draw/cluster/Cables.svelte';
+import type { Cargo } from '../../../../kit/draw/cluster/cargo.ts';
+import Flights from '../../../../kit/draw/cluster/Flights.svelte';
+import Laptop from '../../../../kit/draw/Laptop.svelte';
+import { COORDINATOR_WIDTH, type Place, ROWS } from '../../../../kit/draw/cluster/layout.ts';
+import Machine from '../../../../kit/draw/Server.svelte';
+import Menu from '../../../../kit/ui/Menu.svelte';
+import { rovingStop } from '../../../../kit/ui/roving-stop.ts';
 import { nodeName } from '../../judge/explain-text.ts';
 import type { ClientView, ClusterView, FlightView, ServerView } from '../run/cluster-view.ts';
 import { type Action, CLIENTS } from '../run/setup.ts';

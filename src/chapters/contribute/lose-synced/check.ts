@@ -1,0 +1,59 @@
+// The check for the exercise of losing synced bytes on a disk that honors every sync.
+
+import type { EngineEvent } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import type { FilesState } from '../../../kit/worlds/projections/files.ts';
+import { type DiskAction, FILE_NAME } from '../../../kit/worlds/disk/scenario.ts';
+
+type Made = HistoryResult<DiskAction, FilesState, EngineEvent>;
+
+export function losesSynced({ entries }: Made): Verdict {
+  let synced = 0;
+  let restarts = 0;
+  for (const { event } of entries) {
+    if (event.type === 'file.durable') synced = event.durableBytes;
+    if (event.type === 'power.restored') restarts++;
+    if (event.type !== 'power.file') continue;
+    if (event.outcome === 'vanished' && synced > 0) return lost(synced);
+  }
+  if (restarts === 0)
+    return {
+      verdict: 'open',
+      say: 'Nothing is lost yet. Cut the power and restart to see what survives.',
+    };
+  if (synced === 0)
+    return {
+      verdict: 'wrong',
+      say: 'No bytes had been synced, so none were guaranteed to survive.',
+    };
+  return {
+    verdict: 'wrong',
+    say: [
+      `${synced} bytes were synced, and they survived because the file name `,
+      { code: FILE_NAME },
+      ' was also on disk.',
+    ],
+  };
+}
+
+function lost(synced: number): Verdict {
+  return {
+    verdict: 'right',
+    say: [
+      `${synced} bytes were `,
+      { concept: 'durable' },
+      ' but are lost, because the file name ',
+      { code: FILE_NAME },
+      ' was never synced.',
+    ],
+  };
+}
+
+/** The complete action list of a run that passes the check. */
+export const SOLUTION: readonly DiskAction[] = [
+  { do: 'append' },
+  { do: 'sync' },
+  { do: 'cut' },
+  { do: 'restart', luck: 'worst' },
+];

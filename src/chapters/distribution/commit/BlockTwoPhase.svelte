@@ -1,0 +1,31 @@
+<script lang="ts">
+// Exercise: crash one server so that the others can neither commit nor abort.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import { BLOCKED, twoPhase } from './two-phase/scenario.ts';
+import TwoPhase from './two-phase/TwoPhase.svelte';
+import { blocksTwoPhase } from './stuck.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+</script>
+
+<HistoryExercise
+  id="commit/block-two-phase"
+  {label}
+  title="Block two-phase commit"
+  scenario={twoPhase}
+  check={blocksTwoPhase}
+  hints={[
+    'A participant that hasn’t voted can still abort on its own. A participant that has voted yes cannot.',
+    'Select the last vote, and crash the coordinator right after it is sent.',
+  ]}
+  solution={{
+    actions: BLOCKED,
+    say: 'Crash the coordinator after both participants have voted, but before either learns the decision.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <TwoPhase {player} />
+  {/snippet}
+</HistoryExercise>

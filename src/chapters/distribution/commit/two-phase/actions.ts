@@ -1,0 +1,124 @@
+// The actions of the two-phase commit figure: transfers, crashes and lost messages.
+
+import { accountsOf, TICKS_PER_MS, type WorldAction } from '../../../../../engine/index.ts';
+import { letterOf } from '../../../../kit/draw/nodes.ts';
+import type { MessageView } from '../../../../kit/worlds/projections/cluster-network.ts';
+import type { NodeView } from '../../../../kit/worlds/projections/cluster-node.ts';
+import { clusterLabel, parseClusterAction, shortenCluster } from '../../../../kit/worlds/raft/actions.ts';
+import { COORDINATORS, HOLDERS, SETUP } from './machine.ts';
+
+const VERBS = ['run', 'crash', 'restart', 'drop', 'delay'] as const;
+
+export type TwoPhaseAction = (
+  | Extract<WorldAction, { do: Exclude<(typeof VERBS)[number], 'run'> }>
+  | { readonly do: 'run'; readonly ticks: number }
+  | ({ readonly do: 'pay'; readonly coordinator: number } & Payment)
+) & {
+  /** The virtual time to run after the action. */
+  readonly forTicks?: number;
+  /** Stops after the step that reaches this many events. */
+  readonly events?: number;
+};
+
+export interface Payment {
+  readonly from: number;
+  readonly to: number;
+  readonly amount: number;
+}
+
+const AMOUNT_MAX = 1000;
+const ACCOUNTS: readonly number[] = HOLDERS.flatMap((id) =>
+  accountsOf(id, SETUP).map(([account]) => account),
+);
+
+/** Formats an account ID: 101 becomes `A1`. */
+export function accountName(account: number): string {
+  return `${letterOf(Math.floor(account / 100))}${account % 100}`;
+}
+
+export function paymentText({ from, to, amount }: Payment): string {
+  return `${amount} from ${accountName(from)} to ${accountName(to)}`;
+}
+
+/** Replaces the account IDs in a message's note with names. */
+export function namedNote(note: string): string {
+  return note.replace(/\b(from|to) (\d+)/g, (_, way, id) => `${way} ${accountName(Number(id))}`);
+}
+
+/** Validates untrusted input as an action. */
+export function parseTwoPhase(given: unknown): TwoPhaseAction | undefined {
+  if (typeof given !== 'object' || given === null) return undefined;
+  const fields = given as Record<string, unknown>;
+  if (fields['do'] !== 'pay') {
+    const isKnown = VERBS.some((verb) => verb === fields['do']);
+    return isKnown ? (parseClusterAction(given) as TwoPhaseAction | undefined) : undefined;
+  }
+  const { coordinator, from, to, amount, forTicks, events } = fields;
+  const healed = parseClusterAction({ do: 'heal', forTicks, events });
+  if (healed === undefined || !isOneOf(COORDINATORS, coordinator)) return undefined;
+  if (!isOneOf(ACCOUNTS, from) || !isOneOf(ACCOUNTS, to) || from === to) return undefined;
+  if (!Number.isSafeInteger(amount) || (amount as number) < 1 || (amount as number) > AMOUNT_MAX)
+    return undefined;
+  const { do: _, ...timed } = healed;
+  return { do: 'pay', coordinator, from, to, amount, ...timed } as TwoPhaseAction;
+}
+
+export function shortenTwoPhase(action: TwoPhaseAction, events: number): TwoPhaseAction {
+  return shortenCluster(action as Parameters<typeof shortenCluster>[0], events) as TwoPhaseAction;
+}
+
+export function labelTwoPhase(action: TwoPhaseAction): string {
+  if (action.do === 'pay') return `Through ${letterOf(action.coordinator)}: ${paymentText(action)}`;
+  return clusterLabel(action);
+}
+
+function isOneOf(known: readonly number[], given: unknown): given is number {
+  return known.includes(given as number);
+}
+
+/** The virtual time that runs after a button press: enough for a transfer or two inquiries. */
+const FOR_TICKS = 160 * TICKS_PER_MS;
+
+export const WAIT: TwoPhaseAction = { do: 'run', ticks: FOR_TICKS };
+
+export interface NamedAction {
+  readonly label: string;
+  readonly action: TwoPhaseAction;
+  readonly isFault: boolean;
+  readonly unavailable?: string;
+}
+
+/** One transfer through each coordinator, both from the same account. */
+export const PAYMENTS: readonly TwoPhaseAction[] = COORDINATORS.map((coordinator, i) => ({
+  do: 'pay',
+  coordinator,
+  from: 101,
+  to: 201 + i,
+  amount: 30 - 20 * i,
+  forTicks: FOR_TICKS,
+}));
+
+/** Returns the crash or restart action for a server. */
+export function switchOf(node: number, isDown: boolean): NamedAction {
+  const verb = isDown ? 'restart' : 'crash';
+  const action = { do: verb, node, forTicks: FOR_TICKS } as const;
+  return { label: labelTwoPhase(action), action, isFault: !isDown };
+}
+
+/** Lists the actions available just after a message was sent. */
+export function momentActions(
+  { id: message, sentAtTicks }: Pick<MessageView, 'id' | 'sentAtTicks'>,
+  { id: node, spans }: Pick<NodeView, 'id' | 'spans'>,
+): NamedAction[] {
+  const then = spans.findLast(({ fromTicks }) => fromTicks <= sentAtTicks);
+  const forTicks = 2 * FOR_TICKS;
+  return [
+    {
+      label: `Crash ${letterOf(node)} right after it was sent`,
+      action: { do: 'crash', node, forTicks },
+      isFault: true,
+      ...(then?.machine === 'down' && { unavailable: 'This server was already down.' }),
+    },
+    { label: 'Drop it', action: { do: 'drop', message, forTicks }, isFault: true },
+  ];
+}

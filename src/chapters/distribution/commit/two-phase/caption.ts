@@ -1,0 +1,113 @@
+// Captions for the two-phase commit figure: the protocol's steps, plus the standard captions.
+
+import type {
+  Recorded,
+  RefusalReason,
+  TwoPhaseEvent,
+  WorldEvent,
+} from '../../../../../engine/index.ts';
+import { letterOf } from '../../../../kit/draw/nodes.ts';
+import type { Caption, CaptionPart } from '../../../../kit/play/caption.ts';
+import { clusterCaption } from '../../../../kit/worlds/raft/captions.ts';
+import { accountName, namedNote, paymentText } from './actions.ts';
+import { holderOf, type TwoPhaseState } from './projection.ts';
+
+export function twoPhaseCaption(entry: Recorded<WorldEvent>, state: TwoPhaseState): Caption {
+  const { event, node } = entry;
+  return event.type.startsWith('two-phase.')
+    ? captionOf(event as TwoPhaseEvent, node, state)
+    : clusterCaption(entry, state.cluster).map(withNames);
+}
+
+/** Replaces the account IDs in a caption with names. */
+function withNames(part: CaptionPart): CaptionPart {
+  return typeof part === 'object' && 'code' in part ? { code: namedNote(part.code) } : part;
+}
+
+const REFUSALS: Readonly<Record<RefusalReason, string>> = {
+  'no such account': 'it has no such account',
+  'account is locked': 'another transaction has locked the account',
+  'not enough money': 'there isn’t enough money in the account',
+};
+
+function captionOf(event: TwoPhaseEvent, node: number, state: TwoPhaseState): Caption {
+  const who = letterOf(node);
+  switch (event.type) {
+    case 'two-phase.ask':
+      return [`Client ${who} wants to transfer ${paymentText(event)}.`];
+    case 'two-phase.answer':
+      return answerCaption(event.outcome, who);
+    case 'two-phase.coordinate':
+      return event.committed.length === 0
+        ? [
+            `${who} is ready to coordinate. It presumes that any transaction missing from its log has aborted.`,
+          ]
+        : [`${who} finds a commit in its log, and will resend the decision to the participants.`];
+    case 'two-phase.begin':
+      return [
+        `${who} asks ${event.participants.map(letterOf).join(' and ')} to prepare a transfer of ${paymentText(event)}.`,
+      ];
+    case 'two-phase.decide':
+      return event.commit
+        ? [
+            `Every participant voted yes. ${who} logs its decision to commit, which isn’t `,
+            { concept: 'durable' },
+            ' yet.',
+          ]
+        : [`${who} decides to abort because ${event.reason}. Aborts are not logged.`];
+    case 'two-phase.commit':
+      return [
+        `The decision is durable on ${who}’s disk, so the transfer is now `,
+        { concept: 'committed' },
+        '.',
+      ];
+    case 'two-phase.end':
+      return [
+        `Every participant has acknowledged the commit, so ${who} can forget the transaction.`,
+      ];
+    default:
+      return participantCaption(event, node, state);
+  }
+}
+
+function answerCaption(outcome: 'committed' | 'aborted' | 'unknown', who: string): Caption {
+  return outcome === 'unknown'
+    ? [`Client ${who} gives up without knowing the outcome of its transfer.`]
+    : [`Client ${who} learns that its transfer is ${outcome}.`];
+}
+
+type OfParticipant = Extract<
+  TwoPhaseEvent,
+  { type: `two-phase.${'recover' | 'prepare' | 'vote' | 'inquire' | 'apply'}` }
+>;
+
+function participantCaption(
+  event: OfParticipant,
+  node: number,
+  { transactions }: TwoPhaseState,
+): Caption {
+  const who = letterOf(node);
+  switch (event.type) {
+    case 'two-phase.recover':
+      return event.inDoubt.length === 0
+        ? [`${who} has recovered its accounts from its log.`]
+        : [
+            `${who} finds a prepared transaction in its log. It is in doubt, so its accounts stay locked.`,
+          ];
+    case 'two-phase.prepare': {
+      const { from = 0, to = 0 } = transactions.find(({ id }) => id === event.transaction) ?? {};
+      const its = [from, to].filter((account) => holderOf(account) === node).map(accountName);
+      return [`${who} locks ${its.join(' and ')} and logs a prepare record.`];
+    }
+    case 'two-phase.vote':
+      return event.refusal === undefined
+        ? [`The prepare record is durable, so ${who} votes yes. It is now in doubt.`]
+        : [`${who} votes no: ${REFUSALS[event.refusal]}.`];
+    case 'two-phase.inquire':
+      return [`${who} is still in doubt, so it asks for the decision.`];
+    case 'two-phase.apply':
+      return event.commit
+        ? [`${who} is told to commit. It changes its balance and unlocks the account.`]
+        : [`${who} is told to abort. It unlocks the account; no money has moved.`];
+  }
+}

@@ -1,0 +1,62 @@
+// The world of the two-phase commit figure: two participants with accounts, two coordinators, and
+// one client per coordinator.
+
+import {
+  coordinatorsOf,
+  FIRST_CLIENT,
+  participantsOf,
+  type TwoPhaseSetup,
+  twoPhaseWorld,
+  type World,
+  type WorldAction,
+  type WorldEvent,
+} from '../../../../../engine/index.ts';
+import type { Context } from '../../../../kit/play/scenario.ts';
+import type { TwoPhaseAction } from './actions.ts';
+
+export const SETUP: TwoPhaseSetup = { participants: 2, coordinators: 2, clients: 2, accounts: 2 };
+export const HOLDERS = participantsOf(SETUP);
+export const COORDINATORS = coordinatorsOf(SETUP);
+
+/** Returns the client that sends its requests to this coordinator. */
+export function clientOf(coordinator: number): number {
+  return FIRST_CLIENT + COORDINATORS.indexOf(coordinator);
+}
+
+export class TwoPhaseMachine {
+  readonly world: World;
+  #eventCount = 0;
+  #eventCountMax = Number.POSITIVE_INFINITY;
+
+  constructor({ seed, trace, stamp }: Context<WorldEvent>) {
+    this.world = twoPhaseWorld({
+      ...SETUP,
+      seed,
+      stamp,
+      trace: (event) => {
+        this.#eventCount++;
+        trace(event);
+      },
+    });
+  }
+
+  apply({ forTicks = 0, events, ...action }: TwoPhaseAction): void {
+    this.#eventCount = 0;
+    this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
+    if (action.do === 'run') this.#run(action.ticks);
+    else if (action.do === 'pay') {
+      const { coordinator, ...command } = action;
+      this.#act({ do: 'command', node: clientOf(coordinator), command });
+    } else this.#act(action as WorldAction);
+    if (forTicks > 0) this.#run(forTicks);
+  }
+
+  #act(action: WorldAction): void {
+    if (this.#eventCount < this.#eventCountMax) this.world.act(action);
+  }
+
+  #run(ticks: number): void {
+    const left = this.#eventCountMax - this.#eventCount;
+    if (left > 0) this.world.run(ticks, left);
+  }
+}

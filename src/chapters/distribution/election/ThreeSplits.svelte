@@ -1,0 +1,37 @@
+<script lang="ts">
+// Exercise: cause three split votes in a row by changing only the timing.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import { SOLUTION, splitsThrice } from './check.ts';
+import { threeSplits } from './scenario.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+</script>
+
+<HistoryExercise
+  id="election/three-splits"
+  {label}
+  title="Three terms without a leader"
+  scenario={threeSplits}
+  check={splitsThrice}
+  hints={[
+    'A vote can split when a second server becomes a candidate before the first candidate’s requests arrive. What makes that likely?',
+    'Compare the network latency with the spread of the election timeouts. You can change only the latency here.',
+    'Timeouts range from 150 to 300 ms. Make messages take just as long, and then run the cluster.',
+  ]}
+  solution={{
+    actions: SOLUTION,
+    say: 'When messages take 150 to 300 ms, heartbeats, vote requests and responses all arrive late. Another server times out before a candidate can collect a majority.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <ClusterFigure
+      scenario={threeSplits}
+      {player}
+      id="three-splits"
+      question="Can you keep five healthy servers from electing a leader?"
+    />
+  {/snippet}
+</HistoryExercise>

@@ -1,0 +1,50 @@
+// The check for the split-vote exercise: three consecutive terms must end in a split vote, with
+// every server and link up at the end.
+
+import type { WorldEvent } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
+import { isSplit, type TermView } from '../../../kit/worlds/projections/cluster-terms.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { latency, threeSplits } from './scenario.ts';
+
+export const SPLITS_WANTED = 3;
+
+export function splitsThrice({
+  state,
+}: HistoryResult<ClusterAction, ClusterState, WorldEvent>): Verdict {
+  const run = longestRun(state.terms);
+  const isBroken =
+    state.network.severed.length > 0 || state.nodes.some(({ machine }) => machine !== 'up');
+  if (run >= SPLITS_WANTED && isBroken)
+    return {
+      verdict: 'open',
+      say: 'You caused three split votes in a row, but at the end a server is down or a link is cut. Finish with a healthy cluster.',
+    };
+  if (run >= SPLITS_WANTED)
+    return {
+      verdict: 'right',
+      say: `${run} consecutive terms ended without a leader, and all servers and links are up.`,
+    };
+  const most =
+    run === 0 ? 'No term has ended in a split vote' : `Consecutive split votes so far: ${run}`;
+  return { verdict: 'open', say: `${most}. You need three in a row.` };
+}
+
+/** Returns the longest sequence of consecutive terms that ended in a split vote. */
+export function longestRun(terms: readonly TermView[]): number {
+  let longest = 0;
+  let run = 0;
+  for (const [index, term] of terms.entries()) {
+    run = isSplit(term, index === terms.length - 1) ? run + 1 : 0;
+    longest = Math.max(longest, run);
+  }
+  return longest;
+}
+
+export const SOLUTION: readonly ClusterAction[] = [
+  ...threeSplits.script,
+  latency(150, 300),
+  { do: 'run', ticks: 2_000_000 },
+];

@@ -1,0 +1,30 @@
+// Numbers quoted on the page, computed by running its figures.
+
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { isSplit } from '../../../kit/worlds/projections/cluster-terms.ts';
+import { equalTimeouts, preVote } from './scenario.ts';
+
+/** Counts the split votes and leaders in the script with equal timeouts. */
+function splitsOf(): { splits: number; leaders: number } {
+  const { terms } = madeBy(equalTimeouts, equalTimeouts.script).state;
+  return {
+    splits: terms.filter((term, index) => isSplit(term, index === terms.length - 1)).length,
+    leaders: terms.filter(({ leader }) => leader > 0).length,
+  };
+}
+
+/** Returns the final term and the number of elected leaders, without and with pre-vote. */
+function absence() {
+  const { sides } = madeBy(preVote, preVote.script).state;
+  return sides.map(({ nodes, terms }) => ({
+    term: Math.max(...nodes.map(({ term }) => term)),
+    leaders: terms.filter(({ leader }) => leader > 0).length,
+  }));
+}
+
+const [without, withIt] = absence() as [
+  ReturnType<typeof absence>[0],
+  ReturnType<typeof absence>[0],
+];
+
+export const FACTS = { ...splitsOf(), without, withIt };

@@ -1,0 +1,121 @@
+// Scenarios for the election figures. All run real Raft servers, with different options.
+
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
+import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
+
+const ms = (count: number) => count * TICKS_PER_MS;
+
+/** The leader of the first term with this seed. A test verifies it. */
+export const FIRST_LEADER = 4;
+
+/**
+ * An election, a leader crash, and a second election. Each election has a single candidate and no
+ * pre-vote, so that the first figure shows only the three rules in the text.
+ */
+export const election = clusterScenario({
+  id: 'election',
+  versionMin: 2, // version 1 used pre-vote
+  seed: 13,
+  clients: 0,
+  raft: { preVote: false },
+  script: [
+    { do: 'run', ticks: ms(420) },
+    { do: 'crash', node: FIRST_LEADER, forTicks: ms(600) },
+    { do: 'restart', node: FIRST_LEADER, forTicks: ms(200) },
+  ],
+  opening: ['Five servers have just started, and there is no leader yet.'],
+  offers: ['run', 'isolate leader', 'split vote', 'heal'],
+  /** Opens when the candidate has counted its third vote and the other two are in flight. */
+  poster: (entries) =>
+    entries.findIndex(({ event }) => event.type === 'raft.role' && event.role === 'leader') + 1,
+  posed: () => [
+    `${letterOf(FIRST_LEADER)} has counted three of the five votes. That majority makes it the `,
+    { concept: 'leader' },
+    '. Crash it to see the others elect a replacement.',
+  ],
+});
+
+/** All servers have exactly the same election timeout. */
+export const equalTimeouts = clusterScenario({
+  id: 'equal-timeouts',
+  seed: 2,
+  clients: 0,
+  raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
+  script: [{ do: 'run', ticks: ms(700) }],
+  opening: ['All five servers time out after 150 to 151 milliseconds. Which one becomes leader?'],
+  posed: ({ terms }) => [
+    `After ${terms.length} terms there is still no leader, because all five servers time out together and vote for themselves.`,
+  ],
+  offers: [
+    'run',
+    { do: 'pause', node: 2, forTicks: ms(400) },
+    { do: 'resume', node: 2, forTicks: ms(400) },
+  ],
+});
+
+const RETURNS = 2;
+/** B is partitioned for a while and then reconnects. */
+const ABSENCE: readonly ClusterAction[] = [
+  { do: 'run', ticks: ms(500) },
+  { do: 'isolate', node: RETURNS, forTicks: ms(1500) },
+  { do: 'heal', forTicks: ms(700) },
+];
+
+export const PRE_VOTE_NAMES = ['without pre-vote', 'with pre-vote'] as const;
+
+export const preVote = pairScenario({
+  id: 'pre-vote',
+  seed: 3,
+  sides: [
+    { name: PRE_VOTE_NAMES[0], clients: 0, raft: { preVote: false } },
+    { name: PRE_VOTE_NAMES[1], clients: 0, raft: { preVote: true } },
+  ],
+  script: ABSENCE,
+  opening: ['One server is partitioned for 1.5 seconds. What happens when it rejoins?'],
+  posed: ({ sides }) => {
+    const [without, withIt] = sides.map((side) => letterOf(leadersOf(side)[0]?.id ?? 0));
+    return [
+      `${letterOf(RETURNS)} has rejoined. Without pre-vote, it forced an election, which ${without} won. With pre-vote, ${withIt} is still the leader.`,
+    ];
+  },
+  offers: [
+    { do: 'run', ticks: ms(400) },
+    { do: 'isolate', node: RETURNS, forTicks: ms(1000) },
+    { do: 'crash', node: 3, forTicks: ms(500) },
+    { do: 'restart', node: 3, forTicks: ms(500) },
+    { do: 'heal', forTicks: ms(500) },
+  ],
+});
+
+/** The message latency ranges that the exercise offers. */
+export const MESSAGE_MS = [
+  [6, 14],
+  [30, 60],
+  [150, 300],
+] as const;
+
+export const latency = (fromMs: number, toMs: number): ClusterAction => ({
+  do: 'network',
+  options: { latency: [[1, ms(fromMs), ms(toMs)]] },
+});
+
+/** The split-vote exercise, in which the reader controls only the timing. */
+export const threeSplits = clusterScenario({
+  id: 'three-splits',
+  seed: 5,
+  clients: 0,
+  raft: { preVote: false },
+  script: [{ do: 'run', ticks: ms(500) }],
+  opening: ['The cluster has a leader. Make three consecutive terms end without one.'],
+  posed: () => threeSplits.opening,
+  offers: [
+    'run',
+    ...MESSAGE_MS.map(([from, to]) => ({ ...latency(from, to), forTicks: ms(400) })),
+    'isolate leader',
+    'heal',
+  ],
+});

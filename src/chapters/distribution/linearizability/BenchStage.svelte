@@ -1,0 +1,209 @@
+<script lang="ts">
+// The history editor: calls drawn as bars with the checker's annotations, and a row of controls for
+// each call. Every edit is checked immediately.
+import { drawHistory } from '../../../../engine/index.ts';
+import ClientHistory from '../../../kit/draw/ClientHistory.svelte';
+import { rove } from '../../../kit/draw/roving.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { answersOf, type EditableCall, type End, LINE_MS, rangeOf } from './calls.ts';
+import type { BenchAction, BenchScenario } from './scenario.ts';
+import { NOT_CHECKED } from './single-copy.ts';
+import VerdictStamp from './VerdictStamp.svelte';
+
+let { player }: { player: PlayerOf<BenchScenario> } = $props();
+
+const now = $derived(player.state);
+const picture = $derived({
+  ...drawHistory(now.operations, now.verdict ?? NOT_CHECKED, { all: true }),
+  lanes: [...new Set(now.calls.map(({ client }) => client))],
+  fromTicks: 0,
+  toTicks: LINE_MS * 1000,
+});
+const bars = $derived({
+  ...picture,
+  // Keep the lane order fixed while calls move past each other.
+  bars: picture.bars.map((bar) => ({
+    ...bar,
+    lane: picture.lanes.indexOf(now.operations.find(({ id }) => id === bar.id)?.client ?? ''),
+  })),
+});
+const answers = $derived(answersOf(now.calls));
+const ENDS: readonly End[] = ['call', 'answer'];
+const END_LABELS: Readonly<Record<End, string>> = { call: 'start', answer: 'end' };
+
+function act(action: BenchAction): void {
+  player.act(action);
+  player.seek(player.length);
+}
+
+function endMs({ fromMs, toMs }: EditableCall, end: End): number | null {
+  return end === 'call' ? fromMs : toMs;
+}
+
+function canMove(index: number, end: End, byMs: number): boolean {
+  const ms = endMs(now.calls[index] as EditableCall, end);
+  if (ms === null) return false;
+  const [low, high] = rangeOf(now.calls, index, end);
+  return ms + byMs >= low && ms + byMs <= high;
+}
+
+// The buttons of all rows share one tab stop, and the arrow keys move between them.
+let list: HTMLElement;
+let stop = $state('0-call-1');
+const stopNow = $derived(Number(stop.split('-')[0]) < now.calls.length ? stop : '0-call-1');
+
+const nameOf = ({ client, kind, value }: EditableCall) =>
+  kind === 'put' ? `${client} put x=${value}` : `${client} get x`;
+</script>
+
+{#snippet step(index: number, end: End, byMs: number, name: string)}
+  {@const key = `${index}-${end}-${byMs}`}
+  {@const isPossible = canMove(index, end, byMs)}
+  <button
+    class="action"
+    type="button"
+    aria-label={name}
+    aria-disabled={!isPossible}
+    tabindex={key === stopNow ? 0 : -1}
+    onfocus={() => (stop = key)}
+    onkeydown={(event) => rove(event, list, 'row')}
+    onclick={() => isPossible && act({ do: 'move', call: index, end, byMs })}>{byMs < 0 ? '−' : '+'}</button
+  >
+{/snippet}
+
+<VerdictStamp verdict={now.verdict} />
+<div class="history">
+  <ClientHistory picture={bars} />
+</div>
+
+<ul class="calls" bind:this={list}>
+  {#each now.calls as call, index (index)}
+    <li>
+      <p>
+        <b>{call.client}</b>
+        {#if call.kind === 'put'}
+          put x = {call.value}
+        {:else}
+          <label>
+            get x →
+            <select
+              class="control control-mono"
+              value={call.value ?? ''}
+              aria-label="Result of {nameOf(call)} at {call.fromMs} ms"
+              onchange={({ currentTarget }) =>
+                act({ do: 'answer', call: index, value: currentTarget.value || null })}
+            >
+              {#each answers as value (value)}<option value={value ?? ''}>{value ?? 'nothing'}</option>{/each}
+            </select>
+          </label>
+        {/if}
+      </p>
+      {#each ENDS as end (end)}
+        {@const ms = endMs(call, end)}
+        <div class="end" role="group" aria-label="{END_LABELS[end]} of {nameOf(call)}">
+          <span>{END_LABELS[end]}</span>
+          {#if ms === null}
+            <span class="never">never</span>
+          {:else}
+            {@render step(index, end, -1, `${END_LABELS[end]} of ${nameOf(call)} earlier`)}
+            <output>{ms}</output>
+            {@render step(index, end, 1, `${END_LABELS[end]} of ${nameOf(call)} later`)}
+          {/if}
+        </div>
+      {/each}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  .history {
+    min-height: 15rem;
+  }
+
+  .calls {
+    margin: var(--space-2) 0 0;
+    padding: 0;
+    list-style: none;
+    border-block-start: 1px solid var(--line);
+  }
+
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto auto;
+    gap: var(--space-1) var(--space-6);
+    align-items: center;
+    margin: 0;
+    padding-block: var(--space-1);
+    border-block-end: 1px solid var(--line);
+  }
+
+  p {
+    margin: 0;
+    font-family: var(--font-mono);
+  }
+
+  label {
+    display: inline-flex;
+    gap: var(--space-2);
+    align-items: center;
+  }
+
+  .end {
+    display: flex;
+    gap: var(--space-2);
+    align-items: center;
+    justify-content: flex-end;
+  }
+
+  .end > span {
+    color: var(--ink-soft);
+  }
+
+  .end .action {
+    justify-content: center;
+    min-width: var(--target);
+    padding: 0;
+  }
+
+  .end .action[aria-disabled='true'] {
+    border-color: var(--line);
+    color: var(--ink-soft);
+    background: none;
+    cursor: not-allowed;
+  }
+
+  output,
+  .never {
+    min-width: 2ch;
+    font-family: var(--font-mono);
+    text-align: center;
+  }
+
+  .never {
+    min-width: 8rem;
+  }
+
+  @container figure (width < 40rem) {
+    li {
+      grid-template-columns: auto auto;
+      column-gap: var(--space-2);
+      justify-content: space-between;
+    }
+
+    .end {
+      gap: var(--space-1);
+    }
+
+    p {
+      grid-column: 1 / -1;
+    }
+
+    .end {
+      justify-content: flex-start;
+    }
+
+    .never {
+      min-width: 0;
+    }
+  }
+</style>

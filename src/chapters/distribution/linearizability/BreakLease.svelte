@@ -1,0 +1,52 @@
+<script lang="ts">
+// Exercise: get a stale read from a cluster that uses lease reads.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import { breaksLease, SOLUTION } from './check.ts';
+import Judgment from './Judgment.svelte';
+import { breakLease } from './lease-scenario.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+const FROM_TICKS = 450_000;
+const TO_TICKS = 2_200_000;
+</script>
+
+<HistoryExercise
+  id="linearizability/break-a-lease"
+  {label}
+  title="Break a lease"
+  scenario={breakLease}
+  check={breaksLease}
+  hints={[
+    'A stale read must come from a server that doesn’t know about the newer value, such as a leader that was deposed without noticing.',
+    'Isolate the leader, and write to the other servers. That isn’t enough by itself, because the old leader’s clock tells it when its lease expires.',
+    'Slow the leader’s clock first. Then isolate it immediately, before its late heartbeats trigger an election. Finally, have k put a value and m read it.',
+  ]}
+  solution={{
+    actions: SOLUTION,
+    say: 'Slow the leader’s clock, and then isolate it. The other servers elect a new leader and commit a write. When m reads from the old leader, the slow clock shows that its lease is still valid.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <ClusterFigure
+      scenario={breakLease}
+      {player}
+      id="break-a-lease"
+      question="Can you cause a stale read?"
+      forTicks={450_000}
+    >
+      {#snippet beside(player)}
+        <Judgment
+          entries={player.entries.slice(0, player.cursor)}
+          lanes={player.state.clients.map(letterOf)}
+          fromTicks={FROM_TICKS}
+          toTicks={TO_TICKS}
+        />
+      {/snippet}
+    </ClusterFigure>
+  {/snippet}
+</HistoryExercise>

@@ -1,0 +1,50 @@
+<script lang="ts">
+// The client history up to the current event, with the linearizability checker's verdict.
+import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
+import ClientHistory from '../../../kit/draw/ClientHistory.svelte';
+import CaptionText from '../../../kit/ui/CaptionText.svelte';
+import { judge } from './judged.ts';
+import VerdictStamp from './VerdictStamp.svelte';
+import { verdictCaption } from './verdict.ts';
+
+interface Props {
+  entries: readonly Recorded<WorldEvent>[];
+  /** Client names, from top to bottom. */
+  lanes: readonly string[];
+  fromTicks: number;
+  /** The time axis extends at least this far. */
+  toTicks: number;
+}
+let { entries, lanes, fromTicks, toTicks }: Props = $props();
+
+const judged = $derived(judge(entries));
+const picture = $derived.by(() => {
+  const { bars, lanes: named, toTicks: lastTicks } = judged.picture;
+  // A client gets a new name after a call without a response, but keeps its lane.
+  const laneOf = (lane: number) => lanes.findIndex((name) => named[lane]?.startsWith(name));
+  return {
+    lanes,
+    bars: bars.map((bar) => ({ ...bar, lane: laneOf(bar.lane) })),
+    fromTicks,
+    toTicks: Math.max(toTicks, lastTicks),
+  };
+});
+</script>
+
+<div class="judgment">
+  <VerdictStamp verdict={judged.operations.length > 0 ? judged.verdict : undefined} />
+  <ClientHistory {picture} />
+  <p><CaptionText caption={verdictCaption(judged.verdict, judged.operations)} /></p>
+</div>
+
+<style>
+  .judgment {
+    min-width: 0;
+  }
+
+  p {
+    min-height: 4.2em;
+    margin: var(--space-2) 0 0;
+    font-size: var(--text-ui);
+  }
+</style>

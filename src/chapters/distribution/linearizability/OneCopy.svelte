@@ -1,0 +1,197 @@
+<script lang="ts">
+// Draws a client history above the single copy that would have to explain it. If the checker finds
+// an order, each operation drops a line to the instant at which it takes effect on that copy.
+import { drawHistory } from '../../../../engine/index.ts';
+import { barText } from '../../../kit/draw/client-history.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import ButtonRow, { type Button } from '../../../kit/worlds/raft/ButtonRow.svelte';
+import { moved } from './calls.ts';
+import type { BenchScenario } from './scenario.ts';
+import { copyOf, NOT_CHECKED } from './single-copy.ts';
+import VerdictStamp from './VerdictStamp.svelte';
+
+let { player }: { player: PlayerOf<BenchScenario> } = $props();
+
+/** One step makes the two reads of the initial history overlap. */
+const STEP_MS = 3;
+
+const now = $derived(player.state);
+const lanes = $derived([...new Set(now.calls.map(({ client }) => client))]);
+const bars = $derived(drawHistory(now.operations, now.verdict ?? NOT_CHECKED, { all: true }).bars);
+const endTicks = $derived(1000 * (Math.max(13, ...now.calls.map(({ toMs }) => toMs ?? 15)) + 1));
+const { points, values } = $derived(copyOf(bars, now.operations, endTicks));
+const percent = (ticks: number) => `${((100 * ticks) / endTicks).toFixed(2)}%`;
+const laneOf = (id: number) =>
+  lanes.indexOf(now.operations.find((one) => one.id === id)?.client ?? '');
+
+const lastRead = $derived(now.calls.findLastIndex(({ kind }) => kind === 'get'));
+
+function move(byMs: number, word: string): Button {
+  return {
+    label: `${now.calls[lastRead]?.client ?? 'c'} starts ${word}`,
+    action: () => {
+      player.act({ do: 'move', call: lastRead, end: 'call', byMs });
+      player.seek(player.length);
+    },
+    unavailable: moved(now.calls, lastRead, 'call', byMs)
+      ? undefined
+      : `The read can’t start any ${word}.`,
+  };
+}
+
+const buttons: Button[] = $derived([
+  {
+    label: 'Check',
+    action: () => player.forward(),
+    unavailable: now.verdict ? 'This history has been checked.' : undefined,
+  },
+  move(-STEP_MS, 'earlier'),
+  move(STEP_MS, 'later'),
+]);
+</script>
+
+<VerdictStamp verdict={now.verdict} />
+<div class="sheet" style:--lanes={lanes.length}>
+  {#each lanes as name, lane (name)}<p class="name" style:--lane={lane}>client <b>{name}</b></p>{/each}
+  <p class="name" style:--lane={lanes.length}><b>single copy</b></p>
+  <div class="time">
+    {#each points as { id, ticks } (id)}
+      <span class="point" style:--lane={laneOf(id)} style:left={percent(ticks)}></span>
+    {/each}
+    {#each bars as bar (bar.id)}
+      <p
+        class="bar"
+        class:blamed={bar.mark !== 'none'}
+        class:open={bar.toTicks === undefined}
+        style:--lane={laneOf(bar.id)}
+        style:left={percent(bar.fromTicks)}
+        style:width={percent((bar.toTicks ?? endTicks) - bar.fromTicks)}
+      >
+        <span class="label" aria-hidden="true">{bar.label.replace(' -> ', ' → ')}</span>
+        <span class="sr-only">Client {lanes[laneOf(bar.id)]}, {barText(bar)}</span>
+      </p>
+    {/each}
+    <div class="copy" class:blamed={now.verdict?.verdict === 'not linearizable'}>
+      {#each values as { value, fromTicks, toTicks }, at (at)}
+        <b class="value" style:left={percent(fromTicks)} style:width={percent(toTicks - fromTicks)}>{value}</b>
+      {:else}
+        {now.verdict ? 'No order explains these results' : 'When did x change?'}
+      {/each}
+    </div>
+  </div>
+</div>
+<p class="axis">Each bar lasts from request to response. Time →</p>
+<ButtonRow {player} {buttons} />
+
+<style>
+  .sheet {
+    --row: calc(11.25rem / max(var(--lanes), 1));
+    --bar: 1.5rem;
+
+    position: relative;
+    height: 15rem;
+    font-size: var(--text-label);
+  }
+
+  p {
+    margin: 0;
+  }
+
+  .name {
+    position: absolute;
+    inset-block-start: calc(var(--lane) * var(--row) + 1.6rem);
+    width: 3.2rem;
+    line-height: 1.15;
+  }
+
+  .time {
+    position: absolute;
+    inset: 0 0 0 3.2rem;
+  }
+
+  .bar {
+    position: absolute;
+    inset-block-start: calc(var(--lane) * var(--row) + 1.4rem);
+    box-sizing: border-box;
+    height: var(--bar);
+    background: color-mix(in srgb, var(--s-committed) 20%, transparent);
+    border: 2px solid var(--s-committed);
+    border-radius: 4px;
+  }
+
+  .open {
+    border-style: dashed;
+    border-inline-end: 0;
+  }
+
+  .label {
+    position: absolute;
+    inset: auto auto calc(100% + 3px) 50%;
+    translate: -50%;
+    background: var(--surface);
+    font-weight: 600;
+    line-height: 1.2;
+    white-space: nowrap;
+  }
+
+  .point {
+    position: absolute;
+    inset-block: calc(var(--lane) * var(--row) + 1.4rem + var(--bar) / 2) 2.5rem;
+    border-inline-start: 1.5px dotted var(--ink);
+  }
+
+  .point::before {
+    position: absolute;
+    inset: -5px auto auto -6px;
+    border: 5px solid var(--ink);
+    border-radius: 50%;
+    content: '';
+  }
+
+  .copy {
+    position: absolute;
+    inset: auto 0 0;
+    display: grid;
+    place-items: center;
+    height: 2.5rem;
+    border: 1.5px dashed var(--line-strong);
+  }
+
+  .value {
+    position: absolute;
+    inset-block: 0;
+    display: grid;
+    place-items: center;
+    overflow: hidden;
+    background: var(--s-committed);
+    border-inline-start: 2px solid var(--surface);
+    color: var(--on-solid);
+    white-space: nowrap;
+  }
+
+  .blamed {
+    background: var(--c-corrupt-wash);
+    border: 2.5px solid var(--c-corrupt);
+  }
+
+  .axis {
+    padding-block-start: var(--space-1);
+    font-size: var(--text-min);
+    color: var(--ink-soft);
+    text-align: end;
+  }
+
+  @container figure (width >= 40rem) {
+    .sheet {
+      font-size: var(--text-ui);
+    }
+
+    .name {
+      width: auto;
+    }
+
+    .time {
+      inset-inline-start: 6rem;
+    }
+  }
+</style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+// Prediction: is the history in the figure above linearizable? The checker supplies the answer.
+
+import { madeBy } from '../../../kit/exercise/history.ts';
+import Prediction from '../../../kit/exercise/Prediction.svelte';
+import { bench } from './scenario.ts';
+
+/** The history as selected, before any edits. */
+const PICKED = bench.script.slice(0, 1);
+const answer = () =>
+  madeBy(bench, PICKED).state.verdict?.verdict === 'linearizable' ? 'yes' : 'no';
+</script>
+
+<Prediction
+  id="linearizability/new-then-old"
+  question="While a’s put of 2 is in flight, b reads 2. After that, but before the put returns, c reads 1. Is that allowed?"
+  choices={[
+    {
+      id: 'yes',
+      text: 'Yes: the put hasn’t finished, so a read may return either value.',
+      why: 'A single read could return either value. But b’s result shows that the put has taken effect, and c’s read started after b’s finished.',
+    },
+    {
+      id: 'no',
+      text: 'No: once a client has read 2, no later read may return 1.',
+      why: 'Each read is valid on its own. But b’s result shows that the put has taken effect, and c’s read started after b’s finished.',
+    },
+    {
+      id: 'clients',
+      text: 'It depends on whether b and c communicate.',
+      why: 'The store can’t know whether its clients communicate through another channel, so it must assume that they do.',
+    },
+  ]}
+  {answer}
+  see={{ figure: bench.id, cursor: 2 }}
+/>

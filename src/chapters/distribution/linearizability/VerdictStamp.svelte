@@ -1,0 +1,14 @@
+<script lang="ts">
+// A stamp that shows the checker's verdict on a history.
+import type { Verdict } from '../../../../engine/index.ts';
+import Stamp from '../../../kit/draw/Stamp.svelte';
+
+let { verdict }: { verdict: Verdict | undefined } = $props();
+
+const STAMPS = { linearizable: 'right', 'not linearizable': 'wrong', unknown: 'open' } as const;
+</script>
+
+<Stamp
+  verdict={verdict ? STAMPS[verdict.verdict] : 'open'}
+  word={verdict?.verdict ?? 'not checked yet'}
+/>

@@ -1,0 +1,58 @@
+// The check for the "break a lease" exercise, which uses the linearizability checker.
+
+import type { WorldEvent } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { judge } from './judged.ts';
+import { breakLease, SLOW_PPM } from './lease-scenario.ts';
+import { verdictCaption } from './verdict.ts';
+
+type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
+
+export function breaksLease({ entries, state }: Made): Verdict {
+  const { verdict, operations } = judge(entries);
+  if (verdict.verdict === 'not linearizable')
+    return { verdict: 'right', say: verdictCaption(verdict, operations) };
+  if (verdict.verdict === 'unknown')
+    return {
+      verdict: 'open',
+      say: 'There are too many operations to check. Start over with fewer.',
+    };
+  return {
+    verdict: 'wrong',
+    say: `All ${operations.length} operations fit into one order. ${why(state)}`,
+  };
+}
+
+/** Explains what is still missing for a stale read. */
+function why({ nodes, operations, terms }: ClusterState): string {
+  const leaders = nodes.filter(({ role }) => role === 'leader');
+  const done = operations.filter(({ outcome }) => outcome === 'ok');
+  const writes = done.filter(({ call }) => call === 'put');
+  if (writes.length < 2) return 'No new value has been written, so no read can be stale.';
+  const [first, second] = leaders;
+  if (first && second)
+    return `${letterOf(first.id)} and ${letterOf(second.id)} both consider themselves leader. Now a client must read from the deposed one.`;
+  const writtenTicks = writes.at(-1)?.returnedAtTicks ?? 0;
+  const read = done.findLast((one) => one.call === 'get' && one.invokedAtTicks >= writtenTicks);
+  if (!read) return 'No read has returned since the last write.';
+  const asked = read.attempts[0]?.to ?? 0;
+  if (asked === terms.findLast(({ leader }) => leader > 0)?.leader)
+    return `${letterOf(asked)} is still the leader, so it had the latest value.`;
+  return 'The server that received the read knew that it was no longer leader, or that its lease had expired.';
+}
+
+/** The leader in the exercise's cluster. */
+export const LEADER_THERE = 2;
+
+/** Slows the leader's clock first, while the cluster is still healthy. */
+export const SOLUTION: readonly ClusterAction[] = [
+  ...breakLease.script,
+  { do: 'clock', node: LEADER_THERE, ratePpm: SLOW_PPM },
+  { do: 'isolate', node: LEADER_THERE, forTicks: 450_000 },
+  { do: 'put', client: 100, key: 'x', value: '3', forTicks: 450_000 },
+  { do: 'get', client: 101, key: 'x', forTicks: 350_000 },
+];

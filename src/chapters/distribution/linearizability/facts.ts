@@ -1,0 +1,42 @@
+// Numbers quoted on the page, computed at build time by running the checker and the clusters.
+
+import { checkLinearizable, type Recorded, type WorldEvent } from '../../../../engine/index.ts';
+import { msText } from '../../../kit/draw/nodes.ts';
+import { run, scriptOf } from '../../../kit/play/history.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { historyOf, NAMED, NAMES } from './calls.ts';
+import { judge } from './judged.ts';
+import { leases, READ_AGAIN, RIGHT_CLOCKS } from './lease-scenario.ts';
+
+export { RIGHT_CLOCKS } from './lease-scenario.ts';
+
+/** Runs the actions on both clusters and returns the events of one of them. */
+function side(actions: readonly ClusterAction[], which: 0 | 1): Recorded<WorldEvent>[] {
+  const { entries } = run(leases, { ...scriptOf(leases), actions });
+  return entries.flatMap((entry) =>
+    entry.event.side === which ? [{ ...entry, event: entry.event.event }] : [],
+  );
+}
+
+export const verdictOf = (actions: readonly ClusterAction[], which: 0 | 1) =>
+  judge(side(actions, which)).verdict.verdict;
+
+/** Returns the latency of the run's last call. */
+function lastCall(actions: readonly ClusterAction[], which: 0 | 1): string {
+  const { operations } = judge(side(actions, which));
+  const last = operations.at(-1);
+  return msText((last?.returnedTicks ?? 0) - (last?.invokedTicks ?? 0));
+}
+
+export const LEASE_READ = lastCall(READ_AGAIN, 0);
+export const INDEX_READ = lastCall(READ_AGAIN, 1);
+
+/** Whether both histories are linearizable when the clocks are accurate. */
+export const BOTH_RIGHT = [0, 1].every(
+  (which) => verdictOf(RIGHT_CLOCKS, which as 0 | 1) === 'linearizable',
+);
+
+/** The most attempts to place a call that the checker needs for any preset history. */
+export const STEPS_MOST = Math.max(
+  ...NAMES.map((name) => checkLinearizable(historyOf(NAMED[name])).steps),
+);

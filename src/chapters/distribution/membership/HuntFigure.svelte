@@ -1,0 +1,142 @@
+<script lang="ts">
+// A figure that searches message orders for two leaders in one term. The search runs in a worker,
+// and the figure shows its progress and result.
+
+import { onMount } from 'svelte';
+import { scriptOf } from '../../../kit/play/history.ts';
+import ShareWithoutRun from '../../../kit/ui/ShareWithoutRun.svelte';
+import { showRun } from '../../../kit/play/show-run.ts';
+import { WorkerJob } from '../../../kit/play/worker-job.ts';
+import { STEPS, type StepName } from './founders.ts';
+import { DEPTH_MAX, type Hunt, type HuntReport } from './hunt.ts';
+import { moveLabel, moveName } from './moves.ts';
+import { historyOf, naive } from './scenario.ts';
+
+const names = Object.keys(STEPS) as StepName[];
+const uid = $props.id();
+
+let step: StepName = $state('at once');
+let phase: 'ready' | 'running' | 'cancelled' | 'over' | 'failed' = $state('ready');
+let report: HuntReport | undefined = $state.raw();
+let ready = $state(false);
+const job = new WorkerJob<Hunt, HuntReport>(
+  () => new Worker(new URL('./hunt-worker.ts', import.meta.url), { type: 'module' }),
+  onReport,
+  () => {
+    phase = 'failed';
+  },
+);
+
+onMount(() => {
+  ready = true;
+  return () => job.stop();
+});
+
+function search(): void {
+  report = undefined;
+  phase = 'running';
+  job.start({ step });
+}
+
+function onReport(latest: HuntReport): void {
+  report = latest;
+  if (latest.verdict === 'under way') return;
+  job.stop();
+  phase = 'over';
+}
+
+function cancel(): void {
+  job.stop();
+  phase = 'cancelled';
+}
+
+function choose(name: StepName): void {
+  job.stop();
+  step = name;
+  report = undefined;
+  phase = 'ready';
+}
+
+const status = $derived.by(() => {
+  if (phase === 'failed') return 'The worker could not be started.';
+  if (!report) return phase === 'running' ? 'Searching…' : 'The search has not been run yet.';
+  const { states, tried, depth } = report.progress;
+  const messages = Math.min(depth + 1, DEPTH_MAX);
+  const far = `Tried ${tried} deliveries and reached ${states} distinct states, up to ${messages} messages deep.`;
+  if (phase === 'cancelled') return `Canceled. ${far}`;
+  if (report.verdict === 'found') return `Found two leaders in one term. ${far}`;
+  if (report.verdict === 'all tried')
+    return `No order of the first ${DEPTH_MAX} messages elects two leaders. ${far}`;
+  return far;
+});
+
+function show(): void {
+  const { moves } = report ?? {};
+  if (moves) showRun(naive.id, { ...scriptOf(naive), actions: historyOf(moves) });
+}
+</script>
+
+<section
+  class="figure not-content"
+  data-hunt
+  data-state={ready ? 'ready' : 'loading'}
+  data-phase={phase}
+  aria-labelledby="{uid}-question"
+>
+  <header class="figure-head">
+    <p class="figure-question" id="{uid}-question">Does any message order elect two leaders?</p>
+  </header>
+  <div class="figure-stage">
+    <label>
+      <span>Change</span>
+      <select class="control" value={step} onchange={({ currentTarget }) => choose(currentTarget.value as StepName)}>
+        {#each names as name (name)}<option value={name}>{STEPS[name].name}</option>{/each}
+      </select>
+    </label>
+    {#if report?.moves}
+      <ol>
+        {#each report.moves as move, i (i)}<li>{moveLabel(moveName(move))}</li>{/each}
+      </ol>
+    {/if}
+  </div>
+  <div class="figure-actions">
+    {#if phase === 'running'}
+      <button class="action" type="button" onclick={cancel}>Cancel</button>
+    {:else}
+      <button class="action" type="button" onclick={search}>Search</button>
+    {/if}
+    {#if report?.moves}
+      <button class="action" type="button" onclick={show}>Show it in the figure</button>
+    {/if}
+    <p class="status" role="status">{status}</p>
+  </div>
+  <ShareWithoutRun name="two-leaders" />
+</section>
+
+<style>
+  .figure-stage {
+    min-height: 5rem;
+  }
+
+  label {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    color: var(--ink-soft);
+  }
+
+  ol {
+    margin: var(--space-3) 0 0;
+    padding-inline-start: 1.6rem;
+  }
+
+  .figure-actions {
+    align-items: center;
+  }
+
+  .status {
+    margin: 0;
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,38 @@
+<script lang="ts">
+// Prediction: how many leaders can one term have? The answer covers every way to cast five votes.
+import Prediction from '../../../kit/exercise/Prediction.svelte';
+import { scriptOf } from '../../../kit/play/history.ts';
+import { showRun } from '../../../kit/play/show-run.ts';
+import { SOLUTION } from './check.ts';
+import { foundersOf, STEPS } from './founders.ts';
+import { leadersMax } from './quorum-pairs.ts';
+import { naive } from './scenario.ts';
+
+const answer = () => String(leadersMax([1, 2, 3, 4, 5], foundersOf(STEPS['at once'])));
+
+const see = () => showRun(naive.id, { ...scriptOf(naive), actions: SOLUTION });
+</script>
+
+<Prediction
+  id="membership/how-many-leaders"
+  question="A, B and C still use the three-server configuration, while D and E use the five-server one. Each server votes once per term. How many leaders can one term have?"
+  choices={[
+    {
+      id: '1',
+      text: 'One, because each server has only one vote.',
+      why: 'Election safety also requires any two majorities to overlap, and majorities of these two configurations may not.',
+    },
+    {
+      id: '2',
+      text: 'Two.',
+      why: 'A and B are a majority of three, and C, D and E are a majority of five. The two groups are disjoint, so no server has to vote twice.',
+    },
+    {
+      id: '3',
+      text: 'Three.',
+      why: 'Two leaders use up all five votes, so none is left for a third.',
+    },
+  ]}
+  {answer}
+  onsee={see}
+/>

@@ -1,0 +1,45 @@
+<script lang="ts">
+// Exercise: elect two leaders in one term by choosing the order of events.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import Beliefs from './Beliefs.svelte';
+import { SOLUTION, twoLeaders } from './check.ts';
+import { MOVE_TICKS } from './moves.ts';
+import { byHand } from './scenario.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+</script>
+
+<HistoryExercise
+  id="membership/two-leaders"
+  {label}
+  title="Two leaders in one term"
+  scenario={byHand}
+  check={twoLeaders}
+  hints={[
+    'A, B or C needs two votes to win, and D or E needs three. Each server votes once per term, so five votes are just enough.',
+    'Both candidates must run in the same term, so let both time out before any message is delivered.',
+    'C will vote for D even though it has the old configuration, because a voter doesn’t check whether the candidate is a member.',
+  ]}
+  solution={{
+    actions: SOLUTION,
+    say: 'A and D time out. A’s request reaches B, D’s requests reach C and E, and then the responses arrive. A has two votes out of three, and D has three out of five.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <ClusterFigure
+      scenario={byHand}
+      {player}
+      id={byHand.id}
+      lenses={['ring', 'logs']}
+      forTicks={MOVE_TICKS}
+      question="Can two candidates win the same term?"
+    >
+      {#snippet beside(own)}
+        <Beliefs state={own.state} />
+      {/snippet}
+    </ClusterFigure>
+  {/snippet}
+</HistoryExercise>

@@ -1,0 +1,50 @@
+// The check for the two-leaders exercise, which uses the engine's election safety invariant.
+
+import type { WorldEvent } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { Move } from './moves.ts';
+import { historyOf } from './scenario.ts';
+
+export function twoLeaders({
+  state,
+}: HistoryResult<ClusterAction, ClusterState, WorldEvent>): Verdict {
+  const leaders = leadersOf(state);
+  const contested = state.terms.find(({ rivals }) => rivals.length > 0);
+  if (contested && state.violation?.invariant === 'election safety')
+    return {
+      verdict: 'right',
+      say: `${[...contested.rivals, contested.leader].map(letterOf).join(' and ')} were both elected in term ${contested.term}. Each had a majority of its own configuration.`,
+    };
+  const [leader] = leaders;
+  if (leader)
+    return {
+      verdict: 'open',
+      say: `${letterOf(leader.id)} is the leader in term ${leader.term}. Which other server can still get votes in this term?`,
+    };
+  const asks = state.nodes.filter(({ role }) => role === 'candidate');
+  return {
+    verdict: 'open',
+    say:
+      asks.length > 0
+        ? 'A candidate has requested votes. Deliver its messages.'
+        : 'No server has requested votes yet.',
+  };
+}
+
+/** A wins B's vote, and D wins the votes of C and E. */
+const MOVES: readonly Move[] = [
+  { patience: 1 },
+  { patience: 4 },
+  { from: 1, to: 2 },
+  { from: 4, to: 3 },
+  { from: 4, to: 5 },
+  { from: 2, to: 1 },
+  { from: 3, to: 4 },
+  { from: 5, to: 4 },
+];
+
+export const SOLUTION: readonly ClusterAction[] = historyOf(MOVES);

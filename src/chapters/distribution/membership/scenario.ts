@@ -1,0 +1,201 @@
+// Scenarios for the membership figures: a live cluster that grows and shrinks, and a cluster whose
+// servers disagree about the membership.
+
+import {
+  FIRST_CLIENT,
+  type Recorded,
+  type ReplicaView,
+  TICKS_PER_MS,
+  type WorldAction,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Offer } from '../../../kit/play/scenario.ts';
+import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
+import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
+import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
+import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
+import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { foundersOf, STEPS } from './founders.ts';
+import { SEED, START_TICKS } from './hunt.ts';
+import { currentOf, type Members, nextSteps } from './members.ts';
+import { allMoves, doMove, type Move, moveLabel, moveName, STILL } from './moves.ts';
+
+const ms = (count: number) => count * TICKS_PER_MS;
+const SETTLE_TICKS = ms(700);
+
+/** Requests a membership change and waits for it to succeed or fail. */
+export function configure(members: Members, forTicks = SETTLE_TICKS): ClusterAction {
+  const command = { call: 'configure', ...members };
+  return { do: 'command', node: FIRST_CLIENT, command, forTicks };
+}
+
+const LEADER_TICKS = ms(2000);
+
+/** Runs until a leader has committed an entry in its own term. */
+function untilLed(machine: ClusterMachine): void {
+  const isLed = () => {
+    const [leader] = machine.leaders();
+    const log = leader === undefined ? undefined : machine.logOf(leader);
+    return log !== undefined && log.lastIndex > 0;
+  };
+  machine.run(LEADER_TICKS, isLed);
+  machine.run(ms(80));
+}
+
+const REMOVE = 'Remove the leader';
+
+const LIVE = clusterScenario({
+  id: 'membership',
+  seed: 4,
+  servers: 3,
+  spares: 2,
+  stages: { 'A leader': untilLed, [REMOVE]: dropLeader },
+  watch: raftInvariants(),
+  script: [{ do: 'stage', stage: 'A leader' }, configure({ voters: [1, 2, 3, 4, 5] })],
+  opening: ['A, B and C form a cluster. D and E are running, but are not members yet.'],
+  caption: ({ event, node }, state) => captionOf(event, node, state),
+  /** Opens when the joint configuration is on the leader's disk and in flight to the others. */
+  poster: (entries) => {
+    const joint = entries.findIndex(
+      ({ event }) => event.type === 'raft.configuration' && event.configuration.outgoing.length > 0,
+    );
+    return entries.findIndex(({ event }, at) => at > joint && event.type === 'raft.persisted') + 1;
+  },
+  posed: () => [
+    'D and E are joining. The change needs a majority of the old voters and of the new voters. Press Play, or cut off A and B first.',
+  ],
+});
+
+/** The live cluster. Its buttons depend on the current membership. */
+export const membership: ClusterScenario = {
+  ...LIVE,
+  label: labelOf,
+  offers: (state) => [
+    ...nextSteps(currentOf(state)).map((members) => ({ action: configure(members) })),
+    removeLeader(state),
+    ...LIVE.offers(state).filter(({ action }) => ['put', 'run', 'heal'].includes(action.do)),
+  ],
+};
+
+function removeLeader(state: ClusterState): Offer<ClusterAction> {
+  const action: ClusterAction = { do: 'stage', stage: REMOVE, forTicks: SETTLE_TICKS };
+  const [leader] = leadersOf(state);
+  if (!leader) return { action, unavailable: 'There is currently no leader.' };
+  const isAlone = currentOf(state).voters.length <= 1;
+  return isAlone ? { action, unavailable: 'The leader is the only voter.' } : { action };
+}
+
+/** Requests the removal of the current leader. */
+function dropLeader(machine: ClusterMachine): void {
+  const [leader] = machine.leaders();
+  if (leader === undefined) return;
+  const { raft } = (machine.world.node(leader).program ?? {}) as Partial<ReplicaView>;
+  const now = raft?.status().configuration;
+  if (now === undefined) return;
+  const voters = now.voters.filter((id) => id !== leader);
+  const { forTicks: _, ...action } = configure({ voters, learners: now.learners });
+  machine.act(action as WorldAction);
+}
+
+function labelOf(action: ClusterAction): string {
+  const members = membersIn(action);
+  if (members === undefined) return clusterLabel(action);
+  const { voters, learners = [] } = members;
+  const also =
+    learners.length > 0 ? `, learner${learners.length > 1 ? 's' : ''} ${letters(learners)}` : '';
+  return `Voters ${letters(voters)}${also}`;
+}
+
+function membersIn(action: ClusterAction): Members | undefined {
+  if (action.do !== 'command') return undefined;
+  const { call, voters, learners } = (action.command ?? {}) as Partial<Members & { call: string }>;
+  if (call !== 'configure' || !Array.isArray(voters)) return undefined;
+  return Array.isArray(learners) ? { voters, learners } : { voters };
+}
+
+const letters = (ids: readonly number[]) => ids.map(letterOf).join(' ');
+
+function captionOf(event: WorldEvent, node: number, state: ClusterState): Caption | undefined {
+  const who = `Client ${letterOf(node)}`;
+  if (event.type === 'client.invoke' && event.call === 'configure') {
+    const wanted = (event.value ?? '').split(',').map(Number);
+    return [`${who} requests a configuration with the voters ${letters(wanted)}.`];
+  }
+  if (event.type !== 'client.return' || event.outcome !== 'ok') return undefined;
+  const asked = state.operations.findLast(
+    (one) => one.client === node && one.request === event.request,
+  );
+  return asked?.call === 'configure'
+    ? [`${who} is notified that the membership change is complete.`]
+    : undefined;
+}
+
+const FIVE = [1, 2, 3, 4, 5] as const;
+const NAIVE = STEPS['at once'];
+
+const stageOf = (move: Move): ClusterAction => ({ do: 'stage', stage: moveName(move) });
+
+/** Converts moves to the figure's actions. */
+export function historyOf(moves: readonly Move[]): ClusterAction[] {
+  return [...started, ...moves.map(stageOf)];
+}
+
+const started: readonly ClusterAction[] = [{ do: 'run', ticks: START_TICKS }];
+
+/** Omits arrival times from captions, because the reader decides when a message arrives. */
+function stillCaption(entry: Recorded<WorldEvent>, state: ClusterState): Caption | undefined {
+  const { event, node } = entry;
+  if (event.type === 'raft.timer')
+    return [`${letterOf(node)} resets its election timer, which expires only when you choose.`];
+  if (event.type !== 'net.send') return undefined;
+  const { arrivesAtTicks: _, ...sent } = event;
+  return clusterCaption({ ...entry, event: sent }, state);
+}
+
+/** Creates a manually stepped scenario of five servers that disagree about the membership. */
+function still(id: string, opening: string): ClusterScenario {
+  const scenario = clusterScenario({
+    ...STILL,
+    id,
+    seed: SEED,
+    servers: NAIVE.servers,
+    foundersOf: foundersOf(NAIVE),
+    stages: Object.fromEntries(
+      allMoves(FIVE).map((move) => [
+        moveName(move),
+        (machine: ClusterMachine) => {
+          if (!machine.isOver) doMove(machine.world, move);
+        },
+      ]),
+    ),
+    watch: raftInvariants(),
+    script: started,
+    ticksPerMs: 16,
+    opening: [opening],
+    caption: stillCaption,
+  });
+  return { ...scenario, offers: movesFrom, label: (action) => moveLabel(scenario.label(action)) };
+}
+
+/** Lists the available moves: each possible timeout, and the oldest message on each link. */
+function movesFrom(state: ClusterState): Offer<ClusterAction>[] {
+  if (state.violation !== undefined) return [];
+  const flying = state.network.messages.filter(({ fate }) => fate === 'flying');
+  const links = new Map(flying.map(({ from, to }) => [`${from} ${to}`, { from, to }]));
+  const waiting = state.nodes.filter(({ role, machine }) => role !== 'leader' && machine === 'up');
+  const moves: Move[] = [...waiting.map(({ id }) => ({ patience: id })), ...links.values()];
+  return moves.map((move) => ({ action: stageOf(move) }));
+}
+
+export const naive = still(
+  'naive-change',
+  'A, B and C use the old three-server configuration. D and E use the new five-server one.',
+);
+
+export const byHand = still(
+  'both-lead',
+  'You control every timeout and message. Elect two leaders in one term.',
+);

@@ -1,0 +1,37 @@
+<script lang="ts">
+// Prediction: what does a server believe when it resumes after a pause? A run supplies the answer.
+import Prediction from '../../../kit/exercise/Prediction.svelte';
+import { run, scriptOf } from '../../../kit/play/history.ts';
+import { messages } from './scenario.ts';
+
+const { entries } = run(messages, scriptOf(messages));
+const suspects = entries.findIndex(
+  ({ event, node }) => event.type === 'peer.suspect' && node === 3,
+);
+const resumed = entries.findIndex(({ event }) => event.type === 'node.resume');
+const answer = () => (suspects > resumed ? 'both' : 'nobody');
+</script>
+
+<Prediction
+  id="messages/resume"
+  question="C resumes after a 200 ms pause, during which A and B kept sending heartbeats. Which servers does C suspect at the moment it resumes?"
+  choices={[
+    {
+      id: 'nobody',
+      text: 'Neither, because their heartbeats arrived during the pause.',
+      why: 'The heartbeats are queued, but C checks its clock before it reads them. As far as C knows, both peers have been silent for longer than the timeout.',
+    },
+    {
+      id: 'both',
+      text: 'Both A and B.',
+      why: 'C doesn’t know that it was paused. Its clock shows that the timeout has expired, and it hasn’t read the queued heartbeats yet.',
+    },
+    {
+      id: 'itself',
+      text: 'Itself, because it notices that it was paused.',
+      why: 'Some systems detect a pause by noticing that a timer fired late, but this detector only tracks when it last heard from each peer.',
+    },
+  ]}
+  {answer}
+  see={{ figure: messages.id, cursor: suspects + 1 }}
+/>

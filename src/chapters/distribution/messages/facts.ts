@@ -1,0 +1,102 @@
+// Numbers quoted on the page and the targets of its links, computed at build time by running the
+// servers.
+
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { letterOf, msText } from '../../../kit/draw/nodes.ts';
+import { run, scriptOf } from '../../../kit/play/history.ts';
+import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
+import type { MessagesAction } from './actions.ts';
+import { PERIOD_TICKS, TIMEOUT_TICKS } from './detector.ts';
+import { encodeHeartbeat } from './heartbeat.ts';
+import { crossing, type SendEvent, sendEvents } from './lamport.ts';
+import { CYCLE_TICKS, NETWORK } from './machine.ts';
+import { FOR_TICKS, messages } from './scenario.ts';
+import { CRASHES, detectionTime, falseSuspicions } from './sweeps.ts';
+
+export { describeHeartbeat } from './heartbeat.ts';
+
+const whole = (ticks: number) => `${Math.round(ticks / TICKS_PER_MS)} ms`;
+
+export const PERIOD = whole(PERIOD_TICKS);
+export const TIMEOUT = whole(TIMEOUT_TICKS);
+
+/** The ranges of message latency. */
+const latencies = NETWORK.latency?.map(([, from, to]) => [from, to] as const) ?? [];
+export const QUICKEST = String(Math.min(...latencies.map(([from]) => from)) / TICKS_PER_MS);
+export const SLOWEST = whole(Math.max(...latencies.map(([, to]) => to)));
+
+/** The duration of each run behind the plots. */
+export const TRIAL_SECONDS = Math.round((CRASHES * CYCLE_TICKS) / (1000 * TICKS_PER_MS));
+
+export const EXAMPLE = encodeHeartbeat({ sender: 3, number: 5 });
+
+const script = run(messages, scriptOf(messages));
+
+/** Returns the cursor just after a server's first event of the given type. */
+export function momentOf(type: string, node: number): number {
+  return script.entries.findIndex((entry) => entry.event.type === type && entry.node === node) + 1;
+}
+
+/** The point at which C, having just resumed, first suspects a peer. */
+export const C_SUSPECTS = momentOf('peer.suspect', 3);
+/** Whether C later withdraws a suspicion. */
+export const C_RECALLS = momentOf('peer.trust', 3) > 0;
+
+const QUIET: MessagesAction = { do: 'run', ticks: FOR_TICKS };
+
+/** C is slow for one second, but is not the first server to be suspected. */
+export const SLOW: readonly MessagesAction[] = [
+  QUIET,
+  { do: 'slow', node: 3, stepTicks: 60_000, forTicks: 700 * TICKS_PER_MS },
+];
+/** A's clock jumps forward by a quarter of a second. */
+export const JUMP: readonly MessagesAction[] = [
+  QUIET,
+  { do: 'clock', node: 1, jumpTicks: 250 * TICKS_PER_MS, forTicks: 100 * TICKS_PER_MS },
+];
+/** Messages from C to A are dropped. All other links work. */
+export const ONE_WAY: readonly MessagesAction[] = [
+  QUIET,
+  { do: 'sever', from: 3, to: 1, forTicks: FOR_TICKS },
+];
+
+/** Lists a run's suspicions in order, in the form "C suspects A". */
+export function suspicionsIn(actions: readonly MessagesAction[]): string[] {
+  const { entries } = run(messages, { ...scriptOf(messages), actions });
+  return entries.flatMap(({ event, node }) =>
+    event.type === 'peer.suspect' ? [`${letterOf(node)} suspects ${letterOf(event.peer)}`] : [],
+  );
+}
+
+/** Returns the position of a run's first suspicion. */
+export function firstSuspicion(actions: readonly MessagesAction[]): number {
+  const { entries } = run(messages, { ...scriptOf(messages), actions });
+  return entries.findIndex(({ event }) => event.type === 'peer.suspect') + 1;
+}
+
+export const KNOWN_TIMES = measureAll(detectionTime);
+export const KNOWN_FALSE = measureAll(falseSuspicions);
+
+/** Returns the measurements for one timeout and loss rate in the plots. */
+export function at(timeoutMs: number, lossPercent: number) {
+  const lossPpm = lossPercent * 10_000;
+  const values = measureAt(detectionTime, { timeoutTicks: timeoutMs * TICKS_PER_MS, lossPpm });
+  return {
+    usual: whole(values['usual'] ?? 0),
+    longest: whole(values['longest'] ?? 0),
+    falsePerMinute: values['false'] ?? 0,
+  };
+}
+
+/** Two heartbeats whose Lamport timestamps are in the opposite order to their send times. */
+const crossed = crossing(sendEvents(script.entries));
+const words = (one: SendEvent | undefined) =>
+  one && {
+    who: letterOf(one.from),
+    whom: letterOf(one.to),
+    what: one.note,
+    at: msText(one.timeTicks),
+    count: one.count,
+  };
+export const EARLIER = words(crossed?.[0]);
+export const LATER = words(crossed?.[1]);

@@ -1,0 +1,33 @@
+// Numbers quoted on the page, each from a run that its figures can show.
+
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { BALANCED } from './balance.ts';
+import type { LoadName } from './load.ts';
+import { moving, requestRates } from './scenario.ts';
+import type { MovingAction, Sent } from './world.ts';
+
+/** Splits a range and moves one half to another server. */
+export const SPLIT_AND_MOVE: readonly MovingAction[] = [
+  ...moving.script,
+  { do: 'split', key: 'eel' },
+  { do: 'move', key: 'eel', to: 12 },
+];
+
+const sentBy = (type: 'range.split' | 'range.move'): Sent => {
+  const { entries } = madeBy(moving, SPLIT_AND_MOVE);
+  const found = entries.find(({ event }) => event.type === type)?.event as Sent;
+  return { bytes: found.bytes, versions: found.versions };
+};
+
+export const SPLIT = sentBy('range.split');
+export const MOVE = sentBy('range.move');
+
+/** Applies the exercise's solution and then switches to another workload. */
+export const turnedTo = (load: LoadName): readonly MovingAction[] => [
+  ...BALANCED,
+  { do: 'load', load },
+];
+
+/** Returns the busiest server's requests per second under that workload. */
+export const busiestWith = (load: LoadName): number =>
+  Math.max(...requestRates(madeBy(moving, turnedTo(load)).state));

@@ -1,0 +1,47 @@
+<script lang="ts">
+// Prediction: what does a client with a stale range map get? An engine run supplies the answer.
+import { madeBy } from '../../../kit/exercise/history.ts';
+import Prediction from '../../../kit/exercise/Prediction.svelte';
+import { showRun } from '../../../kit/play/show-run.ts';
+import { ranges } from './scenario.ts';
+import type { RangesAction } from './world.ts';
+
+const actions: readonly RangesAction[] = [...ranges.script, { do: 'read' }];
+const made = madeBy(ranges, actions);
+
+function answer(): string {
+  const { read, asked } = made.state;
+  if (read === undefined) return 'error';
+  if (read.isOld) return 'old';
+  return asked.some((one) => one.answer === 'moved') ? 'corrected' : 'told';
+}
+</script>
+
+<Prediction
+  id="ranges/old-map"
+  question="The range has moved from S1 to S2. Client k still has S1 cached. What happens when it reads?"
+  choices={[
+    {
+      id: 'old',
+      text: 'It reads from S1, which still has the data.',
+      why: 'S1 keeps the data for a while, but it knows that it no longer owns the range and rejects the read.',
+    },
+    {
+      id: 'corrected',
+      text: 'S1 rejects the read, and the client finds the right server.',
+      why: 'S1 responds with “moved”. The client then asks the coordinator and caches the new location.',
+    },
+    {
+      id: 'told',
+      text: 'Nothing special: all clients were notified when the range moved.',
+      why: 'Clients are not notified. There may be thousands of them, and some may be disconnected.',
+    },
+    {
+      id: 'error',
+      text: 'The program gets an error.',
+      why: 'The client library handles the redirect. The program sees only slightly higher latency.',
+    },
+  ]}
+  {answer}
+  onsee={() => showRun(ranges.id, made.history)}
+/>

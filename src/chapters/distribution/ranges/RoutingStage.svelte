@@ -1,0 +1,276 @@
+<script lang="ts">
+// The stage of the opening ranges figure: the machines of the live cluster, one range that moves
+// between them, and the requests of a client that follows its cached map.
+import Machine from '../../../kit/draw/Server.svelte';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-line.ts';
+import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
+import { type Asked, holderIn, type RangesState } from './scenario.ts';
+import { KEY, KEYS } from './world.ts';
+
+let { state: now }: { state: RangesState } = $props();
+
+const COORDINATOR = 1;
+
+const holder = $derived(holderIn(now.ranges));
+const cached = $derived(holderIn(now.known));
+const moving = $derived(rangeAt(now.ranges, KEY));
+const joining = $derived(moving?.copies.find(({ serves }) => !serves)?.node);
+
+const columnOf = (node: number) => STORAGE.indexOf(node);
+/** Returns the center of a storage server, as a percentage of the width. */
+const centerOf = (node: number) => ((columnOf(node) + 0.5) * 100) / STORAGE.length;
+
+function textOf({ answer }: Asked): string {
+  if (answer === 'map') return `${KEY} is on ${letterOf(cached)}`;
+  if (answer === 'value') return `${KEY} = ${now.read?.value}`;
+  return answer ?? `${KEY}?`;
+}
+</script>
+
+{#snippet keys(range: KeyRange)}
+  {#each KEYS.filter((key) => rangeAt([range], key)) as key (key)}
+    {#if key === KEY}<b>{key}</b>{:else}<span>{key}</span>{/if}
+  {/each}
+{/snippet}
+
+<div class="routing">
+  <svg class="up" aria-hidden="true">
+    <line x1="50%" x2="50%" y2="100%" class:used={now.asked.some(({ node }) => node === undefined)} />
+  </svg>
+  <svg class="down" aria-hidden="true">
+    {#each STORAGE as node (node)}
+      {@const isUsed = now.asked.some((one) => one.node === node)}
+      <line x1="50%" x2="{centerOf(node)}%" y2="100%" class:used={isUsed} class:cached={!isUsed && node === cached} />
+    {/each}
+  </svg>
+  <div class="coordinator">
+    <Machine node={COORDINATOR} label="coordinator">
+      <p>{#if holder}range map: {KEY} is on <b>{letterOf(holder)}</b>{/if}</p>
+    </Machine>
+  </div>
+  <div class="client">
+    <p class:stale={cached !== 0 && cached !== holder}>
+      {#if cached}cached: {KEY} is on <b>{letterOf(cached)}</b>{cached === holder ? '' : ' (stale)'}
+      {:else}nothing cached{/if}
+    </p>
+    <span>Client k</span>
+  </div>
+  <div class="servers">
+    {#each STORAGE as node (node)}
+      <div>
+        <Machine {node}>
+          {#each now.ranges.filter((range) => range !== moving && range.copies[0]?.node === node) as range (range.start)}
+            <p class="range own">{@render keys(range)}</p>
+          {/each}
+        </Machine>
+      </div>
+    {/each}
+    {#if moving}
+      {#if joining}
+        <p class="slot" style:--column={columnOf(joining)}><span class="range shape" data-concept="volatile">copying</span></p>
+      {/if}
+      <p class="slot" data-moves data-holder={letterOf(holder)} style:--column={columnOf(holder)}>
+        <span class="range shape" data-concept="durable">{@render keys(moving)}</span>
+      </p>
+    {/if}
+  </div>
+  <ol aria-label="Client k’s requests">
+    {#each now.asked as one, i (i)}
+      <li
+        data-answer={one.answer}
+        data-to={one.node === undefined ? 'coordinator' : 'storage'}
+        style:--x={one.node === undefined ? 50 : 50 + (centerOf(one.node) - 50) * 0.92}
+      >
+        <i aria-hidden="true">{i + 1}</i><span class="sr-only">{one.node === undefined ? 'the coordinator' : letterOf(one.node)}</span>
+        {textOf(one)}
+      </li>
+    {/each}
+  </ol>
+</div>
+
+<style>
+  /* The rows: coordinator, cable, client, cables, storage servers. */
+  .routing {
+    --machine-text: var(--text-ui);
+    --motion-step: calc(var(--motion-quick) * 4);
+    position: relative;
+    display: grid;
+    grid-template: 3.7rem 3.2rem 3.5rem 4.8rem 6.4rem / minmax(0, 1fr);
+    max-width: 42rem;
+    margin-inline: auto;
+    container: routing / inline-size;
+  }
+
+  p,
+  ol,
+  li {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+    text-align: center;
+    white-space: nowrap;
+  }
+
+  svg {
+    width: 100%;
+    height: 100%;
+  }
+
+  .up {
+    grid-row: 2;
+  }
+
+  .down {
+    grid-row: 4;
+  }
+
+  line {
+    stroke: var(--line);
+    stroke-width: 1.5;
+  }
+
+  .used,
+  .cached {
+    stroke: var(--ink-soft);
+    stroke-width: 3;
+  }
+
+  .cached {
+    stroke-dasharray: 6 5;
+  }
+
+  .coordinator,
+  .client {
+    justify-self: center;
+    width: 14rem;
+  }
+
+  .coordinator {
+    grid-row: 1;
+  }
+
+  .coordinator p {
+    line-height: 1.8rem;
+  }
+
+  .client {
+    display: grid;
+    grid-row: 3;
+    grid-template-rows: 1fr auto;
+    text-align: center;
+  }
+
+  .client p {
+    margin-inline: 4%;
+    border: var(--stroke) solid var(--ink);
+    border-bottom: 0;
+    border-radius: 6px 6px 0 0;
+    font-size: var(--text-ui);
+    line-height: 2.1rem;
+  }
+
+  .stale {
+    background: var(--c-corrupt-wash);
+  }
+
+  .client span {
+    background: var(--band);
+    border: var(--stroke) solid var(--ink);
+    border-radius: 2px 2px 8px 8px;
+    box-shadow: 0 3px 0 var(--line);
+    font-size: var(--text-label);
+    line-height: 1.3;
+  }
+
+  .servers {
+    position: relative;
+    display: grid;
+    grid-row: 5;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+  }
+
+  .servers > div {
+    padding-inline: 3%;
+  }
+
+  .range {
+    display: flex;
+    justify-content: space-evenly;
+    border-radius: var(--radius);
+    font-size: var(--text-label);
+    line-height: 1.65rem;
+  }
+
+  .range b {
+    text-decoration: underline;
+  }
+
+  .own {
+    margin: 2.4rem 3.5% 0;
+    background: var(--c-durable-wash);
+  }
+
+  .slot {
+    position: absolute;
+    top: 2.1rem;
+    box-sizing: border-box;
+    width: calc(100% / 3);
+    padding-inline: 2.4%;
+    transform: translateX(calc(var(--column) * 100%));
+  }
+
+  /* A request starts at the client and travels along its cable, where it stays as a label. */
+  li {
+    position: absolute;
+    top: 0;
+    left: 0;
+    padding-inline: 0.2rem 0.5rem;
+    background: var(--surface);
+    border: 2px solid var(--ink-soft);
+    border-radius: 1rem;
+    font-size: var(--text-label);
+    font-weight: 700;
+    line-height: 1.5rem;
+    transform: translate(calc(var(--x) * 1cqw - 50%), 13.3rem);
+    animation: send var(--motion-step) var(--motion-ease);
+  }
+
+  li[data-to='coordinator'] {
+    transform: translate(calc(50cqw - 50%), 4.45rem);
+  }
+
+  li i {
+    display: inline-block;
+    width: 1.1rem;
+    background: var(--ink);
+    border-radius: 50%;
+    font-style: normal;
+    line-height: 1.1rem;
+    color: var(--on-solid);
+  }
+
+  li[data-answer='moved'] {
+    background: var(--c-corrupt-wash);
+    border-color: var(--c-corrupt);
+  }
+
+  li[data-answer='value'] {
+    background: var(--s-committed);
+    border-color: var(--s-committed);
+    color: var(--on-solid);
+  }
+
+  @keyframes send {
+    from {
+      opacity: 0;
+      transform: translate(calc(50cqw - 50%), 8rem);
+    }
+  }
+
+  @container routing (width > 32rem) {
+    .range {
+      font-size: var(--text-ui);
+    }
+  }
+</style>

@@ -1,0 +1,124 @@
+// The world of the range map figure: a client caches the map, and ranges move without its
+// knowledge.
+//
+//     k ── cod? ──> S1 ── moved ──> k ── who has cod? ──> the coordinator ── S2 ──> k ── cod? ──> S2
+//
+// It filters the simulator's events down to client k's requests and responses and the map changes.
+
+import {
+  type ClientView,
+  DatabaseOracle,
+  FIRST_CLIENT,
+  text,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../kit/play/scenario.ts';
+import type { KeyRange } from '../../../kit/worlds/database/key-line.ts';
+import { SmallWorld } from '../../../kit/worlds/database/small-world.ts';
+
+/** The reading client and the writing client. */
+export const READER = FIRST_CLIENT;
+export const WRITER = FIRST_CLIENT + 1;
+
+export const KEYS = ['ant', 'bee', 'cod', 'dab', 'eel', 'fly', 'gnu', 'hen', 'jay'] as const;
+/** The key that the figure follows. */
+export const KEY = 'cod';
+const STARTS = ['', 'dab', 'gnu'];
+const FIRST_VALUE = 10;
+
+export type RangesAction =
+  | { readonly do: 'read' }
+  | { readonly do: 'write' }
+  | { readonly do: 'move'; readonly to: number };
+
+export type RangesEvent =
+  | { readonly type: 'map.begin'; readonly ranges: readonly KeyRange[]; readonly value: number }
+  /** A new replica of the key's range starts copying (`join`) or serving (`serve`). */
+  | {
+      readonly type: 'map.change';
+      readonly change: 'join' | 'serve';
+      readonly ranges: readonly KeyRange[];
+    }
+  | { readonly type: 'client.begin' }
+  | { readonly type: 'client.ask'; readonly node: number }
+  | { readonly type: 'client.moved'; readonly node: number }
+  /** The coordinator has told the client which server has the key. */
+  | { readonly type: 'client.learn'; readonly known: readonly KeyRange[] }
+  | {
+      readonly type: 'client.read';
+      readonly value: number;
+      /** True if the log had a newer value. */
+      readonly isOld: boolean;
+    }
+  | { readonly type: 'client.write'; readonly node: number; readonly value: number };
+
+type Sent = Extract<WorldEvent, { type: 'net.send' }>;
+
+export class RangesWorld {
+  readonly #small: SmallWorld;
+  readonly #truth = new DatabaseOracle();
+  /** Undefined during setup. */
+  #trace: ((event: RangesEvent) => void) | undefined;
+  #value = FIRST_VALUE;
+  #isOld = false;
+  #hasLocated = false;
+
+  /** @param checksMap if false, servers keep serving ranges that have moved away */
+  constructor({ seed, trace }: Context<RangesEvent>, checksMap: boolean) {
+    const onEvent = (event: WorldEvent) => this.#onEvent(event);
+    this.#small = new SmallWorld({ seed, clients: 2, server: { checksMap }, onEvent });
+    this.#small.layOut(STARTS);
+    this.#write();
+    this.#trace = trace;
+    trace({ type: 'map.begin', ranges: this.#small.ranges, value: this.#value });
+  }
+
+  apply(action: RangesAction): void {
+    if (action.do === 'read') {
+      this.#trace?.({ type: 'client.begin' });
+      this.#small.ask(READER, { run: 'get', key: KEY });
+    } else if (action.do === 'move') this.#small.move(KEY, action.to);
+    else {
+      this.#value++;
+      this.#write();
+      this.#trace?.({ type: 'client.write', node: this.#small.holderOf(KEY), value: this.#value });
+    }
+  }
+
+  #write(): void {
+    this.#small.ask(WRITER, { run: 'put', key: KEY, value: String(this.#value) });
+  }
+
+  #onEvent(event: WorldEvent): void {
+    if (event.type === 'coordinator.apply') {
+      this.#truth.apply(event);
+      const { record: change } = event;
+      if (change === 'join' || change === 'serve')
+        this.#trace?.({ type: 'map.change', change, ranges: this.#small.ranges });
+    } else if (event.type === 'storage.read') this.#isOld = this.#truth.check(event) !== undefined;
+    else if (event.type === 'net.send') this.#onMessage(event);
+    else if (event.type === 'transaction.end' && event.call === 'get')
+      this.#trace?.({ type: 'client.read', value: Number(event.value), isOld: this.#isOld });
+  }
+
+  #onMessage({ from, to, name, note }: Sent): void {
+    if (to === READER && name === 'page' && note === 'moved')
+      this.#trace?.({ type: 'client.moved', node: from });
+    if (from !== READER) return;
+    if (name === 'locate') this.#hasLocated = true;
+    if (name !== 'read') return;
+    if (this.#hasLocated) this.#trace?.({ type: 'client.learn', known: this.#known });
+    this.#hasLocated = false;
+    this.#trace?.({ type: 'client.ask', node: to });
+  }
+
+  /** The reading client's cached map. */
+  get #known(): readonly KeyRange[] {
+    const { locations } = this.#small.world.node(READER).program as ClientView;
+    return locations.map(({ start, end, places }) => ({
+      start: text(start),
+      end: end && text(end),
+      copies: places.flatMap(({ node, serves }) => (serves ? [{ node, serves }] : [])),
+    }));
+  }
+}

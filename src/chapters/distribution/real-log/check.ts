@@ -1,0 +1,54 @@
+// The check for the exercise that elects two leaders in one term with a disk that ignores fsync. It
+// uses the engine's invariant.
+
+import type { WorldEvent } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { withLetters } from '../../../kit/worlds/raft/violation-text.ts';
+import { A, B, C, twoLeaders } from './scenario.ts';
+
+type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
+
+export function twoInOneTerm({ entries, state }: Made): Verdict {
+  const { violation, terms } = state;
+  const liars = new Set(
+    entries.filter(({ event }) => event.type === 'node.disk' && event.lies).map(({ node }) => node),
+  );
+  if (violation?.invariant === 'election safety' && liars.size > 1)
+    return { verdict: 'open', say: `You used ${liars.size} lying disks, but one is enough.` };
+  if (violation?.invariant === 'election safety') {
+    const first = entries[violation.entries[0] ?? -1];
+    const last = entries[violation.entries.at(-1) ?? -1];
+    const term = last?.event.type === 'raft.role' ? last.event.term : 0;
+    return {
+      verdict: 'right',
+      say: `${letterOf(first?.node ?? 0)} and ${letterOf(last?.node ?? 0)} were both elected in term ${term}, because B was part of both majorities.`,
+    };
+  }
+  if (violation)
+    return {
+      verdict: 'open',
+      say: `That violates a different invariant, ${violation.invariant}: ${withLetters(violation.message)}. You need two leaders in one term.`,
+    };
+  const leaders = terms
+    .filter(({ leader }) => leader > 0)
+    .map(({ term, leader }) => `${letterOf(leader)} in term ${term}`);
+  return {
+    verdict: 'open',
+    say:
+      leaders.length === 0
+        ? 'No leader has been elected yet.'
+        : `Leaders so far: ${leaders.join(', ')}.`,
+  };
+}
+
+export const SOLUTION: readonly ClusterAction[] = [
+  ...twoLeaders.script,
+  { do: 'isolate', node: C, forTicks: 600_000 },
+  { do: 'crash', node: B, survive: 'nothing', forTicks: 60_000 },
+  { do: 'isolate', node: A, forTicks: 10_000 },
+  { do: 'restart', node: B, forTicks: 800_000 },
+];

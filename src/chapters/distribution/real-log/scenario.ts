@@ -1,0 +1,109 @@
+// Scenarios for Raft's persistent state, with reliable disks and with a disk that ignores fsync.
+
+import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
+import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
+import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
+
+const ms = (count: number) => count * TICKS_PER_MS;
+
+export const [A, B, C] = [1, 2, 3] as const;
+
+/** Longer than any election timeout, so a clock jump of this size starts an election. */
+const CLOCK_JUMP_TICKS = ms(300);
+/** Enough time for vote requests, replies and syncs, but less than an election timeout. */
+const CAMPAIGN_TICKS = ms(140);
+
+const hurry = (node: number): ClusterAction => ({
+  do: 'clock',
+  node,
+  jumpTicks: CLOCK_JUMP_TICKS,
+  forTicks: CAMPAIGN_TICKS,
+});
+const put = (value: string, forTicks: number): ClusterAction => ({
+  do: 'put',
+  client: FIRST_CLIENT,
+  key: 'x',
+  value,
+  forTicks,
+});
+const lie: ClusterAction = { do: 'disk', node: B, fault: 'lie' };
+export const crash: ClusterAction = { do: 'crash', node: B, survive: 'nothing', forTicks: ms(60) };
+export const restart: ClusterAction = { do: 'restart', node: B, forTicks: ms(250) };
+
+/** A vote, an entry and a crash, with the bytes on B's disk. */
+export const realLog = clusterScenario({
+  id: 'real-log',
+  seed: 4,
+  servers: 3,
+  traceFiles: [A, B, C],
+  watch: raftInvariants(),
+  script: [hurry(A), put('1', ms(120)), crash, restart],
+  opening: ['A requests votes. What does B do before it responds?'],
+  offers: ['put', 'run', lie, crash, restart],
+  poster: (entries) => {
+    const told = entries.findIndex(
+      ({ node, event }) => node === B && event.type === 'raft.persisted',
+    );
+    const asked = entries
+      .slice(0, told)
+      .findLastIndex(({ node, event }) => node === B && event.type === 'file.sync');
+    return asked + 1;
+  },
+  posed: () => [
+    'B’s vote is still ',
+    { concept: 'volatile' },
+    ', so B holds back its response. Let the fsync finish, or crash B first and see what it remembers.',
+  ],
+});
+
+export const DISK_NAMES = ['honest disks', 'disks that lie'] as const;
+
+/** A and B elect A, B loses power, and then B and C hold another election. */
+export const TWICE: readonly ClusterAction[] = [
+  { do: 'partition', groups: [[A, B], [C]], forTicks: ms(10) },
+  hurry(A),
+  put('1', ms(150)),
+  { ...crash, forTicks: ms(20) },
+  { do: 'partition', groups: [[A], [B, C]] },
+  { do: 'restart', node: B, forTicks: ms(10) },
+  { ...hurry(C), forTicks: ms(700) },
+];
+
+/** Tolerates lost state, so that the run continues until the consequence appears. */
+const watch = raftInvariants({ forgives: true });
+
+export const forgetful = pairScenario({
+  id: 'forgetful',
+  seed: 4,
+  sides: [
+    { name: DISK_NAMES[0], servers: 3, watch },
+    { name: DISK_NAMES[1], servers: 3, watch, disk: { syncLies: true } },
+  ],
+  script: TWICE,
+  opening: ['B votes for A, loses power, and then receives another vote request.'],
+  posed: () => [
+    'B voted for A before it crashed. On the disk that lied, that vote is ',
+    { concept: 'lost' },
+    ', so B votes for C in the same term.',
+  ],
+  offers: [
+    { do: 'run', ticks: ms(400) },
+    { do: 'restart', node: B, forTicks: ms(400) },
+    { do: 'crash', node: B, survive: 'nothing', forTicks: ms(100) },
+    { do: 'heal', forTicks: ms(400) },
+  ],
+});
+
+/** The exercise: three servers, of which B has a disk that ignores fsync. */
+export const twoLeaders = clusterScenario({
+  id: 'two-leaders',
+  seed: 22,
+  servers: 3,
+  clients: 0,
+  watch,
+  script: [lie],
+  opening: ['B’s disk ignores fsync. Elect two leaders in one term.'],
+  offers: ['run', crash, restart, 'isolate leader', 'heal'],
+});

@@ -1,0 +1,31 @@
+<script lang="ts">
+// Exercise: try to lose an acknowledged write.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import { KEEP_SOLUTION, keepsOne } from './keep-check.ts';
+import { keepOne } from './scenario.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+</script>
+
+<HistoryExercise
+  id="replication/keep-one"
+  {label}
+  title="Try to lose an acknowledged write"
+  scenario={keepOne}
+  check={keepsOne}
+  hints={[
+    'Press Put, and wait for the response in the Clients tab. Then select servers in the ring and crash them.',
+    'Any three servers that can reach each other form a quorum.',
+  ]}
+  solution={{
+    actions: KEEP_SOLUTION,
+    say: 'Crash the leader and then its successor, restart one server, and crash another. Any three servers include one that has the entry, and only a server with the entry can win their votes.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <ClusterFigure scenario={keepOne} {player} id="keep-one" question="Can an acknowledged write be lost?" />
+  {/snippet}
+</HistoryExercise>

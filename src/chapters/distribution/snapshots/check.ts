@@ -1,0 +1,74 @@
+// The check for the catch-up exercise, which allows at most half the bytes that log replication
+// would send. The baseline is measured by running the same actions on a cluster that never compacts
+// its log.
+
+import type { WorldEvent } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import { type HistoryResult, madeBy } from '../../../kit/exercise/history.ts';
+import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
+import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { catchUpEvents, costFor } from './cost.ts';
+import { byLog, C, catchUp } from './scenario.ts';
+import { stage } from './stages.ts';
+
+type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
+
+export const COST_MAX_PERCENT = 50;
+
+export function catchesUpCheaply({ entries, state, history }: Made): Verdict {
+  const isWhole = state.network.severed.length === 0;
+  if (!isWhole) return { verdict: 'open', say: 'C is still partitioned.' };
+  if (!isCaughtUp(state)) return { verdict: 'open', say: 'C isn’t up to date yet.' };
+  const { bytes, log } = costs(entries, history.actions);
+  if (bytes === 0) return { verdict: 'open', say: 'C hasn’t missed anything.' };
+  const percent = Math.round((100 * bytes) / log);
+  const numbers = `${bytes} bytes, or ${percent}% of the ${log} bytes needed without snapshots`;
+  const bySnapshot = catchUpEvents(entries, C).some(
+    ({ node, event }) => node === C && event.type === 'raft.snapshot.install',
+  );
+  if (!bySnapshot)
+    return { verdict: 'wrong', say: `C caught up from the log, which took ${numbers}.` };
+  return percent <= COST_MAX_PERCENT
+    ? {
+        verdict: 'right',
+        say: `Catching up took ${numbers}, because ${savingOf(entries)}.`,
+      }
+    : {
+        verdict: 'wrong',
+        say: `Catching up took ${numbers}. The target is at most ${COST_MAX_PERCENT}%.`,
+      };
+}
+
+/** Explains why the snapshot of this run was smaller than its log. */
+function savingOf(entries: Made['entries']): string {
+  const keys = entries.flatMap(({ event }) => (event.type === 'client.invoke' ? [event.key] : []));
+  return new Set(keys).size < keys.length
+    ? 'the overwritten values weren’t sent'
+    : 'a snapshot omits the header that each log entry carries';
+}
+
+/** Returns the bytes sent with snapshots and with log replication alone. */
+export function costs(entries: Made['entries'], actions: readonly ClusterAction[]) {
+  const { bytes } = costFor(entries, C);
+  return { bytes, log: costFor(madeBy(byLog, actions).entries, C).bytes };
+}
+
+/** Reports whether all servers have committed the same log and have the same state hash. */
+export function isCaughtUp({ nodes }: ClusterState): boolean {
+  const [first] = nodes;
+  return nodes.every(
+    ({ log, stateHash }) =>
+      lastIndex(log) === lastIndex(first?.log ?? log) &&
+      log.commitIndex === lastIndex(log) &&
+      stateHash === first?.stateHash,
+  );
+}
+
+export const SOLUTION: readonly ClusterAction[] = [
+  ...catchUp.script,
+  stage('Write x eight times', 100_000),
+  stage('Write x eight times', 100_000),
+  stage('Write x eight times', 100_000),
+  { do: 'heal', forTicks: 500_000 },
+];

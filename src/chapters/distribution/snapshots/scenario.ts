@@ -1,0 +1,79 @@
+// Scenarios for the snapshot figures: a server reconnects after the leader has compacted the
+// entries that it missed.
+
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
+import { type ClusterOptions, clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { STAGES, stage } from './stages.ts';
+
+const ms = (count: number) => count * TICKS_PER_MS;
+
+export const [A, B, C] = [1, 2, 3] as const;
+
+/** The number of entries between snapshots, scaled down for the figure. */
+export const SNAPSHOT_ENTRIES = 6;
+export const CHUNK_BYTES = 64;
+
+/** Makes A the leader by expiring its timeout first. */
+const lead: ClusterAction = { do: 'clock', node: A, jumpTicks: ms(300), forTicks: ms(140) };
+export const away: ClusterAction = { do: 'isolate', node: C, forTicks: ms(20) };
+export const heal: ClusterAction = { do: 'heal', forTicks: ms(500) };
+
+const cluster = {
+  seed: 3,
+  servers: 3,
+  stages: STAGES,
+  replica: { snapshotEntries: SNAPSHOT_ENTRIES },
+  watch: raftInvariants(),
+} as const;
+
+export const snapshots = clusterScenario({
+  id: 'snapshots',
+  ...cluster,
+  raft: { chunkBytes: CHUNK_BYTES, keptEntriesMax: 0 },
+  traceFiles: [A, B, C],
+  script: [lead, away, stage('Write x eight times', ms(100)), heal],
+  opening: ['C will be partitioned and miss some entries, which A and B will then discard.'],
+  offers: [
+    stage('Write x eight times', ms(100)),
+    away,
+    heal,
+    stage('Heal and lose a chunk', ms(500)),
+    'run',
+  ],
+  /** Opens when the first chunk leaves the leader. */
+  poster: (entries) =>
+    entries.findIndex(({ event }) => event.type === 'net.send' && event.name === 'snapshot') + 1,
+  posed: () => [
+    'C needs entry 2 next, but A has replaced that part of its log with a snapshot. Press Play to see A send the snapshot instead.',
+  ],
+});
+
+/** Drops a chunk just after the network heals. */
+export const LOSE_A_CHUNK: readonly ClusterAction[] = [
+  ...snapshots.script.slice(0, -1),
+  stage('Heal and lose a chunk', ms(600)),
+];
+
+const catching: ClusterOptions = {
+  id: 'catch-up',
+  ...cluster,
+  raft: { chunkBytes: 256, keptEntriesMax: 0 },
+  script: [lead, away],
+  opening: [
+    'C is partitioned. Write, heal the network, and see how many bytes C needs to catch up.',
+  ],
+  posed: () => catchUp.opening,
+  offers: [
+    stage('Write x eight times', ms(100)),
+    stage('Write eight new keys', ms(100)),
+    heal,
+    'run',
+  ],
+};
+
+export const catchUp = clusterScenario(catching);
+
+/** The baseline: the same cluster without log compaction. */
+export const byLog = clusterScenario({ ...catching, replica: { snapshotEntries: 0 } });

@@ -1,0 +1,95 @@
+// State of the acknowledged-writes figure: the store, the disk's faults and a verdict per write.
+//
+//     acknowledged as   after a restart   verdict
+//     durable           missing           broken    violates the durability guarantee
+//     written           missing           lost      acknowledged, but never as durable
+//     (not at all)      missing           gone      harmless: the client was promised nothing
+//     (any)             present           kept
+//
+// If the store fails to open, every write counts as missing.
+
+import type { Projection, Recorded } from '../../../../engine/index.ts';
+import type { FileState, Segment } from '../../../kit/worlds/projections/files.ts';
+import { projectStore, type StoreState, type WriteState } from '../../../kit/worlds/projections/store.ts';
+import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
+
+/** Events that this figure emits when the reader injects a disk fault. */
+export type DiskEvent =
+  | { readonly type: 'disk.habit'; readonly lies: boolean }
+  /** The next sync will fail with an error. */
+  | { readonly type: 'disk.plan' };
+
+export type PromiseEvent = StoreFigureEvent | DiskEvent;
+
+export interface PromiseState {
+  readonly store: StoreState;
+  readonly lies: boolean;
+  readonly syncWillFail: boolean;
+}
+
+export const projectPromise: Projection<PromiseState, Recorded<PromiseEvent>> = (state, entry) => {
+  const { event } = entry;
+  if (event.type === 'disk.habit') return { ...state, lies: event.lies };
+  if (event.type === 'disk.plan') return { ...state, syncWillFail: true };
+  const store = projectStore(state.store, entry as Recorded<StoreFigureEvent>);
+  const spent = event.type === 'disk.error' || event.type === 'power.cut';
+  if (store === state.store && !spent) return state;
+  return { ...state, store, syncWillFail: state.syncWillFail && !spent };
+};
+
+/** The acknowledgment that the client has received for a write. */
+export type Acknowledgment = 'waiting' | 'durable' | 'written' | 'error' | 'nothing';
+
+export function acknowledgmentOf({ stage, promised }: WriteState): Acknowledgment {
+  if (stage === 'acknowledged') return promised ? 'durable' : 'written';
+  if (stage === 'refused') return 'error';
+  return stage === 'cut short' ? 'nothing' : 'waiting';
+}
+
+export type PromiseVerdict = 'kept' | 'broken' | 'lost' | 'gone';
+
+/** Returns the write's verdict, or undefined until a restart has decided it. */
+export function verdictOf(write: WriteState, { phase }: StoreState): PromiseVerdict | undefined {
+  const fate = phase === 'refused' ? 'lost' : write.fate;
+  if (fate !== 'lost') return fate && 'kept';
+  const told = acknowledgmentOf(write);
+  if (told === 'durable') return 'broken';
+  return told === 'written' ? 'lost' : 'gone';
+}
+
+/** Returns the client's writes, which exclude the write made during setup. */
+export function clientWrites({ writes }: StoreState): readonly WriteState[] {
+  return writes.slice(1);
+}
+
+/** Returns the client's writes that have the given verdict. */
+export function writesWithVerdict(store: StoreState, verdict: PromiseVerdict): WriteState[] {
+  return clientWrites(store).filter((write) => verdictOf(write, store) === verdict);
+}
+
+/** The location of a write's log record, whether or not the record survived. */
+export interface Place {
+  readonly file: FileState;
+  readonly offset: number;
+  readonly size: number;
+  /** The file segments that overlap the record, in order. */
+  readonly pieces: readonly Segment[];
+}
+
+export function placeOf(write: WriteState, { logs, files }: StoreState): Place | undefined {
+  for (const log of logs) {
+    const record = log.records.find((candidate) => candidate.write === write.id);
+    const file = record && files.files.find(({ name }) => isLog(name, log.number));
+    if (!record || !file) continue;
+    const { offset, size } = record;
+    const pieces = file.segments.filter(
+      (segment) => segment.offset < offset + size && offset < segment.offset + segment.size,
+    );
+    return { file, offset, size, pieces };
+  }
+  return undefined;
+}
+
+function isLog(file: string, log: number): boolean {
+  return file.endsWith('.wal') && Number.parseInt(file, 10) === log;
+}

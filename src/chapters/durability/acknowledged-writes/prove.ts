@@ -1,0 +1,109 @@
+// An exhaustive crash test that checks whether a history can lose an acknowledged write. It reruns
+// the history with a power cut after each engine event, and the disk keeps, loses or tears the
+// unsynced sectors.
+//
+//     write write write          the history, including any restarts
+//     |.|.|.|.|.|.|.|.|          every crash point
+//       `-> restart              once per seed
+//
+// The test is a generator, so the page can pause or cancel it between runs.
+
+import type { Recorded } from '../../../../engine/index.ts';
+import { actionsAt, type History, run } from '../../../kit/play/history.ts';
+import type { Survival } from '../../../kit/worlds/store/world.ts';
+import {
+  acknowledgmentOf,
+  clientWrites,
+  type PromiseEvent,
+  type PromiseState,
+  verdictOf,
+} from './projection.ts';
+import { type PromiseAction, promise } from './scenario.ts';
+
+export interface Loss {
+  readonly history: History<PromiseAction>;
+  readonly write: number;
+  readonly told: 'durable' | 'written';
+}
+
+/** The results accumulated so far. */
+export interface Proof {
+  readonly runs: number;
+  readonly runsInAll: number;
+  /** The total number of crash points, including those not yet tried. */
+  readonly cuts: number;
+  /** Acknowledged orders, summed over all runs, and how many of them were lost. */
+  readonly acknowledged: number;
+  readonly lost: number;
+  /** Unacknowledged orders, and how many of them survived anyway. */
+  readonly untold: number;
+  readonly untoldKept: number;
+  /** The first run that lost an acknowledged order. */
+  readonly loss: Loss | undefined;
+  /** The number of orders acknowledged in the history itself. */
+  readonly orders: number;
+}
+
+const FIXED: readonly Survival[] = ['nothing', 'torn', 'everything'];
+
+/**
+ * Tries every crash point of `history` with three fixed disk outcomes and `seeds` random ones.
+ * Yields the accumulated results after each run.
+ */
+export function* prove(history: History<PromiseAction>, seeds: number): Generator<Proof, Proof> {
+  const whole = run(promise, history);
+  const cuts = whole.entries.length + 1;
+  let proof: Proof = {
+    runs: 0,
+    runsInAll: cuts * (seeds + FIXED.length),
+    cuts,
+    acknowledged: 0,
+    lost: 0,
+    untold: 0,
+    untoldKept: 0,
+    loss: undefined,
+    orders: acknowledgedIn(stateAfter(whole.entries)),
+  };
+  for (let cursor = 0; cursor < cuts; cursor++) {
+    const cutActions = actionsAt(whole, cursor, { do: 'cut' });
+    for (let trial = 0; trial < seeds + FIXED.length; trial++) {
+      const survive = FIXED[trial] ?? 'chance';
+      const seed = trial < FIXED.length ? history.seed : trial;
+      const tried = { ...history, seed, actions: [...cutActions, restart(survive)] };
+      proof = withRun(proof, tried);
+      yield proof;
+    }
+  }
+  return proof;
+}
+
+function restart(survive: Survival): PromiseAction {
+  return { do: 'restart', survive };
+}
+
+function withRun(proof: Proof, history: History<PromiseAction>): Proof {
+  const { store } = stateAfter(run(promise, history).entries);
+  let { acknowledged, lost, untold, untoldKept, loss } = proof;
+  for (const write of clientWrites(store)) {
+    const told = acknowledgmentOf(write);
+    const verdict = verdictOf(write, store);
+    if (told !== 'durable' && told !== 'written') {
+      untold++;
+      if (verdict === 'kept') untoldKept++;
+      continue;
+    }
+    acknowledged++;
+    if (verdict === 'kept') continue;
+    lost++;
+    loss ??= { history, write: write.id, told };
+  }
+  return { ...proof, runs: proof.runs + 1, acknowledged, lost, untold, untoldKept, loss };
+}
+
+function acknowledgedIn({ store }: PromiseState): number {
+  return clientWrites(store).filter(({ stage }) => stage === 'acknowledged').length;
+}
+
+function stateAfter(entries: readonly Recorded<PromiseEvent>[]): PromiseState {
+  return entries.reduce(promise.project, promise.initial);
+}

@@ -1,0 +1,32 @@
+<script lang="ts">
+// Exercise: lose a synced file because its directory entry was never synced.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import { losesSynced, SOLUTION } from '../../contribute/lose-synced/check.ts';
+import Disk from '../../../kit/worlds/disk/Disk.svelte';
+import { disk } from '../../../kit/worlds/disk/scenario.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+const diskAtStart: typeof disk = { ...disk, script: [] };
+</script>
+
+<HistoryExercise
+  id="files-sync-crash/lose-name"
+  {label}
+  title="Lose data that was synced"
+  scenario={diskAtStart}
+  check={losesSynced}
+  hints={[
+    'A file is stored in two places: its contents, and its name in a directory.',
+    'Sync the file’s contents, but don’t sync the directory.',
+  ]}
+  solution={{
+    actions: SOLUTION,
+    say: 'Append an order and sync the file, but not the directory. After the power cut, the data is on disk but no directory entry refers to it.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <Disk {player} id="lose-name" question="How can synced data disappear?" />
+  {/snippet}
+</HistoryExercise>

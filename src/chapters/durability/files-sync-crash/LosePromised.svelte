@@ -1,0 +1,31 @@
+<script lang="ts">
+// Exercise: lose a write that was acknowledged as durable.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import Promises from '../acknowledged-writes/Promise.svelte';
+import { promiseAtStart } from '../acknowledged-writes/scenario.ts';
+import { LIED_TO, losesPromised } from './checks.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+</script>
+
+<HistoryExercise
+  id="files-sync-crash/lose-promised"
+  {label}
+  title="Lose a “durable” write"
+  scenario={promiseAtStart}
+  check={losesPromised}
+  hints={[
+    'With sync full, the store acknowledges a write only after the disk confirms it. You need a false confirmation.',
+    'Let the disk lie before you write, not after.',
+  ]}
+  solution={{
+    actions: LIED_TO,
+    say: 'Let the disk lie, write with sync full, cut the power, and choose “Restart: all lost”. The store behaves correctly, but the disk doesn’t.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <Promises {player} id="lose-promised" question="Can a store guarantee durability on a disk that lies?" />
+  {/snippet}
+</HistoryExercise>

@@ -1,0 +1,31 @@
+<script lang="ts">
+// Exercise: lose a write that was acknowledged as written but not synced.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import Promises from '../acknowledged-writes/Promise.svelte';
+import { promiseAtStart } from '../acknowledged-writes/scenario.ts';
+import { losesUnsynced, UNSYNCED } from './checks.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+</script>
+
+<HistoryExercise
+  id="files-sync-crash/lose-unsynced"
+  {label}
+  title="Lose an acknowledged write"
+  scenario={promiseAtStart}
+  check={losesUnsynced}
+  hints={[
+    'Which sync mode acknowledges a write without syncing it?',
+    'The order must be only in the page cache when the power fails, and the restart must discard the unsynced data.',
+  ]}
+  solution={{
+    actions: UNSYNCED,
+    say: 'Write with sync none, cut the power, and choose “Restart: all lost”.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <Promises {player} id="lose-unsynced" question="What does an acknowledgment guarantee?" />
+  {/snippet}
+</HistoryExercise>

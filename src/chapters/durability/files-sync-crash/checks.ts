@@ -1,0 +1,149 @@
+// Checks for the durability exercises. Three exercises each lose an acknowledged write to a
+// different fault, and a fourth shows that nothing is lost without those faults. The check for the
+// third fault, an unsynced directory entry, is in contribute/lose-synced/check.ts.
+
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import type { CaptionPart } from '../../../kit/play/caption.ts';
+import type { StoreState } from '../../../kit/worlds/projections/store.ts';
+import {
+  acknowledgmentOf,
+  clientWrites,
+  type PromiseEvent,
+  type PromiseState,
+  writesWithVerdict,
+} from '../acknowledged-writes/projection.ts';
+import type { Proof } from '../acknowledged-writes/prove.ts';
+import type { PromiseAction } from '../acknowledged-writes/scenario.ts';
+
+type Made = HistoryResult<PromiseAction, PromiseState, PromiseEvent>;
+
+const DURABLE: CaptionPart = { concept: 'durable' };
+const LOST: CaptionPart = { concept: 'lost' };
+
+/** Setup opens the store once, so only a second open is a restart. */
+const wasRestarted = ({ opens }: StoreState) => opens > 1;
+
+/** Reports whether the disk was lying during any write or power cut. */
+function hasLied({ history }: Made): boolean {
+  let lies = false;
+  return history.actions.some((action) => {
+    if (action.do === 'lie') lies = action.lies;
+    return lies && (action.do === 'write' || action.do === 'cut');
+  });
+}
+
+function tooEarly(store: StoreState): Verdict | undefined {
+  if (store.phase !== 'off' && wasRestarted(store)) return undefined;
+  return {
+    verdict: 'open',
+    say: 'Nothing is lost yet. Cut the power and restart the store.',
+  };
+}
+
+/** Passes if an acknowledged write was lost although the disk never lied. */
+export function losesUnsynced(made: Made): Verdict {
+  const { store } = made.state;
+  const early = tooEarly(store);
+  if (early) return early;
+  if (hasLied(made))
+    return {
+      verdict: 'wrong',
+      say: 'The disk lied in this run. This exercise requires an honest disk.',
+    };
+  const [lost] = writesWithVerdict(store, 'lost');
+  if (lost === undefined) return { verdict: 'wrong', say: nothingMissing(store) };
+  return {
+    verdict: 'right',
+    say: [
+      `Order ${lost.id} was acknowledged and then `,
+      LOST,
+      '. With sync ',
+      { code: lost.sync },
+      ', the acknowledgment meant only that it was in the page cache.',
+    ],
+  };
+}
+
+/** Passes if a write that was acknowledged as durable was lost. */
+export function losesPromised({ state: { store } }: Made): Verdict {
+  const early = tooEarly(store);
+  if (early) return early;
+  const [broken] = writesWithVerdict(store, 'broken');
+  if (broken !== undefined)
+    return {
+      verdict: 'right',
+      say: [
+        `Order ${broken.id} was acknowledged as `,
+        DURABLE,
+        store.phase === 'refused'
+          ? ', but the store can no longer be opened.'
+          : ', but it is gone.',
+        ' The disk confirmed a sync that it hadn’t performed.',
+      ],
+    };
+  const [lost] = writesWithVerdict(store, 'lost');
+  if (lost === undefined) return { verdict: 'wrong', say: nothingMissing(store) };
+  return {
+    verdict: 'wrong',
+    say: [
+      `Order ${lost.id} is lost, but it was never acknowledged as `,
+      DURABLE,
+      '. Lose an order that was.',
+    ],
+  };
+}
+
+function nothingMissing(store: StoreState): string {
+  const told = clientWrites(store).filter((write) =>
+    /^(durable|written)$/.test(acknowledgmentOf(write)),
+  );
+  if (told.length === 0) return 'No order had been acknowledged before the power cut.';
+  return `Every acknowledged order survived: ${told.map(({ id }) => id).join(', ')}.`;
+}
+
+/** The minimum number of acknowledged orders for a meaningful crash test. */
+export const PROOF_ORDERS_MIN = 3;
+
+/** Passes if no acknowledged write was lost at any crash point. */
+export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: Proof): Verdict {
+  if (orders < PROOF_ORDERS_MIN)
+    return {
+      verdict: 'open',
+      say: `Only ${orders} acknowledged ${orders === 1 ? 'order' : 'orders'}: write at least ${PROOF_ORDERS_MIN}, then run the test.`,
+    };
+  if (loss !== undefined)
+    return {
+      verdict: 'wrong',
+      say: [
+        `In ${runs} runs, ${lost} acknowledged orders were `,
+        LOST,
+        `. The first was order ${loss.write}, acknowledged as “${loss.told}”.`,
+      ],
+    };
+  return {
+    verdict: 'right',
+    say: `In ${runs} runs at ${cuts} crash points, all ${acknowledged} acknowledged orders survived.`,
+  };
+}
+
+// Solutions.
+
+export const UNSYNCED: readonly PromiseAction[] = [
+  { do: 'write', sync: 'none' },
+  { do: 'cut' },
+  { do: 'restart', survive: 'nothing' },
+];
+
+export const LIED_TO: readonly PromiseAction[] = [
+  { do: 'lie', lies: true },
+  { do: 'write', sync: 'full' },
+  { do: 'cut' },
+  { do: 'restart', survive: 'nothing' },
+];
+
+export const SAFE: readonly PromiseAction[] = [
+  { do: 'write', sync: 'full' },
+  { do: 'write', sync: 'full' },
+  { do: 'write', sync: 'full' },
+];

@@ -1,0 +1,44 @@
+<script lang="ts">
+// Exercise: choose group commit settings that meet limits on both p99 latency and sync count.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import Figure from '../../../kit/ui/Figure.svelte';
+import { meetsP99, SOLUTION } from './check.ts';
+import GroupStage from './GroupStage.svelte';
+import { meetP99 } from './scenario.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+</script>
+
+<HistoryExercise
+  id="group-commit/meet-p99"
+  {label}
+  title="Meet a p99 latency target"
+  scenario={meetP99}
+  check={meetsP99}
+  hints={[
+    'With one write per group, the queue keeps growing, because clients arrive twice as fast as the disk can sync. Allow larger groups first.',
+    'That still takes too many syncs, because each group has only two or three writes. Add a commit delay so that more writes can join.',
+    'A write waits for the delay and for its own sync, and possibly for a sync already in flight. Work out the worst case.',
+  ]}
+  solution={{
+    actions: SOLUTION,
+    say: 'Use groups of eight and a delay of 4.0 ms. The worst-case latency is the delay plus one 2.0 ms sync.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <Figure
+      scenario={meetP99}
+      {player}
+      question="Which settings give both low latency and few syncs?"
+      stageLabel="Timeline"
+      stageHeight="33rem"
+      actions="none"
+    >
+      {#snippet stage()}
+        <GroupStage {player} fixedLoad />
+      {/snippet}
+    </Figure>
+  {/snippet}
+</HistoryExercise>

@@ -1,0 +1,43 @@
+// The check for the "Meet a p99" exercise, which trades latency against the number of syncs.
+
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { msText } from './caption.ts';
+import type { GroupEvent } from './machine.ts';
+import { type GroupState, latenciesOf, percentile, syncsDone } from './projection.ts';
+import { type GroupAction, loadUnder, meetP99 } from './scenario.ts';
+
+export const P99_TICKS_MAX = 65;
+export const SYNCS_MAX = 14;
+
+/** Reports whether the history uses the exercise's disk and load. An easier load must not pass. */
+function isTask({ history }: HistoryResult<GroupAction, GroupState, GroupEvent>): boolean {
+  const [rules, load, ...rest] = history.actions;
+  const [asked, given] = meetP99.script;
+  if (rules?.do !== 'rules' || asked?.do !== 'rules' || rest.length > 0) return false;
+  const sameDisk = rules.syncTicks === asked.syncTicks && rules.logBytes === asked.logBytes;
+  return sameDisk && JSON.stringify(load) === JSON.stringify(given);
+}
+
+export function meetsP99(made: HistoryResult<GroupAction, GroupState, GroupEvent>): Verdict {
+  if (!isTask(made))
+    return {
+      verdict: 'wrong',
+      say: 'The disk or the workload differs from the exercise. Start over.',
+    };
+  const latencies = latenciesOf(made.state);
+  const p99 = percentile(latencies, 99) ?? 0;
+  const syncs = syncsDone(made.state);
+  const found = `The p99 is ${msText(p99)}, with ${syncs} syncs.`;
+  const slow = p99 > P99_TICKS_MAX;
+  const costly = syncs > SYNCS_MAX;
+  if (!slow && !costly) return { verdict: 'right', say: found };
+  const faults = [
+    ...(slow ? [`the p99 must be at most ${msText(P99_TICKS_MAX)}`] : []),
+    ...(costly ? [`you may use at most ${SYNCS_MAX} syncs`] : []),
+  ];
+  return { verdict: 'wrong', say: `${found} However, ${faults.join(', and ')}.` };
+}
+
+/** Settings that meet both limits. */
+export const SOLUTION = loadUnder({ groupMax: 8, waitTicks: 40 }, { clients: 60, everyTicks: 10 });

@@ -1,0 +1,195 @@
+// A virtual-time simulation of group commit: clients write to a store whose disk takes time to
+// sync.
+//
+//     clients ──> queue ──> Store.writeGroup ──> log, memtable
+//        ^                                         | sync
+//        └── acknowledged <── onDurable <── disk: one sync at a time, `syncTicks` each
+//
+// The store, its log and its files are engine code. This file adds a clock, which completes the
+// disk's oldest sync `syncTicks` after that sync started. Nothing else takes time, because a write
+// to the page cache costs about a thousandth of a sync.
+//
+// 1. Writes are queued while the disk is busy. When it becomes idle, the queued writes form a group
+//    that shares one append and one sync (engine/api/local/store-driver.ts does the same in real
+//    time).
+// 2. A group has at most `groupMax` writes. A smaller group is delayed until its first write has
+//    waited `waitTicks`. With a delay of 0, the disk is never idle while a write is queued.
+// 3. Within one tick, a sync completes first, then clients arrive, and then a group is committed.
+
+import {
+  Batch,
+  type EngineEvent,
+  FaultyFiles,
+  Random,
+  Store,
+  tracedFiles,
+  utf8,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../kit/play/scenario.ts';
+
+/** A tick of virtual time is a tenth of a millisecond. */
+export const TICKS_PER_MS = 10;
+
+export interface Rules {
+  readonly syncTicks: number;
+  readonly groupMax: number;
+  readonly waitTicks: number;
+  /** The size at which the log is rotated. */
+  readonly logBytes: number;
+}
+
+/** A stream of clients that each make one write. */
+export interface Load {
+  readonly clients: number;
+  /** The mean time between arrivals. With 0, all clients arrive at once. */
+  readonly everyTicks: number;
+  /** Spaces arrivals exactly `everyTicks` apart instead of randomly. */
+  readonly even: boolean;
+}
+
+export type GroupEvent =
+  | EngineEvent
+  | ({ readonly type: 'client.rules' } & Rules)
+  | { readonly type: 'client.arrive'; readonly client: number; readonly bytes: number }
+  /** The client's write is acknowledged as durable. */
+  | { readonly type: 'client.answer'; readonly client: number; readonly waitedTicks: number };
+
+interface Waiting {
+  readonly client: number;
+  readonly arrivedTicks: number;
+  readonly payload: Uint8Array;
+  /** The sequence number of the write, assigned when its group is committed. */
+  sequence: number;
+}
+
+/** The due time of an event that is not scheduled. */
+const NEVER = Number.POSITIVE_INFINITY;
+
+export class Machine {
+  readonly #context: Context<GroupEvent>;
+  readonly #random: Random;
+  /** Forwards events to the trace, except during setup. */
+  readonly #trace = (event: GroupEvent) => {
+    if (this.#begun) this.#context.trace(event);
+  };
+  #begun = false;
+  #rules: Rules = { syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: 1 << 20 };
+  #disk: FaultyFiles | undefined;
+  #store: Store | undefined;
+  #nowTicks = 0;
+  #clients = 0;
+  #queue: Waiting[] = [];
+  #committing: Waiting[] = [];
+  /** The time at which the sync in progress completes. */
+  #syncDoneTicks = NEVER;
+
+  constructor(context: Context<GroupEvent>) {
+    this.#context = context;
+    this.#random = new Random(context.seed);
+  }
+
+  /** Starts over with a new disk and store. The store's first files are durable at time 0. */
+  start(rules: Rules): void {
+    const trace = this.#trace;
+    const { seed } = this.#context;
+    this.#rules = rules;
+    this.#begun = false;
+    this.#nowTicks = 0;
+    this.#clients = 0;
+    this.#disk = new FaultyFiles({
+      random: this.#random.fork('disk'),
+      durability: 'manual',
+      trace,
+    });
+    const { logBytes } = rules;
+    const files = tracedFiles(this.#disk, trace);
+    const store = Store.open({ files, trace, seed, logBytes });
+    this.#store = store;
+    store.write(new Batch().put(utf8('shop'), utf8('open')), 'full');
+    while (this.#disk.syncsPending > 0) this.#disk.completeSync();
+    store.onDurable = () => this.#answer();
+    this.#begun = true;
+    const { syncTicks, groupMax, waitTicks } = rules;
+    trace({ type: 'client.rules', syncTicks, groupMax, waitTicks, logBytes });
+  }
+
+  /** Runs the load until every client's write is acknowledged. */
+  serve(load: Load): void {
+    const arrivals = this.#arrivalsOf(load);
+    while (arrivals.length > 0 || this.#queue.length > 0 || this.#committing.length > 0) {
+      this.#passTo(Math.min(this.#syncDoneTicks, arrivals[0] ?? NEVER, this.#groupDueTicks()));
+      if (this.#syncDoneTicks <= this.#nowTicks) this.#completeSync();
+      while ((arrivals[0] ?? NEVER) <= this.#nowTicks) this.#arrive(arrivals.shift() as number);
+      if (this.#groupDueTicks() <= this.#nowTicks) this.#commit();
+    }
+  }
+
+  #passTo(ticks: number): void {
+    this.#nowTicks = Math.max(this.#nowTicks, ticks);
+    this.#context.stamp(0, this.#nowTicks);
+  }
+
+  #arrivalsOf({ clients, everyTicks, even }: Load): number[] {
+    let at = this.#nowTicks;
+    return Array.from({ length: clients }, () => {
+      at += even ? everyTicks : this.#gapTicks(everyTicks);
+      return at;
+    });
+  }
+
+  /** Draws a geometrically distributed gap, because clients arrive independently. */
+  #gapTicks(meanTicks: number): number {
+    let ticks = 0;
+    while (meanTicks > 0 && !this.#random.chance(1, meanTicks + 1)) ticks++;
+    return ticks;
+  }
+
+  #arrive(arrivedTicks: number): void {
+    const client = ++this.#clients;
+    const payload = new Batch().put(utf8(`order ${client}`), utf8('one crab')).bytes.slice();
+    this.#queue.push({ client, arrivedTicks, payload, sequence: 0 });
+    this.#trace({ type: 'client.arrive', client, bytes: payload.length });
+  }
+
+  /** Returns the time at which the next group is committed if no more clients arrive. */
+  #groupDueTicks(): number {
+    const [first] = this.#queue;
+    if (first === undefined || this.#syncDoneTicks !== NEVER) return NEVER;
+    const { groupMax, waitTicks } = this.#rules;
+    return this.#queue.length >= groupMax ? this.#nowTicks : first.arrivedTicks + waitTicks;
+  }
+
+  #commit(): void {
+    const group = this.#queue.splice(0, this.#rules.groupMax);
+    const store = this.#store as Store;
+    let sequence = store.lastSequence;
+    for (const member of group) member.sequence = ++sequence;
+    this.#committing = group;
+    store.writeGroup(
+      group.map(({ payload }) => payload),
+      'full',
+    );
+    this.#beginSync();
+  }
+
+  /** Starts the oldest pending sync, if there is one. */
+  #beginSync(): void {
+    const waits = (this.#disk as FaultyFiles).syncsPending > 0;
+    this.#syncDoneTicks = waits ? this.#nowTicks + this.#rules.syncTicks : NEVER;
+  }
+
+  #completeSync(): void {
+    this.#disk?.completeSync(1);
+    this.#beginSync();
+  }
+
+  #answer(): void {
+    const durable = this.#store?.durableSequence ?? 0;
+    const answered = this.#committing.filter(({ sequence }) => sequence <= durable);
+    this.#committing = this.#committing.filter(({ sequence }) => sequence > durable);
+    for (const { client, arrivedTicks } of answered) {
+      const waitedTicks = this.#nowTicks - arrivedTicks;
+      this.#trace({ type: 'client.answer', client, waitedTicks });
+    }
+  }
+}

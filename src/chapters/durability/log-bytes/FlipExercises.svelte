@@ -1,0 +1,121 @@
+<script lang="ts">
+// Three exercises on one shared log. The reader edits its bytes to produce a given recovery
+// outcome.
+import { untrack } from 'svelte';
+import type { Check } from '../../../kit/exercise/check.ts';
+import Exercise from '../../../kit/exercise/Exercise.svelte';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
+import { scriptOf } from '../../../kit/play/history.ts';
+import { Player } from '../../../kit/play/player.svelte.ts';
+import { losesNothing, losesTheLastTwo, raisesTheDead, SOLUTIONS } from './checks.ts';
+import LogStage from './LogStage.svelte';
+import type { LogBytesState } from './projection.ts';
+import { logBytes, SCRIPT } from './scenario.ts';
+import type { LogAction, LogEvent } from './world.ts';
+
+type Made = HistoryResult<LogAction, LogBytesState, LogEvent>;
+
+interface Task {
+  readonly name: keyof typeof SOLUTIONS;
+  readonly id: string;
+  readonly title: string;
+  readonly task: string;
+  readonly check: Check<Made>;
+  readonly hints: readonly string[];
+  readonly say: string;
+}
+
+const TASKS: readonly Task[] = [
+  {
+    name: 'losesNothing',
+    id: 'log-bytes/loses-nothing',
+    title: 'Damage that loses nothing',
+    task: 'Change one byte so that the default mode refuses to open but skip-corrupt recovers all five writes.',
+    check: losesNothing,
+    hints: [
+      'Every record has its own checksums. Which bytes of the file are not part of any record?',
+      'skip-corrupt can find the first record even if the bytes before it are damaged.',
+    ],
+    say: 'Flip any bit in the first 64 bytes. The file header has its own checksum and contains no writes.',
+  },
+  {
+    name: 'raisesTheDead',
+    id: 'log-bytes/raises-the-dead',
+    title: 'Resurrect a deleted key',
+    task: 'Change one byte so that the default mode refuses to open, while skip-corrupt loses exactly one write and returns a deleted key.',
+    check: raisesTheDead,
+    hints: [
+      'Which write deletes eel? If that write is lost, the earlier value becomes visible again.',
+      'A later record must show that the damaged record was durable, or the default mode will treat it as a torn tail.',
+    ],
+    say: 'Damage any byte of record 4. skip-corrupt skips the delete, so the earlier put of eel is visible again.',
+  },
+  {
+    name: 'losesTheLastTwo',
+    id: 'log-bytes/loses-the-last-two',
+    title: 'Lose two durable writes without an error',
+    task: 'Without changing the file’s length, make the default mode open with exactly the first three writes.',
+    check: losesTheLastTwo,
+    hints: [
+      'Damage to record 4 alone is corruption, because record 5 shows that it was durable. You must damage record 5 as well.',
+      'The frame has its own checksum, so a record with a damaged payload still shows how much of the log was durable.',
+    ],
+    say: 'Damage any byte of record 4 and the frame of record 5. Damaging the payload of record 5 is not enough.',
+  },
+];
+
+/** One label per task. */
+let { labels }: { labels: readonly string[] } = $props();
+
+const player = new Player(logBytes);
+const exercises: ReturnType<typeof Exercise<Made>>[] = [];
+
+// All three verdicts depend on the log's contents, so any change resets them.
+$effect(() => {
+  player.run;
+  untrack(() => {
+    for (const exercise of exercises) exercise.wait();
+  });
+});
+
+function made(): Made {
+  const { history, entries, error } = player.run;
+  return { history, entries, state: player.stateAt(player.length), error };
+}
+
+function playSolution(name: Task['name']): void {
+  const actions = [...SCRIPT, ...SOLUTIONS[name]];
+  player.replace({ ...scriptOf(logBytes), actions }, 'solution');
+  player.seek(player.length);
+}
+</script>
+
+<Figure
+  scenario={logBytes}
+  {player}
+  id="log-bytes-exercise"
+  question="Can you damage this log to get each outcome?"
+  stageLabel="Bytes"
+  stageHeight="40rem"
+  actions="none"
+>
+  {#snippet stage()}
+    <LogStage {player} start={64} />
+  {/snippet}
+</Figure>
+
+{#each TASKS as { name, id, title, task, check, hints, say }, index (id)}
+  <Exercise {id} label={labels[index] ?? "Exercise"} {title} {check} {hints} bind:this={exercises[index]}>
+    <p>{task}</p>
+    {#snippet arena(judge)}
+      <button class="action" type="button" onclick={() => judge(made())}>Check the log above</button>
+    {/snippet}
+    {#snippet solution()}
+      <p>{say}</p>
+      <button class="action" type="button" onclick={() => playSolution(name)}
+        >Show it in the log above</button
+      >
+    {/snippet}
+  </Exercise>
+{/each}

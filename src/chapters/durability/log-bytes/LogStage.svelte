@@ -1,0 +1,181 @@
+<script lang="ts">
+// The stage of the log bytes figure: a hex editor for one log, above the result of recovering it.
+// It shows the default recovery mode, or all four modes on request.
+import HexGrid from '../../../kit/draw/HexGrid.svelte';
+import { leafAt, leavesOf } from '../../../kit/draw/hex-grid.ts';
+import type { Player } from '../../../kit/play/player.svelte.ts';
+import { rowsOf } from './outcome.ts';
+import { caseOf, type LogBytesState, logOf } from './projection.ts';
+import Result from './Result.svelte';
+import { spansOf } from './spans.ts';
+import Verdicts from './Verdicts.svelte';
+import type { LogAction, LogEvent, LogWorld } from './world.ts';
+
+interface Props {
+  player: Player<LogWorld, LogAction, LogBytesState, LogEvent>;
+  /** The offset of the initially selected byte. */
+  start?: number;
+  /** The number of 16-byte rows shown without scrolling. The default fits the script's log. */
+  rows?: number;
+}
+let { player, start = 0, rows = 7 }: Props = $props();
+
+const ROWS_NARROW = 6;
+const DEFAULT = 'tolerate-torn-tail';
+
+// svelte-ignore state_referenced_locally (where the reader begins)
+let selected = $state(start);
+let chosen = $state(DEFAULT);
+let isComparing = $state(false);
+let widthPx = $state(960);
+
+const log = $derived(logOf(player.state, 'full'));
+const cases = $derived(
+  isComparing ? player.state.cases.toReversed() : [caseOf(player.state, DEFAULT)],
+);
+const spans = $derived(spansOf(log));
+const leaves = $derived(leavesOf(spans));
+const at = $derived(Math.min(selected, Math.max(log.bytes.length - 1, 0)));
+const field = $derived(leaves[leafAt(leaves, at)]);
+const row = $derived(rowsOf(log).find(({ offset, size }) => at >= offset && at < offset + size));
+const isRecord = $derived(row?.key.startsWith('record') ?? false);
+const isWhole = $derived(player.offers[0]?.unavailable !== undefined);
+
+/** The byte range that the current event refers to. */
+const current = $derived.by(() => {
+  const event = player.entry?.event;
+  if (event?.type === 'file.append') return { offset: event.offset, size: event.bytes.length };
+  if (event?.type === 'wal.append' || event?.type === 'wal.replay.record') return event;
+  if (event?.type === 'wal.replay.bad') return { offset: event.offset, size: 1 };
+  return undefined;
+});
+
+/** Applies the action and skips to its result. The scrubber keeps the intermediate steps. */
+function change(action: LogAction): void {
+  player.act(action);
+  player.seek(player.length);
+}
+
+function write(offset: number, value: number): void {
+  change({ do: 'set', offset, value });
+}
+
+function compare(): void {
+  isComparing = !isComparing;
+  chosen = DEFAULT;
+}
+
+function copyRecord(): void {
+  if (row) change({ do: 'copy', offset: row.offset, size: row.size });
+}
+
+const conceptAt = (offset: number) =>
+  log.bytes[offset] === log.written[offset] ? undefined : 'corrupt';
+</script>
+
+<div class="stage" style:--rows={rows} style:--rows-narrow={ROWS_NARROW} bind:clientWidth={widthPx}>
+  <HexGrid
+    bytes={log.bytes}
+    {spans}
+    {conceptAt}
+    {current}
+    label="the log"
+    rowsMax={widthPx < 640 ? ROWS_NARROW : rows}
+    onwrite={write}
+    bind:selected
+  />
+  <p class="field-doc" role="note">
+    {#if field}<b>{field.path}</b>: {field.span.doc}{:else}Nothing is written yet.{/if}
+  </p>
+  <div class="outcome">
+    <Verdicts
+      {log}
+      {cases}
+      {chosen}
+      selected={at}
+      onchoose={(id) => (chosen = id)}
+      onselect={(offset) => (selected = offset)}
+    />
+    <Result {log} each={caseOf(player.state, chosen)} />
+  </div>
+  <div class="changes full-rows" role="group" aria-label="Changes to the file">
+    <button
+      class="action"
+      type="button"
+      data-kind="fault"
+      disabled={log.bytes.length === 0}
+      onclick={() => change({ do: 'truncate', size: at })}>Truncate at byte {at}</button
+    >
+    <button class="action" type="button" data-kind="fault" disabled={!isRecord} onclick={copyRecord}
+      >Copy {isRecord ? `record ${row?.key.slice('record '.length)}` : 'this record'} to the end</button
+    >
+    <button class="action" type="button" disabled={isWhole} onclick={() => change({ do: 'mend' })}
+      >Restore all bytes</button
+    >
+    <button class="action" type="button" aria-pressed={isComparing} onclick={compare}
+      >Compare four recovery modes</button
+    >
+  </div>
+</div>
+
+<style>
+  .stage {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+
+  /*
+   * Reserve the final height so that the layout does not shift as the log grows. A grid row is 28
+   * px high and the byte editor 60 px.
+   */
+  .stage :global(.hex) {
+    min-height: calc(var(--rows) * 28px + 60px);
+  }
+
+  .field-doc {
+    min-height: 1.4em;
+    margin: 0;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .field-doc b {
+    font-family: var(--font-mono);
+    font-weight: 600;
+    color: var(--ink);
+  }
+
+  .changes {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    padding-block-start: var(--space-2);
+  }
+
+  .outcome {
+    display: grid;
+    grid-template-columns: minmax(0, 1.9fr) minmax(0, 1fr);
+    gap: var(--space-4);
+    min-height: 17.5rem;
+  }
+
+  @container figure (width < 40rem) {
+    .stage :global(.hex) {
+      min-height: calc(var(--rows-narrow) * 28px + 7rem);
+    }
+    /* Hide the field list, because the line below the grid names the selected field. */
+    .stage :global(.hex .body > ul) {
+      display: none;
+    }
+    /* Override the wide layout's height, which applies until a script measures the screen. */
+    .stage :global(.hex .grid) {
+      max-height: calc(var(--rows-narrow) * 28px) !important;
+    }
+    .outcome {
+      grid-template-columns: minmax(0, 1fr);
+      align-content: start;
+      min-height: 22rem;
+    }
+  }
+</style>

@@ -1,0 +1,69 @@
+<script lang="ts">
+// Two predictions for the figure in SameFlip.svelte. The answers come from running the engine.
+import { madeBy } from '../../../kit/exercise/history.ts';
+import Prediction from '../../../kit/exercise/Prediction.svelte';
+import { keptWrites } from './outcome.ts';
+import { caseOf, logOf } from './projection.ts';
+import { flipOf, SCRIPT, sameFlip } from './scenario.ts';
+
+let { onsee }: { onsee: (write: number) => void } = $props();
+
+/** Returns `refuses`, or `opens-N` where N is the number of recovered writes. */
+function outcomeOfFlip(write: number): string {
+  const { state: before } = madeBy(sameFlip, SCRIPT);
+  const { state } = madeBy(sameFlip, [...SCRIPT, flipOf(before, write, 'payload')]);
+  const each = caseOf(state, 'sync full');
+  return each.phase === 'refused' ? 'refuses' : `opens-${keptWrites(each, logOf(state, 'full'))}`;
+}
+
+const REPAIRS = {
+  id: 'opens-5',
+  text: 'It opens with all five writes, because the checksum identifies the wrong bit.',
+  why: 'The store uses the checksum only to detect damage, and can’t repair it.',
+};
+</script>
+
+<Prediction
+  id="log-bytes/flip-second"
+  question="Every write was synced, and then one bit in record 2 flips. What happens when you open the store in the default mode?"
+  choices={[
+    REPAIRS,
+    {
+      id: 'opens-4',
+      text: 'It opens with four writes, skipping record 2.',
+      why: 'That would leave a gap, and later writes might depend on the missing one. Only skip-corrupt allows this.',
+    },
+    {
+      id: 'opens-1',
+      text: 'It opens with one write, ending the log before record 2.',
+      why: 'That would silently discard three valid writes. Records 3, 4 and 5 show that record 2 was durable, so this isn’t a torn tail.',
+    },
+    {
+      id: 'refuses',
+      text: 'It refuses to open.',
+      why: 'Records 3, 4 and 5 show that record 2 was durable. A power cut can’t tear durable data, so this is corruption.',
+    },
+  ]}
+  answer={() => outcomeOfFlip(1)}
+  onsee={() => onsee(1)}
+/>
+
+<Prediction
+  id="log-bytes/flip-last"
+  question="Instead, one bit flips in record 5, the last record, which was also synced and acknowledged. What happens now?"
+  choices={[
+    REPAIRS,
+    {
+      id: 'opens-4',
+      text: 'It opens with four writes.',
+      why: 'Record 5 was durable, but no later record shows that, so recovery can’t distinguish the damage from a torn tail.',
+    },
+    {
+      id: 'refuses',
+      text: 'It refuses to open.',
+      why: 'Recovery would need to know that record 5 was durable. A record can’t show that about itself, because it is written before its own sync.',
+    },
+  ]}
+  answer={() => outcomeOfFlip(4)}
+  onsee={() => onsee(4)}
+/>

@@ -1,0 +1,107 @@
+// Checks for the log bytes exercises. Each requires a particular recovery outcome for the log that
+// the reader has edited.
+
+import type { RecoveryMode } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { keptWrites } from './outcome.ts';
+import { type CaseState, caseOf, type LogBytesState, logOf } from './projection.ts';
+import type { LogAction, LogEvent } from './world.ts';
+
+type Made = HistoryResult<LogAction, LogBytesState, LogEvent>;
+
+interface Outcome {
+  readonly each: CaseState;
+  /** The number of original writes that were recovered, out of `all`. */
+  readonly kept: number;
+  readonly all: number;
+}
+
+function outcome(state: LogBytesState, mode: RecoveryMode): Outcome {
+  const each = caseOf(state, mode);
+  const log = logOf(state, each.sync);
+  return { each, kept: keptWrites(each, log), all: log.records.length };
+}
+
+const wrong = (say: string): Verdict => ({ verdict: 'wrong', say });
+const open = (say: string): Verdict => ({ verdict: 'open', say });
+
+/** Returns a verdict unless the log has all five writes and 1 to `bytesMax` changed bytes. */
+function tooEarly({ state, error }: Made, bytesMax = Number.POSITIVE_INFINITY) {
+  if (error !== undefined) return open(`The run stopped: ${error.message}`);
+  const { records, bytes, written } = logOf(state, 'full');
+  if (records.length < 5) return open('This log doesn’t contain all five writes yet.');
+  const longer = bytes.length > written.length ? bytes : written;
+  const changed = longer.reduce((sum, _, at) => sum + (bytes[at] === written[at] ? 0 : 1), 0);
+  if (changed === 0) return open('The log is undamaged. Change a byte.');
+  if (changed <= bytesMax) return undefined;
+  return wrong(`${changed} bytes differ, but you may change only one. Restore all bytes first.`);
+}
+
+/** Passes if the default mode fails to open but 'skip-corrupt' recovers every write. */
+export function losesNothing(made: Made): Verdict {
+  const early = tooEarly(made, 1);
+  if (early !== undefined) return early;
+  const usual = outcome(made.state, 'tolerate-torn-tail');
+  const skip = outcome(made.state, 'skip-corrupt');
+  if (usual.each.phase === 'opened')
+    return wrong(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
+  if (skip.kept < skip.all)
+    return wrong(
+      `skip-corrupt recovers ${skip.kept} of ${skip.all} writes, so a record is damaged.`,
+    );
+  const cautious = outcome(made.state, 'point-in-time');
+  const say = `The default mode refuses to open, skip-corrupt recovers all ${skip.kept} writes, and point-in-time recovers ${cautious.kept === 0 ? 'none' : cautious.kept}. Only the file header is damaged.`;
+  return { verdict: 'right', say };
+}
+
+/** Passes if 'skip-corrupt' loses exactly one write and so resurrects a deleted key. */
+export function raisesTheDead(made: Made): Verdict {
+  const early = tooEarly(made, 1);
+  if (early !== undefined) return early;
+  const usual = outcome(made.state, 'tolerate-torn-tail');
+  const skip = outcome(made.state, 'skip-corrupt');
+  if (usual.each.phase === 'opened')
+    return wrong(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
+  if (skip.kept !== skip.all - 1)
+    return wrong(`skip-corrupt loses ${skip.all - skip.kept} writes, not one.`);
+  if (!skip.each.entries.some(([key]) => key === 'eel'))
+    return wrong(`skip-corrupt loses one write, but eel is still deleted.`);
+  return {
+    verdict: 'right',
+    say: 'Only the delete is lost, so eel reappears. The store was never in this state, which is why the default mode refuses to open.',
+  };
+}
+
+/** Passes if the default mode opens without the last two writes and the file size is unchanged. */
+export function losesTheLastTwo(made: Made): Verdict {
+  const early = tooEarly(made);
+  if (early !== undefined) return early;
+  const { each, kept, all } = outcome(made.state, 'tolerate-torn-tail');
+  const { bytes, written } = logOf(made.state, 'full');
+  if (each.phase === 'refused' && each.bad[0]?.reason === 'file header')
+    return wrong('The default mode refuses to open, because the file header is damaged.');
+  if (each.phase === 'refused')
+    return wrong(
+      `The default mode refuses to open, because a record after byte ${each.bad[0]?.offset} still shows that the damaged bytes were durable.`,
+    );
+  if (kept !== all - 2) return wrong(`The default mode opens with ${kept} of ${all} writes.`);
+  if (bytes.length !== written.length)
+    return wrong(
+      `Three writes are recovered, but the file has ${bytes.length} bytes instead of ${written.length}. Don’t truncate it or append to it.`,
+    );
+  return {
+    verdict: 'right',
+    say: `Two durable writes are lost without an error, because the frame of record 5, which showed that record 4 was durable, is also damaged.`,
+  };
+}
+
+/** Actions that pass each check. The offsets refer to the script's log. */
+export const SOLUTIONS = {
+  losesNothing: [{ do: 'set', offset: 24, value: 1 }],
+  raisesTheDead: [{ do: 'set', offset: 208, value: 0x6d }],
+  losesTheLastTwo: [
+    { do: 'set', offset: 208, value: 0x6d },
+    { do: 'set', offset: 224, value: 1 },
+  ],
+} as const satisfies Record<string, readonly LogAction[]>;

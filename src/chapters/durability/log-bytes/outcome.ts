@@ -1,0 +1,118 @@
+// Recovery outcomes derived from the figure's state, shared by the drawing and the captions.
+
+import type { Concept } from '../../../kit/play/caption.ts';
+import type { CaseState, LogState, WrittenRecord } from './projection.ts';
+import { WRITES } from './world.ts';
+
+/**
+ * The outcome of recovery for a range of the log. `bad` means that the range is not a valid record,
+ * and `unread` that the store failed to open.
+ */
+export type Fate = 'kept' | 'bad' | 'lost' | 'unread';
+
+/** The visual concept for each fate. Kept records are durable because recovery syncs them. */
+export const FATE_CONCEPTS: Record<Fate, Concept | undefined> = {
+  kept: 'durable',
+  bad: 'corrupt',
+  lost: 'lost',
+  unread: undefined,
+};
+
+/** A part of the log that has a single fate. */
+export interface Row {
+  readonly key: string;
+  readonly label: string;
+  readonly offset: number;
+  readonly size: number;
+}
+
+/** Formats a write: `put crab = red` or `delete eel`. */
+export function writeText(write: number): string {
+  const [key, value] = WRITES[write] ?? ['?', '?'];
+  return value === null ? `delete ${key}` : `put ${key} = ${value}`;
+}
+
+/** Returns rows for the header, the records and any bytes that the reader appended. */
+export function rowsOf({ bytes, written, records }: LogState): Row[] {
+  if (written.length === 0) return [];
+  const header = { key: 'header', label: 'header', offset: 0, size: records[0]?.offset ?? 64 };
+  const copied = bytes.length - written.length;
+  return [
+    header,
+    ...records.map(rowOf),
+    ...(copied > 0
+      ? [{ key: 'copy', label: 'appended copy', offset: written.length, size: copied }]
+      : []),
+  ];
+}
+
+function rowOf({ write, offset, size }: WrittenRecord): Row {
+  return { key: `record ${write + 1}`, label: writeText(write), offset, size };
+}
+
+/** Returns the fate of a part of the log in this case, or undefined if it is not yet known. */
+export function fateOf(
+  each: CaseState,
+  log: LogState,
+  { key, offset, size }: Row,
+): Fate | undefined {
+  const { phase, bad, replayed } = each;
+  if (phase === 'waiting') return undefined;
+  if (bad.some((place) => place.offset === offset)) return 'bad';
+  if (phase === 'refused') return 'unread';
+  if (replayed.includes(offset)) return 'kept';
+  if (phase === 'opening') return undefined;
+  if (key === 'header') return each.replayed.length > 0 ? 'kept' : 'lost';
+  return isDamaged(log, offset, size) ? 'bad' : 'lost';
+}
+
+/** Reports whether the range starts within the file and differs from what was written. */
+function isDamaged({ bytes, written }: LogState, offset: number, size: number): boolean {
+  if (offset >= bytes.length) return false;
+  for (let at = offset; at < offset + size; at++) if (bytes[at] !== written[at]) return true;
+  return false;
+}
+
+/** Returns the number of recovered writes. */
+export function keptWrites(each: CaseState, { records }: LogState): number {
+  return records.filter(({ offset }) => each.replayed.includes(offset)).length;
+}
+
+/** Returns the display text for the engine's verdict on a log. */
+export function verdictLabel(verdict: string | undefined): string {
+  return verdict === 'whole' ? 'intact' : (verdict ?? '');
+}
+
+/** Returns the footer of a case's column: whether the store opens, and the verdict on the log. */
+export function verdictText({ phase, verdict }: CaseState): { opens: string; verdict: string } {
+  if (phase === 'waiting' || phase === 'opening') return { opens: '', verdict: '' };
+  return { opens: phase === 'opened' ? 'opens' : 'refuses', verdict: verdictLabel(verdict) };
+}
+
+/** A key of the recovered store, compared with its expected value. */
+export interface ResultRow {
+  readonly key: string;
+  /** The recovered value, or undefined if the key is absent. */
+  readonly value: string | undefined;
+  readonly remark: string;
+  readonly right: boolean;
+}
+
+/** Returns a row for each key that is present after recovery or should be. */
+export function resultOf({ entries }: CaseState, { records }: LogState): ResultRow[] {
+  const now = new Map(entries);
+  const last = new Map<string, string | null>();
+  for (const { write } of records) last.set(...(WRITES[write] as [string, string | null]));
+  return [...last.keys()].sort().flatMap((key) => {
+    const value = now.get(key);
+    const wanted = last.get(key) ?? undefined;
+    if (value === undefined && wanted === undefined) return [];
+    return [{ key, value, right: value === wanted, remark: remarkOn(value, wanted) }];
+  });
+}
+
+function remarkOn(value: string | undefined, wanted: string | undefined): string {
+  if (value === wanted) return 'as written';
+  if (value === undefined) return `lost: should be ${wanted}`;
+  return wanted === undefined ? 'deleted, but reappeared' : `stale: should be ${wanted}`;
+}

@@ -1,0 +1,251 @@
+// The simulation behind the log bytes figures. A store logs five writes, and the reader can then
+// edit any byte of the log.
+//
+//     writes ──> Store ──> log  ──change──>  log'  ──copy──> Store.open(mode)   one per case
+//                        original           edited                └──> recovered data
+//
+// A case is a combination of sync mode and recovery mode. A figure compares several cases: one log
+// in four recovery modes, or two logs in one mode. Each case opens its own store on a copy of the
+// files, so recovery cannot modify the log on display. Only events about logs are forwarded;
+// memtable and manifest events are dropped.
+
+import {
+  Batch,
+  type EngineEvent,
+  equalBytes,
+  FerrisError,
+  type File,
+  type Files,
+  MemoryFiles,
+  type RecoveryMode,
+  Store,
+  type StoreOptions,
+  type SyncMode,
+  text,
+  tracedFiles,
+  utf8,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../kit/play/scenario.ts';
+
+/** A key and its value; null deletes the key. */
+export type Write = readonly [key: string, value: string | null];
+
+/** The script's writes. Each is a separate batch and therefore a separate record. */
+export const WRITES: readonly Write[] = [
+  ['crab', 'red'],
+  ['eel', '7'],
+  ['crab', 'blue'],
+  ['eel', null],
+  ['ray', '42'],
+];
+
+/** The limit on the log's size, so that a share link cannot flood the page. */
+export const SHOWN_BYTES_MAX = 512;
+
+/** A combination of sync mode and recovery mode. */
+export interface Case {
+  readonly id: string;
+  readonly sync: SyncMode;
+  readonly mode: RecoveryMode;
+}
+
+export type LogAction =
+  /** Performs one of `WRITES`. Ignored once the log has been recovered or edited. */
+  | { readonly do: 'write'; readonly write: number }
+  /** Recovers from the log's current bytes. Every edit also triggers a recovery. */
+  | { readonly do: 'recover' }
+  | { readonly do: 'set'; readonly offset: number; readonly value: number }
+  | { readonly do: 'truncate'; readonly size: number }
+  /** Appends a copy of a range of the log. */
+  | { readonly do: 'copy'; readonly offset: number; readonly size: number }
+  /** Restores the original bytes. */
+  | { readonly do: 'mend' };
+
+/** Events that the figure emits in addition to the engine's. */
+export type LogFigureEvent =
+  /** A write is sent to the log with this sync mode. */
+  | { readonly type: 'log.write'; readonly sync: SyncMode; readonly write: number }
+  /** The reader edited a log's bytes directly. */
+  | {
+      readonly type: 'log.change';
+      readonly sync: SyncMode;
+      readonly offset: number;
+      readonly bytes: Uint8Array;
+      readonly size: number;
+    }
+  | { readonly type: 'log.open'; readonly case: string }
+  /** The result of a recovery: all keys and values, or the error. */
+  | {
+      readonly type: 'log.outcome';
+      readonly case: string;
+      readonly entries: readonly (readonly [key: string, value: string])[];
+      readonly error?: { readonly code: string; readonly message: string };
+    };
+
+export type LogEvent = EngineEvent | LogFigureEvent;
+
+/** The memtable is tiny because every recovery allocates a new one. */
+const OPTIONS: Omit<StoreOptions, 'files'> = { memtableBytes: 4096 };
+const HEARD = /^wal\./;
+const WAL = /\.wal$/;
+
+/** One log: the store that writes it, and the editable bytes once writing has stopped. */
+class Subject {
+  readonly sync: SyncMode;
+  readonly #files = new MemoryFiles();
+  readonly #trace: (event: LogEvent) => void;
+  readonly #store: Store;
+  #open = true;
+  #bytes = new Uint8Array(0);
+
+  constructor(sync: SyncMode, trace: (event: LogEvent) => void) {
+    this.sync = sync;
+    this.#trace = trace;
+    const files = tracedFiles(this.#files, (event) => {
+      if (event.type === 'file.append' && WAL.test(event.file)) trace(event);
+    });
+    this.#store = Store.open({ ...OPTIONS, files, trace: (event) => this.#onEvent(event) });
+  }
+
+  write(write: number): void {
+    const [key, value] = WRITES[write] as Write;
+    if (!this.#open) return;
+    const batch = new Batch();
+    if (value === null) batch.delete(utf8(key));
+    else batch.put(utf8(key), utf8(value));
+    this.#trace({ type: 'log.write', sync: this.sync, write });
+    this.#store.write(batch, this.sync);
+  }
+
+  change(action: LogAction): void {
+    this.#stopWriting();
+    const before = this.#bytes;
+    const after = changed(action, before, () => this.#written());
+    if (after === undefined || equalBytes(before, after)) return;
+    this.#bytes = after;
+    const offset = firstDifference(before, after);
+    const end = after.length === before.length ? lastDifference(before, after) : after.length;
+    const bytes = after.slice(offset, end);
+    this.#trace({ type: 'log.change', sync: this.sync, offset, bytes, size: after.length });
+  }
+
+  /** Opens a store on a copy of the files, including the edited log, and traces the outcome. */
+  recover({ id, mode }: Case): void {
+    this.#stopWriting();
+    this.#trace({ type: 'log.open', case: id });
+    try {
+      const trace = (event: EngineEvent) => this.#onEvent(event);
+      const store = Store.open({ ...OPTIONS, files: this.#copy(), recovery: mode, trace });
+      this.#trace({ type: 'log.outcome', case: id, entries: entriesOf(store) });
+    } catch (error) {
+      if (!(error instanceof FerrisError)) throw error;
+      const { code, message } = error;
+      this.#trace({ type: 'log.outcome', case: id, entries: [], error: { code, message } });
+    }
+  }
+
+  #onEvent(event: EngineEvent): void {
+    if (HEARD.test(event.type)) this.#trace(event);
+  }
+
+  /**
+   * Simulates a process exit, which preserves all written bytes whether or not they were synced.
+   */
+  #stopWriting(): void {
+    if (!this.#open) return;
+    this.#open = false;
+    this.#bytes = this.#written();
+  }
+
+  #written(): Uint8Array<ArrayBuffer> {
+    const name = this.#files.list().find((file) => WAL.test(file));
+    return name === undefined ? new Uint8Array(0) : readAll(this.#files, name);
+  }
+
+  #copy(): Files {
+    const copy = new MemoryFiles();
+    for (const name of this.#files.list()) {
+      const file: File = copy.create(name);
+      file.append(WAL.test(name) ? this.#bytes : readAll(this.#files, name));
+      file.close();
+    }
+    return copy;
+  }
+}
+
+/** The logs of a figure, one for each sync mode that its cases use. */
+export class LogWorld {
+  readonly #cases: readonly Case[];
+  readonly #subjects: readonly Subject[];
+
+  constructor(cases: readonly Case[], { trace }: Context<LogEvent>) {
+    this.#cases = cases;
+    const syncs = [...new Set(cases.map(({ sync }) => sync))];
+    this.#subjects = syncs.map((sync) => new Subject(sync, trace));
+  }
+
+  apply(action: LogAction): void {
+    if (action.do === 'write') {
+      for (const subject of this.#subjects) subject.write(action.write);
+      return;
+    }
+    if (action.do !== 'recover') for (const subject of this.#subjects) subject.change(action);
+    for (const each of this.#cases)
+      this.#subjects.find(({ sync }) => sync === each.sync)?.recover(each);
+  }
+}
+
+/** Returns the log's bytes after the action, or undefined if the action does not apply. */
+function changed(
+  action: LogAction,
+  before: Uint8Array<ArrayBuffer>,
+  written: () => Uint8Array<ArrayBuffer>,
+): Uint8Array<ArrayBuffer> | undefined {
+  switch (action.do) {
+    case 'set':
+      return before[action.offset] === undefined
+        ? undefined
+        : before.with(action.offset, action.value);
+    case 'truncate':
+      return action.size < before.length ? before.slice(0, action.size) : undefined;
+    case 'copy': {
+      const part = before.subarray(action.offset, action.offset + action.size);
+      const after = new Uint8Array(Math.min(before.length + part.length, SHOWN_BYTES_MAX));
+      after.set(before);
+      after.set(part.subarray(0, after.length - before.length), before.length);
+      return after.length > before.length ? after : undefined;
+    }
+    case 'mend':
+      return written();
+    default:
+      return undefined;
+  }
+}
+
+function firstDifference(a: Uint8Array, b: Uint8Array): number {
+  const shorter = Math.min(a.length, b.length);
+  for (let at = 0; at < shorter; at++) if (a[at] !== b[at]) return at;
+  return shorter;
+}
+
+/** Returns the index after the last byte at which two arrays of equal length differ. */
+function lastDifference(a: Uint8Array, b: Uint8Array): number {
+  let end = a.length;
+  while (end > 0 && a[end - 1] === b[end - 1]) end--;
+  return end;
+}
+
+function readAll(files: Files, name: string): Uint8Array<ArrayBuffer> {
+  const file = files.open(name);
+  const bytes = new Uint8Array(file.size);
+  file.read(0, bytes);
+  file.close();
+  return bytes;
+}
+
+function entriesOf(store: Store): [string, string][] {
+  const entries: [string, string][] = [];
+  const scan = store.scan({});
+  while (scan.next()) entries.push([text(scan.key), text(scan.value)]);
+  return entries;
+}

@@ -1,0 +1,92 @@
+// Numbers and link targets for the order page, computed at build time by running both structures.
+
+import {
+  HashTable,
+  KIND_PUT,
+  Memtable,
+  pathOf,
+  SEQUENCE_MAX,
+  utf8,
+} from '../../../../engine/index.ts';
+import { run, scriptOf } from '../../../kit/play/history.ts';
+import { projectOrder } from './projection.ts';
+import { NAMES, order, RANGE } from './scenario.ts';
+import type { OrderAction } from './world.ts';
+
+const whole = run(order, scriptOf(order));
+
+/** The cursor at the end of the script, where both structures have returned their results. */
+export const END = whole.entries.length;
+/** The cost of the figure's range scan in each structure. */
+export const COST = costOf({ do: 'scan', ...RANGE });
+/** The script followed by a reverse scan of the same range. */
+export const BACK: readonly OrderAction[] = [...order.script, { do: 'back', ...RANGE }];
+
+function costOf(action: OrderAction) {
+  const puts = NAMES.map((key): OrderAction => ({ do: 'put', key }));
+  const { entries } = run(order, { ...scriptOf(order), actions: [...puts, action] });
+  const { efforts } = entries.reduce(projectOrder, order.initial);
+  const { hash, sorted } = efforts;
+  return {
+    buckets: hash.buckets.size,
+    lookedInHash: hash.looked,
+    compared: sorted.compared,
+    looked: sorted.looked,
+    found: sorted.answer?.length ?? 0,
+  };
+}
+
+const number = (value: number) => value.toLocaleString('en-US');
+
+/** Measures the cost of a get and of a ten-key scan in both structures, with `count` keys. */
+function pricesOf(count: number) {
+  const keys = Array.from({ length: count }, (_, i) => utf8(`user-${mixed(i, count)}`));
+  let probes = 0;
+  const table = new HashTable({
+    trace: ({ type }) => {
+      if (type === 'hash.probe') probes++;
+    },
+  });
+  const memtable = new Memtable({ number: 1, capacityBytes: 1 << 20 });
+  for (const [i, key] of keys.entries()) {
+    table.put(key, EMPTY);
+    memtable.insert(i + 1, KIND_PUT, key, EMPTY);
+  }
+  const some = keys.filter((_, i) => i % Math.max(1, count / 1000) === 0);
+  probes = 0;
+  for (const key of some) table.get(key);
+  const compared = some.map((key) => pathOf(memtable, key, SEQUENCE_MAX).length);
+  return {
+    keys: number(count),
+    probes: (probes / some.length).toFixed(1),
+    compared: mean(compared),
+    rangeHash: number([...table.entries()].length),
+    rangeSorted: mean(some.map((key) => touchedBy(memtable, key)).filter((each) => each > 0)),
+  };
+}
+
+const EMPTY = new Uint8Array(0);
+
+/** Permutes the integers below `count`. The prime 7919 is coprime to every count used here. */
+function mixed(i: number, count: number): number {
+  return (i * 7919) % count;
+}
+
+/** Counts the comparisons and entries of a ten-key scan from `first`, or 0 if fewer remain. */
+function touchedBy(memtable: Memtable, first: Uint8Array): number {
+  const cursor = memtable.cursor();
+  let looked = 0;
+  for (cursor.seek(first, SEQUENCE_MAX); cursor.valid && looked < 10; cursor.next()) looked++;
+  return looked < 10 ? 0 : pathOf(memtable, first, SEQUENCE_MAX).length + looked;
+}
+
+function mean(all: readonly number[]): string {
+  return (all.reduce((sum, each) => sum + each, 0) / all.length).toFixed(1);
+}
+
+export const PRICES = [10, 1_000, 100_000].map(pricesOf);
+
+/** The additional comparisons for each hundredfold increase in the number of keys. */
+export const MORE_COMPARED = [1, 2].map((i) =>
+  (Number(PRICES[i]?.compared) - Number(PRICES[i - 1]?.compared)).toFixed(0),
+);

@@ -1,0 +1,68 @@
+// Numbers for the load page, each computed from a run that the page's figures can open.
+
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { burst } from './burst.ts';
+import { type LoadSetup, RUN_MS } from './requests.ts';
+import { LOADS, type LoadState, load, percentileOf, QUEUE_LIMIT } from './scenario.ts';
+
+export interface CurvePoint {
+  readonly perSecond: number;
+  /** Milliseconds. */
+  readonly p50: number;
+  readonly p99: number;
+}
+
+export interface Curves {
+  readonly unlimited: readonly CurvePoint[];
+  readonly limited: readonly CurvePoint[];
+}
+
+/** A plausible sampling interval for a monitoring system. */
+const WINDOW_MS = 100;
+export const OVERLOAD: LoadSetup = { perSecond: 500, connections: 8, queueMax: null };
+
+const stateOf = (setup: LoadSetup): LoadState => madeBy(load, [{ do: 'run', ...setup }]).state;
+
+function curveOf(queueMax: number | null): readonly CurvePoint[] {
+  return LOADS.map((perSecond) => {
+    const { answers } = stateOf({ perSecond, connections: 8, queueMax });
+    const ms = answers.map((answer) => answer.ms);
+    return { perSecond, p50: percentileOf(ms, 50), p99: percentileOf(ms, 99) };
+  });
+}
+
+/** Measures the latency curves of the first figure. */
+export function measureCurves(): Curves {
+  return { unlimited: curveOf(null), limited: curveOf(QUEUE_LIMIT) };
+}
+
+/**
+ * Latency during a half-second burst with an unbounded queue: the true p99, and three statistics
+ * that could be reported in its place.
+ */
+export const TOLD = (() => {
+  const { answers } = madeBy(burst, burst.script).state;
+  const ms = answers.map((answer) => answer.ms);
+  const windows = Array.from({ length: RUN_MS / WINDOW_MS }, (_, i) =>
+    answers.filter(({ atMs }) => Math.floor(atMs / WINDOW_MS) === i).map((answer) => answer.ms),
+  );
+  return {
+    p99: percentileOf(ms, 99),
+    mean: meanOf(ms),
+    meanOfP99s: meanOf(windows.map((window) => percentileOf(window, 99))),
+    sentP99: percentileOf(
+      answers.map(({ sentMs }) => sentMs),
+      99,
+    ),
+  };
+})();
+
+/** The number of responses in two seconds of overload, with an unbounded and a short queue. */
+export const ANSWERED = {
+  unlimited: stateOf(OVERLOAD).answers.length,
+  limited: stateOf({ ...OVERLOAD, queueMax: QUEUE_LIMIT }).answers.length,
+};
+
+function meanOf(values: readonly number[]): number {
+  return values.reduce((sum, value) => sum + value, 0) / values.length;
+}

@@ -1,0 +1,157 @@
+// A scenario that applies two seconds of load to the replicated store, in slices of 10 ms.
+
+import { Histogram, type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import { type Answer, type LoadSetup, Requests, RUN_MS, SLICE_MS, type Slice } from './requests.ts';
+
+export type LoadAction = { readonly do: 'run' } & LoadSetup;
+
+export type LoadEvent =
+  | ({ readonly type: 'load.begin' } & LoadSetup)
+  | ({ readonly type: 'load.slice' } & Slice);
+
+export interface LoadState {
+  readonly setup: LoadSetup;
+  readonly nowMs: number;
+  readonly answers: readonly Answer[];
+  readonly refused: number;
+  readonly sent: number;
+  readonly waiting: number;
+  readonly oldestMs: number;
+  /** The age of the oldest request at the end of each slice so far. */
+  readonly ages: readonly number[];
+}
+
+export const LOADS: readonly number[] = [50, 100, 150, 200, 250, 300, 350, 400, 450, 500];
+const BURSTS: readonly number[] = [1000];
+export const CONNECTIONS: readonly number[] = [1, 2, 4, 8, 16, 32, 64];
+/** The queue limits that the reader can choose; null means no limit. */
+export const QUEUES: readonly (number | null)[] = [0, 5, 10, 20, 50, 100, null];
+
+/** The queue limit that the first figure's checkbox applies. */
+export const QUEUE_LIMIT = 10;
+
+export type LoadScenario = Scenario<Context<LoadEvent>, LoadAction, LoadState, LoadEvent>;
+
+/** Creates a load scenario. The first figure and the exercise use different loads. */
+export function loadScenario(id: string, script: LoadAction, opening: Caption): LoadScenario {
+  return {
+    id,
+    version: 1,
+    seed: 1,
+    script: [script],
+    opening,
+    create: (context) => context,
+    *apply({ seed, trace, stamp }, { do: _, ...setup }) {
+      trace({ type: 'load.begin', ...setup });
+      const requests = new Requests(setup, seed);
+      for (let ms = SLICE_MS; ms <= RUN_MS; ms += SLICE_MS) {
+        const slice = requests.runUntil(ms);
+        stamp(0, ms * TICKS_PER_MS);
+        trace({ type: 'load.slice', ...slice });
+        yield;
+      }
+    },
+    ticksPerMs: 300,
+    initial: begun(script),
+    project,
+    caption,
+    label: ({ perSecond }) => `${perSecond} requests per second`,
+    offers: () => [], // the stage has its own controls
+    parse,
+  };
+}
+
+export const load: LoadScenario = {
+  ...loadScenario('load', { do: 'run', perSecond: 200, connections: 8, queueMax: null }, [
+    'The load is about to start. Each request writes one key.',
+  ]),
+  posed: ({ setup }) => [
+    `At ${setup.perSecond} requests per second, the servers keep up. Drag the slider to the right and watch the queue.`,
+  ],
+};
+
+/** Returns a percentile of latencies given in milliseconds. */
+export function percentileOf(values: readonly number[], percent: number): number {
+  const histogram = new Histogram();
+  for (const ms of values) histogram.record(ms * TICKS_PER_MS);
+  return histogram.percentile(percent) / TICKS_PER_MS;
+}
+
+export function p99Of({ answers }: Pick<LoadState, 'answers'>): number {
+  return percentileOf(
+    answers.map(({ ms }) => ms),
+    99,
+  );
+}
+
+/** Formats milliseconds, with one decimal place below 10 ms. */
+export function shortMs(ms: number): string {
+  return `${ms < 10 ? ms.toFixed(1) : Math.round(ms)} ms`;
+}
+
+function begun({ perSecond, burstPerSecond, connections, queueMax }: LoadSetup): LoadState {
+  const burst = burstPerSecond === undefined ? {} : { burstPerSecond };
+  return {
+    setup: { perSecond, ...burst, connections, queueMax },
+    nowMs: 0,
+    answers: [],
+    refused: 0,
+    sent: 0,
+    waiting: 0,
+    oldestMs: 0,
+    ages: [],
+  };
+}
+
+function project(state: LoadState, { event }: Recorded<LoadEvent>): LoadState {
+  if (event.type === 'load.begin') return begun(event);
+  const { nowMs, answers, refused, sent, waiting, oldestMs } = event;
+  return {
+    setup: state.setup,
+    nowMs,
+    sent,
+    waiting,
+    oldestMs,
+    answers: answers.length === 0 ? state.answers : [...state.answers, ...answers],
+    refused: state.refused + refused,
+    ages: [...state.ages, oldestMs],
+  };
+}
+
+function caption({ event }: Recorded<LoadEvent>, state: LoadState): Caption {
+  if (event.type === 'load.begin')
+    return [`Requests start to arrive at ${event.perSecond} per second.`];
+  const { nowMs, sent, waiting, oldestMs, answers } = event;
+  const unanswered = sent + waiting;
+  const rest =
+    unanswered === 0
+      ? 'No requests are pending.'
+      : `${unanswered} ${unanswered === 1 ? 'is' : 'are'} pending, and the oldest has waited ${shortMs(oldestMs)}.`;
+  if (nowMs < RUN_MS)
+    return [
+      `After ${nowMs} ms: ${answers.length} ${answers.length === 1 ? 'request' : 'requests'} completed in the last ${SLICE_MS} ms. ${rest}`,
+    ];
+  const refused = state.refused > 0 ? `, ${state.refused} rejected` : '';
+  return [`After two seconds: ${state.answers.length} requests completed${refused}. ${rest}`];
+}
+
+function parse(given: unknown): LoadAction | undefined {
+  const {
+    do: what,
+    perSecond,
+    burstPerSecond,
+    connections,
+    queueMax,
+  } = given as Record<string, unknown>;
+  if (what !== 'run' || !isOneOf(LOADS, perSecond)) return undefined;
+  if (!isOneOf(CONNECTIONS, connections) || !isOneOf(QUEUES, queueMax)) return undefined;
+  if (burstPerSecond === undefined) return { do: what, perSecond, connections, queueMax };
+  if (!isOneOf(BURSTS, burstPerSecond)) return undefined;
+  return { do: what, perSecond, burstPerSecond, connections, queueMax };
+}
+
+function isOneOf<T>(known: readonly T[], given: unknown): given is T {
+  return known.includes(given as T);
+}

@@ -1,0 +1,41 @@
+// The check for the exercise in which the reader places a flag where the write is acknowledged.
+
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import type { PieceId } from './pieces.ts';
+import { type PutAction, type PutState, timeText } from './scenario.ts';
+import type { PutEvent } from './world.ts';
+
+/** The possible positions of the flag. */
+export const PLACES: readonly { readonly piece: PieceId; readonly label: string }[] = [
+  { piece: 'message', label: 'k has sent the write to A, the leader' },
+  { piece: 'log', label: 'A has appended it to its log' },
+  { piece: 'sync', label: 'A has synced its log' },
+  { piece: 'majority', label: 'A learns that a second coordinator has synced it' },
+  { piece: 'memtable', label: 'a storage server has it in its memtable' },
+  { piece: 'group', label: 'a storage server has synced it' },
+];
+
+export function isAnsweredInTime({ state }: HistoryResult<PutAction, PutState, PutEvent>): Verdict {
+  const { flag, found, began } = state;
+  const { majority = 0 } = began;
+  const toldTicks = flag && began[flag];
+  if (toldTicks === undefined || found === undefined)
+    return { verdict: 'open', say: 'Choose a point at which to acknowledge the write.' };
+  const told = `k received its acknowledgment after ${timeText(toldTicks)}`;
+  if (found === 'nothing')
+    return {
+      verdict: 'wrong',
+      say: [`Client ${told}, but its write is `, { concept: 'lost' }, '.'],
+    };
+  if (flag === 'majority')
+    return {
+      verdict: 'right',
+      say: `Client ${told}, and the write survived the loss of a server and its disk.`,
+    };
+  const waitedTicks = toldTicks - majority;
+  return {
+    verdict: 'wrong',
+    say: `Nothing is lost, but client ${told}. The leader knew that the write was safe ${timeText(waitedTicks)} earlier.`,
+  };
+}

@@ -1,0 +1,252 @@
+// Follows one `put` through the distributed database, down to the bytes on disk. The simulator's
+// events are filtered to those that concern this put.
+//
+//     client k ──> coordinators A, B, C ──> k gets a response
+//                        └──> storage servers S1, S2, S3: log, memtable, table, compaction
+//
+// 1. The put is recognized by its value, which ends in a unique number. Searching for the key would
+//    not work, because tables prefix-compress their keys.
+// 2. A second client keeps writing so that memtables fill up. The memtables are small, so one
+//    second covers what would take a real server a day.
+
+import {
+  databaseWorld,
+  FIRST_CLIENT,
+  TICKS_PER_MS,
+  utf8,
+  type World,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../kit/play/scenario.ts';
+import { type PieceId, pieceOf } from './pieces.ts';
+
+/** The purpose of a file, derived from its suffix. */
+export type FileUse = 'raft log' | 'store log' | 'table' | 'other';
+
+interface Place {
+  readonly file: string;
+  readonly use: FileUse;
+}
+
+export type PutEvent =
+  | { readonly type: 'put.begin'; readonly key: string }
+  | {
+      readonly type: 'put.send';
+      readonly name: string;
+      readonly from: number;
+      readonly to: number;
+      readonly sizeBytes: number;
+    }
+  /** Bytes that contain the put were appended to a file. */
+  | ({ readonly type: 'put.write'; readonly sizeBytes: number; readonly isMerge: boolean } & Place)
+  | ({ readonly type: 'put.durable' } & Place)
+  /** The file was deleted, because another file now contains the put. */
+  | ({ readonly type: 'put.delete' } & Place)
+  | { readonly type: 'put.commit'; readonly version: number }
+  | { readonly type: 'put.answer'; readonly version: number }
+  /** A storage server has applied the put to its memtable and serves it to readers. */
+  | { readonly type: 'put.apply'; readonly version: number }
+  /** The number of files on all disks that contain the put. */
+  | { readonly type: 'put.count'; readonly files: number }
+  /** The write is acknowledged at the point that the reader chose. */
+  | { readonly type: 'flag.answer'; readonly piece: PieceId }
+  /** The leader is destroyed with its disk, and all other nodes lose power. */
+  | { readonly type: 'flag.disaster'; readonly leader: number }
+  /** The value that another client reads afterward. */
+  | { readonly type: 'flag.read'; readonly value: string };
+
+const ms = (count: number) => count * TICKS_PER_MS;
+const WRITER = FIRST_CLIENT;
+const OTHER = FIRST_CLIENT + 1;
+const SERVERS = [1, 2, 3, 11, 12, 13];
+const USES: Readonly<Record<string, FileUse>> = { rft: 'raft log', wal: 'store log', sst: 'table' };
+
+/** Background writes, large enough that a few of them fill a memtable. */
+const OTHERS = { count: 19, everyTicks: ms(30), valueBytes: 560 };
+const LIFE_TICKS = ms(1_000);
+const STORE = { memtableBytes: 4096, logBytes: 1 << 16, tableBytes: 1 << 16, level0Tables: 3 };
+
+export class PutWorld {
+  readonly world: World;
+  readonly #context: Context<PutEvent>;
+  #node = 0;
+  #beganTicks = 0;
+  /** The bytes that identify the put. Set when it begins. */
+  #mark: Uint8Array | undefined;
+  #key: string | undefined;
+  /** The coordinator that received the client's request. */
+  #leader = 0;
+  #version = 0;
+  readonly #seen = new Set<PieceId>();
+  /**
+   * The files that contain the put, each with the length that must be synced to make it durable.
+   */
+  readonly #found = new Map<
+    string,
+    { readonly place: Place; readonly endBytes: number; durable: boolean }
+  >();
+
+  constructor(context: Context<PutEvent>) {
+    this.#context = context;
+    this.world = databaseWorld({
+      seed: context.seed,
+      coordinators: 3,
+      storage: 3,
+      clients: 2,
+      traceFiles: true,
+      server: { store: STORE },
+      stamp: (node) => {
+        this.#node = node;
+      },
+      trace: (event) => this.#onEvent(event),
+    });
+    this.world.run(ms(500));
+    // Open each client's session first, so that the put takes a single message.
+    for (const client of [WRITER, OTHER]) this.#put(client, 'before', 'x');
+    this.world.run(ms(60));
+  }
+
+  /** Issues the put and follows it for about one second. */
+  follow(key: string): void {
+    this.#begin(key);
+    this.world.run(ms(20));
+    const value = 'x'.repeat(OTHERS.valueBytes);
+    for (let i = 0; i < OTHERS.count; i++) {
+      this.#put(OTHER, `other/${i}`, value);
+      this.world.run(OTHERS.everyTicks);
+    }
+    this.world.run(this.#beganTicks + LIFE_TICKS - this.world.nowTicks);
+    this.#emit({ type: 'put.count', files: this.filesWithIt() }, 0);
+  }
+
+  /**
+   * Acknowledges the put when it reaches `piece`, and then injects a worst-case failure: the leader
+   * is lost with its disk, and the other servers keep only durable data.
+   */
+  answerAt(key: string, piece: PieceId): void {
+    const { world } = this;
+    this.#begin(key);
+    const endTicks = world.nowTicks + LIFE_TICKS;
+    while (!this.#seen.has(piece) && world.nowTicks < endTicks)
+      world.run(endTicks - world.nowTicks, 1);
+    this.#emit({ type: 'flag.answer', piece }, WRITER);
+    // The client has its acknowledgment, so it will not retry.
+    for (const node of [WRITER, ...SERVERS]) world.act({ do: 'crash', node, survive: 'nothing' });
+    this.#emit({ type: 'flag.disaster', leader: this.#leader }, 0);
+    world.run(ms(10)); // the leader's messages in flight reach no live server
+    for (const node of SERVERS) if (node !== this.#leader) world.act({ do: 'restart', node });
+    world.run(ms(1_500));
+    world.act({ do: 'command', node: OTHER, command: { run: 'get', key } });
+    world.run(ms(1_500));
+  }
+
+  #begin(key: string): void {
+    this.#key = key;
+    this.#beganTicks = this.world.nowTicks;
+    this.#version = 0;
+    this.#seen.clear();
+    this.#found.clear();
+    this.#put(WRITER, key, 'put');
+  }
+
+  #put(node: number, key: string, value: string): void {
+    this.world.act({ do: 'command', node, command: { run: 'put', key, value } });
+  }
+
+  /** Counts the files that contain the put by scanning every disk. */
+  filesWithIt(): number {
+    let files = 0;
+    for (const node of SERVERS) {
+      const { disk } = this.world.node(node);
+      for (const name of disk.list()) {
+        const file = disk.open(name);
+        const bytes = new Uint8Array(file.size);
+        file.read(0, bytes);
+        file.close();
+        if (this.#isIn(bytes)) files++;
+      }
+    }
+    return files;
+  }
+
+  #emit(event: PutEvent, node = this.#node): void {
+    const piece = pieceOf(event);
+    if (piece) this.#seen.add(piece);
+    this.#context.stamp(node, this.world.nowTicks);
+    this.#context.trace(event);
+  }
+
+  #isIn(bytes: Uint8Array): boolean {
+    const mark = this.#mark;
+    if (mark === undefined) return false;
+    for (
+      let at = bytes.indexOf(mark[0] as number);
+      at >= 0;
+      at = bytes.indexOf(mark[0] as number, at + 1)
+    )
+      if (mark.every((byte, index) => bytes[at + index] === byte)) return true;
+    return false;
+  }
+
+  #onEvent(event: WorldEvent): void {
+    const key = this.#key;
+    if (key === undefined) return;
+    const node = this.#node;
+    if (event.type === 'transaction.begin' && node === WRITER) {
+      this.#mark = utf8(`#${WRITER}.${event.id}`);
+      this.#emit({ type: 'put.begin', key });
+    }
+    if (this.#mark === undefined) return;
+    if (event.type === 'net.send') this.#onMessage(event);
+    if (event.type === 'file.append' && this.#isIn(event.bytes)) {
+      const place = { file: event.file, use: USES[event.file.split('.').at(-1) ?? ''] ?? 'other' };
+      const endBytes = event.offset + event.bytes.length;
+      const isMerge = [...this.#found].some(
+        ([id, one]) => id.startsWith(`${node} `) && one.place.use === 'table',
+      );
+      this.#found.set(`${node} ${event.file}`, { place, endBytes, durable: false });
+      this.#emit({ type: 'put.write', ...place, isMerge, sizeBytes: event.bytes.length });
+    }
+    if (event.type === 'file.durable' || event.type === 'file.delete') this.#onFileEvent(event);
+    if (
+      event.type === 'coordinator.apply' &&
+      this.#version === 0 &&
+      event.writes &&
+      this.#isIn(event.writes.batch)
+    ) {
+      this.#version = event.version;
+      this.#emit({ type: 'put.commit', version: event.version });
+    }
+    if (
+      event.type === 'storage.apply' &&
+      this.#version > event.after &&
+      this.#version <= event.upTo
+    )
+      this.#emit({ type: 'put.apply', version: this.#version });
+    if (event.type !== 'transaction.end') return;
+    if (node === WRITER) this.#emit({ type: 'put.answer', version: event.version });
+    if (event.call === 'get') this.#emit({ type: 'flag.read', value: event.value });
+  }
+
+  /**
+   * Records messages that carry the put: from the client, and from the leader before the commit.
+   */
+  #onMessage({ name, from, to, sizeBytes }: Extract<WorldEvent, { type: 'net.send' }>): void {
+    const isOnItsWay =
+      this.#version === 0 && (from === WRITER || (name === 'append' && this.#found.size > 0));
+    if (from === WRITER) this.#leader = to;
+    if (isOnItsWay) this.#emit({ type: 'put.send', name, from, to, sizeBytes });
+  }
+
+  #onFileEvent(event: Extract<WorldEvent, { type: 'file.durable' | 'file.delete' }>): void {
+    const known = this.#found.get(`${this.#node} ${event.file}`);
+    if (known === undefined) return;
+    if (event.type === 'file.delete') {
+      this.#found.delete(`${this.#node} ${event.file}`);
+      this.#emit({ type: 'put.delete', ...known.place });
+    } else if (!known.durable && event.durableBytes >= known.endBytes) {
+      known.durable = true;
+      this.#emit({ type: 'put.durable', ...known.place });
+    }
+  }
+}

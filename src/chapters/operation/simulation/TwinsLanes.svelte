@@ -1,0 +1,204 @@
+<script lang="ts">
+// Draws two runs one above the other, each as lanes with messages. Differences are highlighted.
+import { isClient, letterOf } from '../../../kit/draw/nodes.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { LANES, lanesOf, xOfMs, yOf } from './lanes.ts';
+import { RUN_MS } from './twin-run.ts';
+import type { twins } from './twins.ts';
+
+let { player }: { player: PlayerOf<typeof twins> } = $props();
+
+const SIDES = [0, 1] as const;
+
+const now = $derived(player.state);
+const isSame = $derived(now.partedAt === undefined);
+const rows = $derived(
+  player.entries.flatMap(({ event }) => (event.type === 'twins.event' ? [event.lines] : [])),
+);
+const linesOf = (side: 0 | 1, count: number) =>
+  rows.slice(0, count).flatMap((lines) => lines[side] ?? []);
+/** The whole runs, against which each side's messages so far are compared. */
+const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))));
+</script>
+
+{#each SIDES as side (side)}
+  {@const lines = linesOf(side, now.count - 1)}
+  {@const { messages, timeouts, elections, nowX } = lanesOf(lines)}
+  {@const other = whole[1 - side]}
+  {@const leader = now.leaders[side]}
+  <p class="title" data-same={isSame ? '' : undefined}>
+    <b>Run {now.number + side}</b>
+    <span>seed {player.run.history.seed}</span>
+    <span class="hash">hash <code>{lines.at(-1)?.hash ?? '00000000'}</code></span>
+    {#if side === 1}<strong>{isSame ? 'identical' : 'different'}</strong>{/if}
+  </p>
+  <div
+    class="run"
+    role="img"
+    aria-label="Run {now.number + side}: {messages.length} messages, {leader ? `leader ${letterOf(leader)}` : 'no leader'}"
+  >
+    <div class="names">
+      {#each LANES as node (node)}
+        {#if isClient(node)}<span>client</span>{:else}<span class="node" data-node={node}>{letterOf(node)}</span>{/if}
+      {/each}
+    </div>
+    <div class="lanes">
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        <path class="lane" d={LANES.map((node) => `M0 ${yOf(node)}H100`).join('')} />
+        <path d={messages.filter((message) => other?.messages.includes(message)).join('')} />
+        <path class="differs" d={messages.filter((message) => !other?.messages.includes(message)).join('')} />
+      </svg>
+      {#each timeouts as { node, ms } (node)}
+        <span
+          class="bar timeout"
+          data-differs={other?.timeouts.some((one) => one.node === node && one.ms === ms) ? undefined : ''}
+          style:top="{yOf(node)}%"
+          style:width="{xOfMs(ms)}%"><span class="word">timeout&nbsp;</span>{ms.toFixed(0)} ms</span
+        >
+      {/each}
+      {#each elections as { node, x }, index (index)}
+        <span
+          class="bar leader"
+          data-node={node}
+          style:top="{yOf(node)}%"
+          style:left="{x}%"
+          style:width="{(elections[index + 1]?.x ?? nowX) - x}%">{letterOf(node)} is the leader</span
+        >
+      {/each}
+      {#if now.number > 1}{#key now.number}<span class="curtain"></span>{/key}{/if}
+    </div>
+  </div>
+{/each}
+<p class="axis"><span>0 ms</span><span>each line is a message</span><span>{RUN_MS} ms</span></p>
+
+<style>
+  .title {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-2);
+    margin: var(--space-2) 0 0;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .title b {
+    font-size: var(--text-ui);
+    color: var(--ink);
+  }
+
+  .title :is(code, strong) {
+    font-weight: 700;
+    color: var(--c-corrupt);
+  }
+
+  .title[data-same] :is(code, strong) {
+    color: var(--right);
+  }
+
+  strong {
+    margin-inline-start: auto;
+    font-size: var(--text-ui);
+  }
+
+  .run {
+    display: grid;
+    grid-template-columns: 2.4rem minmax(0, 1fr);
+    height: 8.25rem;
+  }
+
+  .names {
+    display: grid;
+    grid-auto-rows: 1fr;
+    place-items: center start;
+    font-size: var(--text-min);
+    color: var(--ink-soft);
+  }
+
+  .lanes {
+    position: relative;
+    overflow: hidden;
+  }
+
+  svg {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+  }
+
+  path {
+    fill: none;
+    stroke: var(--ink-soft);
+    vector-effect: non-scaling-stroke;
+  }
+
+  .lane {
+    stroke: var(--line-strong);
+  }
+
+  .differs {
+    stroke: var(--c-corrupt);
+    stroke-width: 1.5px;
+  }
+
+  .bar {
+    position: absolute;
+    overflow: hidden;
+    font-size: var(--text-min);
+    line-height: 1rem;
+    text-indent: var(--space-1);
+    white-space: nowrap;
+    translate: 0 -50%;
+  }
+
+  .timeout {
+    background: var(--band);
+    border: 1px solid var(--line-strong);
+  }
+
+  .timeout[data-differs] {
+    background: var(--c-corrupt-wash);
+    border: 2px solid var(--c-corrupt);
+    font-weight: 700;
+  }
+
+  .leader {
+    background: var(--tone);
+    font-weight: 600;
+    color: var(--on-solid);
+  }
+
+  /* Reveals a repeated run from left to right, so that an identical result still shows the press. */
+  .curtain {
+    position: absolute;
+    inset: 0;
+    background: var(--surface);
+    transform: translateX(100%);
+  }
+
+  @media (prefers-reduced-motion: no-preference) {
+    .curtain {
+      animation: reveal 700ms linear;
+    }
+  }
+
+  @keyframes reveal {
+    from {
+      transform: none;
+    }
+  }
+
+  .axis {
+    display: flex;
+    justify-content: space-between;
+    margin: 0 0 0 2.4rem;
+    font-size: var(--text-min);
+    color: var(--ink-soft);
+  }
+
+  @container figure (width < 40rem) {
+    .word {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,23 @@
+// A cluster scenario on an engine that lacks one Raft rule. It stops at the first observable
+// failure.
+
+import { drawSwarm, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { type MakeSwarm, SCENARIOS } from './search.ts';
+import { watchSymptoms } from './symptoms.ts';
+
+export function bugScenario(id: string, make: MakeSwarm): ClusterScenario {
+  const { everything } = SCENARIOS;
+  return clusterScenario({
+    id,
+    seed: 1,
+    servers: everything.servers,
+    clients: everything.clients + 1,
+    make: (options) => make(everything, drawSwarm(options.seed, everything), options),
+    watch: watchSymptoms,
+    script: [{ do: 'run', ticks: 400 * TICKS_PER_MS }],
+    opening: ['Three servers are about to start on an engine that is missing one rule.'],
+    offers: ['run', 'heal'],
+    ticksPerMs: 100,
+  });
+}

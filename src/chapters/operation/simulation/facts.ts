@@ -1,0 +1,10 @@
+// Numbers quoted on the page, computed by running its first figure.
+
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { twins } from './twins.ts';
+
+/** The number of events in each of the two runs. */
+export const TWIN_EVENTS = madeBy(twins, twins.script).state.count;
+
+/** The first event at which the runs diverge. It is the same for any clock readings. */
+export const PARTED = madeBy(twins, [{ do: 'run', number: 1, clocks: [1, 2] }]).state.partedAt;

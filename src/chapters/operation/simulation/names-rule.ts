@@ -1,0 +1,33 @@
+// Checks whether the reader named the missing rule, by repeating the run with that rule in place.
+
+import { swarmWorld, type TimedRun } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import { type Bug, RULES, type RuleId } from './bugs.ts';
+import { type MakeSwarm, runSeed } from './search.ts';
+
+export interface Named {
+  readonly bug: Bug;
+  /** Creates a world on the engine that lacks the rule. */
+  readonly make: MakeSwarm;
+  readonly seed: number;
+  readonly run: TimedRun;
+  readonly rule: RuleId;
+}
+
+export function namesRule({ bug, make, seed, run, rule }: Named): Verdict {
+  const { violation } = runSeed(make, 'everything', seed, run);
+  if (violation === undefined)
+    return { verdict: 'open', say: 'This run has no violation. Find a seed that fails first.' };
+  // Restoring a rule that was never missing leaves the bug in place.
+  const left =
+    rule === bug.missing ? runSeed(swarmWorld, 'everything', seed, run).violation : violation;
+  return left === undefined
+    ? {
+        verdict: 'right',
+        say: `“${RULES[rule]}” With this rule restored, the same run has no violation.`,
+      }
+    : {
+        verdict: 'wrong',
+        say: `${bug.name} has this rule, and the run still fails: ${left.message}.`,
+      };
+}

@@ -1,0 +1,129 @@
+// One run of a small cluster: three servers elect a leader, and a client writes and reads. The seed
+// determines everything, unless server C seeds its random numbers from the wall clock.
+
+import {
+  client,
+  FIRST_CLIENT,
+  nameSent,
+  type Program,
+  Random,
+  Recorder,
+  replica,
+  STRETCHED_DISK,
+  STRETCHED_NETWORK,
+  TICKS_PER_MS,
+  World,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import { captionText } from '../../../kit/play/caption.ts';
+import { clusterProjection } from '../../../kit/worlds/projections/cluster.ts';
+import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
+
+const SERVERS = [1, 2, 3] as const;
+const SERVER_C = 3;
+const WRITE_MS = 500;
+export const RUN_MS = 700;
+const STEP_MS = 50;
+
+/** An event in the form in which it is compared and displayed. */
+export interface Line {
+  readonly node: number;
+  readonly timeTicks: number;
+  readonly text: string;
+  /** A running hash of all events up to this one. */
+  readonly hash: string;
+  readonly isElection: boolean;
+}
+
+/** The event behind each line. It is not a field, because share links depend on the lines' hash. */
+const EVENTS = new WeakMap<Line, WorldEvent>();
+
+export function eventOf(line: Line): WorldEvent | undefined {
+  return EVENTS.get(line);
+}
+
+const RAFT = {
+  configuration: {
+    voters: SERVERS,
+    outgoing: [],
+    learners: [],
+    learnersNext: [],
+    autoLeave: false,
+  },
+  electionTicksMin: 150 * TICKS_PER_MS,
+  electionTicksMax: 300 * TICKS_PER_MS,
+  heartbeatTicks: 50 * TICKS_PER_MS,
+};
+
+/** Makes a program nondeterministic with one change: `random: new Random(Date.now())`. */
+function withClock(program: Program, dateNow: number): Program {
+  return (environment) => program({ ...environment, random: new Random(dateNow) });
+}
+
+/** @param dateNow the value of `Date.now()` for server C. If omitted, C uses the run's seed. */
+function worldOf(seed: number, dateNow: number | undefined, recorder: Recorder<WorldEvent>): World {
+  const server = replica({ raft: RAFT });
+  return new World({
+    seed,
+    nodes: [
+      ...SERVERS.map((id) => {
+        const isOdd = id === SERVER_C && dateNow !== undefined;
+        return { id, program: isOdd ? withClock(server, dateNow) : server };
+      }),
+      { id: FIRST_CLIENT, program: client({ servers: SERVERS }) },
+    ],
+    network: STRETCHED_NETWORK,
+    disk: STRETCHED_DISK,
+    describe: nameSent,
+    trace: recorder.trace,
+    stamp: (node, timeTicks) => Object.assign(recorder, { node, timeTicks }),
+  });
+}
+
+function isElected(event: WorldEvent): boolean {
+  return event.type === 'raft.role' && event.role === 'leader';
+}
+
+/** Runs the cluster only until its first election, and returns the winner. */
+export function firstLeader(seed: number, dateNow: number): number | undefined {
+  const recorder = new Recorder<WorldEvent>();
+  for (const _ of runFor(worldOf(seed, dateNow, recorder), RUN_MS)) {
+    const elected = recorder.entries.find(({ event }) => isElected(event));
+    if (elected) return elected.node;
+  }
+  return undefined;
+}
+
+/** Runs the cluster in steps, between which the page can do other work. */
+export function* runInSteps(seed: number, dateNow?: number): Generator<void, readonly Line[]> {
+  const recorder = new Recorder<WorldEvent>();
+  const world = worldOf(seed, dateNow, recorder);
+  yield* runFor(world, WRITE_MS);
+  const command = { call: 'put', key: 'crab', value: 'orange' };
+  world.act({ do: 'command', node: FIRST_CLIENT, command });
+  yield* runFor(world, RUN_MS - WRITE_MS);
+  return linesOf(recorder.entries);
+}
+
+function* runFor(world: World, ms: number): Generator<void> {
+  for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
+    world.run(STEP_MS * TICKS_PER_MS);
+    yield;
+  }
+}
+
+function linesOf(entries: Recorder<WorldEvent>['entries']): readonly Line[] {
+  const { initial, project } = clusterProjection({ servers: SERVERS, clients: [FIRST_CLIENT] });
+  const again = new Recorder<WorldEvent>();
+  let state = initial;
+  return entries.map((entry) => {
+    const { node, timeTicks, event } = entry;
+    state = project(state, entry);
+    Object.assign(again, { node, timeTicks });
+    again.trace(event);
+    const text = captionText(clusterCaption(entry, state));
+    const line = { node, timeTicks, text, hash: again.hash, isElection: isElected(event) };
+    EVENTS.set(line, event);
+    return line;
+  });
+}

@@ -1,0 +1,136 @@
+<script lang="ts">
+// The options of the seven decisions, one row each. The grid is one tab stop: Up and Down move
+// between the decisions, and Left and Right between the options.
+import { rove } from '../../../kit/draw/roving.ts';
+import { type Choices, DECISIONS, type DecisionId } from './products.ts';
+
+interface Props {
+  choices: Partial<Choices>;
+  onchoose: (decision: DecisionId, option: string) => void;
+}
+let { choices, onchoose }: Props = $props();
+
+/** Labels for the options on a phone, which has no room for the questions or for long words. */
+const PHONE_LABELS: Readonly<Record<string, string>> = {
+  'after the sync': 'ack after sync',
+  'before the sync': 'ack before sync',
+  synchronously: 'sync',
+  asynchronously: 'async',
+  'in-memory hash table': 'hash table',
+};
+
+let grid: HTMLElement | undefined = $state();
+let stop = $state('log synced');
+
+function onkeydown(event: KeyboardEvent, row: number, column: number): void {
+  const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  if (step === undefined) {
+    rove(event, grid, 'row');
+    return;
+  }
+  event.preventDefault();
+  const options = grid?.children[row + step]?.querySelectorAll('button');
+  options?.[Math.min(column, options.length - 1)]?.focus();
+}
+</script>
+
+<div class="grid" role="toolbar" aria-label="Design decisions" bind:this={grid}>
+  {#each DECISIONS as { id, name, question, options }, row (id)}
+    <div class="decision" role="group" aria-label={question}>
+      <p><b>{name}</b> <span class="wide">{question}</span></p>
+      {#each Object.entries(options) as [option, text], column (option)}
+        <button
+          type="button"
+          aria-pressed={choices[id] === option}
+          tabindex={stop === `${id} ${option}` ? 0 : -1}
+          onfocus={() => (stop = `${id} ${option}`)}
+          onclick={() => choices[id] !== option && onchoose(id, option)}
+          onkeydown={(event) => onkeydown(event, row, column)}
+          ><span class="wide">{text}</span><span class="narrow">{PHONE_LABELS[text] ?? text}</span></button
+        >
+      {/each}
+    </div>
+  {/each}
+</div>
+
+<style>
+  .grid {
+    display: grid;
+    gap: 2px;
+  }
+
+  .decision {
+    display: flex;
+    align-items: center;
+    font-size: var(--text-label);
+    line-height: 1.15;
+  }
+
+  p {
+    flex: 0 0 12rem;
+    margin: 0;
+  }
+
+  p span {
+    display: block;
+    color: var(--ink-soft);
+  }
+
+  button {
+    flex: 1 1 0;
+    min-width: 0;
+    height: var(--target);
+    padding: 0 2px;
+    background: var(--surface);
+    border: 1px solid var(--line-strong);
+    font: inherit;
+    color: var(--ink);
+    cursor: pointer;
+  }
+
+  button + button {
+    margin-inline-start: -1px;
+  }
+
+  button:hover {
+    background: var(--accent-wash);
+  }
+
+  button:focus-visible {
+    z-index: 1;
+  }
+
+  button[aria-pressed='true'] {
+    background: var(--ink);
+    font-weight: 600;
+    color: var(--ground);
+  }
+
+  .narrow {
+    display: none;
+  }
+
+  @container figure (width < 44rem) {
+    p {
+      flex-basis: 4.75rem;
+    }
+
+    .decision .wide {
+      display: none;
+    }
+
+    .narrow {
+      display: inline;
+    }
+  }
+
+  @container figure (width < 21rem) {
+    .decision {
+      font-size: var(--text-min);
+    }
+
+    p {
+      flex-basis: 4.3rem;
+    }
+  }
+</style>

@@ -1,0 +1,7 @@
+<script lang="ts">
+// Figure: a past bug in which a leader with a hung disk blocks its clients.
+import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import { hangingDisk } from './hanging-disk.ts';
+</script>
+
+<ClusterFigure scenario={hangingDisk} question="Two of three servers are healthy. Why does the client get no response?" />

@@ -1,0 +1,59 @@
+// Cluster scenarios on an engine with a past bug reintroduced. The bug is a mutant from the test
+// suite, which engine-without.mjs applies to the engine's source.
+
+import {
+  drawSwarm,
+  nameSent,
+  type Recorded,
+  SWARM_SCENARIOS,
+  type swarmWorld,
+  TICKS_PER_MS,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import {
+  type ClusterOptions,
+  type ClusterScenario,
+  clusterScenario,
+} from '../../../kit/worlds/raft/world.ts';
+
+const gaveUp = ({ event }: Recorded<WorldEvent>) =>
+  event.type === 'client.return' && event.outcome === 'unknown';
+
+const THREE = { ...SWARM_SCENARIOS.get('raft-3')!, clients: 1 };
+
+export const CLIENT = 100;
+
+export const put = (value: string, forMs: number): ClusterAction => ({
+  do: 'put',
+  client: CLIENT,
+  key: 'x',
+  value,
+  forTicks: forMs * TICKS_PER_MS,
+});
+
+/** Three servers elect A and perform a write. */
+export const START: readonly ClusterAction[] = [
+  { do: 'run', ticks: 400 * TICKS_PER_MS },
+  put('1', 50),
+];
+
+export interface FoundOptions extends Pick<ClusterOptions, 'id' | 'script' | 'opening'> {
+  /** Creates a world on the engine with the bug. */
+  readonly make: typeof swarmWorld;
+}
+
+export function foundScenario({ make, ...options }: FoundOptions): ClusterScenario {
+  return clusterScenario({
+    ...options,
+    seed: 6, // A becomes leader, and followers redirect clients to it
+    servers: THREE.servers,
+    clients: THREE.clients,
+    make: (context) =>
+      make(THREE, drawSwarm(context.seed, THREE), { ...context, describe: nameSent }),
+    offers: ['run', 'put', 'get'],
+    forTicks: 1_000 * TICKS_PER_MS,
+    ticksPerMs: 400,
+    poster: (entries) => entries.findLastIndex(gaveUp) + 1,
+  });
+}

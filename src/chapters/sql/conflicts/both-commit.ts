@@ -1,0 +1,35 @@
+// The check of the conflict exercise: the engine must commit both transactions.
+
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { keysRead } from '../../../kit/worlds/sql/events.ts';
+import { type RaceAction, race } from './scenario.ts';
+import { ordersText, overlaps, type RaceState } from './state.ts';
+import type { RaceEvent } from './world.ts';
+
+export const SOLUTION = [race('edits', 'status', 'day')];
+
+export function bothCommit({ state }: HistoryResult<RaceAction, RaceState, RaceEvent>): Verdict {
+  const {
+    Ann,
+    race: { columns },
+  } = state;
+  const scans = Ann.reads.filter(({ kind }) => kind === 'scan');
+  const scanned = keysRead(scans);
+  if (Ann.outcome === 'committed')
+    return {
+      verdict: 'right',
+      say: `Both commit. Ann scans ${scanned} index entries, and changes ${ordersText(Ann.writes)}.`,
+    };
+  const conflict = ordersText(overlaps(state));
+  if (scans.some(({ source }) => source.kind === 'index'))
+    return {
+      verdict: 'wrong',
+      say: `Ann aborts. Her index scan covers ${scanned} orders, including Bob’s ${conflict}, which her statement then discards.`,
+    };
+  const why = columns.length === 0 ? 'There is no index' : 'Her statement cannot use this index';
+  return {
+    verdict: 'wrong',
+    say: `Ann aborts. ${why}, so she scans all ${scanned} orders, including Bob’s ${conflict}.`,
+  };
+}

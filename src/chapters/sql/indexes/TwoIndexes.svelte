@@ -1,0 +1,86 @@
+<script lang="ts">
+// Exercise: serve three queries with two indexes.
+import type { Snippet } from 'svelte';
+import Exercise from '../../../kit/exercise/Exercise.svelte';
+import { plural } from '../../../kit/ui/format.ts';
+import PlanTree from '../../../kit/worlds/sql/PlanTree.svelte';
+import SqlAnswer from '../../../kit/worlds/sql/SqlAnswer.svelte';
+import Statement from '../../../kit/worlds/sql/Statement.svelte';
+import { type IndexAttempt, QUERIES, SOLUTION, START, tryIndexes } from './check.ts';
+
+let { label, children }: { label: string; children?: Snippet } = $props();
+
+const exercise = { id: 'indexes/two-indexes', title: 'Serve three queries with two indexes' };
+const hints = [
+  'An index also serves queries that use only its first column, so two of the queries can share one.',
+  'The order of the conditions in the WHERE clause does not matter. The order of the columns in the index does.',
+  'In each index, put the column that is compared with = first, and the column of the range or sort second.',
+];
+
+let attempt: IndexAttempt | undefined = $state.raw();
+</script>
+
+<Exercise {...exercise} {label} {hints} {children} check={(made: IndexAttempt) => made}>
+  {#snippet arena(judge, changed)}
+    <ol>
+      {#each QUERIES as query, position (query)}
+        {@const cost = attempt?.costs?.[position]}
+        <li>
+          <Statement who={String(position + 1)} text={query} />
+          {#if cost}
+            <div class="cost">
+              <PlanTree plan={cost.plan} />
+              <b class:served={cost.isServed}>
+                {cost.isServed ? '✓' : '✗'}
+                {cost.keyCount} keys for {plural(cost.rowCount, 'row')}
+              </b>
+            </div>
+          {/if}
+        </li>
+      {/each}
+    </ol>
+    <SqlAnswer
+      id={exercise.id}
+      label="Index definitions"
+      start={START}
+      onrun={(text) => judge((attempt = tryIndexes(text)))}
+      onedit={changed}
+    />
+  {/snippet}
+  {#snippet solution()}
+    <Statement text={SOLUTION} />
+    <p>
+      Queries 1 and 2 share the first index. In the second, the new orders are adjacent and already
+      sorted by day, so query 3 stops after five entries.
+    </p>
+  {/snippet}
+</Exercise>
+
+<style>
+  ol {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+    margin: 0 0 var(--space-3);
+    padding: 0;
+    list-style: none;
+  }
+
+  .cost {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-4);
+    justify-content: space-between;
+    padding: var(--space-1) var(--space-3);
+  }
+
+  b {
+    color: var(--wrong);
+    font-family: var(--font-ui);
+    font-size: var(--text-ui);
+  }
+
+  .served {
+    color: var(--right);
+  }
+</style>

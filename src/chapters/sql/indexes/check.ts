@@ -1,0 +1,60 @@
+// Judges a pair of indexes by the number of keys that three queries read.
+
+import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { keysRead } from '../../../kit/worlds/sql/events.ts';
+import { planOf } from '../../../kit/worlds/sql/recorded-connection.ts';
+import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
+import { Trial } from '../../../kit/worlds/sql/trial.ts';
+
+export const SIZE = { customers: 20, orders: 600 };
+const INDEXES_MAX = 2;
+/** One index entry and one row. */
+const KEYS_PER_ROW_MAX = 2;
+
+export const QUERIES = [
+  'SELECT * FROM orders WHERE customer_id = 7',
+  'SELECT * FROM orders WHERE day > 180 AND customer_id = 7',
+  "SELECT * FROM orders WHERE status = 'new' ORDER BY day LIMIT 5",
+];
+
+export const START = `CREATE INDEX a ON orders (customer_id);
+CREATE INDEX b ON orders (day);`;
+export const SOLUTION = `CREATE INDEX a ON orders (customer_id, day);
+CREATE INDEX b ON orders (status, day);`;
+
+export interface QueryCost {
+  readonly plan: PlanNode;
+  readonly keyCount: number;
+  readonly rowCount: number;
+  readonly isServed: boolean;
+}
+
+export interface IndexAttempt extends Verdict {
+  /** The cost of each query, if the indexes could be created. */
+  readonly costs?: readonly QueryCost[];
+}
+
+export function tryIndexes(text: string): IndexAttempt {
+  const trial = new Trial(shopStatements(SIZE));
+  return trial.judge((): IndexAttempt => {
+    trial.runAnswer(text, 'create-index', INDEXES_MAX);
+    const costs = QUERIES.map((query) => costOf(trial, query));
+    const slow = costs.find(({ isServed }) => !isServed);
+    if (slow === undefined) {
+      const counts = costs.map(({ keyCount }) => keyCount);
+      const say = `The queries read ${counts[0]}, ${counts[1]} and ${counts[2]} keys, and none reads a row that it does not return.`;
+      return { verdict: 'right', say, costs };
+    }
+    const say = `Query ${costs.indexOf(slow) + 1} read ${slow.keyCount} keys to return ${plural(slow.rowCount, 'row')}, and its limit is ${KEYS_PER_ROW_MAX * slow.rowCount}.`;
+    return { verdict: 'wrong', say, costs };
+  });
+}
+
+function costOf(trial: Trial, query: string): QueryCost {
+  const { result, reads } = trial.query(query);
+  const keyCount = keysRead(reads);
+  const isServed = keyCount <= KEYS_PER_ROW_MAX * result.rowCount;
+  return { plan: planOf(trial.store, query), keyCount, rowCount: result.rowCount, isServed };
+}

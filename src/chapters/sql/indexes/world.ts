@@ -1,0 +1,68 @@
+// Runs one query of the indexes figure on a new copy of a small shop.
+
+import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { ReadEvent, ResultEvent, ShownKey } from '../../../kit/worlds/sql/events.ts';
+import {
+  openDatabase,
+  planOf,
+  RecordedConnection,
+  storedKeys,
+} from '../../../kit/worlds/sql/recorded-connection.ts';
+import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
+
+export const CONDITIONS = {
+  status: "status = 'new'",
+  day: 'day = 4',
+  both: "status = 'sent' AND day >= 5",
+  'lower(status)': "lower(status) = 'new'",
+} as const;
+
+export const INDEXES = ['none', 'status, day', 'day, status'] as const;
+
+export interface QueryAction {
+  readonly do: 'query';
+  readonly where: keyof typeof CONDITIONS;
+  readonly index: (typeof INDEXES)[number];
+}
+
+export interface PlanEvent {
+  readonly type: 'shop.plan';
+  readonly query: QueryAction;
+  readonly plan: PlanNode;
+  readonly rows: readonly ShownKey[];
+  readonly entries: readonly ShownKey[];
+}
+
+export type IndexesEvent = PlanEvent | ReadEvent | ResultEvent;
+
+/** Small enough that a phone can show every key. */
+const SIZE = { customers: 4, orders: 18 };
+
+export function queryText({ where }: QueryAction): string {
+  return `SELECT * FROM orders WHERE ${CONDITIONS[where]}`;
+}
+
+/** Returns a name such as `status_day`. */
+export function indexName({ index }: QueryAction): string {
+  return index.replace(', ', '_');
+}
+
+export function runQuery(query: QueryAction, trace: (event: IndexesEvent) => void): void {
+  const name = indexName(query);
+  const indexes = query.index === 'none' ? [] : [`CREATE INDEX ${name} ON orders (${query.index})`];
+  const store = openDatabase(shopStatements(SIZE, indexes));
+  trace({
+    type: 'shop.plan',
+    query,
+    plan: planOf(store, queryText(query)),
+    rows: storedKeys(store, 'orders'),
+    entries: storedKeys(store, 'orders', name),
+  });
+  const connection = new RecordedConnection(store, (event) => {
+    if (event.type === 'sql.error') throw new Error(event.message);
+    const readsData = event.type === 'sql.read' && event.source.kind !== 'schema';
+    if (readsData || event.type === 'sql.result') trace(event);
+  });
+  connection.run(queryText(query));
+  store.close();
+}

@@ -1,0 +1,96 @@
+// The check of the round-trip exercise. It runs the reader's statements on a new simulated cluster.
+
+import type { PlanNode } from '../../../../engine/sql/index.ts';
+import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
+import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { customerRows, orderRows } from '../../../kit/worlds/sql/shop.ts';
+import { type QueryResult, ShopCluster, type Traffic } from './shop-cluster.ts';
+
+export const SHOP = { customers: 200, orders: 600 };
+export const BUDGET = { roundTrips: 10, keys: 200 };
+const [FIRST_CUSTOMER, LAST_CUSTOMER] = [41, 50];
+const INDEXES_MAX = 3;
+
+const CONDITION = `WHERE o.customer_id BETWEEN ${FIRST_CUSTOMER} AND ${LAST_CUSTOMER}`;
+
+export const START = `SELECT o.id,
+  (SELECT name FROM customers c WHERE c.id = o.customer_id)
+FROM orders o
+${CONDITION};`;
+
+export const SOLUTION = `CREATE INDEX by_customer ON orders (customer_id);
+
+SELECT o.id, c.name
+FROM orders o JOIN customers c ON c.id = o.customer_id
+${CONDITION};`;
+
+export interface Attempt {
+  readonly verdict: Verdict;
+  /** Absent if the query did not run. */
+  readonly plan?: PlanNode;
+}
+
+export function attempt(script: string): Attempt {
+  try {
+    return measure(script);
+  } catch (error) {
+    return { verdict: wrong(`The SQL failed: ${(error as Error).message}`) };
+  }
+}
+
+function measure(script: string): Attempt {
+  const indexes = parseScript(script);
+  const select = indexes.pop();
+  if (select?.kind !== 'select' || indexes.some(({ kind }) => kind !== 'create-index'))
+    return { verdict: wrong('Write one SELECT, with only CREATE INDEX statements before it.') };
+  if (indexes.length > INDEXES_MAX)
+    return { verdict: wrong(`Create at most ${INDEXES_MAX} indexes.`) };
+
+  const textOf = ({ span }: Statement) => script.slice(span.offset, span.end);
+  const cluster = new ShopCluster(1);
+  for (const _ of cluster.load(SHOP));
+  for (const index of indexes) cluster.query(textOf(index));
+  const plan = cluster.query(`EXPLAIN ${textOf(select)}`).plan as PlanNode;
+  // Joins multiply rows in memory, so several could block the page for minutes.
+  if (joinCount(plan) > 1) return { verdict: wrong('The query needs only one join.'), plan };
+  const traffic = cluster.measure();
+  const { rows } = cluster.query(textOf(select));
+  return { verdict: checkRows(rows) ?? checkBudget(traffic), plan };
+}
+
+function joinCount({ operator, children }: PlanNode): number {
+  return children.reduce(
+    (sum, child) => sum + joinCount(child),
+    /Join|Loop/.test(operator) ? 1 : 0,
+  );
+}
+
+function checkRows(rows: QueryResult['rows']): Verdict | undefined {
+  const names = new Map(customerRows(SHOP.customers).map(([id, name]) => [id, name]));
+  const expected = orderRows(SHOP)
+    .filter(([, customerId]) => customerId >= FIRST_CUSTOMER && customerId <= LAST_CUSTOMER)
+    .map(([id, customerId]) => `${id}, ${names.get(customerId)}`);
+  if (rows.length !== expected.length)
+    return wrong(`The query returns ${plural(rows.length, 'row')} instead of ${expected.length}.`);
+  const returned = new Set(rows.map((row) => row.join(', ')));
+  const missing = expected.find((row) => !returned.has(row));
+  if (missing === undefined) return undefined;
+  return wrong(`The row (${missing}) is missing. Return the order’s ID and the customer’s name.`);
+}
+
+function checkBudget({ trips, keyCount }: Traffic): Verdict {
+  const cost = `The query reads ${keyCount} keys in ${trips.length} round trips`;
+  const excess = [
+    ...(keyCount > BUDGET.keys ? [`${BUDGET.keys} keys`] : []),
+    ...(trips.length > BUDGET.roundTrips ? [`${BUDGET.roundTrips} round trips`] : []),
+  ];
+  return excess.length === 0
+    ? { verdict: 'right', say: `${cost}, which is within the budget.` }
+    : wrong(`${cost}, but the budget is ${excess.join(' and ')}.`);
+}
+
+function wrong(say: string): Verdict {
+  return { verdict: 'wrong', say };
+}

@@ -1,0 +1,29 @@
+// The numbers that the chapter quotes, taken from a run of its figure.
+
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { METHOD_NAMES, METHODS } from './methods.ts';
+import { elapsedMs, list, roundTrips } from './scenario.ts';
+
+export interface Cost {
+  readonly method: string;
+  readonly queries: number;
+  readonly rows: number;
+  readonly trips: number;
+  readonly ms: number;
+}
+
+/** Returns what it costs each method to list this many orders. */
+export function costsOf(orders: number): Cost[] {
+  const { state, error } = madeBy(roundTrips, [list(orders)]);
+  if (error !== undefined) throw new Error(error.message);
+  return METHOD_NAMES.map((name) => {
+    const { trips, keyCount = 0 } = state.lanes[name];
+    return {
+      method: METHODS[name].label,
+      queries: trips.at(-1)?.query ?? 0,
+      rows: keyCount,
+      trips: trips.length,
+      ms: elapsedMs(trips),
+    };
+  });
+}

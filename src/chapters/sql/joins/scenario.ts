@@ -1,0 +1,141 @@
+// Scenario: the round trips of a loop, a batch and a join that return the same list. The methods
+// run one after another on one cluster, and are shown from a common starting time.
+
+import { type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { METHOD_NAMES, METHODS, type MethodName } from './methods.ts';
+import { type RoundTrip, ShopCluster } from './shop-cluster.ts';
+
+export const ORDER_COUNTS = [1, 10, 100] as const;
+const SHOP = { customers: 100, orders: 100 };
+
+export interface ListAction {
+  readonly do: 'list';
+  readonly orders: number;
+}
+
+type ListEvent =
+  /** `spanTicks` is the duration of the slowest method. */
+  | { readonly type: 'list.begin'; readonly orders: number; readonly spanTicks: number }
+  | { readonly type: 'list.trip'; readonly method: MethodName; readonly trip: RoundTrip }
+  | { readonly type: 'list.end'; readonly method: MethodName; readonly keyCount: number };
+
+interface ListWorld {
+  readonly context: Context<ListEvent>;
+  hasRun: boolean;
+}
+
+export interface Lane {
+  readonly trips: readonly RoundTrip[];
+  /** Undefined until the method has finished. */
+  readonly keyCount: number | undefined;
+}
+
+export interface ListState {
+  readonly orders: number;
+  readonly spanTicks: number;
+  readonly lanes: Readonly<Record<MethodName, Lane>>;
+}
+
+const IDLE: Lane = { trips: [], keyCount: undefined };
+const INITIAL: ListState = {
+  orders: 10,
+  spanTicks: 1,
+  lanes: { loop: IDLE, batch: IDLE, join: IDLE },
+};
+
+export const list = (orders: number): ListAction => ({ do: 'list', orders });
+
+export const roundTrips: Scenario<ListWorld, ListAction, ListState, ListEvent> = {
+  id: 'round-trips',
+  version: 1,
+  seed: 1,
+  script: [list(INITIAL.orders)],
+  create: (context) => ({ context, hasRun: false }),
+  apply(world, action) {
+    // A run has one time axis, so further actions in a share link are ignored.
+    if (world.hasRun) return undefined;
+    world.hasRun = true;
+    return compare(world.context, action);
+  },
+  ticksPerMs: 80,
+  initial: INITIAL,
+  project,
+  opening: ['A page lists the latest orders, each with the name of its customer.'],
+  caption,
+  mark: ({ event }) =>
+    event.type === 'list.end' ? { kind: 'sync', label: `the ${event.method} finishes` } : undefined,
+  label: ({ orders }) => plural(orders, 'order'),
+  // The control is on the stage, because it replaces the whole run.
+  offers: () => [],
+  parse(given) {
+    const { do: verb, orders } = (given ?? {}) as Record<string, unknown>;
+    const count = ORDER_COUNTS.find((one) => one === orders);
+    return verb === 'list' && count !== undefined ? list(count) : undefined;
+  },
+  posed: ({ orders }) => [
+    `All three return the same ${orders} rows, but the loop waits for the network after every order. What happens with 100 orders?`,
+  ],
+};
+
+/** Returns the time at which the last round trip ended, in whole milliseconds. */
+export function elapsedMs(trips: readonly RoundTrip[]): number {
+  return Math.round((trips.at(-1)?.endTicks ?? 0) / TICKS_PER_MS);
+}
+
+function* compare({ seed, trace, stamp }: Context<ListEvent>, { orders }: ListAction) {
+  const cluster = new ShopCluster(seed);
+  yield* cluster.load(SHOP);
+  const timeline: [ticks: number, event: ListEvent][] = [];
+  for (const method of METHOD_NAMES) {
+    yield;
+    const traffic = cluster.measure();
+    METHODS[method].list((text) => cluster.query(text).rows, orders);
+    const { trips, keyCount } = traffic;
+    for (const trip of trips) timeline.push([trip.endTicks, { type: 'list.trip', method, trip }]);
+    timeline.push([trips.at(-1)?.endTicks ?? 0, { type: 'list.end', method, keyCount }]);
+  }
+  timeline.sort(([a], [b]) => a - b);
+  stamp(0, 0);
+  trace({ type: 'list.begin', orders, spanTicks: timeline.at(-1)?.[0] ?? 1 });
+  for (const [ticks, event] of timeline) {
+    stamp(0, ticks);
+    trace(event);
+  }
+}
+
+function project(state: ListState, { event }: Recorded<ListEvent>): ListState {
+  if (event.type === 'list.begin')
+    return { ...INITIAL, orders: event.orders, spanTicks: event.spanTicks };
+  const lane = state.lanes[event.method];
+  const changed: Lane =
+    event.type === 'list.trip'
+      ? { ...lane, trips: [...lane.trips, event.trip] }
+      : { ...lane, keyCount: event.keyCount };
+  return { ...state, lanes: { ...state.lanes, [event.method]: changed } };
+}
+
+const RECEIVED: Readonly<Record<RoundTrip['reads'], string>> = {
+  version: 'the version of the database that it will read',
+  schema: 'the definition of a table',
+  rows: 'rows',
+};
+
+function caption({ event }: Recorded<ListEvent>, { lanes }: ListState): Caption {
+  switch (event.type) {
+    case 'list.begin':
+      return [`Each method starts to load ${plural(event.orders, 'order')} with customer names.`];
+    case 'list.trip':
+      return [
+        `Query ${event.trip.query} of the ${event.method} receives ${RECEIVED[event.trip.reads]}.`,
+      ];
+    case 'list.end': {
+      const { trips } = lanes[event.method];
+      return [
+        `The ${event.method} finishes after ${elapsedMs(trips)} ms. It read ${plural(event.keyCount, 'row')} in ${trips.length} round trips.`,
+      ];
+    }
+  }
+}

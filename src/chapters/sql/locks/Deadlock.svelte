@@ -1,0 +1,111 @@
+<script lang="ts">
+// Figure: two transfers that lock the same rows, and their wait-for graph.
+import Figure from '../../../kit/ui/Figure.svelte';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import { RING_OF_TWO } from './graph.ts';
+import { nameOf } from './run.ts';
+import { deadlock, type LockOrder, step, type TransferState } from './scenario.ts';
+import TransactionCard from './TransactionCard.svelte';
+import WaitGraph from './WaitGraph.svelte';
+
+const TITLES = ['Ann pays Bob', 'Bob pays Ann'];
+const ORDERS: readonly (readonly [LockOrder, string])[] = [
+  ['opposite', 'Payer first'],
+  ['same', 'Ann first'],
+];
+
+function buttonLabel(state: TransferState, transaction: number): string {
+  const { status, done } = state.progress[transaction]!;
+  const name = nameOf(transaction);
+  if (state.deadlock?.victim === transaction) return 'Abort the victim';
+  if (status === 'waiting') return `${name} is waiting`;
+  if (status === 'committed') return `${name} committed`;
+  if (status === 'aborted') return `Retry ${name}`;
+  const statement = state.programs[transaction]?.[done];
+  return statement ? `Update ${statement.row}` : `Commit ${name}`;
+}
+</script>
+
+<Figure
+  scenario={deadlock}
+  question="Can both transfers finish?"
+  stageLabel="Locks"
+  stageHeight="18rem"
+  actions="none"
+  source={false}
+>
+  {#snippet stage(player)}
+    <div class="stage">
+      <div class="graph"><WaitGraph view={player.state} ring={RING_OF_TWO} /></div>
+      {#each TITLES as title, transaction (title)}
+        {@const isStopped = player.offers[transaction]?.unavailable !== undefined}
+        <TransactionCard view={player.state} {transaction} {title}>
+          <button
+            type="button"
+            aria-disabled={isStopped}
+            onclick={() => isStopped || player.act(step(transaction))}
+            >{buttonLabel(player.state, transaction)}</button
+          >
+        </TransactionCard>
+      {/each}
+      <div class="order">
+        <RadioRow
+          label="Lock order"
+          options={ORDERS}
+          value={player.state.order}
+          onchoose={(order) => player.act({ do: 'begin', order })}
+        />
+      </div>
+    </div>
+  {/snippet}
+</Figure>
+
+<style>
+  .stage {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--space-2);
+    align-items: center;
+  }
+
+  .graph,
+  .order {
+    grid-column: 1 / -1;
+  }
+
+  button {
+    min-height: var(--target);
+    padding: 0;
+    background: var(--accent);
+    border: var(--stroke) solid transparent;
+    border-radius: var(--radius);
+    font: 600 var(--text-ui) var(--font-ui);
+    color: var(--on-solid);
+    cursor: pointer;
+  }
+
+  button[aria-disabled='true'] {
+    background: none;
+    border-color: var(--line);
+    color: var(--ink-soft);
+    cursor: not-allowed;
+  }
+
+  @container figure (width >= 44rem) {
+    .stage {
+      grid-template-columns: 11rem minmax(0, 1fr) 11rem;
+      grid-auto-flow: dense;
+      gap: var(--space-4);
+    }
+
+    .graph,
+    .order {
+      grid-column: 2;
+    }
+
+    .order {
+      width: 20rem;
+      justify-self: center;
+    }
+  }
+</style>

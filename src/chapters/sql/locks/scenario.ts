@@ -1,0 +1,98 @@
+// Scenario: two transfers between the same customers, run one statement at a time. They deadlock if
+// they lock the two rows in opposite order.
+
+import type { Scenario } from '../../../kit/play/scenario.ts';
+import {
+  LockRun,
+  type LockView,
+  nameOf,
+  type Programs,
+  type StepEvent,
+  stepCaption,
+  stepMark,
+  update,
+} from './run.ts';
+
+export type LockOrder = 'opposite' | 'same';
+
+export type TransferAction =
+  | { readonly do: 'begin'; readonly order: LockOrder }
+  | { readonly do: 'step'; readonly transaction: number };
+
+type TransferEvent =
+  | { readonly type: 'lock.begin'; readonly order: LockOrder; readonly view: LockView }
+  | StepEvent;
+
+export interface TransferState extends LockView {
+  readonly order: LockOrder;
+}
+
+interface TransferWorld {
+  run: LockRun;
+  readonly trace: (event: TransferEvent) => void;
+}
+
+export const TRANSFERS: Record<LockOrder, Programs> = {
+  opposite: [
+    [update('Ann'), update('Bob')],
+    [update('Bob'), update('Ann')],
+  ],
+  same: [
+    [update('Ann'), update('Bob')],
+    [update('Ann'), update('Bob')],
+  ],
+};
+
+export const step = (transaction: number): TransferAction => ({ do: 'step', transaction });
+
+/** The number of events before the statement that closes the cycle. */
+const BEFORE_DEADLOCK = 3;
+
+export const deadlock: Scenario<TransferWorld, TransferAction, TransferState, TransferEvent> = {
+  id: 'deadlock',
+  version: 1,
+  seed: 1,
+  script: [0, 1, 0, 1, 1, 0, 1, 1, 1].map(step),
+  create: ({ trace }) => ({ run: new LockRun(TRANSFERS.opposite), trace }),
+  apply(world, action) {
+    if (action.do === 'begin') {
+      world.run = new LockRun(TRANSFERS[action.order]);
+      world.trace({ type: 'lock.begin', order: action.order, view: world.run.view });
+      return;
+    }
+    const event = world.run.step(action.transaction);
+    if (event) world.trace(event);
+  },
+  initial: { ...new LockRun(TRANSFERS.opposite).view, order: 'opposite' },
+  project: (state, { event }) => ({
+    ...event.view,
+    order: event.type === 'lock.begin' ? event.order : state.order,
+  }),
+  opening: ['Ann pays Bob while Bob pays Ann. Each transfer updates the payer’s row first.'],
+  caption({ event }) {
+    if (event.type === 'lock.step') return stepCaption(event);
+    return event.order === 'same'
+      ? ['Both transfers now update Ann’s row first. Can you still make them deadlock?']
+      : ['Each transfer updates the payer’s row first. Run their statements in any order.'];
+  },
+  mark: ({ event }) => (event.type === 'lock.step' ? stepMark(event) : undefined),
+  label: (action) =>
+    action.do === 'begin' ? `${action.order} order` : `step ${nameOf(action.transaction)}`,
+  offers: (state) =>
+    state.progress.map(({ status }, transaction) => {
+      const isStopped = status === 'committed' || status === 'waiting';
+      const action = step(transaction);
+      if (!isStopped || state.deadlock?.victim === transaction) return { action };
+      return { action, unavailable: `${nameOf(transaction)} is ${status}` };
+    }),
+  parse(given) {
+    const { do: verb, order, transaction } = (given ?? {}) as Record<string, unknown>;
+    if (verb === 'begin' && (order === 'opposite' || order === 'same')) return { do: verb, order };
+    if (verb === 'step' && (transaction === 0 || transaction === 1)) return step(transaction);
+    return undefined;
+  },
+  poster: () => BEFORE_DEADLOCK,
+  posed: () => [
+    'T1 is waiting for the row that T2 has locked. What happens when T2 now needs Ann’s row?',
+  ],
+};

@@ -1,0 +1,152 @@
+// The exercise: the reader reorders the statements of three transfers and chooses their lock modes.
+// A check runs every interleaving on the lock manager and replays the shortest one that deadlocks.
+
+import { type DeadlockSearch, searchDeadlocks } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { Scenario } from '../../../kit/play/scenario.ts';
+import {
+  cycleText,
+  LockRun,
+  type LockView,
+  nameOf,
+  type Programs,
+  type RowStatement,
+  type StepEvent,
+  stepCaption,
+  stepMark,
+  update,
+} from './run.ts';
+
+export type ThreeAction =
+  /** Swaps a statement with the one after it. */
+  | { readonly do: 'swap'; readonly transaction: number; readonly position: number }
+  /** Switches a transaction's SELECT between FOR SHARE and FOR UPDATE. */
+  | { readonly do: 'mode'; readonly transaction: number }
+  | { readonly do: 'check' };
+
+type ThreeEvent =
+  | { readonly type: 'lock.edit'; readonly transaction: number; readonly view: LockView }
+  | { readonly type: 'lock.search'; readonly search: DeadlockSearch; readonly view: LockView }
+  | StepEvent;
+
+interface ThreeState extends LockView {
+  /** Undefined until the current programs have been checked. */
+  readonly search: DeadlockSearch | undefined;
+}
+
+interface ThreeWorld {
+  programs: Programs;
+  readonly trace: (event: ThreeEvent) => void;
+}
+
+const READ_ANN: RowStatement = { verb: 'SELECT', row: 'Ann', mode: 'shared' };
+
+const START: Programs = [
+  [READ_ANN, update('Ann'), update('Bob')],
+  [update('Bob'), update('Cy')],
+  [update('Cy'), READ_ANN, update('Ann')],
+];
+
+export const CHECK: ThreeAction = { do: 'check' };
+
+export const swap = (transaction: number, position: number): ThreeAction => ({
+  do: 'swap',
+  transaction,
+  position,
+});
+
+export const switchMode = (transaction: number): ThreeAction => ({ do: 'mode', transaction });
+
+export const SOLUTION = [swap(2, 0), swap(2, 1), switchMode(0), switchMode(2), CHECK];
+
+export const threeTransfers: Scenario<ThreeWorld, ThreeAction, ThreeState, ThreeEvent> = {
+  id: 'three-transfers',
+  version: 1,
+  seed: 1,
+  script: [CHECK],
+  create: ({ trace }) => ({ programs: START, trace }),
+  apply(world, action) {
+    if (action.do === 'check') return check(world);
+    const { transaction } = action;
+    world.programs = world.programs.with(transaction, edited(world.programs[transaction]!, action));
+    world.trace({ type: 'lock.edit', transaction, view: new LockRun(world.programs).view });
+  },
+  initial: { ...new LockRun(START).view, search: undefined },
+  project(state, { event }) {
+    if (event.type === 'lock.step') return { ...state, ...event.view };
+    return { ...event.view, search: event.type === 'lock.search' ? event.search : undefined };
+  },
+  opening: ['Three transfers are about to run. Can they deadlock?'],
+  caption({ event }) {
+    if (event.type === 'lock.step') return stepCaption(event);
+    if (event.type === 'lock.edit')
+      return [`${nameOf(event.transaction)} has changed. Check the interleavings again.`];
+    const replay = event.search.shortest ? ' The shortest one follows.' : '';
+    return [`${searchText(event.search)}.${replay}`];
+  },
+  mark: ({ event }) => (event.type === 'lock.step' ? stepMark(event) : undefined),
+  label: (action) =>
+    action.do === 'check' ? 'Check every interleaving' : `edit ${nameOf(action.transaction)}`,
+  offers: () => [{ action: CHECK }],
+  parse,
+};
+
+export function neverDeadlocks({ state }: { readonly state: ThreeState }): Verdict {
+  const { search, deadlock, programs } = state;
+  if (search === undefined) return { verdict: 'open', say: 'Check every interleaving.' };
+  const late = programs.findIndex(readsAfterUpdate);
+  if (late >= 0) {
+    const say = `${nameOf(late)} updates Ann’s row before it has checked her credit. Keep the SELECT before that UPDATE.`;
+    return { verdict: 'wrong', say };
+  }
+  if (deadlock === undefined) return { verdict: 'right', say: `${searchText(search)}.` };
+  const upgrades = state.waiting.filter(({ transaction, row }) =>
+    state.held.some((lock) => lock.transaction === transaction && lock.row === row),
+  );
+  const cause = upgrades.length > 1 ? ', because both need to upgrade their shared locks' : '';
+  const say = `${searchText(search)}. In the shortest, ${cycleText(deadlock)}${cause}.`;
+  return { verdict: 'wrong', say };
+}
+
+function check({ programs, trace }: ThreeWorld): void {
+  const run = new LockRun(programs);
+  const search = searchDeadlocks(programs);
+  trace({ type: 'lock.search', search, view: run.view });
+  for (const transaction of search.shortest ?? []) trace(run.step(transaction)!);
+}
+
+function edited(program: readonly RowStatement[], action: ThreeAction): readonly RowStatement[] {
+  if (action.do === 'swap') {
+    const { position } = action;
+    return program.toSpliced(position, 2, program[position + 1]!, program[position]!);
+  }
+  return program.map((statement) =>
+    statement.verb === 'SELECT'
+      ? { ...statement, mode: statement.mode === 'shared' ? 'exclusive' : 'shared' }
+      : statement,
+  );
+}
+
+function readsAfterUpdate(program: readonly RowStatement[]): boolean {
+  return program.some(
+    ({ verb, row }, position) =>
+      verb === 'SELECT' && program.slice(0, position).some((earlier) => earlier.row === row),
+  );
+}
+
+function searchText({ interleavings, deadlocks }: DeadlockSearch): string {
+  const total = interleavings.toLocaleString('en');
+  return deadlocks === 0
+    ? `All three transfers commit in each of the ${total} interleavings`
+    : `${deadlocks.toLocaleString('en')} of the ${total} interleavings deadlock`;
+}
+
+function parse(given: unknown): ThreeAction | undefined {
+  const { do: verb, transaction, position } = (given ?? {}) as Record<string, unknown>;
+  if (verb === 'check') return CHECK;
+  if (typeof transaction !== 'number' || START[transaction] === undefined) return undefined;
+  if (verb === 'mode') return switchMode(transaction);
+  if (verb !== 'swap' || typeof position !== 'number') return undefined;
+  const program = START[transaction];
+  return program[position] && program[position + 1] ? swap(transaction, position) : undefined;
+}

@@ -1,0 +1,38 @@
+<script lang="ts">
+// Figure: the keys that OFFSET and a cursor read for the same page.
+import Figure from '../../../kit/ui/Figure.svelte';
+import StageActions from '../../../kit/ui/StageActions.svelte';
+import Lane from './Lane.svelte';
+import { pagination } from './scenario.ts';
+import { METHODS, PAGES_MAX } from './world.ts';
+</script>
+
+<Figure
+  scenario={pagination}
+  question="What does the next page cost?"
+  stageLabel="Pages"
+  stageHeight="24rem"
+  actions="none"
+  source={false}
+>
+  {#snippet stage(player)}
+    {@const isLast = player.state.pages.offset.length === PAGES_MAX}
+    <div class="lanes">
+      {#each METHODS as method (method)}<Lane {method} state={player.state} />{/each}
+    </div>
+    <StageActions
+      {player}
+      offers={player.offers.map((offer) =>
+        isLast && offer.action.do === 'next' ? { ...offer, label: 'First page' } : offer,
+      )}
+    />
+  {/snippet}
+</Figure>
+
+<style>
+  .lanes {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+  }
+</style>

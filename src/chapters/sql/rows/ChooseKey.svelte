@@ -1,0 +1,49 @@
+<script lang="ts">
+// Exercise: choose a primary key that stores each customer's orders together.
+import type { Snippet } from 'svelte';
+import Exercise from '../../../kit/exercise/Exercise.svelte';
+import KeyStrip from '../../../kit/worlds/sql/KeyStrip.svelte';
+import SqlAnswer from '../../../kit/worlds/sql/SqlAnswer.svelte';
+import Statement from '../../../kit/worlds/sql/Statement.svelte';
+import { type KeyAttempt, SOLUTION, START, tryTable } from './check.ts';
+
+let { label, children }: { label: string; children?: Snippet } = $props();
+
+const exercise = { id: 'rows/choose-a-key', title: 'Keep a customer’s orders together' };
+const hints = [
+  'Keys are sorted by their first column, then by their second, and so on.',
+  'A primary key can have several columns, and together they must be unique.',
+  'Start the key with the column in the WHERE clause, and end it with the column that tells orders apart.',
+];
+
+let attempt: KeyAttempt | undefined = $state.raw();
+</script>
+
+<Exercise {...exercise} {label} {hints} {children} check={(made: KeyAttempt) => made}>
+  {#snippet arena(judge, changed)}
+    <SqlAnswer
+      id={exercise.id}
+      label="Table definition"
+      start={START}
+      onrun={(text) => judge((attempt = tryTable(text)))}
+      onedit={() => {
+        attempt = undefined;
+        changed();
+      }}
+    />
+    {#if attempt?.strip}
+      {@const { keys, reads, customers } = attempt.strip}
+      <KeyStrip
+        label="The customer of each row, in key order"
+        {keys}
+        {reads}
+        cellLabel={({ hex }) => customers.get(hex) ?? ''}
+        stateOf={({ hex }) => (customers.get(hex) === '2' ? 'match' : undefined)}
+      />
+    {/if}
+  {/snippet}
+  {#snippet solution()}
+    <Statement text={SOLUTION} highlight="(customer_id, id)" />
+    <p>The first column groups the rows by customer, and the second makes each key unique.</p>
+  {/snippet}
+</Exercise>

@@ -1,0 +1,176 @@
+// The scenario of the hero figure. Customers send orders, the store confirms each one once it is
+// durable, and the reader can cut the power at any event.
+//
+// The simulation runs a real store on a faulty disk. It keeps only the events that change the
+// picture: orders, log records, syncs, memtable inserts, power changes and recovery. The chapters
+// cover the creation of the log and the manifest. Every visible event is a possible crash point.
+
+import { FileHeader, Random, type Recorded } from '../../../../engine/index.ts';
+import type { Context, Cut, Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import {
+  applyStoreAction,
+  createStoreWorld,
+  cutPower,
+  type StoreFigureEvent,
+  type StoreWorld,
+} from '../../../kit/worlds/store/world.ts';
+import { caption } from './caption.ts';
+import { type CrashState, NO_ORDERS, projectCrash } from './projection.ts';
+
+/** The customers' orders, in sequence. No more orders are accepted after the last one. */
+export const ORDERS = [
+  'two coffees',
+  'lemon cake',
+  'a bagel',
+  'green tea',
+  'apple pie',
+  'hot cocoa',
+  'rye bread',
+  'oat cookies',
+] as const;
+
+export type CrashAction = { readonly do: 'order' } | { readonly do: 'restart' } | Cut;
+
+/** The simulated store and a count of its visible events. */
+interface Shop {
+  readonly world: StoreWorld;
+  /** The event count seeds the disk, so the outcome of a power cut depends on its timing. */
+  readonly told: { events: number };
+  readonly seed: number;
+}
+
+type CrashScenario = Scenario<Shop, CrashAction, CrashState, StoreFigureEvent>;
+
+/** The number of the order that is in flight in the figure's initial still frame. */
+const ASKING_ORDER = 4;
+
+export const crashHero: CrashScenario = {
+  id: 'crash',
+  version: 1,
+  seed: 12,
+  script: Array.from({ length: 5 }, () => ({ do: 'order' }) as const),
+
+  create: open,
+
+  apply(shop, action) {
+    if (action.do === 'order') order(shop.world);
+    if (action.do === 'restart') restart(shop);
+  },
+
+  cut: ({ world }) => cutPower(world),
+
+  initial: NO_ORDERS,
+  project: projectCrash,
+
+  opening: ['This store has memory and a disk. Customers are about to send it orders.'],
+  caption,
+  mark,
+  label,
+  offers,
+  parse,
+  poster: (entries) => entries.findIndex(isQuestion) + 1,
+};
+
+function open({ seed, trace, stamp }: Context<StoreFigureEvent>): Shop {
+  const told = { events: 0 };
+  const listen = (event: StoreFigureEvent) => {
+    if (!isShown(event)) return;
+    told.events++;
+    trace(event);
+  };
+  return { world: createStoreWorld({ seed, stamp, trace: listen }), told, seed };
+}
+
+function restart({ world, told, seed }: Shop): void {
+  const luck = new Random(seed).fork(`power back after ${told.events}`).u32();
+  applyStoreAction(world, { do: 'restart', survive: 'chance', luck });
+}
+
+function order(world: StoreWorld): void {
+  const { writes } = world;
+  const value = ORDERS[writes % ORDERS.length] as string;
+  const operations = [[`order ${writes + 1}`, value]] as const;
+  applyStoreAction(world, { do: 'write', operations, sync: 'full' });
+}
+
+/** Keeps the events in `SHOWN`, and file events about a log except for the sync of its header. */
+function isShown(event: StoreFigureEvent): boolean {
+  switch (event.type) {
+    case 'file.sync':
+      return isLog(event.file) && event.size > FileHeader.size;
+    case 'file.durable':
+      return isLog(event.file) && event.durableBytes > FileHeader.size;
+    case 'power.file':
+      return isLog(event.file);
+    default:
+      return SHOWN.has(event.type);
+  }
+}
+
+const SHOWN: ReadonlySet<string> = new Set([
+  'client.write',
+  'wal.append',
+  'memtable.insert',
+  'store.write.acknowledge',
+  'power.cut',
+  'power.restored',
+  'store.open.begin',
+  'wal.replay.begin',
+  'wal.replay.record',
+  'wal.replay.bad',
+  'wal.replay.end',
+  'store.open.end',
+] satisfies StoreFigureEvent['type'][]);
+
+function isLog(file: string): boolean {
+  return file.endsWith('.wal');
+}
+
+/** Matches the still frame's event: `ASKING_ORDER` is appended but not durable or confirmed. */
+function isQuestion(
+  { event }: Recorded<StoreFigureEvent>,
+  index: number,
+  all: readonly Recorded<StoreFigureEvent>[],
+): boolean {
+  const asked = all.slice(0, index).filter((entry) => entry.event.type === 'client.write').length;
+  return event.type === 'wal.append' && asked === ASKING_ORDER;
+}
+
+function mark({ event }: Recorded<StoreFigureEvent>): Mark | undefined {
+  if (event.type === 'client.write') return { kind: 'write', label: `order ${event.write + 1}` };
+  if (event.type === 'store.write.acknowledge')
+    return { kind: 'sync', label: 'the order is confirmed' };
+  if (event.type === 'power.cut') return { kind: 'crash', label: 'the power is cut' };
+  return undefined;
+}
+
+function label(action: CrashAction): string {
+  if (action.do === 'order') return 'Send an order';
+  if (action.do === 'restart') return 'Turn it on again';
+  return 'Cut the power';
+}
+
+function offers({ phase, orders }: CrashState): Offer<CrashAction>[] {
+  const off = phase === 'off';
+  const soldOut = orders.length >= ORDERS.length;
+  return [
+    {
+      action: { do: 'order' },
+      ...(off && { unavailable: 'The machine is off.' }),
+      ...(!off && soldOut && { unavailable: 'Sold out.' }),
+    },
+    { action: { do: 'cut' }, kind: 'fault', ...(off && { unavailable: 'The power is off.' }) },
+    { action: { do: 'restart' }, ...(!off && { unavailable: 'The power is on.' }) },
+  ];
+}
+
+function parse(given: unknown): CrashAction | undefined {
+  const action = given as { do?: unknown; after?: unknown } | null;
+  if (action?.do === 'order' || action?.do === 'restart') return { do: action.do };
+  if (action?.do !== 'cut') return undefined;
+  if (action.after === undefined) return { do: 'cut' };
+  const { after } = action;
+  return Number.isSafeInteger(after) && (after as number) > 0
+    ? { do: 'cut', after: after as number }
+    : undefined;
+}

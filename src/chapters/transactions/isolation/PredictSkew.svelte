@@ -1,0 +1,42 @@
+<script lang="ts">
+// Prediction: what happens if both doctors check before either leaves? An engine run supplies the
+// answer.
+
+import { madeBy } from '../../../kit/exercise/history.ts';
+import Prediction from '../../../kit/exercise/Prediction.svelte';
+import { showRun } from '../../../kit/play/show-run.ts';
+import { BOTH_LEAVE, isolation } from './scenario.ts';
+
+const made = madeBy(isolation, [BOTH_LEAVE]);
+
+function answer(): string {
+  if (made.state.finding?.holds === false) return 'broken';
+  return Object.values(made.state.ends).includes('refused') ? 'refused' : 'waits';
+}
+
+const see = () => showRun(isolation.id, made.history);
+</script>
+
+<Prediction
+  id="isolation/both-look-first"
+  question="Both transactions read before either commits. What happens under snapshot isolation?"
+  choices={[
+    {
+      id: 'waits',
+      text: 'Bob’s transaction waits until Ann’s has ended.',
+      why: 'No locks are taken. Each transaction reads from its own snapshot, in which both doctors are on call.',
+    },
+    {
+      id: 'refused',
+      text: 'The second transaction aborts.',
+      why: 'Snapshot isolation aborts a transaction only if a concurrent one wrote the same key. Ann writes ann, and Bob writes bob.',
+    },
+    {
+      id: 'broken',
+      text: 'Both commit, and no doctor is on call.',
+      why: 'Each transaction saw two doctors on call. They wrote different keys, so there was no conflict.',
+    },
+  ]}
+  {answer}
+  onsee={see}
+/>

@@ -1,0 +1,43 @@
+// Numbers quoted on the page, computed at build time by running every story in every interleaving
+// at every isolation level.
+
+import type { Isolation } from '../../../../engine/index.ts';
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { isolation, LEVELS } from './scenario.ts';
+import { serialOrder } from './schedule.ts';
+import { STORIES, STORY_NAMES, type StoryName } from './stories.ts';
+
+export interface BrokenOrders {
+  readonly story: StoryName;
+  readonly orders: number;
+  /** The number of interleavings that violate the invariant. */
+  readonly broken: Readonly<Record<Isolation, number>>;
+}
+
+export function allBroken(): BrokenOrders[] {
+  return STORY_NAMES.map((story) => {
+    const orders = ordersOf([...serialOrder(STORIES[story])]);
+    const broken = LEVELS.map(
+      (level) => [level, orders.filter((order) => isBroken(story, level, order)).length] as const,
+    );
+    return {
+      story,
+      orders: orders.length,
+      broken: Object.fromEntries(broken) as Record<Isolation, number>,
+    };
+  });
+}
+
+function isBroken(story: StoryName, level: Isolation, order: string): boolean {
+  const { state } = madeBy(isolation, [{ do: 'run', story, isolation: level, order }]);
+  return state.finding?.holds === false;
+}
+
+/** Returns all distinct permutations of the letters. */
+function ordersOf(letters: readonly string[]): string[] {
+  if (letters.length === 0) return [''];
+  return [...new Set(letters)].flatMap((first) => {
+    const rest = letters.toSpliced(letters.indexOf(first), 1);
+    return ordersOf(rest).map((order) => first + order);
+  });
+}

@@ -1,0 +1,24 @@
+<script lang="ts" module>
+// Figure: the disk space that a forgotten reader costs.
+import { prepare } from '../../../kit/play/history.ts';
+import { bloat } from './bloat.ts';
+
+await prepare(bloat);
+</script>
+
+<script lang="ts">
+import Figure from '../../../kit/ui/Figure.svelte';
+import BloatStage from './BloatStage.svelte';
+</script>
+
+<Figure
+  scenario={bloat}
+  question="How much space does a forgotten reader cost?"
+  stageLabel="Bytes"
+  stageHeight="20rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <BloatStage state={player.state} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,195 @@
+<script lang="ts">
+// A grid with a row per key and a column per sequence number. Each version is a bar that extends to
+// the key's next write, so a snapshot's column crosses at most one bar per key: the visible
+// version. Markable bars share one tab stop, and the arrow keys move between them.
+import { rove } from '../../../kit/draw/roving.ts';
+import { endOf, type Version } from './versions.ts';
+
+interface Props {
+  versions: readonly Version[];
+  keys: readonly string[];
+  /** The number of columns. */
+  columns: number;
+  /** The highlighted columns and their headings. */
+  columnsShown: readonly { readonly at: number; readonly label: string }[];
+  /** Reports whether a version is drawn filled. */
+  isSolid: (version: Version) => boolean;
+  /** A prefix for values, which tells prices from sequence numbers. */
+  currency?: string;
+  dropped?: readonly number[];
+  marked?: readonly number[];
+  /** If set, versions that have not been dropped become buttons. */
+  onmark?: (sequence: number) => void;
+}
+let {
+  versions,
+  keys,
+  columns,
+  columnsShown,
+  isSolid,
+  currency = '',
+  dropped = [],
+  marked = [],
+  onmark,
+}: Props = $props();
+
+let grid: HTMLElement;
+let focused = $state(0);
+
+const rows = $derived(
+  keys.map((key) => ({ key, its: versions.filter((version) => version.key === key) })),
+);
+const isDropped = ({ sequence }: Version) => dropped.includes(sequence);
+/** The bar that is the tab stop. */
+const stop = $derived.by(() => {
+  const there = rows.flatMap(({ its }) => its).filter((version) => !isDropped(version));
+  return (there.find(({ sequence }) => sequence === focused) ?? there[0])?.sequence;
+});
+const conceptOf = (version: Version) =>
+  isDropped(version) ? 'lost' : isSolid(version) ? 'version' : 'aborted';
+const placeOf = (version: Version) =>
+  `grid-column: ${version.sequence + 1} / ${(endOf(versions, version) ?? columns + 1) + 1}`;
+const textOf = ({ value }: Version) => (value === null ? 'deleted' : currency + value);
+function said(version: Version): string {
+  const { key, sequence } = version;
+  const end = endOf(versions, version);
+  const until = end === undefined ? 'the newest' : `until ${end}`;
+  return `version ${sequence}: ${key} ${textOf(version)}, ${until}`;
+}
+</script>
+
+<div class="grid" style:--columns={columns} style:--keys={keys.length} role="group" aria-label="Versions of each key" bind:this={grid}>
+  {#each columnsShown as { at, label } (at)}
+    <span class="column" style:grid-column={at + 1} aria-hidden="true"></span>
+    <span class="column-label" style:grid-column="{at + 1} / span 1"><span class="sr-only">version {at}: </span>{label}</span>
+  {/each}
+  {#each { length: columns }, index}
+    <span
+      class="number"
+      style:grid-column={index + 2}
+      data-written={index < versions.length ? '' : undefined}
+      aria-hidden="true">{index + 1}</span
+    >
+  {/each}
+  {#each rows as { key, its }, row (key)}
+    <span class="key" style:grid-row={row + 3}>{key}</span>
+    {#each its as version (version.sequence)}
+      {#if onmark && !isDropped(version)}
+        <button
+          class="shape bar"
+          type="button"
+          data-concept={conceptOf(version)}
+          data-marked={marked.includes(version.sequence) ? '' : undefined}
+          aria-pressed={marked.includes(version.sequence)}
+          aria-label={said(version)}
+          style="grid-row: {row + 3}; {placeOf(version)}"
+          tabindex={version.sequence === stop ? 0 : -1}
+          onfocus={() => (focused = version.sequence)}
+          onkeydown={(event) => rove(event, grid, 'row')}
+          onclick={() => onmark(version.sequence)}>{textOf(version)}</button
+        >
+      {:else}
+        <span
+          class="shape bar"
+          data-concept={conceptOf(version)}
+          title={said(version)}
+          style="grid-row: {row + 3}; {placeOf(version)}"
+          >{textOf(version)}</span
+        >
+      {/if}
+    {/each}
+  {/each}
+</div>
+
+<style>
+  .grid {
+    display: grid;
+    grid-template: 1.4rem 1.5rem repeat(var(--keys), minmax(var(--target), auto)) / 3rem repeat(var(--columns), minmax(0, 1fr));
+    gap: 4px 0;
+    align-items: center;
+    font-family: var(--font-mono);
+    font-size: var(--text-min);
+  }
+
+  .column {
+    grid-row: 2 / -1;
+    align-self: stretch;
+    background: var(--accent-wash);
+    border-inline: 1.5px solid var(--accent);
+  }
+
+  .column-label {
+    grid-row: 1;
+    justify-self: center;
+    font-family: var(--font-ui);
+    font-weight: 600;
+    white-space: nowrap;
+    color: var(--accent);
+  }
+
+  .number {
+    z-index: 1;
+    grid-row: 2;
+    text-align: center;
+    color: var(--ink-soft);
+  }
+
+  .number[data-written] {
+    font-weight: 600;
+    color: var(--ink);
+  }
+
+  .key {
+    grid-column: 1;
+    color: var(--ink-soft);
+  }
+
+  .bar {
+    z-index: 1;
+    display: flex;
+    align-items: center;
+    min-width: 0;
+    height: 2.1rem;
+    margin: 0 2px;
+    padding: 0 0.3rem;
+    overflow: hidden;
+    font: inherit;
+    white-space: nowrap;
+  }
+
+  /* Transparent, so that a snapshot's column shows through the bar. */
+  .bar[data-concept='aborted'] {
+    background: none;
+  }
+
+  button.bar {
+    height: var(--target);
+    cursor: pointer;
+  }
+
+  button.bar[data-marked] {
+    border: 3px dashed var(--accent);
+    text-decoration: line-through;
+  }
+
+  button.bar:focus-visible {
+    outline: 2.5px solid var(--accent);
+    outline-offset: 1px;
+  }
+
+  @container figure (width < 40rem) {
+    .grid {
+      grid-template-columns: 2rem repeat(var(--columns), minmax(0, 1fr));
+    }
+
+    .bar {
+      justify-content: safe center;
+      margin: 0 1px;
+      padding: 0;
+    }
+
+    button.bar {
+      margin: 0;
+    }
+  }
+</style>

@@ -1,0 +1,188 @@
+// Scenario: the space cost of a forgotten reader. Three stores receive the same writes and are
+// compacted after each round. They keep:
+//
+//     no reader       the newest version of each key
+//     one reader      also the version that the reader sees
+//     oldest first    also every version newer than the reader, which is PostgreSQL's rule
+//
+// The third store also runs this engine. It emulates PostgreSQL's rule by holding a snapshot for
+// every write since the reader opened, so the sizes are not PostgreSQL's.
+
+import type { Recorded, Snapshot } from '../../../../engine/index.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Context, Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import { OneRunStore } from './one-run-store.ts';
+
+export const RULES = ['none', 'exact', 'oldest'] as const;
+export type Rule = (typeof RULES)[number];
+
+export const KEYS_WRITTEN = 16;
+export const WRITES_PER_KEY = 4;
+export const ROUNDS_MAX = 14;
+const VALUE_CHARACTERS = 100;
+
+export type BloatAction = { readonly do: 'round' | 'open' | 'close' };
+
+/** One measurement per store. */
+export type Sizes = Readonly<Record<Rule, number>>;
+
+export type BloatEvent =
+  | {
+      readonly type: 'client.round';
+      readonly bytes: Sizes;
+      /** The number of entries in the tables. */
+      readonly versions: Sizes;
+    }
+  | { readonly type: 'reader.open' | 'reader.close'; readonly version: number };
+
+export interface Round {
+  readonly bytes: Sizes;
+  readonly versions: Sizes;
+  /** Whether the forgotten reader was open during the round. */
+  readonly isHeld: boolean;
+}
+
+export interface BloatState {
+  readonly rounds: readonly Round[];
+  readonly isHeld: boolean;
+}
+
+export class BloatWorld {
+  readonly #trace: (event: BloatEvent) => void;
+  readonly #stores: Readonly<Record<Rule, OneRunStore>>;
+  #held: Snapshot[] = [];
+
+  constructor({ seed, trace }: Context<BloatEvent>) {
+    this.#trace = trace;
+    this.#stores = {
+      none: new OneRunStore(seed),
+      exact: new OneRunStore(seed),
+      oldest: new OneRunStore(seed),
+    };
+  }
+
+  apply({ do: what }: BloatAction): void | Iterator<void> {
+    const isHeld = this.#held.length > 0;
+    if (what === 'round') return this.#round(isHeld);
+    if (what === 'open' && !isHeld) this.#open();
+    else if (what === 'close' && isHeld) this.#close();
+  }
+
+  #open(): void {
+    this.#held = [this.#stores.exact.snapshot(), this.#stores.oldest.snapshot()];
+    this.#trace({ type: 'reader.open', version: this.#version });
+  }
+
+  #close(): void {
+    const version = this.#version;
+    for (const snapshot of this.#held) snapshot.release();
+    this.#held = [];
+    this.#trace({ type: 'reader.close', version });
+  }
+
+  get #version(): number {
+    return this.#held[0]?.sequence ?? 0;
+  }
+
+  *#round(isHeld: boolean): Generator<void> {
+    for (let write = 0; write < WRITES_PER_KEY * KEYS_WRITTEN; write++) {
+      const key = `key ${String(write % KEYS_WRITTEN).padStart(2, '0')}`;
+      for (const rule of RULES)
+        this.#stores[rule].put(key, `${write}`.padEnd(VALUE_CHARACTERS, '.'));
+      if (isHeld) this.#held.push(this.#stores.oldest.snapshot());
+      yield;
+    }
+    for (const rule of RULES) {
+      this.#stores[rule].compact();
+      yield;
+    }
+    const bytes = this.#of((store) => store.tableBytes);
+    const versions = this.#of((store) => store.versions.length);
+    this.#trace({ type: 'client.round', bytes, versions });
+  }
+
+  #of(measure: (store: OneRunStore) => number): Sizes {
+    const { none, exact, oldest } = this.#stores;
+    return { none: measure(none), exact: measure(exact), oldest: measure(oldest) };
+  }
+}
+
+const ROUND: BloatAction = { do: 'round' };
+
+export const bloat: Scenario<BloatWorld, BloatAction, BloatState, BloatEvent> = {
+  id: 'bloat',
+  version: 1,
+  seed: 1,
+  script: [
+    ROUND,
+    ROUND,
+    { do: 'open' },
+    ...Array.from({ length: 6 }, () => ROUND),
+    { do: 'close' },
+    ROUND,
+  ],
+  create: (context) => new BloatWorld(context),
+  apply: (world, action) => world.apply(action),
+  initial: { rounds: [], isHeld: false },
+  project,
+  opening: ['Three stores start empty and receive the same writes.'],
+  caption,
+  mark,
+  label: ({ do: what }) => LABELS[what],
+  offers,
+  parse,
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'reader.close'),
+};
+
+const LABELS: Record<BloatAction['do'], string> = {
+  round: 'Write a round',
+  open: 'Open a reader',
+  close: 'Close the reader',
+};
+
+function project(state: BloatState, { event }: Recorded<BloatEvent>): BloatState {
+  if (event.type !== 'client.round') return { ...state, isHeld: event.type === 'reader.open' };
+  const { bytes, versions } = event;
+  return { ...state, rounds: [...state.rounds, { bytes, versions, isHeld: state.isHeld }] };
+}
+
+function caption({ event }: Recorded<BloatEvent>, { rounds }: BloatState): Caption {
+  if (event.type !== 'client.round') {
+    return event.type === 'reader.open'
+      ? [`A reader opens at version ${event.version}, and its program forgets to close it.`]
+      : [
+          'The reader is closed, so the next compaction drops the old ',
+          { concept: 'version', text: 'versions' },
+          '.',
+        ];
+  }
+  const { none, exact, oldest } = event.versions;
+  const writes = KEYS_WRITTEN * WRITES_PER_KEY;
+  return [
+    `Round ${rounds.length}: ${writes} writes to ${KEYS_WRITTEN} keys, then a compaction, which leaves `,
+    exact === none && oldest === none
+      ? `${none} versions in each store.`
+      : `${none}, ${exact} and ${oldest} versions.`,
+  ];
+}
+
+function mark({ event }: Recorded<BloatEvent>): Mark | undefined {
+  if (event.type === 'client.round') return undefined;
+  return {
+    kind: 'fork',
+    label: event.type === 'reader.open' ? 'a reader opens' : 'the reader closes',
+  };
+}
+
+function offers({ rounds, isHeld }: BloatState): Offer<BloatAction>[] {
+  const isFull = rounds.length >= ROUNDS_MAX;
+  return [
+    { action: ROUND, ...(isFull && { unavailable: 'The figure has no room for more.' }) },
+    { action: { do: isHeld ? 'close' : 'open' } },
+  ];
+}
+
+function parse(given: unknown): BloatAction | undefined {
+  const { do: what } = given as Record<string, unknown>;
+  return what === 'round' || what === 'open' || what === 'close' ? { do: what } : undefined;
+}

@@ -1,0 +1,67 @@
+// The check for the exercise on which versions a compaction can drop. It compares the reader's
+// marks with a real compaction.
+
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import {
+  type Compacted,
+  listed,
+  type ReadersAction,
+  type ReadersEvent,
+  type ReadersState,
+  readers,
+} from './readers.ts';
+
+/** The version that two snapshots hold. */
+const TWICE = 3;
+
+export function knowsWhatMayGo({
+  state: { compactions, held },
+}: HistoryResult<ReadersAction, ReadersState, ReadersEvent>): Verdict {
+  const wrong = compactions.map(mistakeIn).find((say) => say !== undefined);
+  if (wrong !== undefined)
+    return { verdict: 'wrong', say: `${wrong} Rewind to before the compaction and try again.` };
+  const last = compactions.at(-1);
+  if (last === undefined) return { verdict: 'open', say: 'Mark versions, then press Compact.' };
+  const readersOf = (at: readonly number[]) => at.filter((version) => version === TWICE).length;
+  const right =
+    last.dropped.length === 0 ? 'Correct: nothing.' : `Correct: ${listed(last.dropped)}.`;
+  if (compactions.some((one) => readersOf(one.held) === 1)) {
+    const why =
+      readersOf(last.held) === 1
+        ? `Closing one reader at ${TWICE} freed nothing, because the other needed the same versions.`
+        : `The versions at ${TWICE} were needed until both of their readers had closed.`;
+    return { verdict: 'right', say: `${right} ${why}` };
+  }
+  if (readersOf(held) === 0)
+    return {
+      verdict: 'open',
+      say: `Both readers at ${TWICE} are closed. Rewind and close only one.`,
+    };
+  const next = readersOf(held) === 2 ? `Now close one reader at ${TWICE}, mark` : 'Now mark';
+  return {
+    verdict: 'open',
+    say: `${right} ${next} any versions that this frees, and compact again.`,
+  };
+}
+
+/** Describes a version that was marked but kept, or dropped but not marked. */
+function mistakeIn({ marked, dropped, held }: Compacted): string | undefined {
+  const kept = marked.filter((sequence) => !dropped.includes(sequence));
+  const missed = dropped.filter((sequence) => !marked.includes(sequence));
+  if (kept.length > 0) {
+    const [version = 0] = kept;
+    const reader = held.find((one) => one >= version);
+    const who = reader === undefined ? 'a new reader' : `a reader at ${reader}`;
+    return `The compaction kept ${listed(kept)}: ${who} sees version ${version}.`;
+  }
+  if (missed.length === 0) return undefined;
+  return `The compaction also dropped ${listed(missed)}, which no reader can see.`;
+}
+
+export const SOLUTION: readonly ReadersAction[] = [
+  ...readers.script,
+  { do: 'compact', marked: [1, 4, 8] },
+  { do: 'close', version: TWICE },
+  { do: 'compact', marked: [] },
+];

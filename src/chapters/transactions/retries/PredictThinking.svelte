@@ -1,0 +1,46 @@
+<script lang="ts">
+// Prediction: how many increments commit when twenty clients have overlapping think times? An
+// engine run supplies the answer.
+import { madeBy } from '../../../kit/exercise/history.ts';
+import Prediction from '../../../kit/exercise/Prediction.svelte';
+import { scriptOf } from '../../../kit/play/history.ts';
+import { showRun } from '../../../kit/play/show-run.ts';
+import { CLIENTS, REST_MS, RUN_MS } from './crowd.ts';
+import { type CrowdAction, crowd } from './scenario.ts';
+
+const THINK_MS = 20;
+const actions: readonly CrowdAction[] = [{ do: 'run', thinkMs: THINK_MS, program: 'pauses' }];
+
+const oneByOne = RUN_MS / THINK_MS;
+const allAtOnce = Math.round((CLIENTS * RUN_MS) / (REST_MS + THINK_MS));
+
+/** Returns the choice that is closest to the measured count. */
+function answer(): string {
+  const { committed } = madeBy(crowd, actions).state;
+  return committed > (allAtOnce + oneByOne) / 2 ? 'all' : committed > 1 ? 'one' : 'none';
+}
+</script>
+
+<Prediction
+  id="retries/thinking"
+  question="Each client thinks for {THINK_MS} ms between reading the counter and writing it, and rests about {REST_MS} ms after each commit. How many increments per second do {CLIENTS} clients achieve?"
+  choices={[
+    {
+      id: 'all',
+      text: `About ${allAtOnce}: they all think at the same time.`,
+      why: 'They do run concurrently, but they all read the same counter. The first commit invalidates the other clients’ reads.',
+    },
+    {
+      id: 'one',
+      text: `Fewer than ${oneByOne}: at most one every ${THINK_MS} ms.`,
+      why: `A client can commit only if it read the counter after the previous commit, so commits are at least ${THINK_MS} ms apart, however many clients there are.`,
+    },
+    {
+      id: 'none',
+      text: 'Hardly any: they keep each other from committing.',
+      why: 'One client is always first, and it commits. A conflict means that another transaction succeeded.',
+    },
+  ]}
+  {answer}
+  onsee={() => showRun(crowd.id, { ...scriptOf(crowd), actions })}
+/>

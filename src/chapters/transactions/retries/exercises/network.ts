@@ -1,0 +1,123 @@
+// A database behind a lossy network. When a write throws, the client cannot tell whether it took
+// effect.
+//
+//     client ── begin ─────> database       lost here: the transaction's function never runs
+//     client ── commit ────> database       lost here: the function ran, but nothing was written
+//     client <── response ── database       lost here: committed, but the client cannot know
+//
+// The database is a real in-memory one. Every method that writes crosses the simulated network, and
+// reads always succeed.
+
+import { ProgramError, thrownText } from '../../../../kit/runner/harness.ts';
+import type { VirtualTime } from '../../../../kit/runner/virtual-time.ts';
+import type { Db } from '../../exercises/trial.ts';
+import type { Tx } from '../../exercises/watched-transaction.ts';
+
+/** What the network does to one call. Outside a transaction, the first two losses are the same. */
+export type Fate = 'delivered' | 'begin lost' | 'commit lost' | 'response lost';
+
+export interface Call {
+  readonly method: string;
+  readonly fate: Fate;
+}
+
+const WRITES: ReadonlySet<string | symbol> = new Set<keyof Db>([
+  'transact',
+  'put',
+  'delete',
+  'deleteRange',
+  'batch',
+  'import',
+  'merge',
+  'add',
+  'and',
+  'or',
+  'xor',
+  'min',
+  'max',
+]);
+
+/** More calls than any trial needs. */
+const CALLS_MAX = 1_000;
+const ROLLBACK = Symbol('the commit request is lost');
+
+export class LossyNetwork {
+  /** The database as the client sees it. */
+  readonly client: Db;
+  /** The writes that the client has attempted. */
+  readonly calls: Call[] = [];
+  /** Rejects if the client retries forever. */
+  readonly overrun: Promise<never>;
+  readonly #db: Db;
+  readonly #fates: readonly Fate[];
+  readonly #onLoss: () => Promise<void>;
+  #reportOverrun: (error: Error) => void = () => {};
+  #lastError: unknown;
+  #isClosed = false;
+
+  /** @param fates the fates of the first calls; all later calls are delivered */
+  constructor(db: Db, time: VirtualTime, fates: readonly Fate[], onLoss: () => Promise<void>) {
+    this.#db = db;
+    this.#fates = fates;
+    this.#onLoss = onLoss;
+    this.overrun = new Promise((_, reject) => {
+      this.#reportOverrun = reject;
+    });
+    this.overrun.catch(() => {}); // the harness may not be waiting for the client
+    this.client = new Proxy(db, {
+      get: (target, name) => {
+        const member: unknown = Reflect.get(target, name);
+        if (typeof member !== 'function') return member;
+        return (...given: unknown[]) => {
+          if (this.calls.length >= CALLS_MAX) this.#overrun();
+          if (this.#isClosed) return new Promise(() => {});
+          const call = () => member.apply(target, given);
+          const result = WRITES.has(name) ? this.#send(String(name), given, call) : call();
+          return result instanceof Promise ? time.waitFor(result) : result;
+        };
+      },
+    });
+  }
+
+  /** Makes all later calls hang, which stops any retry loop that the client left running. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
+  async #send(method: string, given: unknown[], call: () => unknown): Promise<unknown> {
+    const fate = this.#fates[this.calls.length] ?? 'delivered';
+    this.calls.push({ method, fate });
+    try {
+      if (fate === 'delivered') return await call();
+      if (method === 'transact') await this.#transactUnanswered(fate, given);
+      else if (fate === 'response lost') await call();
+    } catch (error) {
+      this.#lastError = error;
+      throw error;
+    }
+    await this.#onLoss();
+    throw new Error('no response: the connection was lost');
+  }
+
+  async #transactUnanswered(fate: Fate, given: unknown[]): Promise<void> {
+    if (fate === 'begin lost') return;
+    const [run, options] = given as Parameters<Db['transact']>;
+    const attempt = async (tx: Tx) => {
+      tx.onCommit = () => {}; // the client never learns of the commit
+      await run(tx);
+      if (fate === 'commit lost') throw ROLLBACK;
+    };
+    await this.#db.transact(attempt, options).catch((error: unknown) => {
+      if (error !== ROLLBACK) throw error;
+    });
+  }
+
+  #overrun(): void {
+    this.close();
+    const cause = this.#lastError ? ` The last error was ${thrownText(this.#lastError)}` : '';
+    const calls = CALLS_MAX.toLocaleString('en-US');
+    this.#reportOverrun(
+      new ProgramError(`Your code is still running after ${calls} writes.${cause}`),
+    );
+  }
+}

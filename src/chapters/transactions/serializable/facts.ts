@@ -1,0 +1,20 @@
+// Finds which concurrent writes conflict with each kind of read, by running every combination.
+
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { HOURS, READ_NAMES, type ReadName } from './reads.ts';
+import { validation } from './scenario.ts';
+
+export interface Refusals {
+  readonly read: ReadName;
+  /** The hours at which a concurrent booking aborts this transaction. */
+  readonly hours: readonly number[];
+}
+
+export const refusals = (): Refusals[] =>
+  READ_NAMES.map((read) => ({
+    read,
+    hours: HOURS.filter((hour) => {
+      const { state } = madeBy(validation, [{ do: 'run', read, others: [hour] }]);
+      return state.result === 'refused';
+    }),
+  }));

@@ -1,0 +1,100 @@
+// The world of the validation figure: one transaction reads a calendar and books an hour while
+// other transactions also book hours.
+//
+//     read version    │ 9 │10 │11 │12 │13 │14 │15 │16 │
+//     #2              │░░░░░░░░░░░│           │   │ ● │     outside the read set: no conflict
+//     #3              │░░░░░░░ ● ░│                         inside: the transaction aborts
+//     commit          └───────────┘
+
+import {
+  Batch,
+  Committer,
+  type EngineEvent,
+  MemoryFiles,
+  Store,
+  StoreTransaction,
+  utf8,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../kit/play/scenario.ts';
+import {
+  BOOKED_HOUR,
+  type HourSpan,
+  hourSpan,
+  keyOf,
+  READS,
+  type ReadName,
+  WANTED_HOUR,
+} from './reads.ts';
+
+export interface ValidationAction {
+  readonly do: 'run';
+  readonly read: ReadName;
+  /** The hours that other transactions book concurrently, in order. */
+  readonly others: readonly number[];
+}
+
+type Decision = Extract<
+  EngineEvent,
+  { type: 'transaction.check' | 'transaction.commit' | 'transaction.conflict' }
+>;
+
+export type ValidationEvent =
+  | { readonly type: 'client.begin'; readonly plan: ValidationAction; readonly since: number }
+  /** `spans` is the read set. */
+  | { readonly type: 'client.read'; readonly found: number; readonly spans: readonly HourSpan[] }
+  | { readonly type: 'client.other'; readonly hour: number; readonly version: number }
+  | { readonly type: 'client.ask' }
+  | Decision;
+
+export class ValidationWorld {
+  readonly #trace: (event: ValidationEvent) => void;
+
+  constructor({ trace }: Context<ValidationEvent>) {
+    this.#trace = trace;
+  }
+
+  /** Runs a plan on a fresh calendar. */
+  run(plan: ValidationAction): void {
+    const { read, others } = plan;
+    const store = calendar();
+    const transaction = new StoreTransaction(store, new Committer(store, this.#onEvent));
+    this.#trace({ type: 'client.begin', plan, since: transaction.since });
+    const found = READS[read](transaction);
+    this.#trace({ type: 'client.read', found, spans: spansOf(read) });
+    for (const hour of others) {
+      const other = new StoreTransaction(store, new Committer(store));
+      other.writes.put(utf8(keyOf(hour)), utf8('another'));
+      other.commit();
+      this.#trace({ type: 'client.other', hour, version: store.lastSequence });
+    }
+    transaction.writes.put(utf8(keyOf(WANTED_HOUR)), utf8('ann'));
+    this.#trace({ type: 'client.ask' });
+    transaction.commit();
+    store.close();
+  }
+
+  readonly #onEvent = (event: EngineEvent): void => {
+    if (event.type.startsWith('transaction.')) this.#trace(event as Decision);
+  };
+}
+
+function calendar(): Store {
+  const store = Store.open({ files: new MemoryFiles() });
+  store.write(new Batch().put(utf8(keyOf(BOOKED_HOUR)), utf8('cy')));
+  return store;
+}
+
+/** Gets the read set from the engine, by tracing the validation of an uncontended commit. */
+function spansOf(read: ReadName): HourSpan[] {
+  const spans: HourSpan[] = [];
+  const store = calendar();
+  const committer = new Committer(store, (event) => {
+    if (event.type === 'transaction.check') spans.push(hourSpan(event.start, event.end));
+  });
+  const transaction = new StoreTransaction(store, committer);
+  READS[read](transaction);
+  transaction.writes.put(utf8(keyOf(WANTED_HOUR)), utf8('ann'));
+  transaction.commit();
+  store.close();
+  return spans;
+}

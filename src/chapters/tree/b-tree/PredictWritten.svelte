@@ -1,0 +1,42 @@
+<script lang="ts">
+// Prediction: how much more does a B-tree write for random keys? The answer comes from the figure's
+// measurements.
+import Prediction from '../../../kit/exercise/Prediction.svelte';
+import { both } from './scenario.ts';
+
+interface Props {
+  /** The ratio of B-tree to LSM bytes written. `cursor` is the point at which it is measured. */
+  ratio: number;
+  cursor: number;
+}
+let { ratio, cursor }: Props = $props();
+
+function answer(): string {
+  if (ratio < 1.5) return 'same';
+  return ratio < 12 ? 'several' : 'fifty';
+}
+</script>
+
+<Prediction
+  id="b-tree/written-at-random"
+  question="Both trees receive the same keys in random order, in durable batches of eight. How many bytes does the B-tree write for each byte that the LSM tree writes?"
+  choices={[
+    {
+      id: 'same',
+      text: 'About one: the LSM tree writes everything to the log and to a table, and then compacts it.',
+      why: 'The LSM tree does write each entry several times, but it writes only the entries. The B-tree writes a whole leaf for one changed key, plus every branch above it.',
+    },
+    {
+      id: 'several',
+      text: 'Several: the B-tree writes whole pages.',
+      why: 'Eight random keys fall in about eight different leaves. The B-tree writes each of those leaves in full, along with the branches above them. The LSM tree writes only its log, its flushes and an occasional compaction.',
+    },
+    {
+      id: 'fifty',
+      text: 'About fifty: every key rewrites the path from its leaf to the root.',
+      why: 'That would be closer with one key per batch and 4 KiB pages. Here the pages are small, and the eight keys of a batch share their branches.',
+    },
+  ]}
+  {answer}
+  see={{ figure: both.id, cursor }}
+/>

@@ -1,0 +1,76 @@
+// Numbers and link targets for the B-tree page, computed at build time by running the engine.
+
+import { run, scriptOf } from '../../../kit/play/history.ts';
+import { measureAll, type Values } from '../../../kit/sweep/sweep.ts';
+import type { BothState } from './projection.ts';
+import { BATCH, BATCHES, both, loadAt, loadOf, SIZES } from './scenario.ts';
+import { VACUUM_AT } from './sides.ts';
+import { readShare } from './sweeps.ts';
+import { SCAN_KEYS } from './workload.ts';
+import type { BothAction } from './world.ts';
+
+export { BATCH, SCAN_KEYS, SIZES, VACUUM_AT };
+
+export const KNOWN_SHARE: readonly Values[] = measureAll(readShare);
+
+const whole = run(both, scriptOf(both));
+
+function stateAt(cursor: number): BothState {
+  return whole.entries.slice(0, cursor).reduce(both.project, both.initial);
+}
+
+const inserted = stateAt(loadAt(whole.entries, 1));
+const last = inserted.points.at(-1);
+
+/** Measurements taken after the script's inserts. */
+export const INSERTED = {
+  cursor: loadAt(whole.entries, 1),
+  operations: last?.operations ?? 0,
+  lsmWritten: last?.lsm.writtenBytes ?? 0,
+  btreeWritten: last?.btree.writtenBytes ?? 0,
+  commits: inserted.tree.commits,
+  pages: inserted.tree.pages,
+  livePages: inserted.tree.live.size,
+} as const;
+
+/** The ratio of the bytes written by the B-tree to those written by the LSM tree. */
+export const RATIO =
+  Math.round((INSERTED.btreeWritten * 10) / Math.max(INSERTED.lsmWritten, 1)) / 10;
+
+/** The same ratio for each batch size. */
+export const RATIOS = BATCHES.map((batch) => {
+  const { lsm, btree } = writtenBy([loadOf('inserts', INSERTED.operations, 0, batch)]);
+  return { batch, lsm, btree, ratio: (btree / lsm).toFixed(1) };
+});
+
+/** The cursor at the first leaf split. */
+export const SPLIT_CURSOR = cursorOf('btree.split');
+export const VACUUM_CURSOR = cursorOf('btree.vacuum');
+
+/**
+ * The lowest measured read percentage from which the B-tree transfers no more bytes than the LSM.
+ */
+export const CROSSING: number = (() => {
+  const { values } = readShare.x;
+  const at = values.findLastIndex((_, i) => {
+    const { lsm = 0, btree = 0 } = KNOWN_SHARE[i] ?? {};
+    return lsm < btree;
+  });
+  return values[at + 1] ?? 100;
+})();
+
+/** Bytes written for the same number of inserts in sequential and in random order. */
+export const IN_ORDER = writtenBy([loadOf('in order', INSERTED.operations)]);
+export const AT_RANDOM = writtenBy([loadOf('inserts', INSERTED.operations)]);
+
+function writtenBy(loads: readonly BothAction[]): { lsm: number; btree: number } {
+  const actions: BothAction[] = [{ do: 'open', ...SIZES }, ...loads];
+  const { entries } = run(both, { ...scriptOf(both), actions });
+  const { points } = entries.reduce(both.project, both.initial);
+  const end = points.at(-1);
+  return { lsm: end?.lsm.writtenBytes ?? 0, btree: end?.btree.writtenBytes ?? 0 };
+}
+
+function cursorOf(type: string): number {
+  return whole.entries.findIndex(({ event }) => event.type === type) + 1;
+}

@@ -1,0 +1,18 @@
+<script lang="ts">
+// A plot of the measured and the theoretical false positive rate against bits per key.
+import SweepPlot from '../../../kit/sweep/SweepPlot.svelte';
+import type { Values } from '../../../kit/sweep/sweep.ts';
+import { falsePositives } from './sweeps.ts';
+
+let { known }: { known: readonly Values[] } = $props();
+
+const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
+</script>
+
+<SweepPlot
+  sweep={falsePositives}
+  question="How often is “maybe” wrong?"
+  counting="log"
+  {known}
+  {worker}
+/>

@@ -1,0 +1,37 @@
+// The check for the "Reach 1%" exercise, which limits both false positives and the filter's size.
+
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import type { FilterAction, FilterEvent } from './filter.ts';
+import type { FilterState } from './projection.ts';
+import { filterAsked, percentText } from './scenario.ts';
+
+export const KEYS = 1000;
+export const ASKED_MIN = 5000;
+export const PERCENT_MAX = 1;
+export const BYTES_MAX = 1300;
+
+export function reachesOnePercent({
+  state,
+}: HistoryResult<FilterAction, FilterState, FilterEvent>): Verdict {
+  const { keys, bits, missingAsked, falsePositives } = state;
+  if (keys !== KEYS)
+    return {
+      verdict: 'wrong',
+      say: `This filter has ${keys} keys, but the exercise requires ${KEYS}.`,
+    };
+  if (missingAsked < ASKED_MIN)
+    return {
+      verdict: 'open',
+      say: `Query at least ${ASKED_MIN} missing keys. You have queried ${missingAsked} so far.`,
+    };
+  const found = `The filter takes ${bits.length} bytes, and ${falsePositives} of ${missingAsked} queries were false positives (${percentText(falsePositives, missingAsked)}).`;
+  if (falsePositives * 100 > missingAsked * PERCENT_MAX)
+    return { verdict: 'wrong', say: `${found} That is more than ${PERCENT_MAX}%.` };
+  if (bits.length > BYTES_MAX)
+    return { verdict: 'wrong', say: `${found} The size limit is ${BYTES_MAX} bytes.` };
+  return { verdict: 'right', say: found };
+}
+
+/** The fewest bits per key that pass the check. */
+export const SOLUTION = filterAsked(KEYS, 10, 10_000);

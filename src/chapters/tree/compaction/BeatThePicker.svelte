@@ -1,0 +1,32 @@
+<script lang="ts">
+// Exercise: choose compactions by hand and rewrite fewer bytes than the engine's picker.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import PickerFigure from './PickerFigure.svelte';
+import { beatsThePicker, SOLUTION } from './picker-check.ts';
+import { beatThePicker } from './picker-scenario.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+</script>
+
+<HistoryExercise
+  id="compaction/beat-the-picker"
+  {label}
+  title="Beat the picker"
+  scenario={beatThePicker}
+  check={beatsThePicker}
+  hints={[
+    'The engine’s picker compacts all of level 0, including tables of new keys that overlap nothing. You can leave those out.',
+    'If a table overlaps no other table in level 0 or level 1, a manifest edit moves it to level 1 without rewriting any data.',
+    'Wait for several tables of hot keys and merge them together, because the newest table makes most of the older entries obsolete.',
+  ]}
+  solution={{
+    actions: SOLUTION,
+    say: 'Move each table of new keys to level 1 immediately, which is free. Merge four tables of hot keys in one compaction, and merge the overwrite of write 1 only with the original table.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <PickerFigure {player} />
+  {/snippet}
+</HistoryExercise>

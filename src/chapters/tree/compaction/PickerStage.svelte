@@ -1,0 +1,112 @@
+<script lang="ts">
+// The stage of the "Beat the picker" exercise: a tree with selectable tables, and buttons that
+// compact the selection into a level.
+import LevelTree from '../../../kit/draw/LevelTree.svelte';
+import { shortBytes } from '../../../kit/draw/level-tree.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { liveTables } from '../../../kit/worlds/projections/levels.ts';
+import { BYTES_MAX, RUNS_LEFT_MAX } from './picker-check.ts';
+import {
+  type beatThePicker,
+  LEVELS_OFFERED,
+  RUNS_MAX,
+  withOverlapping,
+} from './picker-scenario.ts';
+import { KEYS_OF_PICKER, WRITES } from './picker-world.ts';
+import { numberOf } from './workload.ts';
+
+let { player }: { player: PlayerOf<typeof beatThePicker> } = $props();
+
+let chosen: readonly number[] = $state.raw([]);
+const now = $derived(player.state);
+/** The selected tables that are still live. */
+const picked = $derived(
+  chosen.filter((number) => liveTables(now.tree).some((table) => table.number === number)),
+);
+const place = (key: string) => numberOf(key) / KEYS_OF_PICKER;
+
+function toggle(number: number): void {
+  chosen = picked.includes(number)
+    ? picked.filter((other) => other !== number)
+    : [...picked, number];
+}
+
+function compact(level: number): void {
+  const tables = [...picked];
+  chosen = [];
+  player.act({ do: 'compact', tables, level });
+}
+
+const sums = $derived([
+  ['writes', `${now.writes} of ${WRITES.length}`],
+  ['runs', `${now.runs}, limit ${RUNS_MAX}, final limit ${RUNS_LEFT_MAX}`],
+  ['rewritten', `${shortBytes(now.tree.compactedBytes)}, limit ${shortBytes(BYTES_MAX)}`],
+]);
+</script>
+
+<LevelTree
+  state={now.tree}
+  {place}
+  deepest={2}
+  level0Rows={RUNS_MAX}
+  {picked}
+  onpick={toggle}
+  current={now.current}
+/>
+<div class="pick" role="group" aria-label="Compaction">
+  <p>
+    {#if picked.length > 0}
+      Selected: <code>{picked.join(' ')}</code>
+    {:else if now.runs >= RUNS_MAX && now.writes < WRITES.length}
+      There are {now.runs} runs. Select tables to compact before the next write.
+    {:else}
+      Select the tables to merge, then choose the output level.
+    {/if}
+  </p>
+  <button
+    class="action"
+    type="button"
+    disabled={picked.length === 0}
+    onclick={() => (chosen = withOverlapping(now.tree, picked))}>Add overlapping tables</button
+  >
+  <span class="levels" role="group" aria-label="Compact into level">
+    <span aria-hidden="true">Compact into level</span>
+    {#each LEVELS_OFFERED as level (level)}
+      <button
+        class="action"
+        type="button"
+        aria-label="Compact into level {level}"
+        disabled={picked.length === 0}
+        onclick={() => compact(level)}>{level}</button
+      >
+    {/each}
+  </span>
+</div>
+<dl class="sums">
+  {#each sums as [name, value] (name)}
+    <div><dt>{name}</dt><dd>{value}</dd></div>
+  {/each}
+</dl>
+
+<style>
+  .pick {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    align-items: center;
+    margin-block: var(--space-3);
+  }
+
+  .levels {
+    display: flex;
+    gap: var(--space-2);
+    align-items: center;
+  }
+
+  .pick p {
+    flex-basis: 100%;
+    margin: 0;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+</style>

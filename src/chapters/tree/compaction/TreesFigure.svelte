@@ -1,0 +1,33 @@
+<script lang="ts" module>
+// The main compaction figure, which compares leveled and tiered compaction on the same writes.
+import { prepare } from '../../../kit/play/history.ts';
+import { compaction } from './scenario.ts';
+
+await prepare(compaction); // the script takes about a second to run on a phone
+</script>
+
+<script lang="ts">
+import Figure from '../../../kit/ui/Figure.svelte';
+import Lazy from '../../../kit/ui/Lazy.svelte';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import TreesStage from './TreesStage.svelte';
+</script>
+
+<Figure
+  scenario={compaction}
+  question="What does each compaction strategy cost for the same writes?"
+  stageLabel="Trees"
+  stageHeight="26rem"
+  lenses={[{ id: 'costs', label: 'Costs', body: costs }]}
+>
+  {#snippet stage(player)}
+    <TreesStage {player} />
+  {/snippet}
+</Figure>
+
+{#snippet costs(player: PlayerOf<typeof compaction>)}
+  <Lazy
+    load={() => import('./CostCharts.svelte')}
+    props={{ points: player.state.points, all: player.stateAt(player.length).points }}
+  />
+{/snippet}

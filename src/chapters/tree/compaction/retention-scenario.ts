@@ -1,0 +1,216 @@
+// The scenario of the retention figure: all versions of a few keys, the snapshots between them, and
+// the versions that flushes and compactions drop.
+
+import type { Recorded } from '../../../../engine/index.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Judged, KeyEntry } from './retention-model.ts';
+import { type RetentionAction, type RetentionEvent, RetentionWorld } from './retention-world.ts';
+
+export const RETENTION_KEYS = ['a', 'b', 'c', 'd'] as const;
+
+export interface RetentionEntry extends KeyEntry {
+  /** The level of the entry's table, or -1 for the memtable. */
+  readonly level: number;
+  readonly fate: 'kept' | 'dropped' | undefined;
+}
+
+export interface RetentionState {
+  /** Newest first. A dropped entry remains visible until the next flush or compaction. */
+  readonly entries: readonly RetentionEntry[];
+  readonly snapshots: readonly number[];
+  /** The decisions of the latest flush or compaction. */
+  readonly judged: readonly Judged[];
+  readonly isFresh: boolean;
+}
+
+export const NO_RETENTION: RetentionState = {
+  entries: [],
+  snapshots: [],
+  judged: [],
+  isFresh: true,
+};
+
+export const retention: Scenario<RetentionWorld, RetentionAction, RetentionState, RetentionEvent> =
+  {
+    id: 'keeper',
+    version: 1,
+    seed: 1,
+    script: [
+      { do: 'put', key: 'a' },
+      { do: 'put', key: 'b' },
+      { do: 'put', key: 'c' },
+      { do: 'flush' },
+      { do: 'sink' },
+      { do: 'put', key: 'a' },
+      { do: 'put', key: 'c' },
+      { do: 'put', key: 'd' },
+      { do: 'snapshot' },
+      { do: 'put', key: 'a' },
+      { do: 'delete', key: 'b' },
+      { do: 'put', key: 'a' },
+      { do: 'delete', key: 'd' },
+      { do: 'flush' },
+      { do: 'release' },
+      { do: 'put', key: 'a' },
+      { do: 'flush' },
+      { do: 'compact', what: 'level0' },
+      { do: 'compact', what: 'everything' },
+    ],
+    create: (context) => new RetentionWorld(context),
+    apply: (world, action) => world.apply(action),
+    initial: NO_RETENTION,
+    project,
+    opening: ['The client will write four keys, some of them several times.'],
+    caption,
+    mark,
+    label,
+    offers,
+    parse,
+    poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'keeper.release'),
+  };
+
+function project(state: RetentionState, { event }: Recorded<RetentionEvent>): RetentionState {
+  switch (event.type) {
+    case 'keeper.write': {
+      const entry: RetentionEntry = { ...event.entry, level: -1, fate: undefined };
+      return { ...state, entries: [entry, ...state.entries], judged: [] };
+    }
+    case 'keeper.snapshot':
+      return { ...state, snapshots: [...state.snapshots, event.sequence], judged: [] };
+    case 'keeper.release':
+      return { ...state, snapshots: [] };
+    case 'keeper.ran':
+      return ran(state, event.judged, event.outputLevel);
+    case 'keeper.move':
+      return moved(state, event.entries, event.outputLevel);
+    case 'keeper.nothing':
+      return state;
+  }
+}
+
+function ran(state: RetentionState, judged: readonly Judged[], level: number): RetentionState {
+  const verdicts = new Map(judged.map((entry) => [entry.sequence, entry]));
+  const entries = state.entries
+    .filter(({ fate }) => fate !== 'dropped')
+    .map((entry): RetentionEntry => {
+      const verdict = verdicts.get(entry.sequence);
+      if (verdict === undefined) return { ...entry, fate: undefined };
+      return { ...entry, level, fate: verdict.isKept ? 'kept' : 'dropped' };
+    });
+  return { ...state, entries, judged };
+}
+
+function moved(state: RetentionState, its: readonly KeyEntry[], level: number): RetentionState {
+  const numbers = new Set(its.map(({ sequence }) => sequence));
+  const entries = state.entries
+    .filter(({ fate }) => fate !== 'dropped')
+    .map((entry) => ({
+      ...entry,
+      fate: undefined,
+      level: numbers.has(entry.sequence) ? level : entry.level,
+    }));
+  return { ...state, entries, judged: [] };
+}
+
+function caption({ event }: Recorded<RetentionEvent>): Caption {
+  switch (event.type) {
+    case 'keeper.write': {
+      const { key, sequence, isDelete } = event.entry;
+      const what = isDelete ? 'a tombstone' : 'a value';
+      return [`The client writes ${what} for `, { code: key }, ` at sequence number ${sequence}.`];
+    }
+    case 'keeper.snapshot':
+      return [
+        `The client takes a snapshot at ${event.sequence}, which must keep seeing the current values.`,
+      ];
+    case 'keeper.release':
+      return ['The snapshot is released. Its entries remain until the next compaction.'];
+    case 'keeper.ran':
+      return summary(event);
+    case 'keeper.move':
+      return [
+        `A manifest edit moves the table to level ${event.outputLevel}. It is not rewritten, so no entries are dropped.`,
+      ];
+    case 'keeper.nothing':
+      return ['There is nothing to flush or compact.'];
+  }
+}
+
+function summary({
+  work,
+  outputLevel,
+  judged,
+}: Extract<RetentionEvent, { type: 'keeper.ran' }>): Caption {
+  const kept = judged.filter(({ isKept }) => isKept).length;
+  const gone = judged.length - kept;
+  const where = work === 'flush' ? 'A flush' : `A compaction into level ${outputLevel}`;
+  return [
+    `${where}: of ${judged.length} entries, ${kept} ${kept === 1 ? 'is' : 'are'} `,
+    { concept: 'durable', text: 'kept' },
+    ` and ${gone} ${gone === 1 ? 'is' : 'are'} `,
+    { concept: 'lost', text: 'dropped' },
+    '.',
+  ];
+}
+
+function mark({ event }: Recorded<RetentionEvent>): Mark | undefined {
+  if (event.type === 'keeper.ran')
+    return { kind: 'write', label: event.work === 'flush' ? 'a flush' : 'a compaction' };
+  return event.type === 'keeper.snapshot' ? { kind: 'fork', label: 'a snapshot' } : undefined;
+}
+
+function label(action: RetentionAction): string {
+  switch (action.do) {
+    case 'put':
+    case 'delete':
+      return `${action.do === 'put' ? 'Put' : 'Delete'} ${action.key}`;
+    case 'snapshot':
+      return 'Snapshot';
+    case 'release':
+      return 'Release';
+    case 'flush':
+      return 'Flush';
+    case 'compact':
+      return action.what === 'level0' ? 'Compact level 0' : 'Compact all';
+    case 'sink':
+      return 'All to level 3';
+  }
+}
+
+function offers({ snapshots }: RetentionState): Offer<RetentionAction>[] {
+  return [
+    { action: { do: 'put', key: 'a' } },
+    { action: { do: 'put', key: 'b' } },
+    { action: { do: 'delete', key: 'a' } },
+    { action: { do: 'delete', key: 'b' } },
+    { action: { do: 'snapshot' } },
+    {
+      action: { do: 'release' },
+      ...(snapshots.length === 0 && { unavailable: 'No snapshot is held.' }),
+    },
+    { action: { do: 'flush' } },
+    { action: { do: 'compact', what: 'level0' } },
+    { action: { do: 'compact', what: 'everything' } },
+  ];
+}
+
+function parse(given: unknown): RetentionAction | undefined {
+  const { do: name, key, what } = given as Record<string, unknown>;
+  switch (name) {
+    case 'put':
+    case 'delete':
+      return RETENTION_KEYS.some((known) => known === key)
+        ? { do: name, key: key as string }
+        : undefined;
+    case 'snapshot':
+    case 'release':
+    case 'flush':
+    case 'sink':
+      return { do: name };
+    case 'compact':
+      return what === 'level0' || what === 'everything' ? { do: 'compact', what } : undefined;
+    default:
+      return undefined;
+  }
+}

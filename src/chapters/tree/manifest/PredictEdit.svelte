@@ -1,0 +1,41 @@
+<script lang="ts">
+// Prediction: what does recovery find if the power fails before a manifest edit is synced? The
+// answer comes from restarting both with and without the unsynced edit.
+import Prediction from '../../../kit/exercise/Prediction.svelte';
+import { showRun } from '../../../kit/play/show-run.ts';
+import { afterCut, historyOfCut } from './facts.ts';
+import { manifest } from './scenario.ts';
+
+function answer(): string {
+  const lost = afterCut('nothing');
+  const kept = afterCut('everything');
+  if (lost.wrong + kept.wrong > 0) return 'neither';
+  return String(lost.tables) === String(kept.tables) ? 'inputs' : 'either';
+}
+
+const see = () => showRun(manifest.id, historyOfCut('nothing'));
+</script>
+
+<Prediction
+  id="manifest/edit-not-synced"
+  question="A compaction has written its output table. The power fails after the edit that replaces the three inputs is written, but before it is synced. Which tables does the store use when it reopens?"
+  choices={[
+    {
+      id: 'inputs',
+      text: 'Always the three inputs, because an unsynced edit is lost.',
+      why: 'Unsynced data can survive, because the disk may have written it just before the power failed.',
+    },
+    {
+      id: 'either',
+      text: 'The inputs or the output, with the same keys either way.',
+      why: 'If the whole edit reached the disk, its checksum matches and it takes effect. Otherwise the previous version remains current. Both versions are readable, because the inputs still exist and the output was durable before the edit was appended.',
+    },
+    {
+      id: 'neither',
+      text: 'A mixture of inputs and output, so some keys are duplicated or missing.',
+      why: 'An edit is a single record with a single checksum, so it applies either completely or not at all.',
+    },
+  ]}
+  {answer}
+  onsee={see}
+/>

@@ -1,0 +1,76 @@
+// The check for the exercise of leaving three kinds of orphaned file with at most two power cuts.
+
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import type { ManifestState } from './projection.ts';
+import { betweenSteps } from './scenario.ts';
+import {
+  DROPPED,
+  type LeftoverReason,
+  type ManifestAction,
+  type ManifestEvent,
+  NEVER,
+  UNNAMED,
+} from './world.ts';
+
+export const CUTS_MAX = 2;
+
+const WANTED: readonly (readonly [LeftoverReason, string])[] = [
+  [NEVER, 'a table that was never part of a version'],
+  [UNNAMED, 'a manifest that no superblock references'],
+  [DROPPED, 'a table that was removed from the version'],
+];
+
+export function leavesThree({
+  entries,
+}: HistoryResult<ManifestAction, ManifestState, ManifestEvent>): Verdict {
+  const found = new Set<LeftoverReason>();
+  let cuts = 0;
+  let isLooking = false;
+  for (const { event } of entries) {
+    if (event.type === 'power.cut') cuts++;
+    if (event.type === 'power.restored') isLooking = true;
+    if (event.type !== 'client.check' || !isLooking) continue;
+    for (const { why } of event.leftovers) found.add(why);
+  }
+  if (cuts > CUTS_MAX)
+    return {
+      verdict: 'wrong',
+      say: `You cut the power ${cuts} times, but the limit is ${CUTS_MAX}. Start over.`,
+    };
+  if (!isLooking)
+    return { verdict: 'open', say: 'Step back to an event, cut the power there, and restart.' };
+  const missing = WANTED.filter(([why]) => !found.has(why)).map(([, what]) => what);
+  if (missing.length === 0)
+    return {
+      verdict: 'right',
+      say: 'All three files were left behind, and every key was still correct.',
+    };
+  const there = WANTED.filter(([why]) => found.has(why)).map(([, what]) => what);
+  const had =
+    there.length > 0
+      ? `Found after a restart: ${there.join(' and ')}. `
+      : 'None of the three files was left behind. ';
+  const say = `${had}Missing: ${missing.join(' and ')}.`;
+  return { verdict: cuts < CUTS_MAX ? 'open' : 'wrong', say };
+}
+
+const COMPACT: ManifestAction = { do: 'compact' };
+
+/**
+ * The number of events until the compaction's new manifest is durable but not yet in a superblock.
+ */
+const UNTIL_MANIFEST = 18;
+/**
+ * The events until the second compaction, which first deletes the orphans, switches superblocks.
+ */
+const UNTIL_SWITCH = 30;
+
+export const SOLUTION: readonly ManifestAction[] = [
+  ...betweenSteps.script,
+  { do: 'cut', after: UNTIL_MANIFEST },
+  { do: 'restart', survive: 'nothing' },
+  COMPACT,
+  { do: 'cut', after: UNTIL_SWITCH },
+  { do: 'restart', survive: 'nothing' },
+];

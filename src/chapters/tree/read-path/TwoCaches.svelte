@@ -1,0 +1,134 @@
+<script lang="ts">
+// The opening stage of the block cache figure: the blocks on disk, and two caches of the same size
+// that receive the same requests. One is the engine's cache, and the other uses LRU eviction.
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
+import CacheRow from './CacheRow.svelte';
+import { hotBlocks, type ReadState } from './projection.ts';
+import { type blockCache, GET_HOT, SCAN } from './scenario.ts';
+
+let { player }: { player: PlayerOf<typeof blockCache> } = $props();
+
+const now = $derived(player.state);
+const hot = $derived(hotBlocks(now));
+const touched = $derived(new Set(now.reading?.touched.map(({ block }) => block)));
+const isReading = $derived(now.reading?.value === undefined && now.reading?.keys === undefined);
+const current = $derived(isReading ? now.reading?.touched.at(-1)?.block : undefined);
+/** Every block, ordered by its first key, which is about the order in which a scan reads them. */
+const onDisk = $derived(
+  now.floors.tables
+    .flatMap(({ number, blocks }) =>
+      blocks.map(({ firstKey }, index) => ({ id: `${number}:${index}`, firstKey })),
+    )
+    .sort((a, b) => Number(a.firstKey > b.firstKey) - Number(a.firstKey < b.firstKey)),
+);
+/** Capacity is in bytes, so a cache of small blocks can exceed its nominal number of blocks. */
+const slots = $derived(
+  Math.max(now.setup.cacheBlocks, now.lru.blocks.length, cachedKeys(now.cache).size, 1),
+);
+
+const inLru = ({ lru }: ReadState) => lru.blocks.map(({ key }) => key);
+const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map(({ key }) => key);
+</script>
+
+<div class="stage">
+  <div>
+    <p><b>On disk: {onDisk.length} blocks</b>{#if hot.size > 0}<span>{hot.size} are hot (read often)</span>{/if}</p>
+    <div class="disk" aria-hidden="true">
+      {#each onDisk as { id } (id)}
+        <span
+          data-hot={hot.has(id) ? '' : undefined}
+          data-read={touched.has(id) && now.reading?.kind === 'scan' ? '' : undefined}
+          data-current={id === current ? '' : undefined}
+        ></span>
+      {/each}
+    </div>
+  </div>
+  <CacheRow
+    name="LRU cache"
+    blocks={inLru(now)}
+    before={inLru(player.previous)}
+    hits={now.latest.map(({ isLruHit }) => isLruHit)}
+    {slots}
+    {hot}
+    {current}
+  />
+  <CacheRow
+    name="S3-FIFO cache"
+    blocks={inQueues(now)}
+    before={inQueues(player.previous)}
+    hits={now.latest.map(({ isHit }) => isHit)}
+    main={now.cache.main.length}
+    {slots}
+    {hot}
+    {current}
+  />
+  <div class="buttons" role="group" aria-label="Actions">
+    {#each [SCAN, GET_HOT] as action (action.do)}
+      <button class="action" type="button" disabled={onDisk.length === 0} onclick={() => player.act(action)}>{player.scenario.label(action)}</button>
+    {/each}
+  </div>
+</div>
+
+<style>
+  .stage {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+  }
+
+  p {
+    display: flex;
+    justify-content: space-between;
+    margin: 0;
+  }
+
+  p span {
+    font-weight: 600;
+    color: var(--c-volatile);
+  }
+
+  .disk {
+    display: flex;
+    gap: 2px;
+    height: 1.5rem;
+    margin-block: 2px 6px;
+  }
+
+  .disk span {
+    flex: 1;
+    background: var(--band);
+    border: 1px solid var(--line-strong);
+  }
+
+  .disk [data-hot] {
+    background: var(--c-volatile);
+    border-color: var(--c-volatile);
+  }
+
+  /* The underline is the scan's progress. */
+  .disk [data-read] {
+    box-shadow: 0 5px 0 var(--c-current);
+  }
+
+  .disk [data-current] {
+    outline: 2.5px solid var(--c-current);
+  }
+
+  .buttons {
+    display: flex;
+    gap: var(--space-2);
+  }
+
+  @container figure (width < 40rem) {
+    .stage {
+      gap: var(--space-3);
+    }
+
+    .action {
+      flex: auto;
+      justify-content: center;
+      padding-inline: var(--space-2);
+    }
+  }
+</style>

@@ -1,0 +1,233 @@
+// State of the read path figures: the memtables and tables that a read has checked, the blocks that
+// it took from the cache or from files, and the contents of the cache.
+
+import type { EventOf, Projection, Recorded } from '../../../../engine/index.ts';
+import {
+  type CacheState,
+  EMPTY_CACHE,
+  EMPTY_LRU,
+  type LruState,
+  projectCache,
+  projectLru,
+} from '../../../kit/worlds/projections/cache.ts';
+import {
+  CACHED_BLOCK_BYTES,
+  type ReadEvent,
+  type ReaderEvent,
+  type Setup,
+  type StoreLayout,
+} from './world.ts';
+
+export interface AskedPlace {
+  /** `memtable 9` or `table 23`. */
+  readonly place: string;
+  /** The Bloom filter's answer, if one was consulted. */
+  readonly filter: 'no' | 'maybe' | undefined;
+  readonly answer: EventOf<'lookup.ask'>['answer'];
+  readonly ends: boolean;
+}
+
+export interface Touched {
+  /** `23:0` is block 0 of table 23. */
+  readonly block: string;
+  readonly from: 'cache' | 'file';
+}
+
+/** The current or most recent get or scan. */
+export interface Reading {
+  readonly kind: 'get' | 'scan';
+  /** The key of a get, or the start key of a scan. */
+  readonly key: string;
+  readonly asked: readonly AskedPlace[];
+  readonly touched: readonly Touched[];
+  /** The result of a get: undefined while it is in progress, and null if the key is absent. */
+  readonly value: string | null | undefined;
+  /** The number of keys that a finished scan returned. */
+  readonly keys: number | undefined;
+}
+
+/** Totals over all gets so far. Scans are not counted. */
+export interface Totals {
+  readonly gets: number;
+  readonly reads: number;
+  readonly hits: number;
+  readonly filterNos: number;
+  /** The number of Bloom filter false positives. */
+  readonly filterMistakes: number;
+  /** The number of hits that an LRU cache would have had. */
+  readonly lruHits: number;
+}
+
+/** The outcome of one block request in the engine's cache and in the LRU cache. */
+export interface Outcome {
+  readonly isHit: boolean;
+  readonly isLruHit: boolean;
+}
+
+export interface ReadState {
+  readonly setup: Setup;
+  readonly floors: StoreLayout;
+  readonly reading: Reading | undefined;
+  /** The most recently consulted filter's table and answer. */
+  readonly filter: { readonly table: number; readonly verdict: 'no' | 'maybe' } | undefined;
+  readonly totals: Totals;
+  readonly cache: CacheState;
+  readonly lru: LruState;
+  /** The number of gets that have requested each block. */
+  readonly requests: Readonly<Record<string, number>>;
+  /** The outcomes of the latest block requests by gets, since the last scan. */
+  readonly latest: readonly Outcome[];
+}
+
+const LATEST_MAX = 4;
+/** A block is hot if at least this many gets, and this share of all gets, have requested it. */
+const HOT_REQUESTS_MIN = 3;
+const HOT_SHARE_MIN = 1 / 16;
+
+const NO_TOTALS: Totals = {
+  gets: 0,
+  reads: 0,
+  hits: 0,
+  filterNos: 0,
+  filterMistakes: 0,
+  lruHits: 0,
+};
+
+export const NOTHING_READ: ReadState = {
+  setup: { cacheBlocks: 0, bitsPerKey: 0 },
+  floors: {
+    memtable: { number: 0, keys: [] },
+    frozen: { number: 0, keys: [] },
+    tables: [],
+  },
+  reading: undefined,
+  filter: undefined,
+  totals: NO_TOTALS,
+  cache: EMPTY_CACHE,
+  lru: EMPTY_LRU,
+  requests: {},
+  latest: [],
+};
+
+export const projectReads: Projection<ReadState, Recorded<ReadEvent>> = (state, { event }) => {
+  switch (event.type) {
+    case 'client.open':
+    case 'client.get':
+    case 'client.read':
+    case 'client.scan':
+    case 'client.scanned':
+      return ofClient(state, event);
+    case 'table.bloom':
+      return bloomed(state, event);
+    case 'lookup.ask':
+      return asked(state, event);
+    case 'table.block.read':
+      return touched(state, { block: blockAt(state.floors, event), from: 'file' });
+    case 'cache.hit':
+      return cached(
+        touched(state, { block: `${event.table}:${event.block}`, from: 'cache' }),
+        event,
+      );
+    case 'cache.admit':
+    case 'cache.move':
+    case 'cache.evict':
+    case 'cache.forget':
+      return cached(state, event);
+    default:
+      return state;
+  }
+};
+
+function ofClient(state: ReadState, event: ReaderEvent): ReadState {
+  switch (event.type) {
+    case 'client.open': {
+      const { cacheBlocks, bitsPerKey, floors } = event;
+      return { ...NOTHING_READ, setup: { cacheBlocks, bitsPerKey }, floors };
+    }
+    case 'client.get': {
+      const { totals } = state;
+      return { ...begun(state, 'get', event.key), totals: { ...totals, gets: totals.gets + 1 } };
+    }
+    case 'client.scan':
+      return { ...begun(state, 'scan', event.from), latest: [] };
+    case 'client.read':
+      return changed(state, { value: event.value });
+    case 'client.scanned':
+      return changed(state, { keys: event.keys });
+  }
+}
+
+function begun(state: ReadState, kind: Reading['kind'], key: string): ReadState {
+  const reading = { kind, key, asked: [], touched: [], value: undefined, keys: undefined };
+  return { ...state, reading, filter: undefined };
+}
+
+function changed(state: ReadState, change: Partial<Reading>): ReadState {
+  return state.reading ? { ...state, reading: { ...state.reading, ...change } } : state;
+}
+
+function counted(state: ReadState, name: keyof Totals): ReadState {
+  const { reading, totals } = state;
+  if (reading?.kind !== 'get') return state;
+  return { ...state, totals: { ...totals, [name]: totals[name] + 1 } };
+}
+
+function bloomed(state: ReadState, { table, verdict }: EventOf<'table.bloom'>): ReadState {
+  const next = { ...state, filter: { table, verdict } };
+  return verdict === 'no' ? counted(next, 'filterNos') : next;
+}
+
+function asked(state: ReadState, event: EventOf<'lookup.ask'>): ReadState {
+  const { run, number, answer, ends } = event;
+  const filter = run === 'table' && state.filter?.table === number ? state.filter : undefined;
+  const place = { place: `${run} ${number}`, filter: filter?.verdict, answer, ends };
+  const next = changed(state, { asked: [...(state.reading?.asked ?? []), place] });
+  const isMistake = filter?.verdict === 'maybe' && answer === 'nothing';
+  return isMistake ? counted(next, 'filterMistakes') : next;
+}
+
+function touched(state: ReadState, block: Touched): ReadState {
+  const next = changed(state, { touched: [...(state.reading?.touched ?? []), block] });
+  if (state.reading?.kind !== 'get') return next;
+  const isHit = block.from === 'cache';
+  const isLruHit = state.lru.blocks.some(({ key }) => key === block.block);
+  return {
+    ...counted(next, isHit ? 'hits' : 'reads'),
+    requests: { ...state.requests, [block.block]: (state.requests[block.block] ?? 0) + 1 },
+    latest: [...state.latest, { isHit, isLruHit }].slice(-LATEST_MAX),
+  };
+}
+
+function cached(
+  state: ReadState,
+  event: Extract<ReadEvent, { type: `cache.${string}` }>,
+): ReadState {
+  const bytesOf = (key: string) =>
+    [...state.cache.small, ...state.cache.main].find((one) => one.key === key)?.bytes ?? 0;
+  const capacity = state.setup.cacheBlocks * CACHED_BLOCK_BYTES;
+  const lru = projectLru(state.lru, event, capacity, bytesOf);
+  const next = { ...state, cache: projectCache(state.cache, event), lru };
+  return lru.hits > state.lru.hits ? counted(next, 'lruHits') : next;
+}
+
+/** Returns the `table:block` name of the block that starts at `offset`. */
+export function blockAt(
+  { tables }: StoreLayout,
+  { table, offset }: Pick<EventOf<'table.block.read'>, 'table' | 'offset'>,
+): string {
+  const blocks = tables.find(({ number }) => number === table)?.blocks ?? [];
+  return `${table}:${blocks.findIndex((block) => block.offset === offset)}`;
+}
+
+/** Returns the blocks that gets request often. */
+export function hotBlocks({ requests, totals }: ReadState): Set<string> {
+  const threshold = Math.max(HOT_REQUESTS_MIN, totals.gets * HOT_SHARE_MIN);
+  return new Set(Object.keys(requests).filter((block) => (requests[block] ?? 0) >= threshold));
+}
+
+/** Counts the blocks that a read took from files and from the cache. */
+export function costOf(reading: Reading | undefined): { reads: number; hits: number } {
+  const all = reading?.touched ?? [];
+  const reads = all.filter(({ from }) => from === 'file').length;
+  return { reads, hits: all.length - reads };
+}

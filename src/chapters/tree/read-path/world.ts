@@ -1,0 +1,314 @@
+// The simulation behind the read path figures: a store with data at every level, and a client that
+// reads from it.
+//
+//     memtable          a few orders
+//     frozen memtable   a few orders
+//     level 0           three overlapping tables
+//     level 1           two disjoint tables
+//     level 2           four disjoint tables
+//
+// 1. The store is built by ordinary writes, flushes and compactions before tracing starts. The
+//    blocks in the drawing come from the engine's block write events.
+// 2. Each block holds only a few entries, so there are many blocks. The cache is equally small.
+// 3. Nothing is written or flushed after setup, so the shape of the tree never changes.
+
+import {
+  Batch,
+  type EngineEvent,
+  MemoryFiles,
+  Random,
+  Store,
+  text,
+  utf8,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../kit/play/scenario.ts';
+import { type LevelsState, NO_LEVELS, projectLevels } from '../../../kit/worlds/projections/levels.ts';
+
+/** The exclusive upper bound of order numbers. Not every number is present. */
+export const ORDERS = 120;
+export const COUNTER = 'counter';
+/** The maximum cache charge of one block here, including the cache's per-block overhead. */
+export const CACHED_BLOCK_BYTES = 512;
+
+export interface Setup {
+  /** The approximate capacity of the cache, in blocks. */
+  readonly cacheBlocks: number;
+  readonly bitsPerKey: number;
+}
+
+/** The key distribution of a series of gets: mostly hot keys, any present key or missing keys. */
+export type KeyDistribution = 'hot' | 'there' | 'missing';
+export const KEY_DISTRIBUTIONS: readonly KeyDistribution[] = ['hot', 'there', 'missing'];
+
+export type ReadAction =
+  | ({ readonly do: 'open' } & Setup)
+  | { readonly do: 'get'; readonly key: string }
+  /** Gets each of `HOT_KEYS` once. */
+  | { readonly do: 'get-hot' }
+  /** Scans up to `limit` keys starting at `key`. */
+  | { readonly do: 'scan'; readonly key?: string; readonly limit?: number }
+  | {
+      readonly do: 'gets';
+      readonly count: number;
+      readonly asking: KeyDistribution;
+      /** The number of gets between two full scans, or 0 for no scans. */
+      readonly scanEvery: number;
+    };
+
+export interface BlockPlan {
+  readonly offset: number;
+  readonly firstKey: string;
+  readonly lastKey: string;
+}
+
+export interface TablePlan {
+  readonly number: number;
+  readonly level: number;
+  readonly smallestKey: string;
+  readonly largestKey: string;
+  readonly blocks: readonly BlockPlan[];
+}
+
+export interface MemoryPlan {
+  readonly number: number;
+  readonly keys: readonly string[];
+}
+
+/** The contents of the store's memtables and tables. */
+export interface StoreLayout {
+  readonly memtable: MemoryPlan;
+  readonly frozen: MemoryPlan;
+  /** Level 0 comes first, newest table first. Deeper levels follow in key order. */
+  readonly tables: readonly TablePlan[];
+}
+
+export type ReaderEvent =
+  | ({ readonly type: 'client.open'; readonly floors: StoreLayout } & Setup)
+  | { readonly type: 'client.get'; readonly key: string }
+  | { readonly type: 'client.read'; readonly key: string; readonly value: string | null }
+  | { readonly type: 'client.scan'; readonly from: string }
+  | { readonly type: 'client.scanned'; readonly keys: number };
+
+export type ReadEvent = EngineEvent | ReaderEvent;
+
+export const orderKey = (number: number) => `order ${String(number).padStart(3, '0')}`;
+
+/** Keys in four different blocks, which the block cache figure reads repeatedly. */
+export const HOT_KEYS: readonly string[] = [8, 40, 72, 104].map(orderKey);
+
+/** Predicates that select the orders in each run. Some have several versions, and some none. */
+const LEVEL_2 = (n: number) => n % 2 === 0;
+const LEVEL_1 = (n: number) => n % 5 === 1;
+const LEVEL_0 = [
+  (n: number) => n % 13 === 2,
+  (n: number) => n % 17 === 5 && n > 30,
+  (n: number) => n % 19 === 3 && n < 100,
+] as const;
+const FROZEN = [7, 32, 68, 101];
+const ACTIVE = [11, 54, 96];
+
+/** The numbers of the orders that exist. */
+export const THERE: readonly number[] = orders(
+  (n) =>
+    [LEVEL_2, LEVEL_1, ...LEVEL_0].some((holds) => holds(n)) || [...FROZEN, ...ACTIVE].includes(n),
+);
+/** Suffixes that no stored key has. Appending one yields a missing key near a present one. */
+const ENDINGS: readonly string[] = [...'abcdefghijklmnopqrstuvwxyz'];
+/** The hot orders: every tenth one, spread over the key space. */
+export const HOT: readonly number[] = THERE.filter((_, index) => index % 10 === 3);
+
+function orders(holds: (n: number) => boolean): number[] {
+  return Array.from({ length: ORDERS }, (_, n) => n).filter(holds);
+}
+
+const BIG_BYTES = 1 << 20;
+/** A memtable limit small enough that the next write freezes the current memtable. */
+const MEMTABLE_BYTES_MIN = 256;
+type Shown = ReadonlySet<EngineEvent['type']>;
+/** The events that the block cache figure needs. */
+export const OF_BLOCKS: Shown = new Set([
+  'table.block.read',
+  'cache.hit',
+  'cache.admit',
+  'cache.move',
+  'cache.evict',
+  'cache.forget',
+]);
+const OF_READS: Shown = new Set([...OF_BLOCKS, 'lookup.ask', 'table.bloom']);
+
+export class ReadWorld {
+  readonly #context: Context<ReadEvent>;
+  readonly #shown: Shown;
+  #store: Store | undefined;
+  #random: Random;
+  #isHeard = false;
+  #levels: LevelsState = NO_LEVELS;
+  #blocks = new Map<number, BlockPlan[]>();
+
+  constructor(context: Context<ReadEvent>, shown: Shown = OF_READS) {
+    this.#context = context;
+    this.#shown = shown;
+    this.#random = new Random(context.seed);
+  }
+
+  apply(action: ReadAction): void | Iterator<void> {
+    switch (action.do) {
+      case 'open':
+        return this.#open(action);
+      case 'get':
+        this.#get(action.key);
+        break;
+      case 'get-hot':
+        for (const key of HOT_KEYS) this.#get(key);
+        break;
+      case 'scan':
+        this.#scan(action.key ?? '', action.limit ?? ORDERS + 1);
+        break;
+      case 'gets':
+        for (let i = 1; i <= action.count; i++) {
+          this.#get(this.#pick(action.asking));
+          if (action.scanEvery > 0 && i % action.scanEvery === 0) this.#scan('', ORDERS + 1);
+        }
+    }
+  }
+
+  #get(key: string): void {
+    if (this.#store === undefined) return;
+    this.#context.trace({ type: 'client.get', key });
+    const value = this.#store.get(utf8(key));
+    this.#context.trace({ type: 'client.read', key, value: value ? shown(key, value) : null });
+  }
+
+  #scan(from: string, limit: number): void {
+    if (this.#store === undefined) return;
+    this.#context.trace({ type: 'client.scan', from });
+    const scan = this.#store.scan({ gte: utf8(from), limit });
+    let keys = 0;
+    while (scan.next()) keys++;
+    this.#context.trace({ type: 'client.scanned', keys });
+  }
+
+  /** Picks a key from the distribution. With 'hot', four of five picks are hot keys. */
+  #pick(asking: KeyDistribution): string {
+    const random = this.#random;
+    if (asking === 'missing') return `${orderKey(random.below(ORDERS))}${random.pick(ENDINGS)}`;
+    if (asking === 'hot' && random.chance(4, 5)) return orderKey(random.pick(HOT));
+    return orderKey(random.pick(THERE));
+  }
+
+  *#open({ cacheBlocks, bitsPerKey }: Setup): Generator<void> {
+    this.#isHeard = false;
+    this.#blocks = new Map();
+    this.#levels = NO_LEVELS;
+    this.#random = new Random(this.#context.seed);
+    const store = Store.open({
+      files: new MemoryFiles(),
+      trace: (event) => this.#onEvent(event),
+      compaction: 'none',
+      blockBytes: 128,
+      tableBytes: 400,
+      memtableBytes: BIG_BYTES,
+      bloomBitsPerKey: bitsPerKey,
+      blockCacheBytes: cacheBlocks * CACHED_BLOCK_BYTES,
+      slowdownTables: 64,
+      stopTables: 64,
+      seed: this.#context.seed,
+    });
+    const memories = yield* build(store, () => this.#level0());
+    const floors = { ...memories, tables: this.#plans() };
+    this.#store = store;
+    this.#context.trace({ type: 'client.open', cacheBlocks, bitsPerKey, floors });
+    this.#isHeard = true;
+  }
+
+  #onEvent(event: EngineEvent): void {
+    if (this.#isHeard) {
+      if (this.#shown.has(event.type)) this.#context.trace(event);
+      return;
+    }
+    this.#levels = projectLevels(this.#levels, event);
+    if (event.type !== 'table.block.write') return;
+    const { table, offset, firstKey, lastKey } = event;
+    const block = { offset, firstKey: text(firstKey), lastKey: text(lastKey) };
+    this.#blocks.set(table, [...(this.#blocks.get(table) ?? []), block]);
+  }
+
+  #level0(): number[] {
+    return (this.#levels.levels[0] ?? []).map(({ number }) => number);
+  }
+
+  #plans(): TablePlan[] {
+    return this.#levels.levels.flat().map(({ number, level, smallestKey, largestKey }) => {
+      const blocks = this.#blocks.get(number) ?? [];
+      return { number, level, smallestKey, largestKey, blocks };
+    });
+  }
+}
+
+/** Fills the store from the deepest level up, as drawn in the header. */
+function* build(
+  store: Store,
+  newTables: () => number[],
+): Generator<void, Pick<StoreLayout, 'memtable' | 'frozen'>> {
+  const count = (value: number) => Uint8Array.of(value, 0);
+  const base = new Batch().put(utf8(COUNTER), count(40));
+  yield* sink(store, LEVEL_2, 'boiled', base, 2, newTables);
+  yield* sink(
+    store,
+    LEVEL_1,
+    'fried',
+    new Batch().merge(utf8(COUNTER), 'add', count(7)),
+    1,
+    newTables,
+  );
+  for (const [index, holds] of LEVEL_0.entries()) {
+    const batch = new Batch();
+    if (index === 1) batch.merge(utf8(COUNTER), 'add', count(1));
+    store.write(putAll(batch, orders(holds), 'smoked'), 'none');
+    store.flush();
+    yield;
+  }
+  store.write(putAll(new Batch(), FROZEN, 'salted'), 'none');
+  const frozenNumber = LEVEL_0.length + 5;
+  store.setOptions({ memtableBytes: MEMTABLE_BYTES_MIN });
+  store.write(putAll(new Batch(), ACTIVE, 'fresh'), 'none');
+  store.setOptions({ memtableBytes: BIG_BYTES });
+  return {
+    memtable: { number: frozenNumber + 1, keys: ACTIVE.map(orderKey) },
+    frozen: { number: frozenNumber, keys: FROZEN.map(orderKey) },
+  };
+}
+
+/**
+ * Writes two overlapping tables and compacts them into `level`. The overlap forces a real merge,
+ * which splits its output into several tables.
+ */
+function* sink(
+  store: Store,
+  holds: (n: number) => boolean,
+  how: string,
+  batch: Batch,
+  level: number,
+  newTables: () => number[],
+): Generator<void> {
+  const all = orders(holds);
+  store.write(putAll(batch, all.slice(0, -1), how), 'none');
+  store.flush();
+  yield;
+  const ends = [all[0] as number, all.at(-1) as number];
+  store.write(putAll(new Batch(), ends, how), 'none');
+  store.flush();
+  yield;
+  store.compactTables(newTables(), level);
+  yield;
+}
+
+function putAll(batch: Batch, numbers: readonly number[], how: string): Batch {
+  for (const number of numbers) batch.put(utf8(orderKey(number)), utf8(`${how} crab ${number}`));
+  return batch;
+}
+
+/** Formats a value: the counter as a number, and anything else as text. */
+function shown(key: string, value: Uint8Array): string {
+  return key === COUNTER ? String(value[0]) : text(value);
+}

@@ -1,0 +1,127 @@
+<script lang="ts">
+// Exercise: name the links that an insert changes. The answer is compared with a real insert.
+import type { Snippet } from 'svelte';
+import Exercise from '../../../kit/exercise/Exercise.svelte';
+import { COMING, checkInsert, NO_ANSWERS, NOTHING, solutionLines, TOWERS } from './insert.ts';
+import Lists from './Lists.svelte';
+import { linksOf } from './projection.ts';
+import { END, HEAD, LEVELS } from './world.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+let answers = $state.raw(NO_ANSWERS);
+
+const set = (level: number, change: { from?: string; to?: string }) => {
+  answers = answers.map((answer, i) => (i === level ? { ...answer, ...change } : answer));
+};
+const levelsDown = Array.from({ length: LEVELS }, (_, i) => LEVELS - 1 - i);
+const onLevel = (level: number) =>
+  TOWERS.filter(({ height }) => height > level).map(({ name }) => name);
+
+/** The list's links, with the reader's choices highlighted. */
+const links = $derived(
+  linksOf(TOWERS, LEVELS).map((link) => ({
+    ...link,
+    tone: answers[link.level]?.from === link.from ? ('lit' as const) : undefined,
+  })),
+);
+</script>
+
+{#snippet solution()}
+  {#each solutionLines() as line (line)}<p>{line}</p>{/each}
+{/snippet}
+
+<Exercise
+  id="skip-list/insert-by-hand"
+  {label}
+  title="Insert by hand"
+  check={checkInsert}
+  hints={[
+    `Start by searching for ${COMING.name}, as the figure does. On each level, the search stops at one node before it drops down.`,
+    'On each level, the new node goes after the node where the search stopped, which is the last one with a smaller key.',
+    `The new node has height ${COMING.height}, and levels are numbered from 0.`,
+  ]}
+  {solution}
+  {children}
+>
+  {#snippet arena(judge, changed)}
+    <div class="arena not-content">
+      <Lists
+        columns={TOWERS}
+        {links}
+        levels={LEVELS}
+        label="Skip list: {TOWERS.map(({ name, height }) => `${name} has height ${height}`).join(', ')}"
+      />
+      <form
+        onchange={changed}
+        onsubmit={(event) => {
+          event.preventDefault();
+          judge(answers);
+        }}
+      >
+        {#each levelsDown as level (level)}
+          {@const from = answers[level]?.from}
+          <fieldset>
+            <legend>Level {level}</legend>
+            <select
+              class="control control-mono"
+              aria-label="Level {level}: predecessor"
+              value={from ?? ''}
+              onchange={({ currentTarget }) => set(level, { from: currentTarget.value })}
+            >
+              <option value="" disabled>which node?</option>
+              <option value={NOTHING}>no link</option>
+              <option value={HEAD}>{HEAD}</option>
+              {#each onLevel(level) as name (name)}<option value={name}>{name}</option>{/each}
+            </select>
+            <span>{from === NOTHING ? 'changes' : `points to ${COMING.name}, which points to`}</span>
+            {#if from !== NOTHING}
+              <select
+                class="control control-mono"
+                aria-label="Level {level}: successor"
+                value={answers[level]?.to ?? ''}
+                onchange={({ currentTarget }) => set(level, { to: currentTarget.value })}
+              >
+                <option value="" disabled>where?</option>
+                {#each onLevel(level) as name (name)}<option value={name}>{name}</option>{/each}
+                <option value={END}>the {END}</option>
+              </select>
+            {/if}
+          </fieldset>
+        {/each}
+        <button class="action" type="submit">Insert {COMING.name}</button>
+      </form>
+    </div>
+  {/snippet}
+</Exercise>
+
+<style>
+  .arena {
+    container: figure / inline-size;
+  }
+
+  form {
+    display: grid;
+    gap: var(--space-2);
+    justify-items: start;
+    margin-top: var(--space-4);
+  }
+
+  fieldset {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    align-items: center;
+    margin: 0;
+    padding: 0;
+    border: 0;
+    font-size: var(--text-ui);
+  }
+
+  legend {
+    float: left;
+    min-width: 4.2rem;
+    padding: 0;
+    color: var(--ink-soft);
+  }
+</style>

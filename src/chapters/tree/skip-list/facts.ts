@@ -1,0 +1,71 @@
+// Numbers and link targets for the skip list page, computed at build time by running the engine.
+
+import { codeOf, offsetOf, utf8 } from '../../../../engine/index.ts';
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { measureAll } from '../../../kit/sweep/sweep.ts';
+import { comparisons } from './projection.ts';
+import { HEIGHTS, SOUGHT, skipList } from './scenario.ts';
+import { costSweep } from './sweep.ts';
+import { KEYS, LEVELS, type ListAction } from './world.ts';
+
+export const allOf = (height: number): readonly ListAction[] => [
+  { do: 'build', heights: KEYS.map(() => height) },
+  { do: 'search', key: SOUGHT },
+];
+
+const comparedIn = (actions: readonly ListAction[]) => comparisons(madeBy(skipList, actions).state);
+
+/** An adversary who knows the coin flips gives the tallest nodes the largest keys. */
+export const ATTACKED: readonly ListAction[] = [
+  { do: 'build', heights: HEIGHTS.toSorted((a, b) => a - b) },
+  { do: 'search', key: SOUGHT },
+];
+
+/** The comparisons needed to find the same key among the same keys, for each choice of heights. */
+export const COMPARED = {
+  coins: comparedIn(skipList.script),
+  lowest: comparedIn(allOf(1)),
+  highest: comparedIn(allOf(LEVELS)),
+  attacked: comparedIn(ATTACKED),
+};
+
+/** The number of links with the figure's heights, and with every node at the maximum height. */
+export const LINKS = {
+  coins: HEIGHTS.reduce((sum, height) => sum + height, 0),
+  highest: KEYS.length * LEVELS,
+};
+
+export const KNOWN_COST = measureAll(costSweep);
+
+const largest = KNOWN_COST.at(-1);
+const rounded = (value: number | undefined) => Math.round(value ?? 0).toLocaleString('en');
+
+/** The mean comparisons per search in the sweep's largest list. */
+export const COST = {
+  keys: rounded(costSweep.x.values.at(-1)),
+  half: rounded(largest?.['half']),
+  none: rounded(largest?.['none']),
+};
+
+export interface CodeRow {
+  readonly key: string;
+  readonly offset: number;
+  readonly bytes: string;
+  readonly code: string;
+}
+
+/** Returns each key with the engine's code for it relative to the previous key. */
+export function codeRows(keys: readonly string[]): CodeRow[] {
+  return keys.map((key, i) => {
+    const bytes = utf8(key);
+    const before = utf8(keys[i - 1] ?? '');
+    const differs = bytes.findIndex((byte, at) => byte !== before[at]);
+    const code = codeOf(bytes, 0, bytes.length, differs);
+    const offset = offsetOf(code);
+    return { key, offset, bytes: key.slice(offset, offset + 3), code: code.toString(16) };
+  });
+}
+
+export const CODES = codeRows(['apple', 'apply', 'banana', 'bandit', 'bandsaw']);
+/** The code of the search key `bank` relative to `banana`. */
+export const PROBE = codeRows(['banana', 'bank'])[1] as CodeRow;

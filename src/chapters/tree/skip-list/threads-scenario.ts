@@ -1,0 +1,224 @@
+// The scenario of the concurrent insert figure: two inserts at the same position, interleaved so
+// that one compare-and-swap fails.
+
+import type { Recorded } from '../../../../engine/index.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import {
+  COMING,
+  type NextOf,
+  type NodeSeen,
+  THREADS,
+  type Thread,
+  type ThreadsAction,
+  type ThreadsEvent,
+  ThreadsWorld,
+} from './threads.ts';
+import { END } from './world.ts';
+
+export interface ThreadsState {
+  readonly swap: 'compare' | 'store';
+  readonly nodes: readonly NodeSeen[];
+  readonly next: NextOf | undefined;
+  /** The link that the latest step accessed. */
+  readonly touched: { readonly node: string; readonly level: number } | undefined;
+  /** The number of failed compare-and-swaps. `turns` counts each thread's operations. */
+  readonly retries: number;
+  readonly turns: Readonly<Record<Thread, number>>;
+  /** The keys that cannot be found, set once both threads have finished. */
+  readonly lost: readonly string[] | undefined;
+}
+
+export const NO_THREADS: ThreadsState = {
+  swap: 'compare',
+  nodes: [],
+  next: undefined,
+  touched: undefined,
+  retries: 0,
+  turns: { A: 0, B: 0 },
+  lost: undefined,
+};
+
+const turns = (thread: Thread, count: number): ThreadsAction[] =>
+  Array.from({ length: count }, () => ({ do: 'step', thread }));
+
+/** A finds its position, B inserts first, and A's swap fails and resumes from its predecessor. */
+const TOO_LATE: readonly ThreadsAction[] = [...turns('A', 5), ...turns('B', 6), ...turns('A', 6)];
+
+export const threads: Scenario<ThreadsWorld, ThreadsAction, ThreadsState, ThreadsEvent> = {
+  id: 'threads',
+  version: 1,
+  seed: 1,
+  script: [{ do: 'begin', swap: 'compare' }, ...TOO_LATE],
+  create: (context) => new ThreadsWorld(context),
+  apply: (world, action) => world.apply(action),
+  initial: NO_THREADS,
+  project: projectThreads,
+  opening: ['Two threads are about to insert into the same list, without a lock.'],
+  caption,
+  mark,
+  label,
+  offers,
+  parse,
+  poster: (entries) => entries.findIndex(isTooLate) + 1 || entries.length,
+};
+
+/** The same interleaving with plain stores. */
+export const BROKEN: readonly ThreadsAction[] = [{ do: 'begin', swap: 'store' }, ...TOO_LATE];
+
+export function projectThreads(
+  state: ThreadsState,
+  { event }: Recorded<ThreadsEvent>,
+): ThreadsState {
+  switch (event.type) {
+    case 'threads.begin':
+      return { ...NO_THREADS, swap: event.swap, nodes: event.nodes, next: event.next };
+    case 'thread.step': {
+      const { thread, op, level, node, nodes, next, succeeded } = event;
+      const touched = op === 'allocate' ? undefined : { node, level };
+      const retries = state.retries + (op === 'cas' && !succeeded ? 1 : 0);
+      const counted = { ...state.turns, [thread]: state.turns[thread] + 1 };
+      return { ...state, nodes, next, touched, retries, turns: counted };
+    }
+    case 'threads.end':
+      return { ...state, lost: event.lost, touched: undefined };
+  }
+}
+
+function isTooLate({ event }: Recorded<ThreadsEvent>): boolean {
+  return event.type === 'thread.step' && event.op === 'cas' && !event.succeeded;
+}
+
+function mark(entry: Recorded<ThreadsEvent>): Mark | undefined {
+  const { event } = entry;
+  if (isTooLate(entry)) return { kind: 'error', label: 'a compare-and-swap fails' };
+  if (event.type === 'thread.step' && event.op === 'cas')
+    return { kind: 'write', label: `${event.value} is linked` };
+  if (event.type === 'threads.end' && event.lost.length > 0)
+    return { kind: 'crash', label: 'a key is lost' };
+  return undefined;
+}
+
+const linkOf = (node: string, level: number): Caption => [
+  'the link from ',
+  { code: node },
+  ` on level ${level}`,
+];
+const named = (node: string): Caption => (node === END ? ['the end'] : [{ code: node }]);
+
+function caption({ event }: Recorded<ThreadsEvent>, { swap }: ThreadsState): Caption {
+  switch (event.type) {
+    case 'threads.begin':
+      return [
+        'Thread A inserts ',
+        { code: COMING.A.name },
+        ' and thread B inserts ',
+        { code: COMING.B.name },
+        swap === 'store' ? ', using plain stores.' : ', using compare-and-swap.',
+      ];
+    case 'thread.step':
+      return [`Thread ${event.thread} `, ...stepCaption(event, swap)];
+    case 'threads.end':
+      return event.lost.length === 0
+        ? ['Both inserts have finished, and a search finds every key.']
+        : [
+            'Both inserts have finished, but ',
+            { code: event.lost.join(', ') },
+            ' is ',
+            { concept: 'lost' },
+            ': its node is in memory, and no link points to it.',
+          ];
+  }
+}
+
+type StepEvent = Extract<ThreadsEvent, { type: 'thread.step' }>;
+
+function stepCaption(
+  { op, level, node, value, succeeded, thread }: StepEvent,
+  swap: string,
+): Caption {
+  const link = linkOf(node, level);
+  switch (op) {
+    case 'allocate':
+      return [
+        'allocates a node for ',
+        { code: node },
+        ' and initializes it. No other thread can see the node yet.',
+      ];
+    case 'load': {
+      const goesOn = value !== END && value < COMING[thread].name;
+      return [
+        'reads ',
+        ...link,
+        ', which points to ',
+        ...named(value),
+        goesOn ? ', and advances to that node.' : '. The new key belongs here.',
+      ];
+    }
+    case 'store':
+      return ['updates its own node: ', ...link, ' now points to ', ...named(value), '.'];
+    case 'cas':
+      if (swap === 'store')
+        return [
+          'overwrites ',
+          ...link,
+          ' to point to ',
+          { code: value },
+          ', without checking its current value.',
+        ];
+      return succeeded
+        ? [
+            'swaps ',
+            ...link,
+            ', which still has the expected value, to point to ',
+            { code: value },
+            '.',
+          ]
+        : [
+            'tries to swap ',
+            ...link,
+            ', but the link has changed. Nothing is written, and the thread retries.',
+          ];
+  }
+}
+
+/** Describes a thread's next operation. */
+export function nextText({ phase, level, before, after }: NextOf[Thread], swap: string): string {
+  switch (phase) {
+    case 'allocate':
+      return 'allocate its node';
+    case 'load':
+      return `read the link from ${before}, level ${level}`;
+    case 'store':
+      return `point its own link, level ${level}, to ${after}`;
+    case 'cas':
+      return swap === 'store'
+        ? `write the link from ${before}, level ${level}`
+        : `swap the link from ${before}, level ${level}, if it still points to ${after}`;
+    default:
+      return 'done';
+  }
+}
+
+function label(action: ThreadsAction): string {
+  if (action.do === 'step') return `Thread ${action.thread}, one step`;
+  return action.swap === 'store' ? 'Start with plain stores' : 'Start over';
+}
+
+function offers({ next, swap }: ThreadsState): Offer<ThreadsAction>[] {
+  const steps = THREADS.map((thread): Offer<ThreadsAction> => {
+    const action = { do: 'step', thread } as const;
+    if (next === undefined) return { action, unavailable: 'The threads have not started.' };
+    return next[thread].phase === 'done'
+      ? { action, unavailable: 'This thread has finished.' }
+      : { action };
+  });
+  return [...steps, { action: { do: 'begin', swap } }];
+}
+
+function parse(given: unknown): ThreadsAction | undefined {
+  const { do: what, thread, swap } = given as Record<string, unknown>;
+  if (what === 'step' && (thread === 'A' || thread === 'B')) return { do: 'step', thread };
+  if (what === 'begin' && (swap === 'compare' || swap === 'store')) return { do: 'begin', swap };
+  return undefined;
+}

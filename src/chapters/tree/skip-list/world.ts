@@ -1,0 +1,178 @@
+// The simulation behind the skip list figure: a real skip list with a few keys and chosen heights.
+//
+// It uses `SharedSkipList` from a single thread, because that list's nodes are plain towers of
+// links, as in Pugh's design. The drawing therefore shows exactly the links in memory, and the
+// comparisons come from the list's own search path.
+
+import {
+  compareBytes,
+  KIND_PUT,
+  NO_NODE,
+  SEQUENCE_MAX,
+  SharedSkipList,
+  text,
+  utf8,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../kit/play/scenario.ts';
+
+/** The maximum height in the figure. The engine's lists have 12 levels. */
+export const LEVELS = 4;
+/** Every other letter, so that a new key fits between any two. */
+export const KEYS: readonly string[] = [...'bdfhjlnprtvx'];
+/** The maximum number of nodes that fit in the figure. */
+export const NODES_MAX = 14;
+/** The names of the list's two ends. They cannot collide with keys, which are single letters. */
+export const HEAD = 'head';
+export const END = 'end';
+
+const MEMORY_BYTES = 4096;
+
+export type ListAction =
+  /** Builds a list of `KEYS` with the corresponding heights. */
+  | { readonly do: 'build'; readonly heights: readonly number[] }
+  | { readonly do: 'search'; readonly key: string }
+  | { readonly do: 'insert'; readonly key: string; readonly height: number };
+
+/** The position of an examined node relative to the search key. */
+export type Order = 'before' | 'at' | 'after' | 'end';
+
+export interface ListNode {
+  readonly key: string;
+  readonly height: number;
+  /** The offset of the node's first word. A node's links precede its address. */
+  readonly offsetBytes: number;
+  readonly sizeBytes: number;
+}
+
+export type ListEvent =
+  | {
+      readonly type: 'list.build';
+      readonly nodes: readonly ListNode[];
+      readonly memory: Uint8Array;
+    }
+  | { readonly type: 'search.begin'; readonly key: string; readonly height: number | undefined }
+  /** The search read the link of `from`, which points to `to`. */
+  | {
+      readonly type: 'search.compare';
+      readonly level: number;
+      readonly from: string;
+      readonly to: string;
+      readonly order: Order;
+    }
+  | { readonly type: 'search.end'; readonly key: string; readonly found: boolean }
+  /** The new node was linked between `from` and `to` on this level. */
+  | {
+      readonly type: 'list.link';
+      readonly key: string;
+      readonly level: number;
+      readonly from: string;
+      readonly to: string;
+    }
+  | {
+      readonly type: 'list.grown';
+      readonly node: ListNode;
+      readonly nodes: readonly ListNode[];
+      readonly memory: Uint8Array;
+    };
+
+export class ListWorld {
+  readonly #trace: (event: ListEvent) => void;
+  #list: SharedSkipList;
+  #heights: number[] = [];
+  #sequence = 0;
+
+  constructor({ trace }: Pick<Context<ListEvent>, 'trace'>) {
+    this.#trace = trace;
+    this.#list = this.#empty();
+  }
+
+  apply(action: ListAction): void {
+    if (action.do === 'build') this.#build(action.heights);
+    else if (action.do === 'search') this.#search(action.key);
+    else this.#insert(action.key, action.height);
+  }
+
+  #empty(): SharedSkipList {
+    const heights = (nth: number) => this.#heights[nth] as number;
+    return SharedSkipList.create(MEMORY_BYTES, { levels: LEVELS, heights, shared: false });
+  }
+
+  #build(heights: readonly number[]): void {
+    this.#list = this.#empty();
+    this.#heights = [...heights];
+    for (const key of KEYS.slice(0, heights.length)) this.#put(key);
+    this.#trace({ type: 'list.build', nodes: this.#nodes(), memory: this.#memory() });
+  }
+
+  #put(key: string): number {
+    return this.#list.insert(utf8(key), ++this.#sequence, KIND_PUT, utf8(key.toUpperCase()));
+  }
+
+  /** Traces each step of the list's search path, and reports whether the key was found. */
+  #search(key: string, height?: number): boolean {
+    this.#trace({ type: 'search.begin', key, height });
+    let before: number = this.#list.entries.head;
+    let order: Order = 'end';
+    for (const { level, entries } of this.#list.pathTo(utf8(key), SEQUENCE_MAX)) {
+      for (const node of entries) {
+        order = this.#orderOf(node, key);
+        const from = this.#name(before);
+        const to = this.#name(node);
+        this.#trace({ type: 'search.compare', level, from, to, order });
+        if (order === 'before') before = node;
+      }
+    }
+    const found = order === 'at';
+    this.#trace({ type: 'search.end', key, found });
+    return found;
+  }
+
+  #insert(key: string, height: number): void {
+    const full = this.#heights.length >= NODES_MAX;
+    if (this.#search(key, height) || full) return;
+    this.#heights.push(height);
+    const address = this.#put(key);
+    for (let level = 0; level < height; level++) {
+      const to = this.#name(this.#list.next(address, level));
+      this.#trace({ type: 'list.link', key, level, from: this.#before(address, level), to });
+    }
+    const node = this.#nodeAt(address);
+    const nodes = this.#nodes();
+    this.#trace({ type: 'list.grown', node, nodes, memory: this.#memory() });
+  }
+
+  #before(address: number, level: number): string {
+    const nodes = this.#list.levels()[level] ?? [];
+    return this.#name(nodes[nodes.indexOf(address) - 1] ?? this.#list.entries.head);
+  }
+
+  #orderOf(node: number, key: string): Order {
+    if (node === NO_NODE) return 'end';
+    const order = compareBytes(this.#list.entries.key(node), utf8(key));
+    if (order === 0) return 'at';
+    return order < 0 ? 'before' : 'after';
+  }
+
+  #name(node: number): string {
+    const { entries } = this.#list;
+    if (node === NO_NODE) return END;
+    return node === entries.head ? HEAD : text(entries.key(node));
+  }
+
+  #nodes(): ListNode[] {
+    return (this.#list.levels()[0] ?? []).map((address) => this.#nodeAt(address));
+  }
+
+  #nodeAt(address: number): ListNode {
+    const { entries } = this.#list;
+    const height = entries.height(address);
+    const offsetBytes = 4 * entries.linkAt(address, height - 1);
+    const value = entries.value(address);
+    const endBytes = Math.ceil((value.byteOffset + value.length) / 4) * 4;
+    return { key: this.#name(address), height, offsetBytes, sizeBytes: endBytes - offsetBytes };
+  }
+
+  #memory(): Uint8Array {
+    return new Uint8Array(this.#list.buffer, 0, this.#list.usedBytes).slice();
+  }
+}

@@ -1,0 +1,96 @@
+<script lang="ts">
+// Exercise: decode the entry at a restart point, and the following entry, from raw bytes.
+import type { Snippet } from 'svelte';
+import Exercise from '../../../../kit/exercise/Exercise.svelte';
+import HexGrid from '../../../../kit/draw/HexGrid.svelte';
+import { checkDecoded, FIELD_NAMES, FIELDS, puzzle, RESTART, type Typed } from './decode.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+const { bytes, answer } = puzzle();
+
+let typed: Record<keyof Typed, string> = $state({
+  at: '',
+  shared: '',
+  unshared: '',
+  valueBytes: '',
+  key: '',
+  next: '',
+});
+</script>
+
+{#snippet solution()}
+  <p>
+    Restart point {RESTART} is at byte {answer.at} (hexadecimal {answer.at.toString(16)}). Its entry has {answer.shared} shared key bytes, {answer.unshared} stored key bytes,
+    {answer.valueBytes} value bytes, and the key <code>{answer.key}</code>. The next key is <code>{answer.next}</code>.
+  </p>
+{/snippet}
+
+<Exercise
+  id="table/decode-restart"
+  {label}
+  title="Decode a restart point"
+  check={checkDecoded}
+  hints={[
+    'Start at the end. The last four bytes hold the number of restart points, and their offsets come just before that. All numbers are little-endian, with the lowest byte first. The grid is hexadecimal, but you can also answer in decimal.',
+    'An entry consists of the shared key length, the stored key length, the value length, a tag, the stored key bytes and the value. Each of the first four fields is one byte here.',
+    'The column beside the grid shows the same bytes as text, so you can read the keys there. The values consist of tildes.',
+  ]}
+  {solution}
+  {children}
+>
+  {#snippet arena(judge, changed)}
+    <HexGrid {bytes} label="the block" rowsMax={8} />
+    <form
+      oninput={changed}
+      onsubmit={(event) => {
+        event.preventDefault();
+        judge(typed);
+      }}
+    >
+      {#each FIELD_NAMES as field (field)}
+        <label>
+          <span>{FIELDS[field]}</span>
+          <input
+            type="text"
+            spellcheck="false"
+            autocomplete="off"
+            autocapitalize="off"
+            bind:value={typed[field]}
+          />
+        </label>
+      {/each}
+      <button class="action">Check it</button>
+    </form>
+  {/snippet}
+</Exercise>
+
+<style>
+  form {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(9.5rem, 1fr));
+    gap: var(--space-3);
+    align-items: end;
+    margin-top: var(--space-4);
+  }
+
+  label {
+    display: grid;
+    gap: var(--space-1);
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  input {
+    box-sizing: border-box;
+    width: 100%;
+    height: var(--target);
+    padding: 0 var(--space-2);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    font-family: var(--font-mono);
+    font-size: 1rem;
+    color: var(--ink);
+  }
+</style>

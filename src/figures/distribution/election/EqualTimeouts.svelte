@@ -1,7 +1,0 @@
-<script lang="ts">
-// Figure: an election in which all five servers have the same timeout.
-import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
-import { equalTimeouts } from './scenario.ts';
-</script>
-
-<ClusterFigure scenario={equalTimeouts} question="Which server wins if all five have the same timeout?" />

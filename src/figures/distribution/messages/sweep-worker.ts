@@ -1,6 +1,0 @@
-// The worker that runs the failure detector's parameter sweeps.
-
-import { serveSweep } from '../../../sweep/serve.ts';
-import { detectionTime, falseSuspicions } from './sweeps.ts';
-
-serveSweep(detectionTime, falseSuspicions);

@@ -1,7 +1,0 @@
-<script lang="ts">
-// The page's first figure. PredictCut.svelte also plays its answer here.
-import Disk from '../../shared/disk/Disk.svelte';
-import { openingPlayer } from './opening-player.svelte.ts';
-</script>
-
-<Disk player={openingPlayer} isBrief />

@@ -1,6 +1,0 @@
-// The worker that runs the reader's code for the chain deletion exercise.
-
-import { serve } from '../../../../runner/serve.ts';
-import { harness } from './delete-harness.ts';
-
-serve(harness);

@@ -1,6 +1,0 @@
-// The worker that runs the reader's code for the case-insensitive keys exercise.
-
-import { serve } from '../../../../runner/serve.ts';
-import { harness } from './fold-case-harness.ts';
-
-serve(harness);

@@ -1,7 +1,0 @@
-<script lang="ts">
-// Figure: a past bug in which a membership change can never commit.
-import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
-import { mistypedMember } from './mistyped-member.ts';
-</script>
-
-<ClusterFigure scenario={mistypedMember} question="A and B are healthy. Why can’t they commit?" />

@@ -1,6 +1,0 @@
-// The worker that runs the reader's code for the exactly-once exercise.
-
-import { serve } from '../../../../runner/serve.ts';
-import { harness } from './harness.ts';
-
-serve(harness);

@@ -1,6 +1,0 @@
-// The worker that computes the read share sweep of the B-tree page.
-
-import { serveSweep } from '../../../sweep/serve.ts';
-import { readShare } from './sweeps.ts';
-
-serveSweep(readShare);

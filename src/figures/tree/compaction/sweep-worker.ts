@@ -1,6 +1,0 @@
-// The worker that computes the compaction sweeps.
-
-import { serveSweep } from '../../../sweep/serve.ts';
-import { againstFanout, againstRuns } from './sweeps.ts';
-
-serveSweep(againstRuns, againstFanout);

@@ -1,0 +1,221 @@
+<script lang="ts">
+// The inspector's view of one file: an annotated window of bytes, with navigation. The reader can
+// corrupt bytes in a copy to see which checksum detects the change.
+import { describeBlockContents, type describeFile, fileKind } from '../../../engine/index.ts';
+import HexGrid from './HexGrid.svelte';
+import { leafAt, leavesOf } from './hex-grid.ts';
+import { compressedBlock, partAt, WINDOW_BYTES, windowAt, windowFor } from './file-view.ts';
+
+interface Props {
+  name: string;
+  original: Uint8Array;
+  /** Annotates a file that is not in one of the engine's formats. */
+  describe?: typeof describeFile;
+}
+let { name, original, describe }: Props = $props();
+
+const KINDS = {
+  wal: 'a write-ahead log',
+  table: 'a sorted table',
+  manifest: 'a manifest',
+  superblock: 'a superblock',
+} as const;
+const NARROW_ROWS = 10;
+const ROWS = 20;
+
+// svelte-ignore state_referenced_locally (a file that is shown stays the same)
+let bytes: Uint8Array = $state.raw(original);
+let changed: readonly number[] = $state.raw([]);
+let from = $state(0);
+let selected = $state(0);
+let widthPx = $state(1000);
+/** The start offsets of parts seen so far, which avoid rescanning a long log from the beginning. */
+const known = new Set<number>();
+
+const kind = $derived(fileKind(name, bytes));
+const near = $derived.by(() => {
+  let best: number | undefined;
+  for (const offset of known) if (offset <= from && offset > (best ?? 0)) best = offset;
+  return changed.length > 0 ? undefined : best;
+});
+const view = $derived.by(() => {
+  const made = windowAt(name, bytes, from, near, describe);
+  for (const { offset } of made.parts) known.add(offset);
+  return made;
+});
+const leaves = $derived(leavesOf(view.spans));
+const at = $derived(Math.min(selected, Math.max(view.bytes.length - 1, 0)));
+const field = $derived(leaves[leafAt(leaves, at)]);
+const part = $derived(partAt(view.parts, from + at));
+const packed = $derived(compressedBlock(part));
+const inside = $derived(packed === undefined ? undefined : describeBlockContents(bytes, packed));
+const last = $derived(windowFor(bytes.length, bytes.length));
+const rowsMax = $derived(widthPx < 640 ? NARROW_ROWS : ROWS);
+const place = (offset: number) => `0x${offset.toString(16).padStart(6, '0')}`;
+
+function go(offset: number): void {
+  const to = windowFor(offset, bytes.length);
+  selected = Math.max(0, Math.min(offset, bytes.length - 1) - to);
+  from = to;
+}
+
+function write(offset: number, value: number): void {
+  const copy = bytes === original ? original.slice() : bytes.slice();
+  const whole = from + offset;
+  copy[whole] = value;
+  const others = changed.filter((each) => each !== whole);
+  changed = value === original[whole] ? others : [...others, whole];
+  bytes = copy;
+}
+
+function undoChanges(): void {
+  bytes = original;
+  changed = [];
+}
+</script>
+
+<div class="file-view" bind:clientWidth={widthPx}>
+  <p class="what">
+    <b translate="no">{name}</b>
+    {describe ? 'a file from your store' : kind ? KINDS[kind] : 'not a database file'}, {bytes.length.toLocaleString('en-US')} bytes
+  </p>
+  <div class="ways" role="group" aria-label="Navigation">
+    <button class="action" type="button" disabled={from === 0} onclick={() => go(from - WINDOW_BYTES)}>Back</button>
+    <input
+      type="range"
+      min="0"
+      max={last}
+      step="16"
+      value={from}
+      disabled={last === 0}
+      aria-label="Offset"
+      aria-valuetext="byte {from} of {bytes.length}"
+      oninput={(event) => go(Number(event.currentTarget.value))}
+    />
+    <button class="action" type="button" disabled={from >= last} onclick={() => go(from + WINDOW_BYTES)}>Forward</button>
+    <label
+      >go to
+      <select
+        value=""
+        onchange={(event) => {
+          go(Number(event.currentTarget.value));
+          event.currentTarget.value = '';
+        }}
+      >
+        <option value="" disabled>choose a part</option>
+        <option value="0">the beginning</option>
+        {#each view.parts as { name: what, offset } (offset)}
+          <option value={offset}>{what} at {offset}</option>
+        {/each}
+        <option value={Math.max(0, bytes.length - 64)}>the end</option>
+      </select></label
+    >
+    <button
+      class="action"
+      type="button"
+      disabled={!part || part.offset + part.size >= bytes.length}
+      onclick={() => part && go(part.offset + part.size)}>Next part</button
+    >
+  </div>
+  <HexGrid
+    bytes={view.bytes}
+    spans={view.spans}
+    base={from}
+    label={name}
+    {rowsMax}
+    conceptAt={(offset) => (changed.includes(from + offset) ? 'corrupt' : undefined)}
+    onwrite={write}
+    bind:selected
+  />
+  <p class="doc" role="note">
+    {#if field}<b>{field.path}</b>: {field.span.doc}.{/if}
+    {#if part}In <b>{part.name}</b>, {part.size} bytes at {place(part.offset)}: {part.doc}.{/if}
+  </p>
+  <div class="damage" role="status">
+    {#if view.damage.length > 0}
+      <p>Corruption found:</p>
+      <ul>
+        {#each view.damage as { name: what, offset, doc } (offset)}
+          <li><span class="concept" data-concept="corrupt">{what}</span> at {place(offset)}: {doc}</li>
+        {/each}
+      </ul>
+    {:else if !describe}
+      <p>{kind ? 'All checksums in view are valid.' : 'There is nothing to check.'}</p>
+    {/if}
+  </div>
+  {#if changed.length > 0}
+    <p>
+      {changed.length} {changed.length === 1 ? 'byte' : 'bytes'} of this copy changed.
+      <button class="action" type="button" onclick={undoChanges}>Undo all changes</button>
+    </p>
+  {/if}
+  {#if inside}
+    <h3>Block {packed}, decompressed: {inside.bytes.length} bytes</h3>
+    <HexGrid bytes={inside.bytes} spans={inside.span.children ?? []} label="block {packed}, decompressed" rowsMax={NARROW_ROWS} />
+  {/if}
+</div>
+
+<style>
+  .file-view {
+    container: figure / inline-size;
+    padding-block-start: var(--space-3);
+    border-block-start: 1px solid var(--line);
+  }
+
+  .what,
+  .damage p,
+  .doc {
+    margin: 0 0 var(--space-2);
+  }
+
+  .what b {
+    font-family: var(--font-mono);
+  }
+
+  .ways {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    align-items: center;
+    margin-block-end: var(--space-3);
+  }
+
+  input[type='range'] {
+    flex: 1 1 6rem;
+    min-width: 0;
+    min-height: var(--target);
+    accent-color: var(--accent);
+  }
+
+  select {
+    height: var(--target);
+    max-width: 12rem;
+    padding: 0 var(--space-2);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    font: inherit;
+    color: var(--ink);
+  }
+
+  .doc {
+    min-height: 2.8em;
+    padding-block-start: var(--space-2);
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .doc b {
+    color: var(--ink);
+  }
+
+  .damage ul {
+    margin: 0 0 var(--space-3);
+    padding-inline-start: 1.25rem;
+  }
+
+  h3 {
+    margin: var(--space-4) 0 var(--space-2);
+    font-size: var(--text-ui);
+  }
+</style>

@@ -1,0 +1,88 @@
+<script lang="ts">
+// A table of client requests, the servers contacted and the responses, newest first.
+import type { OperationView } from '../worlds/projections/cluster-clients.ts';
+import { operationText } from './log-matrix.ts';
+import { letterOf, msText } from './nodes.ts';
+
+interface Props {
+  operations: readonly OperationView[];
+  shown?: number;
+}
+let { operations, shown = 6 }: Props = $props();
+
+const rows = $derived(operations.slice(-shown).reverse());
+
+function outcomeText({ outcome, value, result }: OperationView): string {
+  if (outcome === 'open') return 'in flight';
+  if (outcome === 'unknown') return 'gave up: outcome unknown';
+  if (outcome === 'failed') return 'failed: no effect';
+  return value === null ? (result ?? 'not found') : 'done';
+}
+</script>
+
+<table class="ledger">
+  <caption class="sr-only">Client operations, newest first</caption>
+  <thead>
+    <tr>
+      <th scope="col">client</th><th scope="col">call</th><th scope="col">sent to</th><th scope="col">result</th
+      ><th scope="col">latency</th>
+    </tr>
+  </thead>
+  <tbody>
+    {#each rows as one (`${one.client}:${one.request}`)}
+      <tr data-outcome={one.outcome}>
+        <td class="mono">{letterOf(one.client)}</td>
+        <td class="mono">{operationText(one)}</td>
+        <td class="mono">{one.attempts.map(({ to }) => letterOf(to)).join(' ')}</td>
+        <td>{outcomeText(one)}</td>
+        <td class="mono"
+          >{one.returnedAtTicks === undefined ? '' : msText(one.returnedAtTicks - one.invokedAtTicks)}</td
+        >
+      </tr>
+    {:else}
+      <tr><td colspan="5">No client has sent a request yet.</td></tr>
+    {/each}
+  </tbody>
+</table>
+
+<style>
+  table {
+    display: table;
+    width: 100%;
+    margin: 0;
+    border-collapse: collapse;
+    font-size: var(--text-label);
+  }
+
+  th,
+  td {
+    padding: 0.35rem var(--space-2);
+    border: 0;
+    border-block-end: 1px solid var(--line);
+    text-align: start;
+  }
+
+  th {
+    font-weight: 600;
+    color: var(--ink-soft);
+  }
+
+  .mono {
+    font-family: var(--font-mono);
+  }
+
+  td:last-child {
+    white-space: nowrap;
+  }
+
+  @container figure (width < 28rem) {
+    th,
+    td {
+      padding-inline: var(--space-1);
+    }
+  }
+
+  [data-outcome='unknown'] td {
+    color: var(--x-intent);
+  }
+</style>

@@ -1,0 +1,129 @@
+<script lang="ts">
+// A timeline of Raft terms, newest on the right, showing leaders and split votes.
+//
+//     <TermTape terms={player.state.terms} nodes={player.state.nodes} />
+import type { NodeView } from '../worlds/projections/cluster-node.ts';
+import { isSplit, type TermView } from '../worlds/projections/cluster-terms.ts';
+import { letterOf } from './nodes.ts';
+
+interface Props {
+  terms: readonly TermView[];
+  /** The nodes, used to find those that currently claim leadership. */
+  nodes: readonly NodeView[];
+  /** Number of recent terms to show. A phone shows the last four. */
+  shown?: number;
+}
+let { terms, nodes, shown = 8 }: Props = $props();
+
+const tape = $derived(terms.slice(-shown));
+const isLast = (term: TermView) => term === terms.at(-1);
+const votesFor = ({ votes }: TermView, candidate: number) =>
+  votes.filter(([, whom]) => whom === candidate).length;
+
+/** Formats the votes as `5 votes` or `B 3 : D 2`. Tied candidates share a number. */
+function tally(term: TermView): string {
+  const { candidates } = term;
+  const counts = new Set(candidates.map((id) => votesFor(term, id)));
+  const [count = 0] = counts;
+  const votes = count === 1 ? '1 vote' : `${count} votes`;
+  if (counts.size === 1) return candidates.length > 1 ? `${votes} each` : votes;
+  return candidates.map((id) => `${letterOf(id)} ${votesFor(term, id)}`).join(' : ');
+}
+
+function outcome(term: TermView): string {
+  const leads = (id: number) =>
+    nodes.some((one) => one.id === id && one.role === 'leader' && one.term === term.term);
+  if (term.rivals.length > 0)
+    return [...term.rivals, term.leader].every(leads) ? 'both lead' : 'both led';
+  if (term.leader) return leads(term.leader) ? 'leads' : 'led';
+  if (isSplit(term, isLast(term))) return 'split vote';
+  if (term.candidates.length === 0) return 'no election';
+  return isLast(term) ? 'asks for votes' : 'no winner';
+}
+</script>
+
+<ol class="tape" aria-label="Terms">
+  {#each tape as term (term.term)}
+    <li data-node={term.leader || undefined} data-led={term.leader ? '' : undefined}>
+      <span class="number">term {term.term}</span>
+      <span class="who">
+        {#each term.leader ? [...term.rivals, term.leader] : term.candidates as id (id)}
+          <span class="node" data-node={id}>{letterOf(id)}</span>
+        {/each}
+      </span>
+      <span class="outcome">{outcome(term)}</span>
+      {#if term.candidates.length > 0}
+        <span class="votes">{tally(term)}</span>
+      {/if}
+    </li>
+  {:else}
+    <li><span class="number">no term yet</span></li>
+  {/each}
+</ol>
+
+<style>
+  .tape {
+    position: relative;
+    display: flex;
+    gap: 2px;
+    margin: 0;
+    padding: 0;
+    overflow: hidden;
+    list-style: none;
+    font-size: var(--text-label);
+  }
+
+  li {
+    flex: 0 1 8.5rem;
+    display: grid;
+    align-content: start;
+    gap: 0.15rem;
+    min-width: 0;
+    min-height: 6.1rem;
+    margin: 0;
+    padding: 0.35rem 0.5rem;
+    background: var(--band);
+    border-block-start: 4px dashed var(--r-candidate);
+  }
+
+  li[data-led] {
+    border-block-start: 4px solid var(--tone);
+  }
+
+  .number,
+  .votes {
+    font-family: var(--font-mono);
+    font-size: var(--text-min);
+    color: var(--ink-soft);
+  }
+
+  .who {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0.15rem;
+    min-height: 1.3rem;
+  }
+
+  .outcome {
+    line-height: 1.2;
+  }
+
+  @container figure (width < 40rem) {
+    li:nth-last-child(n + 5) {
+      display: none;
+    }
+
+    /* Four terms share the width, and their text must not wrap. */
+    li {
+      min-height: 6.8rem;
+      padding-inline: 0.3rem;
+    }
+
+    .outcome {
+      font-size: var(--text-min);
+      letter-spacing: -0.02em;
+      white-space: nowrap;
+    }
+  }
+</style>

@@ -1,0 +1,247 @@
+<script lang="ts">
+// Draws the distributed database as machines, with balances on the servers that store them and
+// transfers that travel between them. It has no controls unless callbacks are passed; all controls
+// then share one tab stop.
+import type { Snippet } from 'svelte';
+import type { DatabaseState, TransactionName } from '../../worlds/database/state.ts';
+import { leadersOf, nodeOf } from '../../worlds/projections/cluster.ts';
+import type { MessageView } from '../../worlds/projections/cluster-network.ts';
+import type { NodeView } from '../../worlds/projections/cluster-node.ts';
+import type { Transfer } from '../../worlds/database/transfers.ts';
+import { accountRanges } from './balances.ts';
+import Cables from './Cables.svelte';
+import Client from './Client.svelte';
+import CoordinatorLog from './CoordinatorLog.svelte';
+import { type Cargo, cargoOf } from './cargo.ts';
+import Flights from './Flights.svelte';
+import { COORDINATOR_WIDTH, type Place, placesOf, ROWS } from './layout.ts';
+import Machine from '../Server.svelte';
+import { machineName } from './names.ts';
+import Replicas, { type ReplicaName } from './Replicas.svelte';
+import { rovingStop } from '../../ui/roving-stop.ts';
+
+interface Props {
+  state: DatabaseState;
+  /** The state for the messages, if the machines are redrawn less often. */
+  traffic?: DatabaseState;
+  nowTicks: number;
+  /** Each client's latest transfer, which labels its screen and its coins. */
+  transfers?: readonly Transfer[];
+  /** The clients and storage servers to draw. All of them by default. */
+  clients?: readonly number[];
+  storage?: readonly number[];
+  showsHousekeeping?: boolean;
+  /** Shows slow disks and cut cables only for the selected machine. */
+  hidesFaults?: boolean;
+  /** Set for reduced motion. */
+  isStill?: boolean;
+  /** Set during continuous playback, to reuse the elements that draw messages. */
+  reusesElements?: boolean;
+  /** Replaces the contents of each storage server. */
+  inside?: Snippet<[node: number]>;
+  /** Replaces the contents of each coordinator. */
+  insideCoordinator?: Snippet<[node: number]>;
+  /** Replaces the label of each message. Returning undefined hides the message. */
+  carries?: (message: MessageView) => string | undefined;
+  selected?: number | undefined;
+  picked?: ReplicaName | undefined;
+  /** Drawn over the map, next to the selected machine or the picked replica's server. */
+  menu?: Snippet<[place: Place]>;
+  onselect?: (node: number) => void;
+  onpick?: (replica: ReplicaName | undefined) => void;
+  onplace?: (node: number) => void;
+  oncable?: (between: readonly [number, number], isCut: boolean) => void;
+  onfollow?: (transaction: TransactionName) => void;
+}
+let {
+  state: database,
+  traffic,
+  nowTicks,
+  transfers = [],
+  clients = database.cluster.clients,
+  storage,
+  showsHousekeeping = false,
+  hidesFaults = false,
+  isStill = false,
+  reusesElements = false,
+  inside,
+  insideCoordinator,
+  carries,
+  selected,
+  picked,
+  menu,
+  onselect,
+  onpick,
+  onplace,
+  oncable,
+  onfollow,
+}: Props = $props();
+
+// The state changes on almost every frame, but these parts of it rarely do.
+const log = $derived(database.log);
+const accounts = $derived(database.accounts);
+const rangeMap = $derived(database.ranges);
+const messages = $derived((traffic ?? database).cluster.network.messages);
+const severed = $derived(database.cluster.network.severed);
+const leader = $derived(leadersOf(database.cluster)[0]?.id);
+const accountKeys = $derived(Object.keys(accounts).join());
+const coordinatorIds = $derived(database.coordinators.map(({ node }) => node).join());
+const storageIds = $derived((storage ?? database.storage.map(({ node }) => node)).join());
+
+const coordinators = $derived(coordinatorIds.split(',').map(Number));
+const servers = $derived(storageIds.split(',').map(Number));
+const places = $derived(placesOf({ clients, coordinators, storage: servers }));
+const ranges = $derived(accountRanges(rangeMap, accountKeys.split(',').filter(Boolean)));
+const cuts = $derived(severed.filter((link) => !hidesFaults || link.includes(selected ?? 0)));
+const menuPlace = $derived(places.get(selected ?? picked?.node ?? 0));
+
+/** A message is classified once, while the state still has the context of its sending. */
+const cargoes = new WeakMap<MessageView, Cargo>();
+
+function shownCargo(message: MessageView): Cargo | undefined {
+  const cargo = cargoes.get(message) ?? cargoOf(message, traffic ?? database, transfers);
+  cargoes.set(message, cargo);
+  if (!carries) return showsHousekeeping || cargo.kind !== 'housekeeping' ? cargo : undefined;
+  const label = carries(message);
+  if (label === undefined) return undefined;
+  return { label, kind: cargo.kind === 'committed' ? 'committed' : 'pending' };
+}
+
+function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefined {
+  if (hidesFaults && id !== selected) return undefined;
+  return diskSlowTicks > 0 || diskStuck ? 'slow disk' : undefined;
+}
+</script>
+
+{#snippet server(id: number, isCoordinator: boolean)}
+  {@const node = nodeOf(database.cluster, id) as NodeView}
+  {@const isDown = node.machine === 'down'}
+  {@const warning = warningOf(node)}
+  {@const status = isDown ? 'off' : isCoordinator ? node.role : 'running'}
+  <Machine
+    node={id}
+    {isDown}
+    {warning}
+    isLeader={!isDown && node.role === 'leader'}
+    isSelected={menu && id === selected}
+    description="{isCoordinator ? 'Coordinator' : 'Storage server'} {machineName(id)}, {status}{warning ? `, ${warning}` : ''}"
+    onselect={onselect && (() => onselect(id))}
+  >
+    {#if isCoordinator && insideCoordinator}
+      {@render insideCoordinator(id)}
+    {:else if isCoordinator}
+      <CoordinatorLog {node} timerAtTicks={leader === undefined ? nowTicks : undefined} />
+    {:else if inside}
+      {@render inside(id)}
+    {:else}
+      {@const applied = database.storage.find((one) => one.node === id)?.applied ?? 0}
+      <Replicas node={id} {applied} {isDown} {ranges} {log} {accounts} {picked} {onpick} onplace={(to) => onplace?.(to)} />
+    {/if}
+  </Machine>
+{/snippet}
+
+<div class="machine-map">
+  <div
+    class="rows"
+    class:movable={onpick}
+    role="group"
+    aria-label="Cluster map"
+    style:--client-height={ROWS.clients.bottom}
+    style:--coordinator-top={ROWS.coordinators.top}
+    style:--coordinator-height={ROWS.coordinators.bottom - ROWS.coordinators.top}
+    style:--storage-top="calc({ROWS.storage.top} * var(--unit))"
+    {@attach rovingStop}
+  >
+    <Cables {places} {leader} severed={cuts} {oncable} />
+    <Flights {messages} {places} {nowTicks} cargoOf={shownCargo} {isStill} {reusesElements} {onfollow} />
+    <div class="clients">
+      {#each clients as node (node)}
+        <div><Client {node} state={database} transfer={transfers.find(({ client }) => client === node)} /></div>
+      {/each}
+    </div>
+    <p class="tier" style:--top={ROWS.coordinators.top}>Coordinators</p>
+    {#each coordinators.toSorted((a, b) => (places.get(a)?.x ?? 0) - (places.get(b)?.x ?? 0)) as id (id)}
+      <div class="coordinator" style:left="{(places.get(id)?.x ?? 0) - COORDINATOR_WIDTH / 2}%" style:width="{COORDINATOR_WIDTH}%">
+        {@render server(id, true)}
+      </div>
+    {/each}
+    <div class="storage">
+      {#each servers as id (id)}
+        <div>{@render server(id, false)}</div>
+      {/each}
+    </div>
+    <p class="legend">Storage servers</p>
+  </div>
+  {#if menu && menuPlace}{@render menu(menuPlace)}{/if}
+</div>
+
+<style>
+  .rows {
+    position: relative;
+    padding-top: var(--storage-top);
+  }
+
+  .clients,
+  .storage {
+    display: grid;
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
+    justify-items: center;
+  }
+
+  .clients {
+    position: absolute;
+    inset: 0 0 auto;
+    height: calc(var(--client-height) * var(--unit));
+  }
+
+  .clients > div {
+    width: min(100% - 4px, 9.5rem);
+  }
+
+  .coordinator {
+    position: absolute;
+    top: calc(var(--coordinator-top) * var(--unit));
+    height: calc(var(--coordinator-height) * var(--unit));
+  }
+
+  /* With fixed layers, the browser does not regroup the machines whenever a message passes one. */
+  .clients,
+  .coordinator,
+  .storage {
+    will-change: transform;
+  }
+
+  .storage > div {
+    width: min(94%, 8.25rem);
+  }
+
+  .storage :global(.contents) {
+    container: machine / inline-size;
+  }
+
+  /* The replicas are buttons too, so only its panel selects a storage server. */
+  .movable .storage {
+    --button-height: var(--target);
+    --panel-height: 2.5rem;
+  }
+
+  .tier,
+  .legend {
+    margin: 0;
+    font-size: var(--text-label);
+    line-height: 1.2;
+    color: var(--ink-soft);
+  }
+
+  .tier {
+    position: absolute;
+    top: calc(var(--top) * var(--unit) - 2rem);
+    text-shadow: 0 0 2px var(--surface), 0 0 2px var(--surface), 0 0 3px var(--surface), 0 0 3px var(--surface);
+    pointer-events: none;
+  }
+
+  .legend {
+    padding-top: 6px;
+  }
+</style>

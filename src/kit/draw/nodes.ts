@@ -1,0 +1,64 @@
+// Labels, descriptions and shapes for nodes and messages, shared by all cluster drawings.
+
+import type { MessageView } from '../worlds/projections/cluster-network.ts';
+import type { NodeView } from '../worlds/projections/cluster-node.ts';
+
+const CLIENTS_FROM = 100;
+const STORAGE_FROM = 11;
+/** Omits l and o, which look like 1 and 0. */
+const CLIENT_LETTERS = 'kmnpqrstuvwxyzgh';
+
+export function isClient(id: number): boolean {
+  return id >= CLIENTS_FROM;
+}
+
+/** Returns A, B, C for servers, S1, S2 for storage servers, and k, m, n for clients. */
+export function letterOf(id: number): string {
+  if (isClient(id)) return CLIENT_LETTERS.charAt((id - CLIENTS_FROM) % CLIENT_LETTERS.length);
+  return id < STORAGE_FROM ? String.fromCharCode(64 + id) : `S${id - STORAGE_FROM + 1}`;
+}
+
+export function nameOf(id: number): string {
+  return isClient(id) ? `client ${letterOf(id)}` : `server ${letterOf(id)}`;
+}
+
+/** Formats ticks as milliseconds: `3.2 ms`. */
+export function msText(ticks: number): string {
+  return `${(ticks / 1000).toFixed(1)} ms`;
+}
+
+/** Reports whether the node is a non-voting learner in its own latest configuration. */
+export function isLearner({ id, configuration }: NodeView): boolean {
+  return configuration?.learners.includes(id) ?? false;
+}
+
+/** Describes a node for screen readers. */
+export function nodeText(node: NodeView): string {
+  const { id, machine, role, term, log } = node;
+  const state =
+    machine === 'off' ? 'not started' : machine === 'down' ? 'down' : `${role} in term ${term}`;
+  const paused = machine === 'paused' ? ', paused' : '';
+  const last = log.base + log.entries.length;
+  const voted = node.vote ? `, vote for ${letterOf(node.vote)}` : '';
+  return `Server ${letterOf(id)}: ${state}${paused}${voted}, log to ${last}, committed to ${log.commitIndex}`;
+}
+
+/** Describes a message and its outcome. */
+export function messageText(message: MessageView): string {
+  const { name, note, from, to, fate, reason } = message;
+  const what = note ? `${name}, ${note}` : name;
+  const end =
+    fate === 'flying' ? 'in flight' : fate === 'delivered' ? 'delivered' : `lost: ${reason}`;
+  const second = message.copyOf ? 'second copy of ' : '';
+  return `${second}${what}, from ${letterOf(from)} to ${letterOf(to)}, ${end}`;
+}
+
+/** An SVG outline for each kind of message, centered on (0, 0). */
+export const MESSAGE_SHAPES: Readonly<Record<MessageView['kind'], string>> = {
+  election: 'M0-7.5L7.5 0L0 7.5L-7.5 0Z',
+  entries: 'M-5.5-5.5H5.5V5.5H-5.5Z',
+  heartbeat: 'M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0Z',
+  snapshot: 'M-8-6H8V6H-8ZM-8-1.5H8',
+  client: 'M-6 5.5L0-6.5L6 5.5Z',
+  other: 'M-5 0L0-5L5 0L0 5ZM-5-5L5 5',
+};

@@ -1,0 +1,158 @@
+<script lang="ts" generics="Made">
+// The frame shared by all exercises: task, work area (`arena`), verdict, hints and solution.
+//
+//     arena --judge(made)--> check(made) --> verdict, and progress saved under `id`
+//     arena --changed()----> the verdict is cleared, because it applied to an earlier attempt
+//
+// The styles are in src/site/styles/blocks.css. To add an exercise, see
+// content/docs/contribute/exercises.mdx.
+import { onMount, type Snippet } from 'svelte';
+import CaptionText from '../ui/CaptionText.svelte';
+import type { Caption } from '../play/caption.ts';
+import { type Check, captionOf, type Verdict } from './check.ts';
+import { isExerciseId } from './progress.ts';
+import { progress } from './progress-store.svelte.ts';
+
+interface Props {
+  /** Progress key, such as `recovery/replay-twice` (page/name). Must never change. */
+  id: string;
+  /** "Exercise 4.1" */
+  label: string;
+  title: string;
+  /** Evaluates the reader's submission. */
+  check: Check<Made>;
+  /** The task description, passed as the component's content. */
+  children?: Snippet | undefined;
+  /** The work area. It calls `judge` to submit, and `changed` when the submission is edited. */
+  arena?: Snippet<[judge: (made: Made) => void, changed: () => void]>;
+  /** Replaces `arena` in an exercise that arranges the other parts around its work area itself. */
+  layout?: Snippet<[task: Snippet, verdict: Snippet, help: Snippet]>;
+  /** Revealed one at a time. */
+  hints?: readonly (Caption | string)[];
+  /** Offered after the last hint. */
+  solution?: Snippet | undefined;
+}
+let { id, label, title, check, children, arena, layout, hints = [], solution }: Props = $props();
+
+const uid = $props.id();
+const kept = $derived(progress.of(id));
+/** Number of hints revealed. The next hint is shown collapsed below them. */
+const reached = $derived(Math.min(kept.hints, hints.length));
+let verdict: Verdict | undefined = $state.raw();
+let verdictElement: HTMLElement;
+const shown = $derived(verdict ?? before(kept.solved));
+
+// svelte-ignore state_referenced_locally (an id never changes)
+if (!isExerciseId(id)) throw new Error(`exercise id ${id}: write it as page/name`);
+
+onMount(() => progress.load());
+
+/** Evaluates a submission. If `counts` is false, the attempt is not recorded. */
+export function judge(made: Made, counts = true): void {
+  verdict = check(made);
+  if (counts && verdict.verdict !== 'open') progress.attempt(id, verdict.verdict === 'right');
+}
+
+/** Shows a status message in place of a verdict. With no argument, restores the initial text. */
+export function wait(say?: string): void {
+  verdict = say === undefined ? undefined : { verdict: 'open', say };
+}
+
+/** Scrolls a verdict just below the viewport into view, unless the reader has moved elsewhere. */
+export function show(): void {
+  const { top } = verdictElement.getBoundingClientRect();
+  if (top > 0 && top < 2 * innerHeight) verdictElement.scrollIntoView({ block: 'nearest' });
+}
+
+function before(solved: string | undefined): Verdict {
+  if (solved === undefined) return { verdict: 'open', say: 'Not solved yet.' };
+  return { verdict: 'open', say: `You solved this on ${dayText(solved)}.` };
+}
+
+function dayText(day: string): string {
+  const options = { dateStyle: 'long', timeZone: 'UTC' } as const;
+  return new Date(day).toLocaleDateString('en-US', options);
+}
+
+function opened(event: Event, count: number): void {
+  if ((event.currentTarget as HTMLDetailsElement).open) progress.openHints(id, count);
+}
+</script>
+
+{#snippet task()}
+  <div class="exercise-task">{@render children?.()}</div>
+  <p class="without-scripts">
+    Your answer is checked by running the engine in your browser, which requires JavaScript.
+  </p>
+{/snippet}
+
+{#snippet status()}
+  <p class="verdict" data-verdict={shown.verdict} role="status" bind:this={verdictElement}>
+    <span><CaptionText caption={captionOf(shown.say)} /></span>
+  </p>
+{/snippet}
+
+{#snippet help()}
+  {#each hints.slice(0, reached + 1) as hint, index (index)}
+    <details class="hint" ontoggle={(event) => opened(event, index + 1)}>
+      <summary>Hint {index + 1} of {hints.length}</summary>
+      <p><CaptionText caption={captionOf(hint)} /></p>
+    </details>
+  {/each}
+  {#if solution && reached === hints.length}
+    <details class="hint">
+      <summary>Show a solution</summary>
+      {@render solution()}
+    </details>
+  {/if}
+{/snippet}
+
+<section class="exercise" data-exercise={id} aria-labelledby="{uid}-title">
+  <p class="block-label">
+    {label}{#if kept.solved}<span class="solved">solved</span>{/if}
+  </p>
+  <h3 id="{uid}-title">{title}</h3>
+  {#if layout}
+    {@render layout(task, status, help)}
+  {:else}
+    {@render task()}
+    <div class="exercise-arena not-content">{@render arena?.((made) => judge(made), () => wait())}</div>
+    {@render status()}
+    {@render help()}
+  {/if}
+</section>
+
+<style>
+  .exercise-task {
+    max-width: var(--measure);
+  }
+
+  .exercise-arena {
+    margin-block: var(--space-4);
+  }
+
+  /* The "solved" badge: the square of a correct verdict, followed by the word. */
+  .solved {
+    margin-inline-start: var(--space-3);
+    color: var(--right);
+  }
+
+  .solved::before {
+    display: inline-block;
+    width: 9px;
+    height: 9px;
+    margin-inline-end: 0.4em;
+    content: '';
+    background: currentColor;
+  }
+
+  .verdict {
+    margin: 0;
+    scroll-margin-block-end: var(--space-4);
+  }
+
+  .hint :global(p) {
+    margin: 0;
+    padding-bottom: var(--space-3);
+  }
+</style>

@@ -1,0 +1,82 @@
+<script lang="ts" generics="W, A extends AnyAction, S, E extends AnyEvent">
+// An exercise solved in a figure: the reader performs actions, and the check receives the resulting
+// run.
+//
+// 1. A run is judged only after the reader has seen its last event, so the verdict never precedes
+//    the animation.
+// 2. The script, a run from a share link and the solution also get a verdict, but only the reader's
+//    own runs count as attempts.
+import { type Snippet, untrack } from 'svelte';
+import CaptionText from '../ui/CaptionText.svelte';
+import type { Caption } from '../play/caption.ts';
+import { type Run, scriptOf } from '../play/history.ts';
+import { Player } from '../play/player.svelte.ts';
+import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
+import { type Check, captionOf } from './check.ts';
+import Exercise from './Exercise.svelte';
+import type { HistoryResult } from './history.ts';
+
+interface Props {
+  id: string;
+  label: string;
+  title: string;
+  scenario: Scenario<W, A, S, E>;
+  check: Check<HistoryResult<A, S, E>>;
+  children?: Snippet | undefined;
+  /** The figure. It must use this player and have its own ID. */
+  arena: Snippet<[player: Player<W, A, S, E>]>;
+  hints?: readonly (Caption | string)[];
+  /** The actions of a run that passes the check, with an explanation. */
+  solution?: { readonly actions: readonly A[]; readonly say: Caption | string };
+}
+let { scenario, check, children, arena: arenaOf, solution, ...frame }: Props = $props();
+
+// svelte-ignore state_referenced_locally (a figure keeps its scenario)
+const player = new Player(scenario);
+let stage: HTMLElement;
+let exercise: ReturnType<typeof Exercise<HistoryResult<A, S, E>>>;
+/** A run that the reader did not produce. */
+let given: Run<A, E> | undefined;
+let judged: Run<A, E> | undefined;
+
+$effect(() => {
+  const { run } = player;
+  const seen = player.cursor === player.length;
+  untrack(() => look(run, seen));
+});
+
+function look(run: Run<A, E>, seen: boolean): void {
+  given ??= run;
+  if (run === judged) return;
+  const { history, entries, error } = run;
+  if (history.actions === scenario.script) exercise.wait();
+  else if (!seen) exercise.wait('Play the run to the end to see the result.');
+  else {
+    judged = run;
+    exercise.judge({ history, entries, state: player.state, error }, run !== given);
+  }
+}
+
+/** Scrolls to the figure first, because a figure plays only while visible. */
+function playSolution(actions: readonly A[]): void {
+  stage.scrollIntoView({ block: 'center' });
+  player.replace({ ...scriptOf(scenario), actions }, 'solution');
+  given = player.run;
+  player.play();
+}
+</script>
+
+{#snippet explained()}
+  {#if solution}
+    <p><CaptionText caption={captionOf(solution.say)} /></p>
+    <button class="action" type="button" onclick={() => playSolution(solution.actions)}
+      >Play it in the figure</button
+    >
+  {/if}
+{/snippet}
+
+<Exercise {...frame} {check} {children} bind:this={exercise} solution={solution && explained}>
+  {#snippet arena()}
+    <div bind:this={stage}>{@render arenaOf(player)}</div>
+  {/snippet}
+</Exercise>

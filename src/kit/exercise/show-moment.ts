@@ -1,0 +1,32 @@
+// Seeks a figure to a cursor position from elsewhere on the page. A figure may not be hydrated yet,
+// so it is scrolled into view and sent a pointer event, which covers both hydration triggers.
+
+/** Long enough to load a figure over a slow connection. */
+const WAIT_MS = 30_000;
+const STEP_MS = 50;
+
+/** A figure's root element. The hook is set on hydration (see src/kit/ui/Figure.svelte). */
+type FigureElement = Element & { readonly ferrisFigure?: { show(cursor: number): void } };
+
+/**
+ * Scrolls to the figure and, if `cursor` is given, seeks to that position in the initial run. Does
+ * nothing if the figure does not exist.
+ */
+export async function showMoment(figure: string, cursor?: number): Promise<void> {
+  const root = document.querySelector<FigureElement>(`[data-figure="${CSS.escape(figure)}"]`);
+  root?.scrollIntoView({ block: 'center' });
+  root?.dispatchEvent(new PointerEvent('pointerover', { bubbles: true }));
+  for (let waitedMs = 0; root && waitedMs < WAIT_MS; waitedMs += STEP_MS) {
+    if (root.ferrisFigure) {
+      if (cursor !== undefined) root.ferrisFigure.show(cursor);
+      return;
+    }
+    await new Promise((resolve) => setTimeout(resolve, STEP_MS));
+  }
+}
+
+/** Opens a share link on this page, even if the URL already has that fragment. */
+export function openLink(fragment: string): void {
+  if (location.hash === fragment) dispatchEvent(new HashChangeEvent('hashchange'));
+  else location.hash = fragment;
+}

@@ -1,0 +1,48 @@
+// Captions: one-sentence descriptions generated from the current event.
+//
+// A caption is a list of parts, so that concepts and byte fields have the same color and symbol in
+// the sentence as in the drawing (see src/kit/styles/concepts.css):
+//
+//     ['The first ', { code: '512' }, ' bytes are now ', { concept: 'durable' }, '.']
+
+import type { SpanKind } from '../../../engine/index.ts';
+
+/** A concept with its own color and symbol. */
+export type Concept =
+  | 'volatile'
+  | 'durable'
+  | 'lost'
+  | 'corrupt'
+  | 'current'
+  | 'leader'
+  | 'candidate'
+  | 'follower'
+  | 'learner'
+  | 'committed'
+  | 'replicated'
+  | 'appended'
+  | 'intent'
+  | 'version'
+  | 'aborted';
+
+/** Plain text, a concept (with `text` to override its wording), a byte field, or code. */
+export type CaptionPart =
+  | string
+  | { readonly concept: Concept; readonly text?: string }
+  | { readonly field: SpanKind; readonly text: string }
+  | { readonly code: string };
+
+export type Caption = readonly CaptionPart[];
+
+/** Returns the plain text of a part. */
+export function partText(part: CaptionPart): string {
+  if (typeof part === 'string') return part;
+  if ('code' in part) return part.code;
+  if ('field' in part) return part.text;
+  return part.text ?? part.concept;
+}
+
+/** Returns the caption as plain text, for the event list and for tests. */
+export function captionText(caption: Caption): string {
+  return caption.map(partText).join('');
+}

@@ -1,0 +1,175 @@
+<script lang="ts">
+// The list of test case results. Pending cases show their previous result, so the layout does not
+// shift. Cases inherited from an earlier exercise collapse to one line while they pass.
+import Lazy from '../ui/Lazy.svelte';
+import type { CaseResult } from './harness.ts';
+import LineButton from './LineButton.svelte';
+import type { ReplayLoader } from './replay-loader.ts';
+
+interface Props {
+  results: readonly CaseResult[];
+  /** Results of the previous run. */
+  last: readonly CaseResult[];
+  /** The code that was run. */
+  code: string;
+  replayFigure?: ReplayLoader | undefined;
+  /** Selects a line of the reader's code. */
+  onselect: (line: number) => void;
+  /** Called with the current line while the reader steps through a recorded run. */
+  online: (line: number | undefined) => void;
+}
+let { results, last, code, replayFigure, onselect, online }: Props = $props();
+
+const firstReplay = $derived(results.find(({ replay }) => replay));
+/** The case whose figure is open. The first replay opens by itself. */
+let opened = $derived(firstReplay);
+
+const titles = $derived(new Set(results.map(({ title }) => title)));
+const waiting = $derived(last.filter(({ title }) => !titles.has(title)));
+const all = $derived([...results, ...waiting]);
+const folded = $derived(all.filter(({ isEarlier, passed }) => isEarlier && passed));
+const shown = $derived(all.filter((result) => !folded.includes(result)));
+</script>
+
+{#snippet output({ output, passed }: CaseResult)}
+  {#if output?.length}
+    <details class="output" open={!passed}>
+      <summary>Console output</summary>
+      <pre>{output.join('\n')}</pre>
+    </details>
+  {/if}
+{/snippet}
+
+{#snippet row(result: CaseResult)}
+  <li data-passed={result.passed} data-waits={waiting.includes(result) ? '' : undefined}>
+    <span>{result.passed ? 'passes' : 'fails'}</span>
+    <div>
+      {result.title}
+      {#if result.say}
+        <p>{result.say} <LineButton line={result.line} {onselect} /></p>
+      {/if}
+      {@render output(result)}
+      {#if result.run || result.replay}
+        {@const isOpened = result === opened}
+        <button
+          class="action"
+          type="button"
+          aria-expanded={isOpened}
+          onclick={() => (opened = isOpened ? undefined : result)}
+          >{isOpened ? 'Close' : 'Step through it'}</button
+        >
+      {/if}
+    </div>
+    {#if result === opened && result.run}
+      <div class="run">
+        <Lazy load={() => import('./run/RunFigure.svelte')} props={{ run: result.run, code, online }} />
+      </div>
+    {:else if result === opened && replayFigure}
+      <div class="run"><Lazy load={replayFigure} props={{ replay: result.replay, code, online }} /></div>
+    {/if}
+  </li>
+{/snippet}
+
+{#if all.length > 0}
+  <ul class="cases" aria-label="Cases">
+    {#each shown as result, index (index)}{@render row(result)}{/each}
+    {#if folded.length > 0}
+      <li data-passed="true" data-waits={folded.some((one) => waiting.includes(one)) ? '' : undefined}>
+        <span>passes</span>
+        <details>
+          <summary>
+            {folded.length === 1 ? 'One case' : `${folded.length} cases`} from earlier steps
+          </summary>
+          <ul class="cases">
+            {#each folded as result, index (index)}<li>{result.title}{@render output(result)}</li>{/each}
+          </ul>
+        </details>
+      </li>
+    {/if}
+  </ul>
+{/if}
+
+<style>
+  .cases {
+    padding: 0;
+    margin: var(--space-4) 0 0;
+    border-top: 1px solid var(--line);
+    font-family: var(--font-ui);
+    font-size: var(--text-ui);
+    line-height: 1.45;
+    list-style: none;
+  }
+
+  .cases li {
+    padding-block: var(--space-2);
+    border-bottom: 1px solid var(--line);
+  }
+
+  .cases li[data-passed] {
+    display: grid;
+    grid-template-columns: 4.5rem minmax(0, 1fr);
+  }
+
+  .cases li:last-child {
+    border-bottom: 0;
+  }
+
+  .cases li > span {
+    color: var(--right);
+  }
+
+  .cases [data-passed='false'] > span {
+    color: var(--wrong);
+    font-weight: 600;
+  }
+
+  .cases [data-waits] {
+    opacity: 0.5;
+  }
+
+  .cases p {
+    margin: var(--space-1) 0 0;
+    color: var(--ink-soft);
+    overflow-wrap: anywhere;
+  }
+
+  .cases .action {
+    margin-top: var(--space-2);
+  }
+
+  .output {
+    margin-top: var(--space-1);
+    color: var(--ink-soft);
+  }
+
+  pre {
+    margin: var(--space-1) 0 0;
+    padding: var(--space-2) var(--space-3);
+    background: var(--ground);
+    color: var(--ink);
+    font-family: var(--font-mono);
+    font-size: 0.875rem;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+
+  .run {
+    grid-column: 1 / -1;
+    min-width: 0;
+  }
+
+  .cases .cases {
+    margin-top: var(--space-2);
+  }
+
+  summary {
+    cursor: pointer;
+  }
+
+  @media (pointer: coarse) {
+    summary {
+      padding-block: var(--space-3);
+      margin-block: calc(-1 * var(--space-3)); /* keeps the text on its baseline */
+    }
+  }
+</style>

@@ -1,0 +1,300 @@
+<script lang="ts">
+// An exercise in which the reader writes a function. The code runs in a worker against test cases
+// that drive the engine, and only when the reader presses Run.
+import { onMount, type Snippet, tick, untrack } from 'svelte';
+import DraftNotice from '../exercise/DraftNotice.svelte';
+import { Draft } from '../exercise/draft.svelte.ts';
+import Exercise from '../exercise/Exercise.svelte';
+import type { Caption } from '../play/caption.ts';
+import Cases from './Cases.svelte';
+import { codeVerdict, wrongLine } from './code-verdict.ts';
+import Editor from './Editor.svelte';
+import type { CaseResult, CodeReport } from './harness.ts';
+import type { KnownName } from './known-names.ts';
+import LineButton from './LineButton.svelte';
+import { movedLine } from './line-diff.ts';
+import RunButton, { SAME_PRESS_MS } from './RunButton.svelte';
+import type { ReplayLoader } from './replay-loader.ts';
+import { runCode } from './run-code.ts';
+import Solution from './Solution.svelte';
+import Workspace from './Workspace.svelte';
+
+/** A choice of starter code, with its button label. */
+export interface Beginning {
+  readonly label: string;
+  readonly code: string;
+}
+
+interface Props {
+  id: string;
+  label: string;
+  title: string;
+  /** The initial code. It may change until the reader edits it. */
+  start: string;
+  /** Starter code that the reader can revert to. Defaults to `start`. */
+  beginnings?: readonly Beginning[];
+  /**
+   * Creates a worker that serves the harness:
+   * `() => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })`
+   */
+  worker: () => Worker;
+  /** Time limit for all cases together. Defaults to two seconds. */
+  limitMs?: number;
+  /** The API available to the code, for completions and inline documentation. */
+  names?: readonly KnownName[];
+  /** Loads the figure that shows a failure's `replay`. */
+  replayFigure?: ReplayLoader;
+  /** Called after each run with the report and the code that was run. */
+  onreport?: (report: CodeReport, code: string) => void;
+  /** Called with the old code when it is replaced. */
+  onreplace?: (code: string) => void;
+  /** Whether to offer the full-window layout, which suits a long program. */
+  isExpandable?: boolean;
+  /** Shown above the editor. */
+  note?: Snippet<[take: (code: string) => void]> | undefined;
+  /** Additional controls. They can call `take` to replace the code, and `select` to select a line. */
+  tools?: Snippet<[code: string, take: (code: string) => void, select: (line: number) => void]>;
+  children?: Snippet | undefined;
+  hints?: readonly (Caption | string)[];
+  /** Code that passes every case. */
+  solution?: string;
+}
+let {
+  id,
+  start,
+  beginnings = [{ label: 'Reset code', code: start }],
+  worker,
+  limitMs,
+  names,
+  replayFigure,
+  onreport,
+  onreplace,
+  isExpandable = false,
+  note,
+  tools,
+  children,
+  solution,
+  ...frame
+}: Props = $props();
+
+// svelte-ignore state_referenced_locally (an ID never changes)
+const draft = new Draft(id, () => start);
+/** Aborts the current run. */
+let stopper: AbortController | undefined = $state.raw();
+const running = $derived(stopper !== undefined);
+let report: CodeReport | undefined = $state.raw();
+/** Results arrive one at a time, before the final report. */
+let cases: readonly CaseResult[] = $state.raw([]);
+let lastCases: readonly CaseResult[] = $state.raw([]);
+/** The code that produced `cases`. */
+let ran = $state('');
+/** The line of that code that a figure is currently showing. */
+let line: number | undefined = $state();
+/** The completed fraction of the current run. */
+let fraction = $state(0);
+let isFull = $state(false);
+let ready = false;
+let exercise: ReturnType<typeof Exercise<CodeReport>>;
+let workspace: ReturnType<typeof Workspace>;
+let editor: ReturnType<typeof Editor>;
+
+const wrong = $derived.by(() => {
+  const found = wrongLine(report);
+  const at = inEditor(found?.line);
+  return found && at !== undefined ? { ...found, line: at } : undefined;
+});
+
+onMount(() => {
+  ready = true;
+  return stop;
+});
+
+/**
+ * Converts a line of the code that was run to its position in the editor, where the reader may have
+ * edited since. The editor moves existing marks itself, so typing does not recompute them.
+ */
+function inEditor(at: number | undefined): number | undefined {
+  return at === undefined ? undefined : untrack(() => movedLine(ran, draft.text, at));
+}
+
+/** Runs the code and scrolls to the verdict, which a tall editor could otherwise hide. */
+async function runByKeys(): Promise<void> {
+  void run();
+  await tick();
+  exercise.show();
+}
+
+async function run(): Promise<void> {
+  if (running || !ready) return;
+  const pressedMs = performance.now();
+  stopper = new AbortController();
+  lastCases = cases;
+  clearResults('Running.');
+  fraction = 0;
+  void workspace.show('results');
+  draft.save();
+  ran = draft.text;
+  report = await runCode(worker, ran, {
+    limitMs,
+    signal: stopper.signal,
+    onbegin: (title) => exercise.wait(`Running: ${title}.`),
+    oncase: (results) => (cases = results),
+    onprogress: (done) => (fraction = done),
+  });
+  lastCases = [];
+  exercise.judge(report);
+  onreport?.(report, ran);
+  stopper = undefined;
+  // A replay scrolls itself into view.
+  if (report.kind === 'cancelled' || cases.some(({ replay }) => replay)) return;
+  // Delay scrolling until a double click can no longer land on a different element.
+  setTimeout(() => exercise.show(), pressedMs + SAME_PRESS_MS - performance.now());
+}
+
+function stop(): void {
+  stopper?.abort();
+}
+
+function clearResults(say?: string): void {
+  report = undefined;
+  cases = [];
+  exercise.wait(say);
+}
+
+async function select(at: number): Promise<void> {
+  await workspace.show('code');
+  editor.select(at);
+}
+
+const onselect = (at: number) => select(inEditor(at) ?? at);
+
+/** Replaces the code. The replacement can be undone. */
+async function take(text: string): Promise<void> {
+  await workspace.show('code');
+  if (text === draft.text) return;
+  onreplace?.(draft.text);
+  editor.replaceAll(text);
+  draft.save();
+  if (!running) clearResults();
+}
+</script>
+
+{#snippet solved()}
+  <Solution yours={draft.text} solution={solution ?? ''} ontake={() => take(solution ?? '')} />
+{/snippet}
+
+{#snippet code()}
+  <!-- In the full window, the note gives up its space after the first run. -->
+  {#if !isFull || ran === ''}{@render note?.(take)}{/if}
+  <Editor
+    bind:code={draft.text}
+    bind:this={editor}
+    label="Your code"
+    {wrong}
+    currentLine={inEditor(line)}
+    {names}
+    fills={isFull}
+    onrun={runByKeys}
+  />
+  <DraftNotice {draft} onchoose={() => editor.focus()} />
+{/snippet}
+
+{#snippet restarts()}
+  {#each beginnings as { label, code: text } (label)}
+    <button class="action" type="button" onclick={() => take(text)}>{label}</button>
+  {/each}
+{/snippet}
+
+{#snippet controls()}
+  <RunButton {running} onrun={run} onstop={stop} />
+  {#if isExpandable}
+    <progress class={{ edge: isFull }} aria-label="Progress of the run" value={fraction} data-running={running}></progress>
+  {:else}
+    {@render restarts()}
+  {/if}
+{/snippet}
+
+{#snippet toolbox()}
+  {#if isExpandable}<div class="buttons">{@render restarts()}</div>{/if}
+  {@render tools?.(draft.text, take, select)}
+{/snippet}
+
+{#snippet results()}
+  {#if report?.message && report.kind === 'broken'}
+    <p class="message">{report.message} <LineButton line={report.line} {onselect} /></p>
+  {:else if isFull && !running && cases.length === 0}
+    <p class="message">Press Run to test your code.</p>
+  {/if}
+  <Cases
+    results={cases}
+    last={lastCases}
+    code={ran}
+    {replayFigure}
+    {onselect}
+    online={(at) => (line = at)}
+  />
+{/snippet}
+
+<Exercise {id} {...frame} {children} check={codeVerdict} bind:this={exercise} solution={solution ? solved : undefined}>
+  {#snippet layout(task, verdict, hints)}
+    <Workspace
+      bind:this={workspace}
+      bind:isFull
+      title="{frame.label}: {frame.title}"
+      {isExpandable}
+      panes={{ task, code, results, hints, tools: toolbox }}
+      {controls}
+      {verdict}
+      onstop={running ? stop : undefined}
+    />
+  {/snippet}
+</Exercise>
+
+<style>
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    margin-top: var(--space-2);
+  }
+
+  /* The bar keeps its space while idle, so the buttons do not move when a run starts. */
+  progress {
+    flex: 1;
+    width: 2rem;
+    height: 0.5rem;
+    appearance: none;
+    background: var(--line);
+    border: 0;
+  }
+
+  progress.edge {
+    position: absolute;
+    inset: auto 0 0;
+    width: 100%;
+    height: 0.375rem;
+  }
+
+  progress[data-running='false'] {
+    visibility: hidden;
+  }
+
+  progress::-webkit-progress-bar {
+    background: none;
+  }
+
+  progress::-webkit-progress-value {
+    background: var(--accent);
+  }
+
+  progress::-moz-progress-bar {
+    background: var(--accent);
+  }
+
+  .message {
+    margin: var(--space-3) 0 0;
+    font-family: var(--font-ui);
+    font-size: var(--text-ui);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,142 @@
+<script lang="ts">
+// A figure that steps through a failed run of the reader's program, showing each disk operation and
+// console message with the line of code that caused it.
+import { onMount } from 'svelte';
+import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
+import FileLanes from '../../draw/FileLanes.svelte';
+import { currentBytes, currentSegment } from '../../draw/file-lanes.ts';
+import Figure from '../../ui/Figure.svelte';
+import Lazy from '../../ui/Lazy.svelte';
+import { Player, type PlayerOf } from '../../play/player.svelte.ts';
+import { bytesOf, conceptAt } from '../../worlds/projections/files.ts';
+import type { RecordedRun } from '../recorded-run.ts';
+import RunOutput from './RunOutput.svelte';
+import { scenarioOf } from './scenario.ts';
+
+type RunPlayer = PlayerOf<ReturnType<typeof scenarioOf>>;
+
+interface Props {
+  run: RecordedRun;
+  /** The code that was run. */
+  code: string;
+  /** Called with the line that caused the current event. */
+  online: (line: number | undefined) => void;
+}
+let { run, code, online }: Props = $props();
+
+/** With more files than this, the files are drawn smaller. */
+const LARGE_FILES_MAX = 2;
+
+// svelte-ignore state_referenced_locally (another run is another figure)
+const scenario = scenarioOf(run);
+const player: RunPlayer = new Player(scenario);
+const lines = $derived(code.split('\n'));
+const states = Array.from({ length: player.length + 1 }, (_, cursor) => player.stateAt(cursor));
+const files = states.map((state) => state.files.files);
+const capacityBytes = Math.max(1, ...files.flat().map(({ size }) => size));
+const isDense = files.some(({ length }) => length > LARGE_FILES_MAX);
+
+/** The cast is safe because program events name no file, so the drawings ignore them. */
+const entryOf = (player: RunPlayer) => player.entry as Recorded<EngineEvent> | undefined;
+
+let place: HTMLElement;
+
+$effect(() => online(player.state.line));
+onMount(() => {
+  place.scrollIntoView({ block: 'nearest' });
+  return () => online(undefined);
+});
+</script>
+
+<div class="run" bind:this={place}>
+  <Figure
+    {scenario}
+    {player}
+    question="Where does it go wrong?"
+    stageLabel="Files"
+    stageHeight="14rem"
+    lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+    actions="none"
+    source={false}
+    isRecording
+  >
+    {#snippet stage(player)}
+      {@const { line, files, appendedBy } = player.state}
+      <p class="source">
+        {#if line !== undefined}
+          <span>line {line}</span>
+          <code data-now={player.entry?.event.line === undefined ? undefined : ''}>{lines[line - 1]?.trim()}</code>
+        {/if}
+      </p>
+      <FileLanes
+        state={files}
+        {capacityBytes}
+        {isDense}
+        current={currentSegment(files, entryOf(player))}
+        label={({ append }) => appendedBy[append] ?? ''}
+      />
+    {/snippet}
+  </Figure>
+  <RunOutput {run} cursor={player.cursor} />
+</div>
+
+{#snippet bytes(player: RunPlayer)}
+  {@const { files, file: name } = player.state}
+  {@const file = files.files.findLast((one) => one.name === name)}
+  {#if file}
+    <p class="name">{file.name}</p>
+    <Lazy
+      load={() => import('../../draw/HexGrid.svelte')}
+      props={{
+        bytes: bytesOf(file),
+        conceptAt: (offset) => conceptAt(file, offset),
+        label: file.name,
+        current: currentBytes(file.name, entryOf(player)),
+        rowsMax: 8,
+      }}
+    />
+  {:else}
+    <p class="name">No file has been used yet.</p>
+  {/if}
+{/snippet}
+
+<style>
+  .run :global(.figure) {
+    margin-block: var(--space-3) 0;
+  }
+
+  .source {
+    display: grid;
+    grid-template-columns: min(5.5rem, 20%) minmax(0, 1fr);
+    align-items: center;
+    min-height: 3.25rem; /* two lines, so that the files rarely move when a line wraps */
+    margin: 0 0 var(--space-4);
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .source code {
+    padding: var(--space-1) var(--space-2);
+    background: none;
+    border: 0;
+    border-inline-start: 3px solid var(--line);
+    font-family: var(--font-mono);
+    font-size: 0.875rem;
+    color: var(--ink-soft);
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
+  }
+
+  .source code[data-now] {
+    background: var(--accent-wash);
+    border-color: var(--c-current);
+    color: var(--ink);
+  }
+
+  .name {
+    margin: 0 0 var(--space-2);
+    font-family: var(--font-mono);
+    font-size: var(--text-label);
+    font-weight: 600;
+  }
+</style>

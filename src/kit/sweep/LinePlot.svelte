@@ -1,0 +1,237 @@
+<script lang="ts">
+// A line chart of a sweep over one axis. Points are evenly spaced, regardless of their x values.
+import ChartFrame from '../draw/ChartFrame.svelte';
+import ChartKey from '../draw/ChartKey.svelte';
+import { isMouse, type PlotProps } from './plot.ts';
+import { axisTicks, type Counting, scaleOf } from './scale.ts';
+import type { Measure, Sweep } from './sweep.ts';
+
+interface Props extends PlotProps {
+  sweep: Sweep;
+  counting: Counting;
+}
+let { sweep, run, selected, hrefOf, written, onselect, onclick, onkeydown, counting }: Props =
+  $props();
+
+const count = $derived(sweep.x.values.length);
+const numbers = $derived(
+  run.values.flatMap((values) =>
+    sweep.measures.flatMap(({ id }) => (values?.[id] === undefined ? [] : [values[id]])),
+  ),
+);
+const scale = $derived(scaleOf(numbers, counting));
+const unit = $derived(sweep.measures[0]!);
+
+/** Formats a tick without an all-zero fraction. */
+const tickText = (tick: number) => unit.show(tick).replace(/\.0+(?!\d)/, '');
+
+/** Returns the path of a measure, with gaps where values are missing. */
+function pathOf({ id }: Measure): string {
+  return run.values
+    .map((values, at) => {
+      const value = values?.[id];
+      if (value === undefined) return '';
+      const starts = run.values[at - 1]?.[id] === undefined;
+      return `${starts ? 'M' : 'L'}${at + 0.5} ${1 - scale.place(value)}`;
+    })
+    .join('');
+}
+
+function describe(index: number): string {
+  const values = run.values[index];
+  const measured = sweep.measures.map(
+    (measure) => `${measure.label} ${written(measure, values?.[measure.id])}`,
+  );
+  return `${sweep.x.label} ${written(sweep.x, sweep.x.values[index])}: ${measured.join(', ')}. Open this run.`;
+}
+</script>
+
+<ul class="legend" aria-hidden="true">
+  {#each sweep.measures as measure, line (measure.id)}
+    <li><ChartKey {line}>{measure.label}</ChartKey></li>
+  {/each}
+</ul>
+<div class="plot">
+  <ChartFrame
+    ticks={axisTicks(scale, tickText)}
+    lines={sweep.measures.map(pathOf)}
+    width={count}
+    height={1}
+    label="{sweep.measures.map(({ label }) => label).join(', ')} by {sweep.x.label}"
+  >
+    {#each sweep.x.values as value, index (value)}
+      <a
+        class="place"
+        href={hrefOf(index)}
+        style:left="{(index / count) * 100}%"
+        style:width="{100 / count}%"
+        data-place={index}
+        data-selected={index === selected ? '' : undefined}
+        tabindex={index === selected ? 0 : -1}
+        aria-label={describe(index)}
+        onfocus={() => onselect(index)}
+        onpointerenter={(event) => isMouse(event) && onselect(index)}
+        onclick={(event) => onclick(event, index)}
+        {onkeydown}
+      >
+        {#each sweep.measures as measure, line (measure.id)}
+          {@const at = run.values[index]?.[measure.id]}
+          {#if at !== undefined}
+            <span class="point" data-line={line} style:bottom="{scale.place(at) * 100}%"></span>
+          {/if}
+        {/each}
+      </a>
+    {/each}
+  </ChartFrame>
+  <div class="values" aria-hidden="true">
+    {#each sweep.x.values as value, index (value)}
+      <span data-selected={index === selected ? '' : undefined}>{written(sweep.x, value)}</span>
+    {/each}
+  </div>
+  <p class="axis" aria-hidden="true">{sweep.x.label}</p>
+</div>
+<details class="table">
+  <summary>Show as a table</summary>
+  <div class="scroll">
+    <table class="ledger">
+      <thead>
+        <tr>
+          <th scope="col">{sweep.x.label}</th>
+          {#each sweep.measures as measure (measure.id)}<th scope="col">{measure.label}</th>{/each}
+        </tr>
+      </thead>
+      <tbody>
+        {#each sweep.x.values as value, index (value)}
+          <tr>
+            <th scope="row">{written(sweep.x, value)}</th>
+            {#each sweep.measures as measure (measure.id)}
+              <td>{written(measure, run.values[index]?.[measure.id])}</td>
+            {/each}
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </div>
+</details>
+
+<style>
+  .legend {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-6);
+    margin: 0 0 var(--space-2);
+    padding: 0;
+    list-style: none;
+  }
+
+  .legend li {
+    margin: 0;
+  }
+
+  .plot {
+    --chart-height: 13rem;
+    --scale-width: 4.5rem;
+
+    padding-top: var(--space-2);
+    font-size: var(--text-min);
+    color: var(--ink-soft);
+  }
+
+  .plot > :global(.chart) {
+    border-block-end: 1px solid var(--line-strong);
+  }
+
+  /* Draw the lines above the highlight of the selected column. */
+  .plot :global(svg) {
+    z-index: 1;
+  }
+
+  .place {
+    position: absolute;
+    inset-block: 0;
+    outline-offset: -2px;
+  }
+
+  .place[data-selected] {
+    background: var(--accent-wash);
+  }
+
+  .point {
+    position: absolute;
+    z-index: 2;
+    left: 50%;
+    width: 10px;
+    height: 10px;
+    background: var(--tone);
+    border-radius: 50%;
+    translate: -50% 50%;
+  }
+
+  .point[data-line='1'] {
+    width: 14px;
+    height: 14px;
+    background: none;
+    border: 2.5px solid var(--tone);
+    border-radius: 0;
+    rotate: 45deg;
+  }
+
+  .point[data-line='2'] {
+    width: 6px;
+    height: 6px;
+  }
+
+  .values {
+    display: flex;
+    margin-inline-start: var(--scale-width);
+    font-family: var(--font-mono);
+  }
+
+  .values span {
+    flex: 1 1 0;
+    min-width: 0;
+    padding-top: 4px;
+    text-align: center;
+    overflow-wrap: anywhere;
+  }
+
+  .values [data-selected] {
+    font-weight: 600;
+    color: var(--ink);
+  }
+
+  .axis {
+    margin: 0;
+    text-align: end;
+  }
+
+  .table {
+    margin-top: var(--space-2);
+  }
+
+  .table summary {
+    display: inline-flex;
+    align-items: center;
+    min-height: var(--target);
+    color: var(--ink-soft);
+    text-decoration: underline;
+    text-underline-offset: 0.2em;
+    cursor: pointer;
+  }
+
+  .scroll {
+    overflow-x: auto;
+  }
+
+  td,
+  tbody th {
+    font-family: var(--font-mono);
+    text-align: end;
+  }
+
+  @container figure (width < 40rem) {
+    .plot {
+      --scale-width: 3.5rem;
+    }
+  }
+</style>

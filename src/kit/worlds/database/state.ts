@@ -1,0 +1,324 @@
+// The state of a distributed database figure, folded from its events. Tape, KeyLine and the lab
+// draw it.
+//
+//     log            the newest versions, with their record types and writes
+//     storage        each storage server's applied version and replicas
+//     ranges         the range map at the newest version
+//     transactions   open transactions, and the outcomes of recent ones
+//     accounts       the balances according to the log
+//     cluster        machines, roles, terms and messages, as in any cluster figure
+//
+// Most components use `coordinatorsIn`, `storageIn`, `rangesIn` and `moneyIn`.
+
+import {
+  type DatabaseMetrics,
+  KIND_DELETE,
+  KIND_DELETE_RANGE,
+  KIND_PUT,
+  type Recorded,
+  readBatch,
+  type Step,
+  text,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import { letterOf } from '../../draw/nodes.ts';
+import { type ClusterState, clusterProjection, nodeOf } from '../projections/cluster.ts';
+import type { NodeView } from '../projections/cluster-node.ts';
+import type { DatabaseWorldEvent, LookEvent, RangeView, StoredCopyView } from './machine.ts';
+
+/** One version: a log entry and its outcome. */
+export interface VersionView {
+  readonly version: number;
+  /** `commit`, `open`, `floor`, `join` and so on, or `no-op` for a version without a record. */
+  readonly record: string;
+  /** `done`, `conflict`, `too old`, `session expired`, `no effect`, `stale`. */
+  readonly outcome: string;
+  readonly writes: readonly WriteView[];
+  /** The transaction that this entry commits, if its writes identify it. */
+  readonly transaction: TransactionName | undefined;
+  /** The first coordinator to apply the entry, and the time at which it did. */
+  readonly node: number;
+  readonly atTicks: number;
+}
+
+export interface WriteView {
+  readonly key: string;
+  /** Undefined for a delete. `…` for an atomic operation or an expiring value. */
+  readonly value: string | undefined;
+  /** The balance that the write replaced, if the key is an existing account. */
+  readonly replaced?: number | undefined;
+}
+
+export interface TransactionName {
+  readonly client: number;
+  readonly id: number;
+}
+
+type Ending = Extract<WorldEvent, { type: 'transaction.end' }>['outcome'];
+
+export interface TransactionView extends TransactionName {
+  /** The client's command: `transfer`, `sum` and so on. */
+  readonly call: string;
+  readonly beganAtTicks: number;
+  /** Undefined until the first read. */
+  readonly readVersion: number | undefined;
+  readonly outcome: 'open' | Ending;
+  readonly endedAtTicks: number | undefined;
+  /** The transaction's version in the log, or 0 if it has none. */
+  readonly version: number;
+  /** The transaction's result, or the reason that it failed. */
+  readonly value: string;
+  readonly steps: readonly Step[];
+}
+
+interface StorageRecord {
+  readonly node: number;
+  readonly applied: number;
+  readonly oldest: number;
+  readonly copies: readonly StoredCopyView[];
+}
+
+export interface DatabaseState {
+  readonly cluster: ClusterState;
+  readonly coordinators: readonly { readonly node: number; readonly applied: number }[];
+  readonly storage: readonly StorageRecord[];
+  /** Oldest first. */
+  readonly log: readonly VersionView[];
+  /** The newest version that any coordinator has applied. */
+  readonly version: number;
+  readonly floor: number;
+  readonly ranges: readonly RangeView[];
+  /** The storage servers that are being drained. */
+  readonly drained: readonly number[];
+  readonly transactions: readonly TransactionView[];
+  /** The number of attempts with each outcome, over the whole run. */
+  readonly ended: Readonly<Record<Ending, number>>;
+  readonly accounts: Readonly<Record<string, number>>;
+  readonly perSecond: number;
+  /** The latest sample. Undefined if the scenario does not sample metrics. */
+  readonly metrics: DatabaseMetrics | undefined;
+}
+
+export interface DatabaseNodes {
+  readonly coordinators: readonly number[];
+  readonly storage: readonly number[];
+  readonly clients: readonly number[];
+}
+
+const VERSIONS_MAX = 120;
+const TRANSACTIONS_MAX = 120;
+const ACCOUNT = 'account/';
+
+/** Returns the initial state and the function that folds events into it. */
+export function databaseProjection({ coordinators, storage, clients }: DatabaseNodes) {
+  const cluster = clusterProjection({ servers: [...coordinators, ...storage], clients });
+  const initial: DatabaseState = {
+    cluster: cluster.initial,
+    coordinators: coordinators.map((node) => ({ node, applied: 0 })),
+    storage: storage.map((node) => ({ node, applied: 0, oldest: 0, copies: [] })),
+    log: [],
+    version: 0,
+    floor: 0,
+    ranges: [],
+    drained: [],
+    transactions: [],
+    ended: { committed: 0, conflict: 0, unknown: 0, failed: 0 },
+    accounts: {},
+    perSecond: 0,
+    metrics: undefined,
+  };
+  const project = (before: DatabaseState, entry: Recorded<DatabaseWorldEvent>): DatabaseState => {
+    const { event, node, timeTicks } = entry;
+    if (isLook(event)) return look(before, event, node);
+    const told = { ...entry, event: withNames(event, before) };
+    const after = cluster.project(before.cluster, told);
+    const state = after === before.cluster ? before : { ...before, cluster: after };
+    return databaseEvent(state, event, node, timeTicks);
+  };
+  return { initial, project };
+}
+
+/** Returns each coordinator's role, term, machine state and applied version. */
+export function coordinatorsIn({ cluster, coordinators }: DatabaseState) {
+  return coordinators.map((one) => ({ ...machineOf(cluster, one.node), applied: one.applied }));
+}
+
+/** Returns the storage servers with their machine state. */
+export function storageIn({ cluster, storage, drained }: DatabaseState) {
+  return storage.map((one) => ({
+    ...one,
+    isDrained: drained.includes(one.node),
+    machine: machineOf(cluster, one.node).machine,
+  }));
+}
+
+/** Returns the range map, with the progress of each replica that is being copied. */
+export function rangesIn({ ranges, storage }: DatabaseState) {
+  const copiedTo = (node: number, start: string) =>
+    storage
+      .find((one) => one.node === node)
+      ?.copies.find((copy) => copy.start === start && copy.until === undefined)?.copiedTo;
+  return ranges.map((range) => ({
+    ...range,
+    copies: range.copies.map((copy) => ({ ...copy, copiedTo: copiedTo(copy.node, range.start) })),
+  }));
+}
+
+/** Returns the total balance according to the log, or undefined before any account exists. */
+export function moneyIn({ accounts }: DatabaseState): number | undefined {
+  const balances = Object.values(accounts);
+  return balances.length === 0 ? undefined : balances.reduce((sum, balance) => sum + balance, 0);
+}
+
+function machineOf(cluster: ClusterState, node: number): NodeView {
+  return nodeOf(cluster, node) as NodeView;
+}
+
+function isLook(event: DatabaseWorldEvent): event is LookEvent {
+  return event.type.startsWith('look.');
+}
+
+/** Replaces the node IDs in a message's note with names. */
+function withNames(event: WorldEvent, { cluster }: DatabaseState): WorldEvent {
+  if (event.type !== 'net.send') return event;
+  const named = event.note.replace(/(?<=^not leader, ask |^enlist node | on [\d, ]*)\d+/g, (id) =>
+    cluster.nodes.some((node) => node.id === Number(id)) ? letterOf(Number(id)) : id,
+  );
+  return named === event.note ? event : { ...event, note: named };
+}
+
+function look(state: DatabaseState, event: LookEvent, node: number): DatabaseState {
+  switch (event.type) {
+    case 'look.map':
+      return { ...state, ranges: event.ranges };
+    case 'look.floor':
+      return { ...state, floor: event.floor };
+    case 'look.drained':
+      return { ...state, drained: event.nodes };
+    case 'look.load':
+      return { ...state, perSecond: event.perSecond };
+    case 'look.metrics':
+      return { ...state, metrics: event.metrics };
+    case 'look.followed':
+      return stored(state, node, { applied: event.version });
+    case 'look.oldest':
+      return stored(state, node, { oldest: event.version });
+    case 'look.copies':
+      return stored(state, node, { copies: event.copies });
+  }
+}
+
+function stored(state: DatabaseState, node: number, now: Partial<StorageRecord>): DatabaseState {
+  const storage = state.storage.map((one) => (one.node === node ? { ...one, ...now } : one));
+  return { ...state, storage };
+}
+
+function databaseEvent(
+  state: DatabaseState,
+  event: WorldEvent,
+  node: number,
+  nowTicks: number,
+): DatabaseState {
+  switch (event.type) {
+    case 'coordinator.apply': {
+      const coordinators = state.coordinators.map((one) =>
+        one.node === node ? { node, applied: event.version } : one,
+      );
+      const after = { ...state, coordinators };
+      return event.version > state.version ? withVersion(after, event, node, nowTicks) : after;
+    }
+    case 'storage.start':
+      return stored(state, node, { applied: event.version });
+    case 'storage.apply':
+      return stored(state, node, { applied: event.upTo });
+    case 'transaction.begin': {
+      const { id, call } = event;
+      const begun: TransactionView = {
+        client: node,
+        id,
+        call,
+        beganAtTicks: nowTicks,
+        readVersion: undefined,
+        outcome: 'open',
+        endedAtTicks: undefined,
+        version: 0,
+        value: '',
+        steps: [],
+      };
+      return { ...state, transactions: [...state.transactions.slice(1 - TRANSACTIONS_MAX), begun] };
+    }
+    case 'transaction.version':
+      return changed(state, { client: node, id: event.id }, { readVersion: event.version });
+    case 'transaction.end': {
+      const { id, outcome, version, value } = event;
+      const steps = event.steps as readonly Step[];
+      const now = { outcome, version, value, steps, endedAtTicks: nowTicks };
+      const ended = { ...state.ended, [outcome]: state.ended[outcome] + 1 };
+      return changed({ ...state, ended }, { client: node, id }, now);
+    }
+    default:
+      return state;
+  }
+}
+
+function changed(
+  state: DatabaseState,
+  { client, id }: TransactionName,
+  now: Partial<TransactionView>,
+): DatabaseState {
+  const transactions = state.transactions.map((one) =>
+    one.client === client && one.id === id ? { ...one, ...now } : one,
+  );
+  return { ...state, transactions };
+}
+
+/**
+ * Records a version when a coordinator first applies it. Skipped versions are Raft's own entries.
+ */
+function withVersion(
+  state: DatabaseState,
+  { version, record, outcome, writes }: Extract<WorldEvent, { type: 'coordinator.apply' }>,
+  node: number,
+  atTicks: number,
+): DatabaseState {
+  const log = [...state.log];
+  const nothing = { writes: [], transaction: undefined, node, atTicks };
+  for (let empty = state.version + 1; empty < version; empty++)
+    log.push({ version: empty, record: 'no-op', outcome: 'done', ...nothing });
+  const written = writes === undefined ? [] : writesIn(writes.batch);
+  const shown = written.map(({ key, value }) => ({
+    key,
+    value: value?.replace(/ #[\d.]+$/, ''),
+    replaced: state.accounts[key],
+  }));
+  const transaction = transactionOf(written);
+  log.push({ version, record, outcome, writes: shown, transaction, node, atTicks });
+  const accounts = { ...state.accounts };
+  for (const { key, value } of shown) {
+    if (!key.startsWith(ACCOUNT)) continue;
+    if (value === undefined) delete accounts[key];
+    else accounts[key] = Number(value);
+  }
+  return { ...state, version, log: log.slice(-VERSIONS_MAX), accounts };
+}
+
+/** Matches the transaction ID that clients append to values: `95 #100.7`, `100.3 100.7`. */
+const MARK = /(?:^|[ #])(\d+)\.(\d+)$/;
+
+function transactionOf(writes: readonly WriteView[]): TransactionName | undefined {
+  for (const { value } of writes) {
+    const [, client, id] = MARK.exec(value ?? '') ?? [];
+    if (id !== undefined) return { client: Number(client), id: Number(id) };
+  }
+  return undefined;
+}
+
+function writesIn(batch: Uint8Array): WriteView[] {
+  const writes: WriteView[] = [];
+  readBatch(batch, (kind, key, value) => {
+    const isDeleted = kind === KIND_DELETE || kind === KIND_DELETE_RANGE;
+    const shown = kind === KIND_PUT ? text(value) : '…';
+    writes.push({ key: text(key), value: isDeleted ? undefined : shown });
+  });
+  return writes;
+}

@@ -1,0 +1,185 @@
+// Projects store events into the LSM tree's state: the tables on each level, the current
+// compaction, and the bytes written.
+//
+//     table.finish ──> waiting ──manifest.edit──> on its level ──manifest.edit──> gone
+//
+// A table becomes live with the manifest edit that adds it. Between finishing its file and that
+// edit, it is drawn as waiting.
+
+import type { EngineEvent, EventOf } from '../../../../engine/index.ts';
+import { text } from '../../../../engine/index.ts';
+
+/** A table as the tree shows it. */
+export interface LevelTable {
+  readonly number: number;
+  readonly level: number;
+  readonly size: number;
+  readonly entries: number;
+  readonly smallestKey: string;
+  readonly largestKey: string;
+}
+
+/** A compaction in progress. */
+export interface CompactionState {
+  readonly inputs: readonly number[];
+  readonly outputLevel: number;
+  readonly reason: string;
+  /** The compaction score as a percentage. A compaction is due at 100. */
+  readonly score: number;
+  /** Output tables that are finished but not yet in the manifest. */
+  readonly outputs: readonly number[];
+}
+
+export interface LevelsState {
+  /** Level 0 first; in level 0 the newest table first, in the others by key. */
+  readonly levels: readonly (readonly LevelTable[])[];
+  /** Finished tables that are not yet in the manifest. */
+  readonly waiting: readonly LevelTable[];
+  readonly compaction: CompactionState | undefined;
+  readonly flushing: boolean;
+  /** Bytes written to the log, by flushes and by compactions. */
+  readonly loggedBytes: number;
+  readonly flushedBytes: number;
+  readonly compactedBytes: number;
+  readonly flushes: number;
+  readonly compactions: number;
+  readonly moves: number;
+  readonly stalls: number;
+}
+
+/** Number of levels in a store. */
+const LEVELS = 7;
+
+export const NO_LEVELS: LevelsState = {
+  levels: Array.from({ length: LEVELS }, () => []),
+  waiting: [],
+  compaction: undefined,
+  flushing: false,
+  loggedBytes: 0,
+  flushedBytes: 0,
+  compactedBytes: 0,
+  flushes: 0,
+  compactions: 0,
+  moves: 0,
+  stalls: 0,
+};
+
+/** Applies one event. Unrelated events leave the state unchanged. */
+export function projectLevels(state: LevelsState, event: EngineEvent): LevelsState {
+  switch (event.type) {
+    case 'wal.append':
+      return { ...state, loggedBytes: state.loggedBytes + event.size };
+    case 'store.flush.begin':
+      return { ...state, flushing: true };
+    case 'store.flush.end':
+      return {
+        ...state,
+        flushing: false,
+        flushes: state.flushes + 1,
+        flushedBytes: state.flushedBytes + event.size,
+      };
+    case 'table.finish':
+      return finished(state, event);
+    case 'manifest.edit':
+      return edited(state, event);
+    case 'manifest.load':
+      return placed({ ...state, levels: NO_LEVELS.levels }, event.tables, event.levels, state);
+    case 'compaction.begin': {
+      const { inputs, outputLevel, reason, score } = event;
+      return { ...state, compaction: { inputs, outputLevel, reason, score, outputs: [] } };
+    }
+    case 'compaction.move':
+      return { ...state, compaction: undefined, moves: state.moves + 1 };
+    case 'compaction.end':
+      return {
+        ...state,
+        compaction: undefined,
+        compactions: state.compactions + 1,
+        compactedBytes: state.compactedBytes + event.bytesOut,
+      };
+    case 'compaction.abandon':
+      return { ...state, compaction: undefined, waiting: without(state.waiting, event.tables) };
+    case 'store.stall':
+      return { ...state, stalls: state.stalls + 1 };
+    case 'power.cut':
+      return { ...state, waiting: [], compaction: undefined, flushing: false };
+    default:
+      return state;
+  }
+}
+
+/** All tables of the version, level by level. */
+export function liveTables({ levels }: LevelsState): LevelTable[] {
+  return levels.flat();
+}
+
+/** Returns the bytes written by the log, flushes and compactions, per byte logged. */
+export function writeAmplification(state: LevelsState): number {
+  const { loggedBytes, flushedBytes, compactedBytes } = state;
+  return loggedBytes === 0 ? 0 : (loggedBytes + flushedBytes + compactedBytes) / loggedBytes;
+}
+
+/** Returns the number of sorted runs that a lookup may search, including the memtable. */
+export function runCount({ levels }: LevelsState): number {
+  const [level0 = [], ...deeper] = levels;
+  return 1 + level0.length + deeper.filter((tables) => tables.length > 0).length;
+}
+
+function finished(state: LevelsState, event: EventOf<'table.finish'>): LevelsState {
+  const { compaction } = state;
+  const table: LevelTable = {
+    number: event.table,
+    level: compaction?.outputLevel ?? 0,
+    size: event.size,
+    entries: event.entries,
+    smallestKey: text(event.smallestKey),
+    largestKey: text(event.largestKey),
+  };
+  const waiting = [...without(state.waiting, [event.table]), table];
+  if (compaction === undefined || state.flushing) return { ...state, waiting };
+  const outputs = [...compaction.outputs, event.table];
+  return { ...state, waiting, compaction: { ...compaction, outputs } };
+}
+
+function edited(state: LevelsState, event: EventOf<'manifest.edit'>): LevelsState {
+  const removed = new Set(event.removed);
+  const levels = state.levels.map((tables) => tables.filter(({ number }) => !removed.has(number)));
+  const {
+    levels: [level0 = []],
+  } = state;
+  const at = level0.findIndex(({ number }) => removed.has(number));
+  return placed({ ...state, levels }, event.added, event.levels, state, Math.max(at, 0));
+}
+
+/**
+ * Places tables known to `before` on their levels. Level 0 tables go at `level0At`: a flushed
+ * table is the newest, and a merged table takes the position of its inputs.
+ */
+function placed(
+  state: LevelsState,
+  numbers: readonly number[],
+  levels: readonly number[],
+  before: LevelsState,
+  level0At = 0,
+): LevelsState {
+  const known = new Map([...before.waiting, ...before.levels.flat()].map((t) => [t.number, t]));
+  const next = state.levels.map((tables) => [...tables]);
+  let at = level0At;
+  numbers.forEach((number, i) => {
+    const table = known.get(number);
+    const level = levels[i] as number;
+    if (table === undefined) return;
+    if (level === 0) next[0]?.splice(at++, 0, { ...table, level });
+    else next[level]?.push({ ...table, level });
+  });
+  for (const tables of next.slice(1)) tables.sort(byKey);
+  return { ...state, levels: next, waiting: without(state.waiting, numbers) };
+}
+
+function without(tables: readonly LevelTable[], numbers: readonly number[]): LevelTable[] {
+  return tables.filter(({ number }) => !numbers.includes(number));
+}
+
+function byKey(a: LevelTable, b: LevelTable): number {
+  return a.smallestKey < b.smallestKey ? -1 : 1;
+}

@@ -1,0 +1,255 @@
+<script lang="ts" module>
+export type LensId = 'ring' | 'space-time' | 'logs' | 'clients' | 'bytes';
+</script>
+
+<script lang="ts">
+// A cluster figure with several views ("lenses") on one timeline: ring, space-time diagram, logs,
+// client history and, for scenarios with `traceFiles`, the bytes of each server's files. All views
+// share one selection, and the actions for the selection appear next to it.
+//
+//     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
+//
+// A chapter's first figure passes `opening`, a simpler drawing with its own buttons. The lenses and
+// the full row of actions then move to the other tabs.
+//
+// Keyboard shortcuts, anywhere in the figure:
+//     1 2 3      the preset states that the scenario offers, in order
+//     c p o k    the selected server: crash or restart, pause or resume, isolate, clock
+//     d l u      the selected message: drop, delay, duplicate
+import type { Snippet } from 'svelte';
+import { liveHistory } from '../../draw/client-history.ts';
+import type { Selection } from '../../draw/cluster-selection.ts';
+import LogMatrix from '../../draw/LogMatrix.svelte';
+import RingKey from '../../draw/RingKey.svelte';
+import Ring from '../../draw/Ring.svelte';
+import TermTape from '../../draw/TermTape.svelte';
+import Figure from '../../ui/Figure.svelte';
+import Lazy from '../../ui/Lazy.svelte';
+import { Player, type PlayerOf } from '../../play/player.svelte.ts';
+import type { ClusterAction } from './actions.ts';
+import Details from './Details.svelte';
+import { beforeActing, offersFor } from './picked.ts';
+import Picked from './Picked.svelte';
+import Violation from './Violation.svelte';
+import type { ClusterScenario } from './world.ts';
+
+type ClusterPlayer = PlayerOf<ClusterScenario>;
+
+interface Props {
+  scenario: ClusterScenario;
+  question: string;
+  id?: string;
+  player?: ClusterPlayer;
+  /** The lens shown on the stage. The others are tabs. */
+  stage?: LensId;
+  /** Defaults to all lenses that apply to the scenario. */
+  lenses?: readonly LensId[];
+  stageHeight?: string;
+  /** The time span of the space-time diagram. */
+  windowTicks?: number;
+  /** The virtual time that runs after an action on a server or message. */
+  forTicks?: number;
+  /** The initially selected server. */
+  pick?: number;
+  /** A drawing that replaces `stage` as the first tab, and the label of that tab. */
+  opening?: Snippet<[ClusterPlayer]>;
+  openingLabel?: string;
+  /** Content next to the ring, above the selection. Defaults to the term tape. */
+  beside?: Snippet<[ClusterPlayer]>;
+}
+let {
+  scenario,
+  question,
+  id = scenario.id,
+  player = new Player(scenario),
+  stage = 'ring',
+  lenses = scenario.initial.clients.length > 0
+    ? ['ring', 'space-time', 'logs', 'clients']
+    : ['ring', 'space-time', 'logs'],
+  opening,
+  openingLabel = 'Overview',
+  stageHeight = opening ? '23rem' : '28.6rem',
+  windowTicks = 160_000,
+  forTicks = 400_000,
+  pick,
+  beside,
+}: Props = $props();
+
+const LABELS: Readonly<Record<LensId, string>> = {
+  ring: 'Ring',
+  'space-time': 'Space-time',
+  logs: 'Logs',
+  clients: 'Clients',
+  bytes: 'Bytes',
+};
+
+// svelte-ignore state_referenced_locally (where the reader begins)
+let selected: Selection | undefined = $state.raw(pick ? { kind: 'node', id: pick } : undefined);
+/** The server whose files are shown: the selected server, or else the initial one. */
+const server = $derived(selected?.kind === 'node' ? selected.id : (pick ?? 1));
+
+/** The message kinds to show. Snapshots are included only if the run compacts a log. */
+const kinds = $derived([
+  ...(['election', 'entries', 'heartbeat'] as const),
+  ...(player.entries.some(({ event }) => event.type === 'raft.compact') ? (['snapshot'] as const) : []),
+  'client' as const,
+]);
+
+function onselect(selection: Selection | undefined): void {
+  player.pause();
+  selected = selection;
+}
+
+/** Performs an action at the cursor, or just after the send if its message has already arrived. */
+function act(action: ClusterAction): void {
+  const cursor = beforeActing(player, action);
+  if (cursor !== player.cursor) player.seek(cursor);
+  player.act(action);
+}
+
+function actionOf(key: string): ClusterAction | undefined {
+  const telling = player.offers.filter(({ action }) => action.do === 'tell');
+  const offer =
+    telling[Number(key) - 1] ??
+    offersFor(player.state, selected, forTicks).find((one) => one.key === key);
+  return offer?.unavailable === undefined ? offer?.action : undefined;
+}
+
+function onkeydown(event: KeyboardEvent): void {
+  const isTyped = (event.target as HTMLElement).closest('input:not([type="range"]), textarea, select');
+  if (event.ctrlKey || event.altKey || event.metaKey || isTyped) return;
+  const action = actionOf(event.key);
+  if (!action) return;
+  event.preventDefault();
+  act(action);
+}
+
+const bodies: Readonly<Record<LensId, Snippet<[ClusterPlayer]>>> = {
+  ring,
+  'space-time': spaceTime,
+  logs,
+  clients,
+  bytes,
+};
+const tabs = $derived(
+  lenses
+    .filter((lens) => opening || lens !== stage)
+    .map((lens) => ({ id: lens, label: LABELS[lens], body: bodies[lens] })),
+);
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions (only hears keys that nothing inside has used) -->
+<div class="cluster" {onkeydown}>
+  <Figure
+    {scenario}
+    {player}
+    {id}
+    {question}
+    {stageHeight}
+    stageLabel={opening ? openingLabel : LABELS[stage]}
+    stage={opening ?? bodies[stage]}
+    actions={opening ? 'none' : 'row'}
+    lenses={tabs}
+    source={false}
+  />
+</div>
+
+{#snippet ring(player: ClusterPlayer)}
+  <Details {player} hasActions={opening !== undefined}>
+    <div class="ring-and-words">
+      <Ring
+        state={player.state}
+        nowTicks={player.nowTicks}
+        {selected}
+        {onselect}
+        onpartition={(groups) => act({ do: 'partition', groups, forTicks })}
+      />
+      <div class="beside">
+        {@render violation(player)}
+        {#if beside}{@render beside(player)}{:else}<TermTape terms={player.state.terms} nodes={player.state.nodes} shown={4} />{/if}
+        <Picked state={player.state} {selected} {forTicks} {act} canCut />
+        <RingKey {kinds} />
+      </div>
+    </div>
+  </Details>
+{/snippet}
+
+{#snippet spaceTime(player: ClusterPlayer)}
+  <Details {player} hasActions={opening !== undefined}>
+    <Lazy
+      load={() => import('../../draw/SpaceTime.svelte')}
+      props={{ state: player.state, nowTicks: player.nowTicks, windowTicks, selected, onselect }}
+    />
+    <Picked state={player.state} {selected} {forTicks} {act} />
+  </Details>
+{/snippet}
+
+{#snippet logs(player: ClusterPlayer)}
+  <Details {player} hasActions={opening !== undefined}>
+    <TermTape terms={player.state.terms} nodes={player.state.nodes} />
+    <div class="small gap"></div>
+    <LogMatrix state={player.state} />
+  </Details>
+{/snippet}
+
+{#snippet bytes(player: ClusterPlayer)}
+  <Details {player} hasActions={opening !== undefined}>
+    {@const onserver = (id: number) => onselect({ kind: 'node', id })}
+    {@render violation(player)}
+    {@const props = { state: player.state, entry: player.entry, server, onserver }}
+    <Lazy load={() => import('./ServerBytes.svelte')} {props} />
+  </Details>
+{/snippet}
+
+{#snippet violation(player: ClusterPlayer)}
+  {@const { violation } = player.state}
+  {#if violation}<Violation {violation} onshow={(entry) => player.seek(entry + 1)} />{/if}
+{/snippet}
+
+{#snippet clients(player: ClusterPlayer)}
+  <Details {player} hasActions={opening !== undefined}>
+    {@const { operations, clients: all, nowTicks } = player.state}
+    <Lazy
+      load={() => import('../../draw/ClientHistory.svelte')}
+      props={{ picture: liveHistory(operations, all, nowTicks, 1_000_000) }}
+    />
+    <div class="gap"></div>
+    <Lazy load={() => import('../../draw/OperationTable.svelte')} props={{ operations }} />
+  </Details>
+{/snippet}
+
+<style>
+  .ring-and-words {
+    display: grid;
+    grid-template-columns: minmax(0, 30rem) minmax(0, 1fr);
+    gap: var(--space-6);
+    align-items: start;
+  }
+
+  .beside {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+    isolation: isolate; /* painted once and reused while the ring animates */
+  }
+
+  .gap {
+    height: var(--space-4);
+  }
+
+  .small {
+    height: var(--space-2);
+  }
+
+  @container figure (width < 46rem) {
+    .ring-and-words {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--space-3);
+    }
+
+    .beside {
+      display: flex;
+      flex-direction: column-reverse;
+    }
+  }
+</style>

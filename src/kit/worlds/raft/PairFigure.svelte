@@ -1,0 +1,121 @@
+<script lang="ts">
+// A figure of two clusters on one timeline. Each is drawn as a ring, with its terms or custom
+// content below it.
+//
+//     <PairFigure scenario={preVote} names={['without pre-vote', 'with pre-vote']} question="..." />
+import type { Snippet } from 'svelte';
+import Ring from '../../draw/Ring.svelte';
+import TermTape from '../../draw/TermTape.svelte';
+import Figure from '../../ui/Figure.svelte';
+import { Player, type PlayerOf } from '../../play/player.svelte.ts';
+import type { ClusterState } from '../projections/cluster.ts';
+import type { PairScenario, Side } from './pair.ts';
+import Violation from './Violation.svelte';
+
+type PairPlayer = PlayerOf<PairScenario>;
+
+interface Props {
+  scenario: PairScenario;
+  names: readonly [string, string];
+  question: string;
+  player?: PairPlayer;
+  stageHeight?: string;
+  /** Reserves space for an invariant violation. */
+  watched?: boolean;
+  /** Content below each ring. Defaults to the term tape. */
+  below?: Snippet<[player: PairPlayer, side: Side, state: ClusterState]>;
+}
+let {
+  scenario,
+  names,
+  question,
+  player = new Player(scenario),
+  stageHeight = '24rem',
+  watched = false,
+  below = terms,
+}: Props = $props();
+
+const SIDES = [0, 1] as const;
+
+const termOf = (player: PairPlayer, side: number) =>
+  Math.max(0, ...(player.state.sides[side]?.nodes ?? []).map(({ term }) => term));
+</script>
+
+<Figure
+  {scenario}
+  {player}
+  {question}
+  stageLabel="Side by side"
+  {stageHeight}
+  source={false}
+>
+  {#snippet stage(player)}
+    <div class="pair">
+      {#each SIDES as side (side)}
+        {@const state = player.state.sides[side]}
+        <section aria-label={names[side]}>
+          <p class="name"><b>{names[side]}</b><span>highest term {termOf(player, side)}</span></p>
+          <div class="ring"><Ring {state} nowTicks={player.nowTicks} /></div>
+          {@render below(player, side, state)}
+        </section>
+      {/each}
+    </div>
+  {/snippet}
+</Figure>
+
+{#snippet terms(_player: PairPlayer, _side: Side, state: ClusterState)}
+  <TermTape terms={state.terms} nodes={state.nodes} shown={4} />
+  {#if watched}
+    <div class="broken">
+      {#if state.violation}
+        <Violation violation={{ ...state.violation, entries: [] }} onshow={() => {}} />
+      {/if}
+    </div>
+  {/if}
+{/snippet}
+
+<style>
+  .pair {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--space-6);
+  }
+
+  section {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+    align-content: start;
+    min-width: 0;
+  }
+
+  .name {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--space-2);
+    margin: 0;
+    font-size: var(--text-body);
+  }
+
+  .ring {
+    width: 100%;
+    max-width: var(--ring, none);
+    margin-inline: auto;
+  }
+
+  .broken {
+    min-height: 4.8rem;
+  }
+
+  .name span {
+    font-variant-numeric: tabular-nums;
+    color: var(--ink-soft);
+  }
+
+  @container figure (width < 40rem) {
+    .pair {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--space-4);
+    }
+  }
+</style>

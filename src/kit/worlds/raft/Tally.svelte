@@ -1,0 +1,79 @@
+<script lang="ts">
+// Progress toward a majority: one slot for each server needed, filled as the servers are counted.
+import { letterOf } from '../../draw/nodes.ts';
+
+interface Props {
+  label: string;
+  counted: readonly number[];
+  needed: number;
+}
+let { label, counted, needed }: Props = $props();
+
+const missing = $derived(Math.max(0, needed - counted.length));
+</script>
+
+<p class="tally" data-reached={missing === 0 ? '' : undefined}>
+  <b>{label}</b>
+  <span class="slots">
+    {#each counted as id (id)}<span class="node" data-node={id}>{letterOf(id)}</span>{/each}
+    {#each { length: missing }}<span class="slot"></span>{/each}
+  </span>
+  <span class="count">{missing === 0 ? 'majority' : `has ${counted.length}, needs ${needed}`}</span>
+</p>
+
+<style>
+  .tally {
+    display: flex;
+    gap: var(--space-2);
+    align-items: center;
+    box-sizing: border-box;
+    max-width: 28rem;
+    height: 1.875rem;
+    margin: 0 auto;
+    padding-inline: var(--space-2);
+    background: var(--band);
+    border-inline-start: 4px solid var(--tally, transparent);
+    font-size: var(--text-label);
+    white-space: nowrap;
+  }
+
+  .slots {
+    display: flex;
+    gap: 2px;
+  }
+
+  .node,
+  .slot {
+    box-sizing: border-box;
+    width: 1.6em;
+    height: 1.6em;
+    font-size: 1em;
+  }
+
+  .slot {
+    border: 1.5px dashed var(--ink-soft);
+    border-radius: 50%;
+  }
+
+  .count {
+    margin-inline-start: auto;
+  }
+
+  [data-reached] .count {
+    font-weight: 700;
+  }
+
+  @container figure (width < 21.5rem) {
+    .tally {
+      gap: var(--space-1);
+      padding-inline: var(--space-1);
+    }
+  }
+
+  @container figure (width >= 40rem) {
+    .tally {
+      height: 2.5rem;
+      font-size: var(--text-ui);
+    }
+  }
+</style>

@@ -1,0 +1,46 @@
+<script lang="ts">
+// Shows an invariant violation, with a button for each event that demonstrates it.
+import type { ViolationView } from '../projections/cluster.ts';
+import { withLetters } from './violation-text.ts';
+
+interface Props {
+  violation: ViolationView;
+  /** Seeks to the event with this index. */
+  onshow: (entry: number) => void;
+}
+let { violation, onshow }: Props = $props();
+</script>
+
+<div class="violation" role="status">
+  <p><b>Violation of <i>{violation.invariant}</i>:</b> {withLetters(violation.message)}.</p>
+  {#if violation.entries.length > 0}
+    <div class="events">
+      {#each violation.entries as entry, i (entry)}
+        <button class="action" type="button" onclick={() => onshow(entry)}
+          >Event {i + 1} of {violation.entries.length}</button
+        >
+      {/each}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .violation {
+    margin-block-end: var(--space-2);
+    padding: var(--space-3);
+    border: 1px solid var(--c-corrupt);
+    border-inline-start-width: 4px;
+    font-size: var(--text-ui);
+  }
+
+  p {
+    margin: 0;
+  }
+
+  .events {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    margin-block-start: var(--space-2);
+  }
+</style>

@@ -1,0 +1,191 @@
+// The world of a cluster figure: real servers and clients in the simulator, driven by the reader's
+// actions.
+//
+// The machine counts events so that an action can be cut short, and tracks which servers claim
+// leadership so that it can produce the preset states.
+
+import {
+  clientsOf,
+  clusterWorld,
+  type RaftRole,
+  type ReplicaView,
+  serversOf,
+  type Violation,
+  type World,
+  type WorldAction,
+  type WorldEvent,
+  type WorldOptions,
+  type ClusterSetup as WorldSetup,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../play/scenario.ts';
+import type { ClusterAction } from './actions.ts';
+import { producePreset } from './presets.ts';
+
+export { clientsOf, serversOf };
+
+export interface ClusterSetup extends WorldSetup {
+  /** The nodes whose file events are traced. None by default. */
+  readonly traceFiles?: NonNullable<WorldOptions['traceFiles']>;
+  /** Creates a custom world with the same servers and clients. */
+  readonly make?: (options: Parameters<typeof clusterWorld>[0]) => World;
+  /** Custom actions on the real servers, which the `stage` action runs by name. */
+  readonly stages?: Readonly<Record<string, (machine: ClusterMachine) => void>>;
+  /** Creates one observer per world, which sees every event. A violation stops the world. */
+  readonly watch?: () => Watch;
+}
+
+export type Watch = (event: WorldEvent, node: number, timeTicks: number) => Violation | undefined;
+
+/** The cluster operations needed to produce a preset state. */
+export interface ClusterControls {
+  readonly servers: readonly number[];
+  readonly clients: readonly number[];
+  /** Returns the live servers that claim leadership, highest term first. */
+  leaders(): readonly number[];
+  /** Returns a server's role, or undefined while it is down. */
+  roleOf(node: number): RaftRole | undefined;
+  act(action: WorldAction): void;
+  call(client: number, call: 'put' | 'get', key: string, value?: string): void;
+  /** Runs until `done` returns true, for at most `ticks`. */
+  run(ticks: number, done?: () => boolean): void;
+}
+
+/** The part of a Raft log that custom actions inspect. */
+type LogView = Pick<
+  ReturnType<NonNullable<ReplicaView['raft']>['status']>['log'],
+  'lastIndex' | 'termAt'
+>;
+
+export class ClusterMachine implements ClusterControls {
+  readonly world: World;
+  readonly servers: readonly number[];
+  readonly clients: readonly number[];
+  readonly #roles = new Map<number, { readonly role: RaftRole; readonly term: number }>();
+  readonly #trace: (event: WorldEvent) => void;
+  readonly #stages: NonNullable<ClusterSetup['stages']>;
+  readonly #watch: Watch | undefined;
+  #found: Violation | undefined;
+  #eventCount = 0;
+  #eventCountMax = Number.POSITIVE_INFINITY;
+  #speaker = 0;
+  #speakerTicks = 0;
+
+  constructor({ seed, trace, stamp }: Context<WorldEvent>, setup: ClusterSetup) {
+    this.#trace = trace;
+    this.servers = serversOf(setup);
+    this.clients = clientsOf(setup);
+    const { watch, stages = {}, make = clusterWorld, ...world } = setup;
+    this.#stages = stages;
+    this.#watch = watch?.();
+    this.world = make({
+      ...world,
+      seed,
+      trace: (event) => this.#onEvent(event),
+      stamp: (node, timeTicks) => {
+        this.#speaker = node;
+        this.#speakerTicks = timeTicks;
+        stamp(node, timeTicks);
+      },
+      onStep: () => this.#judge(),
+    });
+  }
+
+  apply(action: ClusterAction): void {
+    const { forTicks = 0, events, ...plain } = action;
+    this.#eventCount = 0;
+    this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
+    this.#do(plain as ClusterAction);
+    if (forTicks > 0) this.run(forTicks);
+  }
+
+  #do(action: ClusterAction): void {
+    switch (action.do) {
+      case 'run':
+        this.run(action.ticks);
+        break;
+      case 'isolate':
+        this.#isolate(action.node);
+        break;
+      case 'put':
+        this.call(action.client, 'put', action.key, action.value);
+        break;
+      case 'get':
+        this.call(action.client, 'get', action.key);
+        break;
+      case 'tell':
+        producePreset(this, action.state);
+        break;
+      case 'stage':
+        this.#stages[action.stage]?.(this);
+        break;
+      default:
+        this.act(action);
+    }
+  }
+
+  get isOver(): boolean {
+    return this.#eventCount >= this.#eventCountMax;
+  }
+
+  act(action: WorldAction): void {
+    if (this.isOver) return;
+    this.world.act(action);
+    this.#judge();
+  }
+
+  call(id: number, call: 'put' | 'get', key: string, value?: string): void {
+    const command = value === undefined ? { call, key } : { call, key, value };
+    this.act({ do: 'command', node: id, command });
+  }
+
+  run(ticks: number, done: () => boolean = () => false): void {
+    const { world } = this;
+    const endTicks = world.nowTicks + ticks;
+    while (!this.isOver && !done() && world.nowTicks < endTicks && !world.violation)
+      world.run(endTicks - world.nowTicks, 1);
+  }
+
+  leaders(): readonly number[] {
+    const leaders = [...this.#roles].filter(([, { role }]) => role === 'leader');
+    return leaders.sort(([, a], [, b]) => b.term - a.term).map(([id]) => id);
+  }
+
+  /** Returns the Raft log of a live server. */
+  logOf(node: number): LogView | undefined {
+    return this.#statusOf(node)?.log;
+  }
+
+  /** Returns the commit index of a live server. */
+  commitIndexOf(node: number): number | undefined {
+    return this.#statusOf(node)?.commitIndex;
+  }
+
+  roleOf(node: number): RaftRole | undefined {
+    return this.#roles.get(node)?.role;
+  }
+
+  #statusOf(node: number): ReturnType<NonNullable<ReplicaView['raft']>['status']> | undefined {
+    const { raft } = (this.world.node(node).program ?? {}) as Partial<ReplicaView>;
+    return raft?.status();
+  }
+
+  #isolate(node: number): void {
+    const others = this.servers.filter((id) => id !== node);
+    this.act({ do: 'partition', groups: [[node], others] });
+  }
+
+  /** Reports a pending violation. Called between steps, so that no step is interrupted. */
+  #judge(): void {
+    if (this.#found) this.world.violate(this.#found);
+  }
+
+  #onEvent(event: WorldEvent): void {
+    this.#eventCount++;
+    const node = this.#speaker;
+    const { type } = event;
+    if (type === 'raft.role') this.#roles.set(node, { role: event.role, term: event.term });
+    else if (type === 'node.crash' || type === 'node.fail') this.#roles.delete(node);
+    this.#trace(event);
+    this.#found ??= this.#watch?.(event, node, this.#speakerTicks);
+  }
+}

@@ -1,0 +1,158 @@
+// A scenario of two clusters that differ in one option. They share a seed, actions and a timeline,
+// so any visible difference is caused by that option.
+//
+//     const both = pairScenario({ id: 'pre-vote', seed: 3, script, opening,
+//       sides: [{ name: 'without pre-vote', raft: { preVote: false } }, { name: 'with pre-vote' }] });
+//
+// 1. The events of both clusters are merged in virtual time order.
+// 2. An action is applied to both clusters at the same virtual time.
+
+import {
+  BEHAVIOR_VERSION,
+  clientsOf,
+  isNewSince,
+  type Recorded,
+  serversOf,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import type { Caption } from '../../play/caption.ts';
+import { run } from '../../play/history.ts';
+import type { Context, Mark, Scenario } from '../../play/scenario.ts';
+import { type ClusterState, clusterProjection } from '../projections/cluster.ts';
+import {
+  type ClusterAction,
+  clusterLabel,
+  isAtOnce,
+  parseClusterAction,
+  shortenCluster,
+  VIOLATED,
+} from './actions.ts';
+import { clusterCaption } from './captions.ts';
+import { ClusterMachine, type ClusterSetup } from './machine.ts';
+import { clusterMark } from './world.ts';
+
+/** 0 is the left cluster, and 1 is the right. */
+export type Side = 0 | 1;
+
+export interface PairEvent {
+  readonly type: WorldEvent['type'];
+  readonly side: Side;
+  readonly event: WorldEvent;
+}
+
+export interface PairState {
+  readonly sides: readonly [ClusterState, ClusterState];
+}
+
+export interface PairSide extends ClusterSetup {
+  readonly name: string;
+}
+
+export interface PairOptions {
+  readonly id: string;
+  readonly version?: number;
+  readonly seed: number;
+  readonly script: readonly ClusterAction[];
+  readonly opening: Caption;
+  readonly sides: readonly [PairSide, PairSide];
+  readonly offers: readonly ClusterAction[];
+  readonly ticksPerMs?: number;
+  readonly posed?: PairScenario['posed'];
+}
+
+export type PairScenario = Scenario<PairMachine, ClusterAction, PairState, PairEvent>;
+
+const TICKS_PER_PLAYED_MS = 80;
+const GENTLE = new Set<string>(['run', 'put', 'get', 'heal', 'restart', 'resume', 'mend']);
+
+export function pairScenario(options: PairOptions): PairScenario {
+  const { id, version = BEHAVIOR_VERSION, seed, script, opening, sides, posed } = options;
+  const projections = sides.map((side) =>
+    clusterProjection({ servers: serversOf(side), clients: clientsOf(side) }),
+  ) as [ReturnType<typeof clusterProjection>, ReturnType<typeof clusterProjection>];
+  const inner = (entry: Recorded<PairEvent>): Recorded<WorldEvent> => ({
+    ...entry,
+    event: entry.event.event,
+  });
+  const scenario: PairScenario = {
+    id,
+    version,
+    keeps: (version, seed, actions) =>
+      run(scenario, { version, scenario: id, seed, actions }).entries.every(
+        (entry) => !isNewSince(version, inner(entry)),
+      ),
+    seed,
+    script,
+    create: (context) => new PairMachine(context, sides),
+    apply: (machine, action) => machine.apply(action),
+    shorten: shortenCluster,
+    atOnce: isAtOnce,
+    ended: ({ sides }) => (sides.some(({ violation }) => violation) ? VIOLATED : undefined),
+    ticksPerMs: options.ticksPerMs ?? TICKS_PER_PLAYED_MS,
+    initial: { sides: [projections[0].initial, projections[1].initial] },
+    project: ({ sides: [left, right] }, entry) =>
+      entry.event.side === 0
+        ? { sides: [projections[0].project(left, inner(entry)), right] }
+        : { sides: [left, projections[1].project(right, inner(entry))] },
+    opening,
+    caption: (entry, state) => [
+      `${sides[entry.event.side].name}: `,
+      ...clusterCaption(inner(entry), state.sides[entry.event.side]),
+    ],
+    mark: (entry): Mark | undefined => clusterMark(inner(entry)),
+    label: clusterLabel,
+    offers: () =>
+      options.offers.map((action) => ({
+        action,
+        ...(GENTLE.has(action.do) ? {} : { kind: 'fault' as const }),
+      })),
+    parse: parseClusterAction,
+    ...(posed ? { posed } : {}),
+  };
+  return scenario;
+}
+
+/** Advances both worlds in lockstep. */
+class PairMachine {
+  readonly #machines: readonly [ClusterMachine, ClusterMachine];
+  #eventCount = 0;
+
+  constructor({ seed, trace, stamp }: Context<PairEvent>, sides: PairOptions['sides']) {
+    const make = (side: Side) => {
+      const heard = (event: WorldEvent) => {
+        this.#eventCount++;
+        trace({ type: event.type, side, event });
+      };
+      return new ClusterMachine({ seed, trace: heard, stamp }, sides[side]);
+    };
+    this.#machines = [make(0), make(1)];
+  }
+
+  apply(action: ClusterAction): void {
+    const { forTicks = 0, events = Number.POSITIVE_INFINITY, ...plain } = action;
+    this.#eventCount = 0;
+    const ticks = plain.do === 'run' ? plain.ticks : forTicks;
+    if (plain.do !== 'run') this.#act(plain as ClusterAction, events);
+    this.#run(ticks, events);
+  }
+
+  #act(action: ClusterAction, eventsMax: number): void {
+    for (const machine of this.#machines) if (this.#eventCount < eventsMax) machine.apply(action);
+  }
+
+  /** Runs the pending events of both worlds one at a time, earliest first. */
+  #run(ticks: number, eventsMax: number): void {
+    const [left, right] = this.#machines.map(({ world }) => world) as [World, World];
+    const endTicks = Math.max(left.nowTicks, right.nowTicks) + ticks;
+    while (this.#eventCount < eventsMax) {
+      const next = left.nextTicks <= right.nextTicks ? left : right;
+      if (next.nextTicks > endTicks || next.violation) break;
+      next.step();
+    }
+    const nowTicks =
+      this.#eventCount < eventsMax ? endTicks : Math.max(left.nowTicks, right.nowTicks);
+    for (const world of [left, right]) if (!world.violation) world.run(nowTicks - world.nowTicks);
+  }
+}
+
+type World = ClusterMachine['world'];

@@ -1,0 +1,105 @@
+// The actions available for the selected server or message.
+
+import type { Selection } from '../../draw/cluster-selection.ts';
+import type { Player } from '../../play/player.svelte.ts';
+import type { Offer } from '../../play/scenario.ts';
+import { type ClusterState, nodeOf } from '../projections/cluster.ts';
+import type { MessageView } from '../projections/cluster-network.ts';
+import type { NodeView } from '../projections/cluster-node.ts';
+import { type ClusterAction, VIOLATED } from './actions.ts';
+
+export interface NamedOffer extends Offer<ClusterAction> {
+  /** Shorter than the action's own label, because the panel already names the target. */
+  readonly label: string;
+  /** The keyboard shortcut. */
+  readonly key: string;
+}
+
+/** 20% fast. */
+const FAST_PPM = 200_000;
+const DELAY_TICKS = 50_000;
+const FAULT = { kind: 'fault' } as const;
+
+function nodeOffers({ id: node, machine, ratePpm }: NodeView, forTicks: number): NamedOffer[] {
+  const isUp = machine === 'up' || machine === 'paused';
+  const down = isUp ? {} : { unavailable: 'The server is down.' };
+  return [
+    isUp
+      ? { key: 'c', label: 'Crash', action: { do: 'crash', node, forTicks }, ...FAULT }
+      : { key: 'c', label: 'Restart', action: { do: 'restart', node, forTicks } },
+    machine === 'paused'
+      ? { key: 'p', label: 'Resume', action: { do: 'resume', node, forTicks } }
+      : { key: 'p', label: 'Pause', action: { do: 'pause', node, forTicks }, ...FAULT, ...down },
+    { key: 'o', label: 'Isolate', action: { do: 'isolate', node, forTicks }, ...FAULT },
+    ratePpm === 0
+      ? {
+          key: 'k',
+          label: 'Clock 20% fast',
+          action: { do: 'clock', node, ratePpm: FAST_PPM, forTicks },
+          ...FAULT,
+          ...down,
+        }
+      : { key: 'k', label: 'Normal clock', action: { do: 'clock', node, ratePpm: 0, forTicks } },
+  ];
+}
+
+function messageOffers(message: MessageView, forTicks: number): NamedOffer[] {
+  const { id, fate, endedAtTicks, sentAtTicks } = message;
+  const never = fate === 'dropped' && endedAtTicks === sentAtTicks;
+  const why = never ? { unavailable: 'The message was dropped as soon as it was sent.' } : {};
+  return [
+    { key: 'd', label: 'Drop', action: { do: 'drop', message: id, forTicks }, ...FAULT, ...why },
+    {
+      key: 'l',
+      label: 'Delay 50 ms',
+      action: { do: 'delay', message: id, ticks: DELAY_TICKS, forTicks },
+      ...FAULT,
+      ...why,
+    },
+    {
+      key: 'u',
+      label: 'Duplicate',
+      action: { do: 'duplicate', message: id, forTicks },
+      ...FAULT,
+      ...why,
+    },
+  ];
+}
+
+/**
+ * Returns the position at which to apply an action. This is the cursor, unless the action targets a
+ * message that has already arrived; then it is just after the send.
+ */
+export function beforeActing(
+  // biome-ignore lint/suspicious/noExplicitAny: a player is invariant in its world
+  player: Player<any, ClusterAction, ClusterState, any>,
+  action: ClusterAction,
+): number {
+  if (!('message' in action)) return player.cursor;
+  const { messages } = player.state.network;
+  const message = messages.find(({ id }) => id === action.message);
+  return message && message.fate !== 'flying' ? message.entry + 1 : player.cursor;
+}
+
+/** Lists the actions for the selection. There are none once a violation has stopped the world. */
+export function offersFor(
+  state: ClusterState,
+  selected: Selection | undefined,
+  forTicks: number,
+): NamedOffer[] {
+  const offers = allOffersFor(state, selected, forTicks);
+  return state.violation ? offers.map((offer) => ({ ...offer, unavailable: VIOLATED })) : offers;
+}
+
+function allOffersFor(
+  state: ClusterState,
+  selected: Selection | undefined,
+  forTicks: number,
+): NamedOffer[] {
+  if (selected?.kind === 'node') {
+    const node = nodeOf(state, selected.id);
+    return node ? nodeOffers(node, forTicks) : [];
+  }
+  const message = state.network.messages.find(({ id }) => id === selected?.id);
+  return message ? messageOffers(message, forTicks) : [];
+}

@@ -1,0 +1,189 @@
+// Builds cluster scenarios, which run real servers and clients in the simulator. To create a
+// figure:
+//
+//     // scenario.ts
+//     export const election = clusterScenario({
+//       id: 'election',                          // in every link
+//       seed: 7,
+//       script: [{ do: 'run', ticks: 900_000 }], // microseconds of virtual time
+//       opening: ['Five servers are about to be switched on.'],
+//       servers: 5, clients: 0,
+//       raft: { preVote: false },                // any Raft option
+//       offers: ['run', 'split vote', 'heal'],   // buttons below the figure; server and message
+//     });                                        //   actions appear with the selection
+//
+//     // Election.svelte
+//     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
+//
+//     // tests/unit/chapters/distribution/election.test.ts
+//     test('rewinds', () => checkRewind(election));
+//
+// Facts and exercises run a scenario without rendering it. `run(election, { ...scriptOf(election),
+// actions })` returns the events, and `entries.reduce(election.project, election.initial)` returns
+// the final state.
+//
+// 1. The state is always a `ClusterState`, whichever part of it the figure shows.
+// 2. Playback follows virtual time, at `ticksPerMs` ticks per real millisecond.
+// 3. An action in the middle of a run forks the run at that exact step.
+// 4. Custom buttons are actions (`offers: [{ do: 'crash', node: 1, forTicks: 300_000 }]`).
+//    `forTicks` is the virtual time that runs afterward, so that the effect is visible.
+
+import {
+  BEHAVIOR_VERSION,
+  clientsOf,
+  isNewSince,
+  type Recorded,
+  serversOf,
+  TICKS_PER_MS,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import { letterOf } from '../../draw/nodes.ts';
+import type { Caption } from '../../play/caption.ts';
+import { run } from '../../play/history.ts';
+import type { Mark, Offer, Scenario } from '../../play/scenario.ts';
+import { type ClusterState, clusterProjection } from '../projections/cluster.ts';
+import {
+  type ClusterAction,
+  clusterLabel,
+  isAtOnce,
+  type PresetState,
+  parseClusterAction,
+  shortenCluster,
+  VIOLATED,
+} from './actions.ts';
+import { clusterCaption } from './captions.ts';
+import { ClusterMachine, type ClusterSetup } from './machine.ts';
+
+export type ClusterScenario = Scenario<ClusterMachine, ClusterAction, ClusterState, WorldEvent>;
+
+/** The name of a standard button. A figure can also offer its own actions. */
+export type OfferName = 'run' | 'put' | 'get' | 'heal' | 'isolate leader' | PresetState;
+
+export interface ClusterOptions extends ClusterSetup {
+  readonly id: string;
+  /** Links from earlier versions are rejected, because the figure's options have since changed. */
+  readonly versionMin?: number;
+  readonly seed: number;
+  readonly script: readonly ClusterAction[];
+  readonly opening: Caption;
+  /** Default: run, put, get, isolate leader, heal. */
+  readonly offers?: readonly (OfferName | ClusterAction)[];
+  /**
+   * Virtual ticks per millisecond of playback. With the default of 60, an election takes seconds.
+   */
+  readonly ticksPerMs?: number;
+  /** The virtual time that runs after each button press. Defaults to 400 ms. */
+  readonly forTicks?: number;
+  /** Overrides an event's caption. Returning undefined keeps the standard caption. */
+  readonly caption?: (entry: Recorded<WorldEvent>, state: ClusterState) => Caption | undefined;
+  readonly mark?: (entry: Recorded<WorldEvent>) => Mark | undefined;
+  readonly poster?: ClusterScenario['poster'];
+  readonly posed?: ClusterScenario['posed'];
+}
+
+const FOR_TICKS = 400 * TICKS_PER_MS;
+const TICKS_PER_PLAYED_MS = 60;
+const OFFERS = ['run', 'put', 'get', 'isolate leader', 'heal'] as const;
+
+export function clusterScenario(options: ClusterOptions): ClusterScenario {
+  const { id, versionMin = 1, seed, script, opening, poster, posed, caption } = options;
+  const members = { servers: serversOf(options), clients: clientsOf(options) };
+  const { initial, project } = clusterProjection(members);
+  const scenario: ClusterScenario = {
+    id,
+    version: BEHAVIOR_VERSION,
+    keeps: (version, seed, actions) =>
+      version >= versionMin &&
+      run(scenario, { version, scenario: id, seed, actions }).entries.every(
+        (entry) => !isNewSince(version, entry),
+      ),
+    seed,
+    script,
+    create: (context) => new ClusterMachine(context, options),
+    apply: (machine, action) => machine.apply(action),
+    shorten: shortenCluster,
+    atOnce: isAtOnce,
+    ended: ({ violation }) => violation && VIOLATED,
+    ticksPerMs: options.ticksPerMs ?? TICKS_PER_PLAYED_MS,
+    initial,
+    project,
+    opening,
+    caption: (entry, state) => caption?.(entry, state) ?? clusterCaption(entry, state),
+    mark: options.mark ?? clusterMark,
+    label: clusterLabel,
+    offers: (state) => (options.offers ?? OFFERS).map((one) => offerOf(one, state, options)),
+    parse: parseClusterAction,
+    ...(poster ? { poster } : {}),
+    ...(posed ? { posed } : {}),
+  };
+  return scenario;
+}
+
+export function clusterMark({ event, node }: Recorded<WorldEvent>): Mark | undefined {
+  switch (event.type) {
+    case 'raft.role':
+      if (event.role === 'leader')
+        return { kind: 'sync', label: `${letterOf(node)} leads term ${event.term}` };
+      if (event.role === 'candidate')
+        return { kind: 'fork', label: `${letterOf(node)} requests votes` };
+      return undefined;
+    case 'client.invoke':
+      return { kind: 'write', label: `${event.call} ${event.key}` };
+    case 'node.crash':
+    case 'node.fail':
+      return { kind: 'crash', label: `${letterOf(node)} is down` };
+    case 'net.links':
+      return { kind: 'crash', label: event.severed.length ? 'links are cut' : 'the network heals' };
+    case 'sim.violation':
+      return { kind: 'error', label: event.invariant };
+    default:
+      return undefined;
+  }
+}
+
+function offerOf(
+  offer: OfferName | ClusterAction,
+  state: ClusterState,
+  options: ClusterOptions,
+): Offer<ClusterAction> {
+  if (typeof offer !== 'string') return { action: offer, ...(isFault(offer) ? FAULT : {}) };
+  const { forTicks = FOR_TICKS } = options;
+  const [client = 0] = state.clients;
+  switch (offer) {
+    case 'run':
+      return { action: { do: 'run', ticks: forTicks } };
+    case 'put': {
+      const value = String(state.operations.length + 1);
+      return { action: { do: 'put', client, key: 'x', value, forTicks } };
+    }
+    case 'get':
+      return { action: { do: 'get', client, key: 'x', forTicks } };
+    case 'heal': {
+      const isWhole = state.network.severed.length === 0;
+      const why = isWhole ? { unavailable: 'No link is cut.' } : {};
+      return { action: { do: 'heal', forTicks }, ...why };
+    }
+    case 'isolate leader':
+      return isolateLeader(state, forTicks);
+    default:
+      return { action: { do: 'tell', state: offer, forTicks }, ...FAULT };
+  }
+}
+
+function isolateLeader(state: ClusterState, forTicks: number): Offer<ClusterAction> {
+  const leaders = state.nodes.filter(({ role, machine }) => role === 'leader' && machine === 'up');
+  const newest = leaders.sort((a, b) => b.term - a.term)[0];
+  const action: ClusterAction = { do: 'isolate', node: newest?.id ?? 1, forTicks };
+  return {
+    action,
+    ...FAULT,
+    ...(newest ? {} : { unavailable: 'There is currently no leader.' }),
+  };
+}
+
+const FAULT = { kind: 'fault' } as const;
+const KIND = new Set<string>(['run', 'put', 'get', 'heal', 'restart', 'resume', 'mend', 'stage']);
+
+function isFault({ do: verb }: ClusterAction): boolean {
+  return !KIND.has(verb);
+}

@@ -1,0 +1,99 @@
+// A fresh database on which an exercise tries the reader's SQL.
+
+import { FerrisError, type Store } from '../../../../engine/index.ts';
+import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
+import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
+import type { Verdict } from '../../exercise/check.ts';
+import { plural } from '../../ui/format.ts';
+import type { ReadEvent, ResultEvent, ShownWrite, SqlEvent } from './events.ts';
+import { type Outcome, openDatabase, RecordedConnection } from './recorded-connection.ts';
+
+type SqlParameters = Parameters<RecordedConnection['run']>[1];
+
+/** A statement of the reader's answer. */
+export interface AnswerStatement {
+  readonly text: string;
+  readonly statement: Statement;
+}
+
+/** Ends a trial with a `wrong` verdict. */
+export class WrongAnswer extends Error {
+  override readonly name = 'WrongAnswer';
+}
+
+export class Trial {
+  readonly store: Store;
+  readonly #connection: RecordedConnection;
+  #events: SqlEvent[] = [];
+
+  constructor(statements: readonly string[]) {
+    this.store = openDatabase(statements);
+    this.#connection = new RecordedConnection(this.store, (event) => this.#events.push(event));
+  }
+
+  /** Returns the result of `check`, or a `wrong` verdict if the SQL fails, and closes the store. */
+  judge<V extends Verdict>(check: () => V): V | Verdict {
+    try {
+      return check();
+    } catch (error) {
+      if (error instanceof WrongAnswer) return { verdict: 'wrong', say: error.message };
+      if (error instanceof FerrisError) return { verdict: 'wrong', say: failure(error) };
+      throw error;
+    } finally {
+      this.store.close();
+    }
+  }
+
+  /** Runs a statement. Returns its outcome, and its reads and writes outside the catalog. */
+  run(
+    text: string,
+    parameters?: SqlParameters,
+  ): { outcome: Outcome; reads: ReadEvent[]; writes: ShownWrite[] } {
+    this.#events = [];
+    const outcome = this.#connection.run(text, parameters);
+    const reads = this.#events.filter((event) => event.type === 'sql.read');
+    const writes = this.#events.flatMap((event) =>
+      event.type === 'sql.write' ? event.writes : [],
+    );
+    return { outcome, reads: reads.filter(isData), writes: writes.filter(isData) };
+  }
+
+  /** Like `run`, but throws `WrongAnswer` if the statement fails. */
+  query(text: string, parameters?: SqlParameters): { result: ResultEvent; reads: ReadEvent[] } {
+    const { outcome, reads } = this.run(text, parameters);
+    if (outcome.type === 'sql.error') throw new WrongAnswer(failure(outcome));
+    return { result: outcome, reads };
+  }
+
+  /** Runs the statements of an answer, which must satisfy `statementsOf`. */
+  runAnswer(answer: string, kind: Statement['kind'], countMax: number): void {
+    for (const { text } of statementsOf(answer, kind, countMax)) this.query(text);
+  }
+}
+
+/** Parses an answer. Throws `WrongAnswer` unless it has 1 to `countMax` statements of this kind. */
+export function statementsOf(
+  answer: string,
+  kind: Statement['kind'],
+  countMax: number,
+): AnswerStatement[] {
+  const statements = parseScript(answer);
+  const isValid = statements.every((statement) => statement.kind === kind);
+  if (!isValid || statements.length === 0 || statements.length > countMax) {
+    const wanted = plural(countMax, `${kind.replace('-', ' ').toUpperCase()} statement`);
+    throw new WrongAnswer(`Write ${countMax > 1 ? 'at most ' : ''}${wanted} and nothing else.`);
+  }
+  return statements.map((statement) => {
+    // Blanking out the preceding text keeps the line and column numbers of error messages.
+    const before = answer.slice(0, statement.span.offset).replace(/[^\n]/g, ' ');
+    return { statement, text: before + answer.slice(statement.span.offset, statement.span.end) };
+  });
+}
+
+function isData({ source }: ReadEvent | ShownWrite): boolean {
+  return source.kind === 'table' || source.kind === 'index';
+}
+
+function failure({ message }: { message: string }): string {
+  return `The statement failed: ${message}.`;
+}

@@ -1,0 +1,55 @@
+// Runs several correct and several incorrect answers through every exercise on the site.
+
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { pageOf } from '../../../src/kit/exercise/progress.ts';
+import type { AnswerTable } from './answers/table.ts';
+
+const files = import.meta.glob<Record<string, AnswerTable>>('./answers/*.ts', { eager: true });
+const TABLES = Object.values(files)
+  .flatMap((file) => Object.values(file))
+  .filter((table) => typeof table === 'object');
+
+/** Where exercises stand, as text; an id is written out in each. */
+const components = import.meta.glob<string>('../../../src/**/*.svelte', {
+  eager: true,
+  query: '?raw',
+  import: 'default',
+});
+
+const ids = Object.values(components).flatMap((text) =>
+  /<(?:Code|Figure|History)?Exercise\b/.test(text)
+    ? [...text.matchAll(/\bid(?:=|: )["']([a-z-]+\/[a-z0-9-]+)["']/g)].map(([, id = '']) => id)
+    : [],
+);
+
+test('each exercise has a table here', () => {
+  expect(ids.length).toBeGreaterThan(25);
+  expect(TABLES.map(({ id }) => id).toSorted()).toEqual(ids.toSorted());
+});
+
+/** Pages with a number in the contents. */
+const pages = [
+  ...readFileSync('astro.config.mjs', 'utf8').matchAll(
+    /slug: '([^']+)', attrs: \{ 'data-number': '(\d+b?)' \}/g,
+  ),
+].map(([, slug = '', number = '']) => [slug, number] as const);
+
+test.each(pages)('exercises of %s are numbered %s.1 and so on', (slug, number) => {
+  const page = readFileSync(`content/docs/${slug}.mdx`, 'utf8');
+  const labels = [...page.matchAll(/["'](Exercise\b[^"']*)["']/g)].map(([, label]) => label);
+  const own = ids.filter((id) => pageOf(id) === slug.slice(slug.lastIndexOf('/') + 1));
+  expect(labels).toEqual(own.map((_, index) => `Exercise ${number}.${index + 1}`));
+});
+
+describe.each(TABLES)('$id', ({ judge, right, wrong }) => {
+  test.each(Object.entries(right))('right: %s', async (_, made) => {
+    expect(await judge(made)).toMatchObject({ verdict: 'right' });
+  });
+
+  test.each(Object.entries(wrong))('wrong: %s', async (_, [made, told]) => {
+    const { verdict, say } = await judge(made);
+    expect(say).toMatch(told);
+    expect(verdict).not.toBe('right');
+  });
+});

@@ -1,0 +1,88 @@
+// Answers to the exercises on joins, conflicts and migrations.
+
+import {
+  bothCommit,
+  SOLUTION as INDEXED,
+} from '../../../../src/chapters/sql/conflicts/both-commit.ts';
+import { type RaceAction, race, shipping } from '../../../../src/chapters/sql/conflicts/scenario.ts';
+import { attempt, SOLUTION as JOINED, START } from '../../../../src/chapters/sql/joins/budget.ts';
+import {
+  SOLUTION as RENAMED,
+  type RenameAction,
+  rename,
+  staysCorrect,
+  steps,
+} from '../../../../src/chapters/sql/migrations/rename.ts';
+import { answers, byRun, judged } from './table.ts';
+
+const INDEX = 'CREATE INDEX mine ON orders (customer_id);';
+const JOIN = 'FROM orders o JOIN customers c ON c.id = o.customer_id';
+const TEN = 'WHERE o.customer_id BETWEEN 41 AND 50';
+
+export const budget = answers<string>({
+  id: 'joins/round-trip-budget',
+  judge: (script) => judged(attempt(script).verdict),
+  right: {
+    'the solution': JOINED,
+    'a comma join in lowercase, sorted': `${INDEX} select o.id, name from orders o, customers c
+      where c.id = customer_id and customer_id > 40 and customer_id < 51 order by name`,
+    'a left join and a wider index': `CREATE INDEX wide ON orders (customer_id, day);
+      SELECT o.id, c.name FROM orders o LEFT JOIN customers c ON c.id = o.customer_id ${TEN}`,
+  },
+  wrong: {
+    'the start': [START, 'the budget is 200 keys and 10 round trips'],
+    'only an index': [`${INDEX} ${START}`, /the budget is 10 round trips\.$/],
+    'only a join': [`SELECT o.id, c.name ${JOIN} ${TEN}`, /the budget is 200 keys/],
+    'a range for each customer': [
+      `${INDEX} SELECT o.id, c.name ${JOIN} WHERE c.id BETWEEN 41 AND 50`,
+      '14 round trips',
+    ],
+    'fewer rows': [`${INDEX} SELECT o.id, c.name ${JOIN} ${TEN} LIMIT 5`, '5 rows instead of 30'],
+    'the wrong column': [`${INDEX} SELECT c.id, c.name ${JOIN} ${TEN}`, 'is missing'],
+    'deleting the other orders': [`DELETE FROM orders; ${START}`, 'Write one SELECT'],
+    'a product of three tables': ['SELECT count(*) FROM orders a, orders b, orders c', 'one join'],
+    'a syntax error': ['SELECT FROM', 'The SQL failed'],
+    nothing: ['', 'Write one SELECT'],
+  },
+});
+
+const indexOn = (...columns: string[]) => [race('edits', ...columns)];
+
+export const conflicts = answers<readonly RaceAction[]>({
+  id: 'conflicts/both-commit',
+  judge: byRun(shipping, bothCommit),
+  right: { 'the solution': INDEXED, 'a third column': indexOn('status', 'day', 'customer_id') },
+  wrong: {
+    'no index': [indexOn(), 'There is no index, so she scans all 12 orders'],
+    'an unrelated column': [indexOn('customer_id', 'status'), 'cannot use this index'],
+    'only the status': [indexOn('status'), 'including Bob’s order 9'],
+    'only the day': [indexOn('day'), 'including Bob’s order 4'],
+    'the range before the equality': [indexOn('day', 'status'), 'including Bob’s order 4'],
+  },
+});
+
+export const migration = answers<readonly RenameAction[]>({
+  id: 'migrations/rename-column',
+  judge: byRun(rename, staysCorrect),
+  right: {
+    'the solution': RENAMED,
+    'the other server first': steps('add', 'second', 'first', 'backfill', 'read', 'stop'),
+  },
+  wrong: {
+    'the code before the column': [steps('first'), /UPDATE orders .* fails/],
+    'the backfill before the writers': [
+      steps('add', 'backfill', 'first', 'second', 'read'),
+      'still running the old code',
+    ],
+    'the backfill during the deployment': [
+      steps('add', 'first', 'backfill', 'second', 'read'),
+      'Server 2 was still running the old code',
+    ],
+    'no backfill': [steps('add', 'first', 'second', 'read'), 'has not been backfilled'],
+    'the old column is abandoned while it is read': [
+      steps('add', 'first', 'second', 'backfill', 'stop'),
+      'stopped writing',
+    ],
+    unfinished: [RENAMED.slice(0, -1), '1 step to go'],
+  },
+});

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import {
+  crashTransfer,
+  LEADER_CRASHES,
+} from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
+import type { CrashAction } from '../../../../src/chapters/distribution/commit/crash-world.ts';
+import { countedIn, SUM, transferIn } from '../../../../src/chapters/distribution/commit/transfer.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+
+const stepsOf = (actions: readonly CrashAction[]) =>
+  madeBy(crashTransfer, actions)
+    .entries.map(({ event }) => event.type.replace('transfer.', ''))
+    .join(' ');
+
+test('rewinds', () => {
+  checkRewind(crashTransfer, { ...scriptOf(crashTransfer), actions: LEADER_CRASHES });
+});
+
+test('a new leader commits the entry that the old leader had sent', () => {
+  expect(stepsOf(LEADER_CRASHES)).toBe(
+    'ready request replicate crash stored elected commit request respond deliver applied counted',
+  );
+});
+
+test.each([
+  ['the leader', 1],
+  ['a storage server', 11],
+])('the transfer completes if %s crashes at any step', (_, node) => {
+  for (let steps = 0; steps <= 6; steps++) {
+    const { state, error } = madeBy(crashTransfer, [
+      { do: 'transfer', steps },
+      { do: 'crash', node },
+    ]);
+    expect(error).toBeUndefined();
+    expect(state.step).toBe('transfer.counted');
+    expect(countedIn(state.database)).toBe(`${SUM}`);
+    expect(state.entry).toBe(transferIn(state.database));
+  }
+});
+
+test('without a majority the request is never sent, until a coordinator restarts', () => {
+  const actions: CrashAction[] = [
+    { do: 'crash', node: 2, steps: 1 },
+    { do: 'crash', node: 3 },
+    { do: 'restart', node: 3 },
+  ];
+  expect(stepsOf(actions)).toMatch(
+    /^ready crash crash blocked restart elected request .* counted$/,
+  );
+});
+
+test.each([{}, { do: 'crash' }, { do: 'crash', node: 100 }, { do: 'transfer', steps: -1 }])(
+  'rejects %j',
+  (given) => {
+    expect(crashTransfer.parse(given)).toBeUndefined();
+  },
+);

@@ -1,0 +1,98 @@
+import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { longestRun } from '../../../../src/chapters/distribution/election/check.ts';
+import { FACTS } from '../../../../src/chapters/distribution/election/facts.ts';
+import {
+  election,
+  equalTimeouts,
+  FIRST_LEADER,
+  preVote,
+  threeSplits,
+} from '../../../../src/chapters/distribution/election/scenario.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+
+describe('the figures of the page on elections', () => {
+  test('rewind', () => {
+    checkRewind(election);
+    checkRewind(equalTimeouts);
+    checkRewind(threeSplits);
+    checkRewind(preVote);
+  });
+
+  test('the first leader is the one that the script switches off', () => {
+    const { state } = madeBy(election, election.script.slice(0, 1));
+    expect(leadersOf(state).map(({ id }) => id)).toEqual([FIRST_LEADER]);
+    const after = madeBy(election, election.script).state;
+    expect(leadersOf(after)).toHaveLength(1);
+    expect(leadersOf(after)[0]?.id).not.toBe(FIRST_LEADER);
+  });
+
+  test('the poster shows a new leader, and doesn’t count the votes still in flight', () => {
+    const { entries } = run(election, scriptOf(election));
+    const cursor = election.poster?.(entries) ?? 0;
+    const state = entries.slice(0, cursor).reduce(election.project, election.initial);
+    expect(leadersOf(state).map(({ id }) => id)).toEqual([FIRST_LEADER]);
+    expect(state.terms[0]?.votes).toHaveLength(3);
+    expect(state.network.messages.filter(({ fate }) => fate === 'flying')).toHaveLength(2);
+    expect(entries.slice(0, cursor).some(({ event }) => event.type === 'raft.commit')).toBe(false);
+  });
+
+  test('a single candidate wins, both initially and after the leader fails', () => {
+    const { entries } = run(election, scriptOf(election));
+    const asked = entries.flatMap(({ event, node }) =>
+      event.type === 'raft.role' && event.role !== 'follower' ? [`${event.role} ${node}`] : [],
+    );
+    const next = asked.at(-1)?.at(-1);
+    expect(asked).toEqual([
+      `candidate ${FIRST_LEADER}`,
+      `leader ${FIRST_LEADER}`,
+      `candidate ${next}`,
+      `leader ${next}`,
+    ]);
+  });
+
+  test('equal timeouts: every vote is split', () => {
+    expect(FACTS.leaders).toBe(0);
+    expect(FACTS.splits).toBeGreaterThanOrEqual(3);
+  });
+
+  test('a rejoining server deposes the leader unless it uses pre-vote', () => {
+    expect(FACTS.without.leaders).toBeGreaterThan(1);
+    expect(FACTS.without.term).toBeGreaterThan(3);
+    expect(FACTS.withIt).toEqual({ term: 1, leaders: 1 });
+  });
+});
+
+describe('two clusters on one timeline', () => {
+  test('events of both clusters are ordered by time', () => {
+    const { entries, error } = run(preVote, scriptOf(preVote));
+    expect(error).toBeUndefined();
+    const times = entries.map(({ timeTicks }) => timeTicks);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+    expect(new Set(entries.map(({ event }) => event.side))).toEqual(new Set([0, 1]));
+  });
+
+  test('an action in the middle of a run ends the run at that event', () => {
+    const whole = run(preVote, scriptOf(preVote));
+    for (const cursor of [7, 150, 400]) {
+      const actions = actionsAt(whole, cursor, { do: 'crash', node: 3 }, preVote.shorten);
+      const again = run(preVote, { ...scriptOf(preVote), actions });
+      const crash = again.entries.findIndex(({ event }) => event.type === 'node.crash');
+      expect(again.entries.slice(0, cursor)).toEqual(whole.entries.slice(0, cursor));
+      expect(crash).toBeGreaterThanOrEqual(cursor);
+      expect(again.entries[crash]?.timeTicks).toBe(whole.entries[cursor - 1]?.timeTicks);
+    }
+  });
+});
+
+describe('the exercise: elect nobody, three times running', () => {
+  test('only consecutive terms count', () => {
+    const term = { fromTicks: 0, leaderFromTicks: undefined, rivals: [], votes: [] };
+    const split = { ...term, term: 1, leader: 0, candidates: [1, 2] };
+    const led = { ...term, term: 2, leader: 1, candidates: [1] };
+    expect(longestRun([split, split, led, split, led])).toBe(2);
+    expect(longestRun([split, split])).toBe(1); // the last one may still be won
+  });
+});

@@ -1,0 +1,151 @@
+import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { SOLUTION } from '../../../../src/chapters/distribution/membership/check.ts';
+import { foundersOf, STEPS } from '../../../../src/chapters/distribution/membership/founders.ts';
+import { reportOf, startHunt } from '../../../../src/chapters/distribution/membership/hunt.ts';
+import { currentOf, nextSteps } from '../../../../src/chapters/distribution/membership/members.ts';
+import {
+  leadersMax,
+  overlapOf,
+  quorumsOf,
+} from '../../../../src/chapters/distribution/membership/quorum-pairs.ts';
+import {
+  byHand,
+  configure,
+  historyOf,
+  membership,
+  naive,
+} from '../../../../src/chapters/distribution/membership/scenario.ts';
+import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { leadersOf, nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+
+const grown = (...actions: ClusterAction[]) =>
+  madeBy(membership, [...membership.script, ...actions]);
+const remove: ClusterAction = { do: 'stage', stage: 'Remove the leader', forTicks: 1_500_000 };
+
+describe('the live cluster', () => {
+  test('rewinds, with a change of every kind', () => {
+    checkRewind(membership);
+    const actions = [
+      ...membership.script,
+      configure({ voters: [1, 2, 3, 4], learners: [5] }),
+      remove,
+    ];
+    checkRewind(membership, { ...scriptOf(membership), actions });
+  });
+
+  test('the poster shows a joint configuration, and the script ends in the new one', () => {
+    const { entries, state } = grown();
+    const before = entries.slice(0, membership.poster?.(entries));
+    const poster = before.findLast(({ event }) => event.type === 'raft.configuration');
+    expect(poster?.event).toMatchObject({
+      configuration: { voters: [1, 2, 3, 4, 5], outgoing: [1, 2, 3] },
+    });
+    for (const { configuration } of state.nodes)
+      expect(configuration).toMatchObject({ voters: [1, 2, 3, 4, 5], outgoing: [] });
+  });
+
+  test('removing one server needs no joint configuration', () => {
+    const before = grown().entries.length;
+    const { entries, state } = grown(configure({ voters: [1, 2, 3, 4], learners: [] }));
+    expect(currentOf(state).voters).toEqual([1, 2, 3, 4]);
+    const since = entries.slice(before).map(({ event }) => event);
+    for (const event of since)
+      if (event.type === 'raft.configuration') expect(event.configuration.outgoing).toEqual([]);
+  });
+
+  test('a removed leader steps down, and another leads', () => {
+    const [old] = leadersOf(grown().state);
+    const { state, entries } = grown(remove);
+    expect(
+      entries.some(({ event }) => event.type === 'raft.role' && event.reason === 'removed'),
+    ).toBe(true);
+    expect(currentOf(state).voters).not.toContain(old?.id);
+    expect(leadersOf(state)[0]?.id).not.toBe(old?.id);
+    expect(leadersOf(state)).toHaveLength(1);
+  });
+
+  test('a learner gets the log, and has no vote', () => {
+    const { state } = grown(
+      configure({ voters: [1, 2, 3], learners: [] }),
+      configure({ voters: [1, 2, 3], learners: [4] }),
+    );
+    expect(currentOf(state)).toMatchObject({ voters: [1, 2, 3], learners: [4] });
+    const last = (id: number) => {
+      const { base, entries } = nodeOf(state, id)!.log;
+      return base + entries.length;
+    };
+    expect(last(4)).toBe(last(leadersOf(state)[0]!.id));
+  });
+
+  test('the buttons are distinct, and none requests the current configuration', () => {
+    for (const actions of [[], [remove], [configure({ voters: [1, 2, 3], learners: [5] })]]) {
+      const { state } = grown(...actions);
+      const steps = nextSteps(currentOf(state)).map((one) => JSON.stringify(one));
+      expect(new Set(steps).size).toBe(steps.length);
+      const offers = membership.offers(state).map(({ action }) => membership.label(action));
+      expect(new Set(offers).size).toBe(offers.length);
+    }
+  });
+});
+
+describe('majorities', () => {
+  const old = { voters: [1, 2, 3] };
+
+  test('match the engine’s quorums', () => {
+    expect(quorumsOf(old)).toEqual([
+      [1, 2],
+      [1, 3],
+      [2, 3],
+    ]);
+    expect(quorumsOf({ voters: [1, 2, 3, 4, 5] })).toHaveLength(10);
+  });
+
+  test('can be disjoint in a direct change, but not in a single-server or joint change', () => {
+    const [three, four, five] = [3, 4, 5].map((n) => ({
+      voters: Array.from({ length: n }, (_, i) => i + 1),
+    }));
+    expect(overlapOf(three!, five!)).toMatchObject({ disjoint: 3, pairs: 30 });
+    expect(overlapOf(three!, four!).disjoint).toBe(0);
+    expect(overlapOf(four!, five!).disjoint).toBe(0);
+    const joint = { ...five!, outgoing: three!.voters };
+    expect(overlapOf(three!, joint).disjoint).toBe(0);
+    expect(overlapOf(joint, five!).disjoint).toBe(0);
+  });
+
+  test('at most two leaders exist when servers disagree about the membership', () => {
+    const five = [1, 2, 3, 4, 5];
+    expect(leadersMax(five, foundersOf(STEPS['at once']))).toBe(2);
+    expect(leadersMax(five, foundersOf(STEPS.joint))).toBe(1);
+    expect(leadersMax(five.slice(0, 4), foundersOf(STEPS['one more']))).toBe(1);
+  });
+});
+
+describe('the direct membership change', () => {
+  test('rewinds', () => {
+    checkRewind(naive);
+    checkRewind(byHand, { ...scriptOf(byHand), actions: SOLUTION });
+  });
+
+  test('the search finds two leaders, and the figure plays what it found', {
+    timeout: 120_000,
+  }, () => {
+    const explorer = startHunt({ step: 'at once' });
+    while (explorer.work(100));
+    const { verdict, moves, message } = reportOf(explorer);
+    expect(verdict).toBe('found');
+    const { state } = madeBy(naive, historyOf(moves!));
+    expect(state.violation?.invariant).toBe('election safety');
+    expect(state.violation?.message).toBe(message);
+  });
+
+  test('every button does something', () => {
+    const { state, entries } = madeBy(naive, SOLUTION.slice(0, 4));
+    for (const { action } of naive.offers(state))
+      expect(madeBy(naive, [...SOLUTION.slice(0, 4), action]).entries.length).toBeGreaterThan(
+        entries.length,
+      );
+  });
+});

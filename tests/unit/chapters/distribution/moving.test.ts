@@ -1,0 +1,63 @@
+import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { BALANCED, LIMIT } from '../../../../src/chapters/distribution/moving/balance.ts';
+import {
+  busiestWith,
+  MOVE,
+  SPLIT,
+  SPLIT_AND_MOVE,
+  turnedTo,
+} from '../../../../src/chapters/distribution/moving/facts.ts';
+import { PER_SECOND, VALUE } from '../../../../src/chapters/distribution/moving/load.ts';
+import {
+  balance,
+  moving,
+  requestRates,
+} from '../../../../src/chapters/distribution/moving/scenario.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+
+test('rewinds', () => {
+  checkRewind(moving, { ...scriptOf(moving), actions: SPLIT_AND_MOVE });
+});
+
+test('a split transfers no data, and a move transfers the moved half', () => {
+  expect(SPLIT.bytes).toBe(0);
+  // eel, fly, gnu, hen and jay
+  expect(MOVE.bytes).toBeGreaterThan(5 * VALUE.length);
+  expect(MOVE.bytes).toBeLessThan(7 * VALUE.length);
+  const { entries, state } = madeBy(moving, SPLIT_AND_MOVE);
+  const said = entries.map((entry) => captionText(moving.caption(entry, state)));
+  expect(said).toContain(
+    'The range is split before eel, which takes one log entry and copies 0 bytes.',
+  );
+});
+
+describe('the load that servers report', () => {
+  test('adds up to the client requests, before and after', () => {
+    const total = (actions: typeof BALANCED) =>
+      requestRates(madeBy(balance, actions).state).reduce((sum, one) => sum + one, 0);
+    for (const actions of [balance.script, BALANCED])
+      expect(Math.abs(total(actions) - PER_SECOND)).toBeLessThanOrEqual(2);
+  });
+
+  test('splits help with adjacent hot keys, but not with increasing keys or a single hot key', () => {
+    expect(busiestWith('products')).toBeLessThanOrEqual(LIMIT);
+    expect(busiestWith('hashed orders')).toBeLessThan(0.6 * PER_SECOND);
+    for (const load of ['orders', 'one key'] as const)
+      expect(busiestWith(load)).toBeGreaterThan(0.9 * PER_SECOND);
+    expect(madeBy(moving, turnedTo('one key')).error).toBeUndefined();
+  });
+});
+
+test.each([
+  {},
+  { do: 'split' },
+  { do: 'split', key: 'cow' },
+  { do: 'move', key: 'eel' },
+  { do: 'move', key: 'eel', to: 1 },
+  { do: 'load', load: 'all' },
+])('refuses %j', (given) => {
+  expect(moving.parse(given)).toBeUndefined();
+});

@@ -1,0 +1,55 @@
+import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import {
+  CORRECTED,
+  MOVED_BY_MODULO,
+  PLACES,
+  QUESTIONS,
+} from '../../../../src/chapters/distribution/ranges/facts.ts';
+import { SOLUTION } from '../../../../src/chapters/distribution/ranges/old-value.ts';
+import { holderIn, ranges, unchecked } from '../../../../src/chapters/distribution/ranges/scenario.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+
+test('rewinds', () => {
+  checkRewind(ranges, { ...scriptOf(ranges), actions: CORRECTED });
+  checkRewind(unchecked, { ...scriptOf(unchecked), actions: SOLUTION });
+});
+
+describe('a client with a stale range map', () => {
+  test('is redirected and caches the new location', () => {
+    const { entries, state } = madeBy(ranges, CORRECTED);
+    expect(state.asked).toEqual([
+      { node: 11, answer: 'moved' },
+      { node: undefined, answer: 'map' },
+      { node: 12, answer: 'value' },
+    ]);
+    expect(state.read).toEqual({ value: 10, isOld: false });
+    expect(holderIn(state.known)).toBe(holderIn(state.ranges));
+    const said = entries.map((entry) => captionText(ranges.caption(entry, state)));
+    expect(said).toContain('S1 no longer owns the range, so it responds with moved.');
+    expect(QUESTIONS).toEqual({ corrected: 3, again: 1 });
+  });
+
+  test('does not show its earlier read once the range has moved', () => {
+    expect(madeBy(ranges, ranges.script).state).toMatchObject({ asked: [], read: undefined });
+  });
+
+  test('reads a stale value if servers don’t check range ownership', () => {
+    const { state } = madeBy(unchecked, SOLUTION);
+    expect(state.read).toEqual({ value: 11, isOld: true });
+    expect(madeBy(ranges, SOLUTION).state.read).toEqual({ value: 12, isOld: false });
+  });
+});
+
+test('hashes scatter what ranges keep together', () => {
+  const servers = (by: 'byRange' | 'byHash') => new Set(PLACES.slice(0, 3).map((one) => one[by]));
+  expect(servers('byRange').size).toBe(1);
+  expect(servers('byHash').size).toBeGreaterThan(1);
+  expect(MOVED_BY_MODULO).toBeGreaterThan(70);
+});
+
+test.each([{}, { do: 'move' }, { do: 'move', to: 99 }, { do: 'put' }])('refuses %j', (given) => {
+  expect(ranges.parse(given)).toBeUndefined();
+});

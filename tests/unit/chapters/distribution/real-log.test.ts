@@ -1,0 +1,152 @@
+import { describe, expect, test, vi } from 'vitest';
+import { describeServerFile, type EngineEvent } from '../../../../engine/index.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { FACTS } from '../../../../src/chapters/distribution/real-log/facts.ts';
+import {
+  A,
+  B,
+  C,
+  forgetful,
+  realLog,
+  twoLeaders,
+} from '../../../../src/chapters/distribution/real-log/scenario.ts';
+import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import type { ClusterMachine } from '../../../../src/kit/worlds/raft/machine.ts';
+import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
+import { withLetters } from '../../../../src/kit/worlds/raft/violation-text.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { Player } from '../../../../src/kit/play/player.svelte.ts';
+import { bytesOf } from '../../../../src/kit/worlds/projections/files.ts';
+
+vi.stubGlobal('requestAnimationFrame', () => 1);
+
+const lie: ClusterAction = { do: 'disk', node: B, fault: 'lie' };
+const crash = (survive: 'nothing' | 'everything'): ClusterAction => ({
+  do: 'crash',
+  node: B,
+  survive,
+  forTicks: 60_000,
+});
+const restart: ClusterAction = { do: 'restart', node: B, forTicks: 400_000 };
+
+describe('the figures of the page on the real log', () => {
+  test('rewind', () => {
+    checkRewind(realLog);
+    checkRewind(twoLeaders);
+    checkRewind(forgetful);
+  }, 60_000);
+
+  test('the poster shows B persisting its vote before it responds', () => {
+    const { entries } = run(realLog, scriptOf(realLog));
+    const cursor = realLog.poster?.(entries) ?? 0;
+    const before = entries.slice(0, cursor).filter(({ node }) => node === B);
+    expect(before.at(-1)?.event).toMatchObject({ type: 'file.sync' });
+    expect(before.some(({ event }) => event.type === 'raft.vote' && !event.pre)).toBe(true);
+    expect(before.some(({ event }) => event.type === 'raft.persisted')).toBe(false);
+  });
+
+  test('the files of a server can be inspected after its lying disk lost them', () => {
+    const player = new Player(realLog);
+    for (const button of ['B’s disk lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
+      const offer = player.offers.find(({ action }) => realLog.label(action) === button);
+      player.act(offer?.action as ClusterAction);
+      player.seek(player.length);
+    }
+    const { state } = player;
+    expect(state.violation).toBeDefined();
+    expect(player.ended).toContain('an invariant was violated');
+    const files = filesOn(state, B);
+    expect(files.some(({ size, segments }) => size === 0 && segments.length > 0)).toBe(true);
+    for (const file of files) expect(bytesOf(file)).toHaveLength(file.size);
+  });
+
+  test('the bytes in events match those on the simulated disk', () => {
+    const { state } = madeBy(realLog, realLog.script);
+    let machine: ClusterMachine | undefined;
+    run(
+      {
+        ...realLog,
+        create: (context) => {
+          machine = realLog.create(context);
+          return machine;
+        },
+      },
+      scriptOf(realLog),
+    );
+    for (const server of [A, B, C]) {
+      const disk = machine?.world.node(server).disk;
+      const names = disk?.list().filter((name) => name.endsWith('.rft')) ?? [];
+      const told = filesOn(state, server).filter(({ named }) => named !== 'lost');
+      expect(told.map(({ name }) => name)).toEqual(names.sort());
+      for (const file of told) {
+        const real = disk?.open(file.name);
+        const bytes = new Uint8Array(real?.size ?? 0);
+        real?.read(0, bytes);
+        expect(bytesOf(file)).toEqual(bytes);
+        const { children = [] } = describeServerFile(file.name, bytes);
+        expect(children.at(-1)?.name).toBe('record');
+      }
+    }
+  });
+
+  test('the term and vote are durable before the vote is sent', () => {
+    expect(FACTS.persisted).toMatchObject({ term: 1, vote: A });
+    expect(FACTS.waitMs).toBeGreaterThan(0);
+    expect(FACTS.headerBytes).toBe(64);
+  });
+
+  test('a lying disk is detected when its server restarts, and the run stops', () => {
+    const lied = [lie, ...realLog.script];
+    const { state, entries } = madeBy(realLog, lied);
+    expect(state.violation?.invariant).toBe('what was persisted stays');
+    const [first = -1, last = -1] = state.violation?.entries ?? [];
+    expect(entries[first]).toMatchObject({ node: B });
+    expect(entries[last]).toMatchObject({ node: B, event: { type: 'raft.start' } });
+    expect(entries.at(-1)?.event.type).toBe('sim.violation');
+    const more = madeBy(realLog, [...lied, { do: 'run', ticks: 400_000 }]);
+    expect(more.entries).toHaveLength(entries.length);
+    expect(madeBy(realLog, realLog.script).state.violation).toBeUndefined();
+  });
+
+  test('a disk that lies at the initial position loses the vote', () => {
+    const whole = run(realLog, scriptOf(realLog));
+    const cursor = realLog.poster?.(whole.entries) ?? 0;
+    const actions = [
+      ...actionsAt(whole, cursor, lie, realLog.shorten),
+      { do: 'run', ticks: 400_000 },
+      crash('nothing'),
+      restart,
+    ] as const;
+    const { violation } = madeBy(realLog, actions).state;
+    expect(violation?.invariant).toBe('what was persisted stays');
+    expect(violation?.entries).toHaveLength(2);
+  });
+
+  test('a disk that starts to lie is reported', () => {
+    const events = madeBy(realLog, [lie]).entries.map(({ event }) => event as EngineEvent);
+    expect(events).toContainEqual({ type: 'node.disk', syncTicks: 0, stuck: false, lies: true });
+    expect(madeBy(realLog, [lie]).state.nodes[1]?.diskLies).toBe(true);
+    const well: ClusterAction = { do: 'disk', node: B, fault: 'well' };
+    expect(madeBy(realLog, [lie, well]).state.nodes[1]?.diskLies).toBe(false);
+  });
+
+  test('the same actions elect one leader per term on honest disks and two on lying disks', () => {
+    expect(FACTS.honest.violation).toBeUndefined();
+    expect(FACTS.honest.leaders.map(({ term }) => term)).toEqual([1, 2]);
+    expect(FACTS.lying.violation?.invariant).toBe('election safety');
+    expect(FACTS.lying.lastLeader).toEqual([
+      { id: A, term: 1 },
+      { id: C, term: 1 },
+    ]);
+  });
+});
+
+test('a violation names servers by letter', () => {
+  expect(withLetters('server 1 and 3 became leader of term 1')).toBe(
+    'servers A and C became leader of term 1',
+  );
+  expect(withLetters('restarted with term 0 and a vote for 0')).toBe(
+    'restarted with term 0 and a vote for no server',
+  );
+});

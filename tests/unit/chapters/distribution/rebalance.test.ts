@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { LIMIT } from '../../../../src/chapters/distribution/moving/balance.ts';
+import { choicesIn, keyRates } from '../../../../src/chapters/distribution/moving/rebalance.ts';
+import { moving, requestRates } from '../../../../src/chapters/distribution/moving/scenario.ts';
+import type { MovingAction } from '../../../../src/chapters/distribution/moving/world.ts';
+
+test('alternating between the two buttons evens out the load', () => {
+  const actions = [...moving.script];
+  for (let press = 0; press < 6; press++) {
+    const choice = choicesIn(madeBy(moving, actions).state)[press % 2];
+    expect(choice?.unavailable).toBeUndefined();
+    actions.push(choice?.action as MovingAction);
+  }
+  expect(Math.max(...requestRates(madeBy(moving, actions).state))).toBeLessThanOrEqual(LIMIT);
+});
+
+test('the bars follow the workload', () => {
+  expect(keyRates('products')).toEqual([1, 6, 1, 12, 6, 8, 4, 1, 1]);
+  expect(keyRates('one key')).toEqual([0, 0, 0, 40, 0, 0, 0, 0, 0]);
+});

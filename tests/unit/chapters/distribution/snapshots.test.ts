@@ -1,0 +1,53 @@
+import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { isCaughtUp } from '../../../../src/chapters/distribution/snapshots/check.ts';
+import { FACTS } from '../../../../src/chapters/distribution/snapshots/facts.ts';
+import {
+  C,
+  CHUNK_BYTES,
+  catchUp,
+  LOSE_A_CHUNK,
+  snapshots,
+} from '../../../../src/chapters/distribution/snapshots/scenario.ts';
+import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+
+describe('the figures of the page on snapshots', () => {
+  test('rewind', () => {
+    checkRewind(snapshots);
+    checkRewind(catchUp);
+  }, 60_000);
+
+  test('the poster shows the first chunk, with the entries that C needs already discarded', () => {
+    const { entries } = run(snapshots, scriptOf(snapshots));
+    const cursor = snapshots.poster?.(entries) ?? 0;
+    const healing = snapshots.script.slice(0, -1);
+    const { state } = madeBy(snapshots, [...healing, { do: 'heal' }]);
+    expect(entries[cursor - 1]?.event).toMatchObject({ type: 'net.send', name: 'snapshot' });
+    const [a, b, c] = state.nodes;
+    const lastOfC = c?.log.entries.at(-1)?.index ?? 0;
+    expect(a?.log.base).toBeGreaterThan(lastOfC);
+    expect(b?.log.base).toBeGreaterThan(lastOfC);
+    expect(c?.log.base).toBe(0);
+  });
+
+  test('C catches up in several chunks and then receives entries', () => {
+    const { state, entries } = madeBy(snapshots, snapshots.script);
+    expect(isCaughtUp(state)).toBe(true);
+    expect(state.violation).toBeUndefined();
+    expect(FACTS.chunks).toBe(Math.ceil(FACTS.totalBytes / CHUNK_BYTES));
+    expect(FACTS.chunks).toBeGreaterThan(2);
+    expect(FACTS.afterwards).toMatch(/entr/);
+    const installs = entries.filter(({ event }) => event.type === 'raft.snapshot.install');
+    expect(installs.map(({ node }) => node)).toEqual([C]);
+    expect(filesOn(state, C).map(({ name }) => name.slice(-4))).toContain('.snp');
+  });
+
+  test('the transfer resumes from a lost chunk', () => {
+    const { state } = madeBy(snapshots, LOSE_A_CHUNK);
+    expect(FACTS.lost).toBe(CHUNK_BYTES);
+    expect(FACTS.next).toBe(FACTS.lost);
+    expect(isCaughtUp(state)).toBe(true);
+  });
+});

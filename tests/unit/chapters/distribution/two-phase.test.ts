@@ -1,0 +1,100 @@
+import { describe, expect, test } from 'vitest';
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import {
+  momentActions,
+  PAYMENTS,
+  parseTwoPhase,
+  switchOf,
+  type TwoPhaseAction,
+} from '../../../../src/chapters/distribution/commit/two-phase/actions.ts';
+import { COORDINATORS } from '../../../../src/chapters/distribution/commit/two-phase/machine.ts';
+import { moneyOf } from '../../../../src/chapters/distribution/commit/two-phase/projection.ts';
+import { BLOCKED, twoPhase } from '../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+
+const SUM = 400;
+const [coordinator = 0] = COORDINATORS;
+const [ours, others] = PAYMENTS as [TwoPhaseAction, TwoPhaseAction];
+const start: TwoPhaseAction = { do: 'run', ticks: 10 * TICKS_PER_MS };
+const wait: TwoPhaseAction = { do: 'run', ticks: 400 * TICKS_PER_MS };
+
+describe('the figure of two-phase commit', () => {
+  test('rewinds, including after the coordinator restarts', () => {
+    checkRewind(twoPhase);
+    const back = [...BLOCKED, switchOf(coordinator, true).action, wait];
+    checkRewind(twoPhase, { ...scriptOf(twoPhase), actions: back });
+  });
+
+  test('without its coordinator two participants stay in doubt, and another transfer is refused', () => {
+    const { state } = madeBy(twoPhase, [...BLOCKED, others]);
+    const doubts = state.doubts.filter(({ toTicks }) => toTicks === undefined);
+    expect(doubts.map(({ node }) => node)).toEqual([1, 2]);
+    expect(state.accounts.filter(({ isLocked }) => isLocked).map(({ id }) => id)).toEqual([
+      101, 201,
+    ]);
+    expect(state.requests.map(({ outcome }) => outcome)).toEqual(['no answer yet', 'aborted']);
+  });
+
+  test('without a crash the transfer completes, and the money is briefly in flight', () => {
+    const { entries, state } = madeBy(twoPhase, [start, ours, others]);
+    expect(state.accounts.map(({ balance }) => balance)).toEqual([60, 100, 130, 110]);
+    const ways = new Set<number>();
+    entries.reduce((before, entry) => {
+      const after = twoPhase.project(before, entry);
+      ways.add(moneyOf(after).onTheirWay);
+      return after;
+    }, twoPhase.initial);
+    expect(ways.size).toBeGreaterThan(1);
+  });
+
+  test('a crash of any server after any message preserves the total and leaves no participant in doubt', () => {
+    const { entries } = madeBy(twoPhase, [start, ours]);
+    const sent = entries.filter(({ event }) => event.type === 'net.send');
+    expect(sent.length).toBeGreaterThan(8);
+    for (const { index } of sent)
+      for (const node of [1, 2, coordinator]) {
+        const events = index + 1 - madeBy(twoPhase, [start]).entries.length;
+        const crash = switchOf(node, false).action;
+        const actions = [start, { ...ours, events }, crash, switchOf(node, true).action, wait];
+        const whole = madeBy(twoPhase, actions);
+        whole.entries.reduce((before, entry) => {
+          const after = twoPhase.project(before, entry);
+          expect(moneyOf(after).sum, `${node} after event ${index}, at ${entry.index}`).toBe(SUM);
+          return after;
+        }, twoPhase.initial);
+        expect(whole.state.accounts.some(({ isLocked }) => isLocked)).toBe(false);
+      }
+  });
+
+  test('links accept only valid actions', () => {
+    for (const action of [start, ours, others, switchOf(coordinator, false).action])
+      expect(parseTwoPhase(action)).toEqual(action);
+    for (const other of [
+      { ...ours, from: 301 },
+      { ...ours, to: 101 },
+      { ...ours, amount: -5 },
+      { ...ours, coordinator: 1 },
+      { do: 'disk', node: 1, fault: 'lie' },
+      'pay',
+    ])
+      expect(parseTwoPhase(other)).toBeUndefined();
+  });
+});
+
+test('after a message the coordinator can be crashed, unless it was down by then', () => {
+  const { cluster } = madeBy(twoPhase, BLOCKED).state;
+  const node = nodeOf(cluster, coordinator);
+  if (node === undefined) throw new Error('the coordinator has a lane');
+  const isOffered = cluster.network.messages.map(
+    (message) => momentActions(message, node)[0]?.unavailable === undefined,
+  );
+  const crashedAt = isOffered.indexOf(false);
+  expect(crashedAt).toBeGreaterThan(3);
+  expect(isOffered.slice(crashedAt)).not.toContain(true);
+  const [first] = cluster.network.messages;
+  for (const { action } of momentActions(first as NonNullable<typeof first>, node))
+    expect(parseTwoPhase(action)).toEqual(action);
+});

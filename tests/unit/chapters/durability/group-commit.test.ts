@@ -1,0 +1,191 @@
+import { describe, expect, test } from 'vitest';
+import { LINK_CHARACTERS_MAX } from '../../../../engine/index.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import {
+  latenciesOf,
+  NOT_YET,
+  percentile,
+  projectGroups,
+  syncsDone,
+} from '../../../../src/chapters/durability/group-commit/projection.ts';
+import { rotation } from '../../../../src/chapters/durability/group-commit/rotation.ts';
+import {
+  type GroupAction,
+  groupCommit,
+  loadUnder,
+} from '../../../../src/chapters/durability/group-commit/scenario.ts';
+import {
+  commitDelaySweep,
+  latencyAgainstGroup,
+} from '../../../../src/chapters/durability/group-commit/sweeps.ts';
+import {
+  clientBars,
+  isCrowded,
+  windowOf,
+} from '../../../../src/chapters/durability/group-commit/timeline.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { encodeLink } from '../../../../src/kit/play/link.ts';
+import {
+  historyAt,
+  initialSettings,
+  measureAll,
+  measureAt,
+  placesOf,
+} from '../../../../src/kit/sweep/sweep.ts';
+
+const history = (actions: readonly GroupAction[]) => ({ ...scriptOf(groupCommit), actions });
+const stateOf = (actions: readonly GroupAction[]) => madeBy(groupCommit, actions).state;
+
+describe('the figure of group commit', () => {
+  test('rewinds', () => checkRewind(groupCommit));
+
+  test('rewinds bursts, waiting, and rotations', () => {
+    const burst: GroupAction = { do: 'serve', clients: 10, everyTicks: 0, even: true };
+    checkRewind(groupCommit, history([...groupCommit.script, burst]));
+    checkRewind(groupCommit, history(loadUnder({ groupMax: 4, waitTicks: 30 }, {})));
+    checkRewind(groupCommit, history(loadUnder({ logBytes: 512 }, {})));
+  });
+
+  test('every write is acknowledged in arrival order, after at least one sync', () => {
+    const { clients, rules } = stateOf(groupCommit.script);
+    expect(clients.every(({ answeredTicks }) => answeredTicks !== NOT_YET)).toBe(true);
+    for (const { writtenTicks, answeredTicks } of clients)
+      expect(answeredTicks - writtenTicks).toBe(rules?.syncTicks);
+    const answers = clients.map(({ answeredTicks }) => answeredTicks);
+    expect(answers).toEqual([...answers].sort((a, b) => a - b));
+  });
+
+  test('a write to an idle disk waits for one sync; the next also waits for the sync in flight', () => {
+    const state = stateOf(loadUnder({}, { clients: 3, everyTicks: 5, even: true }));
+    expect(latenciesOf(state)).toEqual([20, 30, 35]);
+    expect(syncsDone(state)).toBe(2);
+  });
+
+  test('no write is acknowledged before it is durable, even during a rotation', () => {
+    for (const rules of [{}, { logBytes: 256 }]) {
+      const { entries } = run(groupCommit, history(loadUnder(rules, {})));
+      let durable = 0;
+      for (const { event } of entries) {
+        if (event.type === 'store.write.acknowledge') durable = event.lastSequence;
+        // Sequence number 1 was written before the picture begins.
+        if (event.type === 'client.answer') expect(event.client + 1).toBeLessThanOrEqual(durable);
+      }
+      expect(durable).toBe(25);
+    }
+  });
+
+  test('a group never exceeds its limit and is flushed early when full', () => {
+    const { entries } = run(groupCommit, history(loadUnder({ groupMax: 3, waitTicks: 500 }, {})));
+    const sizes = entries.flatMap(({ event }) =>
+      event.type === 'store.write.begin' ? [event.count] : [],
+    );
+    expect(Math.max(...sizes)).toBe(3);
+    expect(sizes.slice(0, -1).every((size) => size === 3)).toBe(true);
+  });
+
+  test('the first write of a group waits no longer than the configured delay', () => {
+    const state = stateOf(
+      loadUnder({ waitTicks: 30 }, { clients: 2, everyTicks: 100, even: true }),
+    );
+    expect(latenciesOf(state)).toEqual([50, 50]);
+  });
+
+  test('a write that arrives during a rotation waits for three syncs', () => {
+    const rules = { logBytes: 256, groupMax: 1 };
+    const state = stateOf(loadUnder(rules, { clients: 8, everyTicks: 200, even: true }));
+    expect(state.rotations).toBeGreaterThan(0);
+    expect(new Set(latenciesOf(state))).toEqual(new Set([20, 60]));
+    expect(state.syncs.map(({ kind }) => kind)).toContain('name');
+  });
+
+  test('a client keeps its row while time passes, crowded or not', () => {
+    for (const actions of [groupCommit.script, loadUnder({ groupMax: 1 }, {})]) {
+      const { entries } = run(groupCommit, history(actions));
+      let state = groupCommit.initial;
+      const crowded = isCrowded(stateOf(actions));
+      const rows = new Map<number, number>();
+      for (const entry of entries) {
+        state = projectGroups(state, entry);
+        for (const { client, lane } of clientBars(state, windowOf(state), crowded)) {
+          expect(rows.get(client.id) ?? lane).toBe(lane);
+          rows.set(client.id, lane);
+        }
+      }
+      expect(rows.size).toBe(24);
+    }
+  });
+
+  test('a link with unrealistic disk parameters is refused', () => {
+    const rules = loadUnder({}, {})[0] as GroupAction;
+    expect(groupCommit.parse({ ...rules, syncTicks: 0 })).toBeUndefined();
+    expect(groupCommit.parse({ ...rules, groupMax: 1e9 })).toBeUndefined();
+    expect(groupCommit.parse({ do: 'serve', clients: 1e9, everyTicks: 1, even: true })).toBe(
+      undefined,
+    );
+    expect(groupCommit.parse({ do: 'serve', clients: 5, everyTicks: 1.5, even: true })).toBe(
+      undefined,
+    );
+  });
+});
+
+describe('percentiles', () => {
+  test('are values that occurred', () => {
+    const hundred = Array.from({ length: 100 }, (_, index) => index + 1);
+    expect(percentile(hundred, 50)).toBe(50);
+    expect(percentile(hundred, 99)).toBe(99);
+    expect(percentile([7], 99)).toBe(7);
+    expect(percentile([], 99)).toBeUndefined();
+  });
+});
+
+describe('the sweeps', () => {
+  test('every point has a link that reproduces its numbers in the figure', () => {
+    for (const sweep of [latencyAgainstGroup, commitDelaySweep]) {
+      for (const place of placesOf(sweep, initialSettings(sweep))) {
+        const opened = historyAt(sweep, place);
+        const link = encodeLink(sweep.scenario.id, { history: opened, cursor: 0 });
+        expect(link.length).toBeLessThan(Math.min(LINK_CHARACTERS_MAX, 400));
+        for (const action of opened.actions) expect(groupCommit.parse(action)).toEqual(action);
+      }
+    }
+    const place = { groupMax: 3, everyTicks: 6 };
+    const { entries } = run(
+      groupCommit,
+      history(historyAt(latencyAgainstGroup, place).actions as GroupAction[]),
+    );
+    expect(latencyAgainstGroup.measure(entries, place)).toEqual(
+      measureAt(latencyAgainstGroup, place),
+    );
+  });
+
+  test('larger groups never worsen the p99, and a group size of one is far too small', () => {
+    const p99 = measureAll(latencyAgainstGroup).map((values) => values['p99'] as number);
+    expect(p99).toEqual([...p99].sort((a, b) => b - a));
+    expect(p99[0]).toBeGreaterThan(20 * (p99.at(-1) as number));
+  });
+
+  test('waiting saves syncs in every row', () => {
+    const syncs = measureAll(commitDelaySweep).map((values) => values['syncs'] as number);
+    const columns = commitDelaySweep.x.values.length;
+    for (let row = 0; row * columns < syncs.length; row++) {
+      const along = syncs.slice(row * columns, (row + 1) * columns);
+      expect(along).toEqual([...along].sort((a, b) => b - a));
+    }
+  });
+});
+
+describe('the figure of rotation', () => {
+  test('rewinds', () => checkRewind(rotation));
+
+  test('a flush leaves one log; every header says where the log before it ended', () => {
+    const { entries, error } = run(rotation, scriptOf(rotation));
+    expect(error).toBeUndefined();
+    const begun = entries.flatMap(({ event }) => (event.type === 'wal.create' ? [event] : []));
+    expect(begun.length).toBeGreaterThan(2);
+    const deleted = entries.flatMap(({ event }) =>
+      event.type === 'file.delete' ? [event.file] : [],
+    );
+    expect(deleted.length).toBe(begun.length - 1);
+  });
+});

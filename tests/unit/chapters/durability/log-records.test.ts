@@ -1,0 +1,41 @@
+// Tests that the record close-up and the captions agree with recovery for every byte of the log.
+
+import { expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { caseOf, logOf } from '../../../../src/chapters/durability/log-bytes/projection.ts';
+import {
+  characterOf,
+  checksumsOf,
+  fieldsOf,
+} from '../../../../src/chapters/durability/log-bytes/record-view.ts';
+import { logBytes, SCRIPT } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+
+const log = logOf(madeBy(logBytes, SCRIPT).state, 'full');
+
+test('the keys and values are read from the bytes of the log', () => {
+  const texts = log.records.map((record) =>
+    fieldsOf(log, record)
+      .filter(({ name }) => name === 'key' || name === 'value')
+      .map(({ bytes }) => bytes.map(characterOf).join(''))
+      .join('='),
+  );
+  expect(texts).toEqual(['crab=red', 'eel=7', 'crab=blue', 'eel', 'ray=42']);
+});
+
+test.each([1, 4])('a flip in any byte of record index %i fails only its checksum', (index) => {
+  const { offset: start, size } = log.records[index]!;
+  for (let offset = start; offset < start + size; offset++) {
+    const flip = { do: 'set', offset, value: log.bytes[offset]! ^ 1 } as const;
+    const { state, entries } = madeBy(logBytes, [...SCRIPT, flip]);
+    const failing = log.records.filter((record) => {
+      const checksums = checksumsOf(logOf(state, 'full'), record);
+      return checksums?.stored !== checksums?.computed;
+    });
+    expect(failing.map((record) => record.offset)).toEqual([start]);
+    expect(caseOf(state, 'tolerate-torn-tail').bad[0]?.offset).toBe(start);
+    expect(captionText(logBytes.caption(entries.at(-1)!, state))).toContain(
+      `Record ${index + 1} fails its checksum`,
+    );
+  }
+});

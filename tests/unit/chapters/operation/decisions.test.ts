@@ -1,0 +1,41 @@
+import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import {
+  DECISIONS,
+  FERRIS,
+  nearest,
+  PRODUCTS,
+} from '../../../../src/chapters/operation/where-next/products.ts';
+import { decisions } from '../../../../src/chapters/operation/where-next/scenario.ts';
+import { tryOut } from '../../../../src/chapters/operation/where-next/trials.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+
+describe('seven decisions', () => {
+  test('rewinds', () => checkRewind(decisions));
+
+  test('every product has a choice and a source for each decision', () => {
+    for (const { name, choices, docs } of PRODUCTS) {
+      for (const { id, options } of DECISIONS) expect(options, name).toHaveProperty(choices[id]);
+      expect(docs.length, name).toBeGreaterThan(0);
+    }
+  });
+
+  test('a few changes lead to another database', () => {
+    const names = (choices = FERRIS.choices) => nearest(choices).map(({ product }) => product.name);
+    expect(names()[0]).toBe('FerrisDB');
+    expect(names({ ...FERRIS.choices, tree: 'btree', files: 'server' })[0]).toBe('FoundationDB');
+    expect(names({ ...FERRIS.choices, language: 'sql', files: 'server' })[0]).toBe('CockroachDB');
+    const { state } = madeBy(decisions, decisions.script);
+    expect(state.choices).toEqual(FERRIS.choices);
+  });
+
+  test('the effect of a decision comes from the engine', () => {
+    expect(tryOut('log', 'synced')).toContain('200 survive');
+    expect(tryOut('log', 'later')).toContain(': 0 survive');
+    expect(tryOut('isolation', 'serializable')).toContain('one of them is on call');
+    expect(tryOut('isolation', 'committed')).toContain('nobody is on call');
+    const times = (tree: 'lsm' | 'btree') =>
+      Number(/([\d.]+) times/.exec(tryOut('tree', tree))?.[1]);
+    expect(times('btree')).toBeGreaterThan(times('lsm'));
+  });
+});

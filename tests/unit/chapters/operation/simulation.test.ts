@@ -1,0 +1,87 @@
+import { describe, expect, test } from 'vitest';
+import { swarmWorld, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { bugScenario } from '../../../../src/chapters/operation/simulation/bug-scenario.ts';
+import { BUGS } from '../../../../src/chapters/operation/simulation/bugs.ts';
+import { PARTED } from '../../../../src/chapters/operation/simulation/facts.ts';
+import {
+  actionsOf,
+  runSeed,
+  shrink,
+  wholeRun,
+} from '../../../../src/chapters/operation/simulation/search.ts';
+import { type TwinsAction, twins } from '../../../../src/chapters/operation/simulation/twins.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+
+describe('the same seed twice', () => {
+  test('rewinds', () => void checkRewind(twins));
+
+  test('every event is the same', () => {
+    const { state, entries } = madeBy(twins, twins.script);
+    expect(state.partedAt).toBeUndefined();
+    expect(state.count, 'the caption and the player count alike').toBe(entries.length);
+    const [first, second] = state.rows.at(-1)!.lines;
+    expect(first!.hash).toBe(second!.hash);
+    expect(entries.filter((entry) => twins.mark?.(entry)?.kind === 'sync')).toHaveLength(1);
+  });
+
+  test('a real clock makes the runs diverge at C’s timeout, and a link preserves the clock reading', () => {
+    const actions: TwinsAction[] = [
+      { do: 'run', number: 3, clocks: [1_767_000_000_000, 1_767_000_000_033] },
+    ];
+    const { state, entries } = madeBy(twins, actions);
+    expect(state.partedAt).toBe(PARTED);
+    const said = captionText(
+      twins.caption(entries[state.partedAt! - 1]!, { ...state, count: PARTED!, leaders: [0, 0] }),
+    );
+    expect(said).toMatch(
+      /is the first that differs\. First run: C sets its election timeout .* Second run: C sets its election timeout/,
+    );
+    expect(actions.map(twins.parse)).toEqual(actions);
+  });
+
+  test('equal clocks give equal runs', () => {
+    const { state } = madeBy(twins, [{ do: 'run', number: 3, clocks: [5, 5] }]);
+    expect(state.partedAt).toBeUndefined();
+  });
+
+  test.each([
+    { do: 'walk', number: 1 },
+    { do: 'run', number: -1 },
+    { do: 'run', number: 1, clocks: [1] },
+    { do: 'run', number: 1, clocks: [1, Number.NaN] },
+  ])('refuses %j from a link', (given) => expect(twins.parse(given)).toBeUndefined());
+});
+
+describe('an engine without one of its rules', () => {
+  test('runs as a separate copy and leaves the real engine unchanged', async () => {
+    const { swarmWorld: make } = await BUGS[1]!.load();
+    expect(make).not.toBe(swarmWorld);
+    expect(runSeed(make, 'no crashes', 1).violation).toBeUndefined();
+    // The seed that exposes this bug passes on the unmodified engine.
+    expect(runSeed(swarmWorld, 'everything', 3).violation).toBeUndefined();
+  });
+
+  test('a failing seed is found, shrunk, and reproduced in the figure', async () => {
+    const bug = BUGS[1]!;
+    const { swarmWorld: make } = await bug.load();
+    const outcome = runSeed(make, 'everything', 3);
+    expect(outcome.violation?.invariant).toBe('state-machine safety');
+    const run3 = shrink(make, 'everything', 3, () => {});
+    expect(run3.actions.length).toBeLessThan(wholeRun('everything', 3, outcome).actions.length / 3);
+    const figure = bugScenario(bug.id, make);
+    const actions = actionsOf(run3) as (typeof figure)['script'];
+    const { entries } = run(figure, { ...scriptOf(figure), seed: 3, actions });
+    const { violation } = runSeed(make, 'everything', 3, run3);
+    expect(entries.at(-1)?.event).toMatchObject({ type: 'sim.violation', ...violation });
+  });
+
+  test('without crashes, a log that is never synced goes unnoticed', async () => {
+    const { swarmWorld: make } = await BUGS[2]!.load();
+    expect(runSeed(make, 'everything', 160).violation).toBeDefined();
+    expect(runSeed(make, 'no crashes', 160)).toMatchObject({ violation: undefined });
+    expect(runSeed(make, 'no crashes', 160).ticks).toBeGreaterThan(1000 * TICKS_PER_MS);
+  });
+});

@@ -1,0 +1,157 @@
+// Tests the figures on joins, conflicts and migrations, and the claims that their chapters make.
+
+import { describe, expect, test } from 'vitest';
+import { Random } from '../../../../engine/index.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { ownOrders, race, shipping } from '../../../../src/chapters/sql/conflicts/scenario.ts';
+import { overlaps } from '../../../../src/chapters/sql/conflicts/state.ts';
+import { costsOf } from '../../../../src/chapters/sql/joins/facts.ts';
+import { METHODS } from '../../../../src/chapters/sql/joins/methods.ts';
+import { list, roundTrips } from '../../../../src/chapters/sql/joins/scenario.ts';
+import { ShopCluster } from '../../../../src/chapters/sql/joins/shop-cluster.ts';
+import {
+  CRASH,
+  indexBuild,
+  MIDWAY,
+  SLOW_WRITER,
+  STEP,
+  stepped,
+  update,
+} from '../../../../src/chapters/sql/migrations/build.ts';
+import type { BuildAction } from '../../../../src/chapters/sql/migrations/build-world.ts';
+import { rename, SOLUTION } from '../../../../src/chapters/sql/migrations/rename.ts';
+import { keysRead } from '../../../../src/kit/worlds/sql/events.ts';
+import {
+  openDatabase,
+  planOf,
+  RecordedConnection,
+  storedTable,
+} from '../../../../src/kit/worlds/sql/recorded-connection.ts';
+import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
+
+const SCENARIOS: AnyScenario[] = [roundTrips, ownOrders, shipping, indexBuild, rename];
+const SHOP = { customers: 20, orders: 40 };
+
+describe.each(SCENARIOS)('$id', (scenario) => {
+  test('rewinds', () => {
+    const history = scriptOf(scenario);
+    checkRewind(scenario, scenario === rename ? { ...history, actions: SOLUTION } : history);
+  });
+
+  test('rejects malformed actions', () => {
+    const malformed = [
+      null,
+      7,
+      {},
+      list(1e6),
+      update(9),
+      race('toString'),
+      race('edits', 'id); --'),
+    ];
+    for (const action of malformed) expect(scenario.parse(action)).toBeUndefined();
+  });
+});
+
+describe('joins', () => {
+  test('the three methods return the same list', () => {
+    const cluster = new ShopCluster(1);
+    for (const _ of cluster.load(SHOP));
+    const [loop, batch, join] = Object.values(METHODS).map((method) =>
+      method.list((text) => cluster.query(text).rows, 10),
+    );
+    expect(loop).toHaveLength(10);
+    expect([batch, join]).toEqual([loop, loop]);
+  });
+
+  test('they read the same rows, and the loop takes three round trips per query', () => {
+    const [loop, batch, join] = costsOf(100);
+    expect([loop, batch, join]).toMatchObject(
+      [101, 2, 1].map((queries) => ({ queries, rows: 200 })),
+    );
+    expect([loop?.trips, batch?.trips, join?.trips]).toEqual([303, 6, 5]);
+    const { trips } = madeBy(roundTrips, [list(1)]).state.lanes.loop;
+    const second = trips.filter(({ query }) => query === 2);
+    expect(second.map(({ reads }) => reads)).toEqual(['version', 'schema', 'rows']);
+  });
+
+  test('a join looks up a primary key, and hashes an unindexed foreign key', () => {
+    const store = openDatabase(shopStatements(SHOP));
+    const join = 'SELECT o.id, c.name FROM orders o JOIN customers c ON c.id = o.customer_id';
+    const plan = (rest: string) => JSON.stringify(planOf(store, `${join} ${rest}`));
+    expect(plan('ORDER BY o.id DESC LIMIT 100')).toContain('Lookup Join');
+    expect(plan('WHERE c.id BETWEEN 1 AND 3')).toContain('Hash Join');
+  });
+});
+
+describe('conflicts', () => {
+  test.each([
+    ['updates', [], 'aborted', 12],
+    ['inserts', [], 'aborted', 12],
+    ['inserts for Ann', [], 'aborted', 12],
+    ['updates', ['customer_id'], 'committed', 6],
+    ['inserts', ['customer_id'], 'committed', 6],
+    ['inserts for Ann', ['customer_id'], 'aborted', 6],
+  ])('Bob %s with the index %j: Ann is %s', (bob, columns, outcome, keyCount) => {
+    const { state } = madeBy(ownOrders, [race(bob, ...columns)]);
+    expect([state.Ann.outcome, state.Bob.outcome]).toEqual([outcome, 'committed']);
+    expect(keysRead(state.Ann.reads)).toBe(keyCount);
+    expect(state.Ann.writes).toHaveLength(3);
+    expect(overlaps(state).length > 0, 'the drawing agrees').toBe(outcome === 'aborted');
+  });
+});
+
+describe('migrations', () => {
+  const lastEvent = (actions: BuildAction[]) => madeBy(indexBuild, actions).entries.at(-1)?.event;
+
+  test('the script has a conflict and a crash, and completes the index', () => {
+    const { entries } = madeBy(indexBuild, indexBuild.script);
+    const types = entries.map(({ event }) => event.type);
+    expect(types).toEqual(expect.arrayContaining(['batch.abort', 'build.crash', 'build.resume']));
+    expect(types.at(-1)).toBe('build.publish');
+  });
+
+  test('a batch aborts if one of its rows changes, and the next one is smaller', () => {
+    expect(lastEvent(MIDWAY)).toMatchObject({ type: 'batch.read', ids: [4, 5, 6] });
+    expect(lastEvent([...MIDWAY, update(7), STEP])?.type).toBe('batch.commit');
+    expect(lastEvent([...MIDWAY, update(5), STEP])?.type).toBe('batch.abort');
+    expect(madeBy(indexBuild, [...MIDWAY, update(5), STEP, STEP]).state.batch.length).toBeLessThan(
+      3,
+    );
+  });
+
+  test('after a crash, the build continues at the saved position', () => {
+    expect(lastEvent([...MIDWAY, CRASH])?.stored).toMatchObject({
+      state: 'write-only',
+      position: 3,
+    });
+    expect(madeBy(indexBuild, [...MIDWAY, CRASH, STEP, STEP]).state.batch).toEqual([4, 5, 6]);
+  });
+
+  test('a writer with the old schema aborts', () => {
+    expect(lastEvent(SLOW_WRITER)).toMatchObject({ type: 'writer.abort', stored: { position: 3 } });
+  });
+
+  test.each([1, 2, 3, 4, 5, 6, 7, 8])('random presses leave a correct index (seed %i)', (seed) => {
+    const random = new Random(seed);
+    const press = () =>
+      random.pick([STEP, STEP, STEP, CRASH, update(random.between(1, 8)), update(4)]);
+    const { state, error } = madeBy(indexBuild, [
+      ...Array.from({ length: 25 }, press),
+      ...stepped(25),
+    ]);
+    expect(error).toBeUndefined();
+    expect(state.state).toBe('readable');
+    for (const { total, entries } of state.orders) expect(entries).toEqual([total]);
+  });
+
+  test('a duplicate cancels the build of a unique index', () => {
+    const store = openDatabase(shopStatements(SHOP));
+    const connection = new RecordedConnection(store, () => {});
+    const outcome = connection.run('CREATE UNIQUE INDEX one_each ON orders (customer_id)');
+    expect(outcome).toMatchObject({ code: 'FERRIS_SQL_CONSTRAINT' });
+    expect(storedTable(store, 'orders')?.indexes).toEqual([]);
+  });
+});

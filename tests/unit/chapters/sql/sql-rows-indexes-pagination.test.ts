@@ -1,0 +1,134 @@
+// Tests the figures of the chapters on rows, indexes and pagination, and what their prose claims.
+
+import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { indexes } from '../../../../src/chapters/sql/indexes/scenario.ts';
+import { CONDITIONS, INDEXES, type QueryAction } from '../../../../src/chapters/sql/indexes/world.ts';
+import { pagination, repeatedIds } from '../../../../src/chapters/sql/pagination/scenario.ts';
+import type { PaginationAction } from '../../../../src/chapters/sql/pagination/world.ts';
+import { writeCounts } from '../../../../src/chapters/sql/rows/facts.ts';
+import { recordParts } from '../../../../src/chapters/sql/rows/record.ts';
+import { beforeFirstSync, firstInsert, rows } from '../../../../src/chapters/sql/rows/scenario.ts';
+import { keysRead, rangesIn, readsIn } from '../../../../src/kit/worlds/sql/events.ts';
+import { stretchesOf } from '../../../../src/kit/worlds/sql/key-strip.ts';
+import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
+import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
+import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+
+describe('rows', () => {
+  test('rewinds', () => void checkRewind(rows));
+  test('survives a power cut anywhere', () => checkCuts(rows));
+
+  test.each([0, 1, 2])('with %i indexes, a power cut keeps all keys or none', (indexCount) => {
+    const { entries, state: whole } = madeBy(rows, firstInsert(indexCount));
+    expect(entries.filter(({ event }) => event.type === 'file.append')).toHaveLength(1);
+    expect(whole.added).toHaveLength(1 + indexCount);
+    const syncedAfter = beforeFirstSync(entries);
+    for (let after = 1; after < entries.length; after++) {
+      const actions = [
+        ...firstInsert(indexCount),
+        { do: 'cut', after },
+        { do: 'restart' },
+      ] as const;
+      const { event } = madeBy(rows, actions).entries.at(-1)!;
+      const rowCount = after >= syncedAfter ? 4 : 3;
+      expect(event).toHaveProperty('keys.length', rowCount * (1 + indexCount));
+    }
+  });
+
+  test('a cut at the poster tears the record after the row’s own bytes', () => {
+    const after = beforeFirstSync(madeBy(rows, rows.script).entries) - 1;
+    const { state } = madeBy(rows, [...rows.script, { do: 'cut', after }, { do: 'restart' }]);
+    const [header, row] = recordParts(state);
+    expect(state.tornAtBytes).toBeGreaterThan(header!.sizeBytes + row!.sizeBytes);
+    expect(state.fate).toBe('lost');
+  });
+
+  test('after a restart, the lost order can be inserted again, and torn again', () => {
+    const after = beforeFirstSync(madeBy(rows, rows.script).entries) - 1;
+    const crash = [{ do: 'cut', after }, { do: 'restart' }] as const;
+    const retried = [...rows.script, ...crash, { do: 'insert' }] as const;
+    const { state, entries } = madeBy(rows, retried);
+    expect(entries.filter(({ event }) => event.type === 'file.append')).toHaveLength(2);
+    expect(recordParts(state).map(({ name }) => name)).toEqual(['header', 'row', 'index', 'index']);
+    expect(state.fate).toBe('durable');
+    const again = madeBy(rows, [...retried, ...crash]).state;
+    expect(again).toMatchObject({ fate: 'lost', tornAtBytes: expect.any(Number) });
+  });
+
+  test('an update writes to an index only if it changes the indexed column', () => {
+    const counts = writeCounts();
+    expect(counts.map(({ plain }) => plain)).toEqual([1, 1, 1, 1]);
+    expect(counts.map(({ indexed }) => indexed)).toEqual([3, 1, 3, 3]);
+  });
+});
+
+describe('indexes', () => {
+  const wheres = Object.keys(CONDITIONS) as QueryAction['where'][];
+  const stateOf = (where: QueryAction['where'], index: QueryAction['index']) =>
+    madeBy(indexes, [{ do: 'query', where, index }]).state;
+
+  test.each(wheres)('every index returns the same rows for the filter %s', (where) => {
+    for (const index of INDEXES) {
+      const actions = [{ do: 'query', where, index }] as const;
+      checkRewind(indexes, { version: indexes.version, scenario: indexes.id, seed: 1, actions });
+      const { returned } = stateOf(where, index);
+      expect(returned?.length).toBeGreaterThan(1);
+      expect(returned?.toSorted()).toEqual(stateOf(where, 'none').returned?.toSorted());
+    }
+  });
+
+  test.each([
+    ['status', 'status, day', 'exact'],
+    ['status', 'day, status', 'ignored'],
+    ['day', 'status, day', 'ignored'],
+    ['day', 'day, status', 'exact'],
+    ['both', 'status, day', 'exact'],
+    ['both', 'day, status', 'filtered'],
+    ['lower(status)', 'status, day', 'ignored'],
+  ] as const)('for the filter %s, the index on (%s) is %s', (where, index, use) => {
+    const { reads, returned = [], entries } = stateOf(where, index);
+    const name = index.replace(', ', '_');
+    const count = keysRead(readsIn(reads, 'orders', name));
+    expect(count === 0 ? 'ignored' : count === returned.length ? 'exact' : 'filtered').toBe(use);
+    const framed = stretchesOf(entries, rangesIn(reads, 'orders', name));
+    expect(framed.reduce((sum, { first, end }) => sum + end - first, 0)).toBe(count);
+  });
+
+  test('arithmetic hides a column, an index replaces a sort, and a broad range costs more than a scan', () => {
+    const trial = new Trial(
+      shopStatements({ customers: 5, orders: 100 }, [
+        'CREATE INDEX a ON orders (day)',
+        'CREATE INDEX b ON orders (status, day)',
+      ]),
+    );
+    const cost = (rest: string) => keysRead(trial.query(`SELECT * FROM orders ${rest}`).reads);
+    expect(cost('WHERE day = 4')).toBe(6);
+    expect(cost('WHERE day + 1 = 5')).toBe(100);
+    expect(cost("WHERE status = 'new' ORDER BY day LIMIT 5")).toBe(10);
+    expect(cost('WHERE day > 10')).toBe(140);
+  });
+});
+
+describe('pagination', () => {
+  const after = (...verbs: PaginationAction['do'][]) =>
+    madeBy(
+      pagination,
+      verbs.map((verb) => ({ do: verb })),
+    ).state;
+
+  test('rewinds', () => void checkRewind(pagination));
+
+  test('OFFSET reads every earlier page again, and the cursor does not', () => {
+    const { pages, keys } = after('next', 'next', 'next', 'next', 'next');
+    expect(pages.offset.map(({ keyCount }) => keyCount)).toEqual([3, 6, 9, 12, keys.length]);
+    expect(pages.cursor.map(({ keyCount }) => keyCount)).toEqual([3, 3, 3, 3, 3]);
+    expect(pages.cursor.map(({ ids }) => ids)).toEqual(pages.offset.map(({ ids }) => ids));
+  });
+
+  test('an insert makes only OFFSET repeat an order', () => {
+    const { pages } = after('next', 'insert', 'next');
+    expect(repeatedIds(pages.offset)).toEqual(['13']);
+    expect(repeatedIds(pages.cursor)).toEqual([]);
+  });
+});

@@ -1,0 +1,139 @@
+import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { layOutCycle } from '../../../../src/chapters/transactions/isolation/cycle.ts';
+import { doctorsOf } from '../../../../src/chapters/transactions/isolation/doctors.ts';
+import { allBroken } from '../../../../src/chapters/transactions/isolation/facts.ts';
+import {
+  anomalies,
+  BOTH_LEAVE,
+  isolation,
+  LEVELS,
+} from '../../../../src/chapters/transactions/isolation/scenario.ts';
+import { isOrderOf, moved, placed } from '../../../../src/chapters/transactions/isolation/schedule.ts';
+import {
+  STORIES,
+  STORY_NAMES,
+  type StoryName,
+} from '../../../../src/chapters/transactions/isolation/stories.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+
+const stateOf = (story: StoryName, level: (typeof LEVELS)[number], order: string) =>
+  madeBy(anomalies, [{ do: 'run', story, isolation: level, order }]).state;
+
+test('rewinds, with every story at every level', () => {
+  checkRewind(isolation);
+  const actions = STORY_NAMES.flatMap((story) =>
+    LEVELS.map((level) => {
+      const { order } = STORIES[story];
+      return { do: 'run', story, isolation: level, order } as const;
+    }),
+  );
+  checkRewind(anomalies, { ...scriptOf(anomalies), actions });
+});
+
+test('the doctors: the script preserves the invariant, and one move breaks it', () => {
+  const { state } = madeBy(isolation, isolation.script);
+  expect(state.finding?.holds).toBe(true);
+  const order = moved(state.plan.order, 3, 2);
+  expect(stateOf('Write skew', 'snapshot', order).finding?.holds).toBe(false);
+  expect(madeBy(isolation, [BOTH_LEAVE]).state.verdict?.anomaly?.name).toBe('write skew');
+});
+
+describe('each story, in every order at every level', () => {
+  /** The weakest level that prevents it. */
+  const prevented: Record<StoryName, number> = {
+    'Dirty read': 0,
+    'Lost update': 1,
+    'Read skew': 1,
+    'Write skew': 2,
+    Phantom: 2,
+    'Read-only anomaly': 2,
+  };
+  const all = allBroken();
+
+  test.each(STORY_NAMES)('%s', (story) => {
+    const { broken, orders } = all.find((one) => one.story === story) ?? {};
+    for (const [i, level] of LEVELS.entries()) {
+      expect((broken?.[level] ?? 0) > 0, level).toBe(i < prevented[story]);
+      expect(broken?.[level]).toBeLessThan(orders ?? 0);
+    }
+  });
+
+  test.each(STORY_NAMES)('%s: the initial order shows the anomaly', (story) => {
+    for (const [i, level] of LEVELS.entries()) {
+      const { finding, verdict } = stateOf(story, level, STORIES[story].order);
+      const isBroken = i < prevented[story];
+      expect(finding?.holds).toBe(!isBroken);
+      expect(verdict?.verdict === 'not serializable').toBe(isBroken);
+      if (isBroken) expect(verdict?.anomaly?.name).toBe(story.toLowerCase());
+    }
+  });
+});
+
+test('moving a step pushes other steps of its transaction, so every order stays valid', () => {
+  expect(moved('aaabbb', 3, 2)).toBe('aababb');
+  expect(moved('aaabbb', 0, 5)).toBe('aabbba');
+  expect(moved('aaabbb', 5, -3)).toBe('baaabb');
+  expect(placed('abab').map(({ client, step }) => `${client}${step}`)).toEqual([
+    '00',
+    '10',
+    '01',
+    '11',
+  ]);
+  expect(isOrderOf(STORIES['Write skew'], 'ababab')).toBe(true);
+  for (const order of ['ababa', 'abcabc', '', 7, null])
+    expect(isOrderOf(STORIES['Write skew'], order)).toBe(false);
+});
+
+test('invalid actions in a link are rejected', () => {
+  const { story, order } = BOTH_LEAVE;
+  for (const bad of [
+    null,
+    { ...BOTH_LEAVE, do: 'walk' },
+    { ...BOTH_LEAVE, story: 'constructor' },
+    { ...BOTH_LEAVE, isolation: 'none' },
+    { do: 'run', story, isolation: 'snapshot', order: `${order}a` },
+  ])
+    expect(isolation.parse(bad)).toBeUndefined();
+  expect(isolation.parse({ ...BOTH_LEAVE, more: 1 })).toEqual(BOTH_LEAVE);
+});
+
+test('the isolation level determines which transaction aborts, and why', () => {
+  const said = (level: 'snapshot' | 'serializable') => {
+    const action = { ...BOTH_LEAVE, story: 'Lost update', isolation: level } as const;
+    const { entries, state } = madeBy(isolation, [action]);
+    return entries.map((entry) => captionText(isolation.caption(entry, state))).join('\n');
+  };
+  expect(said('snapshot')).toContain('Bob cannot commit: balance, which it writes,');
+  expect(said('serializable')).toContain('Bob cannot commit: balance, which it read,');
+});
+
+test('the doctors are drawn where the store has them, in every order and at every level', () => {
+  const orders = ['aaabbb', 'bbbaaa', 'aababb', 'ababab', 'babbaa'];
+  for (const level of ['read committed', 'snapshot', 'serializable'] as const)
+    for (const order of orders) {
+      const state = stateOf('Write skew', level, order);
+      const drawn = doctorsOf(state).map(
+        ({ name, isHome }) => `${name.toLowerCase()} is ${isHome ? 'at home' : 'on call'}`,
+      );
+      expect(drawn.join(', ')).toBe(state.finding?.found);
+    }
+});
+
+test('the cycle is drawn within its bounds, with each arrow from one box to the next', () => {
+  for (const story of ['Write skew', 'Read-only anomaly'] as const) {
+    const { verdict } = stateOf(story, 'snapshot', STORIES[story].order);
+    const { width, height, nodes, arrows } = layOutCycle(verdict?.anomaly?.cycle ?? []);
+    expect(arrows).toHaveLength(nodes.length);
+    for (const [i, arrow] of arrows.entries())
+      expect(arrow.to).toBe(arrows[(i + 1) % arrows.length]?.from);
+    const numbers = arrows.flatMap(({ path }) => path.match(/-?\d+/g)?.map(Number) ?? []);
+    for (const [i, number] of numbers.entries()) {
+      expect(number).toBeGreaterThanOrEqual(0);
+      expect(number).toBeLessThanOrEqual(i % 2 === 0 ? width : height);
+    }
+  }
+  expect(layOutCycle([]).arrows).toEqual([]);
+});

@@ -1,0 +1,112 @@
+import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { Agenda } from '../../../../src/chapters/transactions/retries/agenda.ts';
+import { CLIENTS, PROGRAMS } from '../../../../src/chapters/transactions/retries/crowd.ts';
+import {
+  longAmongShort,
+  second,
+  slowSecond,
+} from '../../../../src/chapters/transactions/retries/facts.ts';
+import {
+  type CrowdAction,
+  crowd,
+  THINK_MS,
+} from '../../../../src/chapters/transactions/retries/scenario.ts';
+import { againstThinking } from '../../../../src/chapters/transactions/retries/sweeps.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { type Coordinates, historyAt, measureAt, placesOf } from '../../../../src/kit/sweep/sweep.ts';
+
+test('the agenda is ordered by time and preserves insertion order on ties', () => {
+  const agenda = new Agenda();
+  const done: string[] = [];
+  const plan = (atMs: number, name: string) => agenda.at(atMs, () => done.push(name));
+  plan(2, 'c');
+  plan(1, 'a');
+  plan(2, 'd');
+  agenda.at(1, (nowMs) => {
+    done.push('b');
+    plan(nowMs, 'b too');
+  });
+  plan(3, 'never');
+  agenda.runUntil(3);
+  expect(done).toEqual(['a', 'b', 'b too', 'c', 'd']);
+});
+
+describe('twenty clients for one second', () => {
+  test('rewinds', () => void checkRewind(crowd));
+
+  test.each(PROGRAMS)('each commit is counted once: %s', (program) => {
+    const actions: CrowdAction[] = [{ do: 'run', thinkMs: 10, program }];
+    const { state } = madeBy(crowd, actions);
+    expect(state.committed).toBeGreaterThan(0);
+    expect(state.counter).toBe(state.committed);
+  });
+
+  test('commits on one key are one think time apart', () => {
+    const actions: CrowdAction[] = [{ do: 'run', thinkMs: 20, program: 'at-once' }];
+    const committedMs = madeBy(crowd, actions).entries.flatMap(({ event }) =>
+      event.type === 'client.try' && event.isCommitted ? [event.endedMs] : [],
+    );
+    for (const [index, ms] of committedMs.entries())
+      if (index > 0) expect(ms - (committedMs[index - 1] ?? 0)).toBeGreaterThanOrEqual(20);
+  });
+
+  test('captions describe an attempt and the total', () => {
+    const { entries, state } = madeBy(crowd, crowd.script);
+    const said = (at: number) => {
+      const entry = entries.at(at);
+      return entry === undefined ? '' : captionText(crowd.caption(entry, state));
+    };
+    expect(said(0)).toContain('thinks for 10 ms');
+    expect(said(1)).toMatch(/^Client \d+, attempt 1, from [\d.]+ to [\d.]+ ms: committed\.$/);
+    expect(said(-1)).toContain(`the counter is ${state.committed}.`);
+  });
+
+  test.each([
+    { do: 'run', thinkMs: 3, program: 'pauses' },
+    { do: 'run', thinkMs: 5, program: 'hope' },
+    { do: 'run', thinkMs: 5, program: 'add', longMs: 1e9 },
+    { do: 'run', thinkMs: 5, program: 'add', requestMs: 0 },
+  ])('refuses %j from a link', (given) => expect(crowd.parse(given)).toBeUndefined());
+});
+
+describe('what the page says', () => {
+  const row = (settings: Coordinates) =>
+    placesOf(againstThinking, settings).map((at) => measureAt(againstThinking, at));
+
+  test('throughput falls as think time grows, and attempts are wasted', () => {
+    const values = row({ program: 0, requestMs: 0.5 });
+    const committed = values.map((value) => value['committed'] ?? 0);
+    expect(committed).toEqual(committed.toSorted((a, b) => b - a));
+    expect(second(10).busy).toBeGreaterThan(1.5 * second(0).busy);
+    expect(second(10).committed).toBeLessThan(second(0).committed / 2);
+  });
+
+  test('without backoff the store wastes work, and a slow store does worse', () => {
+    expect(second(10, 'at-once').busy).toBeGreaterThan(90);
+    expect(slowSecond(2, 'at-once').committed).toBeLessThan(slowSecond(2, 'pauses').committed / 2);
+  });
+
+  test('add conflicts with no other add', () => {
+    for (const { refused } of row({ program: 2, requestMs: 0.5 })) expect(refused).toBe(0);
+    expect(second(10, 'add').committed).toBeGreaterThan(2 * second(10).committed);
+  });
+
+  test('a long transaction among short ones starves', () => {
+    const { tries, made, committed } = longAmongShort();
+    expect(tries).toBeGreaterThan(5);
+    expect(made).toBe(0);
+    expect(committed).toBeGreaterThan(5 * CLIENTS);
+  });
+
+  test('every point of the plot has a valid link', () => {
+    for (const program of PROGRAMS.keys())
+      for (const at of placesOf(againstThinking, { program, requestMs: 1 })) {
+        const { actions } = historyAt(againstThinking, at);
+        expect(actions.map(crowd.parse)).toEqual(actions);
+      }
+    expect(THINK_MS).toContain(scriptOf(crowd).actions[0]?.thinkMs);
+  });
+});

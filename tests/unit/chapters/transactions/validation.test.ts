@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { refusals } from '../../../../src/chapters/transactions/serializable/facts.ts';
+import {
+  HOURS,
+  READ_NAMES,
+  type ReadName,
+} from '../../../../src/chapters/transactions/serializable/reads.ts';
+import { validation } from '../../../../src/chapters/transactions/serializable/scenario.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+
+const run = (read: ReadName, others: readonly number[]) => ({ do: 'run', read, others }) as const;
+const stateOf = (read: ReadName, ...others: number[]) =>
+  madeBy(validation, [run(read, others)]).state;
+
+test('rewinds, with every way to read', () => {
+  checkRewind(validation);
+  const actions = READ_NAMES.flatMap((read) => [run(read, []), run(read, [...HOURS])]);
+  checkRewind(validation, { ...scriptOf(validation), actions });
+});
+
+test('the poster poses the question, and the script answers it', () => {
+  const { entries, state } = madeBy(validation, validation.script);
+  const poster = validation.poster?.(entries) ?? 0;
+  expect(entries[poster - 1]?.event.type).toBe('client.ask');
+  expect(state).toMatchObject({ result: 'refused', conflictHour: 11 });
+});
+
+test('a transaction aborts exactly when another commit writes to a range that it read', () => {
+  for (const { read, hours } of refusals()) {
+    const { spans } = stateOf(read);
+    const inside = HOURS.filter((hour) => spans.some(({ from, to }) => hour >= from && hour < to));
+    expect(hours, read).toEqual(inside);
+  }
+  expect(stateOf('scan 9:00 to 12:00', 12, 15, 16).result).toBe('committed');
+  expect(stateOf('nothing', ...HOURS).result).toBe('committed');
+});
+
+test('the read range ends where the scan ended', () => {
+  expect(stateOf('get 10:00').spans).toEqual([{ from: 10, to: 11 }]);
+  expect(stateOf('scan to the first booking').spans).toEqual([{ from: 9, to: 15 }]);
+  expect(stateOf('scan the whole day').spans).toEqual([{ from: 9, to: 17 }]);
+});
+
+test('the reason names the hour that was written', () => {
+  const { entries, state } = madeBy(validation, validation.script);
+  const said = entries.map((entry) => captionText(validation.caption(entry, state)));
+  expect(said.at(-2)).toBe('In the range 9:00 up to 12:00, 11:00 was written after version 1.');
+  expect(said.at(-1)).toContain('Aborted: Bob booked 11:00 after Ann read it');
+});
+
+test('invalid actions in a link are rejected', () => {
+  for (const bad of [
+    null,
+    { do: 'run', read: 'everything', others: [] },
+    { do: 'run', read: 'nothing', others: [8] },
+    { do: 'run', read: 'nothing', others: [9, 9] },
+    { do: 'run', read: 'nothing', others: '9' },
+  ])
+    expect(validation.parse(bad)).toBeUndefined();
+});

@@ -1,0 +1,56 @@
+// Tests how the figure presents a failing run of the reader's store.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { Player } from '../../../../src/kit/play/player.svelte.ts';
+import type { RecordedRun } from '../../../../src/kit/runner/recorded-run.ts';
+import { scenarioOf } from '../../../../src/kit/runner/run/scenario.ts';
+import { harnessOf } from '../../../../src/workshop/checks/harness.ts';
+import { reportOf } from '../../chapters/answers/table.ts';
+
+async function playerOf(step: number, file: string) {
+  const code = readFileSync(`src/workshop/${file}.ts`, 'utf8');
+  const harness = harnessOf(step);
+  const { cases } = await reportOf({ ...harness, cases: harness.cases.slice(0, 1) }, code);
+  return new Player(scenarioOf(cases.find(({ passed }) => !passed)?.run as RecordedRun));
+}
+
+test('a store that never syncs: the figure opens at the power cut and ends with the lost data', async () => {
+  const player = await playerOf(4, 'solutions/03-checksums');
+  expect(player.entry?.event.type).toBe('power.cut');
+  const told = player.entries.map(({ index }) => captionText(player.captionAt(index + 1)));
+  expect(told).toEqual([
+    'Your program starts. The disk is empty.',
+    'open(files) is called.',
+    'open(files) creates the file log. Its name is volatile.',
+    'put("bo", "2000") is called.',
+    'put("bo", "2000") appends 22 bytes to log. They are volatile.',
+    'The power fails. The directory was not synced, so log may be lost.',
+    'The file log is lost because its name was not synced.',
+    'Power is restored. The figure shows the data that survived.',
+    'Your program restarts with only the data on disk.',
+    'open(files) is called.',
+    'open(files) creates the file log. Its name is volatile.',
+    'get("bo") is called.',
+    'get("bo") reads 0 bytes from log.',
+    'After the power cut, get("bo") returns undefined. The put was acknowledged, so the value should be "2000". ' +
+      'The name of the file "log" had not been synced with syncDirectory.',
+  ]);
+});
+
+test('a store that reads incorrectly: the figure opens at the line of the last read', async () => {
+  const player = await playerOf(1, 'start');
+  expect(player.cursor).toBe(player.length - 1);
+  const line = readFileSync('src/workshop/start.ts', 'utf8').split('\n')[
+    (player.state.line as number) - 1
+  ];
+  expect(line).toContain('this.log.read(0, bytes)');
+});
+
+test('deleted files that reappear are named', async () => {
+  const player = await playerOf(10, 'solutions/09-compaction');
+  expect(captionText(player.caption)).toMatch(
+    /^The power fails\. The directory was not synced, so .*000002\.table.* may reappear after being deleted\.$/,
+  );
+});

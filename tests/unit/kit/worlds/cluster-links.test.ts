@@ -1,0 +1,48 @@
+// A link from an earlier release either replays the same run or is refused with an explanation.
+
+import { expect, test } from 'vitest';
+import { shareLink } from '../../../../engine/console/share-link.ts';
+import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
+import { databaseSwarm } from '../../../../src/labs/database/swarm.ts';
+import { worldOf } from '../../../../src/labs/world/scenario.ts';
+import { run } from '../../../../src/kit/play/history.ts';
+import { decodeLink } from '../../../../src/kit/play/link.ts';
+
+/** Three servers; a put, the leader crashes, another put. */
+const CRASH =
+  '#f=world-3.WzEsMSw5LFt7ImRvIjoicnVuIiwidGlja3MiOjUwMDAwMH0seyJkbyI6InB1dCIsImNsaWVudCI6MTAwLCJrZXkiOiJhIiwidmFsdWUiOiIxIiwiZm9yVGlja3MiOjQ5NDQyfSx7ImRvIjoiY3Jhc2giLCJub2RlIjozLCJzdXJ2aXZlIjoibm90aGluZyJ9LHsiZG8iOiJydW4iLCJ0aWNrcyI6NzAwMDAwfSx7ImRvIjoicHV0IiwiY2xpZW50IjoxMDAsImtleSI6ImEiLCJ2YWx1ZSI6IjIiLCJmb3JUaWNrcyI6MjkzNTM5fV0sMzcwXQ';
+/** What `cluster.hash` said there. */
+const CRASH_HASH = 'a9065d2d';
+
+/** Three servers; the leader's disk hangs, and it leads on. */
+const HANGS =
+  '#f=world-3.WzEsMSw5LFt7ImRvIjoicnVuIiwidGlja3MiOjUwMDAwMH0seyJkbyI6ImRpc2siLCJub2RlIjozLCJmYXVsdCI6InN0dWNrIn0seyJkbyI6InB1dCIsImNsaWVudCI6MTAwLCJrZXkiOiJhIiwidmFsdWUiOiIxIiwiZm9yVGlja3MiOjE1MDAwMDB9LHsiZG8iOiJydW4iLCJ0aWNrcyI6MTAwMDAwMH1dLDg2N10';
+
+test('a link whose run is unchanged opens', () => {
+  const world = worldOf(3);
+  const opened = decodeLink(CRASH, world);
+  if (!opened.ok) throw new Error(opened.refusal.message);
+  expect(opened.shared.history.version, 'shared again, it is a link of today').toBe(world.version);
+  expect(run(world, opened.shared.history).hash).toBe(CRASH_HASH);
+});
+
+test('a link whose run has changed is refused with an explanation', () => {
+  const opened = decodeLink(HANGS, worldOf(3));
+  expect(opened).toMatchObject({ ok: false, refusal: { kind: 'other version' } });
+});
+
+test('a version 2 link to the database is refused, but one to a Raft cluster opens', () => {
+  const history = { version: 2, seed: 1, actions: [{ do: 'run', ticks: 500_000 }], cursor: 0 };
+  const [database, cluster] = [databaseSwarm(), worldOf(3)];
+  expect(decodeLink(shareLink(database.id, history), database)).toMatchObject({
+    refusal: { kind: 'other version' },
+  });
+  expect(decodeLink(shareLink(cluster.id, history), cluster).ok).toBe(true);
+});
+
+test('a link from before the election figure stopped using pre-vote is refused', () => {
+  const history = { seed: 6, actions: [{ do: 'run', ticks: 420_000 }], cursor: 0 };
+  const opens = (version: number) =>
+    decodeLink(shareLink(election.id, { ...history, version }), election).ok;
+  expect([opens(1), opens(2)]).toEqual([false, true]);
+});

@@ -1,0 +1,193 @@
+// Tests the live cluster's run, links, player and captions.
+
+import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { DATABASE_BEHAVIOR_VERSION, shareLink } from '../../../engine/index.ts';
+import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
+import { moneyIn } from '../../../src/kit/worlds/database/state.ts';
+import { LINK_TICKS_MAX, liveLink, openLiveLink } from '../../../src/labs/live/run/live-link.ts';
+import { LivePlayer } from '../../../src/labs/live/run/live-player.svelte.ts';
+import { ENTRIES_KEPT, LiveRun, SAMPLES_MAX } from '../../../src/labs/live/run/live-run.ts';
+import { ReactiveRun } from '../../../src/labs/live/run/reactive-run.svelte.ts';
+import { SANDBOX } from '../../../src/labs/live/run/sandbox.ts';
+import { balanceAt } from '../../../src/kit/draw/cluster/balances.ts';
+import { cargoOf } from '../../../src/kit/draw/cluster/cargo.ts';
+import { kill, repairs, slowDisk } from '../../../src/labs/live/view/faults.ts';
+import { narrate } from '../../../src/labs/live/view/narration.ts';
+
+const MS = 1_000;
+
+function started(...actions: DatabaseAction[]): LiveRun {
+  const run = new LiveRun(SANDBOX);
+  run.advance(700 * MS);
+  for (const action of actions) run.act(action);
+  return run;
+}
+
+const summary = ({ nowTicks, state, samples, entries }: LiveRun) => ({
+  nowTicks,
+  state,
+  samples,
+  last: entries.at(-1),
+});
+
+const captionOf = ({ nowTicks, state, history }: LiveRun): string =>
+  narrate({ atTicks: nowTicks, state }, SANDBOX, history.actions);
+
+/** Runs for a second, and returns the number of commits and their median latency. */
+function measure(run: LiveRun) {
+  const fromTicks = run.nowTicks;
+  run.advance(1_000 * MS);
+  const samples = run.samples.filter((one) => one.atTicks > fromTicks && one.committed > 0);
+  const latencies = samples.map(({ latencyTicks = 0 }) => latencyTicks / MS).sort((a, b) => a - b);
+  return { commits: samples.length, latencyMs: latencies[latencies.length >> 1] ?? 0 };
+}
+
+describe('a run', () => {
+  test('replays from its link, however its time was sliced', () => {
+    const run = started();
+    for (const [i, action] of [
+      kill(1),
+      slowDisk(2),
+      { do: 'restart', node: 1 } as const,
+    ].entries()) {
+      for (let frame = 0; frame < 300; frame++) run.advance(1 + ((frame * 7919 + i) % 2_000));
+      run.advanceTo(run.machine.world.nextTicks); // acts at the time of an event
+      run.act(action);
+    }
+    const moment = openLiveLink(liveLink({ history: run.history, atTicks: run.nowTicks }), SANDBOX);
+    if (typeof moment === 'string') throw new Error(moment);
+    const replayed = new LiveRun(SANDBOX, moment.history);
+    replayed.advanceTo(moment.atTicks);
+    expect(summary(replayed)).toEqual(summary(run));
+  });
+
+  test('keeps bounded windows, and its history does not grow with time', () => {
+    const run = started();
+    run.advance(20_000 * MS);
+    expect(run.history.actions).toEqual([]);
+    expect([run.samples.length, run.frames.length]).toEqual([SAMPLES_MAX, SAMPLES_MAX]);
+    expect(run.entries.length).toBeLessThanOrEqual(2 * ENTRIES_KEPT);
+    expect(run.state.cluster.nodes[0]?.log.base).toBeGreaterThan(0);
+    expect(moneyIn(run.state)).toBe(800);
+  });
+
+  test('draws a transfer on every hop, and opens with coins in flight', () => {
+    const run = new LiveRun(SANDBOX);
+    const coins = () =>
+      run.state.cluster.network.messages
+        .filter(({ fate }) => fate === 'flying')
+        .map((message) => ({ ...message, ...cargoOf(message, run.state, run.transfers) }))
+        .filter(({ label }) => /^\$\d$/.test(label))
+        .map(({ name, kind }) => `${name} ${kind}`);
+    run.advanceTo(run.openTicks);
+    expect(new Set(coins())).toEqual(new Set(['append pending', 'versions committed']));
+    run.advance(80 * MS);
+    expect(coins()).toContain('propose pending');
+  });
+
+  test('shows the old balances on a server that is off', () => {
+    const run = started({ do: 'crash', node: 11 });
+    const applied = run.state.storage[0]?.applied ?? 0;
+    const balances = () =>
+      Object.keys(run.state.accounts).map((key) => balanceAt(run.state, key, applied));
+    const before = balances();
+    run.advance(800 * MS);
+    expect(balances()).toEqual(before);
+    expect(Object.values(run.state.accounts)).not.toEqual(before);
+  });
+
+  test('shows a balance whose last write is older than the recent log', () => {
+    const run = started();
+    run.advance(800 * MS);
+    const last = run.state.log.findLast(({ writes }) => writes.length > 0)!;
+    const { key } = last.writes[0]!;
+    const shortened = { ...run.state, log: [last] };
+    expect(balanceAt(shortened, key, last.version - 1)).toBe(
+      balanceAt(run.state, key, last.version - 1),
+    );
+  });
+});
+
+describe('a link', () => {
+  const linkOf = (...actions: object[]) =>
+    shareLink('live', { version: DATABASE_BEHAVIOR_VERSION, seed: 7, actions, cursor: 0 } as never);
+
+  test.each([
+    ['too much time', { do: 'run', ticks: LINK_TICKS_MAX + 1 }],
+    ['negative time', { do: 'run', ticks: -1 }],
+    ['time inside an action', { do: 'crash', node: 1, forTicks: 1_000 }],
+    ['a stage of the opening', { do: 'stage', stage: 'spread' }],
+    ['an unknown action', { do: 'explode' }],
+  ])('is rejected if it has %s', (_, action) => {
+    expect(openLiveLink(linkOf(action), SANDBOX)).toBeTypeOf('string');
+  });
+
+  test('is not created for a run that is too long to open', () => {
+    const history = { setup: 'live', seed: 7, actions: [] };
+    expect(() => liveLink({ history, atTicks: LINK_TICKS_MAX + 1 })).toThrow('five minutes');
+  });
+});
+
+describe('the player', () => {
+  beforeAll(() => {
+    vi.stubGlobal('requestAnimationFrame', () => 1);
+  });
+
+  test('rewinds the machine, forks, and returns to the old branch', async () => {
+    const player = new LivePlayer(new ReactiveRun(SANDBOX));
+    player.run.advance(500 * MS);
+    await player.act(kill(1));
+    player.run.advance(500 * MS);
+    const end = summary(player.run);
+    player.scrub(5);
+    const { frame } = player;
+    await player.settle();
+    expect(player.run.state).toEqual(frame.state);
+
+    player.scrub(3);
+    await player.act(kill(2)); // before the machine has moved
+    const atTicks = frame.atTicks - 2 * SANDBOX.sampleTicks;
+    expect(player.run.history.actions).toEqual([{ atTicks, action: kill(2) }]);
+    await player.switchTo(player.branches[0]!);
+    expect(summary(player.run)).toEqual(end);
+    expect(player.branches).toHaveLength(1);
+  });
+});
+
+describe('the caption matches the run', () => {
+  test('through a failover', () => {
+    const run = started(kill(1));
+    const captions = new Set<string>();
+    for (let i = 0; i < 100; i++) {
+      captions.add(captionOf(run));
+      run.advance(10 * MS);
+    }
+    expect([...captions]).toEqual(
+      ['There is no leader', 'asks for votes', 'has won the election', 'is still $800'].map(
+        (text) => expect.stringContaining(text),
+      ),
+    );
+  });
+
+  test('without a majority, until everything is repaired', () => {
+    const run = started(kill(1), kill(2));
+    run.advance(100 * MS);
+    expect(measure(run).commits).toBe(0);
+    expect(captionOf(run)).toContain('A and B are off, so there is no majority');
+    for (const action of repairs(run.state, SANDBOX)) run.act(action);
+    run.advance(1_000 * MS);
+    expect(measure(run).commits).toBeGreaterThan(5);
+    expect(repairs(run.state, SANDBOX)).toEqual([]);
+  });
+
+  test.each([
+    { slow: [1], isSlower: true, text: 'Every commit waits' },
+    { slow: [2], isSlower: false, text: 'commits do not wait' },
+    { slow: [2, 3], isSlower: true, text: 'every commit waits' },
+    { slow: [11], isSlower: false, text: 'commits do not wait' },
+  ])('with slow disks on $slow', ({ slow, isSlower, text }) => {
+    const run = started(...slow.map(slowDisk));
+    expect(measure(run).latencyMs > 350).toBe(isSlower);
+    expect(captionOf(run)).toContain(text);
+  });
+});

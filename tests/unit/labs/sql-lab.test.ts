@@ -1,0 +1,148 @@
+// The SQL lab: its guides, errors, imports and share links, on the simulated cluster.
+
+import { describe, expect, test } from 'vitest';
+import { Fold } from '../../../engine/index.ts';
+import { type LabAction, parseAction, tableNameOf } from '../../../src/labs/sql/actions.ts';
+import { LabCluster } from '../../../src/labs/sql/run/cluster.ts';
+import { planCsv } from '../../../src/labs/sql/run/csv.ts';
+import { Simulator } from '../../../src/labs/sql/run/simulator.ts';
+import {
+  CONFLICT,
+  EXAMPLES,
+  type Guide,
+  SLOW_QUERY,
+  stepsTaken,
+} from '../../../src/labs/sql/sample.ts';
+import { Recording, sqlLab } from '../../../src/labs/sql/scenario.ts';
+import { isInTransaction, type LabState } from '../../../src/labs/sql/state.ts';
+import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../src/kit/play/history.ts';
+
+const PETS = 1;
+const FILES = new Map([[PETS, 'name;age\r\nRex;3\r\n"O\'Malley; Jr.";11\r\n']]);
+
+// Loading the sample is slow, so the tests extend one history in order.
+describe('one session', { timeout: 120_000, shuffle: false }, () => {
+  const recording = new Recording(new LabCluster().open());
+  const scenario = sqlLab(recording);
+  const simulator = new Simulator(FILES);
+  const actions: LabAction[] = [];
+
+  function act(...added: LabAction[]): LabState {
+    actions.push(...added);
+    recording.add(actions, simulator.run(actions));
+    const { entries } = run(scenario, { ...scriptOf(scenario), actions });
+    return new Fold(scenario.initial, scenario.project, entries).at(entries.length);
+  }
+  const follow = ({ examples }: Guide) => act(...examples.map(({ action }) => action));
+  const type = (text: string, who: 'A' | 'B' = 'A') =>
+    act({ do: 'run', who, text }).statements.at(-1);
+
+  test('an index that is built during a crash reduces 10,000 keys to 12', () => {
+    const state = follow(SLOW_QUERY);
+    const [, slow, build, fast] = state.statements;
+    expect(slow).toMatchObject({ keysRead: 10_000, loggedBytes: 0, outcome: { rowCount: 6 } });
+    expect(fast).toMatchObject({ keysRead: 12, plan: { operator: 'Index Scan' } });
+    expect(fast?.outcome?.rows).toEqual(slow?.outcome?.rows);
+    expect(build?.reads).toMatchObject([{ firstKey: 'orders/1', lastKey: 'orders/10000' }]);
+    expect(build?.loggedBytes).toBeGreaterThan(100_000);
+    expect(state.strips.at(-1)).toMatchObject({ kind: 'index', keyCount: 10_000 });
+    expect(stepsTaken(SLOW_QUERY, state.statements)).toBe(3);
+
+    const events = simulator.run(actions)[1] ?? [];
+    const crash = events.find((event) => event.type === 'lab.crash');
+    expect(crash?.strips.at(-1)).toMatchObject({ kind: 'unfinished index', keyCount: 3_000 });
+    expect(state.down).toBeDefined();
+    expect(state.leader).not.toBe(state.down);
+    expect(type('SELECT id FROM orders WHERE customer_id = 42')?.keysRead).toBe(6);
+  });
+
+  test('another cluster replays the same events', () => {
+    expect(new Simulator().run(actions.slice(0, 2))).toEqual(simulator.run(actions).slice(0, 2));
+  });
+
+  test('only one server can be down', () => {
+    const { down = 0 } = act();
+    expect(act({ do: 'crash', server: (down % 3) + 1 }).notice).toContain(`Restart server ${down}`);
+    expect(act({ do: 'restart', server: down }).down).toBeUndefined();
+  });
+
+  test('interleaved connections conflict, and the error names the row', () => {
+    const state = follow(CONFLICT);
+    expect(state.statements.at(-1)?.outcome?.failure).toMatchObject({
+      code: 'FERRIS_CONFLICT',
+      message: expect.stringContaining('orders/7'),
+    });
+    expect(isInTransaction(state, 'A')).toBe(false);
+    expect(type('SELECT total FROM orders WHERE id = 7')?.outcome?.rows).toEqual([['0']]);
+  });
+
+  test('the examples succeed, except for the typo, whose position is reported', () => {
+    const failures = follow(EXAMPLES)
+      .statements.slice(-4)
+      .map(({ outcome }) => outcome?.failure?.offset);
+    expect(failures).toEqual([undefined, undefined, undefined, 'SELECT id, '.length]);
+    expect(type('SELECT 1;\nSELEC 2')?.outcome?.failure?.offset).toBe(10);
+    expect(act({ do: 'run', who: 'A', text: ' -- nothing' }).notice).toContain('no statement');
+  });
+
+  test('a join without a condition fails before it exhausts memory', () => {
+    expect(type('SELECT * FROM customers a, customers b')?.outcome?.failure?.code).toBe(
+      'FERRIS_TOO_LARGE',
+    );
+  });
+
+  test('a CSV file becomes a table, and a link without the file asks for it', () => {
+    const { statements } = act({ do: 'import', table: 'pets', checksum: PETS });
+    expect(statements.at(-1)?.outcome?.rows).toEqual([
+      ["'Rex'", '3'],
+      ["'O''Malley; Jr.'", '11'],
+    ]);
+    expect(act({ do: 'import', table: 'cars', checksum: 2 }).missing?.checksum).toBe(2);
+    const { strips } = act({ do: 'run', who: 'B', text: 'DROP TABLE pets' });
+    expect(strips.map(({ name }) => name)).toEqual(['customers', 'orders', 'by_customer']);
+  });
+
+  test('updates for different customers conflict only without the index', () => {
+    const interleave = () => {
+      type('BEGIN; UPDATE orders SET total = 1 WHERE customer_id = 1');
+      type('UPDATE orders SET total = total + 1 WHERE customer_id = 2', 'B');
+      return type('COMMIT')?.outcome?.failure?.code;
+    };
+    expect(interleave()).toBeUndefined();
+    type('DROP INDEX by_customer');
+    expect(interleave()).toBe('FERRIS_CONFLICT');
+  });
+
+  test('the session rewinds and fits a share link', () => {
+    checkRewind(scenario, { ...scriptOf(scenario), actions });
+  });
+});
+
+test.each([
+  ['', /no header/],
+  ['a,b\n1,"2\n', /unmatched quote/],
+  ['a,b\n1,2\n1,2\n1,2,3\n', /row 3 has 3 cells/],
+  ['PK\0\0', /not UTF-8/],
+  [`a\n${'1\n'.repeat(20_001)}`, /more than 20,000 rows/],
+])('malformed CSV file %# is rejected', (text, message) => {
+  expect(() => planCsv('t', text)).toThrow(message);
+});
+
+test('a file name becomes an unused table name that a link can carry', () => {
+  const names = ['Orders.csv', '2024 sales.tsv', '売上.csv'].map((name) =>
+    tableNameOf(name, ['orders']),
+  );
+  expect(names).toEqual(['orders_2', 'csv_2024_sales', 'data']);
+  for (const table of names)
+    expect(parseAction({ do: 'import', table, checksum: 1 })).toBeDefined();
+});
+
+test.each([
+  { do: 'run', who: 'C', text: 'SELECT 1' },
+  { do: 'run', who: 'A', text: ' '.repeat(2_001) },
+  { do: 'import', table: 'a b', checksum: 1 },
+  { do: 'crash', server: 4 },
+])('invalid action %# is rejected', (action) => {
+  expect(parseAction(action)).toBeUndefined();
+});
