@@ -49,8 +49,8 @@ async function judge(
   return { failed, seconds: `${((user + system) / 1e6).toFixed(1).padStart(5)} s` };
 }
 
-function describeFailure({ title, say, replay }: FailedCase, code: string): string {
-  if (replay === undefined) return `${title}: ${say}`;
+function describeFailure({ title, message, replay }: FailedCase, code: string): string {
+  if (replay === undefined) return `${title}: ${message}`;
   const messages = `${messageCountOf(replay)}`.padStart(3);
   const summary = `${messages} messages  ${replay.property.padEnd(20)}  ${title}`;
   return values.replay ? `${summary}\n${describeReplay(replay, code)}\n` : summary;
@@ -79,7 +79,7 @@ async function judgeCorrect({ name, code }: Implementation): Promise<void> {
   const seeds = Math.ceil(Number(values.seeds) / cases.length);
   const { failed, seconds } = await judge(raftHarnessOf(LAST_STEP, { seeds }), code);
   const outcome = failed
-    ? `FALSE ALARM ${describeFailure(failed, code)}\n${failed.say}`
+    ? `FALSE ALARM ${describeFailure(failed, code)}\n${failed.message}`
     : `passed ${seeds} seeds of each case`;
   console.log(`${name.padEnd(9)} ${seconds}  ${outcome}`);
   if (failed) process.exitCode = 1;

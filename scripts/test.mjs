@@ -98,7 +98,10 @@ const STAGES = {
       run: 'node node_modules/@typescript/native/bin/tsc -p tsconfig.package.json --noEmit',
     },
   ],
-  lint: [{ name: 'biome', run: 'biome check --error-on-warnings' }],
+  lint: [
+    { name: 'biome', run: 'biome check --error-on-warnings' },
+    { name: 'prettier', run: 'prettier --check --cache "src/**/*.{svelte,astro}"' },
+  ],
   quick: [vitest('quick', 'quick', ['node', 'isolated'])],
   node: [vitest('node', 'default', ['node', 'isolated'])],
   browser: [vitest('browser', 'default', ['browser'])],

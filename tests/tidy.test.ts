@@ -81,17 +81,18 @@ test('import rule: the engine depends only on the platform, fflate and idb', () 
   expectNone(problems, 'Write it here, or put it behind a file backend and allow it in this test.');
 });
 
-test('import rule: pages and figures use the engine through its public entry', () => {
+test('import rule: pages and figures use the engine through the site’s entry', () => {
   // The SQL layer is imported file by file, so that a figure loads only the parts that it runs.
-  const isEntry = (target: string) => /^engine\/([^/]+|sql\/.+)\.ts$/.test(target);
+  const isEntry = (target: string) => /^engine\/(node|sql\/.+)\.ts$/.test(target);
   const problems = sources('src/**/*.{ts,svelte,astro}').flatMap((source) =>
     importsOf(source).flatMap(({ line, specifier, target }) => {
       const isText = /\?.*\braw\b/.test(specifier); // a source shown on a page, not code that runs
       if (!target?.startsWith('engine/') || isEntry(target) || isText) return [];
+      if (source.path === 'src/kit/engine.ts') return [];
       return [`${source.path}:${line} imports ${specifier}`];
     }),
   );
-  expectNone(problems, 'Import it from engine/index.ts; add it there if it is worth being public.');
+  expectNone(problems, 'Import it from src/kit/engine.ts, and export it there if necessary.');
 });
 
 test('import rule: the site imports nothing from tests/', () => {
@@ -290,7 +291,7 @@ test('byte parameters are copied with copyOf', () => {
     });
     return found;
   });
-  expectNone(problems, 'They may be a Buffer, whose slice() shares its memory: say copyOf(bytes).');
+  expectNone(problems, 'They may be a Buffer, whose slice() shares its memory: message copyOf(bytes).');
 });
 
 const FUNCTION_LINES_MAX = 70;

@@ -2,7 +2,7 @@
 // Figures that accept any key get the reader's key. This module imports all of those figures, so it
 // is used only at build time.
 
-import { FIRST_CLIENT, TICKS_PER_MS } from '../../engine/index.ts';
+import { FIRST_CLIENT, TICKS_PER_MS } from '../kit/engine.ts';
 import { EVENTS_MAX, run, scriptOf } from '../kit/play/history.ts';
 import type { AnyAction, AnyScenario } from '../kit/play/scenario.ts';
 import { committed } from '../chapters/distribution/commit/facts.ts';

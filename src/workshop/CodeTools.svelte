@@ -44,7 +44,7 @@ async function load(): Promise<void> {
     const { codeIn } = await import('./project/load.ts');
     const found = await codeIn(workshop, file);
     if ('code' in found) take(found.code);
-    said = found.say;
+    said = found.message;
   } catch {
     said = 'The file could not be read. Nothing was changed.';
   }

@@ -52,12 +52,12 @@ test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
 }) => {
   const trouble = watchForTrouble(page);
   const figure = await open(page);
-  await expect(figure.locator('figcaption')).toContainText(
+  await expect(figure.locator('.figure-caption')).toContainText(
     `the B-tree ${shortBytes(INSERTED.btreeWritten)}`,
   );
   await press(figure.getByRole('button', { name: 'Insert in order' }), hasTouch);
   await toTheEnd(figure);
-  await expect(figure.locator('figcaption')).toContainText('After 480 operations');
+  await expect(figure.locator('.figure-caption')).toContainText('After 480 operations');
   await expect(figure.getByRole('img', { name: /^Level 0: \d+ leaves/ })).toBeVisible();
   await figure.getByText('Show as a table').click();
   await expect(figure.getByRole('row')).not.toHaveCount(0);
@@ -69,7 +69,7 @@ test('larger pages write more', async ({ page }) => {
   await toTheEnd(figure);
   const before = Number.parseFloat((await written(figure, 'btree').textContent()) ?? '');
   await figure.getByLabel('pages', { exact: true }).selectOption('1024');
-  await expect(figure.locator('figcaption')).toContainText('After 374 operations');
+  await expect(figure.locator('.figure-caption')).toContainText('After 374 operations');
   const after = Number.parseFloat((await written(figure, 'btree').textContent()) ?? '');
   expect(after).toBeGreaterThan(1.5 * before);
 });
@@ -79,9 +79,9 @@ test('by keyboard alone: a load, a step back, the end', async ({ page }) => {
   await figure.getByRole('button', { name: 'Read keys' }).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('End');
-  await expect(figure.locator('figcaption')).toContainText('After 416 operations');
+  await expect(figure.locator('.figure-caption')).toContainText('After 416 operations');
   await page.keyboard.press('ArrowLeft');
-  await expect(figure.locator('figcaption')).not.toContainText('After 416 operations');
+  await expect(figure.locator('.figure-caption')).not.toContainText('After 416 operations');
 });
 
 test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
@@ -94,19 +94,19 @@ test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
   const figure = page.locator('[data-figure="both-trees"]');
   await expect(figure).toHaveAttribute('data-state', 'ready');
   await toTheEnd(figure);
-  await expect(figure.locator('figcaption')).toContainText('After 720 operations');
+  await expect(figure.locator('.figure-caption')).toContainText('After 720 operations');
 });
 
 test('a shared run is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
   await figure.getByRole('button', { name: 'Overwrite', exact: true }).click();
   await toTheEnd(figure);
-  const said = await figure.locator('figcaption').textContent();
+  const said = await figure.locator('.figure-caption').textContent();
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=both-trees\./);
   const other = await openElsewhere(browser, page.url());
   const same = other.locator('[data-figure="both-trees"]');
-  await expect(same.locator('figcaption')).toHaveText(said ?? '');
+  await expect(same.locator('.figure-caption')).toHaveText(said ?? '');
   await other.context().close();
 });
 
@@ -123,7 +123,7 @@ test('the prediction is answered by measurement in a figure that has not been st
   const figure = page.locator('[data-figure="both-trees"]');
   await expect(figure).toHaveAttribute('data-state', 'ready');
   await expect.poll(async () => (await moment(figure)).cursor).toBe(INSERTED.cursor);
-  await expect(figure.locator('figcaption')).toContainText(
+  await expect(figure.locator('.figure-caption')).toContainText(
     `the B-tree ${shortBytes(INSERTED.btreeWritten)}`,
   );
 });

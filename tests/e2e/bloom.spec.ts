@@ -93,7 +93,7 @@ test('blocks of random bytes are stored as they are; text shrinks', { tag: '@pho
   await tables.getByLabel('Values').selectOption('orders');
   await expect(raw).toHaveCount(0);
   await press(tables.getByRole('button', { name: 'Get missing key' }), hasTouch);
-  await expect(tables.locator('figcaption')).toContainText(
+  await expect(tables.locator('.figure-caption')).toContainText(
     'rules out the key, so nothing is read',
     {
       timeout: 30_000,

@@ -29,11 +29,11 @@ test('the transfer survives the leader, and waits for a majority', { tag: '@phon
   await expect(figure.locator('[data-cargo]')).toHaveText(['$30']);
   await act(/^Crash the leader/);
   await expect(figure.locator('[data-account] b')).toHaveText(['$70', '$70', '$130', '$130']);
-  await expect(figure.locator('figcaption')).toContainText('a total of $200');
+  await expect(figure.locator('.figure-caption')).toContainText('a total of $200');
   await act(/^Coordinator B/);
-  await expect(figure.locator('figcaption')).toContainText('no majority');
+  await expect(figure.locator('.figure-caption')).toContainText('no majority');
   await act(/^Coordinator A/);
-  await expect(figure.locator('figcaption')).toContainText('a total of $200');
+  await expect(figure.locator('.figure-caption')).toContainText('a total of $200');
   expect(trouble).toEqual([]);
 });
 

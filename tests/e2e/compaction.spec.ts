@@ -92,7 +92,7 @@ test('the inputs survive a power cut during a compaction', { tag: '@phone' }, as
   expect(boxes).toEqual(expect.arrayContaining(numbers));
   await press(trees.getByRole('button', { name: 'Power on' }), hasTouch);
   await toTheEnd(trees);
-  await expect(trees.locator('figcaption')).toContainText('Nothing is lost');
+  await expect(trees.locator('.figure-caption')).toContainText('Nothing is lost');
   expect(await inputs.count()).toBe(0);
 });
 
@@ -171,7 +171,7 @@ test('the exercise is solved by picking tables', { tag: '@phone' }, async ({ pag
   await compact([8]);
   await next();
   await compact([10]);
-  await expect(task.locator('figcaption')).toContainText('overlaps the inputs');
+  await expect(task.locator('.figure-caption')).toContainText('overlaps the inputs');
   await next();
   await compact([12]);
   await next();
@@ -199,5 +199,5 @@ test('tables are picked by the keyboard alone', async ({ page }) => {
   await page.keyboard.press('Enter');
   await toTheEnd(task);
   await expect(task.locator('.level').nth(1).locator('.box')).toHaveCount(1);
-  await expect(task.locator('figcaption')).toContainText('without being rewritten');
+  await expect(task.locator('.figure-caption')).toContainText('without being rewritten');
 });

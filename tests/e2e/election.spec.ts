@@ -29,7 +29,7 @@ test('one press crashes the leader, and a new term elects another', { tag: '@pho
   await toTheEnd(figure);
   await expect(figure.locator('.server[data-node="4"]')).toContainText('down');
   await expect(figure.locator('.tally')).toContainText('Term 2');
-  await expect(figure.locator('figcaption')).toContainText('won a majority');
+  await expect(figure.locator('.figure-caption')).toContainText('won a majority');
 });
 
 test('the leader is crashed mid-run, and another server takes over', { tag: '@phone' }, async ({

@@ -9,6 +9,7 @@ export interface Hook {
   readonly length: number;
   readonly hash: string;
   readonly branches: number;
+  sentencesAhead(): string[];
   stateHash(): string;
   seek(cursor: number): void;
 }
@@ -94,6 +95,16 @@ export const seek = (of: Locator, cursor?: number) =>
   }, cursor);
 
 export const toTheEnd = (of: Locator) => seek(of);
+
+export const captionOf = (of: Locator) => of.locator('.figure-caption');
+
+/** Opens the panel with the events, the speed and the branches, and returns it. */
+export async function openTools(of: Locator): Promise<Locator> {
+  await of.locator('[data-control="more"]').click();
+  const tools = of.locator('.figure-tools');
+  await expect(tools.getByRole('button', { name: 'Next event' })).toBeVisible();
+  return tools;
+}
 
 /** Event and state, to compare with another moment. */
 export async function stateOf(of: Locator): Promise<string> {

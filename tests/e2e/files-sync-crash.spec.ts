@@ -54,7 +54,7 @@ test('the prediction comes first, and the figure answers it', async ({ page }) =
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('p.verdict')).toHaveAttribute('data-verdict', 'right');
   await toTheEnd(figure(page, 'disk'));
-  await expect(figure(page, 'disk').locator('figcaption')).toContainText('904 bytes');
+  await expect(figure(page, 'disk').locator('.figure-caption')).toContainText('904 bytes');
   await page.reload();
   await prediction.scrollIntoViewIfNeeded();
   await expect(prediction.getByRole('radio').last()).toBeChecked();
@@ -66,7 +66,7 @@ test('the power button becomes the restart button', { tag: '@phone' }, async ({ 
   const disk = figure(page, 'disk');
   await expect(disk.getByRole('button', { name: 'Restart' })).toHaveCount(0);
   await pressAll(page, disk, ['Cut the power', 'Restart']);
-  await expect(disk.locator('figcaption')).toContainText('904 bytes');
+  await expect(disk.locator('.figure-caption')).toContainText('904 bytes');
 });
 
 test('one power cut loses an acknowledged order and an unacknowledged one', {
@@ -93,7 +93,7 @@ test('promises: a write is acknowledged and lost, by mouse or touch', { tag: '@p
   const promises = await openFaults(page);
   await pressAll(page, promises, ['Cut the power', 'Restart: torn']);
   expect(await words(promises)).toEqual(['kept', 'kept', 'lost', 'lost']);
-  await expect(promises.locator('figcaption')).toContainText('2 of 4 orders survived');
+  await expect(promises.locator('.figure-caption')).toContainText('2 of 4 orders survived');
 });
 
 test('promises: with the keyboard alone', async ({ page }) => {
@@ -151,7 +151,7 @@ test('a link from before the page was split leads to the figure’s new location
 test('a link in the prose opens between a sync request and its completion', async ({ page }) => {
   await open(page, FILES, 'disk');
   await page.getByRole('link', { name: 'Pause while a sync is in flight' }).click();
-  await expect(figure(page, 'disk').locator('figcaption')).toContainText('syncs the first 768');
+  await expect(figure(page, 'disk').locator('.figure-caption')).toContainText('syncs the first 768');
 });
 
 test('an acknowledged write is lost, and the engine reports it', { tag: '@phone' }, async ({

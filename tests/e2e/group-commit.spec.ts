@@ -19,7 +19,7 @@ test('without group commit, every write needs its own sync', { tag: '@phone' }, 
   await expect(groups.locator('.sync')).toHaveCount(7);
   await press(groups.getByRole('radio', { name: 'off' }), hasTouch);
   await expect(groups.locator('.sync')).toHaveCount(24);
-  await expect(groups.locator('figcaption')).toContainText('24 writes needed 24 syncs');
+  await expect(groups.locator('.figure-caption')).toContainText('24 writes needed 24 syncs');
 });
 
 test('menus change the rules, and buttons add clients', { tag: '@phone' }, async ({

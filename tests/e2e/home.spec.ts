@@ -28,7 +28,7 @@ async function openHero(page: Page, path = ''): Promise<Locator> {
   return figure;
 }
 
-const caption = (figure: Locator) => figure.locator('figcaption');
+const caption = (figure: Locator) => figure.locator('.figure-caption');
 
 test('acknowledged orders survive a power cut', { tag: '@phone' }, async ({ page, isMobile }) => {
   const figure = await openHero(page);

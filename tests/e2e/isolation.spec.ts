@@ -33,7 +33,7 @@ test('dragging a step breaks the invariant, and a stronger level preserves it', 
   await page.mouse.move(x + 8, y - height / 2, { steps: 4 });
   await expect(rule(root)).toContainText('broken');
   await page.mouse.up();
-  await expect(root.locator('figcaption')).toContainText('write skew');
+  await expect(root.locator('.figure-caption')).toContainText('write skew');
 
   const there = await sharesItsMoment(root, browser);
   await expect(rule(there)).toContainText('broken');

@@ -42,7 +42,7 @@ test('typed keys can be put, found and deleted until the page is reloaded', {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
   await figure.getByRole('tab', { name: 'Console' }).click();
-  await expect(figure.locator('figcaption')).toContainText('The hash of eve ends in 010');
+  await expect(figure.locator('.figure-caption')).toContainText('The hash of eve ends in 010');
   const call = async (button: string) => {
     await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);
     await toTheEnd(figure);
@@ -58,7 +58,7 @@ test('typed keys can be put, found and deleted until the page is reloaded', {
   await call('Delete');
   await expect(lastCall(figure)).toHaveText('delete("zoe")true');
   await call('Reload the page');
-  await expect(figure.locator('figcaption')).toContainText('were volatile and are now lost');
+  await expect(figure.locator('.figure-caption')).toContainText('were volatile and are now lost');
   await call('Get');
   await expect(lastCall(figure)).toHaveText('get("zoe")undefined');
   expect(trouble).toEqual([]);
@@ -71,11 +71,11 @@ test('the table grows when it is full, and a reload during the resize also empti
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
   await press(page.getByRole('link', { name: 'it doubles the number of buckets' }), hasTouch);
-  await expect(figure.locator('figcaption')).toContainText('grows from 4 buckets to 8');
+  await expect(figure.locator('.figure-caption')).toContainText('grows from 4 buckets to 8');
   await press(figure.getByRole('button', { name: 'Step forward' }), hasTouch);
-  await expect(figure.locator('figcaption')).toContainText(/it (stays|moves)/);
+  await expect(figure.locator('.figure-caption')).toContainText(/it (stays|moves)/);
   await press(figure.getByRole('button', { name: 'Reload the page' }), hasTouch);
-  await expect(figure.locator('figcaption')).toContainText('The page is reloaded');
+  await expect(figure.locator('.figure-caption')).toContainText('The page is reloaded');
   await expect(figure.locator('.entry[data-concept="lost"]')).toHaveCount(4);
 });
 

@@ -6,8 +6,8 @@ import { moment, openElsewhere, startFigure, tabTo } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const FIGURES = [
-  { path: 'distribution/election/', id: 'election', lensesToTheRing: 1 },
-  { path: 'distribution/replication/', id: 'replication', lensesToTheRing: 2 },
+  { path: 'distribution/election/', id: 'election', tabsToTheRing: 1 },
+  { path: 'distribution/replication/', id: 'replication', tabsToTheRing: 2 },
 ] as const;
 
 const cursorOf = async (figure: Locator) => (await moment(figure)).cursor;
@@ -21,7 +21,7 @@ async function downTo(control: Locator): Promise<void> {
   throw new Error('Down does not lead there');
 }
 
-for (const { path, id, lensesToTheRing } of FIGURES)
+for (const { path, id, tabsToTheRing } of FIGURES)
   test(`${id}: reached, played, stepped, crashed, branched and shared by keys alone`, async ({
     page,
     browser,
@@ -56,7 +56,7 @@ for (const { path, id, lensesToTheRing } of FIGURES)
     await test.step('crashes a server, and keeps the focus', async () => {
       await figure.focus();
       await tabTo(figure.getByRole('tab', { selected: true }));
-      for (let lens = 0; lens < lensesToTheRing; lens++) await keyboard.press('ArrowRight');
+      for (let tab = 0; tab < tabsToTheRing; tab++) await keyboard.press('ArrowRight');
       await tabTo(figure.locator('.server[data-node="1"]'));
       await keyboard.press('ArrowRight');
       await keyboard.press('Enter');

@@ -37,7 +37,7 @@ test('an edit reverses the verdict, and a link reproduces it', {
   await root.getByRole('slider').focus();
   await page.keyboard.press('ArrowRight');
   await expect(stamp(root)).toHaveText('not linearizable');
-  await expect(root.locator('figcaption')).toContainText('c read x = 1');
+  await expect(root.locator('.figure-caption')).toContainText('c read x = 1');
 
   const earlier = root.getByRole('button', { name: 'start of c get x earlier' });
   await press(earlier, hasTouch);

@@ -12,7 +12,7 @@ test('two transfers deadlock, and aborting the victim lets the other continue', 
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'deadlock');
-  const caption = root.locator('figcaption');
+  const caption = root.locator('.figure-caption');
   await press(root.getByRole('button', { name: 'Update Ann' }), hasTouch);
   await expect(caption).toContainText('Deadlock');
   await expect(root.locator('[data-cycle="true"]')).toHaveCount(4);

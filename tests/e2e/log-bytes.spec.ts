@@ -19,7 +19,7 @@ test('a flipped bit fails the checksum of the selected record', { tag: '@phone' 
   const button = (name: string | RegExp) => log.getByRole('button', { name });
   await press(button('Flip a bit'), hasTouch);
   await expect(log.locator('[data-fate="bad"]')).toHaveAttribute('aria-pressed', 'true');
-  await expect(log.locator('figcaption')).toContainText('Record 2 fails its checksum');
+  await expect(log.locator('.figure-caption')).toContainText('Record 2 fails its checksum');
   await expect(log.locator('.outcome')).toHaveText('The store refuses to open');
 
   await press(button('Restore all bytes'), hasTouch);
@@ -65,7 +65,7 @@ test('two digits typed in the grid write a byte; the keyboard alone is enough', 
   await log.getByRole('listbox', { name: 'Bytes of the log' }).focus();
   await page.keyboard.type('ff');
   await expect(usual(log)).toContainText('opens torn tail');
-  await expect(log.locator('figcaption')).toContainText('opens with 4 of 5 writes');
+  await expect(log.locator('.figure-caption')).toContainText('opens with 4 of 5 writes');
 
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowUp');

@@ -79,8 +79,8 @@ test('a power cut before the sync restores the input tables', { tag: '@phone' },
   await seek(figure);
   await press(button(figure, 'Restart, unsynced lost'), hasTouch);
   await seek(figure);
-  await expect(figure.locator('figcaption')).toContainText('keys read back correctly');
-  await expect(figure.locator('figcaption')).toContainText('000009.sst (never part of a version)');
+  await expect(figure.locator('.figure-caption')).toContainText('keys read back correctly');
+  await expect(figure.locator('.figure-caption')).toContainText('000009.sst (never part of a version)');
   await expect(figure.locator('[data-file="000009.sst"]')).toContainText('garbage');
   await expect(figure.locator('[data-file="000004.sst"]')).toContainText('in the version');
 });
@@ -115,12 +115,12 @@ test('a shared cut is the same in a fresh browser', async ({ page, browser }) =>
   await seek(figure);
   await button(figure, 'Restart, unsynced kept').click();
   await seek(figure);
-  const said = await figure.locator('figcaption').textContent();
+  const said = await figure.locator('.figure-caption').textContent();
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=manifest\./);
   const other = await openElsewhere(browser, page.url());
   const same = other.locator('[data-figure="manifest"]');
-  await expect(same.locator('figcaption')).toHaveText(said ?? '');
+  await expect(same.locator('.figure-caption')).toHaveText(said ?? '');
   await other.context().close();
 });
 
@@ -139,7 +139,7 @@ test('after a table is deleted, open fails, verify names it, and repair recovers
   await seek(figure);
   await press(button(figure, 'Read all keys'), hasTouch);
   await seek(figure);
-  await expect(figure.locator('figcaption')).toContainText('fails to open: FERRIS_CORRUPTION');
+  await expect(figure.locator('.figure-caption')).toContainText('fails to open: FERRIS_CORRUPTION');
   await press(button(figure, 'Verify'), hasTouch);
   await seek(figure);
   await expect(figure.getByLabel('Problems found')).toContainText('000004.sst');

@@ -31,7 +31,7 @@ test('a flush moves the entries to a table, where a tombstone hides one', {
   await expect(figure.locator('.card[data-concept="durable"]')).toHaveCount(5);
   await expect(figure.locator('.card[data-hidden]')).toContainText('eel');
   await expect(figure.locator('.link')).toHaveText('hides');
-  await expect(figure.locator('figcaption')).toContainText('stops at the tombstone');
+  await expect(figure.locator('.figure-caption')).toContainText('stops at the tombstone');
 });
 
 test('a key is put, found and deleted, and a snapshot still sees it', async ({
@@ -78,7 +78,7 @@ test('the figure works by keyboard alone', async ({ page }) => {
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await expect(figure.locator('figcaption')).toContainText('The store is open');
+  await expect(figure.locator('.figure-caption')).toContainText('The store is open');
   await button(figure, 'Get').focus();
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
@@ -105,7 +105,7 @@ test('the prediction is answered by the engine, and shown', async ({ page }) => 
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.locator('figcaption')).toContainText('eel does not exist');
+  await expect(figure.locator('.figure-caption')).toContainText('eel does not exist');
 });
 
 test('the exercise: a wrong order is shown, the right ones pass', { tag: '@phone' }, async ({

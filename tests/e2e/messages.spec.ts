@@ -35,7 +35,7 @@ test('a pause and a crash look the same to the other servers', { tag: '@phone' }
   await press(root.getByRole('button', { name: 'Crash C' }), hasTouch);
   await toTheEnd(root);
   await expect(suspicious).toHaveCount(2);
-  await expect(root.locator('figcaption')).toContainText('really has crashed');
+  await expect(root.locator('.figure-caption')).toContainText('really has crashed');
 });
 
 test('a paused server is suspected, and a link reproduces the run', {
@@ -62,7 +62,7 @@ test('the initial caption describes the scene, and each step describes its event
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
   await root.getByRole('tab', { name: 'Space-time' }).click();
-  const caption = root.locator('figcaption');
+  const caption = root.locator('.figure-caption');
   await expect(caption).toContainText('C has stopped sending heartbeats');
   await root.getByRole('button', { name: 'Step back' }).click();
   await expect(caption).not.toContainText('C has stopped sending heartbeats');

@@ -28,7 +28,7 @@ export async function checkOpeningFigure(page: Page, path: string): Promise<void
     .evaluateAll((all: HTMLElement[]) =>
       all
         .filter((control) => control.tabIndex >= 0 && control.checkVisibility())
-        .filter((control) => !control.closest('.figure-lenses, .figure-controls, .branches'))
+        .filter((control) => !control.closest('.figure-tabs, .figure-controls, .figure-tools'))
         .filter((control) => !control.matches('[type="radio"]:not(:checked)'))
         .map((control) => control.ariaLabel ?? control.textContent),
     );

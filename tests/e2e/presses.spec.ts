@@ -7,7 +7,7 @@ import { ignoreIdlePointer, watchForTrouble } from './pages.ts';
 
 const TABLE = 'memory/key-value-store/';
 
-const captionOf = (figure: Locator) => figure.locator('figcaption');
+const captionOf = (figure: Locator) => figure.locator('.figure-caption');
 
 /** The link in the text that leads into this figure, by its words. */
 const linkTo = (page: Page, figure: string, words: string) =>

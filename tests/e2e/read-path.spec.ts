@@ -63,7 +63,7 @@ test('a get is counted, its block is cached, and other settings change the reads
   await press(figure.getByRole('button', { name: 'Get', exact: true }), hasTouch);
   await toTheEnd(figure);
   await expect(sum(figure, 'blocks read')).toHaveText('1');
-  await expect(figure.locator('figcaption')).toContainText('boiled crab 74');
+  await expect(figure.locator('.figure-caption')).toContainText('boiled crab 74');
   await figure.getByLabel('Any key').press('Enter');
   await toTheEnd(figure);
   await expect(sum(figure, 'blocks read')).toHaveText('0');
@@ -83,7 +83,7 @@ test('the race runs at an earlier snapshot, backward, and reversed by keyboard',
   await figure.getByLabel(/^As of/).focus();
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowLeft');
   await expect(crab).toHaveText('6');
-  await expect(figure.locator('figcaption')).toContainText('7 keys');
+  await expect(figure.locator('.figure-caption')).toContainText('7 keys');
   for (const name of ['Seek lobster', 'Next entry']) {
     await figure.getByRole('button', { name }).focus();
     await page.keyboard.press('Enter');
@@ -105,7 +105,7 @@ test('the prediction is answered by the engine, and shown in the cache', async (
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.locator('figcaption')).toContainText('S3-FIFO kept 4');
+  await expect(figure.locator('.figure-caption')).toContainText('S3-FIFO kept 4');
   await openTab(figure, 'Queues');
   await press(figure.getByRole('button', { name: 'Scan everything' }), hasTouch);
   await toTheEnd(figure);
@@ -120,7 +120,7 @@ test('a shared read is the same in a fresh browser', async ({ page, browser }) =
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=read-path\./);
   const other = await openElsewhere(browser, page.url());
-  await expect(other.locator('[data-figure="read-path"] figcaption')).toContainText(
+  await expect(other.locator('[data-figure="read-path"] .figure-caption')).toContainText(
     'counter is “48”. 3 blocks were read',
   );
   await other.context().close();

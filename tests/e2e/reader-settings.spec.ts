@@ -14,7 +14,7 @@ test('in forced colors hatching, solid fills and the selected tab are drawn', as
   await page.goto('tree/compaction/');
   const figure = await startFigure(page, 'compaction');
   const tabs = await figure
-    .locator('.figure-lens')
+    .locator('.figure-tab')
     .evaluateAll((all) => all.map((tab) => getComputedStyle(tab).borderBottomColor));
   expect(new Set(tabs).size, 'the selected tab has another line').toBe(2);
   expect(await styleOf(page, '.scrubber', 'height')).not.toBe('0px');

@@ -25,7 +25,7 @@ test('a vote survives a crash only after the fsync', { tag: '@phone' }, async ({
   await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
   await toTheEnd(root);
   await expect(root.locator('[data-part="disk"]')).toContainText('no vote');
-  await expect(root.locator('figcaption')).toContainText('never sent');
+  await expect(root.locator('.figure-caption')).toContainText('never sent');
   await press(root.getByRole('button', { name: 'Back to the vote' }), hasTouch);
   await press(root.getByRole('button', { name: 'Let the fsync finish' }), hasTouch);
   await toTheEnd(root);

@@ -123,10 +123,10 @@ test('an outcome can be inspected, and an interrupted recovery gives the same re
   await crash.getByRole('tab', { name: 'Details' }).click();
   await press(crash.getByRole('link', { name: 'this recovery, step by step' }), hasTouch);
   const steps = await startFigure(page, 'recovery-steps');
-  await expect(steps.locator('figcaption')).toContainText('Power is restored');
+  await expect(steps.locator('.figure-caption')).toContainText('Power is restored');
 
   await press(steps.getByRole('button', { name: 'Skip to the next mark' }), hasTouch);
-  await expect(steps.locator('figcaption')).toContainText('The store is open');
+  await expect(steps.locator('.figure-caption')).toContainText('The store is open');
   await expect(steps.getByText('Recovery 1 replayed 5 records')).toBeVisible();
   await press(steps.getByRole('button', { name: 'Step back' }), hasTouch);
   await press(steps.getByRole('button', { name: 'Cut the power' }), hasTouch);

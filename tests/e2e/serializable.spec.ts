@@ -20,7 +20,7 @@ test('a booking inside the read range conflicts, and one outside it does not', {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'validation');
-  const caption = root.locator('figcaption');
+  const caption = root.locator('.figure-caption');
   await expect(caption).toContainText('Can her transaction commit?');
   await press(root.getByRole('button', { name: 'Commit Ann’s 10:00' }), hasTouch);
   await expect(root.getByText('Bob: conflict')).toBeVisible();
@@ -34,7 +34,7 @@ test('a booking inside the read range conflicts, and one outside it does not', {
   await press(root.getByRole('tab', { name: 'Timeline' }), hasTouch);
   await expect(root.locator('.mark[data-hit="true"]')).toHaveCount(1);
   const there = await sharesItsMoment(root, browser);
-  await expect(there.locator('figcaption')).toContainText('15:00');
+  await expect(there.locator('.figure-caption')).toContainText('15:00');
   await there.page().context().close();
   expect(trouble).toEqual([]);
 });
@@ -44,7 +44,7 @@ test('the prediction is answered by the engine, and shown', async ({ page, hasTo
   const prediction = await startPrediction(page, 'serializable/a-key-that-was-not-there');
   const verdict = await predict(prediction, 'No: 11:00 is in the range', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(page.locator('[data-figure="validation"] figcaption')).toContainText('Aborted');
+  await expect(page.locator('[data-figure="validation"] .figure-caption')).toContainText('Aborted');
 });
 
 test('overlapping meetings are caught by the range that is read', async ({ page }) => {

@@ -37,7 +37,7 @@ test('coin flips change the search path, and a letter is searched for and insert
   await press(list.getByRole('button', { name: 'Insert', exact: true }), hasTouch);
   await list.getByRole('slider').focus();
   await page.keyboard.press('End');
-  await expect(list.locator('figcaption')).toContainText('m is inserted');
+  await expect(list.locator('.figure-caption')).toContainText('m is inserted');
   await list.getByRole('tab', { name: 'Bytes' }).click();
   await list.getByLabel('Node', { exact: true }).selectOption('m');
   await expect(list.getByRole('tabpanel')).toContainText('link 0');
@@ -92,7 +92,7 @@ test('the same interleaving loses a key when links are overwritten', { tag: '@ph
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(PAGE);
   const two = await startFigure(page, 'threads');
-  await expect(two.locator('figcaption')).toContainText('Nothing is written');
+  await expect(two.locator('.figure-caption')).toContainText('Nothing is written');
   await press(two.getByRole('button', { name: 'Plain store: break it' }), hasTouch);
   await expect(two.locator('.outcome')).toContainText('not found: d');
   await press(two.getByRole('button', { name: 'Compare-and-swap' }), hasTouch);

@@ -54,7 +54,7 @@ test('a backfill survives an update and a power cut', { tag: '@phone' }, async (
     ['Resume', 'continues at the saved position'],
   ] as const) {
     await press(root.getByRole('button', { name }), hasTouch);
-    await expect(root.locator('figcaption')).toContainText(caption);
+    await expect(root.locator('.figure-caption')).toContainText(caption);
   }
 
   const exercise = await startExercise(page, 'migrations/rename-column');

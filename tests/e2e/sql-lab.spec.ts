@@ -25,7 +25,7 @@ test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '
   await page.goto('lab/sql/');
   const lab = await startFigure(page, 'sql-lab');
   const nextStep = lab.locator('button[aria-current="step"]');
-  const caption = lab.locator('figcaption');
+  const caption = lab.locator('.figure-caption');
 
   await press(nextStep, hasTouch);
   await expect(caption).toContainText('reads 10,000 keys to return 6 rows', SLOW);
@@ -48,7 +48,7 @@ test('typed statements conflict, and errors show their position', async ({ page 
   await type(lab, 'A', "BEGIN; UPDATE customers SET city = 'Oslo' WHERE id = 1");
   await type(lab, 'B', "UPDATE customers SET city = 'Rome' WHERE id = 1");
   await type(lab, 'A', 'COMMIT');
-  await expect(lab.locator('figcaption')).toContainText('wrote customers/1', SLOW);
+  await expect(lab.locator('.figure-caption')).toContainText('wrote customers/1', SLOW);
   await type(lab, 'B', 'SELECT nmae FROM customers');
   await expect(latest(lab).locator('mark')).toHaveText('nmae', SLOW);
 

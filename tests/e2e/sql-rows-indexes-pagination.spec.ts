@@ -39,7 +39,7 @@ test('an index is used only if its first column is in the filter', async ({ page
   await page.goto('sql/indexes/');
   const root = await startFigure(page, 'indexes');
   await root.getByRole('radio', { name: 'day', exact: true }).check();
-  await expect(root.locator('figcaption')).toContainText('The index is ignored');
+  await expect(root.locator('.figure-caption')).toContainText('The index is ignored');
   await expect(root.locator('.tally')).toContainText('18 keys read');
   await root.getByRole('radio', { name: 'day, status' }).check();
   await expect(root.locator('.tally')).toContainText('6 keys read');

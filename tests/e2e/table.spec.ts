@@ -52,7 +52,7 @@ test('keys are looked up by button and by typing; a block is read, or nothing', 
   await press(figure.getByRole('button', { name: 'Look it up' }), hasTouch);
   await toTheEnd(figure);
   await expect(answer(figure)).toHaveText('1');
-  await expect(figure.locator('figcaption')).toContainText('ray:manta is 1.');
+  await expect(figure.locator('.figure-caption')).toContainText('ray:manta is 1.');
   expect(trouble).toEqual([]);
 });
 
@@ -96,7 +96,7 @@ test('the prediction is answered by the engine, and shown', async ({ page }) => 
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.locator('figcaption')).toContainText('checksum');
+  await expect(figure.locator('.figure-caption')).toContainText('checksum');
 });
 
 test('the exercise points out a wrong field and accepts the right ones', { tag: '@phone' }, async ({

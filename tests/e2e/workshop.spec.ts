@@ -32,7 +32,7 @@ test('a failing run is stepped through, and the step is solved by typing', {
   await expect(figure.locator('.source')).toContainText('this.log.read(0, bytes);');
   await expect(figure.getByRole('button', { name: 'Step forward' })).toBeInViewport();
   await tap('Step forward');
-  await expect(figure.locator('figcaption')).toContainText('but should return "5"');
+  await expect(figure.locator('.figure-caption')).toContainText('but should return "5"');
   const { cursor, length } = await moment(figure);
   expect(cursor).toBe(length);
 

@@ -8,8 +8,8 @@ import { importFrom } from './checkout.ts';
 /** The scenarios that the modules of a checkout export. */
 export async function scenariosIn(checkout: string): Promise<Map<string, AnyScenario>> {
   const found = new Map<string, AnyScenario>();
-  // Older releases keep their figures in src/widgets and src/exercise.
-  const pattern = ['src/{figures,labs}/**/*.ts', 'src/{widgets,exercise}/*/*.ts'];
+  // Older releases keep their figures in src/figures, src/widgets and src/exercise.
+  const pattern = ['src/{chapters,kit/worlds,figures,labs}/**/*.ts', 'src/{widgets,exercise}/*/*.ts'];
   for (const path of globSync(pattern, { cwd: checkout }).sort()) {
     if (/worker|svelte|facts|harness/.test(path)) continue; // they work when they are imported
     const module: Record<string, unknown> = await importFrom(checkout, path).catch(() => ({}));

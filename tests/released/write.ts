@@ -191,10 +191,10 @@ async function writeLinks(): Promise<void> {
     for (let i = 0; i < 6; i++) {
       const { entries } = run(scenario, history);
       const state = entries.reduce(scenario.project, scenario.initial);
-      const offers = scenario.offers(state).filter(({ unavailable }) => !unavailable);
-      const offer = offers[random.below(Math.max(1, offers.length))];
-      if (offer !== undefined)
-        history = { ...history, actions: [...history.actions, offer.action] };
+      const buttons = scenario.buttons(state).filter(({ unavailable }) => !unavailable);
+      const button = buttons[random.below(Math.max(1, buttons.length))];
+      if (button !== undefined)
+        history = { ...history, actions: [...history.actions, button.action] };
     }
     links[id] = encodeLink(id, { history, cursor: 3 });
   }

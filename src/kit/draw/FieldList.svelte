@@ -1,7 +1,7 @@
 <script lang="ts">
 // The list of fields beside a hex grid. Hovering over a field highlights its bytes, and clicking
 // selects its first byte. The list is one tab stop, and Up, Down, Home and End move within it.
-import type { Span } from '../../../engine/index.ts';
+import type { Span } from '../engine.ts';
 import { type Leaf, tintOf } from './hex-grid.ts';
 import { rove } from './roving.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The inspector's view of one file: an annotated window of bytes, with navigation. The reader can
 // corrupt bytes in a copy to see which checksum detects the change.
-import { describeBlockContents, type describeFile, fileKind } from '../../../engine/index.ts';
+import { describeBlockContents, type describeFile, fileKind } from '../engine.ts';
 import HexGrid from './HexGrid.svelte';
 import { leafAt, leavesOf } from './hex-grid.ts';
 import { compressedBlock, partAt, WINDOW_BYTES, windowAt, windowFor } from './file-view.ts';

@@ -2,7 +2,7 @@
 // A hex dump with 16 bytes per row (8 on a phone). Given spans, it tints and lists the fields, and
 // hovering over a field or its bytes highlights both. The grid is one tab stop, and the arrow keys
 // move between bytes. Only visible rows are rendered.
-import type { Span } from '../../../engine/index.ts';
+import type { Span } from '../engine.ts';
 import type { Concept } from '../play/caption.ts';
 import ByteEditor from './ByteEditor.svelte';
 import FieldList from './FieldList.svelte';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Draws one server of a Ring: its machine state, role, timer, vote and label.
-import { TICKS_PER_MS } from '../../../engine/index.ts';
+import { TICKS_PER_MS } from '../engine.ts';
 import type { NodeView } from '../worlds/projections/cluster-node.ts';
 import { isLearner, letterOf, nodeText } from './nodes.ts';
 import { labelPlace, NODE_RADIUS, type Point, TIMER_RADIUS, translate } from './ring.ts';

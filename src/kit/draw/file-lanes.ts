@@ -7,7 +7,7 @@
 // A box keeps its key from append to sync, so it animates downward. For simplicity each byte is
 // drawn once, although a real page cache also keeps a copy of synced data.
 
-import { type EngineEvent, type Recorded, SECTOR_BYTES } from '../../../engine/index.ts';
+import { type EngineEvent, type Recorded, SECTOR_BYTES } from '../engine.ts';
 import type { Concept } from '../play/caption.ts';
 import {
   conceptOf,

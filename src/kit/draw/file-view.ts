@@ -3,7 +3,7 @@
 // Files can be large, so only the parts that overlap the window are described (`describeFile` with
 // a window), and fields are clipped to its edges.
 
-import { describeFile, type Span, useDeflate } from '../../../engine/index.ts';
+import { describeFile, type Span, useDeflate } from '../engine.ts';
 import { leavesOf } from './hex-grid.ts';
 
 // Tables may be compressed.

@@ -1,6 +1,6 @@
 // Pure helpers for HexGrid.svelte: field lookup, formatting and keyboard navigation.
 
-import type { Span, SpanKind } from '../../../engine/index.ts';
+import type { Span, SpanKind } from '../engine.ts';
 
 /** Bytes in one half row: a row is two of them side by side, or one on a phone. */
 export const HALF_BYTES = 8;

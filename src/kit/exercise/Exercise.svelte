@@ -9,7 +9,8 @@
 import { onMount, type Snippet } from 'svelte';
 import CaptionText from '../ui/CaptionText.svelte';
 import type { Caption } from '../play/caption.ts';
-import { type Check, captionOf, type Verdict } from './check.ts';
+import { type Check, type Verdict } from './check.ts';
+import { captionOf } from '../play/caption.ts';
 import { isExerciseId } from './progress.ts';
 import { progress } from './progress-store.svelte.ts';
 
@@ -54,8 +55,8 @@ export function judge(made: Made, counts = true): void {
 }
 
 /** Shows a status message in place of a verdict. With no argument, restores the initial text. */
-export function wait(say?: string): void {
-  verdict = say === undefined ? undefined : { verdict: 'open', say };
+export function wait(message?: string): void {
+  verdict = message === undefined ? undefined : { verdict: 'open', message };
 }
 
 /** Scrolls a verdict just below the viewport into view, unless the reader has moved elsewhere. */
@@ -65,8 +66,8 @@ export function show(): void {
 }
 
 function before(solved: string | undefined): Verdict {
-  if (solved === undefined) return { verdict: 'open', say: 'Not solved yet.' };
-  return { verdict: 'open', say: `You solved this on ${dayText(solved)}.` };
+  if (solved === undefined) return { verdict: 'open', message: 'Not solved yet.' };
+  return { verdict: 'open', message: `You solved this on ${dayText(solved)}.` };
 }
 
 function dayText(day: string): string {
@@ -88,7 +89,7 @@ function opened(event: Event, count: number): void {
 
 {#snippet status()}
   <p class="verdict" data-verdict={shown.verdict} role="status" bind:this={verdictElement}>
-    <span><CaptionText caption={captionOf(shown.say)} /></span>
+    <span><CaptionText caption={captionOf(shown.message)} /></span>
   </p>
 {/snippet}
 

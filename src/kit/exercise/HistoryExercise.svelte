@@ -12,7 +12,8 @@ import type { Caption } from '../play/caption.ts';
 import { type Run, scriptOf } from '../play/history.ts';
 import { Player } from '../play/player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
-import { type Check, captionOf } from './check.ts';
+import { type Check } from './check.ts';
+import { captionOf } from '../play/caption.ts';
 import Exercise from './Exercise.svelte';
 import type { HistoryResult } from './history.ts';
 
@@ -27,7 +28,7 @@ interface Props {
   arena: Snippet<[player: Player<W, A, S, E>]>;
   hints?: readonly (Caption | string)[];
   /** The actions of a run that passes the check, with an explanation. */
-  solution?: { readonly actions: readonly A[]; readonly say: Caption | string };
+  solution?: { readonly actions: readonly A[]; readonly message: Caption | string };
 }
 let { scenario, check, children, arena: arenaOf, solution, ...frame }: Props = $props();
 
@@ -68,7 +69,7 @@ function playSolution(actions: readonly A[]): void {
 
 {#snippet explained()}
   {#if solution}
-    <p><CaptionText caption={captionOf(solution.say)} /></p>
+    <p><CaptionText caption={captionOf(solution.message)} /></p>
     <button class="action" type="button" onclick={() => playSolution(solution.actions)}
       >Play it in the figure</button
     >

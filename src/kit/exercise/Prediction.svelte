@@ -1,14 +1,3 @@
-<script lang="ts" module>
-import type { Caption } from '../play/caption.ts';
-
-/** A possible outcome, with an explanation of why it does or does not happen. */
-export interface Choice {
-  readonly id: string;
-  readonly text: Caption | string;
-  readonly why: Caption | string;
-}
-</script>
-
 <script lang="ts">
   // A multiple-choice prediction: the reader commits to an outcome, then a figure shows it.
   //
@@ -16,22 +5,18 @@ export interface Choice {
   // appear in place, and a second click scrolls to the figure.
   import { onMount, type Snippet } from 'svelte';
   import CaptionText from '../ui/CaptionText.svelte';
-  import { captionOf } from './check.ts';
+  import { captionOf } from '../play/caption.ts';
   import { isExerciseId } from './progress.ts';
+  import type { Choice, PredictionDeclaration } from './prediction.ts';
+  import { followLink } from '../play/link-figure.ts';
   import { progress } from './progress-store.svelte.ts';
   import { showMoment } from './show-moment.ts';
 
-  interface Props {
-    /** Progress key, such as `log-bytes/one-bit` (page/name). Must never change. */
-    id: string;
-    question: string;
-    choices: readonly Choice[];
+  interface Props extends Omit<PredictionDeclaration, 'answer'> {
     /** ID of the correct choice, or a function that computes it by running the engine. */
     answer: string | (() => string);
     /** Introductory text, for a question that needs more than one sentence. */
     children?: Snippet | undefined;
-    /** The figure on this page that shows the answer, and the cursor position to seek to. */
-    see?: { readonly figure: string; readonly cursor: number };
     /** Shows the answer in a figure that belongs to the same component. */
     onsee?: () => void;
   }
@@ -59,7 +44,8 @@ export interface Choice {
       return;
     }
     onsee?.();
-    if (see) showMoment(see.figure, see.cursor);
+    if (typeof see === 'string') followLink(see);
+    else if (see) showMoment(see.figure, see.cursor);
   }
 
   /** Returns the style of a choice after the answer is revealed. */

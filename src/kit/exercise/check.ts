@@ -11,12 +11,7 @@ export type VerdictKind = 'right' | 'wrong' | 'open';
 export interface Verdict {
   readonly verdict: VerdictKind;
   /** A one-sentence explanation, using the figures from this attempt. */
-  readonly say: Caption | string;
+  readonly message: Caption | string;
 }
 
 export type Check<Made> = (made: Made) => Verdict;
-
-/** Converts plain text to a caption with a single part. */
-export function captionOf(said: Caption | string): Caption {
-  return typeof said === 'string' ? [said] : said;
-}

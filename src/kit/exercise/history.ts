@@ -1,6 +1,6 @@
 // The submission of a figure exercise: a complete run of its scenario.
 
-import { Fold, type Recorded } from '../../../engine/index.ts';
+import { Fold, type Recorded } from '../engine.ts';
 import { type History, type RunError, run, scriptOf } from '../play/history.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
 

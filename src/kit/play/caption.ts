@@ -5,7 +5,7 @@
 //
 //     ['The first ', { code: '512' }, ' bytes are now ', { concept: 'durable' }, '.']
 
-import type { SpanKind } from '../../../engine/index.ts';
+import type { SpanKind } from '../engine.ts';
 
 /** A concept with its own color and symbol. */
 export type Concept =
@@ -45,4 +45,9 @@ export function partText(part: CaptionPart): string {
 /** Returns the caption as plain text, for the event list and for tests. */
 export function captionText(caption: Caption): string {
   return caption.map(partText).join('');
+}
+
+/** Converts plain text to a caption with a single part. */
+export function captionOf(text: Caption | string): Caption {
+  return typeof text === 'string' ? [text] : text;
 }

@@ -5,17 +5,22 @@
 //
 // On failure, each function throws an Error that names the violated property and its position.
 
-import { Fold } from '../../../engine/index.ts';
-import { captionText } from './caption.ts';
+import { Fold } from '../engine.ts';
+import { captionOf, captionText } from './caption.ts';
 import { actionsAt, type History, isCut, type Run, run, scriptOf } from './history.ts';
 import { decodeLink, encodeLink } from './link.ts';
 import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
+import { endOfDraft, Narration, STEPS_MAX } from './steps.ts';
+
+/** The length that fits in the three lines that a phone reserves for a caption. */
+const SENTENCE_CHARACTERS_MAX = 140;
 
 /**
  * Runs `history` (by default, the script) and checks that it is deterministic, that stepping back
  * reproduces the states seen stepping forward, that the projection mutates no state, that every
- * event has a caption, and that the history round-trips through a share link.
+ * event has a caption, that every action is narrated in readable steps, and that the history
+ * round-trips through a share link.
  */
 export function checkRewind<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
@@ -26,6 +31,7 @@ export function checkRewind<W, A extends AnyAction, S, E extends AnyEvent>(
   if (run(scenario, history).hash !== played.hash) fail(scenario, 'two runs differ');
   checkFold(scenario, played);
   checkCaptions(scenario, played);
+  checkSteps(scenario, played);
   checkLink(scenario, history);
   return played;
 }
@@ -40,9 +46,35 @@ export function checkCuts<W, A extends AnyAction, S, E extends AnyEvent>(
   const whole = run(scenario, scriptOf(scenario));
   const fold = new Fold(scenario.initial, scenario.project, whole.entries);
   for (let cursor = 0; cursor <= whole.entries.length; cursor++) {
-    for (const { action, unavailable } of scenario.offers(fold.at(cursor))) {
+    for (const { action, unavailable } of scenario.buttons(fold.at(cursor))) {
       if (!isCut(action) || unavailable !== undefined) continue;
       checkAfter(scenario, { ...whole.history, actions: actionsAt(whole, cursor, action) });
+    }
+  }
+}
+
+/** Checks that each action has at most five steps, in order, and that each has a short sentence. */
+export function checkSteps<W, A extends AnyAction, S, E extends AnyEvent>(
+  scenario: Scenario<W, A, S, E>,
+  played: Run<A, E>,
+): void {
+  const fold = new Fold(scenario.initial, scenario.project, played.entries);
+  const narration = new Narration(scenario, played, (cursor) => fold.at(cursor));
+  for (let action = -1; action < played.spans.length; action++) {
+    const drafts = narration.draftsOf(action);
+    const where = `action ${action} ${JSON.stringify(played.history.actions[action])}`;
+    if (drafts.length > STEPS_MAX) fail(scenario, `${where} has ${drafts.length} steps`);
+    const isLast = action === played.spans.length - 1 && action >= 0;
+    if (isLast && scenario.narrate && drafts.length === 0) fail(scenario, `${where} has no step`);
+    const ends = drafts.flatMap((draft) => endOfDraft(draft) ?? []);
+    if (ends.some((end, index) => end < (ends[index - 1] ?? 0)))
+      fail(scenario, `${where} has steps out of order: ${ends}`);
+    for (const { caption } of drafts) {
+      const text = captionText(captionOf(caption));
+      if (text.length > SENTENCE_CHARACTERS_MAX)
+        fail(scenario, `${where} has a step of ${text.length} characters: ${text}`);
+      if (/^\s*$|NaN|\[object|undefined/.test(text))
+        fail(scenario, `${where} has an incomplete sentence: ${text}`);
     }
   }
 }
@@ -53,7 +85,7 @@ function checkAfter<W, A extends AnyAction, S, E extends AnyEvent>(
 ): void {
   const { entries } = checkRewind(scenario, history);
   const state = new Fold(scenario.initial, scenario.project, entries).at(entries.length);
-  for (const { action, unavailable } of scenario.offers(state)) {
+  for (const { action, unavailable } of scenario.buttons(state)) {
     if (unavailable !== undefined) continue;
     checkRewind(scenario, { ...history, actions: [...history.actions, action] });
   }

@@ -16,7 +16,7 @@
 // 6. A run always terminates. After an uncaught error or EVENTS_MAX events it stops, keeps the
 //    events so far, and reports the reason.
 
-import { FerrisError, LINK_EVENTS_MAX, type Recorded, Recorder } from '../../../engine/index.ts';
+import { FerrisError, LINK_EVENTS_MAX, type Recorded, Recorder } from '../engine.ts';
 import type { AnyAction, AnyEvent, Cut, Scenario } from './scenario.ts';
 
 /** Limits the length of a run, so that a share link cannot hang the page. */

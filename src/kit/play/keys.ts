@@ -1,8 +1,8 @@
 // The keyboard shortcuts shared by all figures:
 //
 //     Space                play or pause
-//     Left, Right          previous or next event
-//     Shift + Left, Right  previous or next mark
+//     Left, Right          previous or next step
+//     Shift + Left, Right  previous or next event
 //     Home, End            start or end of the run
 //     Up, Down             another playback control (together they are one tab stop)
 
@@ -10,8 +10,8 @@ export type PlayerKey =
   | 'toggle'
   | 'back'
   | 'forward'
-  | 'previousMark'
-  | 'nextMark'
+  | 'previousEvent'
+  | 'nextEvent'
   | 'start'
   | 'end'
   | 'previousControl'
@@ -22,8 +22,8 @@ export const SHORTCUTS = {
   toggle: 'Space',
   back: 'ArrowLeft',
   forward: 'ArrowRight',
-  previousMark: 'Shift+ArrowLeft',
-  nextMark: 'Shift+ArrowRight',
+  previousEvent: 'Shift+ArrowLeft',
+  nextEvent: 'Shift+ArrowRight',
 } as const;
 
 const PLAIN: Record<string, PlayerKey> = {
@@ -54,6 +54,6 @@ export function playerKey({
 }: Pressed): PlayerKey | undefined {
   if (ctrlKey || altKey || metaKey) return undefined;
   if (!shiftKey) return PLAIN[key];
-  if (key === 'ArrowLeft') return 'previousMark';
-  return key === 'ArrowRight' ? 'nextMark' : undefined;
+  if (key === 'ArrowLeft') return 'previousEvent';
+  return key === 'ArrowRight' ? 'nextEvent' : undefined;
 }

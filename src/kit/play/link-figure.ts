@@ -10,3 +10,9 @@ export function figureOfLink(fragment: string): string | undefined {
 export function reveal(figure: Element): void {
   if (!document.documentElement.hasAttribute('data-alone')) figure.scrollIntoView();
 }
+
+/** Follows a share link on this page. The fragment is cleared first, so it also works twice. */
+export function followLink(fragment: string): void {
+  history.replaceState(history.state, '', location.pathname + location.search);
+  location.hash = fragment;
+}

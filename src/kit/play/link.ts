@@ -11,7 +11,7 @@ import {
   LINK_FORMAT,
   shareLink,
   text,
-} from '../../../engine/index.ts';
+} from '../engine.ts';
 import { EVENTS_MAX, type History } from './history.ts';
 import type { AnyAction, AnyEvent, Cut, Scenario } from './scenario.ts';
 

@@ -1,23 +1,54 @@
-// Playback timing: the time for which each event is displayed.
-//
-// Short runs play slowly enough to read each event, and long runs play faster. An action by the
-// reader plays within a few seconds, however many events it produced.
+// Playback timing. A sentence stays long enough to read, and the events of its step are fitted to
+// that time, however many there are.
 
-const EVENT_MS_MAX = 700;
-const EVENT_MS_MIN = 60;
-const RUN_MS = 45_000;
-const ACTION_MS = 4_000;
+import { type Caption, captionText } from './caption.ts';
+import type { Step } from './steps.ts';
 
-export const SPEEDS = [0.5, 1, 2, 4] as const;
+const WORDS_PER_MINUTE = 240;
+/** The time that the eye needs to move to a new sentence. */
+const GLANCE_MS = 500;
+/** A step with few events shows each for this long. */
+const EVENT_MS = 350;
+/** The longest motion before the sentence that describes its outcome. */
+const LEAD_IN_MS_MAX = 1800;
+/** A message needs this long to cross a drawing visibly, however short its virtual time. */
+const FLIGHT_MS_MIN = 900;
+
+const SPEEDS = [1, 2, 4, 0.5] as const;
 export type Speed = (typeof SPEEDS)[number];
-
-/** Returns the display time per event when `count` events are played at speed 1. */
-export function dwellMs(count: number, forAction: boolean): number {
-  const wholeMs = forAction ? ACTION_MS : RUN_MS;
-  return Math.min(EVENT_MS_MAX, Math.max(EVENT_MS_MIN, wholeMs / Math.max(count, 1)));
-}
 
 /** Returns the next speed, wrapping around. */
 export function nextSpeed(speed: Speed): Speed {
   return SPEEDS[(SPEEDS.indexOf(speed) + 1) % SPEEDS.length] as Speed;
+}
+
+export function wordCount(caption: Caption): number {
+  return captionText(caption).match(/\S+/g)?.length ?? 0;
+}
+
+export function readingMs(caption: Caption): number {
+  return GLANCE_MS + (wordCount(caption) * 60_000) / WORDS_PER_MINUTE;
+}
+
+/** The schedule of one step at speed 1, in milliseconds from its start. */
+export interface Timing {
+  /** The events play until this time. */
+  readonly motionMs: number;
+  /** The sentence appears at this time. */
+  readonly captionMs: number;
+  readonly endMs: number;
+}
+
+/**
+ * @param events the number of events to play
+ * @param virtualMs their duration at the scenario's rate, if it plays in virtual time
+ */
+export function timingOf(step: Step, events: number, virtualMs = 0): Timing {
+  const readMs = readingMs(step.caption);
+  const limitMs = step.describesMotion ? readMs - GLANCE_MS : LEAD_IN_MS_MAX;
+  const flightMs = Math.max(virtualMs, step.describesMotion ? limitMs : FLIGHT_MS_MIN);
+  const naturalMs = virtualMs > 0 ? flightMs : (events - 1) * EVENT_MS;
+  const motionMs = events <= 0 ? 0 : (step.motionMs ?? Math.min(naturalMs, limitMs));
+  const captionMs = step.describesMotion ? 0 : motionMs;
+  return { motionMs, captionMs, endMs: Math.max(captionMs + readMs, motionMs + GLANCE_MS) };
 }

@@ -1,24 +1,27 @@
-// The playback state of one figure: the current branch, the cursor, and whether it is playing.
+// The playback state of one figure: the current branch, the cursor, and the step being narrated.
 //
-//     branches --run--> entries --fold at cursor--> state --> stage, caption, lenses
+//     branches --run--> entries --fold at cursor--> state --> stage, tabs
+//                          \----narrate----------> steps --> caption, highlights
 //
 // `cursor` counts events: at 0 nothing has happened, and at n the n-th event is current. All other
-// state is derived, so a seek is one assignment. The frame loop runs only while the figure is
-// visible and either playing or tweening.
+// state is derived, so a seek is one assignment. The caption is that of a step during playback and
+// at the end of a step. Anywhere else, it is that of the current event.
 
-import { Fold, type Recorded, shareLink } from '../../../engine/index.ts';
+import { Fold, type Recorded, shareLink } from '../engine.ts';
 import { type Branches, currentBranch, rootBranch, switchTo } from './branches.ts';
 import type { Caption } from './caption.ts';
 import { type History, type Run, run, scriptOf } from './history.ts';
 import type { Refusal } from './link.ts';
-import { dwellMs, nextSpeed, type Speed } from './pace.ts';
+import { FrameClock } from './clock.ts';
+import { nextSpeed, type Speed, type Timing, timingOf } from './pace.ts';
 import { press, whyEnded } from './press.ts';
-import type { AnyAction, AnyEvent, Mark, Offer, Scenario } from './scenario.ts';
+import type { AnyAction, AnyEvent, Mark, ActionButton, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
+import { Narration, type Step } from './steps.ts';
 
 const TWEEN_MS = 200;
-/** Caps the playback time that one late frame can skip. */
-const FRAME_MS_MAX = 100;
+/** The Step button answers promptly, so it plays the events of a step within this time. */
+const MANUAL_STEP_MS_MAX = 800;
 
 /** A scrubber mark with its cursor position. */
 export interface PlacedMark extends Mark {
@@ -28,6 +31,16 @@ export interface PlacedMark extends Mark {
 export interface Place<A extends AnyAction> {
   readonly branches: Branches<A>;
   readonly cursor: number;
+}
+
+/** A step in progress. */
+interface Playback {
+  readonly step: Step;
+  readonly timing: Timing;
+  /** The cursor position and virtual time at which the step began. */
+  readonly from: number;
+  readonly fromTicks: number;
+  elapsedMs: number;
 }
 
 export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
@@ -41,7 +54,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   #t = $state(1);
   /** The playback position in virtual time, which may be between two events. */
   #clockTicks = $state(0);
-  #frameMs = 0;
+  /** What the caption describes: a step, the current event, or whichever suits the cursor. */
+  #narrated: Step | 'event' | 'cursor' = $state.raw('cursor');
+  #playback: Playback | undefined = $state.raw();
   #previous: S = $state.raw() as S;
   #refusal: Refusal | undefined = $state.raw();
 
@@ -49,35 +64,47 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     () => new Fold(this.scenario.initial, this.scenario.project, this.#run.entries),
   );
   readonly #state = $derived.by(() => this.#fold.at(this.#cursor));
-  readonly #caption = $derived.by(() => {
-    const { posed } = this.scenario;
-    const isPosed =
-      posed &&
-      this.#cursor === this.#openedAt &&
-      isSame(this.#run.history, scriptOf(this.scenario));
-    return isPosed ? posed(this.#state) : this.#captionAt(this.#cursor, this.#state);
+  readonly #narration = $derived.by(() => {
+    const fold = this.#fold;
+    return new Narration(this.scenario, this.#run, (cursor) => fold.at(cursor));
   });
+  readonly #isPosed = $derived.by(
+    () =>
+      this.scenario.posed !== undefined &&
+      this.#narrated === 'cursor' &&
+      this.#cursor === this.#openedAt &&
+      isSame(this.#run.history, scriptOf(this.scenario)),
+  );
+  readonly #step = $derived.by(() => {
+    const narrated = this.#narrated;
+    if (typeof narrated === 'object') return narrated;
+    if (narrated === 'event' || this.#isPosed || this.#cursor === 0) return undefined;
+    return this.#narration.endingAt(this.#cursor);
+  });
+  /** The sentence that stays on display while the first events of a press play. */
+  #heldCaption: Caption | undefined = $state.raw();
+  readonly #caption = $derived.by(
+    () =>
+      this.#heldCaption ??
+      (this.#isPosed ? this.scenario.posed?.(this.#state) : this.#step?.caption) ??
+      this.#captionAt(this.#cursor, this.#state),
+  );
   readonly #ended = $derived.by(() =>
     whyEnded(this.scenario, this.#run, this.#cursor, this.#state),
   );
-  readonly #offers = $derived.by(() => {
-    const offers = this.scenario.offers(this.#state);
+  readonly #buttons = $derived.by(() => {
+    const buttons = this.scenario.buttons(this.#state);
     const unavailable = this.#ended;
-    return unavailable ? offers.map((offer) => ({ unavailable, ...offer })) : offers;
+    return unavailable ? buttons.map((button) => ({ unavailable, ...button })) : buttons;
   });
   readonly #marks = $derived.by(() => placeMarks(this.scenario, this.#run.entries));
 
-  /** Cursor position at which playback stops. */
-  #playEnd = 0;
+  readonly #clock = new FrameClock((elapsedMs) => this.#tick(elapsedMs));
   /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
   #taken = 0;
   /** The initial cursor position. */
   readonly #openedAt: number;
-  #dwellMs = 0;
-  #dueMs = 0;
-  #tweenFromMs = 0;
-  #frame = 0;
-  #visible = true;
+  #tweenMs = 0;
   #reducedMotion = false;
 
   constructor(scenario: Scenario<W, A, S, E>) {
@@ -127,11 +154,29 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   get caption(): Caption {
     return this.#caption;
   }
+  /** The step that the caption belongs to, if any. */
+  get step(): Step | undefined {
+    return this.#heldCaption ? undefined : this.#step;
+  }
+  /** The step that follows the current position, if any. */
+  get nextStep(): Step | undefined {
+    const position = this.#position;
+    const isUnfinished = typeof position === 'object' && this.#cursor < position.end;
+    return isUnfinished ? position : this.#narration.after(position);
+  }
+  /** Returns the steps from the current position to the end of the run. */
+  stepsAhead(): Step[] {
+    const steps: Step[] = [];
+    let step = this.#playback?.step ?? this.nextStep;
+    for (; step; step = this.#narration.after(step)) steps.push(step);
+    return steps;
+  }
+  /** Returns the caption of the event at a cursor position. */
   captionAt(cursor: number): Caption {
     return this.#captionAt(cursor, this.#fold.at(cursor));
   }
-  get offers(): readonly Offer<A>[] {
-    return this.#offers;
+  get buttons(): readonly ActionButton<A>[] {
+    return this.#buttons;
   }
   /**
    * The reason that no action is possible at this position, if any. Earlier positions may allow
@@ -149,7 +194,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   /** Virtual time of the current event, or slightly later during playback. */
   get nowTicks(): number {
     const atTicks = this.entry?.timeTicks ?? 0;
-    return this.#playing && !this.#reducedMotion ? Math.max(this.#clockTicks, atTicks) : atTicks;
+    return this.#playback ? Math.max(this.#clockTicks, atTicks) : atTicks;
   }
   get playing(): boolean {
     return this.#playing;
@@ -175,30 +220,43 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   seek(cursor: number, tween = false): void {
     this.pause();
     this.#taken = 0;
+    this.#narrate('cursor');
     this.#moveTo(cursor, tween);
   }
+  /** Plays the next step and pauses. If a step is still in motion, it completes first. */
   forward(): void {
-    this.seek(this.#cursor + 1, true);
-  }
-  back(): void {
-    this.seek(this.#cursor - 1, true);
-  }
-  nextMark(): void {
-    const mark = this.#marks.find(({ cursor }) => cursor > this.#cursor);
-    this.seek(mark ? mark.cursor : this.length, true);
-  }
-  previousMark(): void {
-    const mark = this.#marks.findLast(({ cursor }) => cursor < this.#cursor);
-    this.seek(mark ? mark.cursor : 0, true);
-  }
-  /** Plays to the end. If already at the end, restarts from the beginning. */
-  play(): void {
-    if (this.#cursor >= this.length) this.#moveTo(0, false);
+    const moving = this.#playback?.step;
+    if (moving && this.#cursor < moving.end) this.#showStep(moving);
+    const step = this.nextStep;
+    this.pause();
     this.#taken = 0;
-    this.#startPlaying(this.length, dwellMs(this.length, false));
+    if (step) this.#begin(step, MANUAL_STEP_MS_MAX);
+  }
+  /** Pauses at the end of the previous step. */
+  back(): void {
+    const position = this.#position;
+    const isPast = typeof position === 'object' && this.#cursor > position.end;
+    const step = isPast ? position : this.#narration.before(position);
+    if (step) this.#showStep(step);
+    else this.seek(0, true);
+  }
+  /** Moves by single events, and shows the event's own caption. */
+  moveByEvents(count: number): void {
+    this.seek(this.#cursor + count, true);
+    this.#narrate('event');
+  }
+  /** Plays to the end. At the end, replays the reader's last action, or else the whole script. */
+  play(): void {
+    this.#taken = 0;
+    const step = this.#playback?.step ?? this.nextStep;
+    if (step) this.#startPlaying(step);
+    else if (isSame(this.#run.history, scriptOf(this.scenario))) this.#playAction(-1);
+    else this.#playAction(this.#run.spans.length - 1);
   }
   pause(): void {
     this.#playing = false;
+    this.#playback = undefined;
+    if (this.#heldCaption) this.#narrate('cursor');
   }
   toggle(): void {
     if (this.#playing) this.pause();
@@ -210,7 +268,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
 
   // Actions and branches.
 
-  /** Applies `action` and plays its events. press.ts decides where the action is inserted. */
+  /** Applies `action` and plays its steps. press.ts decides where the action is inserted. */
   act(action: A): void {
     const standing = {
       cursor: this.#cursor,
@@ -220,14 +278,19 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     };
     const { at, branches } = press(this.scenario, this.#branches, this.#run, standing, action);
     if (!branches) {
-      if (!this.#playing) this.#moveTo(at, true);
+      if (!this.#playing) this.seek(at, true);
       return;
     }
+    const caption = this.#caption;
     this.#show(branches, this.#cursor);
-    const begins = this.#run.spans.at(-1)?.first ?? this.length;
-    this.#cursor = begins;
-    this.#taken = Math.min(begins + 1, this.length);
-    this.#startPlaying(this.length, dwellMs(this.length - begins, true));
+    this.#playAction(this.#run.spans.length - 1, caption);
+    this.#taken = Math.min((this.#run.spans.at(-1)?.first ?? this.length) + 1, this.length);
+  }
+  /** Replaces the run with these actions and plays the last one, as after a change of settings. */
+  actInstead(actions: readonly A[]): void {
+    const last = actions.at(-1);
+    this.replace({ ...scriptOf(this.scenario), actions }, last ? this.scenario.label(last) : '');
+    this.#playAction(this.#run.spans.length - 1, this.#caption);
   }
   switchTo(id: number): void {
     this.pause();
@@ -276,8 +339,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   // Lifecycle calls from the page.
 
   setVisible(visible: boolean): void {
-    this.#visible = visible;
-    if (visible) this.#requestFrame();
+    this.#clock.setVisible(visible);
   }
   setReducedMotion(reduced: boolean): void {
     this.#reducedMotion = reduced;
@@ -285,8 +347,11 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   /** Stops the frame loop permanently. */
   destroy(): void {
     this.pause();
-    this.#visible = false;
-    if (this.#frame) cancelAnimationFrame(this.#frame);
+    this.#clock.setVisible(false);
+  }
+
+  get #position(): Step | number {
+    return typeof this.#narrated === 'object' ? this.#narrated : this.#cursor;
   }
 
   #captionAt(cursor: number, state: S): Caption {
@@ -295,7 +360,8 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   }
 
   #show(branches: Branches<A>, cursor: number): void {
-    this.#playing = false;
+    this.pause();
+    this.#narrate('cursor');
     this.#taken = 0;
     this.#branches = branches;
     this.#previous = this.#state;
@@ -312,55 +378,85 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     this.#cursor = target;
     const moves = tween && !this.#reducedMotion;
     this.#t = moves ? 0 : 1;
-    this.#tweenFromMs = moves ? performance.now() : 0;
-    if (moves) this.#requestFrame();
+    this.#tweenMs = 0;
+    if (moves) this.#clock.start();
   }
 
-  #startPlaying(end: number, eachMs: number): void {
-    if (this.#cursor >= end) return;
-    this.#playEnd = end;
-    this.#dwellMs = eachMs;
-    this.#dueMs = performance.now();
-    this.#frameMs = this.#dueMs;
-    this.#clockTicks = this.entry?.timeTicks ?? 0;
+  #narrate(subject: Step | 'event' | 'cursor'): void {
+    this.#narrated = subject;
+    this.#heldCaption = undefined;
+  }
+
+  #showStep(step: Step): void {
+    this.seek(step.end, true);
+    this.#narrate(step);
+  }
+
+  /** Plays from the start of an action. `held` stays on display until its first sentence appears. */
+  #playAction(action: number, held?: Caption): void {
+    this.#moveTo(this.#run.spans[action]?.first ?? 0, false);
+    this.#narrate('cursor');
+    const step = this.#narration.firstFrom(action);
+    if (step) this.#startPlaying(step, held);
+  }
+
+  #startPlaying(step: Step, held?: Caption): void {
     this.#playing = true;
-    this.#requestFrame();
+    this.#begin(step, Number.POSITIVE_INFINITY, held);
   }
 
-  #requestFrame(): void {
-    if (this.#frame || !this.#visible || !(this.#playing || this.#t < 1)) return;
-    this.#frame = requestAnimationFrame((nowMs) => {
-      this.#frame = 0;
-      this.#tick(nowMs);
-      this.#requestFrame();
-    });
-  }
-
-  #tick(nowMs: number): void {
-    if (this.#t < 1) this.#t = ease((nowMs - this.#tweenFromMs) / TWEEN_MS);
-    if (!this.#playing) return;
+  #begin(step: Step, motionMsMax: number, held = this.#caption): void {
+    const from = this.#cursor;
+    const fromTicks = this.entry?.timeTicks ?? 0;
     const { ticksPerMs } = this.scenario;
-    if (ticksPerMs) this.#advanceClock(nowMs, ticksPerMs);
-    else if (nowMs < this.#dueMs) return;
-    else {
-      this.#dueMs = nowMs + this.#dwellMs / this.#speed;
-      this.#moveTo(this.#cursor + 1, true);
-    }
-    if (this.#cursor >= this.#playEnd) this.pause();
+    const virtualMs = ticksPerMs ? (this.#ticksAt(step.end) - fromTicks) / ticksPerMs : 0;
+    const motionMs = Math.min(
+      timingOf(step, step.end - from, virtualMs).motionMs,
+      this.#reducedMotion ? 0 : motionMsMax,
+    );
+    const timing = timingOf({ ...step, motionMs }, step.end - from);
+    if (typeof this.#narrated !== 'object') this.#heldCaption = held;
+    this.#playback = { step, timing, from, fromTicks, elapsedMs: 0 };
+    this.#clockTicks = fromTicks;
+    this.#clock.start();
   }
 
-  /** Advances virtual time, and applies all events that become due. */
-  #advanceClock(nowMs: number, ticksPerMs: number): void {
-    const elapsedMs = Math.min(nowMs - this.#frameMs, FRAME_MS_MAX);
-    this.#frameMs = nowMs;
-    this.#clockTicks += elapsedMs * ticksPerMs * this.#speed;
-    let cursor = this.#cursor;
-    while (cursor < this.#playEnd && this.#ticksOf(cursor) <= this.#clockTicks) cursor++;
+  /** Advances playback by one frame, and reports whether another frame is needed. */
+  #tick(elapsedMs: number): boolean {
+    this.#tweenMs += elapsedMs;
+    if (this.#t < 1) this.#t = ease(this.#tweenMs / TWEEN_MS);
+    if (this.#playback) this.#advance(this.#playback, elapsedMs * this.#speed);
+    return this.#playback !== undefined || this.#t < 1;
+  }
+
+  #advance(playback: Playback, elapsedMs: number): void {
+    const { step, timing } = playback;
+    playback.elapsedMs += elapsedMs;
+    const progress = timing.motionMs > 0 ? Math.min(playback.elapsedMs / timing.motionMs, 1) : 1;
+    this.#playEvents(playback, progress);
+    if (playback.elapsedMs >= timing.captionMs) this.#narrate(step);
+    if (progress < 1) return;
+    const next = this.#playing ? this.#narration.after(step) : undefined;
+    if (!next) this.pause();
+    else if (playback.elapsedMs >= timing.endMs) this.#startPlaying(next);
+  }
+
+  /** Shows the events that are due at `progress`, from 0 to 1, in virtual time if there is any. */
+  #playEvents({ step, from, fromTicks }: Playback, progress: number): void {
+    const spanTicks = this.scenario.ticksPerMs ? this.#ticksAt(step.end) - fromTicks : 0;
+    if (spanTicks <= 0) {
+      const due = from + 1 + Math.floor(progress * (step.end - from - 1));
+      this.#moveTo(Math.min(due, step.end), true);
+      return;
+    }
+    this.#clockTicks = fromTicks + progress * spanTicks;
+    let cursor = progress < 1 ? this.#cursor : step.end;
+    while (cursor < step.end && this.#ticksAt(cursor + 1) <= this.#clockTicks) cursor++;
     this.#moveTo(cursor, false);
   }
 
-  #ticksOf(index: number): number {
-    return (this.#run.entries[index] as Recorded<E>).timeTicks;
+  #ticksAt(cursor: number): number {
+    return this.#run.entries[cursor - 1]?.timeTicks ?? 0;
   }
 }
 

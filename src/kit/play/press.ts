@@ -73,6 +73,6 @@ function isRefused<W, A extends AnyAction, S, E extends AnyEvent>(
   action: A,
 ): boolean {
   const pressed = JSON.stringify(action);
-  const offer = scenario.offers(state).find((one) => JSON.stringify(one.action) === pressed);
-  return offer?.unavailable !== undefined;
+  const button = scenario.buttons(state).find((one) => JSON.stringify(one.action) === pressed);
+  return button?.unavailable !== undefined;
 }

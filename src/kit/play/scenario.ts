@@ -15,8 +15,9 @@
 // 5. `project` is pure and never mutates a state. States are plain data (objects, arrays, maps and
 //    byte arrays), so they can be compared.
 
-import type { EngineEvent, Projection, Recorded } from '../../../engine/index.ts';
+import type { EngineEvent, Projection, Recorded } from '../engine.ts';
 import type { Caption } from './caption.ts';
+import type { Passage, StepDrafts } from './steps.ts';
 
 /** An action on a world. Must be plain JSON. */
 export interface AnyAction {
@@ -55,13 +56,19 @@ export interface Mark {
   readonly label: string;
 }
 
-/** An action offered to the reader as a button. */
-export interface Offer<A> {
+/** A button that applies an action. */
+export interface ActionButton<A> {
   readonly action: A;
+  /** Defaults to the scenario's label for the action. */
+  readonly label?: string | undefined;
   /** Set to `fault` for an action that injects a failure. */
-  readonly kind?: 'fault';
+  readonly kind?: 'fault' | undefined;
   /** The reason that the action is unavailable. The button stays in place, disabled. */
-  readonly unavailable?: string;
+  readonly unavailable?: string | undefined;
+  /** Marks the suggested press. By default, it is the first available button. */
+  readonly isSuggested?: boolean | undefined;
+  /** The keyboard shortcut, if the figure handles one. */
+  readonly key?: string | undefined;
 }
 
 export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent = EngineEvent> {
@@ -99,7 +106,8 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
    */
   atOnce?(action: A): boolean;
   /**
-   * Virtual ticks per millisecond of playback at speed 1. If absent, playback is event by event.
+   * Virtual ticks per millisecond of playback, before a step is fitted to its sentence. If absent,
+   * a step's events play at equal intervals.
    */
   readonly ticksPerMs?: number;
 
@@ -108,7 +116,11 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
 
   /** The caption before the first event, which poses the question. */
   readonly opening: Caption;
-  /** Returns the caption for an event. `state` is the state after the event. */
+  /** Divides one action into at most five steps, of which the last states the result (steps.ts). */
+  narrate?(passage: Passage<A, State, E>): StepDrafts;
+  /** Narrates the events that `create` emits. By default they have no steps. */
+  prologue?(passage: Passage<undefined, State, E>): StepDrafts;
+  /** Returns the caption for a single event. `state` is the state after the event. */
   caption(entry: Recorded<E>, state: State): Caption;
   /** Returns the scrubber mark for an event, if it has one. */
   mark?(entry: Recorded<E>): Mark | undefined;
@@ -116,7 +128,7 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   /** Returns a short label for the action's button and for the branch that it starts. */
   label(action: A): string;
   /** Returns all buttons, always in the same order. */
-  offers(state: State): readonly Offer<A>[];
+  buttons(state: State): readonly ActionButton<A>[];
   /** Returns a sentence explaining why the run cannot continue, or undefined if it can. */
   ended?(state: State): string | undefined;
   /** Validates untrusted data as an action. Returns undefined if it is invalid. */
@@ -124,7 +136,7 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
 
   /** Returns the cursor position for the static HTML. Defaults to the end of the script. */
   poster?(entries: readonly Recorded<E>[]): number;
-  /** Returns a prompt that replaces the event's caption at the `poster` position. */
+  /** Returns a prompt that replaces the caption at the `poster` position. */
   posed?(state: State): Caption;
 }
 

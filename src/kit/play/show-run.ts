@@ -2,17 +2,18 @@
 
 import { EVENTS_MAX, type History } from './history.ts';
 import { encodeLink } from './link.ts';
+import { followLink } from './link-figure.ts';
 import type { AnyAction } from './scenario.ts';
 
-/**
- * Shows the run at `cursor`, or at its end by default. The fragment is cleared first, so that
- * opening the same link twice still triggers `hashchange`.
- */
-export function showRun<A extends AnyAction>(
+/** Returns the URL fragment that shows the run at `cursor`, or at its end by default. */
+export function linkToRun<A extends AnyAction>(
   figure: string,
   history: History<A>,
   cursor = EVENTS_MAX,
-): void {
-  window.history.replaceState(window.history.state, '', location.pathname + location.search);
-  location.hash = encodeLink(figure, { history, cursor });
+): string {
+  return encodeLink(figure, { history, cursor });
+}
+
+export function showRun(...link: Parameters<typeof linkToRun>): void {
+  followLink(linkToRun(...link));
 }

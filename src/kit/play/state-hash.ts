@@ -3,7 +3,7 @@
 // Each object's hash is computed from the hashes of its members. Consecutive states share their
 // unchanged objects, so with a cache, hashing a run costs time proportional to its changes.
 
-import { crc32, hex, utf8 } from '../../../engine/index.ts';
+import { crc32, hex, utf8 } from '../engine.ts';
 
 /** A cache of object hashes. It does not detect later mutation of a cached object. */
 export type HashMemory = WeakMap<object, string>;

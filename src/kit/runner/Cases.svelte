@@ -45,8 +45,8 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
     <span>{result.passed ? 'passes' : 'fails'}</span>
     <div>
       {result.title}
-      {#if result.say}
-        <p>{result.say} <LineButton line={result.line} {onselect} /></p>
+      {#if result.message}
+        <p>{result.message} <LineButton line={result.line} {onselect} /></p>
       {/if}
       {@render output(result)}
       {#if result.run || result.replay}

@@ -155,10 +155,10 @@ function stop(): void {
   stopper?.abort();
 }
 
-function clearResults(say?: string): void {
+function clearResults(message?: string): void {
   report = undefined;
   cases = [];
-  exercise.wait(say);
+  exercise.wait(message);
 }
 
 async function select(at: number): Promise<void> {

@@ -134,7 +134,7 @@ function onkeydown(event: KeyboardEvent): void {
 </div>
 {#if names.length > 0}
   <p class={['explained', { fills, known }]}>
-    {#if known}<code>{known.signature}</code> {known.say}{:else}Put the cursor on a name such as
+    {#if known}<code>{known.signature}</code> {known.message}{:else}Put the cursor on a name such as
       <code>{names[0]?.name}</code> to see what it does.{/if}
   </p>
 {/if}

@@ -79,7 +79,7 @@ export class CodeEditor {
   /** Shows an error message below its line, and announces it to screen readers. */
   markWrong(wrong: WrongLine | undefined): void {
     const shown = wrong && this.#has(wrong.line) ? wrong : undefined;
-    const said = shown ? [EditorView.announce.of(`Line ${shown.line}: ${shown.say}`)] : [];
+    const said = shown ? [EditorView.announce.of(`Line ${shown.line}: ${shown.message}`)] : [];
     this.#view.dispatch({ effects: [markWrong.of(shown), ...said] });
     this.#wrong = shown?.line;
     this.reveal();
@@ -222,10 +222,10 @@ function suggestions(
   const offered = found ?? (context.explicit ? names : []);
   const isBegun = word !== null && (word.from < word.to || code[word.from - 1] === '.');
   if (offered.length === 0 || !(isBegun || context.explicit)) return null;
-  const options = offered.map(({ name, signature, say, of }) => ({
+  const options = offered.map(({ name, signature, message, of }) => ({
     label: name,
     detail: signature.slice(name.length),
-    info: say,
+    info: message,
     type: of ? 'method' : 'function',
     boost: 1,
   }));

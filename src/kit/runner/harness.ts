@@ -79,7 +79,7 @@ type Outcome = string | Failure | undefined;
 
 /** A failure message, with a run or a replay that reproduces the failure. */
 export interface Failure {
-  readonly say: string;
+  readonly message: string;
   readonly run?: RecordedRun;
   /** Plain data for the exercise's own replay figure. */
   readonly replay?: unknown;
@@ -100,7 +100,7 @@ export interface CaseResult {
   readonly isEarlier?: boolean;
   readonly passed: boolean;
   /** The failure message. */
-  readonly say?: string;
+  readonly message?: string;
   /** The shortest run found that reproduces the failure. */
   readonly run?: RecordedRun;
   /** Plain data for the exercise's own replay figure. */

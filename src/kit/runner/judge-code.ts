@@ -79,11 +79,11 @@ async function runCase(
   try {
     const wrong = await program.time.skipDelays(() => run(program.restart(), program, progress));
     if (wrong === undefined) return { title, passed: true };
-    if (typeof wrong === 'string') return { title, passed: false, say: shortened(wrong) };
-    return { title, passed: false, ...wrong, say: shortened(wrong.say) };
+    if (typeof wrong === 'string') return { title, passed: false, message: shortened(wrong) };
+    return { title, passed: false, ...wrong, message: shortened(wrong.message) };
   } catch (thrown) {
     const { message, ...where } = describeError(thrown);
-    return { title, passed: false, say: message, ...where };
+    return { title, passed: false, message: message, ...where };
   }
 }
 

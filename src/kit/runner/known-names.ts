@@ -14,7 +14,7 @@ export interface KnownName {
   /** The TypeScript signature, including the name: `open(name: string): File`. */
   readonly signature: string;
   /** A one-sentence description. */
-  readonly say: string;
+  readonly message: string;
   /** The type that has this member. Absent for a top-level function or variable. */
   readonly of?: string;
 }

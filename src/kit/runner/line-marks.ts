@@ -14,7 +14,7 @@ export interface WrongLine {
   /** 1-based. */
   readonly line: number;
   /** The error message. */
-  readonly say: string;
+  readonly message: string;
 }
 
 export const markWrong = StateEffect.define<WrongLine | undefined>();
@@ -22,9 +22,9 @@ export const markCurrent = StateEffect.define<number | undefined>();
 
 export const lineMarks = [
   marks(markCurrent, (line, doc) => lineAs('cm-current', line, doc)),
-  marks(markWrong, ({ line, say }, doc) => [
+  marks(markWrong, ({ line, message }, doc) => [
     ...lineAs('cm-wrong', line, doc),
-    Decoration.widget({ widget: new Message(say), block: true, side: 1 }).range(doc.line(line).to),
+    Decoration.widget({ widget: new Message(message), block: true, side: 1 }).range(doc.line(line).to),
   ]),
 ];
 
@@ -53,21 +53,21 @@ function lineAs(name: string, line: number, doc: Text): Range<Decoration>[] {
 }
 
 class Message extends WidgetType {
-  readonly say: string;
+  readonly message: string;
 
-  constructor(say: string) {
+  constructor(message: string) {
     super();
-    this.say = say;
+    this.message = message;
   }
 
   override eq(other: Message): boolean {
-    return other.say === this.say;
+    return other.message === this.message;
   }
 
   override toDOM(): HTMLElement {
     const message = document.createElement('div');
     message.className = 'cm-message';
-    message.textContent = this.say;
+    message.textContent = this.message;
     return message;
   }
 }

@@ -1,7 +1,7 @@
 // A recorded run of the reader's program: its calls, disk events and console output, and the source
 // line that caused each event. The page replays the recording in a figure.
 
-import type { EngineEvent } from '../../../engine/index.ts';
+import type { EngineEvent } from '../engine.ts';
 
 /** Program events, recorded alongside the disk events. */
 export type ProgramEvent =
@@ -18,7 +18,7 @@ export type ProgramEvent =
   /** The remaining console output of the call or the run exceeds the limit and is not recorded. */
   | { readonly type: 'program.mute'; readonly scope: 'call' | 'run' }
   /** The failure message, which is the last event of a run. */
-  | { readonly type: 'program.wrong'; readonly say: string };
+  | { readonly type: 'program.wrong'; readonly message: string };
 
 export interface RunEntry {
   readonly event: EngineEvent | ProgramEvent;

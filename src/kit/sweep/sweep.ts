@@ -28,7 +28,7 @@
 //
 //     <XSweep client:use known={measureAll(x)} />      which is a SweepPlot with its worker
 
-import type { EngineEvent, Recorded } from '../../../engine/index.ts';
+import type { EngineEvent, Recorded } from '../engine.ts';
 import { type History, run, scriptOf } from '../play/history.ts';
 import type { AnyAction, AnyScenario } from '../play/scenario.ts';
 

@@ -4,7 +4,7 @@ import type { Player } from '../play/player.svelte.ts';
 import type { AnyAction, AnyEvent } from '../play/scenario.ts';
 
 /** An additional view of the current state, shown as a tab. */
-export interface Lens<W, A extends AnyAction, S, E extends AnyEvent> {
+export interface Tab<W, A extends AnyAction, S, E extends AnyEvent> {
   readonly id: string;
   readonly label: string;
   readonly body: Snippet<[Player<W, A, S, E>]>;
@@ -24,6 +24,8 @@ export interface FigureHook {
   /** Hash of all events in the run. */
   readonly hash: string;
   readonly branches: number;
+  /** The sentences from the current position to the end of the run. */
+  sentencesAhead(): string[];
   stateHash(): string;
   seek(cursor: number): void;
   /** Seeks to this position in the initial run. */
@@ -32,13 +34,15 @@ export interface FigureHook {
 </script>
 
 <script lang="ts" generics="W, A extends AnyAction, S, E extends AnyEvent">
-  // The frame shared by all figures: title, tabs (lenses), drawing (stage), action buttons,
-  // playback controls (transport), branches and caption. The styles are in src/kit/styles/figure.css.
-  // For usage, see content/docs/contribute/figures.mdx.
+  // The frame shared by all figures. From the top: the question and tabs, the drawing (stage), the
+  // caption, the actions, and the playback controls (transport). The styles are in
+  // src/kit/styles/figure.css. For usage, see content/docs/contribute/figures.mdx.
   import '../styles/tall.css';
-  import { onMount, tick, untrack } from 'svelte';
-  import Icon from './Icon.svelte';
-  import CaptionText from './CaptionText.svelte';
+  import { onMount, tick } from 'svelte';
+  import Actions, { type Button } from './Actions.svelte';
+  import Caption from './Caption.svelte';
+  import { captionText } from '../play/caption.ts';
+  import { watchVisibility } from '../play/clock.ts';
   import { type PlayerKey, playerKey } from '../play/keys.ts';
   import Lazy from './Lazy.svelte';
   import { followAddress } from '../play/follow-address.ts';
@@ -50,11 +54,10 @@ export interface FigureHook {
 
   /** Height of the page's fixed bars, rounded down. */
   const BARS_PX = 56;
-  /** Height of a four-line caption. */
-  const CAPTION_PX = 124;
 
   interface Props {
-    scenario: Scenario<W, A, S, E>;
+    /** May be omitted if `player` is given. */
+    scenario?: Scenario<W, A, S, E>;
     /** The title, phrased as the question that the figure answers. */
     question: string;
     /** Must be unique on the page. Defaults to the scenario's ID. */
@@ -62,13 +65,15 @@ export interface FigureHook {
     width?: 'text' | 'full';
     /** Height reserved for the stage before hydration. */
     stageHeight?: string;
-    /** The drawing. `stageLabel` names its tab. */
+    /** The drawing. `stageLabel` names its tab, if there are others. */
     stage: Snippet<[Player<W, A, S, E>]>;
     stageLabel?: string;
-    lenses?: readonly Lens<W, A, S, E>[];
-    /** Use `none` if the stage has its own buttons. */
-    actions?: 'row' | 'none';
-    /** Whether to show the tab with the engine's source. */
+    tabs?: readonly Lens<W, A, S, E>[];
+    /** The buttons below the caption: the scenario's, none, or a list that depends on the tab. */
+    actions?: 'row' | 'none' | ((player: Player<W, A, S, E>, tab: string) => readonly Button<A>[]);
+    /** Settings that follow the buttons, such as a RadioRow. */
+    controls?: Snippet<[Player<W, A, S, E>, tab: string]> | undefined;
+    /** Whether the More panel can show the engine's source. */
     source?: boolean;
     /** Set for a recorded run, which accepts no actions and cannot be shared as a link. */
     isRecording?: boolean;
@@ -78,14 +83,15 @@ export interface FigureHook {
   let {
     scenario,
     question,
-    player = new PlayerClass(scenario),
+    player = new PlayerClass(scenario as Scenario<W, A, S, E>),
     id = player.scenario.id,
     width = 'full',
     stageHeight = '16rem',
     stage,
     stageLabel = 'Stage',
-    lenses = [],
+    tabs = [],
     actions = 'row',
+    controls,
     source = true,
     isRecording = false,
   }: Props = $props();
@@ -93,41 +99,34 @@ export interface FigureHook {
   const uid = $props.id();
   let root = $state() as HTMLElement;
   let ready = $state(false);
-  let lens = $state('stage');
-  let branchesOpen = $state(false);
+  let tab = $state('stage');
+  let areToolsOpen = $state(false);
   let notice = $state('');
   /** The link that was shared last, while its options are shown. */
   let sharedUrl = $state('');
   let scrubbing = $state(false);
 
-  const tabs = $derived([
-    { id: 'stage', label: stageLabel },
-    ...lenses.map(({ id: key, label }) => ({ id: key, label })),
-    { id: 'events', label: 'Events' },
-    ...(source ? [{ id: 'source', label: 'Source' }] : []),
-  ]);
-  /**
-   * Used to reveal the branch list when any action, including one from the stage, adds a branch.
-   */
-  let branchesKnown = untrack(() => player.branches.list.length);
-  $effect(() => {
-    const { length } = player.branches.list;
-    if (length > branchesKnown) {
-      branchesOpen = true;
-      clearNotice();
-    }
-    branchesKnown = length;
-  });
+  const allTabs = $derived([{ id: 'stage', label: stageLabel }, ...tabs]);
+  const buttons = $derived(
+    actions === 'row' ? player.buttons : actions === 'none' ? [] : actions(player, tab),
+  );
 
-  /** A figure taller than the window keeps its controls and caption in view (see tall.css). */
+  /** A figure taller than the window keeps its caption in view (see tall.css). */
   let windowPx = $state(0);
   let heightPx = $state(0);
-  let captionPx = $state(0);
   const isTall = $derived(heightPx > windowPx - BARS_PX);
-  /** Only grows, and rarely: the whole figure inherits this value, so each change restyles it. */
-  let captionRoomPx = $state(CAPTION_PX);
+
+  // Highlights the parts that the step names. An event or another tab may have added some.
+  let hasHighlights = false;
   $effect(() => {
-    if (isTall && captionPx > captionRoomPx) captionRoomPx = captionPx;
+    const focus = player.step?.focus ?? [];
+    void [player.cursor, tab];
+    if (focus.length === 0 && !hasHighlights) return;
+    hasHighlights = focus.length > 0;
+    for (const element of root.querySelectorAll('[data-part], [data-focus]')) {
+      const names = element.getAttribute('data-part')?.split(' ') ?? [];
+      element.toggleAttribute('data-focus', names.some((name) => focus.includes(name)));
+    }
   });
 
   // The link describes one position, so its options disappear when the reader moves on.
@@ -136,20 +135,19 @@ export interface FigureHook {
     clearNotice();
   });
 
-  const shownLens = $derived(lenses.find((candidate) => candidate.id === lens));
+  const shownTab = $derived(tabs.find((candidate) => candidate.id === tab));
 
   onMount(() => {
     const motion = matchMedia('(prefers-reduced-motion: reduce)');
     const listen = () => player.setReducedMotion(motion.matches);
-    const seen = new IntersectionObserver(([entry]) => player.setVisible(entry?.isIntersecting ?? true));
+    const stopWatching = watchVisibility(root, (isVisible) => player.setVisible(isVisible));
     listen();
     const address = followAddress(root, id, player);
     void address.opened.finally(() => (ready = true));
-    seen.observe(root);
     motion.addEventListener('change', listen);
     Object.assign(root, { ferrisFigure: hook() });
     return () => {
-      seen.disconnect();
+      stopWatching();
       motion.removeEventListener('change', listen);
       address.stop();
       player.destroy();
@@ -170,6 +168,7 @@ export interface FigureHook {
       get branches() {
         return player.branches.list.length;
       },
+      sentencesAhead: () => player.stepsAhead().map(({ caption }) => captionText(caption)),
       stateHash: () => player.stateHash(),
       seek: (cursor) => player.seek(cursor),
       show: (cursor) => player.visit(scriptOf(player.scenario), cursor),
@@ -210,8 +209,8 @@ export interface FigureHook {
     toggle: () => player.toggle(),
     back: () => player.back(),
     forward: () => player.forward(),
-    previousMark: () => player.previousMark(),
-    nextMark: () => player.nextMark(),
+    previousEvent: () => player.moveByEvents(-1),
+    nextEvent: () => player.moveByEvents(1),
     start: () => player.seek(0),
     end: () => player.seek(player.length),
   };
@@ -236,8 +235,8 @@ export interface FigureHook {
     const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (step === undefined || event.shiftKey) return;
     event.preventDefault();
-    const now = tabs.findIndex((tab) => tab.id === lens);
-    lens = tabs[(now + step + tabs.length) % tabs.length]?.id ?? 'stage';
+    const now = allTabs.findIndex((one) => one.id === tab);
+    tab = allTabs.at((now + step) % allTabs.length)?.id ?? 'stage';
     await tick();
     root.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]')?.focus();
   }
@@ -256,69 +255,46 @@ export interface FigureHook {
   aria-labelledby="{uid}-question"
   tabindex="-1"
   style:--stage-height={stageHeight}
-  style:--caption-room="{captionRoomPx}px"
   bind:this={root}
   bind:offsetHeight={heightPx}
   {onkeydown}
 >
   <header class="figure-head">
     <p class="figure-question" id="{uid}-question">{question}</p>
-    <div class="figure-lenses" role="tablist" aria-label="View">
-      {#each tabs as tab (tab.id)}
-        <button
-          class="figure-lens"
-          type="button"
-          role="tab"
-          id="{uid}-tab-{tab.id}"
-          aria-selected={tab.id === lens}
-          aria-controls="{uid}-stage"
-          tabindex={tab.id === lens ? 0 : -1}
-          onclick={() => (lens = tab.id)}
-          onkeydown={onTabKey}>{tab.label}</button
-        >
-      {/each}
-    </div>
-  </header>
-  <div class="figure-stage" role="tabpanel" id="{uid}-stage" aria-labelledby="{uid}-tab-{lens}">
-    {#if lens === 'events'}
-      <Lazy load={() => import('../draw/EventList.svelte')} props={{ player }} />
-    {:else if lens === 'source'}
-      <Lazy load={() => import('../draw/SourcePanel.svelte')} props={{ type: player.entry?.event.type }} />
-    {:else if shownLens}
-      {@render shownLens.body(player)}
-    {:else}
-      {@render stage(player)}
+    {#if tabs.length > 0}
+      <div class="figure-tabs" role="tablist" aria-label="View">
+        {#each allTabs as { id: tabId, label } (tabId)}
+          <button
+            class="figure-tab"
+            type="button"
+            role="tab"
+            id="{uid}-tab-{tabId}"
+            aria-selected={tabId === tab}
+            aria-controls="{uid}-stage"
+            tabindex={tabId === tab ? 0 : -1}
+            onclick={() => (tab = tabId)}
+            onkeydown={onTabKey}>{label}</button
+          >
+        {/each}
+      </div>
     {/if}
+  </header>
+  <div
+    class="figure-stage"
+    id="{uid}-stage"
+    role={tabs.length > 0 ? 'tabpanel' : undefined}
+    aria-labelledby={tabs.length > 0 ? `${uid}-tab-${tab}` : undefined}
+  >
+    {@render (shownTab?.body ?? stage)(player)}
   </div>
-  {#if actions === 'row'}
-    <div class="figure-actions" role="group" aria-label="Actions">
-      <!-- Keyed by position, so a pressed button keeps the focus even if its label changes. -->
-      {#each player.offers as offer, place (place)}
-        <button
-          class="action"
-          type="button"
-          data-kind={offer.kind}
-          disabled={offer.unavailable !== undefined}
-          title={offer.unavailable}
-          onclick={() => player.act(offer.action)}
-          >{#if offer.action.do === 'cut'}<Icon name="crash" size={18} />{/if}{player.scenario.label(
-            offer.action,
-          )}</button
-        >
-      {/each}
-    </div>
-  {/if}
-  {#if player.ended}
-    <p class="figure-note" role="status">
-      <span>The run ends here. {player.ended} Go back to do something else, or start over.</span>
-      <button class="action" type="button" onclick={startOver}>Start over</button>
-    </p>
-  {/if}
   <div class="figure-room"></div>
+  <Caption {player} />
+  {#if buttons.length > 0 || controls}
+    <Actions {player} {buttons}>{@render controls?.(player, tab)}</Actions>
+  {/if}
   <!-- svelte-ignore a11y_no_static_element_interactions (only watches the scrubber inside) -->
   <div
     class="figure-controls"
-    style:bottom="{captionPx}px"
     onpointerdown={({ target }) => (scrubbing = target instanceof HTMLInputElement)}
     onpointerup={() => (scrubbing = false)}
     onpointercancel={() => (scrubbing = false)}
@@ -326,27 +302,20 @@ export interface FigureHook {
     <Transport
       {player}
       hintId="{uid}-hint"
-      branchesId="{uid}-branches"
-      {branchesOpen}
-      ontoggle={() => (branchesOpen = !branchesOpen)}
-      onshare={share}
-      {isRecording}
+      toolsId="{uid}-tools"
+      bind:areToolsOpen
+      onshare={isRecording ? undefined : share}
     />
     <p class="sr-only" id="{uid}-hint">
-      Left and Right step through events, or through marks with Shift. Space plays. Up and Down move between the controls.
+      Left and Right move between steps, or between single events with Shift. Space plays. Up and Down move between the controls.
     </p>
   </div>
-  <div class="branches" id="{uid}-branches" role="group" aria-label="Branches" hidden={!branchesOpen}>
-    {#each player.branches.list as branch (branch.id)}
-      <button
-        class="branch"
-        type="button"
-        aria-pressed={branch.id === player.branches.currentId}
-        onclick={() => player.switchTo(branch.id)}>{branch.name}</button
-      >
-    {/each}
-    <button class="branch" type="button" onclick={startOver}>Start over</button>
-  </div>
+  {#if player.ended}
+    <p class="figure-note" role="status">
+      <span>The run ends here. {player.ended} Go back to do something else, or start over.</span>
+      <button class="action" type="button" onclick={startOver}>Start over</button>
+    </p>
+  {/if}
   {#if player.refusal}
     <p class="figure-note" role="alert">
       {player.refusal.message}
@@ -357,21 +326,20 @@ export interface FigureHook {
   {#if sharedUrl}
     <Lazy load={() => import('./SharePanel.svelte')} props={{ figure: root, url: sharedUrl }} />
   {/if}
-  <div class="figure-room"></div>
-  <figcaption class="figure-caption" bind:offsetHeight={captionPx} aria-live={player.playing ? 'off' : 'polite'}>
-    <CaptionText caption={player.caption} />
-  </figcaption>
+  <div class="figure-tools ui-stack" id="{uid}-tools" hidden={!areToolsOpen}>
+    {#if areToolsOpen}
+      <Lazy
+        load={() => import('./Tools.svelte')}
+        props={{ player, hasSource: source, onstartover: isRecording ? undefined : startOver }}
+      />
+    {/if}
+  </div>
 </figure>
 
 <style>
-  /* The page's scroll padding covers its bars plus 1.5rem. The caption needs that 1.5rem below. */
+  /* The page's scroll padding covers its bars plus 1.5rem. The controls need that 1.5rem below. */
   .figure {
     scroll-margin-top: calc(var(--space-2) - 1.5rem);
-  }
-
-  .branches :last-child {
-    margin-inline-start: auto;
-    border-color: transparent;
   }
 
   .figure:focus-visible {
@@ -382,7 +350,6 @@ export interface FigureHook {
     display: flex;
     gap: var(--space-2) var(--space-4);
     align-items: center;
-    margin: 0;
     padding: var(--space-2) var(--figure-pad);
     background: var(--accent-wash);
   }
@@ -392,16 +359,12 @@ export interface FigureHook {
     margin-inline-start: auto;
   }
 
-  .figure-note[hidden],
-  .branches[hidden] {
-    display: none;
+  .figure-tools {
+    padding: var(--space-3) var(--figure-pad);
+    border-top: 1px solid var(--line);
   }
 
-  .figure-caption :global(code) {
-    padding: 0;
-    background: none;
-    border: 0;
-    font-family: var(--font-mono);
-    font-size: 0.88em;
+  [hidden] {
+    display: none;
   }
 </style>

@@ -22,7 +22,7 @@ let fullScreenPx = $state(0);
 const title = () => figure.querySelector('.figure-question')?.textContent?.trim() ?? 'FerrisDB';
 
 function heightPx(): number {
-  const notes = [panel, ...figure.querySelectorAll<HTMLElement>('.figure-note, .branches')];
+  const notes = [panel, ...figure.querySelectorAll<HTMLElement>('.figure-note, .figure-tools')];
   return notes.reduce((px, note) => px - note.offsetHeight, figure.offsetHeight + SOURCE_LINK_PX);
 }
 

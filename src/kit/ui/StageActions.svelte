@@ -1,16 +1,16 @@
 <script lang="ts" generics="A extends AnyAction">
 // A row of action buttons inside a stage, for figures whose tabs offer different actions.
 import type { AnyPlayer } from '../play/player.svelte.ts';
-import type { AnyAction, Offer } from '../play/scenario.ts';
+import type { AnyAction, ActionButton } from '../play/scenario.ts';
 
 interface Props {
   player: AnyPlayer;
   /** Defaults to all of the scenario's offers. A `label` overrides the scenario's label. */
-  offers?: readonly (Offer<A> & { readonly label?: string })[];
+  buttons?: readonly (ActionButton<A> & { readonly label?: string })[];
 }
-let { player, offers }: Props = $props();
+let { player, buttons }: Props = $props();
 
-const shown: NonNullable<Props['offers']> = $derived(offers ?? player.offers);
+const shown: NonNullable<Props['buttons']> = $derived(buttons ?? player.buttons);
 </script>
 
 <div class="actions" role="group" aria-label="Actions">

@@ -1,5 +1,5 @@
 // Selects the marks to draw on the scrubber. Overlapping marks are unreadable, so only the more
-// important of two is drawn. The keyboard shortcuts still visit every mark.
+// important of two is drawn.
 
 import type { PlacedMark } from '../play/player.svelte.ts';
 import type { MarkKind } from '../play/scenario.ts';

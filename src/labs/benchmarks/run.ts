@@ -8,7 +8,7 @@ import { type Host, measure, type Step } from '../../../bench/measure.ts';
 import { Ferris } from '../../../bench/peers/ferris.ts';
 import { Idb } from '../../../bench/peers/idb.ts';
 import { type Plan, WORKLOADS } from '../../../bench/workloads.ts';
-import { opfsFiles } from '../../../engine/index.ts';
+import { opfsFiles } from '../../kit/engine.ts';
 
 export const ROUNDS = 3;
 

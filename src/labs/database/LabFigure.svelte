@@ -14,7 +14,7 @@ import Figure from '../../kit/ui/Figure.svelte';
 import Lazy from '../../kit/ui/Lazy.svelte';
 import { Player, type PlayerOf } from '../../kit/play/player.svelte.ts';
 import Picked from './Picked.svelte';
-import { messageSentence, offersOf } from './picked.ts';
+import { messageSentence, buttonsOf } from './picked.ts';
 import Stage from './Stage.svelte';
 
 type LabPlayer = PlayerOf<DatabaseScenario>;
@@ -53,10 +53,10 @@ function onkeydown(event: KeyboardEvent): void {
     'input:not([type="range"]), textarea, select',
   );
   if (event.ctrlKey || event.altKey || event.metaKey || isTyped) return;
-  const offer = offersOf(player.state, selected, FOR_TICKS).find(({ key }) => key === event.key);
-  if (!offer || offer.unavailable !== undefined) return;
+  const button = buttonsOf(player.state, selected, FOR_TICKS).find(({ key }) => key === event.key);
+  if (!button || button.unavailable !== undefined) return;
   event.preventDefault();
-  act(offer.action);
+  act(button.action);
 }
 </script>
 
@@ -69,7 +69,7 @@ function onkeydown(event: KeyboardEvent): void {
     stageHeight="40rem"
     stageLabel="Database"
     {stage}
-    lenses={[
+    tabs={[
       { id: 'space-time', label: 'Space-time', body: spaceTime },
       { id: 'bytes', label: 'Bytes', body: bytes },
       { id: 'clients', label: 'Clients', body: clients },

@@ -1,6 +1,6 @@
 <script lang="ts">
 // An annotated hex view of the selected message.
-import { describeDatabaseMessage } from '../../../engine/index.ts';
+import { describeDatabaseMessage } from '../../kit/engine.ts';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import HexGrid from '../../kit/draw/HexGrid.svelte';

@@ -7,7 +7,7 @@ import type { DatabaseState } from '../../kit/worlds/database/state.ts';
 import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import { letterOf } from '../../kit/draw/nodes.ts';
 import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
-import { messageSentence, nodeSentence, offersOf } from './picked.ts';
+import { messageSentence, nodeSentence, buttonsOf } from './picked.ts';
 
 interface Props {
   state: DatabaseState;
@@ -29,7 +29,7 @@ const message = $derived(
     ? database.cluster.network.messages.find(({ id }) => id === selected.id)
     : undefined,
 );
-const offers = $derived(offersOf(database, selected, forTicks));
+const buttons = $derived(buttonsOf(database, selected, forTicks));
 const others = $derived([
   ...database.cluster.nodes
     .filter((one) => one.machine !== 'off' && one !== node)
@@ -50,7 +50,7 @@ const isCut = $derived(
   {:else if message}
     <p><b>{message.name}</b>, {messageSentence(message)}</p>
   {/if}
-  <Offers {offers} {act} />
+  <Offers {buttons} {act} />
   <div class="links">
     {#if node}
       <label for="{uid}-link">Its link to</label>

@@ -6,7 +6,7 @@ import {
   type Recorded,
   type SerializableVerdict,
   type WorldEvent,
-} from '../../../engine/index.ts';
+} from '../../kit/engine.ts';
 import type { DatabaseWorldEvent } from '../../kit/worlds/database/machine.ts';
 import type { DatabaseState } from '../../kit/worlds/database/state.ts';
 import type { HistoryBar, HistoryShape } from '../../kit/draw/client-history.ts';

@@ -1,6 +1,6 @@
 // Converts the database's metrics to table rows.
 
-import type { DatabaseMetrics } from '../../../engine/index.ts';
+import type { DatabaseMetrics } from '../../kit/engine.ts';
 
 export type Part = keyof DatabaseMetrics;
 

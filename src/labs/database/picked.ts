@@ -1,17 +1,17 @@
 // The actions available for the selected node. Message actions come from the cluster figures.
 
 import { VIOLATED } from '../../kit/worlds/raft/actions.ts';
-import { offersFor } from '../../kit/worlds/raft/picked.ts';
+import { buttonsFor } from '../../kit/worlds/raft/picked.ts';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import type { DatabaseState } from '../../kit/worlds/database/state.ts';
 import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import { letterOf, msText } from '../../kit/draw/nodes.ts';
-import type { Offer } from '../../kit/play/scenario.ts';
+import type { ActionButton } from '../../kit/play/scenario.ts';
 import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
 import type { MessageView } from '../../kit/worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
 
-export interface PickedOffer extends Offer<DatabaseAction> {
+export interface PickedOffer extends ActionButton<DatabaseAction> {
   readonly label: string;
   /** The keyboard shortcut. */
   readonly key: string;
@@ -21,17 +21,17 @@ const SLOW_TICKS = 60_000;
 const FAULT = { kind: 'fault' } as const;
 
 /** Lists the actions for the selection. There are none once a violation has stopped the world. */
-export function offersOf(
+export function buttonsOf(
   state: DatabaseState,
   selected: Selection | undefined,
   forTicks: number,
 ): PickedOffer[] {
   if (selected?.kind === 'message')
-    return offersFor(state.cluster, selected, forTicks) as PickedOffer[];
+    return buttonsFor(state.cluster, selected, forTicks) as PickedOffer[];
   const node = selected && nodeOf(state.cluster, selected.id);
-  const offers = node ? nodeOffers(node, state, forTicks) : [];
-  if (!state.cluster.violation) return offers;
-  return offers.map((offer) => ({ ...offer, unavailable: VIOLATED }));
+  const buttons = node ? nodeOffers(node, state, forTicks) : [];
+  if (!state.cluster.violation) return buttons;
+  return buttons.map((button) => ({ ...button, unavailable: VIOLATED }));
 }
 
 function nodeOffers(
@@ -41,7 +41,7 @@ function nodeOffers(
 ): PickedOffer[] {
   const isUp = machine === 'up' || machine === 'paused';
   const down = isUp ? {} : { unavailable: 'It is down.' };
-  const offers: PickedOffer[] = [
+  const buttons: PickedOffer[] = [
     isUp
       ? { key: 'c', label: 'Crash', action: { do: 'crash', node, forTicks }, ...FAULT }
       : { key: 'c', label: 'Restart', action: { do: 'restart', node, forTicks } },
@@ -58,12 +58,12 @@ function nodeOffers(
           action: { do: 'disk', node, fault: 'slow', syncTicks: SLOW_TICKS, forTicks },
         },
   ];
-  if (!storage.some((one) => one.node === node)) return offers;
+  if (!storage.some((one) => one.node === node)) return buttons;
   const isWanted = !drained.includes(node);
   const command = { admin: 'drain', node, isWanted } as const;
   const label = isWanted ? 'Drain' : 'Undo drain';
   const action = { do: 'command', node: 100, command, forTicks } as const;
-  return [...offers, { key: 'g', label, action }];
+  return [...buttons, { key: 'g', label, action }];
 }
 
 /** Describes a node in one sentence. */

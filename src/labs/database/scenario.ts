@@ -1,6 +1,6 @@
 // Free-play scenarios of the distributed database, for the database lab and for console links.
 
-import { DATABASE_CONSOLE_SETUP, FIRST_CLIENT, TICKS_PER_MS } from '../../../engine/index.ts';
+import { DATABASE_CONSOLE_SETUP, FIRST_CLIENT, TICKS_PER_MS } from '../../kit/engine.ts';
 import type { DatabaseMachine } from '../../kit/worlds/database/machine.ts';
 import {
   type DatabaseScenario,

@@ -3,7 +3,7 @@
 //
 // It runs the same world as `npm run sim -- --scenario database --from SEED --seeds 1`.
 
-import { databaseWorld, drawDatabase } from '../../../engine/index.ts';
+import { databaseWorld, drawDatabase } from '../../kit/engine.ts';
 import type { DatabaseMachine } from '../../kit/worlds/database/machine.ts';
 import { type DatabaseScenario, databaseScenario } from '../../kit/worlds/database/scenario.ts';
 import { METRICS_TICKS } from './scenario.ts';

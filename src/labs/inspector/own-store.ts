@@ -1,7 +1,7 @@
 // A sample store that generates files for the inspector. It is created on demand and lasts as long
 // as the page.
 
-import { Batch, MemoryFiles, Random, Store, useDeflate, utf8 } from '../../../engine/index.ts';
+import { Batch, MemoryFiles, Random, Store, useDeflate, utf8 } from '../../kit/engine.ts';
 
 // Tables may be compressed.
 useDeflate();

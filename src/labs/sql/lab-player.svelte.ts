@@ -1,7 +1,7 @@
 // A player that has a worker simulate each history before it shows it. Presses wait in a queue, so
 // none is lost while the worker is busy.
 
-import { crc32, utf8 } from '../../../engine/index.ts';
+import { crc32, utf8 } from '../../kit/engine.ts';
 import { actionsAt } from '../../kit/play/history.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { CSV_BYTES_MAX, type LabAction, tableNameOf } from './actions.ts';

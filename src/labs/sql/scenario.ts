@@ -63,7 +63,7 @@ export function sqlLab(opening: Recording): Scenario<Replay, LabAction, LabState
     caption: ({ event }, state) => captionOf(event, state),
     mark: ({ event }) => markOf(event),
     label: labelOf,
-    offers: () => [],
+    buttons: () => [],
     parse: parseAction,
   };
 }

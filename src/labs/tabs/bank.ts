@@ -1,6 +1,6 @@
 // The bank workload of the tabs lab: eight accounts whose total never changes.
 
-import type { Database, Transaction } from '../../../engine/index.ts';
+import type { Database, Transaction } from '../../kit/engine.ts';
 
 export interface Bank {
   /** The balances at one version. */

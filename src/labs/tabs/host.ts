@@ -4,7 +4,7 @@
 // The loops run in the worker because browsers throttle the timers of hidden pages, but hardly
 // throttle those of their workers.
 
-import { type Database, isFerrisError } from '../../../engine/index.ts';
+import { type Database, isFerrisError } from '../../kit/engine.ts';
 import { type Bank, openAccounts, readBank, setMoving, transfer } from './bank.ts';
 import { Departures } from './departures.ts';
 import type { Message, TabStatus } from './protocol.ts';

@@ -1,6 +1,6 @@
 // The messages between a page and its worker, and among the workers of all tabs.
 
-import type { ErrorCode, RaftRole } from '../../../engine/index.ts';
+import type { ErrorCode, RaftRole } from '../../kit/engine.ts';
 import type { Bank } from './bank.ts';
 import type { Departure } from './departures.ts';
 

@@ -18,7 +18,7 @@ import {
   TICKS_PER_MS,
   tabNetworks,
   type Volume,
-} from '../../../engine/index.ts';
+} from '../../kit/engine.ts';
 import type { TabStatus } from './protocol.ts';
 import { clientOf, filesOf, isServer, SERVERS, storageOf } from './slots.ts';
 

@@ -11,7 +11,7 @@
 // A slot is a Web Lock, which the browser releases when its tab closes or crashes. The page holds
 // the lock instead of its worker, because Chrome does not freeze a page that holds one.
 
-import type { NodeId } from '../../../engine/index.ts';
+import type { NodeId } from '../../kit/engine.ts';
 
 /** The server slots, which are also the coordinators' node IDs. A quorum is two. */
 export const SERVERS: readonly NodeId[] = [1, 2, 3];

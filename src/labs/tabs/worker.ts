@@ -1,6 +1,6 @@
 // The entry point of a tab's worker.
 
-import { isFerrisError } from '../../../engine/index.ts';
+import { isFerrisError } from '../../kit/engine.ts';
 import { Host } from './host.ts';
 import type { Message, WorkerCommand } from './protocol.ts';
 import { startServer } from './server.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Latencies since the database was opened, as measured by the clients and by the engine.
-import type { LatencySummary, MeasuredKind } from '../../../engine/index.ts';
+import type { LatencySummary, MeasuredKind } from '../../kit/engine.ts';
 import { latencyBars } from './latency-view.ts';
 import { OPERATIONS, type OperationName } from './load.ts';
 import type { MeterReading } from './meters.ts';

@@ -2,7 +2,7 @@
 // Controls for every store option, which can be changed while the store is open. This is a separate
 // island because it is expensive to hydrate and is not needed before the first click.
 import { onMount } from 'svelte';
-import type { TuningOptions } from '../../../engine/index.ts';
+import type { TuningOptions } from '../../kit/engine.ts';
 import { bench } from './bench.svelte.ts';
 import OptionField from './OptionField.svelte';
 import {

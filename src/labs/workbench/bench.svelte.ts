@@ -1,6 +1,6 @@
 // The page's reactive state for the workbench: its phase, the latest reading, and its commands.
 
-import type { Tuning, TuningOptions, VerifyReport } from '../../../engine/index.ts';
+import type { Tuning, TuningOptions, VerifyReport } from '../../kit/engine.ts';
 import { HostLink } from './link.ts';
 import { LOAD_DEFAULT, type LoadSettings, validateLoad } from './load.ts';
 import { defaultTuning, START_OPENING, START_TUNING } from './options.ts';

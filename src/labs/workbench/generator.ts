@@ -5,8 +5,8 @@
 //    timers and the store's background work. All clients therefore yield every few milliseconds.
 // 3. The first error is reported and stops the workload.
 
-import type { BatchOperation, Database } from '../../../engine/index.ts';
-import { Random } from '../../../engine/index.ts';
+import type { BatchOperation, Database } from '../../kit/engine.ts';
+import { Random } from '../../kit/engine.ts';
 import { type LoadSettings, OPERATIONS, type OperationName } from './load.ts';
 import type { Meters } from './meters.ts';
 import { Pace } from './pace.ts';

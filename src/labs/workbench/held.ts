@@ -1,7 +1,7 @@
 // The snapshots and paused scans that the reader keeps open. A snapshot makes compaction retain the
 // versions that it sees, and a scan, paused after its first entry, pins the files that it reads.
 
-import type { Database, DatabaseSnapshot } from '../../../engine/index.ts';
+import type { Database, DatabaseSnapshot } from '../../kit/engine.ts';
 
 type OpenScan = AsyncIterator<unknown, unknown>;
 

@@ -7,7 +7,7 @@ import {
   idbFiles,
   open,
   type TuningOptions,
-} from '../../../engine/index.ts';
+} from '../../kit/engine.ts';
 import { LoadGenerator } from './generator.ts';
 import { Held } from './held.ts';
 import type { LoadSettings } from './load.ts';

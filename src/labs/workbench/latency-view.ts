@@ -1,6 +1,6 @@
 // Converts latency histogram buckets to bars at powers of two microseconds.
 
-import type { Bucket } from '../../../engine/index.ts';
+import type { Bucket } from '../../kit/engine.ts';
 import { shortTime } from './sizes.ts';
 
 export interface LatencyBar {

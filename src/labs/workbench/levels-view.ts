@@ -3,7 +3,7 @@
 //     level 0   counts tables:  due |   slow down |   stop |
 //     level 1.. counts bytes, up to the level's target size (only leveled compaction has one)
 
-import type { Properties, Tuning } from '../../../engine/index.ts';
+import type { Properties, Tuning } from '../../kit/engine.ts';
 import { shortBytes } from './sizes.ts';
 
 export interface Mark {

@@ -1,6 +1,6 @@
 // Client-side measurements of a workload: operation counts and latencies.
 
-import { type Bucket, Histogram } from '../../../engine/index.ts';
+import { type Bucket, Histogram } from '../../kit/engine.ts';
 import { OPERATIONS, type OperationName } from './load.ts';
 
 /** Latencies in microseconds. */

@@ -1,7 +1,7 @@
 // Describes the control for each store option. A test verifies that every option is listed, with
 // the engine's default and limits.
 
-import type { Tuning, TuningOptions } from '../../../engine/index.ts';
+import type { Tuning, TuningOptions } from '../../kit/engine.ts';
 import type { OpeningOptions } from './protocol.ts';
 
 export type TuningName = keyof Tuning;

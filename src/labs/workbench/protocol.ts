@@ -7,7 +7,7 @@ import type {
   Tuning,
   TuningOptions,
   VerifyReport,
-} from '../../../engine/index.ts';
+} from '../../kit/engine.ts';
 import type { LoadSettings, OperationName } from './load.ts';
 import type { Interval, MeterReading } from './meters.ts';
 

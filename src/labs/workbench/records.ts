@@ -7,7 +7,7 @@
 //                                              compressible share
 
 import { zipfian } from '../../../bench/zipf.ts';
-import { type Random, text } from '../../../engine/index.ts';
+import { type Random, text } from '../../kit/engine.ts';
 import type { LoadSettings } from './load.ts';
 
 const KEY_BYTES = 16;

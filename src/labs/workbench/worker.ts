@@ -1,6 +1,6 @@
 // The entry point of the workbench's worker.
 
-import { opfsFiles } from '../../../engine/index.ts';
+import { opfsFiles } from '../../kit/engine.ts';
 import { Host } from './host.ts';
 import type { Message, Request } from './protocol.ts';
 

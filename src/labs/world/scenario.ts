@@ -1,6 +1,6 @@
 // Free-play cluster scenarios, for the cluster lab and for console links.
 
-import { TICKS_PER_MS } from '../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../kit/engine.ts';
 import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/world.ts';
 
 export const SIZES = [1, 2, 3, 4, 5, 6, 7] as const;
@@ -15,7 +15,7 @@ export function worldOf(servers: number): ClusterScenario {
     servers,
     script: [{ do: 'run', ticks: 500 * TICKS_PER_MS }],
     opening: ['Select a server or a message to inject a fault, or step through the run.'],
-    offers: [
+    buttons: [
       'run',
       'put',
       'get',

@@ -1,7 +1,7 @@
 // The names of the swarm scenarios. They are separate from swarm.ts, which imports the whole store,
 // so that a page can list them without loading it.
 
-import { SWARM_SCENARIOS } from '../../../engine/index.ts';
+import { SWARM_SCENARIOS } from '../../kit/engine.ts';
 
 const PREFIX = 'swarm-';
 

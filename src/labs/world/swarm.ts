@@ -10,7 +10,7 @@ import {
   SWARM_SCENARIOS,
   type SwarmScenario,
   swarmWorld,
-} from '../../../engine/index.ts';
+} from '../../kit/engine.ts';
 import type { ClusterMachine } from '../../kit/worlds/raft/machine.ts';
 import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/world.ts';
 import { swarmId, swarmName } from './swarm-names.ts';
@@ -33,7 +33,7 @@ function figureOf(scenario: SwarmScenario): ClusterScenario {
     stages: { plan: (machine) => follow(machine, scenario) },
     script: [{ do: 'stage', stage: 'plan' }],
     opening: [`A swarm run of ${name}: ${purpose}.`],
-    offers: ['run', 'get', 'heal'],
+    buttons: ['run', 'get', 'heal'],
     ticksPerMs: 400,
   });
 }

@@ -29,8 +29,9 @@ const groups = [
   ofEngine('table', 'lsm/table/(table|writer)'),
   only(
     'player',
-    'src/kit/play/(Figure|Transport).svelte',
-    'src/kit/play/(player.svelte|branches|follow-address|keys|pace|press|scrubber-marks|state-hash).ts',
+    'src/kit/ui/(Figure|Transport|Actions).svelte',
+    'src/kit/play/(player.svelte|branches|clock|follow-address|keys|pace|press|state-hash|steps).ts',
+    'src/kit/ui/scrubber-marks.ts',
   ),
 ];
 

@@ -1,7 +1,7 @@
 // Extracts the engine's modules, events, error codes and file formats from its source.
 
 import ts from 'typescript';
-import { ERROR_CODES, type ErrorCode, FerrisError } from '../../../engine/index.ts';
+import { ERROR_CODES, type ErrorCode, FerrisError } from '../../kit/engine.ts';
 import { scanEngine } from '../build/engine-scan.mjs';
 import { headSentence, nodesOf, paths, textOf, treeOf } from './source.ts';
 

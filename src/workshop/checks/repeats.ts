@@ -26,14 +26,14 @@ export function withoutRepeats(cases: readonly Case[]): Case[] {
 async function failureOf(run: () => ReturnType<Case['run']>): Promise<Failure | undefined> {
   try {
     const outcome = await run();
-    return typeof outcome === 'string' ? { say: outcome } : outcome;
+    return typeof outcome === 'string' ? { message: outcome } : outcome;
   } catch (thrown) {
     const line = lineOf(thrown);
-    return { say: thrownText(thrown), ...(line !== undefined && { line }) };
+    return { message: thrownText(thrown), ...(line !== undefined && { line }) };
   }
 }
 
 /** Identifies an exception by its line and text, whichever call threw it. */
-function mistakeOf({ say, line }: Failure): string {
-  return line === undefined ? say : `${line} ${say.replace(/^.*? throws: |\.$/g, '')}`;
+function mistakeOf({ message, line }: Failure): string {
+  return line === undefined ? message : `${line} ${message.replace(/^.*? throws: |\.$/g, '')}`;
 }

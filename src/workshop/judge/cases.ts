@@ -66,16 +66,16 @@ function failureOf(
     return fault !== undefined && accepts(fault);
   });
   const recorder = new Recorder(program);
-  const { say, line } =
+  const { message, line } =
     recorder.capture(() => play(program, shortest, rules, { recorder })) ?? first.fault;
-  return { say, run: recorder.entries, ...(line !== undefined && { line }) };
+  return { message, run: recorder.entries, ...(line !== undefined && { line }) };
 }
 
 /**
  * Removes keys and values from a failure message, to check that a shorter run fails the same way.
  */
-function formOf({ say }: Fault): string {
-  return say.replaceAll(/"(?:[^"\\]|\\.)*"(?:… \([\d,]+ characters\))?/g, 'text');
+function formOf({ message }: Fault): string {
+  return message.replaceAll(/"(?:[^"\\]|\\.)*"(?:… \([\d,]+ characters\))?/g, 'text');
 }
 
 /** Returns a run that restarts the program after each call. */

@@ -1,7 +1,7 @@
 // Wraps the simulated disk with runtime argument checks. The reader's code is not type-checked, so
 // these checks explain the mistakes that the compiler would have caught.
 
-import type { File, Files } from '../../../engine/index.ts';
+import type { File, Files } from '../../kit/engine.ts';
 import { shown } from '../../kit/runner/shown.ts';
 
 /** Method names from other file APIs, mapped to their equivalents here. */

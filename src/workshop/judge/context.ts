@@ -1,7 +1,7 @@
 // Context for failure messages: when the failing call happened, and why a different result was
 // expected.
 
-import { FerrisError } from '../../../engine/index.ts';
+import { FerrisError } from '../../kit/engine.ts';
 import { thrownText } from '../../kit/runner/harness.ts';
 import type { Ending } from './lives.ts';
 

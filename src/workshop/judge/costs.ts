@@ -6,7 +6,7 @@
 // 2. A call gets several attempts, because any one of them may trigger a compaction.
 // 3. A store with many files gets one more `compact` for each, in case it merges two at a time.
 
-import { type EngineEvent, FaultyFiles, tracedFiles } from '../../../engine/index.ts';
+import { type EngineEvent, FaultyFiles, tracedFiles } from '../../kit/engine.ts';
 import type { Case, Program } from '../../kit/runner/harness.ts';
 import { shown } from '../../kit/runner/shown.ts';
 import { type Call, callText, compact } from './lives.ts';

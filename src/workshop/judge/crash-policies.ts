@@ -3,7 +3,7 @@
 // Lost bytes read as zeros or as garbage. The engine's own random policy can also fill them with
 // intact records from another file, but the workshop does not ask a store to detect those.
 
-import { Random, type RestartOptions } from '../../../engine/index.ts';
+import { Random, type RestartOptions } from '../../kit/engine.ts';
 import type { SurvivalPolicy } from './lives.ts';
 
 type Policy = NonNullable<RestartOptions['policy']>;

@@ -9,7 +9,7 @@
 // 2. A call interrupted by a power cut may or may not take effect, but must be atomic.
 // 3. Runs are deterministic, so a failing run can be repeated and recorded.
 
-import { crc32, FaultyFiles, Random, tracedFiles } from '../../../engine/index.ts';
+import { crc32, FaultyFiles, Random, tracedFiles } from '../../kit/engine.ts';
 import { type Program, ProgramError } from '../../kit/runner/harness.ts';
 import { lineOf } from '../../kit/runner/program.ts';
 import { afterEnding, throwsText } from './context.ts';
@@ -39,7 +39,7 @@ const DISK_BYTES_MAX = 16_000_000;
 
 /** A failure message, with the line of the reader's code that threw, if any. */
 export interface Fault {
-  readonly say: string;
+  readonly message: string;
   readonly line?: number;
   /** Set if an infinite loop was interrupted, which is slow. */
   readonly isEndless?: boolean;
@@ -80,8 +80,8 @@ export function play(
     if (!(thrown instanceof WrongBehaviorError)) throw thrown;
     const line = lineOf(thrown.cause);
     const where = line === undefined ? {} : { line };
-    recorder?.add({ ...where, event: { type: 'program.wrong', say: thrown.message } });
-    return { ...where, say: thrown.message, isEndless: thrown.cause instanceof ProgramError };
+    recorder?.add({ ...where, event: { type: 'program.wrong', message: thrown.message } });
+    return { ...where, message: thrown.message, isEndless: thrown.cause instanceof ProgramError };
   }
 }
 
@@ -189,10 +189,10 @@ class Machine {
     const expected = this.#sessions.begin(call);
     const returned = this.#invoke(call);
     if (!this.#disk.isDead) {
-      const say = wrongReturn(call, returned, expected);
-      if (say)
+      const message = wrongReturn(call, returned, expected);
+      if (message)
         throw new WrongBehaviorError(
-          this.#failureContext() + say + this.#sessions.hint(call, returned),
+          this.#failureContext() + message + this.#sessions.hint(call, returned),
         );
       this.#sessions.end(call, returned);
       if (this.#rules.promise === 'synced') this.#survivedSince = this.#timeline.now;

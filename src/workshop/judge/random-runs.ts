@@ -6,7 +6,7 @@
 // 3. A run only does what the pages specify. It never uses a closed snapshot or a committed
 //    transaction, and the upper bound of a scan is neither empty nor below the lower bound.
 
-import { Random } from '../../../engine/index.ts';
+import { Random } from '../../kit/engine.ts';
 import {
   begin,
   type Call,

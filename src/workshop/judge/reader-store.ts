@@ -1,7 +1,7 @@
 // An adapter for the reader's store. It normalizes any conventional form of return value, and
 // rejects other values with a helpful message.
 
-import type { Files } from '../../../engine/index.ts';
+import type { Files } from '../../kit/engine.ts';
 import { type Answer, type Program, ProgramError } from '../../kit/runner/harness.ts';
 import { listOf, shown } from '../../kit/runner/shown.ts';
 import { checkedFiles } from './checked-files.ts';

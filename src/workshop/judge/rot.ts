@@ -1,7 +1,7 @@
 // The bit rot test, which flips each bit of the files in turn. The store may lose data or fail to
 // open, but must never return a value that was not written.
 
-import { FaultyFiles, tracedFiles } from '../../../engine/index.ts';
+import { FaultyFiles, tracedFiles } from '../../kit/engine.ts';
 import { type Failure, type Program, ProgramError } from '../../kit/runner/harness.ts';
 import { shown } from '../../kit/runner/shown.ts';
 import type { RunsCase } from './cases.ts';
@@ -119,7 +119,7 @@ function recorded(
     damage(disk, place);
     play(disk, [get]);
   });
-  const say = `${whereText(place)} Then ${callText(get)} returns ${shown(value)}, which was never written to that key.`;
-  recorder.add({ event: { type: 'program.wrong', say } });
-  return { say, run: recorder.entries };
+  const message = `${whereText(place)} Then ${callText(get)} returns ${shown(value)}, which was never written to that key.`;
+  recorder.add({ event: { type: 'program.wrong', message } });
+  return { message, run: recorder.entries };
 }

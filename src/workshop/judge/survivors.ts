@@ -1,6 +1,6 @@
 // Failure messages for a store that holds the wrong data after it is reopened.
 
-import type { FaultyFiles } from '../../../engine/index.ts';
+import type { FaultyFiles } from '../../kit/engine.ts';
 import { shown } from '../../kit/runner/shown.ts';
 import type { Timeline, Writes } from './timeline.ts';
 

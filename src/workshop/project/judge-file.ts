@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { captionOf } from '../../kit/exercise/check.ts';
+import { captionOf } from '../../kit/play/caption.ts';
 import { captionText } from '../../kit/play/caption.ts';
 import { codeVerdict } from '../../kit/runner/code-verdict.ts';
 import type { CaseResult, CodeMessage, CodeReport, Harness } from '../../kit/runner/harness.ts';
@@ -38,8 +38,8 @@ export async function judgeFile(
   const failed = report.cases.find(({ run, replay }) => run ?? replay);
   if (failed) console.log(`\n${describeFailure(failed, code)}`);
   if (report.message) console.log(`${report.message}${where(file, report.line)}`);
-  const { verdict, say } = codeVerdict(report);
-  console.log(`\nStep ${step}: ${captionText(captionOf(say))}`);
+  const { verdict, message } = codeVerdict(report);
+  console.log(`\nStep ${step}: ${captionText(captionOf(message))}`);
   return verdict === 'right';
 }
 
@@ -60,8 +60,8 @@ async function reportOf(code: string, harness: Harness, file: string): Promise<C
   return report;
 }
 
-function caseText({ passed, title, say, line, output = [] }: CaseResult, file: string): string {
-  const result = passed ? [`passes  ${title}`] : [`fails   ${title}`, `${say}${where(file, line)}`];
+function caseText({ passed, title, message, line, output = [] }: CaseResult, file: string): string {
+  const result = passed ? [`passes  ${title}`] : [`fails   ${title}`, `${message}${where(file, line)}`];
   return [...result, ...output.map((text) => `| ${text}`)].join('\n        ');
 }
 

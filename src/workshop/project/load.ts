@@ -13,7 +13,7 @@ const CODE = /\.m?[jt]s$/;
 export interface Loaded {
   readonly code?: string;
   /** A status message. */
-  readonly say: string;
+  readonly message: string;
 }
 
 export async function codeIn(kind: ProjectKind, file: File): Promise<Loaded> {
@@ -25,11 +25,11 @@ export async function codeIn(kind: ProjectKind, file: File): Promise<Loaded> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const code = isZip ? sourceIn(bytes, source) : bytes;
   if (!code) return refused(`${name} contains no readable ${source}.ts.`);
-  return { code: strFromU8(code), say: `${name} is in the editor. Press Run to see if it passes.` };
+  return { code: strFromU8(code), message: `${name} is in the editor. Press Run to see if it passes.` };
 }
 
 function refused(why: string): Loaded {
-  return { say: `${why} Nothing was changed.` };
+  return { message: `${why} Nothing was changed.` };
 }
 
 /** Finds the source file at the top of the archive or one directory down. */

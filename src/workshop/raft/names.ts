@@ -40,4 +40,4 @@ export const NODE_NAMES: readonly KnownName[] = Object.entries({
   ...SERVER,
   ...TIMERS,
   ...CLIENT,
-}).map(([signature, say]) => ({ of: 'Node', name: signature.replace(/\W.*/, ''), signature, say }));
+}).map(([signature, message]) => ({ of: 'Node', name: signature.replace(/\W.*/, ''), signature, message }));

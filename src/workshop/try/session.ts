@@ -4,7 +4,7 @@
 // 2. Reopening is a restart of the process, so it discards the variables that the reader declared.
 // 3. A power cut loses everything that was not synced.
 
-import { FaultyFiles } from '../../../engine/index.ts';
+import { FaultyFiles } from '../../kit/engine.ts';
 import { valueText } from '../../kit/runner/console-text.ts';
 import { type Ambient, type Program, ProgramError, thrownText } from '../../kit/runner/harness.ts';
 import { lineOf } from '../../kit/runner/program.ts';

@@ -12,7 +12,7 @@
 //    loop.
 // 2. A length with all bits set counts as 0, because stores commonly use it to mark a deletion.
 
-import type { Span, SpanKind } from '../../../engine/index.ts';
+import type { Span, SpanKind } from '../../kit/engine.ts';
 
 interface Field {
   readonly name: string;
@@ -46,10 +46,10 @@ export function readLayout(text: string): ReadLayout {
     if (name === '') continue;
     const fields = words.map(fieldOf);
     const wrong = fields.indexOf(undefined);
-    const say = (message: string) => ({ line: index + 1, message });
-    if (words.length === 0) return say(`${name} has no fields. List them after its name.`);
+    const message = (message: string) => ({ line: index + 1, message });
+    if (words.length === 0) return message(`${name} has no fields. List them after its name.`);
     if (wrong >= 0)
-      return say(
+      return message(
         `“${words[wrong]}” is not a valid field. Use a form such as length:4, key:text*length or frame*.`,
       );
     layout.set(name, fields as Field[]);

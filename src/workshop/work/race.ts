@@ -1,7 +1,7 @@
 // Runs the same workloads on the reader's store and then on the engine, with the same storage
 // backend. Both sync each put before returning.
 
-import { Batch, type Files, Store, text, utf8, type Volume } from '../../../engine/index.ts';
+import { Batch, type Files, Store, text, utf8, type Volume } from '../../kit/engine.ts';
 import type { Program } from '../../kit/runner/harness.ts';
 
 /** The interface that both stores are measured through. */

@@ -3,7 +3,7 @@
 //     { do: 'race', text, on: 'memory' }  ─>  measured, measured, ..., end
 //     { do: 'files', text }               ─>  files
 
-import { type Files, MemoryFiles, memoryFiles, opfsFiles } from '../../../engine/index.ts';
+import { type Files, MemoryFiles, memoryFiles, opfsFiles } from '../../kit/engine.ts';
 import { type Program, thrownText } from '../../kit/runner/harness.ts';
 import { loadInBrowser } from '../../kit/runner/program.ts';
 import { engine, type Measured, race, yours } from './race.ts';

@@ -48,8 +48,8 @@ describe.each(TABLES)('$id', ({ judge, right, wrong }) => {
   });
 
   test.each(Object.entries(wrong))('wrong: %s', async (_, [made, told]) => {
-    const { verdict, say } = await judge(made);
-    expect(say).toMatch(told);
+    const { verdict, message } = await judge(made);
+    expect(message).toMatch(told);
     expect(verdict).not.toBe('right');
   });
 });

@@ -57,10 +57,10 @@ async function feedbackOf(step: number, [code, told, title = '']: Mistake): Prom
     await judgeCode(
       { ...harness, cases: [one] },
       async () => program,
-      (message) => message.kind === 'case' && messages.push(message.result.say ?? ''),
+      (message) => message.kind === 'case' && messages.push(message.result.message ?? ''),
     );
-    const say = messages.at(-1) ?? '';
-    if (typeof told === 'string' ? say.includes(told) : told.test(say)) break;
+    const message = messages.at(-1) ?? '';
+    if (typeof told === 'string' ? message.includes(told) : told.test(message)) break;
   }
   return messages.filter(Boolean).join('\n');
 }
@@ -68,7 +68,7 @@ async function feedbackOf(step: number, [code, told, title = '']: Mistake): Prom
 describe.each(tables)('step $step', ({ step, right, variants = {}, wrong }) => {
   test.each(Object.entries({ ...right, ...variants }))('right: %s', async (name, code) => {
     const failures = await failuresOf(step, code, name in variants);
-    expect(failures.map(({ title, say }) => `${title}: ${say}`)).toEqual([]);
+    expect(failures.map(({ title, message }) => `${title}: ${message}`)).toEqual([]);
   });
 
   test.each(Object.entries(wrong))('wrong: %s', async (_, mistake) => {

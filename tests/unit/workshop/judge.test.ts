@@ -75,8 +75,8 @@ test.each([
   ['an exception', 1, /./, forgetful('key.encode();'), /encode is not a function/],
 ])('%s is reported once', async (_, step, title, code, message) => {
   const [first, ...others] = await resultsOf(step, title, code);
-  expect(first?.say).toMatch(message);
-  const says = new Set(others.map(({ say }) => say));
+  expect(first?.message).toMatch(message);
+  const says = new Set(others.map(({ message }) => message));
   expect(says).toEqual(new Set([`Same failure as in “${first?.title}”.`]));
 });
 

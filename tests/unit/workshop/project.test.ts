@@ -94,7 +94,7 @@ describe('importing a project', () => {
 
   test('a Raft project can be imported only into the Raft workshop', async () => {
     expect((await codeIn('raft', raftZipFile)).code).toBe(RAFT);
-    expect((await codeIn('raft', zipFile)).say).toContain('contains no readable raft.ts');
+    expect((await codeIn('raft', zipFile)).message).toContain('contains no readable raft.ts');
   });
 
   test.each([
@@ -111,10 +111,10 @@ describe('importing a project', () => {
       /contains no readable store/,
     ],
     ['a huge program', new File(['x'.repeat(100_001)], 'huge.js'), /is too large/],
-  ])('%s is rejected with an explanation and changes nothing', async (_, file, say) => {
+  ])('%s is rejected with an explanation and changes nothing', async (_, file, message) => {
     const loaded = await codeIn('storage', file);
     expect(loaded.code).toBeUndefined();
-    expect(loaded.say).toMatch(say);
-    expect(loaded.say).toMatch(/Nothing was changed\.$/);
+    expect(loaded.message).toMatch(message);
+    expect(loaded.message).toMatch(/Nothing was changed\.$/);
   });
 });

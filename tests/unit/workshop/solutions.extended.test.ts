@@ -31,6 +31,6 @@ describe.each(solutions)('%s', (name) => {
     const { cases } = await reportOf({ ...harness, cases: own }, code);
     const failed = cases.filter(({ passed }) => !passed);
     expect(failed.length).toBeGreaterThan(0);
-    for (const { say } of failed) expect(say).toMatch(/\.$/);
+    for (const { message } of failed) expect(message).toMatch(/\.$/);
   });
 });

@@ -1,7 +1,7 @@
 // Test cases for the varint exercise. They decode the output of `encodeVarint(value)` with the
 // engine's `readVarint`.
 
-import { hex, Random, readVarint, varintSize } from '../../../../engine/index.ts';
+import { hex, Random, readVarint, varintSize } from '../../../kit/engine.ts';
 import type { Answer, Case, Harness } from '../../../kit/runner/harness.ts';
 import { listOf, shown } from '../../../kit/runner/shown.ts';
 
@@ -34,8 +34,8 @@ function hexText(bytes: Uint8Array): string {
 function all(title: string, values: readonly number[]): Case {
   const run = (answer: Answer) => {
     for (const value of values) {
-      const say = wrong(value, answer);
-      if (say !== undefined) return say;
+      const message = wrong(value, answer);
+      if (message !== undefined) return message;
     }
     return undefined;
   };

@@ -1,6 +1,6 @@
 // The check for the exercise of losing synced bytes on a disk that honors every sync.
 
-import type { EngineEvent } from '../../../../engine/index.ts';
+import type { EngineEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import type { FilesState } from '../../../kit/worlds/projections/files.ts';
@@ -20,16 +20,16 @@ export function losesSynced({ entries }: Made): Verdict {
   if (restarts === 0)
     return {
       verdict: 'open',
-      say: 'Nothing is lost yet. Cut the power and restart to see what survives.',
+      message: 'Nothing is lost yet. Cut the power and restart to see what survives.',
     };
   if (synced === 0)
     return {
       verdict: 'wrong',
-      say: 'No bytes had been synced, so none were guaranteed to survive.',
+      message: 'No bytes had been synced, so none were guaranteed to survive.',
     };
   return {
     verdict: 'wrong',
-    say: [
+    message: [
       `${synced} bytes were synced, and they survived because the file name `,
       { code: FILE_NAME },
       ' was also on disk.',
@@ -40,7 +40,7 @@ export function losesSynced({ entries }: Made): Verdict {
 function lost(synced: number): Verdict {
   return {
     verdict: 'right',
-    say: [
+    message: [
       `${synced} bytes were `,
       { concept: 'durable' },
       ' but are lost, because the file name ',

@@ -21,7 +21,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: BLOCKED,
-    say: 'Crash the coordinator after both participants have voted, but before either learns the decision.',
+    message: 'Crash the coordinator after both participants have voted, but before either learns the decision.',
   }}
   {children}
 >

@@ -17,7 +17,7 @@ const WINDOW_TICKS = 16_000;
   stageLabel="Money"
   stageHeight="24rem"
   actions="none"
-  lenses={[{ id: 'messages', label: 'Messages', body: messages }]}
+  tabs={[{ id: 'messages', label: 'Messages', body: messages }]}
 >
   {#snippet stage(player)}
     <TransferStage {player} />

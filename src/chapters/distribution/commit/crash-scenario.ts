@@ -1,6 +1,6 @@
 // Scenario: the transfer of transfer.ts, told in a few steps, with crashes chosen by the reader.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
@@ -43,7 +43,7 @@ export const crashTransfer: Scenario<CrashWorld, CrashAction, CrashState, Step> 
     action.do === 'transfer'
       ? `Send $${AMOUNT}`
       : `${action.do === 'crash' ? 'Crash' : 'Restart'} ${letterOf(action.node)}`,
-  offers: () => [], // the stage has its own controls
+  buttons: () => [], // the stage has its own controls
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'transfer.request') + 1,
   posed: () => [

@@ -1,7 +1,7 @@
 // The world of the opening commit figure: one transfer, during which any server can crash or restart.
 // Every action runs until a second client has added up the balances, or until the cluster is blocked.
 
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 import { type Step, StepRecorder } from './steps.ts';

@@ -5,7 +5,7 @@
 // A step carries all the simulator's events since the previous step, so the state after each step
 // is the cluster's real state, although heartbeats and disk writes get no step of their own.
 
-import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import { isDown } from '../../../kit/worlds/database/outage.ts';

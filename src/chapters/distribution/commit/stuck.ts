@@ -1,7 +1,7 @@
 // Checks for two exercises on how many crashes block a transfer: one with two-phase commit, and one
 // with a replicated log.
 
-import { TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
+import { TICKS_PER_MS, type WorldEvent } from '../../../kit/engine.ts';
 import type { Check } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
@@ -38,25 +38,25 @@ export const blocksTwoPhase: Check<HistoryResult<TwoPhaseAction, TwoPhaseState, 
     doubts.some(({ node, toTicks }) => node === id && toTicks === undefined),
   );
   if (down.length === 0)
-    return { verdict: 'wrong', say: `Every server is up. ${outcomeOf(state)}` };
+    return { verdict: 'wrong', message: `Every server is up. ${outcomeOf(state)}` };
   if (holdersDown.length > 0)
     return {
       verdict: 'wrong',
-      say: `${areDown(holdersDown)}. The goal is to block the participants while they are still up.`,
+      message: `${areDown(holdersDown)}. The goal is to block the participants while they are still up.`,
     };
   if (waiting.length === HOLDERS.length)
     return {
       verdict: 'right',
-      say: `${list(waiting)} are up and have voted yes. They can neither commit nor abort, because only ${list(down)} can know the decision. Both accounts stay locked.`,
+      message: `${list(waiting)} are up and have voted yes. They can neither commit nor abort, because only ${list(down)} can know the decision. Both accounts stay locked.`,
     };
   if (waiting.length > 0)
     return {
       verdict: 'wrong',
-      say: `Only ${list(waiting)} is waiting for a decision. Crash the coordinator after both participants have voted, but before either learns the decision.`,
+      message: `Only ${list(waiting)} is waiting for a decision. Crash the coordinator after both participants have voted, but before either learns the decision.`,
     };
   return {
     verdict: 'wrong',
-    say: `No participant is waiting for ${list(down)}. ${outcomeOf(state)}`,
+    message: `No participant is waiting for ${list(down)}. ${outcomeOf(state)}`,
   };
 };
 
@@ -88,7 +88,7 @@ export const stopTheLog: DatabaseScenario = {
   id: 'stop-the-log',
   script: SETUP,
   opening: ['Ann and Bob have 100 each, on different servers.'],
-  offers: (state) => [
+  buttons: (state) => [
     ...SERVERS.map((node) =>
       isDown(state, node)
         ? { action: restart(node) }
@@ -109,29 +109,29 @@ export const stopsLog: Check<HistoryResult<DatabaseAction, DatabaseState, Databa
   state,
 }) => {
   const down = SERVERS.filter((id) => isDown(state, id));
-  if (down.length === 0) return { verdict: 'open', say: 'Every server is up.' };
+  if (down.length === 0) return { verdict: 'open', message: 'Every server is up.' };
   const latest = entries.findLast(({ event }) =>
     ['node.crash', 'node.start', 'transaction.begin'].includes(event.type),
   );
   const last = transfersIn(state).at(-1);
   if (last === undefined || latest?.event.type !== 'transaction.begin')
-    return { verdict: 'open', say: `${areDown(down)}. Now try a transfer.` };
+    return { verdict: 'open', message: `${areDown(down)}. Now try a transfer.` };
   if (last.outcome === 'committed')
-    return { verdict: 'wrong', say: `${areDown(down)}, but ${resultOf(state, last)}.` };
+    return { verdict: 'wrong', message: `${areDown(down)}, but ${resultOf(state, last)}.` };
   const cause = blockedBy(state);
   if (cause === undefined)
     return {
       verdict: 'open',
-      say: `${areDown(down)}. This attempt hasn’t committed, but enough servers are up. Try another transfer.`,
+      message: `${areDown(down)}. This attempt hasn’t committed, but enough servers are up. Try another transfer.`,
     };
   if (down.length > CRASHES_MIN)
     return {
       verdict: 'wrong',
-      say: `The transfer is blocked because ${cause}, but ${down.length} servers are down. Fewer are enough, so restart some and try again.`,
+      message: `The transfer is blocked because ${cause}, but ${down.length} servers are down. Fewer are enough, so restart some and try again.`,
     };
   return {
     verdict: 'right',
-    say: `It took ${down.length} crashes: without ${list(down)}, ${cause}, so the transfer is blocked. No account is locked.`,
+    message: `It took ${down.length} crashes: without ${list(down)}, ${cause}, so the transfer is blocked. No account is locked.`,
   };
 };
 

@@ -6,7 +6,7 @@
 //
 // A moment is a simulation step that sends messages. All messages of a step leave together.
 
-import { FIRST_CLIENT, type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Draws an election: five servers with their timers, the votes in flight, and the candidate's count.
-import { majority } from '../../../../engine/index.ts';
+import { majority } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';

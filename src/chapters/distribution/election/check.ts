@@ -1,7 +1,7 @@
 // The check for the split-vote exercise: three consecutive terms must end in a split vote, with
 // every server and link up at the end.
 
-import type { WorldEvent } from '../../../../engine/index.ts';
+import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
@@ -20,16 +20,16 @@ export function splitsThrice({
   if (run >= SPLITS_WANTED && isBroken)
     return {
       verdict: 'open',
-      say: 'You caused three split votes in a row, but at the end a server is down or a link is cut. Finish with a healthy cluster.',
+      message: 'You caused three split votes in a row, but at the end a server is down or a link is cut. Finish with a healthy cluster.',
     };
   if (run >= SPLITS_WANTED)
     return {
       verdict: 'right',
-      say: `${run} consecutive terms ended without a leader, and all servers and links are up.`,
+      message: `${run} consecutive terms ended without a leader, and all servers and links are up.`,
     };
   const most =
     run === 0 ? 'No term has ended in a split vote' : `Consecutive split votes so far: ${run}`;
-  return { verdict: 'open', say: `${most}. You need three in a row.` };
+  return { verdict: 'open', message: `${most}. You need three in a row.` };
 }
 
 /** Returns the longest sequence of consecutive terms that ended in a split vote. */

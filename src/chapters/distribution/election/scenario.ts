@@ -1,6 +1,6 @@
 // Scenarios for the election figures. All run real Raft servers, with different options.
 
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
@@ -28,7 +28,7 @@ export const election = clusterScenario({
     { do: 'restart', node: FIRST_LEADER, forTicks: ms(200) },
   ],
   opening: ['Five servers have just started, and there is no leader yet.'],
-  offers: ['run', 'isolate leader', 'split vote', 'heal'],
+  buttons: ['run', 'isolate leader', 'split vote', 'heal'],
   /** Opens when the candidate has counted its third vote and the other two are in flight. */
   poster: (entries) =>
     entries.findIndex(({ event }) => event.type === 'raft.role' && event.role === 'leader') + 1,
@@ -50,7 +50,7 @@ export const equalTimeouts = clusterScenario({
   posed: ({ terms }) => [
     `After ${terms.length} terms there is still no leader, because all five servers time out together and vote for themselves.`,
   ],
-  offers: [
+  buttons: [
     'run',
     { do: 'pause', node: 2, forTicks: ms(400) },
     { do: 'resume', node: 2, forTicks: ms(400) },
@@ -82,7 +82,7 @@ export const preVote = pairScenario({
       `${letterOf(RETURNS)} has rejoined. Without pre-vote, it forced an election, which ${without} won. With pre-vote, ${withIt} is still the leader.`,
     ];
   },
-  offers: [
+  buttons: [
     { do: 'run', ticks: ms(400) },
     { do: 'isolate', node: RETURNS, forTicks: ms(1000) },
     { do: 'crash', node: 3, forTicks: ms(500) },
@@ -112,7 +112,7 @@ export const threeSplits = clusterScenario({
   script: [{ do: 'run', ticks: ms(500) }],
   opening: ['The cluster has a leader. Make three consecutive terms end without one.'],
   posed: () => threeSplits.opening,
-  offers: [
+  buttons: [
     'run',
     ...MESSAGE_MS.map(([from, to]) => ({ ...latency(from, to), forTicks: ms(400) })),
     'isolate leader',

@@ -13,7 +13,7 @@ import { bench } from './scenario.ts';
   question="Could a single copy have returned these results?"
   stageLabel="History"
   stageHeight="23rem"
-  lenses={[{ id: 'edit', label: 'Edit', body: editor }]}
+  tabs={[{ id: 'edit', label: 'Edit', body: editor }]}
   actions="none"
   source={false}
 >

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The history editor: calls drawn as bars with the checker's annotations, and a row of controls for
 // each call. Every edit is checked immediately.
-import { drawHistory } from '../../../../engine/index.ts';
+import { drawHistory } from '../../../kit/engine.ts';
 import ClientHistory from '../../../kit/draw/ClientHistory.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';

@@ -27,7 +27,7 @@ const TO_TICKS = 2_200_000;
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Slow the leader’s clock, and then isolate it. The other servers elect a new leader and commit a write. When m reads from the old leader, the slow clock shows that its lease is still valid.',
+    message: 'Slow the leader’s clock, and then isolate it. The other servers elect a new leader and commit a write. When m reads from the old leader, the slow clock shows that its lease is still valid.',
   }}
   {children}
 >

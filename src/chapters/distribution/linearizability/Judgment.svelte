@@ -1,6 +1,6 @@
 <script lang="ts">
 // The client history up to the current event, with the linearizability checker's verdict.
-import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import ClientHistory from '../../../kit/draw/ClientHistory.svelte';
 import CaptionText from '../../../kit/ui/CaptionText.svelte';
 import { judge } from './judged.ts';

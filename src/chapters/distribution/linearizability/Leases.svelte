@@ -7,7 +7,7 @@ await prepare(leases);
 </script>
 
 <script lang="ts">
-import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import PairFigure from '../../../kit/worlds/raft/PairFigure.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Draws a client history above the single copy that would have to explain it. If the checker finds
 // an order, each operation drops a line to the instant at which it takes effect on that copy.
-import { drawHistory } from '../../../../engine/index.ts';
+import { drawHistory } from '../../../kit/engine.ts';
 import { barText } from '../../../kit/draw/client-history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import ButtonRow, { type Button } from '../../../kit/worlds/raft/ButtonRow.svelte';
@@ -42,7 +42,7 @@ function move(byMs: number, word: string): Button {
 const buttons: Button[] = $derived([
   {
     label: 'Check',
-    action: () => player.forward(),
+    action: () => player.moveByEvents(1),
     unavailable: now.verdict ? 'This history has been checked.' : undefined,
   },
   move(-STEP_MS, 'earlier'),

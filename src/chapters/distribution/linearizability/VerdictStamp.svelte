@@ -1,6 +1,6 @@
 <script lang="ts">
 // A stamp that shows the checker's verdict on a history.
-import type { Verdict } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../kit/engine.ts';
 import Stamp from '../../../kit/draw/Stamp.svelte';
 
 let { verdict }: { verdict: Verdict | undefined } = $props();

@@ -10,7 +10,7 @@
 //    their real order cannot be observed.
 // 4. A call without a response has an unknown outcome, and its client makes no further calls.
 
-import { HistoryBuilder, type Operation, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { HistoryBuilder, type Operation, TICKS_PER_MS } from '../../../kit/engine.ts';
 
 export interface EditableCall {
   readonly client: string;

@@ -1,6 +1,6 @@
 // The check for the "break a lease" exercise, which uses the linearizability checker.
 
-import type { WorldEvent } from '../../../../engine/index.ts';
+import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
@@ -15,15 +15,15 @@ type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
 export function breaksLease({ entries, state }: Made): Verdict {
   const { verdict, operations } = judge(entries);
   if (verdict.verdict === 'not linearizable')
-    return { verdict: 'right', say: verdictCaption(verdict, operations) };
+    return { verdict: 'right', message: verdictCaption(verdict, operations) };
   if (verdict.verdict === 'unknown')
     return {
       verdict: 'open',
-      say: 'There are too many operations to check. Start over with fewer.',
+      message: 'There are too many operations to check. Start over with fewer.',
     };
   return {
     verdict: 'wrong',
-    say: `All ${operations.length} operations fit into one order. ${why(state)}`,
+    message: `All ${operations.length} operations fit into one order. ${why(state)}`,
   };
 }
 

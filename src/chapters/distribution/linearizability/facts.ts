@@ -1,6 +1,6 @@
 // Numbers quoted on the page, computed at build time by running the checker and the clusters.
 
-import { checkLinearizable, type Recorded, type WorldEvent } from '../../../../engine/index.ts';
+import { checkLinearizable, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
 import { msText } from '../../../kit/draw/nodes.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';

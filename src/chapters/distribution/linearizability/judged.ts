@@ -9,7 +9,7 @@ import {
   type Recorded,
   type Verdict,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 
 export interface Judged {

@@ -6,7 +6,7 @@
 //
 // For comparison, a second cluster confirms leadership with a majority before serving a read.
 
-import { type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
 import { type PairEvent, pairScenario } from '../../../kit/worlds/raft/pair.ts';
@@ -57,7 +57,7 @@ const pair = pairScenario({
     { name: 'leases', ...setup, raft: { leaseReads: true } },
     { name: 'ReadIndex', ...setup },
   ],
-  offers: [
+  buttons: [
     { do: 'run', ticks: 300 * MS },
     { do: 'put', client: K, key: 'x', value: '3', forTicks: 350 * MS },
     { do: 'get', client: L, key: 'x', forTicks: 350 * MS },
@@ -91,7 +91,7 @@ const alone = clusterScenario({
   posed: ({ nodes }) => [
     `${letterOf(nodes.find(({ role }) => role === 'leader')?.id ?? 0)} is the leader and serves reads under its lease. So far, no read has been stale.`,
   ],
-  offers: [
+  buttons: [
     'put',
     { do: 'get', client: L, key: 'x', forTicks: 350 * MS },
     'isolate leader',

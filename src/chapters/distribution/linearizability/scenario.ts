@@ -6,7 +6,7 @@ import {
   type Operation,
   type Recorded,
   type Verdict,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import {
@@ -102,7 +102,7 @@ export const bench: BenchScenario = {
   opening: ['This history shows the operations of three clients and their results.'],
   caption,
   label,
-  offers: () => NAMES.map((name) => ({ action: { do: 'pick', name } })),
+  buttons: () => NAMES.map((name) => ({ action: { do: 'pick', name } })),
   parse,
   poster: () => 1,
   posed: () => [

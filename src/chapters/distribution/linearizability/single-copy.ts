@@ -1,6 +1,6 @@
 // Converts the checker's order into the values of a single copy over time.
 
-import type { Operation } from '../../../../engine/index.ts';
+import type { Operation } from '../../../kit/engine.ts';
 import type { HistoryBar } from '../../../kit/draw/client-history.ts';
 
 /** A stand-in verdict for drawing a history that hasn't been checked. */

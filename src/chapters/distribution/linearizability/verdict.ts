@@ -1,6 +1,6 @@
 // Formats the checker's verdict and its proof as a caption.
 
-import type { Operation, Verdict } from '../../../../engine/index.ts';
+import type { Operation, Verdict } from '../../../kit/engine.ts';
 import { msText } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 

@@ -8,7 +8,7 @@ import { naive } from './scenario.ts';
 
 <ClusterFigure
   scenario={naive}
-  lenses={['ring', 'logs']}
+  tabs={['ring', 'logs']}
   forTicks={MOVE_TICKS}
   question="Can both sides have a majority?"
 >

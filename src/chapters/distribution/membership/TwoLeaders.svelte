@@ -24,7 +24,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'A and D time out. A’s request reaches B, D’s requests reach C and E, and then the responses arrive. A has two votes out of three, and D has three out of five.',
+    message: 'A and D time out. A’s request reaches B, D’s requests reach C and E, and then the responses arrive. A has two votes out of three, and D has three out of five.',
   }}
   {children}
 >
@@ -33,7 +33,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       scenario={byHand}
       {player}
       id={byHand.id}
-      lenses={['ring', 'logs']}
+      tabs={['ring', 'logs']}
       forTicks={MOVE_TICKS}
       question="Can two candidates win the same term?"
     >

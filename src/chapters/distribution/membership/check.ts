@@ -1,6 +1,6 @@
 // The check for the two-leaders exercise, which uses the engine's election safety invariant.
 
-import type { WorldEvent } from '../../../../engine/index.ts';
+import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
@@ -17,18 +17,18 @@ export function twoLeaders({
   if (contested && state.violation?.invariant === 'election safety')
     return {
       verdict: 'right',
-      say: `${[...contested.rivals, contested.leader].map(letterOf).join(' and ')} were both elected in term ${contested.term}. Each had a majority of its own configuration.`,
+      message: `${[...contested.rivals, contested.leader].map(letterOf).join(' and ')} were both elected in term ${contested.term}. Each had a majority of its own configuration.`,
     };
   const [leader] = leaders;
   if (leader)
     return {
       verdict: 'open',
-      say: `${letterOf(leader.id)} is the leader in term ${leader.term}. Which other server can still get votes in this term?`,
+      message: `${letterOf(leader.id)} is the leader in term ${leader.term}. Which other server can still get votes in this term?`,
     };
   const asks = state.nodes.filter(({ role }) => role === 'candidate');
   return {
     verdict: 'open',
-    say:
+    message:
       asks.length > 0
         ? 'A candidate has requested votes. Deliver its messages.'
         : 'No server has requested votes yet.',

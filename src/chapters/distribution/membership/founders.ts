@@ -8,7 +8,7 @@
 // The servers run the real engine, but this way of starting them is artificial. The engine takes
 // its configuration from the log (engine/raft/membership.ts), never from a settings file.
 
-import type { Founders } from '../../../../engine/index.ts';
+import type { Founders } from '../../../kit/engine.ts';
 
 const OLD: Founders = { voters: [1, 2, 3] };
 const NEW: Founders = { voters: [1, 2, 3, 4, 5] };

@@ -16,7 +16,7 @@ import {
   type ExploreVerdict,
   RaftInvariants,
   type World,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { foundersOf, STEPS, type StepName } from './founders.ts';
 import { doMove, type Move, STILL } from './moves.ts';
 

@@ -1,6 +1,6 @@
 // The current cluster membership, and the changes that the figure offers next.
 
-import { type ConfigurationView, majority } from '../../../../engine/index.ts';
+import { type ConfigurationView, majority } from '../../../kit/engine.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 
 /** The membership that a client requests. */

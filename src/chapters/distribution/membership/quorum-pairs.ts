@@ -1,6 +1,6 @@
 // Compares the quorums of two configurations, using the engine's vote counting.
 
-import { type Configuration, type Founders, voteResult } from '../../../../engine/index.ts';
+import { type Configuration, type Founders, voteResult } from '../../../kit/engine.ts';
 
 /** Reports whether the votes of exactly these servers win an election. */
 function decides({ voters, outgoing = [] }: Founders, servers: readonly number[]): boolean {

@@ -8,10 +8,10 @@ import {
   TICKS_PER_MS,
   type WorldAction,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Offer } from '../../../kit/play/scenario.ts';
+import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
 import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
@@ -73,14 +73,14 @@ const LIVE = clusterScenario({
 export const membership: ClusterScenario = {
   ...LIVE,
   label: labelOf,
-  offers: (state) => [
+  buttons: (state) => [
     ...nextSteps(currentOf(state)).map((members) => ({ action: configure(members) })),
     removeLeader(state),
-    ...LIVE.offers(state).filter(({ action }) => ['put', 'run', 'heal'].includes(action.do)),
+    ...LIVE.buttons(state).filter(({ action }) => ['put', 'run', 'heal'].includes(action.do)),
   ],
 };
 
-function removeLeader(state: ClusterState): Offer<ClusterAction> {
+function removeLeader(state: ClusterState): ActionButton<ClusterAction> {
   const action: ClusterAction = { do: 'stage', stage: REMOVE, forTicks: SETTLE_TICKS };
   const [leader] = leadersOf(state);
   if (!leader) return { action, unavailable: 'There is currently no leader.' };
@@ -177,11 +177,11 @@ function still(id: string, opening: string): ClusterScenario {
     opening: [opening],
     caption: stillCaption,
   });
-  return { ...scenario, offers: movesFrom, label: (action) => moveLabel(scenario.label(action)) };
+  return { ...scenario, buttons: movesFrom, label: (action) => moveLabel(scenario.label(action)) };
 }
 
 /** Lists the available moves: each possible timeout, and the oldest message on each link. */
-function movesFrom(state: ClusterState): Offer<ClusterAction>[] {
+function movesFrom(state: ClusterState): ActionButton<ClusterAction>[] {
   if (state.violation !== undefined) return [];
   const flying = state.network.messages.filter(({ fate }) => fate === 'flying');
   const links = new Map(flying.map(({ from, to }) => [`${from} ${to}`, { from, to }]));

@@ -17,7 +17,7 @@ const player = new NarratedPlayer(messages, narration);
   question="C is silent. Has it crashed?"
   stageLabel="Heartbeats"
   stageHeight="23rem"
-  lenses={[{ id: 'space-time', label: 'Space-time', body: spaceTime }]}
+  tabs={[{ id: 'space-time', label: 'Space-time', body: spaceTime }]}
   actions="none"
   source={false}
 >

@@ -1,6 +1,6 @@
 // Captions for the failure detector figure: the standard ones, plus those for suspicions.
 
-import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';

@@ -1,6 +1,6 @@
 // Checks for the false-suspicion exercises, in which no server may be crashed.
 
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
@@ -18,16 +18,16 @@ export function suspectsLiveServer({ entries, state }: Made): Verdict {
   if (crash)
     return {
       verdict: 'wrong',
-      say: `${letterOf(crash.node)} crashed, so its peers are right to suspect it. Do it without a crash.`,
+      message: `${letterOf(crash.node)} crashed, so its peers are right to suspect it. Do it without a crash.`,
     };
   if (state.timeoutTicks !== TIMEOUT_TICKS)
-    return { verdict: 'wrong', say: `The timeout must stay at ${msText(TIMEOUT_TICKS)}.` };
+    return { verdict: 'wrong', message: `The timeout must stay at ${msText(TIMEOUT_TICKS)}.` };
   const found = state.suspicions.find(({ isFalse }) => isFalse);
-  if (!found) return { verdict: 'wrong', say: `${closest(state)} No server was suspected.` };
+  if (!found) return { verdict: 'wrong', message: `${closest(state)} No server was suspected.` };
   const { by, of, silentTicks } = found;
   return {
     verdict: 'right',
-    say: `${letterOf(by)} suspected ${letterOf(of)} after ${msText(silentTicks)} without a heartbeat, although ${letterOf(of)} never crashed.`,
+    message: `${letterOf(by)} suspected ${letterOf(of)} after ${msText(silentTicks)} without a heartbeat, although ${letterOf(of)} never crashed.`,
   };
 }
 
@@ -47,14 +47,14 @@ export function disagree(made: Made): Verdict {
   if (touched)
     return {
       verdict: 'wrong',
-      say: 'This time, leave the servers alone: only drop or delay messages.',
+      message: 'This time, leave the servers alone: only drop or delay messages.',
     };
   const found = made.state.suspicions.find((one) => isAlone(one, made.state));
   if (!found) {
     const none = made.state.falseCount === 0;
     return {
       verdict: 'wrong',
-      say: none
+      message: none
         ? `No server is suspected.${lost(made.state)}`
         : 'Both peers suspect the same server, so they agree.',
     };
@@ -62,7 +62,7 @@ export function disagree(made: Made): Verdict {
   const third = 6 - found.by - found.of;
   return {
     verdict: 'right',
-    say: `${letterOf(found.by)} suspects ${letterOf(found.of)}, but ${letterOf(third)} doesn’t. Each view is consistent with the heartbeats that the server received.`,
+    message: `${letterOf(found.by)} suspects ${letterOf(found.of)}, but ${letterOf(third)} doesn’t. Each view is consistent with the heartbeats that the server received.`,
   };
 }
 

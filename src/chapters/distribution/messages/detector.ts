@@ -22,8 +22,8 @@ import type {
   Outgoing,
   Program,
   RunningProgram,
-} from '../../../../engine/index.ts';
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { decodeHeartbeat, encodeHeartbeat } from './heartbeat.ts';
 
 /** Trace events of the failure detector. */

@@ -6,7 +6,7 @@
 // A receiver rejects a message with the wrong length, magic number or checksum, so a flipped bit
 // cannot make a dead server appear alive.
 
-import { crc32, type Span } from '../../../../engine/index.ts';
+import { crc32, type Span } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 
 export interface Heartbeat {

@@ -9,7 +9,7 @@
 // `crossing` shows: it finds two events whose timestamps contradict their real-time order.
 // (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978.)
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { MessagesEvent } from './machine.ts';
 
 /** A send event. */

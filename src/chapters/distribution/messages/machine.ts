@@ -6,7 +6,7 @@ import {
   World,
   type WorldAction,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import type { MessagesAction } from './actions.ts';
 import { type DetectorEvent, detector, TIMEOUT_TICKS } from './detector.ts';

@@ -4,7 +4,7 @@
 // The projection uses the simulator's knowledge to mark a suspicion as false, because a paused or
 // slow server is not down. The servers themselves cannot tell the difference.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { type ClusterState, clusterProjection, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { TIMEOUT_TICKS } from './detector.ts';
 import { type MessagesEvent, SERVERS } from './machine.ts';

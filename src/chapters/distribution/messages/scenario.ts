@@ -1,7 +1,7 @@
 // Scenarios for the failure detector figure: three servers exchange heartbeats, and one goes
 // silent.
 
-import { type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { labelMessages, type MessagesAction, parseMessages, shortenMessages } from './actions.ts';
@@ -41,7 +41,7 @@ export const messages: MessagesScenario = {
   caption: messagesCaption,
   mark,
   label: labelMessages,
-  offers: () => [{ action: { do: 'run', ticks: FOR_TICKS } }],
+  buttons: () => [{ action: { do: 'run', ticks: FOR_TICKS } }],
   parse: parseMessages,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'node.resume'),
   posed: () => [

@@ -1,7 +1,7 @@
 // Parameter sweeps over the timeout, which measure the time to detect a crash and the rate of false
 // suspicions. Each data point is a run in which server C crashes ten times.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import type { MessagesAction } from './actions.ts';
 import { TIMEOUT_TICKS } from './detector.ts';

@@ -20,7 +20,7 @@ import ServersStage from './ServersStage.svelte';
   stageLabel="Cluster"
   stageHeight="25rem"
   actions="none"
-  lenses={[{ id: 'heat', label: 'Heat map', body: heatMap }]}
+  tabs={[{ id: 'heat', label: 'Heat map', body: heatMap }]}
 >
   {#snippet stage(player)}
     <ServersStage {player} />

@@ -19,7 +19,7 @@ const rates = $derived(requestRates({ seconds: [lastReport(now)] }));
 const heat = $derived(keyRates(now.load));
 const hottest = $derived(Math.max(...heat, 1));
 // A press during playback takes effect after the current action, so it must fit the final state.
-const offers = $derived(choicesIn(player.playing ? player.stateAt(player.length) : now));
+const buttons = $derived(choicesIn(player.playing ? player.stateAt(player.length) : now));
 </script>
 
 <div class="servers" style:--keys={PRODUCT_KEYS.length}>
@@ -50,7 +50,7 @@ const offers = $derived(choicesIn(player.playing ? player.stateAt(player.length)
   {/each}
 </div>
 <p class="note">Each box is a range of keys. A longer bar means more requests for that key.</p>
-<StageActions {player} {offers} />
+<StageActions {player} {buttons} />
 
 <style>
   .servers {

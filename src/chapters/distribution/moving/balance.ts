@@ -30,7 +30,7 @@ export function balances({
     return (
       overBudget(before) ?? {
         verdict: 'wrong',
-        say: `You switched the workload too early. The busiest server had ${busiest(before)} requests per second, and the goal is at most ${LIMIT}. Rewind and try again.`,
+        message: `You switched the workload too early. The busiest server had ${busiest(before)} requests per second, and the goal is at most ${LIMIT}. Rewind and try again.`,
       }
     );
   const orderSplits = entries
@@ -48,7 +48,7 @@ function overBudget({ splits, moves }: MovingState): Verdict | undefined {
   if (excess.length === 0) return undefined;
   return {
     verdict: 'wrong',
-    say: `You used ${excess.join(' and ')} too many. The limit is ${SPLITS} splits and ${MOVES} moves, so rewind and try again.`,
+    message: `You used ${excess.join(' and ')} too many. The limit is ${SPLITS} splits and ${MOVES} moves, so rewind and try again.`,
   };
 }
 
@@ -58,17 +58,17 @@ function beforeTheTurn(state: MovingState): Verdict {
   if (isBalanced(state))
     return {
       verdict: 'open',
-      say: `The busiest server has ${most} requests per second. Now switch the workload to new orders, and split their range.`,
+      message: `The busiest server has ${most} requests per second. Now switch the workload to new orders, and split their range.`,
     };
   if (splits === SPLITS && moves === MOVES)
     return {
       verdict: 'wrong',
-      say: `After ${splits} splits and ${moves} moves, one server has ${most} requests per second. Rewind a few steps and split somewhere else.`,
+      message: `After ${splits} splits and ${moves} moves, one server has ${most} requests per second. Rewind a few steps and split somewhere else.`,
     };
   return (
     overBudget(state) ?? {
       verdict: 'open',
-      say: `One server has ${most} requests per second, more than ${LIMIT}.`,
+      message: `One server has ${most} requests per second, more than ${LIMIT}.`,
     }
   );
 }
@@ -79,16 +79,16 @@ function afterTheTurn(state: MovingState, splits: number): Verdict {
   if (splits < SPLITS_IN_VAIN)
     return {
       verdict: 'open',
-      say: `One server has ${most} requests per second again. Split the range of the new orders at two or more order keys. So far: ${splits}.`,
+      message: `One server has ${most} requests per second again. Split the range of the new orders at two or more order keys. So far: ${splits}.`,
     };
   if (most < ALL_OF_IT)
     return {
       verdict: 'open',
-      say: 'During this second, the orders crossed from one range into the next. Wait another second.',
+      message: 'During this second, the orders crossed from one range into the next. Wait another second.',
     };
   return {
     verdict: 'right',
-    say: `After ${splits} splits between orders, one server still has ${most} requests per second, because consecutive orders go to the same range.`,
+    message: `After ${splits} splits between orders, one server still has ${most} requests per second, because consecutive orders go to the same range.`,
   };
 }
 

@@ -7,7 +7,7 @@ import {
   type ProgramCall,
   TICKS_PER_MS,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Load } from '../../../kit/worlds/database/small-world.ts';
 
 /** Requests per second for each product. */

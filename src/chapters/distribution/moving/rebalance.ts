@@ -2,7 +2,7 @@
 // that its two buttons offer.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import type { Offer } from '../../../kit/play/scenario.ts';
+import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
 import { type LoadName, loadOf, PER_SECOND, PRODUCT_KEYS } from './load.ts';
@@ -23,7 +23,7 @@ export function keysIn(range: Pick<BusyRange, 'start' | 'end'>): string[] {
   return PRODUCT_KEYS.filter((key) => rangeAt([range], key));
 }
 
-type Choice = Offer<MovingAction> & { readonly label: string };
+type Choice = ActionButton<MovingAction> & { readonly label: string };
 
 /** Returns a split and a move that each work toward relieving the busiest server. */
 export function choicesIn(state: MovingState): Choice[] {

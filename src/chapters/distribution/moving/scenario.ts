@@ -1,7 +1,7 @@
 // Scenarios for the rebalancing figures: the load on each range per second, and the operator's
 // splits and moves.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
@@ -24,7 +24,7 @@ export type MovingScenario = Scenario<MovingWorld, MovingAction, MovingState, Mo
 /** The keys at which a range can be split, which are also the rows of the figure. */
 export const ROW_KEYS: readonly string[] = [...PRODUCT_KEYS, ...ORDER_KEYS];
 
-type Variant = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'offers' | 'posed'>;
+type Variant = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'buttons' | 'posed'>;
 
 const movingScenario = (told: Variant) =>
   ({
@@ -49,7 +49,7 @@ export const moving: MovingScenario = movingScenario({
   posed: () => [
     'S1 gets every request, because all the keys are in one range. Split the range, and then move one part to an idle server.',
   ],
-  offers: () => [], // the stage has its own controls
+  buttons: () => [], // the stage has its own controls
 });
 
 /** The exercise's variant, in which the workload can switch to increasing keys. */
@@ -57,7 +57,7 @@ export const balance: MovingScenario = movingScenario({
   id: 'balance',
   opening: ['All keys are in one range again, on S1.'],
   script: [{ do: 'wait' }, { do: 'wait' }, { do: 'wait' }],
-  offers: ({ load }) => [
+  buttons: ({ load }) => [
     { action: { do: 'wait' } },
     {
       action: { do: 'load', load: 'orders' },

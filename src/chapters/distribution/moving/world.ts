@@ -13,7 +13,7 @@ import {
   TICKS_PER_MS,
   text,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { SmallWorld, STORAGE } from '../../../kit/worlds/database/small-world.ts';
 import { CLIENTS, type LoadName, loadOf, PRODUCT_KEYS, VALUE } from './load.ts';

@@ -18,7 +18,7 @@ import RoutingStage from './RoutingStage.svelte';
   question="How does a client find out that a range has moved?"
   stageLabel="Cluster"
   stageHeight="23rem"
-  lenses={[{ id: 'ranges', label: 'Ranges', body: keyLine }]}
+  tabs={[{ id: 'ranges', label: 'Ranges', body: keyLine }]}
 >
   {#snippet stage(player)}
     <RoutingStage state={player.state} />

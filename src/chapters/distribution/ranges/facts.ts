@@ -1,6 +1,6 @@
 // Numbers quoted on the page, computed by running its figures and by hashing the same keys.
 
-import { crc32, utf8 } from '../../../../engine/index.ts';
+import { crc32, utf8 } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-line.ts';

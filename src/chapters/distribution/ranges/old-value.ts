@@ -12,19 +12,19 @@ export function readsOldValue({
   if (entries.some(({ event }) => event.type === 'client.read' && event.isOld))
     return {
       verdict: 'right',
-      say: 'Client k read from the server in its cached map. That server had missed the write and didn’t check whether it still owned the range.',
+      message: 'Client k read from the server in its cached map. That server had missed the write and didn’t check whether it still owned the range.',
     };
   if (entries.at(-1)?.event.type !== 'client.read')
-    return { verdict: 'open', say: 'Client k has to read to see a value.' };
+    return { verdict: 'open', message: 'Client k has to read to see a value.' };
   const isAskedStill = state.asked.at(-1)?.node === holderIn(state.ranges);
   return isAskedStill
     ? {
         verdict: 'wrong',
-        say: 'Client k got the latest value, because it asked the server that owns the range.',
+        message: 'Client k got the latest value, because it asked the server that owns the range.',
       }
     : {
         verdict: 'wrong',
-        say: 'Client k got the latest value, but from a server that no longer owns the range. What would that server miss?',
+        message: 'Client k got the latest value, but from a server that no longer owns the range. What would that server miss?',
       };
 }
 

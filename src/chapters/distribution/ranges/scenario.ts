@@ -1,6 +1,6 @@
 // Scenario: a range moves, and a client with a stale map sends a read to the previous server.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
@@ -49,7 +49,7 @@ function rangesScenario({ checksMap, canWrite, ...rest }: Options): RangesScenar
     caption,
     mark,
     label,
-    offers: ({ ranges }) => [
+    buttons: ({ ranges }) => [
       { action: { do: 'read' } },
       ...(canWrite ? [{ action: { do: 'write' } } as const] : []),
       { action: { do: 'move', to: nextOf(holderIn(ranges)) } },

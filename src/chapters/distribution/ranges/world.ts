@@ -11,7 +11,7 @@ import {
   FIRST_CLIENT,
   text,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import type { KeyRange } from '../../../kit/worlds/database/key-line.ts';
 import { SmallWorld } from '../../../kit/worlds/database/small-world.ts';

@@ -19,7 +19,7 @@ const player = new NarratedPlayer(realLog, narration);
   scenario={realLog}
   {player}
   openingLabel="Vote"
-  lenses={['bytes', 'ring', 'space-time', 'logs']}
+  tabs={['bytes', 'ring', 'space-time', 'logs']}
   pick={B}
   question="Why hasn’t B sent its vote yet?"
 >

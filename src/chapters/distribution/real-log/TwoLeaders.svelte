@@ -22,7 +22,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Isolate C, and let A and B elect a leader. Crash B, whose disk has persisted nothing. Isolate A so that B can’t learn about the first election, and restart B. B and C are now both in their initial state, so they elect a second leader in the same term.',
+    message: 'Isolate C, and let A and B elect a leader. Crash B, whose disk has persisted nothing. Isolate A so that B can’t learn about the first election, and restart B. B and C are now both in their initial state, so they elect a second leader in the same term.',
   }}
   {children}
 >

@@ -1,7 +1,7 @@
 // The check for the exercise that elects two leaders in one term with a disk that ignores fsync. It
 // uses the engine's invariant.
 
-import type { WorldEvent } from '../../../../engine/index.ts';
+import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
@@ -18,27 +18,27 @@ export function twoInOneTerm({ entries, state }: Made): Verdict {
     entries.filter(({ event }) => event.type === 'node.disk' && event.lies).map(({ node }) => node),
   );
   if (violation?.invariant === 'election safety' && liars.size > 1)
-    return { verdict: 'open', say: `You used ${liars.size} lying disks, but one is enough.` };
+    return { verdict: 'open', message: `You used ${liars.size} lying disks, but one is enough.` };
   if (violation?.invariant === 'election safety') {
     const first = entries[violation.entries[0] ?? -1];
     const last = entries[violation.entries.at(-1) ?? -1];
     const term = last?.event.type === 'raft.role' ? last.event.term : 0;
     return {
       verdict: 'right',
-      say: `${letterOf(first?.node ?? 0)} and ${letterOf(last?.node ?? 0)} were both elected in term ${term}, because B was part of both majorities.`,
+      message: `${letterOf(first?.node ?? 0)} and ${letterOf(last?.node ?? 0)} were both elected in term ${term}, because B was part of both majorities.`,
     };
   }
   if (violation)
     return {
       verdict: 'open',
-      say: `That violates a different invariant, ${violation.invariant}: ${withLetters(violation.message)}. You need two leaders in one term.`,
+      message: `That violates a different invariant, ${violation.invariant}: ${withLetters(violation.message)}. You need two leaders in one term.`,
     };
   const leaders = terms
     .filter(({ leader }) => leader > 0)
     .map(({ term, leader }) => `${letterOf(leader)} in term ${term}`);
   return {
     verdict: 'open',
-    say:
+    message:
       leaders.length === 0
         ? 'No leader has been elected yet.'
         : `Leaders so far: ${leaders.join(', ')}.`,

@@ -1,6 +1,6 @@
 // Scenarios for Raft's persistent state, with reliable disks and with a disk that ignores fsync.
 
-import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
@@ -41,7 +41,7 @@ export const realLog = clusterScenario({
   watch: raftInvariants(),
   script: [hurry(A), put('1', ms(120)), crash, restart],
   opening: ['A requests votes. What does B do before it responds?'],
-  offers: ['put', 'run', lie, crash, restart],
+  buttons: ['put', 'run', lie, crash, restart],
   poster: (entries) => {
     const told = entries.findIndex(
       ({ node, event }) => node === B && event.type === 'raft.persisted',
@@ -88,7 +88,7 @@ export const forgetful = pairScenario({
     { concept: 'lost' },
     ', so B votes for C in the same term.',
   ],
-  offers: [
+  buttons: [
     { do: 'run', ticks: ms(400) },
     { do: 'restart', node: B, forTicks: ms(400) },
     { do: 'crash', node: B, survive: 'nothing', forTicks: ms(100) },
@@ -105,5 +105,5 @@ export const twoLeaders = clusterScenario({
   watch,
   script: [lie],
   opening: ['B’s disk ignores fsync. Elect two leaders in one term.'],
-  offers: ['run', crash, restart, 'isolate leader', 'heal'],
+  buttons: ['run', crash, restart, 'isolate leader', 'heal'],
 });

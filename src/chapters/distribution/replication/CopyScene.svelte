@@ -1,6 +1,6 @@
 <script lang="ts">
 // Draws one write: the waiting client, the leader and its followers, and each server's copy.
-import { FIRST_CLIENT, majority } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';

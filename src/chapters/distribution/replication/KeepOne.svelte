@@ -21,7 +21,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: KEEP_SOLUTION,
-    say: 'Crash the leader and then its successor, restart one server, and crash another. Any three servers include one that has the entry, and only a server with the entry can win their votes.',
+    message: 'Crash the leader and then its successor, restart one server, and crash another. Any three servers include one that has the entry, and only a server with the entry can win their votes.',
   }}
   {children}
 >

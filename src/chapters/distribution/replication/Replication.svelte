@@ -19,7 +19,7 @@ const player = new NarratedPlayer(replication, narration);
   scenario={replication}
   {player}
   openingLabel="Copies"
-  lenses={['logs', 'ring', 'space-time', 'clients']}
+  tabs={['logs', 'ring', 'space-time', 'clients']}
   question="When is a write safe to acknowledge?"
 >
   {#snippet opening()}<CopyScene {player} />{/snippet}

@@ -16,7 +16,7 @@
 // clock so that a chosen server times out first. Each append carries one entry, so that (c) is
 // visible.
 
-import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;

@@ -3,7 +3,7 @@
 //     put x = 1 ──ok   fault   fault   fault   get x ── 1      passes: the read follows the faults
 //     put x = 1 ──ok   get x ── 1   fault   fault   fault      incomplete: no read after the faults
 
-import { FIRST_CLIENT, type WorldEvent } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, type WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
@@ -23,7 +23,7 @@ export function keepsOne({ entries, state }: Made): Verdict {
   if (stale !== undefined)
     return {
       verdict: 'wrong',
-      say: `The read returned ${stale.result}, although a newer value had been acknowledged. You have found a bug: please report this link.`,
+      message: `The read returned ${stale.result}, although a newer value had been acknowledged. You have found a bug: please report this link.`,
     };
   const blowTicks = faultTimes(entries);
   const blowsBetween = (fromTicks = 0, toTicks = Number.POSITIVE_INFINITY) =>
@@ -34,18 +34,18 @@ export function keepsOne({ entries, state }: Made): Verdict {
     if (blows >= FAULTS_WANTED)
       return {
         verdict: 'right',
-        say: `After ${blows} failures, the read still returns ${read.result}. Every leader needed votes from a majority, and every majority includes a server that has the entry.`,
+        message: `After ${blows} failures, the read still returns ${read.result}. Every leader needed votes from a majority, and every majority includes a server that has the entry.`,
       };
   }
   const written = answered.findLast(({ call }) => call === 'put');
   if (written === undefined)
-    return { verdict: 'open', say: 'Write something first, and wait for the acknowledgment.' };
+    return { verdict: 'open', message: 'Write something first, and wait for the acknowledgment.' };
   const blows = blowsBetween(written.returnedAtTicks);
-  const say =
+  const message =
     blows < FAULTS_WANTED
       ? `${written.key} = ${written.value} is acknowledged. Failures since then: ${blows} of ${FAULTS_WANTED}. Crash servers and cut links.`
       : 'Now let a majority of the servers communicate, and read the key.';
-  return { verdict: 'open', say };
+  return { verdict: 'open', message };
 }
 
 /** Returns the times at which a server crashed or a working link was cut. */

@@ -1,6 +1,6 @@
 // The check for the exercise that loses an entry that never reached a majority.
 
-import { FIRST_CLIENT, type Recorded, type WorldEvent } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
@@ -16,18 +16,18 @@ export function losesOne({ entries, state }: Made): Verdict {
   if (lost !== undefined)
     return {
       verdict: 'right',
-      say: `${letterOf(lost.node)} discarded a durable command at index ${lost.index}, because the leader of a later term had a different entry at that index.`,
+      message: `${letterOf(lost.node)} discarded a durable command at index ${lost.index}, because the leader of a later term had a different entry at that index.`,
     };
   const gaveUp = gaveUpWithNothing(entries, state);
   if (gaveUp !== undefined)
     return {
       verdict: 'open',
-      say: `${letterOf(gaveUp)} stepped down after losing its quorum, and it had no entry to lose. Go back and write sooner after isolating it.`,
+      message: `${letterOf(gaveUp)} stepped down after losing its quorum, and it had no entry to lose. Go back and write sooner after isolating it.`,
     };
   const cut = entries.some(({ event }) => event.type === 'net.links' && event.severed.length > 0);
   return {
     verdict: 'open',
-    say: cut
+    message: cut
       ? 'No entry has been discarded yet. The leader needs an entry that the others don’t have before they elect a new leader. It must then hear from the new leader.'
       : 'So far, everything that was appended is still there.',
   };

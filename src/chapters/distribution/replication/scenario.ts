@@ -1,6 +1,6 @@
 // Scenarios for the log replication figures, in which followers converge on the leader's log.
 
-import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
 import { FIGURE_EIGHT, type FigureEightStage } from './figure-eight.ts';
 
@@ -18,7 +18,7 @@ export const replication = clusterScenario({
     { ...put('3'), forTicks: ms(120) },
   ],
   opening: ['A client is about to write.'],
-  offers: ['put', 'run', 'isolate leader', 'divergent logs', 'heal'],
+  buttons: ['put', 'run', 'isolate leader', 'divergent logs', 'heal'],
   /** Opens when the last write is on the leader's disk and in flight to the followers. */
   poster: (entries) => {
     const invoked = entries.findLastIndex(({ event }) => event.type === 'client.invoke');
@@ -56,7 +56,7 @@ export const figureEight = clusterScenario({
     { concept: 'lost', text: 'discard' },
     ' it.',
   ],
-  offers: [stage('(e) A stays'), 'run'],
+  buttons: [stage('(e) A stays'), 'run'],
 });
 
 /** Both exercises start with an elected leader and no writes. */
@@ -74,7 +74,7 @@ export const loseOne = clusterScenario({
   forTicks: LOSE_STEP_TICKS,
   opening: ['C is the leader. Make it discard an entry that is already on its disk.'],
   posed: () => loseOne.opening,
-  offers: ['put', 'run', 'isolate leader', 'heal'],
+  buttons: ['put', 'run', 'isolate leader', 'heal'],
 });
 
 export const keepOne = clusterScenario({
@@ -82,5 +82,5 @@ export const keepOne = clusterScenario({
   ...quiet,
   opening: ['Write a value, wait for the acknowledgment, and then try to lose the write.'],
   posed: () => keepOne.opening,
-  offers: ['put', 'get', 'run', 'isolate leader', 'divergent logs', 'heal'],
+  buttons: ['put', 'get', 'run', 'isolate leader', 'divergent logs', 'heal'],
 });

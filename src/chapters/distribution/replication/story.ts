@@ -1,6 +1,6 @@
 // The captions and message labels of the replication drawing, which follows the latest write.
 
-import { majority, type WorldEvent } from '../../../../engine/index.ts';
+import { majority, type WorldEvent } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { type ClusterState, type CommandView, leadersOf } from '../../../kit/worlds/projections/cluster.ts';

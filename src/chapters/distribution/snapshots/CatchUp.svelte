@@ -22,7 +22,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Overwrite x many times, and then heal the network. The log contains every value that x has had, but the snapshot contains only one.',
+    message: 'Overwrite x many times, and then heal the network. The log contains every value that x has had, but the snapshot contains only one.',
   }}
   {children}
 >
@@ -32,7 +32,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       {player}
       id="catch-up"
       stage="logs"
-      lenses={['logs', 'ring', 'space-time', 'clients']}
+      tabs={['logs', 'ring', 'space-time', 'clients']}
       question="What does it cost to bring C up to date?"
     />
   {/snippet}

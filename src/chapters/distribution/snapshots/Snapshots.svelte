@@ -19,7 +19,7 @@ const player = new NarratedPlayer(snapshots, narration);
   scenario={snapshots}
   {player}
   openingLabel="Gap"
-  lenses={['logs', 'ring', 'space-time', 'bytes']}
+  tabs={['logs', 'ring', 'space-time', 'bytes']}
   pick={C}
   question="C needs entries that were discarded. How does it catch up?"
 >

@@ -2,7 +2,7 @@
 // would send. The baseline is measured by running the same actions on a cluster that never compacts
 // its log.
 
-import type { WorldEvent } from '../../../../engine/index.ts';
+import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { type HistoryResult, madeBy } from '../../../kit/exercise/history.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
@@ -18,25 +18,25 @@ export const COST_MAX_PERCENT = 50;
 
 export function catchesUpCheaply({ entries, state, history }: Made): Verdict {
   const isWhole = state.network.severed.length === 0;
-  if (!isWhole) return { verdict: 'open', say: 'C is still partitioned.' };
-  if (!isCaughtUp(state)) return { verdict: 'open', say: 'C isn’t up to date yet.' };
+  if (!isWhole) return { verdict: 'open', message: 'C is still partitioned.' };
+  if (!isCaughtUp(state)) return { verdict: 'open', message: 'C isn’t up to date yet.' };
   const { bytes, log } = costs(entries, history.actions);
-  if (bytes === 0) return { verdict: 'open', say: 'C hasn’t missed anything.' };
+  if (bytes === 0) return { verdict: 'open', message: 'C hasn’t missed anything.' };
   const percent = Math.round((100 * bytes) / log);
   const numbers = `${bytes} bytes, or ${percent}% of the ${log} bytes needed without snapshots`;
   const bySnapshot = catchUpEvents(entries, C).some(
     ({ node, event }) => node === C && event.type === 'raft.snapshot.install',
   );
   if (!bySnapshot)
-    return { verdict: 'wrong', say: `C caught up from the log, which took ${numbers}.` };
+    return { verdict: 'wrong', message: `C caught up from the log, which took ${numbers}.` };
   return percent <= COST_MAX_PERCENT
     ? {
         verdict: 'right',
-        say: `Catching up took ${numbers}, because ${savingOf(entries)}.`,
+        message: `Catching up took ${numbers}, because ${savingOf(entries)}.`,
       }
     : {
         verdict: 'wrong',
-        say: `Catching up took ${numbers}. The target is at most ${COST_MAX_PERCENT}%.`,
+        message: `Catching up took ${numbers}. The target is at most ${COST_MAX_PERCENT}%.`,
       };
 }
 

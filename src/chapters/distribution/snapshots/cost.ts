@@ -1,7 +1,7 @@
 // Measures the cost of catching a server up: the bytes of all messages that carry entries or
 // snapshot chunks to it.
 
-import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 
 type Entries = readonly Recorded<WorldEvent>[];
 

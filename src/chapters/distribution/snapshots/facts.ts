@@ -1,6 +1,6 @@
 // Numbers quoted on the page, computed by running its figures.
 
-import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { costs } from './check.ts';

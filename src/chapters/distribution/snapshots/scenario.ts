@@ -1,7 +1,7 @@
 // Scenarios for the snapshot figures: a server reconnects after the leader has compacted the
 // entries that it missed.
 
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { type ClusterOptions, clusterScenario } from '../../../kit/worlds/raft/world.ts';
@@ -35,7 +35,7 @@ export const snapshots = clusterScenario({
   traceFiles: [A, B, C],
   script: [lead, away, stage('Write x eight times', ms(100)), heal],
   opening: ['C will be partitioned and miss some entries, which A and B will then discard.'],
-  offers: [
+  buttons: [
     stage('Write x eight times', ms(100)),
     away,
     heal,
@@ -65,7 +65,7 @@ const catching: ClusterOptions = {
     'C is partitioned. Write, heal the network, and see how many bytes C needs to catch up.',
   ],
   posed: () => catchUp.opening,
-  offers: [
+  buttons: [
     stage('Write x eight times', ms(100)),
     stage('Write eight new keys', ms(100)),
     heal,

@@ -1,7 +1,7 @@
 // Custom actions for the snapshot figures: a series of writes, and a lost chunk. They wait for
 // conditions instead of fixed times, so they work with any timing.
 
-import { FIRST_CLIENT, peekMessage, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, peekMessage, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The chapter's opening figure: orders travel from a client to the disk, and a power cut shows which
 // acknowledgments were premature. The second tab has the log's layout and all of the disk faults.
-import type { SyncMode } from '../../../../engine/index.ts';
+import type { SyncMode } from '../../../kit/engine.ts';
 import Icon from '../../../kit/ui/Icon.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
@@ -16,7 +16,7 @@ const player = new Player(promise);
 let sync: SyncMode = $state('none');
 
 const isOff = $derived(player.state.store.phase === 'off');
-const cannotWrite = $derived(player.offers[0]?.unavailable);
+const cannotWrite = $derived(player.buttons[0]?.unavailable);
 
 /** Cuts the power at the cursor, and restarts with none of the unsynced data. */
 function crash(): void {
@@ -32,7 +32,7 @@ function crash(): void {
   stageLabel="Orders"
   stageHeight="24rem"
   actions="none"
-  lenses={[{ id: 'faults', label: 'Disk faults', body: faults }]}
+  tabs={[{ id: 'faults', label: 'Disk faults', body: faults }]}
 >
   {#snippet stage()}
     <OrderRows store={player.state.store} lies={player.state.lies} />

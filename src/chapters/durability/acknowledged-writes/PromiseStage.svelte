@@ -1,7 +1,7 @@
 <script lang="ts">
 // The stage of the acknowledged-writes figure: the client's view of each order above, and the state
 // of its log record below.
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { currentWrite, layoutPromises } from './layout.ts';
 import type { PromiseEvent, PromiseState } from './projection.ts';
 import RecordLanes from './RecordLanes.svelte';

@@ -1,6 +1,6 @@
 // Captions for the events of the acknowledged-writes figure.
 
-import type { EventOf, Recorded } from '../../../../engine/index.ts';
+import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
 import type { StoreState, WriteState } from '../../../kit/worlds/projections/store.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';

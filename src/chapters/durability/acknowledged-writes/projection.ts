@@ -8,7 +8,7 @@
 //
 // If the store fails to open, every write counts as missing.
 
-import type { Projection, Recorded } from '../../../../engine/index.ts';
+import type { Projection, Recorded } from '../../../kit/engine.ts';
 import type { FileState, Segment } from '../../../kit/worlds/projections/files.ts';
 import { projectStore, type StoreState, type WriteState } from '../../../kit/worlds/projections/store.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';

@@ -8,7 +8,7 @@
 //
 // The test is a generator, so the page can pause or cancel it between runs.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { actionsAt, type History, run } from '../../../kit/play/history.ts';
 import type { Survival } from '../../../kit/worlds/store/world.ts';
 import {

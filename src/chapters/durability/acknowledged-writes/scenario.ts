@@ -7,8 +7,8 @@
 // event comes from the client. The figure omits file reads and events about files other than logs
 // (the only manifest does not change here).
 
-import { type Recorded, Recorder, type SyncMode } from '../../../../engine/index.ts';
-import type { Context, Cut, Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import { type Recorded, Recorder, type SyncMode } from '../../../kit/engine.ts';
+import type { Context, Cut, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { NO_STORE } from '../../../kit/worlds/projections/store.ts';
 import {
   applyStoreAction,
@@ -134,7 +134,7 @@ export const promise: Scenario<World, PromiseAction, PromiseState, PromiseEvent>
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
 
   // The last order is in the page cache, but has not been acknowledged yet.
@@ -179,29 +179,29 @@ function label(action: PromiseAction): string {
   }
 }
 
-function offers({ store, lies, syncWillFail }: PromiseState): Offer<PromiseAction>[] {
+function buttons({ store, lies, syncWillFail }: PromiseState): ActionButton<PromiseAction>[] {
   const isOff = store.phase === 'off';
   const off = isOff ? 'The machine has no power.' : undefined;
   const unable = off ?? (store.phase === 'refused' ? 'The store could not be opened.' : undefined);
   const full = clientWrites(store).length >= WRITES_MAX ? 'The figure is full.' : undefined;
   const running = isOff ? undefined : 'The machine is running.';
   return [
-    ...SYNCS.map((sync) => offer({ do: 'write', sync }, unable ?? full)),
+    ...SYNCS.map((sync) => button({ do: 'write', sync }, unable ?? full)),
     fault({ do: 'lie', lies: !lies }, off),
     fault({ do: 'fail-sync' }, off ?? (syncWillFail ? 'The next sync will fail.' : undefined)),
     fault({ do: 'cut' }, off),
     ...(['everything', 'nothing', 'torn'] as const).map((survive) =>
-      offer({ do: 'restart', survive }, running),
+      button({ do: 'restart', survive }, running),
     ),
   ];
 }
 
-function offer(action: PromiseAction, unavailable: string | undefined): Offer<PromiseAction> {
+function button(action: PromiseAction, unavailable: string | undefined): ActionButton<PromiseAction> {
   return unavailable === undefined ? { action } : { action, unavailable };
 }
 
-function fault(action: PromiseAction, unavailable: string | undefined): Offer<PromiseAction> {
-  return { ...offer(action, unavailable), kind: 'fault' };
+function fault(action: PromiseAction, unavailable: string | undefined): ActionButton<PromiseAction> {
+  return { ...button(action, unavailable), kind: 'fault' };
 }
 
 function parse(given: unknown): PromiseAction | undefined {

@@ -22,7 +22,7 @@ const diskAtStart: typeof disk = { ...disk, script: [] };
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Append an order and sync the file, but not the directory. After the power cut, the data is on disk but no directory entry refers to it.',
+    message: 'Append an order and sync the file, but not the directory. After the power cut, the data is on disk but no directory entry refers to it.',
   }}
   {children}
 >

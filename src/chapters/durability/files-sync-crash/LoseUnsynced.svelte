@@ -21,7 +21,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: UNSYNCED,
-    say: 'Write with sync none, cut the power, and choose “Restart: all lost”.',
+    message: 'Write with sync none, cut the power, and choose “Restart: all lost”.',
   }}
   {children}
 >

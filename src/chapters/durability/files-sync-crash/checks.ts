@@ -37,7 +37,7 @@ function tooEarly(store: StoreState): Verdict | undefined {
   if (store.phase !== 'off' && wasRestarted(store)) return undefined;
   return {
     verdict: 'open',
-    say: 'Nothing is lost yet. Cut the power and restart the store.',
+    message: 'Nothing is lost yet. Cut the power and restart the store.',
   };
 }
 
@@ -49,13 +49,13 @@ export function losesUnsynced(made: Made): Verdict {
   if (hasLied(made))
     return {
       verdict: 'wrong',
-      say: 'The disk lied in this run. This exercise requires an honest disk.',
+      message: 'The disk lied in this run. This exercise requires an honest disk.',
     };
   const [lost] = writesWithVerdict(store, 'lost');
-  if (lost === undefined) return { verdict: 'wrong', say: nothingMissing(store) };
+  if (lost === undefined) return { verdict: 'wrong', message: nothingMissing(store) };
   return {
     verdict: 'right',
-    say: [
+    message: [
       `Order ${lost.id} was acknowledged and then `,
       LOST,
       '. With sync ',
@@ -73,7 +73,7 @@ export function losesPromised({ state: { store } }: Made): Verdict {
   if (broken !== undefined)
     return {
       verdict: 'right',
-      say: [
+      message: [
         `Order ${broken.id} was acknowledged as `,
         DURABLE,
         store.phase === 'refused'
@@ -83,10 +83,10 @@ export function losesPromised({ state: { store } }: Made): Verdict {
       ],
     };
   const [lost] = writesWithVerdict(store, 'lost');
-  if (lost === undefined) return { verdict: 'wrong', say: nothingMissing(store) };
+  if (lost === undefined) return { verdict: 'wrong', message: nothingMissing(store) };
   return {
     verdict: 'wrong',
-    say: [
+    message: [
       `Order ${lost.id} is lost, but it was never acknowledged as `,
       DURABLE,
       '. Lose an order that was.',
@@ -110,12 +110,12 @@ export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: P
   if (orders < PROOF_ORDERS_MIN)
     return {
       verdict: 'open',
-      say: `Only ${orders} acknowledged ${orders === 1 ? 'order' : 'orders'}: write at least ${PROOF_ORDERS_MIN}, then run the test.`,
+      message: `Only ${orders} acknowledged ${orders === 1 ? 'order' : 'orders'}: write at least ${PROOF_ORDERS_MIN}, then run the test.`,
     };
   if (loss !== undefined)
     return {
       verdict: 'wrong',
-      say: [
+      message: [
         `In ${runs} runs, ${lost} acknowledged orders were `,
         LOST,
         `. The first was order ${loss.write}, acknowledged as “${loss.told}”.`,
@@ -123,7 +123,7 @@ export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: P
     };
   return {
     verdict: 'right',
-    say: `In ${runs} runs at ${cuts} crash points, all ${acknowledged} acknowledged orders survived.`,
+    message: `In ${runs} runs at ${cuts} crash points, all ${acknowledged} acknowledged orders survived.`,
   };
 }
 

@@ -31,7 +31,7 @@ const options = $derived.by(() => {
   const other = isOther ? [[groupMax, `up to ${groupMax}`] as const] : [];
   return [[RULES.groupMax, 'on'] as const, ...other, [1, 'off'] as const];
 });
-const burst = $derived(player.offers[0]);
+const burst = $derived(player.buttons[0]);
 </script>
 
 <p class="label"><b>Writes</b> (dots) arrive and wait while the disk is busy</p>

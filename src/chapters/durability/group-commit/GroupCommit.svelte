@@ -14,7 +14,7 @@ import { groupCommit } from './scenario.ts';
   stageLabel="Groups"
   stageHeight="22rem"
   actions="none"
-  lenses={[{ id: 'timeline', label: 'Timeline', body: timeline }]}
+  tabs={[{ id: 'timeline', label: 'Timeline', body: timeline }]}
 >
   {#snippet stage(player)}
     <FunnelStage {player} />

@@ -6,7 +6,7 @@ import {
   type EngineEvent,
   type Recorded,
   WAL_FORMAT,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { currentBytes } from '../../../kit/draw/file-lanes.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
@@ -21,7 +21,7 @@ import { rotation } from './rotation.ts';
   question="When a log fills up, how is the next one linked to it?"
   stageLabel="Logs"
   stageHeight="22rem"
-  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+  tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
 >
   {#snippet stage(player)}
     <RotationStage {player} />

@@ -2,7 +2,7 @@
 // The stage of the log rotation figure: one row per log, with its header's link to the previous
 // log.
 
-import { FileHeader } from '../../../../engine/index.ts';
+import { FileHeader } from '../../../kit/engine.ts';
 import LogRow from '../../../kit/draw/LogRow.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { bytesOf, conceptAt } from '../../../kit/worlds/projections/files.ts';

@@ -1,6 +1,6 @@
 // Captions and time formatting for the group commit figure.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { type GroupEvent, TICKS_PER_MS } from './machine.ts';

@@ -23,7 +23,7 @@ export function meetsP99(made: HistoryResult<GroupAction, GroupState, GroupEvent
   if (!isTask(made))
     return {
       verdict: 'wrong',
-      say: 'The disk or the workload differs from the exercise. Start over.',
+      message: 'The disk or the workload differs from the exercise. Start over.',
     };
   const latencies = latenciesOf(made.state);
   const p99 = percentile(latencies, 99) ?? 0;
@@ -31,12 +31,12 @@ export function meetsP99(made: HistoryResult<GroupAction, GroupState, GroupEvent
   const found = `The p99 is ${msText(p99)}, with ${syncs} syncs.`;
   const slow = p99 > P99_TICKS_MAX;
   const costly = syncs > SYNCS_MAX;
-  if (!slow && !costly) return { verdict: 'right', say: found };
+  if (!slow && !costly) return { verdict: 'right', message: found };
   const faults = [
     ...(slow ? [`the p99 must be at most ${msText(P99_TICKS_MAX)}`] : []),
     ...(costly ? [`you may use at most ${SYNCS_MAX} syncs`] : []),
   ];
-  return { verdict: 'wrong', say: `${found} However, ${faults.join(', and ')}.` };
+  return { verdict: 'wrong', message: `${found} However, ${faults.join(', and ')}.` };
 }
 
 /** Settings that meet both limits. */

@@ -24,7 +24,7 @@ import {
   Store,
   tracedFiles,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 
 /** A tick of virtual time is a tenth of a millisecond. */

@@ -3,7 +3,7 @@
 //     client    arrived ───── queue ─────> written ── its group's sync ──> answered
 //     disk                 idle           busy: one sync after the other
 
-import type { EventOf, Recorded } from '../../../../engine/index.ts';
+import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { GroupEvent, Rules } from './machine.ts';
 
 /** The timestamp of something that has not happened yet. */

@@ -4,9 +4,9 @@
 // The store is opened before the first visible event, and the first write creates the first log.
 // The figure omits file events that do not concern logs.
 
-import type { EventOf, Recorded } from '../../../../engine/index.ts';
+import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Context, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { NO_STORE, projectStore, type StoreState } from '../../../kit/worlds/projections/store.ts';
 import {
   applyStoreAction,
@@ -70,7 +70,7 @@ export const rotation: Scenario<World, RotationAction, StoreState, StoreFigureEv
   caption,
   mark,
   label: (action) => (action.do === 'flush' ? 'Flush to a table' : 'Write an order'),
-  offers,
+  buttons,
   parse,
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'wal.create') + 1,
 };
@@ -80,7 +80,7 @@ function parse(given: unknown): RotationAction | undefined {
   return action?.do === 'write' || action?.do === 'flush' ? action : undefined;
 }
 
-function offers({ writes, memtable }: StoreState): Offer<RotationAction>[] {
+function buttons({ writes, memtable }: StoreState): ActionButton<RotationAction>[] {
   const full = { unavailable: 'The figure is full.' };
   const empty = { unavailable: 'Nothing is in memory.' };
   return [

@@ -1,7 +1,7 @@
 // The scenario of the group commit figure: clients, a store and a slow disk in virtual time.
 
-import type { Recorded } from '../../../../engine/index.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { caption, msText, OPENING } from './caption.ts';
 import { type GroupEvent, type Load, Machine, type Rules } from './machine.ts';
 import { type GroupState, NO_GROUPS, projectGroups, syncsDone } from './projection.ts';
@@ -42,7 +42,7 @@ export const groupCommit: GroupScenario = {
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   posed: (state) => [
     `Writes that arrive during one sync share the next, so ${state.clients.length} writes need only ${syncsDone(state)} syncs. Turn group commit off to compare.`,
@@ -81,8 +81,8 @@ function label(action: GroupAction): string {
   return everyTicks === 0 ? `${clients} clients at once` : `${clients} clients, one by one`;
 }
 
-function offers({ clients, rules }: GroupState): Offer<GroupAction>[] {
-  const more = (load: Load): Offer<GroupAction> => ({
+function buttons({ clients, rules }: GroupState): ActionButton<GroupAction>[] {
+  const more = (load: Load): ActionButton<GroupAction> => ({
     action: { do: 'serve', ...load },
     ...(rules === undefined && { unavailable: 'The store is not open yet.' }),
     ...(clients.length + load.clients > CLIENTS_MAX && {

@@ -1,6 +1,6 @@
 // Parameter sweeps for group commit: latency against the group size and against the commit delay.
 
-import { Fold, type Recorded } from '../../../../engine/index.ts';
+import { Fold, type Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import { msText } from './caption.ts';
 import { type GroupEvent, TICKS_PER_MS } from './machine.ts';

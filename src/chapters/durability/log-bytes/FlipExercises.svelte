@@ -23,7 +23,7 @@ interface Task {
   readonly task: string;
   readonly check: Check<Made>;
   readonly hints: readonly string[];
-  readonly say: string;
+  readonly message: string;
 }
 
 const TASKS: readonly Task[] = [
@@ -37,7 +37,7 @@ const TASKS: readonly Task[] = [
       'Every record has its own checksums. Which bytes of the file are not part of any record?',
       'skip-corrupt can find the first record even if the bytes before it are damaged.',
     ],
-    say: 'Flip any bit in the first 64 bytes. The file header has its own checksum and contains no writes.',
+    message: 'Flip any bit in the first 64 bytes. The file header has its own checksum and contains no writes.',
   },
   {
     name: 'raisesTheDead',
@@ -49,7 +49,7 @@ const TASKS: readonly Task[] = [
       'Which write deletes eel? If that write is lost, the earlier value becomes visible again.',
       'A later record must show that the damaged record was durable, or the default mode will treat it as a torn tail.',
     ],
-    say: 'Damage any byte of record 4. skip-corrupt skips the delete, so the earlier put of eel is visible again.',
+    message: 'Damage any byte of record 4. skip-corrupt skips the delete, so the earlier put of eel is visible again.',
   },
   {
     name: 'losesTheLastTwo',
@@ -61,7 +61,7 @@ const TASKS: readonly Task[] = [
       'Damage to record 4 alone is corruption, because record 5 shows that it was durable. You must damage record 5 as well.',
       'The frame has its own checksum, so a record with a damaged payload still shows how much of the log was durable.',
     ],
-    say: 'Damage any byte of record 4 and the frame of record 5. Damaging the payload of record 5 is not enough.',
+    message: 'Damage any byte of record 4 and the frame of record 5. Damaging the payload of record 5 is not enough.',
   },
 ];
 
@@ -105,14 +105,14 @@ function playSolution(name: Task['name']): void {
   {/snippet}
 </Figure>
 
-{#each TASKS as { name, id, title, task, check, hints, say }, index (id)}
+{#each TASKS as { name, id, title, task, check, hints, message }, index (id)}
   <Exercise {id} label={labels[index] ?? "Exercise"} {title} {check} {hints} bind:this={exercises[index]}>
     <p>{task}</p>
     {#snippet arena(judge)}
       <button class="action" type="button" onclick={() => judge(made())}>Check the log above</button>
     {/snippet}
     {#snippet solution()}
-      <p>{say}</p>
+      <p>{message}</p>
       <button class="action" type="button" onclick={() => playSolution(name)}
         >Show it in the log above</button
       >

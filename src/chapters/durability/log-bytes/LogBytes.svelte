@@ -17,7 +17,7 @@ const LAST_BYTE = 243;
   stageLabel="Records"
   stageHeight="24rem"
   actions="none"
-  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+  tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
 >
   {#snippet stage(player)}
     <RecordsStage {player} />

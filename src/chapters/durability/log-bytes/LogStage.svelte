@@ -39,7 +39,7 @@ const at = $derived(Math.min(selected, Math.max(log.bytes.length - 1, 0)));
 const field = $derived(leaves[leafAt(leaves, at)]);
 const row = $derived(rowsOf(log).find(({ offset, size }) => at >= offset && at < offset + size));
 const isRecord = $derived(row?.key.startsWith('record') ?? false);
-const isWhole = $derived(player.offers[0]?.unavailable !== undefined);
+const isWhole = $derived(player.buttons[0]?.unavailable !== undefined);
 
 /** The byte range that the current event refers to. */
 const current = $derived.by(() => {

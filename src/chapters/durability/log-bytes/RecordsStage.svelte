@@ -91,7 +91,7 @@ function apply(action: LogAction): void {
       </button>
     {/each}
   </div>
-  <div class="lens">
+  <div class="tab">
     {#if record}
       <div class="pointer" data-moves style:transform="translateX({selected * 100}%)"></div>
       <RecordCloseUp {log} {record} fields={record.fields} number={selected + 1} />
@@ -116,7 +116,7 @@ function apply(action: LogAction): void {
       <button
         class="action"
         type="button"
-        disabled={player.offers[0]?.unavailable !== undefined}
+        disabled={player.buttons[0]?.unavailable !== undefined}
         onclick={() => apply({ do: 'mend' })}>Restore all bytes</button
       >
     </div>
@@ -193,7 +193,7 @@ function apply(action: LogAction): void {
     color: var(--c-corrupt);
   }
 
-  .lens {
+  .tab {
     position: relative;
     min-height: 11.75rem;
     padding-top: var(--space-3);

@@ -19,7 +19,7 @@ function change(action: LogAction): void {
 
 /** Restores the original log and then flips one bit. */
 function flip(state: LogBytesState, write: number, part: 'frame' | 'payload'): void {
-  if (!player.offers[0]?.unavailable) player.act({ do: 'mend' });
+  if (!player.buttons[0]?.unavailable) player.act({ do: 'mend' });
   player.seek(player.length);
   change(flipOf(state, write, part));
 }
@@ -70,7 +70,7 @@ function see(write: number): void {
         <button
           class="action"
           type="button"
-          disabled={player.offers[0]?.unavailable !== undefined}
+          disabled={player.buttons[0]?.unavailable !== undefined}
           onclick={() => change({ do: 'mend' })}>Restore all bytes</button
         >
       </div>

@@ -1,7 +1,7 @@
 // Checks for the log bytes exercises. Each requires a particular recovery outcome for the log that
 // the reader has edited.
 
-import type { RecoveryMode } from '../../../../engine/index.ts';
+import type { RecoveryMode } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { keptWrites } from './outcome.ts';
@@ -23,8 +23,8 @@ function outcome(state: LogBytesState, mode: RecoveryMode): Outcome {
   return { each, kept: keptWrites(each, log), all: log.records.length };
 }
 
-const wrong = (say: string): Verdict => ({ verdict: 'wrong', say });
-const open = (say: string): Verdict => ({ verdict: 'open', say });
+const wrong = (message: string): Verdict => ({ verdict: 'wrong', message });
+const open = (message: string): Verdict => ({ verdict: 'open', message });
 
 /** Returns a verdict unless the log has all five writes and 1 to `bytesMax` changed bytes. */
 function tooEarly({ state, error }: Made, bytesMax = Number.POSITIVE_INFINITY) {
@@ -51,8 +51,8 @@ export function losesNothing(made: Made): Verdict {
       `skip-corrupt recovers ${skip.kept} of ${skip.all} writes, so a record is damaged.`,
     );
   const cautious = outcome(made.state, 'point-in-time');
-  const say = `The default mode refuses to open, skip-corrupt recovers all ${skip.kept} writes, and point-in-time recovers ${cautious.kept === 0 ? 'none' : cautious.kept}. Only the file header is damaged.`;
-  return { verdict: 'right', say };
+  const message = `The default mode refuses to open, skip-corrupt recovers all ${skip.kept} writes, and point-in-time recovers ${cautious.kept === 0 ? 'none' : cautious.kept}. Only the file header is damaged.`;
+  return { verdict: 'right', message };
 }
 
 /** Passes if 'skip-corrupt' loses exactly one write and so resurrects a deleted key. */
@@ -69,7 +69,7 @@ export function raisesTheDead(made: Made): Verdict {
     return wrong(`skip-corrupt loses one write, but eel is still deleted.`);
   return {
     verdict: 'right',
-    say: 'Only the delete is lost, so eel reappears. The store was never in this state, which is why the default mode refuses to open.',
+    message: 'Only the delete is lost, so eel reappears. The store was never in this state, which is why the default mode refuses to open.',
   };
 }
 
@@ -92,7 +92,7 @@ export function losesTheLastTwo(made: Made): Verdict {
     );
   return {
     verdict: 'right',
-    say: `Two durable writes are lost without an error, because the frame of record 5, which showed that record 4 was durable, is also damaged.`,
+    message: `Two durable writes are lost without an error, because the frame of record 5, which showed that record 4 was durable, is also damaged.`,
   };
 }
 

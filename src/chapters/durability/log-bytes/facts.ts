@@ -9,7 +9,7 @@ import {
   RecordFrame,
   WAL_FORMAT,
   writeVarint,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { logOf, type WrittenRecord } from './projection.ts';
 import { logBytes, SCRIPT } from './scenario.ts';

@@ -11,7 +11,7 @@ import type {
   Projection,
   Recorded,
   SyncMode,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Case, LogEvent, LogFigureEvent } from './world.ts';
 
 /** A record as the store wrote it, regardless of later edits to its bytes. */

@@ -1,9 +1,9 @@
 // Scenarios of the log bytes figures: one log in four recovery modes, and one bit flip in two logs.
 
-import type { BadRecordReason, EventOf, Recorded, RecoveryMode } from '../../../../engine/index.ts';
-import { equalBytes, hex, RecordFrame } from '../../../../engine/index.ts';
+import type { BadRecordReason, EventOf, Recorded, RecoveryMode } from '../../../kit/engine.ts';
+import { equalBytes, hex, RecordFrame } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { keptWrites, verdictLabel, writeText } from './outcome.ts';
 import {
@@ -76,7 +76,7 @@ function logScenario(id: string, cases: readonly Case[]): LogScenario {
     caption,
     mark,
     label,
-    offers,
+    buttons,
     parse,
   };
 }
@@ -286,7 +286,7 @@ function label(action: LogAction): string {
   }
 }
 
-function offers(state: LogBytesState): Offer<LogAction>[] {
+function buttons(state: LogBytesState): ActionButton<LogAction>[] {
   const isChanged = state.logs.some(({ bytes, written }) => !equalBytes(bytes, written));
   const unavailable = { unavailable: 'The log is undamaged.' };
   return [{ action: { do: 'mend' }, ...(isChanged ? {} : unavailable) }];

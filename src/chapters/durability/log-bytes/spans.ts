@@ -1,6 +1,6 @@
 // The fields of a log for the hex grid: the spans from `describeLog`, with the records numbered.
 
-import { describeBatch, describeLog, type Span, WAL_FORMAT } from '../../../../engine/index.ts';
+import { describeBatch, describeLog, type Span, WAL_FORMAT } from '../../../kit/engine.ts';
 import type { LogState } from './projection.ts';
 
 /** Returns the header, records and damaged ranges in order. A record is named by its write. */

@@ -24,7 +24,7 @@ import {
   text,
   tracedFiles,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 
 /** A key and its value; null deletes the key. */

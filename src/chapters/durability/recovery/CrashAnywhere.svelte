@@ -20,7 +20,7 @@ import PrefixStage from './PrefixStage.svelte';
   stageLabel="Writes"
   stageHeight="25rem"
   actions="none"
-  lenses={[{ id: 'details', label: 'Details', body: details }]}
+  tabs={[{ id: 'details', label: 'Details', body: details }]}
 >
   {#snippet stage(player)}
     <PrefixStage {player} />

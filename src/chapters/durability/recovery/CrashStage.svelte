@@ -2,7 +2,7 @@
 // The Details tab of the crash figure. For a cut at the cursor, it shows the disk before and after
 // recovery, the client's writes and the verdict. A chart summarizes all other crash points.
 
-import { captionOf } from '../../../kit/exercise/check.ts';
+import { captionOf } from '../../../kit/play/caption.ts';
 import CaptionText from '../../../kit/ui/CaptionText.svelte';
 import { encodeLink } from '../../../kit/play/link.ts';
 import type { Player } from '../../../kit/play/player.svelte.ts';
@@ -87,7 +87,7 @@ const roll = () => changeDisk(player, { keeps: 'chance', roll: (disk.roll + 1) %
   </div>
   <div class="result">
     <p class="verdict" data-verdict={verdict.verdict} role="status">
-      <span><CaptionText caption={captionOf(verdict.say)} /></span>
+      <span><CaptionText caption={captionOf(verdict.message)} /></span>
     </p>
     <p class="map">
       {#if after.map}

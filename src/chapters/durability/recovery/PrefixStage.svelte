@@ -1,7 +1,7 @@
 <script lang="ts">
 // The opening view of the crash figure. The reader moves a power cut through the run and compares
 // the writes that the store had guaranteed with the writes that it recovers.
-import { captionOf } from '../../../kit/exercise/check.ts';
+import { captionOf } from '../../../kit/play/caption.ts';
 import Icon from '../../../kit/ui/Icon.svelte';
 import CaptionText from '../../../kit/ui/CaptionText.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
@@ -59,7 +59,7 @@ const ticks = $derived(
   <p class="verdict" data-verdict={verdict.verdict} role="status">
     <span
       >{#if outcome.survived === undefined}The store detects that durable data is missing and refuses to open.{:else}<CaptionText
-          caption={captionOf(verdict.say)}
+          caption={captionOf(verdict.message)}
         />{/if}</span
     >
   </p>

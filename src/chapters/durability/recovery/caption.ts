@@ -1,7 +1,7 @@
 // Captions for the recovery figures, covering every event from a store's first write to its
 // recovery.
 
-import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
+import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';

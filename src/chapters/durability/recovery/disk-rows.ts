@@ -8,7 +8,7 @@
 // The engine's log reader (`describeLog`) decides whether a record is intact. The fate of the
 // record's sectors is not used to infer that.
 
-import { describeLog, FileHeader, WAL_FORMAT } from '../../../../engine/index.ts';
+import { describeLog, FileHeader, WAL_FORMAT } from '../../../kit/engine.ts';
 import type { Concept } from '../../../kit/play/caption.ts';
 import { bytesOf, type FileState, segmentAt } from '../../../kit/worlds/projections/files.ts';
 import type { LogState } from '../../../kit/worlds/projections/store.ts';

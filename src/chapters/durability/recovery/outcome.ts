@@ -5,7 +5,7 @@
 //     promised        ^                   acknowledged as durable: 1, 2 and 3
 //     survived  1  2  3  4                must be a prefix that includes all promised writes
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { actionsAt, type Run, run } from '../../../kit/play/history.ts';
 import type { WriteState } from '../../../kit/worlds/projections/store.ts';
 import { type CrashState, livingWrites, projectCrash, promisedCount } from './projection.ts';

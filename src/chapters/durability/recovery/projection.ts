@@ -1,7 +1,7 @@
 // State of the recovery figures: the store and its disk, the contents of the manifests and
 // superblocks, and the progress of recovery.
 
-import type { EventOf, Recorded } from '../../../../engine/index.ts';
+import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import {
   type LogState,
   NO_STORE,

@@ -1,8 +1,8 @@
 // The two scenarios of the recovery figures: a run that can crash at any event, and a single
 // recovery shown step by step.
 
-import type { Recorded } from '../../../../engine/index.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 import { caption, OPENING, operationsText } from './caption.ts';
 import { type CrashState, NO_CRASH, projectCrash } from './projection.ts';
@@ -61,7 +61,7 @@ export const crashAnywhere: CrashScenario = {
   ...BASE,
   id: 'crash-anywhere',
   script: EIGHT_WRITES,
-  offers: writeOffers,
+  buttons: writeOffers,
   poster: (entries) => after(entries, ({ type }) => type === 'store.write.acknowledge', 6),
   posed: () => [
     'The power fails just after write 6. Wherever you move the cut, recovery may lose the newest writes, but it never leaves a gap.',
@@ -85,7 +85,7 @@ export const recoverySteps: CrashScenario = {
     { do: 'cut' },
     { do: 'restart', survive: 'torn' },
   ],
-  offers: stepOffers,
+  buttons: stepOffers,
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'wal.replay.bad') + 1,
 };
 
@@ -150,7 +150,7 @@ const RESTARTS = {
   everything: 'Restart: all kept',
 } as const;
 
-function writeOffers({ store }: CrashState): Offer<CrashAction>[] {
+function writeOffers({ store }: CrashState): ActionButton<CrashAction>[] {
   const count = store.writes.length;
   const full = count >= WRITES_MAX ? { unavailable: 'The figure is full.' } : {};
   const off = store.phase === 'running' ? full : { unavailable: 'The store is not running.' };
@@ -162,7 +162,7 @@ function writeOffers({ store }: CrashState): Offer<CrashAction>[] {
   ];
 }
 
-function stepOffers(state: CrashState): Offer<CrashAction>[] {
+function stepOffers(state: CrashState): ActionButton<CrashAction>[] {
   const { power } = state.store.files;
   const on = power === 'on' ? {} : { unavailable: 'The machine has no power.' };
   const off = power === 'off' ? {} : { unavailable: 'The machine is running.' };

@@ -11,16 +11,16 @@ const DURABLE = { concept: 'durable' } as const;
 export function verdictOf(outcome: Outcome, { disk }: CrashState): Verdict {
   const { survived, promised, kept, error } = outcome;
   if (survived === undefined)
-    return { verdict: 'wrong', say: ['The store refuses to open. ', { code: error ?? '' }] };
+    return { verdict: 'wrong', message: ['The store refuses to open. ', { code: error ?? '' }] };
   if (kept)
-    return { verdict: 'right', say: [...prefixOf(outcome, survived), ...promiseOf(outcome)] };
-  const say: Caption = [
+    return { verdict: 'right', message: [...prefixOf(outcome, survived), ...promiseOf(outcome)] };
+  const message: Caption = [
     `Guarantee broken: the writes up to ${promised} were acknowledged as `,
     DURABLE,
     `, but ${survived === 0 ? 'none' : `only ${survived}`} of them survived.`,
     disk.lies ? ' The disk lied.' : '',
   ];
-  return { verdict: 'wrong', say };
+  return { verdict: 'wrong', message };
 }
 
 function prefixOf({ asked }: Outcome, survived: number): Caption {

@@ -9,7 +9,7 @@
 // The sizes are tiny: logs rotate after 256 bytes, and sync 'normal' syncs every 64 bytes. In a
 // real store both are measured in mebibytes.
 
-import { FerrisError, text } from '../../../../engine/index.ts';
+import { FerrisError, text } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import {
   applyStoreAction,

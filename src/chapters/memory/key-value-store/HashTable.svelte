@@ -16,7 +16,7 @@ import { hashTable } from './scenario.ts';
   stageLabel="Lookup"
   stageHeight="20rem"
   actions="none"
-  lenses={[{ id: 'console', label: 'Console', body: consoleView }]}
+  tabs={[{ id: 'console', label: 'Console', body: consoleView }]}
 >
   {#snippet stage(player)}
     <LookupStage {player} />

@@ -1,6 +1,6 @@
 // Captions for the events of the hash table figure.
 
-import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
+import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
 import { bitsOf, bitText, hashCount } from '../../../kit/worlds/projections/hash.ts';
 import type { HashFigureEvent, HashFigureState } from './scenario.ts';

@@ -1,7 +1,7 @@
 // Numbers and link targets for the key-value store page, computed at build time by running the hash
 // table.
 
-import { HashTable, utf8 } from '../../../../engine/index.ts';
+import { HashTable, utf8 } from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { type HashFigureEvent, hashTable } from './scenario.ts';
 

@@ -12,8 +12,8 @@ import {
   type Recorded,
   text,
   utf8,
-} from '../../../../engine/index.ts';
-import type { Context, Cut, Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+} from '../../../kit/engine.ts';
+import type { Context, Cut, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import {
   bitsOf,
   bitText,
@@ -123,7 +123,7 @@ export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFig
   caption,
   mark,
   label: (action) => (action.do === 'cut' ? 'Reload the page' : callText(action)),
-  offers,
+  buttons,
   parse,
   poster: lastPickBeforeReload,
   posed: ({ table: { look, buckets } }) => [
@@ -187,7 +187,7 @@ function mark({ event }: Recorded<HashFigureEvent>): Mark | undefined {
   return undefined;
 }
 
-function offers({ table, gone }: HashFigureState): Offer<HashAction>[] {
+function buttons({ table, gone }: HashFigureState): ActionButton<HashAction>[] {
   const isFull = !gone && hashCount(table) >= KEYS_MAX;
   const full = isFull ? { unavailable: 'The figure can’t hold more keys.' } : {};
   return [

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A figure that sorts the reader's keys in byte order, as the engine does.
 
-import { compareBytes, hex, text, utf8 } from '../../../../engine/index.ts';
+import { compareBytes, hex, text, utf8 } from '../../../kit/engine.ts';
 import ShareWithoutRun from '../../../kit/ui/ShareWithoutRun.svelte';
 
 const KEYS_MAX = 12;

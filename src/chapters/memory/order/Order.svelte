@@ -16,7 +16,7 @@ import { order } from './scenario.ts';
   stageLabel="Scan"
   stageHeight="19rem"
   actions="none"
-  lenses={[{ id: 'console', label: 'Console', body: consoleView }]}
+  tabs={[{ id: 'console', label: 'Console', body: consoleView }]}
 >
   {#snippet stage(player)}
     <ScanStage {player} />

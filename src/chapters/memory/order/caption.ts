@@ -1,6 +1,6 @@
 // Captions for the events of the order figure.
 
-import { type Recorded, text } from '../../../../engine/index.ts';
+import { type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
 import { hashCount } from '../../../kit/worlds/projections/hash.ts';
 import type { OrderState } from './projection.ts';

@@ -7,7 +7,7 @@ import {
   pathOf,
   SEQUENCE_MAX,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { projectOrder } from './projection.ts';
 import { NAMES, order, RANGE } from './scenario.ts';

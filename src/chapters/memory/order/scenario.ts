@@ -1,8 +1,8 @@
 // The scenario of the order figure: twelve inserts, a lookup and a range scan, each performed on
 // both a hash table and a sorted list.
 
-import type { Recorded } from '../../../../engine/index.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { caption, OPENING } from './caption.ts';
 import { NO_ORDER, type OrderState, projectOrder } from './projection.ts';
 import {
@@ -37,7 +37,7 @@ export const order: Scenario<OrderWorld, OrderAction, OrderState, OrderEvent> = 
   caption,
   mark,
   label: callText,
-  offers,
+  buttons,
   parse,
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'client.call') + 1,
   posed: () => [
@@ -57,7 +57,7 @@ function mark({ event }: Recorded<OrderEvent>): Mark | undefined {
   return undefined;
 }
 
-function offers({ sorted }: OrderState): Offer<OrderAction>[] {
+function buttons({ sorted }: OrderState): ActionButton<OrderAction>[] {
   const full = sorted.length >= KEYS_MAX;
   return [
     {

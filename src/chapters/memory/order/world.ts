@@ -17,7 +17,7 @@ import {
   SEQUENCE_MAX,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { AnyAction, Context } from '../../../kit/play/scenario.ts';
 
 export const BUCKETS = 16;

@@ -17,7 +17,7 @@ let language = $state('Python');
   stageHeight="17rem"
   source={false}
   actions="none"
-  lenses={[{ id: 'function', label: 'Whole function', body: whole }]}
+  tabs={[{ id: 'function', label: 'Whole function', body: whole }]}
 >
   {#snippet stage(player)}
     <DecodeStage {player} bind:language />

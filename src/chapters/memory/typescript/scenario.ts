@@ -1,7 +1,7 @@
 // The scenario that steps through the engine's `readVarint`. The input is wrapped in a proxy that
 // traces each byte access, so every step of the figure reflects the function's real execution.
 
-import { hex, isFerrisError, type Recorded, readVarint } from '../../../../engine/index.ts';
+import { hex, isFerrisError, type Recorded, readVarint } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import { INPUTS } from './inputs.ts';
@@ -108,7 +108,7 @@ export const readingVarint: Scenario<
     return event.type === 'varint.refused' ? { kind: 'error', label: event.message } : undefined;
   },
   label: ({ hex: digits }) => `Read ${INPUTS.find((one) => one.hex === digits)?.label}`,
-  offers: () => INPUTS.map(({ hex: digits }) => ({ action: { do: 'read', hex: digits } })),
+  buttons: () => INPUTS.map(({ hex: digits }) => ({ action: { do: 'read', hex: digits } })),
   parse(given) {
     const { do: verb, hex: digits } = given as Record<string, unknown>;
     const known = INPUTS.find((one) => one.hex === digits);

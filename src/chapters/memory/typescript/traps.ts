@@ -1,7 +1,7 @@
 // Examples of JavaScript pitfalls for programmers who come from other languages. The page extracts
 // its listings from this file, so the code shown is the code that runs.
 
-import { utf8 } from '../../../../engine/index.ts';
+import { utf8 } from '../../../kit/engine.ts';
 import source from './traps.ts?raw';
 
 type Print = (...values: readonly unknown[]) => void;

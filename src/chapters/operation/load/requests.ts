@@ -15,7 +15,7 @@ import {
   Random,
   TICKS_PER_MS,
   type World,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 
 export const RUN_MS = 2000;
 /** Both the start time and the duration of a burst. */

@@ -1,6 +1,6 @@
 // A scenario that applies two seconds of load to the replicated store, in slices of 10 ms.
 
-import { Histogram, type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { Histogram, type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import { type Answer, type LoadSetup, Requests, RUN_MS, SLICE_MS, type Slice } from './requests.ts';
@@ -58,7 +58,7 @@ export function loadScenario(id: string, script: LoadAction, opening: Caption): 
     project,
     caption,
     label: ({ perSecond }) => `${perSecond} requests per second`,
-    offers: () => [], // the stage has its own controls
+    buttons: () => [], // the stage has its own controls
     parse,
   };
 }

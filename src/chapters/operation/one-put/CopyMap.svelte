@@ -1,7 +1,7 @@
 <script lang="ts">
 // Draws the client and the six servers, with each copy of the put in the layer that holds it. A new
 // copy moves in from the place where it was copied from.
-import { FIRST_STORAGE, type Recorded } from '../../../../engine/index.ts';
+import { FIRST_STORAGE, type Recorded } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { type Layer, layerOf } from './copies.ts';
 import type { PieceId } from './pieces.ts';

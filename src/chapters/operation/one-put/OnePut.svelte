@@ -24,7 +24,7 @@ let { links, insertUs }: { links: Readonly<Record<PieceId, PieceLink>>; insertUs
   question="When is a put acknowledged, and what happens afterward?"
   stageLabel="Copies"
   stageHeight="25rem"
-  lenses={[{ id: 'steps', label: 'Ten steps', body: steps }]}
+  tabs={[{ id: 'steps', label: 'Ten steps', body: steps }]}
   actions="none"
   source={false}
 >

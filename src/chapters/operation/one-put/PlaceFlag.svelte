@@ -33,7 +33,7 @@ function place(player: PlayerOf<PutScenario>, { piece, label: name }: (typeof PL
   ]}
   solution={{
     actions: answerAt('majority'),
-    say: 'Two of the three coordinators have the write on disk, and every majority includes at least one of them.',
+    message: 'Two of the three coordinators have the write on disk, and every majority includes at least one of them.',
   }}
   {children}
 >

@@ -1,6 +1,6 @@
 <script lang="ts">
 // A thumbnail of the figure that a phase links to.
-import { hex, utf8 } from '../../../../engine/index.ts';
+import { hex, utf8 } from '../../../kit/engine.ts';
 import type { PieceId } from './pieces.ts';
 
 let { piece, key }: { piece: PieceId; key: string } = $props();

@@ -1,6 +1,6 @@
 // Tracks where the copies of a put are: in which part of which server, and whether they are durable.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { PutEvent } from './world.ts';
 
 export type Layer = 'raft log' | 'store log' | 'memtable' | 'table' | 'compacted';

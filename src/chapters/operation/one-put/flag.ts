@@ -21,21 +21,21 @@ export function isAnsweredInTime({ state }: HistoryResult<PutAction, PutState, P
   const { majority = 0 } = began;
   const toldTicks = flag && began[flag];
   if (toldTicks === undefined || found === undefined)
-    return { verdict: 'open', say: 'Choose a point at which to acknowledge the write.' };
+    return { verdict: 'open', message: 'Choose a point at which to acknowledge the write.' };
   const told = `k received its acknowledgment after ${timeText(toldTicks)}`;
   if (found === 'nothing')
     return {
       verdict: 'wrong',
-      say: [`Client ${told}, but its write is `, { concept: 'lost' }, '.'],
+      message: [`Client ${told}, but its write is `, { concept: 'lost' }, '.'],
     };
   if (flag === 'majority')
     return {
       verdict: 'right',
-      say: `Client ${told}, and the write survived the loss of a server and its disk.`,
+      message: `Client ${told}, and the write survived the loss of a server and its disk.`,
     };
   const waitedTicks = toldTicks - majority;
   return {
     verdict: 'wrong',
-    say: `Nothing is lost, but client ${told}. The leader knew that the write was safe ${timeText(waitedTicks)} earlier.`,
+    message: `Nothing is lost, but client ${told}. The leader knew that the write was safe ${timeText(waitedTicks)} earlier.`,
   };
 }

@@ -1,7 +1,7 @@
 // Two scenarios that follow one put: its full lifecycle, and the exercise in which the reader
 // chooses when to acknowledge it.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
@@ -194,7 +194,7 @@ const common = {
     action.do === 'put'
       ? `Put ${action.key}`
       : `Acknowledge at “${PIECES.find(({ id }) => id === action.piece)?.label}”`,
-  offers: () => [],
+  buttons: () => [],
   parse,
 } satisfies Partial<PutScenario>;
 

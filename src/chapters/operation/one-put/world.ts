@@ -16,7 +16,7 @@ import {
   utf8,
   type World,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { type PieceId, pieceOf } from './pieces.ts';
 

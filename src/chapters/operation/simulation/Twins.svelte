@@ -19,7 +19,7 @@ import TwinsLanes from './TwinsLanes.svelte';
   question="Does the same seed give the same run?"
   stageLabel="Two runs"
   stageHeight="25rem"
-  lenses={[{ id: 'compare', label: 'Side by side', body: compare }]}
+  tabs={[{ id: 'compare', label: 'Side by side', body: compare }]}
   actions="none"
   source={false}
 >

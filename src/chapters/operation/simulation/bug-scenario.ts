@@ -1,7 +1,7 @@
 // A cluster scenario on an engine that lacks one Raft rule. It stops at the first observable
 // failure.
 
-import { drawSwarm, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { drawSwarm, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/world.ts';
 import { type MakeSwarm, SCENARIOS } from './search.ts';
 import { watchSymptoms } from './symptoms.ts';
@@ -17,7 +17,7 @@ export function bugScenario(id: string, make: MakeSwarm): ClusterScenario {
     watch: watchSymptoms,
     script: [{ do: 'run', ticks: 400 * TICKS_PER_MS }],
     opening: ['Three servers are about to start on an engine that is missing one rule.'],
-    offers: ['run', 'heal'],
+    buttons: ['run', 'heal'],
     ticksPerMs: 100,
   });
 }

@@ -1,6 +1,6 @@
 // Lays out one run as a space-time diagram, with a lane per node and a line per message.
 
-import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { eventOf, type Line, RUN_MS } from './twin-run.ts';
 
 /** The nodes, from the top lane to the bottom one. */

@@ -1,6 +1,6 @@
 // Checks whether the reader named the missing rule, by repeating the run with that rule in place.
 
-import { swarmWorld, type TimedRun } from '../../../../engine/index.ts';
+import { swarmWorld, type TimedRun } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { type Bug, RULES, type RuleId } from './bugs.ts';
 import { type MakeSwarm, runSeed } from './search.ts';
@@ -17,17 +17,17 @@ export interface Named {
 export function namesRule({ bug, make, seed, run, rule }: Named): Verdict {
   const { violation } = runSeed(make, 'everything', seed, run);
   if (violation === undefined)
-    return { verdict: 'open', say: 'This run has no violation. Find a seed that fails first.' };
+    return { verdict: 'open', message: 'This run has no violation. Find a seed that fails first.' };
   // Restoring a rule that was never missing leaves the bug in place.
   const left =
     rule === bug.missing ? runSeed(swarmWorld, 'everything', seed, run).violation : violation;
   return left === undefined
     ? {
         verdict: 'right',
-        say: `“${RULES[rule]}” With this rule restored, the same run has no violation.`,
+        message: `“${RULES[rule]}” With this rule restored, the same run has no violation.`,
       }
     : {
         verdict: 'wrong',
-        say: `${bug.name} has this rule, and the run still fails: ${left.message}.`,
+        message: `${bug.name} has this rule, and the run still fails: ${left.message}.`,
       };
 }

@@ -1,7 +1,7 @@
 // The worker that runs seeds until one fails, or shrinks a failing run. It reports its progress,
 // and the page terminates it.
 
-import type { TimedRun } from '../../../../engine/index.ts';
+import type { TimedRun } from '../../../kit/engine.ts';
 import { BUGS } from './bugs.ts';
 import { type Faults, type MakeSwarm, runSeed, SEEDS_MAX, shrink, wholeRun } from './search.ts';
 

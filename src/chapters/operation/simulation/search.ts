@@ -16,7 +16,7 @@ import {
   type TimedRun,
   type Violation,
   type WorldAction,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { watchSymptoms } from './symptoms.ts';
 
 /** Creates a world on an engine, with or without a bug. */

@@ -4,7 +4,7 @@
 //     election safety         two servers lead in the same term
 //     state-machine safety    two servers have applied different commands at the same log index
 
-import type { Violation, WorldEvent } from '../../../../engine/index.ts';
+import type { Violation, WorldEvent } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Watch } from '../../../kit/worlds/raft/machine.ts';
 

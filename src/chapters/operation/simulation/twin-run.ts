@@ -14,7 +14,7 @@ import {
   TICKS_PER_MS,
   World,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { captionText } from '../../../kit/play/caption.ts';
 import { clusterProjection } from '../../../kit/worlds/projections/cluster.ts';
 import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';

@@ -1,6 +1,6 @@
 // Scenario: two runs of the same seed, compared event by event.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
@@ -74,7 +74,7 @@ export const twins: Scenario<Context<TwinsEvent>, TwinsAction, TwinsState, Twins
   mark,
   label: ({ number, clocks }) =>
     `Runs ${number} and ${number + 1}${clocks ? ', with a clock' : ''}`,
-  offers: () => [], // the stage has its own controls
+  buttons: () => [], // the stage has its own controls
   parse,
 };
 

@@ -34,29 +34,29 @@ const count = (ids: readonly DecisionId[]) => (ids.length === 1 ? 'one' : String
 
 export function flipsRight({ product, flips, broken }: Flips): Verdict {
   if (flips.length !== 2)
-    return { verdict: 'open', say: `Select two decisions. You have selected ${count(flips)}.` };
+    return { verdict: 'open', message: `Select two decisions. You have selected ${count(flips)}.` };
   if (broken.length !== 2)
     return {
       verdict: 'open',
-      say: `Select the two guarantees that you would lose. You have selected ${count(broken)}.`,
+      message: `Select the two guarantees that you would lose. You have selected ${count(broken)}.`,
     };
   const differs = differing(FERRIS.choices, product.choices);
   const same = flips.filter((id) => !differs.some((one) => one.id === id));
   if (same.length > 0)
     return {
       verdict: 'wrong',
-      say: `${product.name} and FerrisDB make the same choice for ${same.length === 2 ? 'both' : 'one'} of these decisions.`,
+      message: `${product.name} and FerrisDB make the same choice for ${same.length === 2 ? 'both' : 'one'} of these decisions.`,
     };
   const kept = broken.filter((id) => !flips.includes(id));
   if (kept.length > 0) {
     const promise = PROMISES.find(({ id }) => id === kept[0])?.text ?? '';
-    return { verdict: 'wrong', say: `Neither decision affects this guarantee: “${promise}”` };
+    return { verdict: 'wrong', message: `Neither decision affects this guarantee: “${promise}”` };
   }
   const left = differs.length - 2;
   const rest =
     left === 0 ? 'The other five decisions already match.' : `Remaining differences: ${left}.`;
   return {
     verdict: 'right',
-    say: `These two changes bring FerrisDB closer to ${product.name}, and give up those guarantees. ${rest}`,
+    message: `These two changes bring FerrisDB closer to ${product.name}, and give up those guarantees. ${rest}`,
   };
 }

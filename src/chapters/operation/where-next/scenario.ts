@@ -1,7 +1,7 @@
 // Scenario: a database described by seven design decisions. The script makes FerrisDB's choices.
 // The reader changes them one at a time, and each change runs an experiment on the engine.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import {
@@ -70,7 +70,7 @@ export const decisions: Scenario<Tell, DecideAction, DecisionState, DecisionEven
   ],
   mark: ({ event }) => ({ kind: 'fork', label: textOf(event) }),
   label: (action) => textOf(action),
-  offers: () => [],
+  buttons: () => [],
   parse(given) {
     const { do: verb, decision, option } = given as Record<string, unknown>;
     const known = DECISIONS.find(({ id }) => id === decision);

@@ -16,7 +16,7 @@ import {
   StoreTransaction,
   tracedFiles,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Choices, DecisionId } from './products.ts';
 
 const WRITES = 200;

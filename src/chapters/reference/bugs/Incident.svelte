@@ -20,7 +20,7 @@ const rows = $derived(incident.steps.at(-1)?.fixed.requests.length ?? 0);
       <IncidentRun title="With the fix" frame={player.state.fixed} {rows} />
     </div>
     <div class="step" role="group" aria-label="Actions">
-      <button class="action" type="button" onclick={() => (next ? player.forward() : player.seek(0))}>
+      <button class="action" type="button" onclick={() => (next ? player.moveByEvents(1) : player.seek(0))}>
         {next ? `Next: ${next.action}` : 'Replay step by step'}
       </button>
     </div>

@@ -2,7 +2,7 @@
 // wait.
 
 import { swarmWorld } from 'virtual:engine-without/a-leader-whose-disk-hangs-leads-on';
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { foundScenario, put, START } from './world.ts';
 
 export const hangingDisk = foundScenario({

@@ -1,7 +1,7 @@
 // Runs an incident's script twice, on the real engine and on one without the fix, and captures a
 // frame of each simulated cluster after every step.
 
-import { Deployment, FIRST_STORAGE, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { Deployment, FIRST_STORAGE, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Frame, Incident, RequestFrame, ServerFrame, StepText } from './incident.ts';
 
 export const [A, B, C] = [1, 2, 3];

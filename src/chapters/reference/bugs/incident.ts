@@ -67,7 +67,7 @@ export function incidentScenario({ id, steps }: Incident): IncidentScenario {
     caption: ({ event, index }) => [event.caption, outcomeText(event, steps[index] ?? initial)],
     mark: ({ event }) => ({ kind: event.mark, label: event.action }),
     label: () => 'Replay',
-    offers: () => [],
+    buttons: () => [],
     parse: (action) => ((action as Replay).do === 'replay' ? { do: 'replay' } : undefined),
   };
 }

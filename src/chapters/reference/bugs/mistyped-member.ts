@@ -1,7 +1,7 @@
 // Scenario that reproduces a fixed bug: a leader starts a membership change that can never commit.
 
 import { swarmWorld } from 'virtual:engine-without/a-change-of-members-that-gets-no-majority';
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { CLIENT, foundScenario, put, START } from './world.ts';
 
 export const mistypedMember = foundScenario({

@@ -1,6 +1,6 @@
 // Byte-level illustrations of past bugs, computed with the engine at build time.
 
-import { crc32, FaultyFiles, hex, Random } from '../../../../engine/index.ts';
+import { crc32, FaultyFiles, hex, Random } from '../../../kit/engine.ts';
 
 /** The original, buggy computation of a prefix's upper bound. */
 function firstPrefixEnd(prefix: Uint8Array): Uint8Array {

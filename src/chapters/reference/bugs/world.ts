@@ -9,7 +9,7 @@ import {
   type swarmWorld,
   TICKS_PER_MS,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import {
   type ClusterOptions,
@@ -51,7 +51,7 @@ export function foundScenario({ make, ...options }: FoundOptions): ClusterScenar
     clients: THREE.clients,
     make: (context) =>
       make(THREE, drawSwarm(context.seed, THREE), { ...context, describe: nameSent }),
-    offers: ['run', 'put', 'get'],
+    buttons: ['run', 'put', 'get'],
     forTicks: 1_000 * TICKS_PER_MS,
     ticksPerMs: 400,
     poster: (entries) => entries.findLastIndex(gaveUp) + 1,

@@ -38,7 +38,7 @@ function choose(player: RacePlayer, first: string, second: string): void {
   ]}
   solution={{
     actions: SOLUTION,
-    say: ['With an index on ', { code: '(status, day)' }, ', the paid orders of days 1 and 2 are adjacent, so Ann reads no others.'],
+    message: ['With an index on ', { code: '(status, day)' }, ', the paid orders of days 1 and 2 are adjacent, so Ann reads no others.'],
   }}
   question="Which orders does Ann read?"
   stageLabel="Keys"

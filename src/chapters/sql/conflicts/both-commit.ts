@@ -19,17 +19,17 @@ export function bothCommit({ state }: HistoryResult<RaceAction, RaceState, RaceE
   if (Ann.outcome === 'committed')
     return {
       verdict: 'right',
-      say: `Both commit. Ann scans ${scanned} index entries, and changes ${ordersText(Ann.writes)}.`,
+      message: `Both commit. Ann scans ${scanned} index entries, and changes ${ordersText(Ann.writes)}.`,
     };
   const conflict = ordersText(overlaps(state));
   if (scans.some(({ source }) => source.kind === 'index'))
     return {
       verdict: 'wrong',
-      say: `Ann aborts. Her index scan covers ${scanned} orders, including Bob’s ${conflict}, which her statement then discards.`,
+      message: `Ann aborts. Her index scan covers ${scanned} orders, including Bob’s ${conflict}, which her statement then discards.`,
     };
   const why = columns.length === 0 ? 'There is no index' : 'Her statement cannot use this index';
   return {
     verdict: 'wrong',
-    say: `Ann aborts. ${why}, so she scans all ${scanned} orders, including Bob’s ${conflict}.`,
+    message: `Ann aborts. ${why}, so she scans all ${scanned} orders, including Bob’s ${conflict}.`,
   };
 }

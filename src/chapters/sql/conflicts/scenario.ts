@@ -1,7 +1,7 @@
 // Scenarios: two transactions change different orders, with or without an index. In the chapter's
 // figure two customers redeem a discount. In the exercise, Ann ships the oldest paid orders.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import { plural } from '../../../kit/ui/format.ts';
@@ -75,7 +75,7 @@ function raceScenario(id: string, ann: string, bobs: Record<string, string[]>): 
     },
     label: ({ columns, bob }) => `Bob ${bob}; index: ${columns.join(', ') || 'none'}`,
     // The controls are on the stage, because they replace the whole run.
-    offers: () => [],
+    buttons: () => [],
     parse(given) {
       const { do: verb, columns, bob } = (given ?? {}) as Record<string, unknown>;
       if (verb !== 'race' || typeof bob !== 'string' || !Object.hasOwn(bobs, bob)) return undefined;

@@ -1,6 +1,6 @@
 // The state of the conflict figures: what each transaction has read and written, and how it ended.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { ReadEvent, ShownKey, ShownWrite } from '../../../kit/worlds/sql/events.ts';
 import type { Race, RaceEvent, Who } from './world.ts';
 

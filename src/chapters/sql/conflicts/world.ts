@@ -3,7 +3,7 @@
 //     Ann   BEGIN  statement                            COMMIT    aborts if Bob wrote what she read
 //     Bob                     BEGIN  statements  COMMIT
 
-import { Committer, hex, type Store } from '../../../../engine/index.ts';
+import { Committer, hex, type Store } from '../../../kit/engine.ts';
 import type { ShownKey, SqlEvent } from '../../../kit/worlds/sql/events.ts';
 import { openDatabase, RecordedConnection, storedKeys } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { shopStatements } from '../../../kit/worlds/sql/shop.ts';

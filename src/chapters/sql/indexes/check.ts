@@ -44,11 +44,11 @@ export function tryIndexes(text: string): IndexAttempt {
     const slow = costs.find(({ isServed }) => !isServed);
     if (slow === undefined) {
       const counts = costs.map(({ keyCount }) => keyCount);
-      const say = `The queries read ${counts[0]}, ${counts[1]} and ${counts[2]} keys, and none reads a row that it does not return.`;
-      return { verdict: 'right', say, costs };
+      const message = `The queries read ${counts[0]}, ${counts[1]} and ${counts[2]} keys, and none reads a row that it does not return.`;
+      return { verdict: 'right', message, costs };
     }
-    const say = `Query ${costs.indexOf(slow) + 1} read ${slow.keyCount} keys to return ${plural(slow.rowCount, 'row')}, and its limit is ${KEYS_PER_ROW_MAX * slow.rowCount}.`;
-    return { verdict: 'wrong', say, costs };
+    const message = `Query ${costs.indexOf(slow) + 1} read ${slow.keyCount} keys to return ${plural(slow.rowCount, 'row')}, and its limit is ${KEYS_PER_ROW_MAX * slow.rowCount}.`;
+    return { verdict: 'wrong', message, costs };
   });
 }
 

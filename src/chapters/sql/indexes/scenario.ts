@@ -1,6 +1,6 @@
 // Scenario: the key ranges that a query reads, for a choice of condition and index.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
 import { plural } from '../../../kit/ui/format.ts';
@@ -40,7 +40,7 @@ export const indexes: IndexesScenario = {
   caption,
   label: ({ where, index }) => `WHERE ${CONDITIONS[where]}; index: ${index}`,
   // The controls are on the stage, because they replace the whole run.
-  offers: () => [],
+  buttons: () => [],
   parse,
 };
 

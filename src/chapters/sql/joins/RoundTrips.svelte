@@ -7,7 +7,7 @@ await prepare(roundTrips);
 
 <script lang="ts">
   // Figure: the round trips of a loop, a batch and a join, on one time axis.
-  import { TICKS_PER_MS } from '../../../../engine/index.ts';
+  import { TICKS_PER_MS } from '../../../kit/engine.ts';
   import Figure from '../../../kit/ui/Figure.svelte';
   import { scriptOf } from '../../../kit/play/history.ts';
   import { Player } from '../../../kit/play/player.svelte.ts';

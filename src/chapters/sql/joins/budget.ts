@@ -87,10 +87,10 @@ function checkBudget({ trips, keyCount }: Traffic): Verdict {
     ...(trips.length > BUDGET.roundTrips ? [`${BUDGET.roundTrips} round trips`] : []),
   ];
   return excess.length === 0
-    ? { verdict: 'right', say: `${cost}, which is within the budget.` }
+    ? { verdict: 'right', message: `${cost}, which is within the budget.` }
     : wrong(`${cost}, but the budget is ${excess.join(' and ')}.`);
 }
 
-function wrong(say: string): Verdict {
-  return { verdict: 'wrong', say };
+function wrong(message: string): Verdict {
+  return { verdict: 'wrong', message };
 }

@@ -1,7 +1,7 @@
 // Scenario: the round trips of a loop, a batch and a join that return the same list. The methods
 // run one after another on one cluster, and are shown from a common starting time.
 
-import { type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import { plural } from '../../../kit/ui/format.ts';
@@ -69,7 +69,7 @@ export const roundTrips: Scenario<ListWorld, ListAction, ListState, ListEvent> =
     event.type === 'list.end' ? { kind: 'sync', label: `the ${event.method} finishes` } : undefined,
   label: ({ orders }) => plural(orders, 'order'),
   // The control is on the stage, because it replaces the whole run.
-  offers: () => [],
+  buttons: () => [],
   parse(given) {
     const { do: verb, orders } = (given ?? {}) as Record<string, unknown>;
     const count = ORDER_COUNTS.find((one) => one === orders);

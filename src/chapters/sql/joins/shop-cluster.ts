@@ -9,7 +9,7 @@ import {
   TICKS_PER_MS,
   type World,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { sqlWorld } from '../../../../engine/sql/sim/client.ts';
 import { type ShopSize, shopStatements } from '../../../kit/worlds/sql/shop.ts';
 

@@ -38,7 +38,7 @@ function buttonLabel(state: TransferState, transaction: number): string {
     <div class="stage">
       <div class="graph"><WaitGraph view={player.state} ring={RING_OF_TWO} /></div>
       {#each TITLES as title, transaction (title)}
-        {@const isStopped = player.offers[transaction]?.unavailable !== undefined}
+        {@const isStopped = player.buttons[transaction]?.unavailable !== undefined}
         <TransactionCard view={player.state} {transaction} {title}>
           <button
             type="button"

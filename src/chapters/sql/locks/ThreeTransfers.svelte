@@ -26,7 +26,7 @@ const HINTS = [
   hints={HINTS}
   solution={{
     actions: SOLUTION,
-    say: 'Read Ann’s row FOR UPDATE, so that no lock is upgraded, and make T3 lock Ann’s row before Cy’s.',
+    message: 'Read Ann’s row FOR UPDATE, so that no lock is upgraded, and make T3 lock Ann’s row before Cy’s.',
   }}
   question="Can these transfers deadlock?"
   stageLabel="Locks"

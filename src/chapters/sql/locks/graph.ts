@@ -1,7 +1,7 @@
 // Lays out the wait-for graph. Transactions and rows alternate around a ring, and each transaction
 // sits between the two rows that it uses, so a deadlock is drawn as a loop.
 
-import type { Lock } from '../../../../engine/index.ts';
+import type { Lock } from '../../../kit/engine.ts';
 import { type LockView, nameOf } from './run.ts';
 
 type Point = readonly [x: number, y: number];

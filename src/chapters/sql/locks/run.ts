@@ -8,7 +8,7 @@ import {
   type LockProgress,
   LockSchedule,
   type LockStep,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark } from '../../../kit/play/scenario.ts';
 

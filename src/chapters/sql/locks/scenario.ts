@@ -78,7 +78,7 @@ export const deadlock: Scenario<TransferWorld, TransferAction, TransferState, Tr
   mark: ({ event }) => (event.type === 'lock.step' ? stepMark(event) : undefined),
   label: (action) =>
     action.do === 'begin' ? `${action.order} order` : `step ${nameOf(action.transaction)}`,
-  offers: (state) =>
+  buttons: (state) =>
     state.progress.map(({ status }, transaction) => {
       const isStopped = status === 'committed' || status === 'waiting';
       const action = step(transaction);

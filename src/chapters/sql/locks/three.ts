@@ -1,7 +1,7 @@
 // The exercise: the reader reorders the statements of three transfers and chooses their lock modes.
 // A check runs every interleaving on the lock manager and replays the shortest one that deadlocks.
 
-import { type DeadlockSearch, searchDeadlocks } from '../../../../engine/index.ts';
+import { type DeadlockSearch, searchDeadlocks } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
 import {
@@ -87,25 +87,25 @@ export const threeTransfers: Scenario<ThreeWorld, ThreeAction, ThreeState, Three
   mark: ({ event }) => (event.type === 'lock.step' ? stepMark(event) : undefined),
   label: (action) =>
     action.do === 'check' ? 'Check every interleaving' : `edit ${nameOf(action.transaction)}`,
-  offers: () => [{ action: CHECK }],
+  buttons: () => [{ action: CHECK }],
   parse,
 };
 
 export function neverDeadlocks({ state }: { readonly state: ThreeState }): Verdict {
   const { search, deadlock, programs } = state;
-  if (search === undefined) return { verdict: 'open', say: 'Check every interleaving.' };
+  if (search === undefined) return { verdict: 'open', message: 'Check every interleaving.' };
   const late = programs.findIndex(readsAfterUpdate);
   if (late >= 0) {
-    const say = `${nameOf(late)} updates Ann’s row before it has checked her credit. Keep the SELECT before that UPDATE.`;
-    return { verdict: 'wrong', say };
+    const message = `${nameOf(late)} updates Ann’s row before it has checked her credit. Keep the SELECT before that UPDATE.`;
+    return { verdict: 'wrong', message };
   }
-  if (deadlock === undefined) return { verdict: 'right', say: `${searchText(search)}.` };
+  if (deadlock === undefined) return { verdict: 'right', message: `${searchText(search)}.` };
   const upgrades = state.waiting.filter(({ transaction, row }) =>
     state.held.some((lock) => lock.transaction === transaction && lock.row === row),
   );
   const cause = upgrades.length > 1 ? ', because both need to upgrade their shared locks' : '';
-  const say = `${searchText(search)}. In the shortest, ${cycleText(deadlock)}${cause}.`;
-  return { verdict: 'wrong', say };
+  const message = `${searchText(search)}. In the shortest, ${cycleText(deadlock)}${cause}.`;
+  return { verdict: 'wrong', message };
 }
 
 function check({ programs, trace }: ThreeWorld): void {

@@ -32,7 +32,7 @@ const STATES = [
     </ol>
     <Backfill {now} onupdate={(id) => actInPlace(player, update(id))} />
     <div class="actions">
-      {#each player.offers as { action, kind, unavailable } (action.do)}
+      {#each player.buttons as { action, kind, unavailable } (action.do)}
         {@const resumes = action.do === 'step' && now.state === 'write-only' && !now.isRunning}
         <button
           class="action"

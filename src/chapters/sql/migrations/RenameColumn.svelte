@@ -22,7 +22,7 @@ const COLUMNS = ['total', 'amount'] as const;
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Add the column, make both servers write it, backfill, read it, and then stop writing the old column.',
+    message: 'Add the column, make both servers write it, backfill, read it, and then stop writing the old column.',
   }}
   question="Does every read return the latest value?"
   stageLabel="Table"

@@ -1,7 +1,7 @@
 // The world of the index build figure: one CREATE INDEX statement that is paused between its
 // transactions and before each batch commits, a writer, and a disk that can lose power.
 
-import { Committer, FaultyFiles, hex, Random, Store } from '../../../../engine/index.ts';
+import { Committer, FaultyFiles, hex, Random, Store } from '../../../kit/engine.ts';
 import { DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
 import { SqlConflict } from '../../../../engine/sql/drivers/common.ts';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';

@@ -1,6 +1,6 @@
 // Scenario: an online index build that races with writers and power cuts.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { type BuildAction, type BuildEvent, BuildWorld, SHOP, type Stored } from './build-world.ts';
@@ -61,7 +61,7 @@ export const indexBuild: Scenario<BuildWorld, BuildAction, BuildState, BuildEven
       action.do
     ];
   },
-  offers: ({ state }) => [
+  buttons: ({ state }) => [
     { action: STEP, ...(state === 'readable' && { unavailable: 'The index is complete.' }) },
     { action: CRASH, kind: 'fault' },
   ],

@@ -1,6 +1,6 @@
 // The scenario and the check of the migration exercise: rename a column in six steps.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
@@ -71,7 +71,7 @@ export const rename: Scenario<RenameWorld, RenameAction, RenameState, RenameEven
     return isFailure(event) ? { kind: 'error', label: 'failure' } : undefined;
   },
   label: (action) => LABELS[action.do],
-  offers: ({ done }) =>
+  buttons: ({ done }) =>
     STEPS.map((step) => ({
       action: { do: step },
       ...(done.includes(step) && { unavailable: 'This step is done.' }),
@@ -121,14 +121,14 @@ export function staysCorrect({
 }: HistoryResult<RenameAction, RenameState, RenameEvent>): Verdict {
   const { done, last } = state;
   if (isFailure(last))
-    return { verdict: 'wrong', say: [...caption({ event: last }), causeOf(last, entries)] };
+    return { verdict: 'wrong', message: [...caption({ event: last }), causeOf(last, entries)] };
   const left = STEPS.length - done.length;
   return left > 0
     ? {
         verdict: 'open',
-        say: `Every read has been correct so far, with ${plural(left, 'step')} to go.`,
+        message: `Every read has been correct so far, with ${plural(left, 'step')} to go.`,
       }
-    : { verdict: 'right', say: 'The column is replaced, and every read was correct.' };
+    : { verdict: 'right', message: 'The column is replaced, and every read was correct.' };
 }
 
 /** Explains a wrong read by the last write of that order. */

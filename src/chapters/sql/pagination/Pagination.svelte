@@ -22,8 +22,8 @@ import { METHODS, PAGES_MAX } from './world.ts';
     </div>
     <StageActions
       {player}
-      offers={player.offers.map((offer) =>
-        isLast && offer.action.do === 'next' ? { ...offer, label: 'First page' } : offer,
+      buttons={player.buttons.map((button) =>
+        isLast && button.action.do === 'next' ? { ...button, label: 'First page' } : button,
       )}
     />
   {/snippet}

@@ -43,8 +43,8 @@ export function tryNextPage(text: string): Verdict {
       trial.query(insertStatements('orders', [order])[0] as string);
       keysMost = Math.max(keysMost, checkPage(trial, query, number));
     }
-    const say = `All ${pageCount} pages are correct despite the inserts, and none read more than ${keysMost} keys.`;
-    return { verdict: 'right', say };
+    const message = `All ${pageCount} pages are correct despite the inserts, and none read more than ${keysMost} keys.`;
+    return { verdict: 'right', message };
   });
 }
 

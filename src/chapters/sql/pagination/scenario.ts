@@ -1,6 +1,6 @@
 // Scenario: OFFSET beside a cursor, while new orders arrive.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
 import { plural } from '../../../kit/ui/format.ts';
@@ -45,7 +45,7 @@ export const pagination: PaginationScenario = {
   mark: ({ event }) =>
     event.type === 'shop.insert' ? { kind: 'write', label: 'new order' } : undefined,
   label: (action) => (action.do === 'next' ? 'Next page' : 'Insert an order'),
-  offers: ({ keys }) => [
+  buttons: ({ keys }) => [
     { action: { do: 'next' } },
     {
       action: { do: 'insert' },

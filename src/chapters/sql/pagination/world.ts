@@ -1,7 +1,7 @@
 // The world of the pagination figure: two clients page through the same list of orders, newest
 // first. One skips rows with OFFSET, and the other continues after the last ID that it received.
 
-import type { Store } from '../../../../engine/index.ts';
+import type { Store } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import {
   type KeyRange,

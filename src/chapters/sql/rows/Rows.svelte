@@ -14,7 +14,7 @@ import { rows } from './scenario.ts';
   stageLabel="Keys"
   stageHeight="26rem"
   actions="none"
-  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+  tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
   source={false}
 >
   {#snippet stage(player)}

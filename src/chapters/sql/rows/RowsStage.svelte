@@ -36,7 +36,7 @@ function setIndexCount(count: number): void {
   </div>
   <div class="controls">
     <RadioRow label="Indexes" options={INDEX_COUNTS} value={state.indexCount} onchoose={setIndexCount} />
-    {#each player.offers as { action, kind, unavailable = player.ended }, place (place)}
+    {#each player.buttons as { action, kind, unavailable = player.ended }, place (place)}
       <button
         class="action"
         type="button"

@@ -52,7 +52,7 @@ export function tryTable(text: string): KeyAttempt {
     const strip = { keys, reads: rangesIn(reads, table.name), customers };
     const cost = `The query read ${plural(keyCount, 'key')} to find customer 2’s ${plural(result.rowCount, 'order')}`;
     return keyCount === result.rowCount
-      ? { verdict: 'right', say: `${cost}, because their keys are adjacent.`, strip }
+      ? { verdict: 'right', message: `${cost}, because their keys are adjacent.`, strip }
       : { ...wrong(`${cost}, because the keys are not sorted by customer first.`), strip };
   });
 }
@@ -70,6 +70,6 @@ function insertOrders(trial: Trial): Map<string, string> | string {
   return customers;
 }
 
-function wrong(say: string): Verdict {
-  return { verdict: 'wrong', say };
+function wrong(message: string): Verdict {
+  return { verdict: 'wrong', message };
 }

@@ -1,6 +1,6 @@
 // The parts of the log record that an INSERT writes.
 
-import { describeBatch, RecordFrame, type Span } from '../../../../engine/index.ts';
+import { describeBatch, RecordFrame, type Span } from '../../../kit/engine.ts';
 import type { RowsState } from './scenario.ts';
 
 export interface RecordPart {

@@ -1,8 +1,8 @@
 // Scenario: an INSERT becomes keys and then one log record, which a power cut keeps or loses whole.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import {
   INDEXED_COLUMNS,
@@ -59,7 +59,7 @@ export const rows: RowsScenario = {
   },
   label: (action) =>
     action.do === 'create' ? plural(action.indexCount, 'index', 'indexes') : LABELS[action.do],
-  offers,
+  buttons,
   parse,
   poster: beforeFirstSync,
   posed: ({ added }) => [
@@ -157,7 +157,7 @@ function recoveryCaption({ added, fate, record, indexCount }: RowsState): Captio
   return [reason, order, { concept: 'lost' }, ', and the INSERT never returned.'];
 }
 
-function offers(state: RowsState): Offer<RowsAction>[] {
+function buttons(state: RowsState): ActionButton<RowsAction>[] {
   const isFull = rowCount(survivors(state)) >= ORDERS.length;
   const unavailable = state.isOff ? 'The power is off.' : isFull && 'The figure is full.';
   return [

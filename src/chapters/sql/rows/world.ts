@@ -9,7 +9,7 @@ import {
   Random,
   Store,
   tracedFiles,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import type { ShownKey, SqlEvent } from '../../../kit/worlds/sql/events.ts';
 import { openDatabase, RecordedConnection, storedEntries } from '../../../kit/worlds/sql/recorded-connection.ts';

@@ -4,7 +4,7 @@
 // The engine is loaded on the first button press, from the public URL that any page can import. The
 // data survives a reload, and the database opens automatically for returning visitors.
 import { onMount } from 'svelte';
-import type { FerrisConsole } from '../../../../engine/index.ts';
+import type { FerrisConsole } from '../../../kit/engine.ts';
 
 /** A call and its result, as the console displays them. */
 interface Line {
@@ -86,9 +86,9 @@ async function run(call: string, act: (shell: FerrisConsole) => Promise<string>)
     const shell = await open();
     const answer = await act(shell);
     entries = await shell.scan();
-    say(call, answer || counted(), false);
+    message(call, answer || counted(), false);
   } catch (error) {
-    say(call, error instanceof Error ? error.message : String(error), true);
+    message(call, error instanceof Error ? error.message : String(error), true);
   } finally {
     busy = false;
   }
@@ -98,7 +98,7 @@ function counted(): string {
   return entries.length === 1 ? '1 key' : `${entries.length} keys`;
 }
 
-function say(call: string, answer: string, failed: boolean): void {
+function message(call: string, answer: string, failed: boolean): void {
   lines = [...lines, { id: calls++, call, answer, failed }].slice(-LINES_MAX);
 }
 

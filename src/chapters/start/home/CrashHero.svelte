@@ -33,8 +33,8 @@ function isUntouched(): boolean {
 }
 
 /** Returns a button's handler and, if its action is unavailable, the reason. */
-function offer(name: CrashAction['do']) {
-  const found = player.offers.find(({ action }) => action.do === name);
+function button(name: CrashAction['do']) {
+  const found = player.buttons.find(({ action }) => action.do === name);
   return { unavailable: found?.unavailable, press: () => player.act({ do: name }) };
 }
 </script>
@@ -49,9 +49,9 @@ function offer(name: CrashAction['do']) {
 >
   {#snippet stage({ state, entry })}
     <div class="scene">
-      <Customers {state} event={entry?.event} order={offer('order')} />
+      <Customers {state} event={entry?.event} order={button('order')} />
       <Machine {state} event={entry?.event} />
-      <Power {state} cut={offer('cut')} restart={offer('restart')} />
+      <Power {state} cut={button('cut')} restart={button('restart')} />
     </div>
   {/snippet}
 </Figure>

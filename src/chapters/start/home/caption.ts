@@ -1,6 +1,6 @@
 // Captions for the hero figure, which explain each event from a customer's point of view.
 
-import type { EventOf, Recorded } from '../../../../engine/index.ts';
+import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
 import {

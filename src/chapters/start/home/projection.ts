@@ -8,7 +8,7 @@
 // 2. A power cut empties memory and leaves the log in place.
 // 3. When recovery ends, any record that it did not replay is lost.
 
-import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
+import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
 
 /** The status of a customer's request. `none` means that no response will ever arrive. */

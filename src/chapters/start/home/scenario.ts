@@ -5,8 +5,8 @@
 // picture: orders, log records, syncs, memtable inserts, power changes and recovery. The chapters
 // cover the creation of the log and the manifest. Every visible event is a possible crash point.
 
-import { FileHeader, Random, type Recorded } from '../../../../engine/index.ts';
-import type { Context, Cut, Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import { FileHeader, Random, type Recorded } from '../../../kit/engine.ts';
+import type { Context, Cut, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import {
   applyStoreAction,
   createStoreWorld,
@@ -66,7 +66,7 @@ export const crashHero: CrashScenario = {
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   poster: (entries) => entries.findIndex(isQuestion) + 1,
 };
@@ -150,7 +150,7 @@ function label(action: CrashAction): string {
   return 'Cut the power';
 }
 
-function offers({ phase, orders }: CrashState): Offer<CrashAction>[] {
+function buttons({ phase, orders }: CrashState): ActionButton<CrashAction>[] {
   const off = phase === 'off';
   const soldOut = orders.length >= ORDERS.length;
   return [

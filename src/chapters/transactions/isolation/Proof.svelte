@@ -1,6 +1,6 @@
 <script lang="ts">
 // The serializability checker's verdict, and the dependency cycle that proves an anomaly.
-import type { SerializableVerdict } from '../../../../engine/index.ts';
+import type { SerializableVerdict } from '../../../kit/engine.ts';
 import Stamp from '../../../kit/draw/Stamp.svelte';
 import { layOutCycle } from './cycle.ts';
 

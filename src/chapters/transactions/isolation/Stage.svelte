@@ -2,7 +2,7 @@
 // The stage of the isolation figures: the isolation level, the invariant and the programs' steps.
 // The gallery adds a story selector and the checker's proof. Any change replaces the run, so the
 // scrubber always spans one run from its first step to its verdict.
-import type { Isolation } from '../../../../engine/index.ts';
+import type { Isolation } from '../../../kit/engine.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Lanes from './Lanes.svelte';

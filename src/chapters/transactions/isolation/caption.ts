@@ -1,6 +1,6 @@
 // One-sentence captions for the events of the isolation figures.
 
-import { type Isolation, type Recorded, text } from '../../../../engine/index.ts';
+import { type Isolation, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { IsolationState } from './scenario.ts';
 import { placed } from './schedule.ts';

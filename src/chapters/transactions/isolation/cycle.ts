@@ -1,7 +1,7 @@
 // Lays out a dependency cycle: two transactions side by side or three in a triangle, with an arrow
 // from each to the transaction that must follow it.
 
-import type { Anomaly } from '../../../../engine/index.ts';
+import type { Anomaly } from '../../../kit/engine.ts';
 
 interface Place {
   readonly name: string;

@@ -1,7 +1,7 @@
 // Numbers quoted on the page, computed at build time by running every story in every interleaving
 // at every isolation level.
 
-import type { Isolation } from '../../../../engine/index.ts';
+import type { Isolation } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { isolation, LEVELS } from './scenario.ts';
 import { serialOrder } from './schedule.ts';

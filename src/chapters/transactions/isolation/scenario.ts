@@ -1,7 +1,7 @@
 // Scenarios for the isolation figures: two or three programs, an interleaving of their steps, and
 // an isolation level. Changing any of these starts a new run.
 
-import type { Isolation, Recorded, SerializableVerdict } from '../../../../engine/index.ts';
+import type { Isolation, Recorded, SerializableVerdict } from '../../../kit/engine.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
 import { isolationCaption } from './caption.ts';
 import { doctorsOutcome } from './doctors.ts';
@@ -49,7 +49,7 @@ function isolationScenario(id: string, plan: IsolationAction): IsolationScenario
         : undefined,
     label: ({ story, isolation, order }) => `${story}, ${isolation}, ${order}`,
     // The controls are on the stage, because they replace the run instead of extending it.
-    offers: () => [],
+    buttons: () => [],
     parse,
   };
 }

@@ -10,7 +10,7 @@ import {
   type TransactionRecord,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 
 export class Session {
   readonly #transaction: StoreTransaction;

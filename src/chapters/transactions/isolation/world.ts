@@ -16,7 +16,7 @@ import {
   type TransactionRecord,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { type PlacedStep, placed } from './schedule.ts';
 import { Session } from './session.ts';

@@ -3,9 +3,9 @@
 // After each write, the store is scanned at every sequence number from 1. The figure therefore
 // shows actual engine results, and demonstrates that old snapshots do not change.
 
-import { Batch, MemoryFiles, type Recorded, Store, text, utf8 } from '../../../../engine/index.ts';
+import { Batch, MemoryFiles, type Recorded, Store, text, utf8 } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Context, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { isKey, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 
 export type AsOfAction = { readonly do: 'put' | 'delete'; readonly key: string };
@@ -95,7 +95,7 @@ export const asOf: Scenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent> = {
   mark: ({ event: { version } }) =>
     version.value === null ? { kind: 'write', label: `${version.key} is deleted` } : undefined,
   label: ({ do: what, key }) => (what === 'put' ? `Raise the price of ${key}` : `Delete ${key}`),
-  offers,
+  buttons,
   parse,
 };
 
@@ -111,7 +111,7 @@ function caption({ event: { version } }: Recorded<AsOfEvent>, { versions }: AsOf
   return [...what, ' by adding a ', { concept: 'version' }, readers];
 }
 
-function offers({ versions }: AsOfState): Offer<AsOfAction>[] {
+function buttons({ versions }: AsOfState): ActionButton<AsOfAction>[] {
   const isFull = versions.length >= VERSIONS_MAX;
   const newest = versions.findLast(({ key }) => key === 'eel');
   const full = 'The figure has no room for more.';

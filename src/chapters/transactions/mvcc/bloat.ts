@@ -8,9 +8,9 @@
 // The third store also runs this engine. It emulates PostgreSQL's rule by holding a snapshot for
 // every write since the reader opened, so the sizes are not PostgreSQL's.
 
-import type { Recorded, Snapshot } from '../../../../engine/index.ts';
+import type { Recorded, Snapshot } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Context, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { OneRunStore } from './one-run-store.ts';
 
 export const RULES = ['none', 'exact', 'oldest'] as const;
@@ -129,7 +129,7 @@ export const bloat: Scenario<BloatWorld, BloatAction, BloatState, BloatEvent> = 
   caption,
   mark,
   label: ({ do: what }) => LABELS[what],
-  offers,
+  buttons,
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'reader.close'),
 };
@@ -174,7 +174,7 @@ function mark({ event }: Recorded<BloatEvent>): Mark | undefined {
   };
 }
 
-function offers({ rounds, isHeld }: BloatState): Offer<BloatAction>[] {
+function buttons({ rounds, isHeld }: BloatState): ActionButton<BloatAction>[] {
   const isFull = rounds.length >= ROUNDS_MAX;
   return [
     { action: ROUND, ...(isFull && { unavailable: 'The figure has no room for more.' }) },

@@ -9,7 +9,7 @@ import {
   StoreTransaction,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 
 const KEY = utf8('sold');
 export const BEFORE = 5;

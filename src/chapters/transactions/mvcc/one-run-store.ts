@@ -11,7 +11,7 @@ import {
   Store,
   Table,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { liveTables, NO_LEVELS, projectLevels } from '../../../kit/worlds/projections/levels.ts';
 
 const OUTPUT_LEVEL = 1;

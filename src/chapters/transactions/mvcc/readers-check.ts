@@ -18,11 +18,11 @@ const TWICE = 3;
 export function knowsWhatMayGo({
   state: { compactions, held },
 }: HistoryResult<ReadersAction, ReadersState, ReadersEvent>): Verdict {
-  const wrong = compactions.map(mistakeIn).find((say) => say !== undefined);
+  const wrong = compactions.map(mistakeIn).find((message) => message !== undefined);
   if (wrong !== undefined)
-    return { verdict: 'wrong', say: `${wrong} Rewind to before the compaction and try again.` };
+    return { verdict: 'wrong', message: `${wrong} Rewind to before the compaction and try again.` };
   const last = compactions.at(-1);
-  if (last === undefined) return { verdict: 'open', say: 'Mark versions, then press Compact.' };
+  if (last === undefined) return { verdict: 'open', message: 'Mark versions, then press Compact.' };
   const readersOf = (at: readonly number[]) => at.filter((version) => version === TWICE).length;
   const right =
     last.dropped.length === 0 ? 'Correct: nothing.' : `Correct: ${listed(last.dropped)}.`;
@@ -31,17 +31,17 @@ export function knowsWhatMayGo({
       readersOf(last.held) === 1
         ? `Closing one reader at ${TWICE} freed nothing, because the other needed the same versions.`
         : `The versions at ${TWICE} were needed until both of their readers had closed.`;
-    return { verdict: 'right', say: `${right} ${why}` };
+    return { verdict: 'right', message: `${right} ${why}` };
   }
   if (readersOf(held) === 0)
     return {
       verdict: 'open',
-      say: `Both readers at ${TWICE} are closed. Rewind and close only one.`,
+      message: `Both readers at ${TWICE} are closed. Rewind and close only one.`,
     };
   const next = readersOf(held) === 2 ? `Now close one reader at ${TWICE}, mark` : 'Now mark';
   return {
     verdict: 'open',
-    say: `${right} ${next} any versions that this frees, and compact again.`,
+    message: `${right} ${next} any versions that this frees, and compact again.`,
   };
 }
 

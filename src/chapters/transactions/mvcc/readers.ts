@@ -4,9 +4,9 @@
 // The compaction's event contains the marks and the versions that were actually dropped, found by
 // comparing the tables before and after.
 
-import type { Recorded, Snapshot } from '../../../../engine/index.ts';
+import type { Recorded, Snapshot } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Context, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { OneRunStore } from './one-run-store.ts';
 import { isKey, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 
@@ -113,7 +113,7 @@ export const readers: Scenario<ReadersWorld, ReadersAction, ReadersState, Reader
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   posed: () => [
     'Two readers hold version 3, and one holds version 7. New readers see the newest versions.',
@@ -185,7 +185,7 @@ function label(action: ReadersAction): string {
   }
 }
 
-function offers({ held }: ReadersState): Offer<ReadersAction>[] {
+function buttons({ held }: ReadersState): ActionButton<ReadersAction>[] {
   return [...new Set(held)].map((version) => ({ action: { do: 'close', version } }));
 }
 

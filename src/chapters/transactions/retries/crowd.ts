@@ -17,7 +17,7 @@ import {
   StoreTransaction,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { Agenda } from './agenda.ts';
 
 export const CLIENTS = 20;

@@ -1,6 +1,6 @@
 // Scenario: twenty clients contend for one counter for a second, with an event per attempt.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import {
@@ -50,7 +50,7 @@ export const crowd: Scenario<Context<CrowdEvent>, CrowdAction, CrowdState, Crowd
   opening: ['Twenty clients are about to increment the same counter repeatedly.'],
   caption,
   label: ({ thinkMs, program }) => `${thinkMs} ms, ${PROGRAM_NAMES[program]}`,
-  offers: () => [],
+  buttons: () => [],
   parse,
 };
 

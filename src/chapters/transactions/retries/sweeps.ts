@@ -1,6 +1,6 @@
 // A parameter sweep of committed increments and aborted attempts against think time.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import { type CrowdEvent, PROGRAMS, type Program, REQUEST_MS, RUN_MS } from './crowd.ts';
 import { type CrowdAction, crowd, PROGRAM_NAMES, THINK_MS } from './scenario.ts';

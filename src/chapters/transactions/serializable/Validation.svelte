@@ -13,7 +13,7 @@ import { validation } from './scenario.ts';
   stageLabel="Room"
   stageHeight="25rem"
   actions="none"
-  lenses={[{ id: 'timeline', label: 'Timeline', body: timeline }]}
+  tabs={[{ id: 'timeline', label: 'Timeline', body: timeline }]}
 >
   {#snippet stage(player)}
     <CalendarStage {player} />

@@ -1,7 +1,7 @@
 // A meeting room's calendar, with one key per booked hour, and the ways in which a transaction can
 // read it before booking.
 
-import { type StoreTransaction, text, utf8 } from '../../../../engine/index.ts';
+import { type StoreTransaction, text, utf8 } from '../../../kit/engine.ts';
 
 export const FIRST_HOUR = 9;
 export const HOURS: readonly number[] = [9, 10, 11, 12, 13, 14, 15, 16];

@@ -1,7 +1,7 @@
 // Scenario: commit validation. It shows a transaction's read set as key ranges, and the concurrent
 // commits inside or outside them.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
 import {
@@ -56,7 +56,7 @@ export const validation: ValidationScenario = {
         : undefined,
   label: ({ read, others }) => `${read}; others: ${others.map(clock).join(', ') || 'none'}`,
   // The controls are on the stage, because they replace the whole run.
-  offers: () => [],
+  buttons: () => [],
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.ask') + 1,
   posed: () => [

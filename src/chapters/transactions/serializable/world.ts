@@ -14,7 +14,7 @@ import {
   Store,
   StoreTransaction,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import {
   BOOKED_HOUR,

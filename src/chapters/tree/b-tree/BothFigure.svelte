@@ -19,7 +19,7 @@ import WrittenStage from './WrittenStage.svelte';
   stageLabel="Written"
   stageHeight="20rem"
   actions="none"
-  lenses={[{ id: 'details', label: 'Details', body: details }]}
+  tabs={[{ id: 'details', label: 'Details', body: details }]}
 >
   {#snippet stage(player)}
     <WrittenStage {player} />

@@ -23,12 +23,12 @@ const PAGE_HEIGHT = 20;
 const topOf = (depth: number) => (depth * (100 - PAGE_HEIGHT)) / Math.max(depths - 1, 1);
 
 /** Each button inserts a single batch, so that its writes can be followed one by one. */
-const offers = $derived(
-  player.offers.flatMap(({ action, ...offer }) => {
+const buttons = $derived(
+  player.buttons.flatMap(({ action, ...button }) => {
     if (action.do !== 'load' || (action.kind !== 'inserts' && action.kind !== 'in order'))
       return [];
     const label = `Add ${BATCH} ${action.kind === 'inserts' ? 'random keys' : 'keys in order'}`;
-    return [{ ...offer, action: loadOf(action.kind, BATCH), label }];
+    return [{ ...button, action: loadOf(action.kind, BATCH), label }];
   }),
 );
 </script>
@@ -88,7 +88,7 @@ const offers = $derived(
     {@render total('btree')}
   </div>
 </div>
-<StageActions {player} {offers} />
+<StageActions {player} {buttons} />
 
 <style>
   .sides {

@@ -1,6 +1,6 @@
 // Captions for the events of the figure that compares an LSM tree and a B-tree.
 
-import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
+import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { BothState } from './projection.ts';

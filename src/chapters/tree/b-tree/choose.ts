@@ -89,11 +89,11 @@ export function resultOf(job: Job, choice: ChoiceName): JobResult {
 export function meetsAll(results: readonly JobResult[]): Verdict {
   const done = results.filter(({ fits }) => fits);
   if (results.length < JOBS.length)
-    return { verdict: 'open', say: `Choose a structure for all ${JOBS.length} workloads.` };
+    return { verdict: 'open', message: `Choose a structure for all ${JOBS.length} workloads.` };
   if (done.length === JOBS.length)
     return {
       verdict: 'right',
-      say: 'All three workloads ran within their limits.',
+      message: 'All three workloads ran within their limits.',
     };
   const { job, writtenBytes, readBytes } = results.find(({ fits }) => !fits) as JobResult;
   const what =
@@ -102,7 +102,7 @@ export function meetsAll(results: readonly JobResult[]): Verdict {
       : `reads ${readBytes} bytes, but the limit is ${job.readMax}`;
   return {
     verdict: 'wrong',
-    say: `${done.length} of ${JOBS.length} workloads ran within their limits. ${job.title} ${what}.`,
+    message: `${done.length} of ${JOBS.length} workloads ran within their limits. ${job.title} ${what}.`,
   };
 }
 

@@ -1,6 +1,6 @@
 // An in-memory storage backend that counts the bytes appended and read.
 
-import { type File, MemoryFiles } from '../../../../engine/index.ts';
+import { type File, MemoryFiles } from '../../../kit/engine.ts';
 
 /** Cumulative bytes written and read, and the current total size of the files. */
 export interface Counted {

@@ -8,8 +8,8 @@
 // A B-tree page is live from its commit until a later commit frees it. Any other page in the file
 // is garbage.
 
-import type { EngineEvent, EventOf, Recorded } from '../../../../engine/index.ts';
-import { text } from '../../../../engine/index.ts';
+import type { EngineEvent, EventOf, Recorded } from '../../../kit/engine.ts';
+import { text } from '../../../kit/engine.ts';
 import { type LevelsState, NO_LEVELS, projectLevels } from '../../../kit/worlds/projections/levels.ts';
 import type { Counted } from './counted-files.ts';
 import type { Sizes } from './sides.ts';

@@ -1,7 +1,7 @@
 // The scenario that compares an LSM tree and a B-tree. The sweep in sweeps.ts also uses it.
 
-import type { Recorded } from '../../../../engine/index.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfBoth } from './caption.ts';
 import { type BothState, NOTHING, projectBoth } from './projection.ts';
 import type { Sizes } from './sides.ts';
@@ -44,7 +44,7 @@ export const both: Scenario<BothWorld, BothAction, BothState, BothEvent> = {
   caption: captionOfBoth,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   poster: (entries) => loadAt(entries, 1),
 };
@@ -96,9 +96,9 @@ const PRESSES: Record<Kind, number> = {
 };
 const OPERATIONS_MAX = 2400;
 
-function offers({ sizes, points, keys, load }: BothState): Offer<BothAction>[] {
+function buttons({ sizes, points, keys, load }: BothState): ActionButton<BothAction>[] {
   const done = points.at(-1)?.operations ?? 0;
-  return KINDS.map((kind): Offer<BothAction> => {
+  return KINDS.map((kind): ActionButton<BothAction> => {
     const action = loadOf(kind, PRESSES[kind], kind === 'mixed' ? 50 : 0, load?.batch);
     if (sizes === undefined) return { action, unavailable: 'The trees are not open yet.' };
     if (done >= OPERATIONS_MAX)

@@ -8,7 +8,7 @@
 // 2. Background work runs as soon as it is due, so the counts include it. For the store that is
 //    compaction; for the B-tree, a vacuum when the file exceeds `VACUUM_AT` pages per live page.
 
-import { Batch, BTree, type EngineEvent, Store, utf8 } from '../../../../engine/index.ts';
+import { Batch, BTree, type EngineEvent, Store, utf8 } from '../../../kit/engine.ts';
 import { type Counted, CountedFiles } from './counted-files.ts';
 import type { Operation } from './workload.ts';
 

@@ -1,6 +1,6 @@
 // A parameter sweep of each tree's I/O per operation against the percentage of reads.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import type { Counted } from './counted-files.ts';
 import { both, loadOf, MEMTABLE_SIZES, PAGE_SIZES, SIZES } from './scenario.ts';

@@ -4,7 +4,7 @@
 //     in order    new keys, ascending             reads, scans   start at existing keys
 //     mixed       a given percentage of reads; the rest are overwrites
 
-import { Random } from '../../../../engine/index.ts';
+import { Random } from '../../../kit/engine.ts';
 
 export type Kind = 'inserts' | 'in order' | 'overwrites' | 'reads' | 'scans' | 'mixed';
 export const KINDS: readonly Kind[] = [

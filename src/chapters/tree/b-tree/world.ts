@@ -5,7 +5,7 @@
 // 2. Only structural changes and reads of pages and blocks are traced. The client reports the I/O
 //    counts after each batch or scan, and after every few point reads.
 
-import type { EngineEvent } from '../../../../engine/index.ts';
+import type { EngineEvent } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import type { Counted } from './counted-files.ts';
 import { BTreeSide, LsmSide, type Side, type Sizes } from './sides.ts';

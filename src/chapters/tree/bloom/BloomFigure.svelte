@@ -12,7 +12,7 @@ import { bloom } from './scenario.ts';
   question="Is this key in the table?"
   stageLabel="Bits"
   stageHeight="24rem"
-  lenses={[{ id: 'details', label: 'Details', body: details }]}
+  tabs={[{ id: 'details', label: 'Details', body: details }]}
   actions="none"
   source={false}
 >

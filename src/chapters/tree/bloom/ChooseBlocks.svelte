@@ -20,7 +20,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Use 1,024-byte blocks. At 512 bytes they don’t compress enough, and at 2,048 a get reads too much.',
+    message: 'Use 1,024-byte blocks. At 512 bytes they don’t compress enough, and at 2,048 a get reads too much.',
   }}
   {children}
 >

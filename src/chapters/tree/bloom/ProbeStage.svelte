@@ -38,7 +38,7 @@ const outcome = $derived.by(() => {
 
 /** Reveals the next key of the filter, or queries a stored key once all of them are added. */
 function addOrQuery(): void {
-  if (canAdd) player.forward();
+  if (canAdd) player.moveByEvents(1);
   else player.act({ do: 'ask', key: keyOf((now.thereAsked % now.keys) + 1) });
 }
 

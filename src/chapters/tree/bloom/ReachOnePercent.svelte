@@ -22,7 +22,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Use ten bits per key, or 1,250 bytes. Nine give too many false positives, and eleven take too much space.',
+    message: 'Use ten bits per key, or 1,250 bytes. Nine give too many false positives, and eleven take too much space.',
   }}
   {children}
 >

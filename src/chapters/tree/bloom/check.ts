@@ -18,19 +18,19 @@ export function reachesOnePercent({
   if (keys !== KEYS)
     return {
       verdict: 'wrong',
-      say: `This filter has ${keys} keys, but the exercise requires ${KEYS}.`,
+      message: `This filter has ${keys} keys, but the exercise requires ${KEYS}.`,
     };
   if (missingAsked < ASKED_MIN)
     return {
       verdict: 'open',
-      say: `Query at least ${ASKED_MIN} missing keys. You have queried ${missingAsked} so far.`,
+      message: `Query at least ${ASKED_MIN} missing keys. You have queried ${missingAsked} so far.`,
     };
   const found = `The filter takes ${bits.length} bytes, and ${falsePositives} of ${missingAsked} queries were false positives (${percentText(falsePositives, missingAsked)}).`;
   if (falsePositives * 100 > missingAsked * PERCENT_MAX)
-    return { verdict: 'wrong', say: `${found} That is more than ${PERCENT_MAX}%.` };
+    return { verdict: 'wrong', message: `${found} That is more than ${PERCENT_MAX}%.` };
   if (bits.length > BYTES_MAX)
-    return { verdict: 'wrong', say: `${found} The size limit is ${BYTES_MAX} bytes.` };
-  return { verdict: 'right', say: found };
+    return { verdict: 'wrong', message: `${found} The size limit is ${BYTES_MAX} bytes.` };
+  return { verdict: 'right', message: found };
 }
 
 /** The fewest bits per key that pass the check. */

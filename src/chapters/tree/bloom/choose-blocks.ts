@@ -38,14 +38,14 @@ export function fitsBoth({
   const stored = state.tables[row]?.blocks ?? [];
   const read = stored[state.read[row] ?? -1]?.size;
   if (state.values !== 'orders')
-    return { verdict: 'wrong', say: 'Switch the values back: this exercise uses the orders.' };
+    return { verdict: 'wrong', message: 'Switch the values back: this exercise uses the orders.' };
   if (read === undefined)
-    return { verdict: 'open', say: 'Look up an order to see how many bytes a get reads.' };
+    return { verdict: 'open', message: 'Look up an order to see how many bytes a get reads.' };
   const storedBytes = stored.reduce((sum, { size }) => sum + size, 0);
   const found = `The compressed blocks take ${storedBytes} bytes, and a get reads ${read} of them.`;
   if (storedBytes > STORED_MAX)
-    return { verdict: 'wrong', say: `${found} The size limit is ${STORED_MAX} bytes.` };
+    return { verdict: 'wrong', message: `${found} The size limit is ${STORED_MAX} bytes.` };
   if (read > READ_MAX)
-    return { verdict: 'wrong', say: `${found} The read limit is ${READ_MAX} bytes.` };
-  return { verdict: 'right', say: found };
+    return { verdict: 'wrong', message: `${found} The read limit is ${READ_MAX} bytes.` };
+  return { verdict: 'right', message: found };
 }

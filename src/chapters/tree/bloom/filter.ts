@@ -5,7 +5,7 @@
 // bit. The figure therefore builds the filter at once, and animates insertion by revealing each
 // key's bits in the finished filter. A test checks that this reveals every set bit.
 
-import { Bloom, BloomBuilder, bitPlacesOf, utf8 } from '../../../../engine/index.ts';
+import { Bloom, BloomBuilder, bitPlacesOf, utf8 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 
 export type FilterAction =

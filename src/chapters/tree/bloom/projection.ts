@@ -1,6 +1,6 @@
 // State of the Bloom filter figure: the filter's bits and its lookup counts.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { FilterEvent } from './filter.ts';
 
 /** The key that the current event refers to, and its bit positions. */

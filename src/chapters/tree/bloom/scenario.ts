@@ -1,9 +1,9 @@
 // The scenario of the Bloom filter figure. Its script builds a filter small enough to inspect bit
 // by bit, and the sweeps use it with large filters.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { type FilterAction, type FilterEvent, FilterWorld, keyOf } from './filter.ts';
 import { type FilterState, NO_FILTER, projectFilter, setCount } from './projection.ts';
 
@@ -44,7 +44,7 @@ export const bloom: FilterScenario = {
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'filter.add') + 1,
   posed: ({ keys }) => [
@@ -139,7 +139,7 @@ function label(action: FilterAction): string {
   }
 }
 
-function offers({ keys }: FilterState): Offer<FilterAction>[] {
+function buttons({ keys }: FilterState): ActionButton<FilterAction>[] {
   const none = keys === 0 ? { unavailable: 'There is no filter yet.' } : {};
   const asked: FilterAction[] = [
     { do: 'ask-many', there: true, count: THERE },

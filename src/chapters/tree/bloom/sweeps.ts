@@ -1,6 +1,6 @@
 // Parameter sweeps of the measured false positive rate against bits per key and the number of keys.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import type { FilterEvent } from './filter.ts';
 import { bloom, filterAsked } from './scenario.ts';

@@ -14,9 +14,9 @@ import {
   TableWriter,
   useDeflate,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Context, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 
 /** The kinds of values: repetitive text, random bytes, or a mix of both. */
 export const VALUES = ['orders', 'noise', 'mixed'] as const;
@@ -195,7 +195,7 @@ export const blocks: Scenario<Tables, TablesAction, TablesState, TablesEvent> = 
   caption,
   mark,
   label: (action) => (action.do === 'write' ? `Write ${action.values}` : `Get ${action.key}`),
-  offers,
+  buttons,
   parse,
   poster: (entries) =>
     entries.findIndex(({ event }) => event.type === 'table.block.read' && event.table === PACKED) +
@@ -264,7 +264,7 @@ function mark({ event }: Recorded<TablesEvent>): Mark | undefined {
   return undefined;
 }
 
-function offers(): Offer<TablesAction>[] {
+function buttons(): ActionButton<TablesAction>[] {
   return LOOKUP_KEYS.map((key) => ({
     action: { do: 'get', key },
   }));

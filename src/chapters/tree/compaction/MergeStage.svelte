@@ -20,7 +20,7 @@ const NOTES: Readonly<Record<MergeBox['role'], string>> = {
 </script>
 
 <div class="merge" style:--rows={rows} style:--read={(READ_KEY + 0.5) / SETUP.keys}>
-  <p class="read">A read of key {READ_KEY} checks up to <b>{plural(checked.length, 'table')}</b></p>
+  <p class="read" data-part="read">A read of key {READ_KEY} checks up to <b>{plural(checked.length, 'table')}</b></p>
   <div
     class="tree"
     role="img"
@@ -38,6 +38,7 @@ const NOTES: Readonly<Record<MergeBox['role'], string>> = {
           class="shape box"
           data-concept={role === 'pending' ? 'volatile' : 'durable'}
           data-role={role}
+          data-part="table-{number}"
           data-moves
           style:left="{x * 100}%"
           style:width="{width * 100}%"

@@ -18,7 +18,7 @@ import TreesStage from './TreesStage.svelte';
   question="What does each compaction strategy cost for the same writes?"
   stageLabel="Trees"
   stageHeight="26rem"
-  lenses={[{ id: 'costs', label: 'Costs', body: costs }]}
+  tabs={[{ id: 'costs', label: 'Costs', body: costs }]}
 >
   {#snippet stage(player)}
     <TreesStage {player} />

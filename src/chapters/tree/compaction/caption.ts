@@ -1,6 +1,6 @@
 // Captions for the events of the leveled and tiered stores.
 
-import type { EngineEvent, EventOf, Recorded } from '../../../../engine/index.ts';
+import type { EngineEvent, EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import type { SideState, TreesState } from './projection.ts';

@@ -1,9 +1,10 @@
 // The scenario of the compaction page's first figure: the leveled store of the main figure on its
 // own, with a single button.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Offer } from '../../../kit/play/scenario.ts';
+import type { ActionButton } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { captionOfStore } from './caption.ts';
 import { READ_KEY, tablesChecked } from './merge-layout.ts';
@@ -21,11 +22,12 @@ export const oneTree: TreesScenario = {
   create: (context) => new TreesWorld(context, ['leveled']),
   project: projectTrees,
   opening: ['The store is empty. Its memtable is small, so it will flush often.'],
+  narrate,
   caption,
   mark: (entry) =>
     entry.event.type === 'compaction.begin' ? { kind: 'write', label: 'a compaction' } : undefined,
   label: () => 'Write more',
-  offers: ({ isOff }): Offer<TreesAction>[] => [
+  buttons: ({ isOff }): ActionButton<TreesAction>[] => [
     { action: MORE, ...(isOff && { unavailable: 'The power is off.' }) },
   ],
   poster: beforeCompaction,
@@ -41,6 +43,18 @@ function beforeCompaction(entries: readonly Recorded<TreesEvent>[]): number {
       ({ event }) => event.type === 'compaction.begin' && event.outputLevel === 1,
     ) + 1
   );
+}
+
+function narrate(passage: Passage<TreesAction, TreesState, TreesEvent>): StepDrafts {
+  const begun = passage.find('compaction.begin');
+  const ended = passage.find('compaction.end');
+  if (!begun || !ended) return [{ caption: `Now ${readCost(passage.after)}.`, focus: 'read' }];
+  return [
+    { caption: 'The client writes, and each full memtable is flushed to a table.', until: begun },
+    { caption: `So ${readCost(passage.stateAfter(begun))}.`, focus: begun.event.inputs.map((n) => `table-${n}`) },
+    { caption: 'Compaction merges them, and keeps only the newest value of each key.', until: passage.end },
+    { caption: `Now ${readCost(passage.after)}.`, focus: 'read' },
+  ];
 }
 
 function caption({ event }: Recorded<TreesEvent>, state: TreesState): Caption {

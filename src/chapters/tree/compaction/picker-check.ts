@@ -26,15 +26,15 @@ export function beatsThePicker({
   if (runsMax > RUNS_MAX)
     return {
       verdict: 'wrong',
-      say: `The store reached ${runsMax} runs, but the limit is ${RUNS_MAX}.`,
+      message: `The store reached ${runsMax} runs, but the limit is ${RUNS_MAX}.`,
     };
   if (bytes > BYTES_MAX)
-    return { verdict: 'wrong', say: `${found} Rewind or start over, and rewrite less.` };
+    return { verdict: 'wrong', message: `${found} Rewind or start over, and rewrite less.` };
   if (writes < WRITES.length)
-    return { verdict: 'open', say: `${writes} of ${WRITES.length} writes are done. ${found}` };
+    return { verdict: 'open', message: `${writes} of ${WRITES.length} writes are done. ${found}` };
   if (runs > RUNS_LEFT_MAX)
-    return { verdict: 'open', say: `All writes are done, but ${runs} runs remain. ${found}` };
-  return { verdict: 'right', say: `${runs} runs remain. ${found}` };
+    return { verdict: 'open', message: `All writes are done, but ${runs} runs remain. ${found}` };
+  return { verdict: 'right', message: `${runs} runs remain. ${found}` };
 }
 
 /** Moves tables of new keys down without rewriting them, and merges the hot tables only once. */

@@ -1,9 +1,9 @@
 // The scenario of the "Beat the picker" exercise, in which the reader chooses the inputs, timing
 // and output level of each compaction.
 
-import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
+import type { EngineEvent, Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import {
   type LevelsState,
   liveTables,
@@ -58,7 +58,7 @@ export const beatThePicker: Scenario<PickerWorld, PickerAction, PickerState, Pic
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
 };
 
@@ -130,7 +130,7 @@ function label(action: PickerAction): string {
   return `${action.tables.join(' ')} into level ${action.level}`;
 }
 
-function offers({ writes, runs }: PickerState): Offer<PickerAction>[] {
+function buttons({ writes, runs }: PickerState): ActionButton<PickerAction>[] {
   const reason =
     writes >= WRITES.length
       ? 'All writes are done.'

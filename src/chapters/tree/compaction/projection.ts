@@ -6,7 +6,7 @@
 // A table file counts as on disk from its completion until its deletion. Space amplification
 // therefore reflects that a compaction needs room for its inputs and outputs at the same time.
 
-import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
+import type { EngineEvent, Recorded } from '../../../kit/engine.ts';
 import {
   type LevelsState,
   type LevelTable,

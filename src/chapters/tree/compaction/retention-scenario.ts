@@ -1,9 +1,9 @@
 // The scenario of the retention figure: all versions of a few keys, the snapshots between them, and
 // the versions that flushes and compactions drop.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import type { Judged, KeyEntry } from './retention-model.ts';
 import { type RetentionAction, type RetentionEvent, RetentionWorld } from './retention-world.ts';
 
@@ -65,7 +65,7 @@ export const retention: Scenario<RetentionWorld, RetentionAction, RetentionState
     caption,
     mark,
     label,
-    offers,
+    buttons,
     parse,
     poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'keeper.release'),
   };
@@ -178,7 +178,7 @@ function label(action: RetentionAction): string {
   }
 }
 
-function offers({ snapshots }: RetentionState): Offer<RetentionAction>[] {
+function buttons({ snapshots }: RetentionState): ActionButton<RetentionAction>[] {
   return [
     { action: { do: 'put', key: 'a' } },
     { action: { do: 'put', key: 'b' } },

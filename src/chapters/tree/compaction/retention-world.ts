@@ -12,7 +12,7 @@ import {
   Table,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import {
   type LevelsState,

@@ -1,8 +1,8 @@
 // The scenario of the main compaction figure, which sends the same writes to a leveled and a tiered
 // store. The sweeps also use it.
 
-import type { Recorded } from '../../../../engine/index.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfTrees } from './caption.ts';
 import { NO_TREES, projectTrees, type TreesState } from './projection.ts';
 import { WORKLOADS, type Workload } from './workload.ts';
@@ -57,7 +57,7 @@ export const compaction: TreesScenario = {
   caption: captionOfTrees,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   poster: amidCompaction,
 };
@@ -113,7 +113,7 @@ function label(action: TreesAction): string {
   }
 }
 
-function offers({ isOff, snapshots }: TreesState): Offer<TreesAction>[] {
+function buttons({ isOff, snapshots }: TreesState): ActionButton<TreesAction>[] {
   const off = isOff ? { unavailable: 'The power is off.' } : {};
   const held = snapshots.length > 0 ? {} : { unavailable: 'No snapshot is held.' };
   return [

@@ -5,7 +5,7 @@
 // covers the whole run. Read and space amplification cover only its second half, when the trees
 // have grown.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import { factor } from './caption.ts';
 import { type CostName, NO_TREES, type Point, projectTrees } from './projection.ts';

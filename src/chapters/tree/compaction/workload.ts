@@ -4,7 +4,7 @@
 //     sequential   each key once, ascending            tables never overlap
 //     delete       puts, and almost as many deletes    tombstones accumulate
 
-import { Random } from '../../../../engine/index.ts';
+import { Random } from '../../../kit/engine.ts';
 
 export type Workload = 'overwrite' | 'sequential' | 'delete';
 export const WORKLOADS: readonly Workload[] = ['overwrite', 'sequential', 'delete'];

@@ -17,7 +17,7 @@ import {
   Random,
   Store,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import { batchOf, keyCountOf, keyOf, type Load, type Operation } from './workload.ts';
 

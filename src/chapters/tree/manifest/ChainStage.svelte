@@ -28,12 +28,12 @@ const slots = $derived(Math.max(tables.length, SLOTS_MIN));
 const centerOf = (at: number) => `${50 + ((at - (tables.length - 1) / 2) * 100) / slots}%`;
 
 /** Flush, compact, and one button that cuts or restores the power. */
-const offers = $derived.by(() => {
+const buttons = $derived.by(() => {
   const power = isOff ? { restart: 'Restart' } : { cut: 'Cut the power' };
   return Object.entries({ fill: 'Add table', compact: 'Compact', ...power }).flatMap(
     ([name, label]) => {
-      const offer = player.offers.find(({ action }) => action.do === name);
-      return offer ? [{ ...offer, label }] : [];
+      const button = player.buttons.find(({ action }) => action.do === name);
+      return button ? [{ ...button, label }] : [];
     },
   );
 });
@@ -84,7 +84,7 @@ const offers = $derived.by(() => {
     {/each}
   </ul>
 </div>
-<StageActions {player} {offers} />
+<StageActions {player} {buttons} />
 
 <style>
   .chain {

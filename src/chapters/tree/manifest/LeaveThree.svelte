@@ -25,7 +25,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Cut the power when the new manifest is durable but no superblock references it, which leaves the manifest and the new table. Restart, compact again, and cut the power when the new superblock is durable, which leaves the inputs.',
+    message: 'Cut the power when the new manifest is durable but no superblock references it, which leaves the manifest and the new table. Restart, compact again, and cut the power when the new superblock is durable, which leaves the inputs.',
   }}
   {children}
 >
@@ -36,7 +36,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       question="Which files does a power cut leave behind?"
       stageLabel="Versions"
       stageHeight="29rem"
-      lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+      tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
     >
       {#snippet stage()}
         <ManifestStage {player} />

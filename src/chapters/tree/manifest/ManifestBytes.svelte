@@ -1,6 +1,6 @@
 <script lang="ts">
 // A hex view of any file in the manifest figure, with fields labeled by the engine.
-import { describeFile } from '../../../../engine/index.ts';
+import { describeFile } from '../../../kit/engine.ts';
 import HexGrid from '../../../kit/draw/HexGrid.svelte';
 import type { Player } from '../../../kit/play/player.svelte.ts';
 import { bytesOf, conceptAt } from '../../../kit/worlds/projections/files.ts';

@@ -14,7 +14,7 @@ import { manifest } from './scenario.ts';
   stageLabel="Files"
   stageHeight="22rem"
   actions="none"
-  lenses={[
+  tabs={[
     { id: 'details', label: 'Details', body: details },
     { id: 'bytes', label: 'Bytes', body: bytes },
   ]}

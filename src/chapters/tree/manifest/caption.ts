@@ -1,6 +1,6 @@
 // Captions for the events of the manifest figure.
 
-import type { EventOf, Recorded } from '../../../../engine/index.ts';
+import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { bytesOf } from '../../../kit/worlds/projections/files.ts';
 import { plural } from '../../../kit/ui/format.ts';

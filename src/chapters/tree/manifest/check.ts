@@ -36,23 +36,23 @@ export function leavesThree({
   if (cuts > CUTS_MAX)
     return {
       verdict: 'wrong',
-      say: `You cut the power ${cuts} times, but the limit is ${CUTS_MAX}. Start over.`,
+      message: `You cut the power ${cuts} times, but the limit is ${CUTS_MAX}. Start over.`,
     };
   if (!isLooking)
-    return { verdict: 'open', say: 'Step back to an event, cut the power there, and restart.' };
+    return { verdict: 'open', message: 'Step back to an event, cut the power there, and restart.' };
   const missing = WANTED.filter(([why]) => !found.has(why)).map(([, what]) => what);
   if (missing.length === 0)
     return {
       verdict: 'right',
-      say: 'All three files were left behind, and every key was still correct.',
+      message: 'All three files were left behind, and every key was still correct.',
     };
   const there = WANTED.filter(([why]) => found.has(why)).map(([, what]) => what);
   const had =
     there.length > 0
       ? `Found after a restart: ${there.join(' and ')}. `
       : 'None of the three files was left behind. ';
-  const say = `${had}Missing: ${missing.join(' and ')}.`;
-  return { verdict: cuts < CUTS_MAX ? 'open' : 'wrong', say };
+  const message = `${had}Missing: ${missing.join(' and ')}.`;
+  return { verdict: cuts < CUTS_MAX ? 'open' : 'wrong', message };
 }
 
 const COMPACT: ManifestAction = { do: 'compact' };

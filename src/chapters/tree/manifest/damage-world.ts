@@ -7,7 +7,7 @@
 // Every event lists the files in both directories. Reports and errors from the store, verify and
 // repair are included verbatim.
 
-import type { EngineEvent } from '../../../../engine/index.ts';
+import type { EngineEvent } from '../../../kit/engine.ts';
 import {
   Batch,
   type CheckpointReport,
@@ -22,7 +22,7 @@ import {
   utf8,
   type VerifyReport,
   verifyFiles,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 
 export type DamageAction =

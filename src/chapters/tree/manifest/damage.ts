@@ -1,8 +1,8 @@
 // The scenario of the damage figure, with its state and captions.
 
-import type { Recorded, RepairedFile, VerifiedFile } from '../../../../engine/index.ts';
+import type { Recorded, RepairedFile, VerifiedFile } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import {
   type DamageAction,
   type DamageEvent,
@@ -61,7 +61,7 @@ export const damage: Scenario<DamageWorld, DamageAction, DamageState, DamageEven
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.damage') + 1,
 };
@@ -229,7 +229,7 @@ function label(action: DamageAction): string {
   }
 }
 
-function offers(state: DamageState): Offer<DamageAction>[] {
+function buttons(state: DamageState): ActionButton<DamageAction>[] {
   const begun = state.here.length > 0 ? {} : { unavailable: 'There is no database yet.' };
   const copied = state.copy.length > 0 ? begun : { unavailable: 'There is no backup yet.' };
   return [

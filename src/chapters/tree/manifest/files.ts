@@ -8,7 +8,7 @@ import {
   type PlacedEdit,
   readEdits,
   type Version,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { LevelsState, LevelTable } from '../../../kit/worlds/projections/levels.ts';
 import { NO_LEVELS } from '../../../kit/worlds/projections/levels.ts';
 

@@ -1,3 +1,3 @@
 // Re-exports the layouts of a version edit for the page that prints them.
 
-export { EditHeader, EditTable } from '../../../../engine/index.ts';
+export { EditHeader, EditTable } from '../../../kit/engine.ts';

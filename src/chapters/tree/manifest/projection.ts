@@ -1,7 +1,7 @@
 // State of the manifest figure, folded from events: the files on disk, the current manifest and the
 // files being created.
 
-import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
+import type { EngineEvent, Recorded } from '../../../kit/engine.ts';
 import { type FilesState, NO_FILES, projectFiles } from '../../../kit/worlds/projections/files.ts';
 import {
   type LevelsState,

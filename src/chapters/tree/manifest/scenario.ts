@@ -1,7 +1,7 @@
 // The scenarios of the manifest figure and of its exercise.
 
-import type { Recorded } from '../../../../engine/index.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfManifest } from './caption.ts';
 import { type ManifestState, NOTHING_YET, projectManifest } from './projection.ts';
 import { type ManifestAction, type ManifestEvent, ManifestWorld, type Survival } from './world.ts';
@@ -34,7 +34,7 @@ const store: ManifestScenario = {
   caption: captionOfManifest,
   mark,
   label,
-  offers,
+  buttons,
   parse,
 };
 
@@ -107,12 +107,12 @@ function label(action: ManifestAction): string {
 /** As many as the picture has room for. */
 const FILLS_MAX = 12;
 
-function offers(state: ManifestState): Offer<ManifestAction>[] {
+function buttons(state: ManifestState): ActionButton<ManifestAction>[] {
   const on = state.phase === 'running';
   const off = on ? {} : { unavailable: 'The machine has no power.' };
   const running = { unavailable: 'The machine is running.' };
   const full = state.fills < FILLS_MAX ? off : { unavailable: 'The figure has no room for more.' };
-  const restart = (survive: Survival): Offer<ManifestAction> => {
+  const restart = (survive: Survival): ActionButton<ManifestAction> => {
     return { action: { do: 'restart', survive }, ...(state.phase === 'off' ? {} : running) };
   };
   return [

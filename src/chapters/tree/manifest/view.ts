@@ -1,7 +1,7 @@
 // The view model of the manifest figure: superblocks, manifests with their edits, and files with
 // the reason that each is needed.
 
-import type { PlacedEdit, VersionEdit } from '../../../../engine/index.ts';
+import type { PlacedEdit, VersionEdit } from '../../../kit/engine.ts';
 import type { Concept } from '../../../kit/play/caption.ts';
 import { bytesOf, type FileState } from '../../../kit/worlds/projections/files.ts';
 import { editsIn, numberOf, superblockIn, versionAfter } from './files.ts';

@@ -18,7 +18,7 @@ import {
   text,
   tracedFiles,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import { numberOf } from './files.ts';
 

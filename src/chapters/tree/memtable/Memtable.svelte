@@ -18,7 +18,7 @@ import FlushStage from './FlushStage.svelte';
   question="Where do writes and deletes go?"
   stageLabel="Flush"
   stageHeight="24rem"
-  lenses={[{ id: 'details', label: 'Details', body: details }]}
+  tabs={[{ id: 'details', label: 'Details', body: details }]}
   actions="none"
 >
   {#snippet stage(player)}

@@ -1,6 +1,6 @@
 // Captions for the events of the memtable figure.
 
-import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
+import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Asked, MemtableState } from './projection.ts';
 import type { MemtableFigureEvent } from './world.ts';

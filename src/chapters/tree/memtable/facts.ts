@@ -1,6 +1,6 @@
 // Numbers and link targets for the memtable page, computed by running the engine.
 
-import type { EventOf, Recorded } from '../../../../engine/index.ts';
+import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
 import { DELETED_KEY, memtable } from './scenario.ts';

@@ -38,7 +38,7 @@ export const probeOrder: MemtableScenario = {
   id: 'probe-order',
   script: SETUP,
   opening: ['A store is about to be filled.'],
-  offers: () => [],
+  buttons: () => [],
   poster: (entries) => entries.length,
   posed: () => ['The store is ready. Predict the lookups below, and the figure will play one.'],
 };
@@ -81,11 +81,11 @@ export function firstMistake(orders: Orders): string | undefined {
 export function checkOrders(orders: Orders): Verdict {
   const missing = SOUGHT.find((key) => (orders[key] ?? []).length === 0);
   if (missing !== undefined)
-    return { verdict: 'open', say: ['Select at least one source for ', { code: missing }, '.'] };
+    return { verdict: 'open', message: ['Select at least one source for ', { code: missing }, '.'] };
   const key = firstMistake(orders);
-  if (key !== undefined) return { verdict: 'wrong', say: mistakeOf(key, orders[key] ?? []) };
+  if (key !== undefined) return { verdict: 'wrong', message: mistakeOf(key, orders[key] ?? []) };
   const counts = SOUGHT.map((sought) => `${askedFor(sought).length} for ${sought}`);
-  return { verdict: 'right', say: `The engine checks the same sources: ${counts.join(', ')}.` };
+  return { verdict: 'right', message: `The engine checks the same sources: ${counts.join(', ')}.` };
 }
 
 /** Describes the first wrong step without revealing the correct one. */

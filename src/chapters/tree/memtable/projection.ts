@@ -5,8 +5,8 @@
 //                                                         │ table.block.write, table.finish
 //     manifest.edit: table is live, log is obsolete <─────┘
 
-import type { EventOf, Projection, Recorded } from '../../../../engine/index.ts';
-import { text } from '../../../../engine/index.ts';
+import type { EventOf, Projection, Recorded } from '../../../kit/engine.ts';
+import { text } from '../../../kit/engine.ts';
 import type { MemtableFigureEvent, Row } from './world.ts';
 
 export interface LogLane {

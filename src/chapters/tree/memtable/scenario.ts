@@ -1,7 +1,7 @@
 // The scenario of the memtable figure: writes, a flush in slices, and a lookup of a deleted key.
 
-import type { Recorded } from '../../../../engine/index.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { cutPower, type Survival } from '../../../kit/worlds/store/world.ts';
 import { caption, OPENING } from './caption.ts';
 import { type MemtableState, NO_LANES, projectLanes } from './projection.ts';
@@ -51,7 +51,7 @@ export const memtable: MemtableScenario = {
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   poster: beforeTheDelete,
   posed: ({ writes }) => [
@@ -132,23 +132,23 @@ export function noFlush(state: MemtableState): string | undefined {
   return noWrite(state) ?? (isEmpty ? 'There is nothing to flush.' : undefined);
 }
 
-function offers(state: MemtableState): Offer<MemtableAction>[] {
+function buttons(state: MemtableState): ActionButton<MemtableAction>[] {
   const off = stopped(state);
   const full = noWrite(state);
   const idle = state.frozen ? undefined : 'No memtable is frozen. Fill the active one first.';
   const running = state.phase === 'off' ? undefined : 'The machine is running.';
   const snapshot: MemtableAction = { do: state.snapshot === undefined ? 'snapshot' : 'release' };
   return [
-    offer(WORK, off ?? idle),
-    offer({ do: 'flush' }, noFlush(state)),
-    offer(RANGE, full),
-    offer(snapshot, off),
-    { ...offer({ do: 'cut' }, off), kind: 'fault' },
-    offer({ do: 'restart', survive: 'nothing' }, running),
+    button(WORK, off ?? idle),
+    button({ do: 'flush' }, noFlush(state)),
+    button(RANGE, full),
+    button(snapshot, off),
+    { ...button({ do: 'cut' }, off), kind: 'fault' },
+    button({ do: 'restart', survive: 'nothing' }, running),
   ];
 }
 
-function offer(action: MemtableAction, unavailable: string | undefined): Offer<MemtableAction> {
+function button(action: MemtableAction, unavailable: string | undefined): ActionButton<MemtableAction> {
   return unavailable === undefined ? { action } : { action, unavailable };
 }
 

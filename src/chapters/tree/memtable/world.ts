@@ -17,7 +17,7 @@ import {
   Table,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import {
   applyStoreAction,

@@ -18,7 +18,7 @@ import TwoCaches from './TwoCaches.svelte';
   question="Do hot blocks survive a scan?"
   stageLabel="Caches"
   stageHeight="24rem"
-  lenses={[{ id: 'queues', label: 'Queues', body: queues }]}
+  tabs={[{ id: 'queues', label: 'Queues', body: queues }]}
   actions="none"
 >
   {#snippet stage(player)}

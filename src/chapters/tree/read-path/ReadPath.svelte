@@ -18,7 +18,7 @@ import GetStage from './GetStage.svelte';
   question="How many tables does a get read?"
   stageLabel="Levels"
   stageHeight="24rem"
-  lenses={[{ id: 'details', label: 'Details', body: details }]}
+  tabs={[{ id: 'details', label: 'Details', body: details }]}
   actions="none"
 >
   {#snippet stage(player)}

@@ -1,7 +1,7 @@
 // Captions of the block cache figure. They compare the two caches wherever playback stops, and use
 // the read path's captions for the individual cache events.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
 import { blocks, caption } from './caption.ts';

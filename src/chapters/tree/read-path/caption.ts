@@ -1,6 +1,6 @@
 // Captions for the events of the read path and block cache figures.
 
-import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
+import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { costOf, type ReadState } from './projection.ts';
 import type { ReadEvent } from './world.ts';

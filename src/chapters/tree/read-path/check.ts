@@ -20,7 +20,7 @@ export const countReads: ReadScenario = {
   opening: ['A store is about to open with a cache large enough for all its blocks.'],
   poster: (entries) => entries.length,
   posed: () => ['The cache is empty, because the gets so far were answered by the memtable.'],
-  offers: () => [],
+  buttons: () => [],
 };
 
 export interface Question {
@@ -108,7 +108,7 @@ export function checkCounts(counts: Counts): Verdict {
   if (open)
     return {
       verdict: 'open',
-      say: ['Enter an integer for every read, including “', { code: open.ask }, '”.'],
+      message: ['Enter an integer for every read, including “', { code: open.ask }, '”.'],
     };
   const wrong = firstWrong(counts);
   if (wrong === undefined) {
@@ -116,11 +116,11 @@ export function checkCounts(counts: Counts): Verdict {
     const sum = all.reduce((total, reads) => total + reads, 0);
     return {
       verdict: 'right',
-      say: `The engine’s counts match: ${all.join(', ')}, for a total of ${sum}.`,
+      message: `The engine’s counts match: ${all.join(', ')}, for a total of ${sum}.`,
     };
   }
   return {
     verdict: 'wrong',
-    say: [`${counts[wrong.id]} is incorrect for “`, { code: wrong.ask }, `”. ${wrong.hint}`],
+    message: [`${counts[wrong.id]} is incorrect for “`, { code: wrong.ask }, `”. ${wrong.hint}`],
   };
 }

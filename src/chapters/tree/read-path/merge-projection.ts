@@ -1,7 +1,7 @@
 // State of the merge figure: the position of each cursor, the merge's current entry and the
 // visibility of each version.
 
-import type { Projection, Recorded } from '../../../../engine/index.ts';
+import type { Projection, Recorded } from '../../../kit/engine.ts';
 import { type MergeEvent, type Move, NEWEST, RUNS, type Version } from './merge-world.ts';
 
 /** Whether a scan returns an entry and, if not, the reason. */

@@ -1,9 +1,9 @@
 // The scenario of the merge figure: a k-way merge in which the cursor with the smallest entry
 // advances next.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { type MergeState, NO_MERGE, projectMerge, runOf, verdictOn } from './merge-projection.ts';
 import {
   MERGE_KEYS,
@@ -30,7 +30,7 @@ export const mergeScan: Scenario<MergeWorld, MergeAction, MergeState, MergeEvent
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   poster: afterSome,
 };
@@ -134,7 +134,7 @@ function label(action: MergeAction): string {
   }
 }
 
-function offers(state: MergeState): Offer<MergeAction>[] {
+function buttons(state: MergeState): ActionButton<MergeAction>[] {
   const { snapshot } = state;
   const isOff = state.direction === 'by hand' && state.current === null;
   const off = isOff ? { unavailable: 'The merge is past the end. Seek first.' } : {};

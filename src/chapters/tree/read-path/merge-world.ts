@@ -30,7 +30,7 @@ import {
   TableWriter,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 
 /** One version of a key. A null value is a tombstone. */

@@ -1,7 +1,7 @@
 // State of the read path figures: the memtables and tables that a read has checked, the blocks that
 // it took from the cache or from files, and the contents of the cache.
 
-import type { EventOf, Projection, Recorded } from '../../../../engine/index.ts';
+import type { EventOf, Projection, Recorded } from '../../../kit/engine.ts';
 import {
   type CacheState,
   EMPTY_CACHE,

@@ -1,7 +1,7 @@
 // The scenarios of the read path figure, which follows single gets, and of the block cache figure.
 
-import type { Recorded } from '../../../../engine/index.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { cacheCaption } from './cache-caption.ts';
 import { blocks, caption } from './caption.ts';
 import { costOf, NOTHING_READ, projectReads, type ReadState } from './projection.ts';
@@ -59,7 +59,7 @@ export const readPath: ReadScenario = {
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   poster: afterFirstRead,
   posed: ({ reading }) => [
@@ -82,10 +82,10 @@ export const blockCache: ReadScenario = {
   script: [...WARM, SCAN, ...hotRound],
   create: (context) => new ReadWorld(context, OF_BLOCKS),
   opening: ['A store is about to open with a cache that holds a third of its blocks.'],
-  offers: (state) => [
-    ...HOT_KEYS.map((key) => offer(get(key), state)),
-    offer(SCAN, state),
-    offer({ do: 'gets', count: 20, asking: 'there', scanEvery: 0 }, state),
+  buttons: (state) => [
+    ...HOT_KEYS.map((key) => button(get(key), state)),
+    button(SCAN, state),
+    button({ do: 'gets', count: 20, asking: 'there', scanEvery: 0 }, state),
   ],
   caption: cacheCaption,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.scan'),
@@ -129,17 +129,17 @@ const WORDS: Readonly<Record<KeyDistribution, string>> = {
   missing: 'missing keys',
 };
 
-function offers(state: ReadState): Offer<ReadAction>[] {
+function buttons(state: ReadState): ActionButton<ReadAction>[] {
   const { fresh, deep, missing, rewritten, counter } = KEYS;
   return [
-    ...[fresh, deep, missing, rewritten, counter].map((key) => offer(get(key), state)),
-    offer({ do: 'scan', key: deep, limit: 1 }, state),
-    offer(SCAN, state),
-    offer({ do: 'gets', count: 20, asking: 'hot', scanEvery: 0 }, state),
+    ...[fresh, deep, missing, rewritten, counter].map((key) => button(get(key), state)),
+    button({ do: 'scan', key: deep, limit: 1 }, state),
+    button(SCAN, state),
+    button({ do: 'gets', count: 20, asking: 'hot', scanEvery: 0 }, state),
   ];
 }
 
-function offer(action: ReadAction, { floors }: ReadState): Offer<ReadAction> {
+function button(action: ReadAction, { floors }: ReadState): ActionButton<ReadAction> {
   return floors.tables.length > 0
     ? { action }
     : { action, unavailable: 'The store is not open yet.' };

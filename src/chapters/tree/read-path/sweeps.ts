@@ -1,7 +1,7 @@
 // Parameter sweeps of the block reads per get, against the cache size and the filter's bits per
 // key.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import { NOTHING_READ, projectReads } from './projection.ts';
 import { blockCache, readPath } from './scenario.ts';

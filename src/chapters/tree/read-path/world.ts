@@ -20,7 +20,7 @@ import {
   Store,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { type LevelsState, NO_LEVELS, projectLevels } from '../../../kit/worlds/projections/levels.ts';
 

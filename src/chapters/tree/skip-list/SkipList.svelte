@@ -20,7 +20,7 @@ import { skipList } from './scenario.ts';
   question="How do shortcuts speed up search?"
   stageLabel="Search"
   stageHeight="26rem"
-  lenses={[
+  tabs={[
     { id: 'insert', label: 'Insert', body: insert },
     { id: 'bytes', label: 'Bytes', body: bytes },
   ]}

@@ -1,6 +1,6 @@
 // The labeled words of a skip list node, as drawn in engine/lsm/memtable/shared-nodes.ts.
 
-import type { Span } from '../../../../engine/index.ts';
+import type { Span } from '../../../kit/engine.ts';
 import type { ListNode } from './world.ts';
 
 const WORD = 4;

@@ -1,9 +1,9 @@
 // The scenario of the search cost figure and its sweep: three skip lists with the same keys and
 // different promotion probabilities.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import {
   COST_KEYS_MAX,
   type CostAction,
@@ -52,7 +52,7 @@ export const cost: Scenario<CostWorld, CostAction, CostState, CostEvent> = {
   caption,
   mark,
   label: ({ keys, odds }) => `${keys.toLocaleString('en')} keys, ${oddsText(odds)}`,
-  offers: ({ keys }): Offer<CostAction>[] =>
+  buttons: ({ keys }): ActionButton<CostAction>[] =>
     ODDS.map((odds) => ({ action: { do: 'measure', keys: keys || 1024, odds } })),
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'cost.mean') + 1,

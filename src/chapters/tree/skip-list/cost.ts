@@ -1,7 +1,7 @@
 // The simulation behind the search cost figure. It builds large skip lists with the engine and
 // counts the comparisons per search.
 
-import { KIND_PUT, Random, SEQUENCE_MAX, SharedSkipList, utf8 } from '../../../../engine/index.ts';
+import { KIND_PUT, Random, SEQUENCE_MAX, SharedSkipList, utf8 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 
 /** A node is promoted with probability 1/`Odds`. The value 1 means that no node is promoted. */

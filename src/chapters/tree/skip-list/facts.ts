@@ -1,6 +1,6 @@
 // Numbers and link targets for the skip list page, computed at build time by running the engine.
 
-import { codeOf, offsetOf, utf8 } from '../../../../engine/index.ts';
+import { codeOf, offsetOf, utf8 } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { measureAll } from '../../../kit/sweep/sweep.ts';
 import { comparisons } from './projection.ts';

@@ -1,7 +1,7 @@
 // The check for the "Insert by hand" exercise. It finds the links that an insert changes by
 // comparing every link of a real list before and after the insert.
 
-import { KIND_PUT, NO_NODE, SharedSkipList, text, utf8 } from '../../../../engine/index.ts';
+import { KIND_PUT, NO_NODE, SharedSkipList, text, utf8 } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { Tower } from './projection.ts';
 import { END, HEAD, KEYS, LEVELS } from './world.ts';
@@ -64,16 +64,16 @@ function nameOf(list: SharedSkipList, node: number): string {
 export function checkInsert(given: Answers): Verdict {
   const real = realAnswers();
   const isOpen = given.some(({ from, to }) => !from || (from !== NOTHING && !to));
-  if (isOpen) return { verdict: 'open', say: 'Give an answer for every level first.' };
+  if (isOpen) return { verdict: 'open', message: 'Give an answer for every level first.' };
   const wrong = real.findIndex(({ from, to }, level) => {
     const answer = given[level];
     return answer?.from !== from || (from !== NOTHING && answer.to !== to);
   });
-  if (wrong >= 0) return { verdict: 'wrong', say: whyWrong(wrong, real, given[wrong] ?? {}) };
+  if (wrong >= 0) return { verdict: 'wrong', message: whyWrong(wrong, real, given[wrong] ?? {}) };
   const changed = real.filter(({ from }) => from !== NOTHING).length;
   return {
     verdict: 'right',
-    say: `The engine agrees: it changed ${changed} existing links and wrote ${changed} in the new node.`,
+    message: `The engine agrees: it changed ${changed} existing links and wrote ${changed} in the new node.`,
   };
 }
 

@@ -1,6 +1,6 @@
 // State of the skip list figure: the list's nodes and the progress of the current search.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import { END, HEAD, type ListEvent, type ListNode, type Order } from './world.ts';
 
 export interface Step {

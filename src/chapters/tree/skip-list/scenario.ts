@@ -1,7 +1,7 @@
 // The scenario of the skip list figure: searches in a list of twelve letters, whose node heights
 // the reader controls.
 
-import { Random, type Recorded } from '../../../../engine/index.ts';
+import { Random, type Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { comparisons, type ListState, NO_LIST, projectList } from './projection.ts';
@@ -27,7 +27,7 @@ export const skipList: Scenario<ListWorld, ListAction, ListState, ListEvent> = {
   caption,
   mark,
   label,
-  offers: () => [],
+  buttons: () => [],
   posed: () => [
     'The search for ',
     { code: SOUGHT },

@@ -1,6 +1,6 @@
 // A parameter sweep of the comparisons per search against the number of keys in the skip list.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
 import type { CostEvent } from './cost.ts';
 import { cost, withAllOdds } from './cost-scenario.ts';

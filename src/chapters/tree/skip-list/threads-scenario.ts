@@ -1,9 +1,9 @@
 // The scenario of the concurrent insert figure: two inserts at the same position, interleaved so
 // that one compare-and-swap fails.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import {
   COMING,
   type NextOf,
@@ -58,7 +58,7 @@ export const threads: Scenario<ThreadsWorld, ThreadsAction, ThreadsState, Thread
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
   poster: (entries) => entries.findIndex(isTooLate) + 1 || entries.length,
 };
@@ -205,8 +205,8 @@ function label(action: ThreadsAction): string {
   return action.swap === 'store' ? 'Start with plain stores' : 'Start over';
 }
 
-function offers({ next, swap }: ThreadsState): Offer<ThreadsAction>[] {
-  const steps = THREADS.map((thread): Offer<ThreadsAction> => {
+function buttons({ next, swap }: ThreadsState): ActionButton<ThreadsAction>[] {
+  const steps = THREADS.map((thread): ActionButton<ThreadsAction> => {
     const action = { do: 'step', thread } as const;
     if (next === undefined) return { action, unavailable: 'The threads have not started.' };
     return next[thread].phase === 'done'

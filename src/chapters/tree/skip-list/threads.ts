@@ -16,7 +16,7 @@ import {
   SharedSkipList,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { END, HEAD } from './world.ts';
 

@@ -12,7 +12,7 @@ import {
   SharedSkipList,
   text,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 
 /** The maximum height in the figure. The engine's lists have 12 levels. */

@@ -12,7 +12,7 @@ import { tableLookup } from './scenario.ts';
   question="How much does a lookup read?"
   stageLabel="Blocks"
   stageHeight="26rem"
-  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+  tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
   actions="none"
 >
   {#snippet stage(player)}

@@ -1,3 +1,3 @@
 // Re-exports the layouts of a table file for the pages that print them.
 
-export { BlockTrailer, Footer, IndexRecord } from '../../../../engine/index.ts';
+export { BlockTrailer, Footer, IndexRecord } from '../../../kit/engine.ts';

@@ -1,6 +1,6 @@
 // State of the table lookup figure: the parts examined, the bytes read and the result.
 
-import type { Projection, Recorded } from '../../../../engine/index.ts';
+import type { Projection, Recorded } from '../../../kit/engine.ts';
 import type { Order } from './search.ts';
 import { STOCK_SHAPE, type TableFigureEvent } from './world.ts';
 

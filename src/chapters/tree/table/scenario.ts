@@ -1,8 +1,8 @@
 // The scenario of the table lookup figure, which steps through each probe of a lookup in one table.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../../kit/play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { NOT_OPEN, projectTable, type TableState } from './projection.ts';
 import type { Order } from './search.ts';
 import {
@@ -43,7 +43,7 @@ export const tableLookup: Scenario<TableWorld, TableAction, TableState, TableFig
   caption,
   mark,
   label: (action) => (action.do === 'open' ? 'Open the table' : `Look up ${action.key}`),
-  offers,
+  buttons,
   parse,
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'lookup.separator') + 1,
   posed: ({ key = '' }) => [
@@ -155,11 +155,11 @@ function mark({ event }: Recorded<TableFigureEvent>): Mark | undefined {
   return undefined;
 }
 
-function offers({ isOpen }: TableState): Offer<TableAction>[] {
+function buttons({ isOpen }: TableState): ActionButton<TableAction>[] {
   const closed = isOpen ? {} : { unavailable: 'The table is not open yet.' };
   return [
     { action: { do: 'open' }, ...(isOpen && { unavailable: 'The table is open.' }) },
-    ...OFFERED.map((key): Offer<TableAction> => ({ action: { do: 'get', key }, ...closed })),
+    ...OFFERED.map((key): ActionButton<TableAction> => ({ action: { do: 'get', key }, ...closed })),
   ];
 }
 

@@ -5,7 +5,7 @@
 //
 //     header  block:2  restart:2:1  entry:2:3  filter  index  separator:2  properties  footer
 
-import { describeFile, type Span, text } from '../../../../engine/index.ts';
+import { describeFile, type Span, text } from '../../../kit/engine.ts';
 
 export interface EntryShape {
   readonly id: string;

@@ -15,7 +15,7 @@ import {
   text,
   tracedFiles,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import { type Order, searchIndex, searchRestarts, walk } from './search.ts';
 import { shapeOf, type TableShape } from './shape.ts';

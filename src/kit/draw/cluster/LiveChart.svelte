@@ -1,6 +1,6 @@
 <script lang="ts">
 // Throughput and latency over the last few simulated seconds, with the reader's actions marked.
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../engine.ts';
 import type { Sample } from '../../worlds/database/meter.ts';
 import { axisMax, type Mark, positionOf, throughputOf } from './chart.ts';
 

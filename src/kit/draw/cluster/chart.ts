@@ -1,6 +1,6 @@
 // Turns samples into the two series of the live chart. Coordinates are fractions of the plot.
 
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../engine.ts';
 import type { Sample } from '../../worlds/database/meter.ts';
 
 /** An action of the reader, as the chart and the scrubber mark it. */

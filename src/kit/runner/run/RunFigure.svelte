@@ -2,7 +2,7 @@
 // A figure that steps through a failed run of the reader's program, showing each disk operation and
 // console message with the line of code that caused it.
 import { onMount } from 'svelte';
-import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
+import type { EngineEvent, Recorded } from '../../engine.ts';
 import FileLanes from '../../draw/FileLanes.svelte';
 import { currentBytes, currentSegment } from '../../draw/file-lanes.ts';
 import Figure from '../../ui/Figure.svelte';
@@ -55,7 +55,7 @@ onMount(() => {
     question="Where does it go wrong?"
     stageLabel="Files"
     stageHeight="14rem"
-    lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+    tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
     actions="none"
     source={false}
     isRecording

@@ -1,6 +1,6 @@
 // Captions for the events of a recorded run. The last caption is the failure message.
 
-import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
+import type { EngineEvent, Recorded } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import type { RunEvent, RunState } from './scenario.ts';
 
@@ -27,7 +27,7 @@ export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption
     case 'program.mute':
       return [`The remaining output of this ${event.scope} is omitted.`];
     case 'program.wrong':
-      return [event.say];
+      return [event.message];
     case 'file.create':
       return [call, ' creates the file ', { code: event.file }, '. Its name is ', VOLATILE, '.'];
     case 'file.append':

@@ -1,7 +1,7 @@
 // Wraps a recorded run of the reader's program as a scenario, so that the standard player can step
 // through it. The program is not rerun: the scenario's only action emits the recorded events.
 
-import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
+import type { EngineEvent, Recorded } from '../../engine.ts';
 import type { Mark, Scenario } from '../../play/scenario.ts';
 import { type FilesState, NO_FILES, projectFiles } from '../../worlds/projections/files.ts';
 import type { ProgramEvent, RecordedRun } from '../recorded-run.ts';
@@ -55,7 +55,7 @@ export function scenarioOf(run: RecordedRun): Scenario<Trace, Replay, RunState, 
     caption,
     mark,
     label: () => 'Replay',
-    offers: () => [],
+    buttons: () => [],
     parse: () => undefined,
     poster: (entries) => momentOf(entries.map(({ event }) => event.type)),
   };

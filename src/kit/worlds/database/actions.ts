@@ -13,7 +13,7 @@ import {
   type InspectCall,
   isLinkWord,
   type ProgramCall,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
 import {
   type ClusterAction,

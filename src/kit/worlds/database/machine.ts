@@ -21,7 +21,7 @@ import {
   type World,
   type WorldAction,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import type { Context } from '../../play/scenario.ts';
 import type { DatabaseAction } from './actions.ts';
 

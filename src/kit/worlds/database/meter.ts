@@ -1,6 +1,6 @@
 // Measures throughput and latency from transaction events, one sample at a time.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../engine.ts';
 import type { DatabaseWorldEvent } from './machine.ts';
 
 export interface Sample {

@@ -24,10 +24,10 @@ import {
   type Recorded,
   TICKS_PER_MS,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
 import type { Caption } from '../../play/caption.ts';
-import type { Mark, Offer, Scenario } from '../../play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../play/scenario.ts';
 import { VIOLATED } from '../raft/actions.ts';
 import { clusterMark } from '../raft/world.ts';
 import {
@@ -53,7 +53,7 @@ export interface DatabaseScenarioOptions extends DatabaseOptions {
   readonly script: readonly DatabaseAction[];
   readonly opening: Caption;
   /** The buttons below the figure. The default is a button that runs more time. */
-  readonly offers?: readonly (DatabaseAction | Offer<DatabaseAction>)[];
+  readonly buttons?: readonly (DatabaseAction | ActionButton<DatabaseAction>)[];
   /** Virtual ticks per millisecond of playback. Defaults to 30. */
   readonly ticksPerMs?: number;
   /** Overrides an event's caption. Returning undefined keeps the standard caption. */
@@ -82,7 +82,7 @@ export function opened(accounts: number): readonly DatabaseAction[] {
 }
 
 export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScenario {
-  const { id, seed, script, opening, poster, posed, offers = [WAIT], ...rest } = options;
+  const { id, seed, script, opening, poster, posed, buttons = [WAIT], ...rest } = options;
   const { caption, mark, ...more } = rest;
   const { ticksPerMs = TICKS_PER_PLAYED_MS, ...setup } = more;
   const { initial, project } = databaseProjection(databaseNodes(setup));
@@ -104,7 +104,7 @@ export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScen
     caption: (entry, state) => caption?.(entry, state) ?? databaseCaption(entry, state),
     mark: mark ?? databaseMark,
     label: databaseLabel,
-    offers: () => offers.map((one) => ('action' in one ? one : { action: one })),
+    buttons: () => buttons.map((one) => ('action' in one ? one : { action: one })),
     parse: parseDatabaseAction,
     ...(poster ? { poster } : {}),
     ...(posed ? { posed } : {}),

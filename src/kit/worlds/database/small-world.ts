@@ -19,7 +19,7 @@ import {
   text,
   type World,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import { type KeyRange, rangeAt } from './key-line.ts';
 
 export const STORAGE: readonly number[] = [0, 1, 2].map((index) => FIRST_STORAGE + index);

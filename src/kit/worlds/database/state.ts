@@ -20,7 +20,7 @@ import {
   type Step,
   text,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
 import { type ClusterState, clusterProjection, nodeOf } from '../projections/cluster.ts';
 import type { NodeView } from '../projections/cluster-node.ts';

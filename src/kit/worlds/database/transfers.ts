@@ -1,7 +1,7 @@
 // Tracks each client's latest transfer across its attempts. Transaction events identify an attempt,
 // but not the accounts and the amount that the workload chose.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../engine.ts';
 import type { DatabaseWorldEvent } from './machine.ts';
 
 export interface TransferOrder {

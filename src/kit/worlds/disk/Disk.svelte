@@ -33,14 +33,14 @@ let {
   stageLabel="File"
   stageHeight="15.5rem"
   actions={isBrief ? 'none' : 'row'}
-  lenses={[
+  tabs={[
     ...(isBrief ? [{ id: 'all', label: 'All actions', body: allActions }] : []),
     { id: 'bytes', label: 'Bytes', body: bytes },
   ]}
 >
   {#snippet stage(player)}
     {@render lanes(player)}
-    {#if isBrief}<StageActions {player} offers={briefOffers(player.state)} />{/if}
+    {#if isBrief}<StageActions {player} buttons={briefOffers(player.state)} />{/if}
   {/snippet}
 </Figure>
 

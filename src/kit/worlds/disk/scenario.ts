@@ -11,9 +11,9 @@ import {
   type Recorded,
   tracedFiles,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
-import type { Context, Cut, Mark, Offer, Scenario } from '../../play/scenario.ts';
+import type { Context, Cut, Mark, ActionButton, Scenario } from '../../play/scenario.ts';
 import { type FilesState, NO_FILES, projectFiles } from '../projections/files.ts';
 
 export const FILE_NAME = 'orders';
@@ -110,7 +110,7 @@ export const disk: Scenario<Machine, DiskAction, FilesState> = {
   caption,
   mark,
   label,
-  offers,
+  buttons,
   parse,
 };
 
@@ -217,7 +217,7 @@ function label(action: DiskAction): string {
   return action.luck === 'any' ? 'Restart' : 'Restart, worst case';
 }
 
-function offers({ power, files }: FilesState): Offer<DiskAction>[] {
+function buttons({ power, files }: FilesState): ActionButton<DiskAction>[] {
   const on = power === 'on';
   const sizeBytes = files.find(({ name }) => name === FILE_NAME)?.size ?? 0;
   const off = on ? {} : { unavailable: 'The machine has no power.' };
@@ -235,9 +235,9 @@ function offers({ power, files }: FilesState): Offer<DiskAction>[] {
 }
 
 /** Returns three of the offers: append, sync, and either the power cut or the restart. */
-export function briefOffers(state: FilesState): Offer<DiskAction>[] {
+export function briefOffers(state: FilesState): ActionButton<DiskAction>[] {
   const power = state.power === 'on' ? 'cut' : 'restart';
-  const all = offers(state);
+  const all = buttons(state);
   return ['append', 'sync', power].flatMap(
     (name) => all.find(({ action }) => action.do === name) ?? [],
   );

@@ -7,7 +7,7 @@
 // The least recently used (LRU) cache is not part of the engine. It receives the same requests as
 // the engine's cache, both hits and admissions, so their hit counts are comparable.
 
-import type { EngineEvent } from '../../../../engine/index.ts';
+import type { EngineEvent } from '../../engine.ts';
 
 export interface CachedBlock {
   /** `4:2` is block 2 of table 4. */

@@ -1,6 +1,6 @@
 // Projects client events into operations and their results: the cluster as its users see it.
 
-import type { ReplicaEvent } from '../../../../engine/index.ts';
+import type { ReplicaEvent } from '../../engine.ts';
 
 export interface OperationView {
   readonly client: number;

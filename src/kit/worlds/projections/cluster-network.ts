@@ -6,7 +6,7 @@
 // A limited number of delivered and dropped messages are kept for diagrams. All messages in flight
 // are kept.
 
-import type { DropReason, SimEvent } from '../../../../engine/index.ts';
+import type { DropReason, SimEvent } from '../../engine.ts';
 
 /** The category of a message, which determines its shape in every drawing. */
 export type MessageKind = 'election' | 'entries' | 'heartbeat' | 'snapshot' | 'client' | 'other';

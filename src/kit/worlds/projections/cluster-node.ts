@@ -3,7 +3,7 @@
 // The state reflects only the server's own events. If two servers both claim leadership, both are
 // drawn as leaders.
 
-import type { ConfigurationView, ProgressState, RaftRole } from '../../../../engine/index.ts';
+import type { ConfigurationView, ProgressState, RaftRole } from '../../engine.ts';
 import { EMPTY_LOG, type LogView } from './cluster-log.ts';
 
 export type Machine = 'off' | 'up' | 'paused' | 'down';

@@ -1,6 +1,6 @@
 // Projects a server's Raft events into its NodeView.
 
-import type { RaftEvent } from '../../../../engine/index.ts';
+import type { RaftEvent } from '../../engine.ts';
 import {
   append,
   cutOff,

@@ -16,7 +16,7 @@ import type {
   ReplicaEvent,
   SimEvent,
   WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import { type OperationView, projectClients } from './cluster-clients.ts';
 import { type EntryKind, entryAt } from './cluster-log.ts';
 import { type NetworkView, projectNetwork, QUIET_NETWORK } from './cluster-network.ts';

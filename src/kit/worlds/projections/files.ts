@@ -7,7 +7,7 @@
 // A file is a sequence of segments, each in one state. A power cut splits segments at sector
 // boundaries, because a disk loses whole sectors.
 
-import type { EngineEvent, EventOf, Recorded, SectorFate } from '../../../../engine/index.ts';
+import type { EngineEvent, EventOf, Recorded, SectorFate } from '../../engine.ts';
 
 /** `asked`: a sync is in progress. `lost` and `torn`: results of a power cut. */
 export type SegmentState = 'volatile' | 'asked' | 'durable' | 'lost' | 'torn';

@@ -6,7 +6,7 @@
 //
 // During a resize, entries that have not been rehashed yet are `waiting`.
 
-import { type EventOf, text } from '../../../../engine/index.ts';
+import { type EventOf, text } from '../../engine.ts';
 
 export type HashEvent = EventOf<
   | 'hash.pick'

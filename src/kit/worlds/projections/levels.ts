@@ -6,8 +6,8 @@
 // A table becomes live with the manifest edit that adds it. Between finishing its file and that
 // edit, it is drawn as waiting.
 
-import type { EngineEvent, EventOf } from '../../../../engine/index.ts';
-import { text } from '../../../../engine/index.ts';
+import type { EngineEvent, EventOf } from '../../engine.ts';
+import { text } from '../../engine.ts';
 
 /** A table as the tree shows it. */
 export interface LevelTable {

@@ -7,8 +7,8 @@
 // The state separates what the client was told from what survives a crash. A write that was
 // acknowledged as durable and then lost is a "broken promise".
 
-import type { BadRecordReason, EventOf, LogVerdict, Recorded } from '../../../../engine/index.ts';
-import { text } from '../../../../engine/index.ts';
+import type { BadRecordReason, EventOf, LogVerdict, Recorded } from '../../engine.ts';
+import { text } from '../../engine.ts';
 import type { ClientOperation, StoreFigureEvent } from '../store/world.ts';
 import { type FilesState, NO_FILES, projectFiles } from './files.ts';
 

@@ -1,15 +1,15 @@
 <script lang="ts" module>
-export type LensId = 'ring' | 'space-time' | 'logs' | 'clients' | 'bytes';
+export type TabId = 'ring' | 'space-time' | 'logs' | 'clients' | 'bytes';
 </script>
 
 <script lang="ts">
-// A cluster figure with several views ("lenses") on one timeline: ring, space-time diagram, logs,
+// A cluster figure with several views ("tabs") on one timeline: ring, space-time diagram, logs,
 // client history and, for scenarios with `traceFiles`, the bytes of each server's files. All views
 // share one selection, and the actions for the selection appear next to it.
 //
 //     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
 //
-// A chapter's first figure passes `opening`, a simpler drawing with its own buttons. The lenses and
+// A chapter's first figure passes `opening`, a simpler drawing with its own buttons. The tabs and
 // the full row of actions then move to the other tabs.
 //
 // Keyboard shortcuts, anywhere in the figure:
@@ -28,7 +28,7 @@ import Lazy from '../../ui/Lazy.svelte';
 import { Player, type PlayerOf } from '../../play/player.svelte.ts';
 import type { ClusterAction } from './actions.ts';
 import Details from './Details.svelte';
-import { beforeActing, offersFor } from './picked.ts';
+import { beforeActing, buttonsFor } from './picked.ts';
 import Picked from './Picked.svelte';
 import Violation from './Violation.svelte';
 import type { ClusterScenario } from './world.ts';
@@ -40,10 +40,10 @@ interface Props {
   question: string;
   id?: string;
   player?: ClusterPlayer;
-  /** The lens shown on the stage. The others are tabs. */
-  stage?: LensId;
-  /** Defaults to all lenses that apply to the scenario. */
-  lenses?: readonly LensId[];
+  /** The tab shown on the stage. The others are tabs. */
+  stage?: TabId;
+  /** Defaults to all tabs that apply to the scenario. */
+  tabs?: readonly LensId[];
   stageHeight?: string;
   /** The time span of the space-time diagram. */
   windowTicks?: number;
@@ -63,7 +63,7 @@ let {
   id = scenario.id,
   player = new Player(scenario),
   stage = 'ring',
-  lenses = scenario.initial.clients.length > 0
+  tabs = scenario.initial.clients.length > 0
     ? ['ring', 'space-time', 'logs', 'clients']
     : ['ring', 'space-time', 'logs'],
   opening,
@@ -75,7 +75,7 @@ let {
   beside,
 }: Props = $props();
 
-const LABELS: Readonly<Record<LensId, string>> = {
+const LABELS: Readonly<Record<TabId, string>> = {
   ring: 'Ring',
   'space-time': 'Space-time',
   logs: 'Logs',
@@ -108,11 +108,11 @@ function act(action: ClusterAction): void {
 }
 
 function actionOf(key: string): ClusterAction | undefined {
-  const telling = player.offers.filter(({ action }) => action.do === 'tell');
-  const offer =
+  const telling = player.buttons.filter(({ action }) => action.do === 'tell');
+  const button =
     telling[Number(key) - 1] ??
-    offersFor(player.state, selected, forTicks).find((one) => one.key === key);
-  return offer?.unavailable === undefined ? offer?.action : undefined;
+    buttonsFor(player.state, selected, forTicks).find((one) => one.key === key);
+  return button?.unavailable === undefined ? button?.action : undefined;
 }
 
 function onkeydown(event: KeyboardEvent): void {
@@ -124,7 +124,7 @@ function onkeydown(event: KeyboardEvent): void {
   act(action);
 }
 
-const bodies: Readonly<Record<LensId, Snippet<[ClusterPlayer]>>> = {
+const bodies: Readonly<Record<TabId, Snippet<[ClusterPlayer]>>> = {
   ring,
   'space-time': spaceTime,
   logs,
@@ -132,9 +132,9 @@ const bodies: Readonly<Record<LensId, Snippet<[ClusterPlayer]>>> = {
   bytes,
 };
 const tabs = $derived(
-  lenses
-    .filter((lens) => opening || lens !== stage)
-    .map((lens) => ({ id: lens, label: LABELS[lens], body: bodies[lens] })),
+  tabs
+    .filter((tab) => opening || tab !== stage)
+    .map((tab) => ({ id: tab, label: LABELS[tab], body: bodies[tab] })),
 );
 </script>
 
@@ -149,7 +149,7 @@ const tabs = $derived(
     stageLabel={opening ? openingLabel : LABELS[stage]}
     stage={opening ?? bodies[stage]}
     actions={opening ? 'none' : 'row'}
-    lenses={tabs}
+    tabs={tabs}
     source={false}
   />
 </div>

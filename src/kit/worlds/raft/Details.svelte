@@ -26,6 +26,6 @@ onMount(() => {
 {#if hasActions}
   <ButtonRow
     {player}
-    buttons={player.offers.map((offer) => ({ ...offer, label: player.scenario.label(offer.action) }))}
+    buttons={player.buttons.map((button) => ({ ...button, label: player.scenario.label(button.action) }))}
   />
 {/if}

@@ -1,7 +1,7 @@
 <script lang="ts" generics="A">
 // A button for each action available on the selected server or message.
 interface Props {
-  offers: readonly {
+  buttons: readonly {
     readonly label: string;
     /** The keyboard shortcut. */
     readonly key?: string | undefined;
@@ -12,12 +12,12 @@ interface Props {
   }[];
   act: (action: A) => void;
 }
-let { offers, act }: Props = $props();
+let { buttons, act }: Props = $props();
 </script>
 
-{#if offers.length > 0}
-  <div class="offers">
-    {#each offers as { label, key, action, kind, unavailable } (key)}
+{#if buttons.length > 0}
+  <div class="buttons">
+    {#each buttons as { label, key, action, kind, unavailable } (key)}
       <button
         class="action"
         type="button"
@@ -32,7 +32,7 @@ let { offers, act }: Props = $props();
 {/if}
 
 <style>
-  .offers {
+  .buttons {
     display: flex;
     flex-wrap: wrap;
     gap: var(--space-2);

@@ -5,7 +5,7 @@ import { letterOf, msText, nodeText } from '../../draw/nodes.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import type { ClusterAction } from './actions.ts';
 import Offers from './Offers.svelte';
-import { offersFor } from './picked.ts';
+import { buttonsFor } from './picked.ts';
 
 interface Props {
   state: ClusterState;
@@ -23,7 +23,7 @@ const message = $derived(
     ? cluster.network.messages.find(({ id }) => id === selected.id)
     : undefined,
 );
-const offers = $derived(offersFor(cluster, selected, forTicks));
+const buttons = $derived(buttonsFor(cluster, selected, forTicks));
 const fate = $derived(
   message?.fate === 'flying'
     ? `arrives at ${msText(message.arrivesAtTicks)}`
@@ -53,7 +53,7 @@ const fate = $derived(
         partition the network.{/if}
     </p>
   {/if}
-  <Offers {offers} {act} />
+  <Offers {buttons} {act} />
 </div>
 
 <style>

@@ -2,7 +2,7 @@
 // A hex view of one server's files, on disk and in the page cache, annotated by the engine. It
 // works only for servers whose file events are traced.
 import { untrack } from 'svelte';
-import { describeServerFile, type Span } from '../../../../engine/index.ts';
+import { describeServerFile, type Span } from '../../engine.ts';
 import FileLanes from '../../draw/FileLanes.svelte';
 import HexGrid from '../../draw/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../draw/hex-grid.ts';

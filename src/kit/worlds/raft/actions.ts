@@ -10,7 +10,7 @@ import {
   type LatencyTable,
   parseWorldAction,
   type WorldAction,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
 
 export type ClientCall =

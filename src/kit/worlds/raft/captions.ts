@@ -7,7 +7,7 @@ import type {
   ReplicaEvent,
   SimEvent,
   WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import { letterOf, msText, nameOf } from '../../draw/nodes.ts';
 import type { Caption } from '../../play/caption.ts';
 import type { ClusterState } from '../projections/cluster.ts';

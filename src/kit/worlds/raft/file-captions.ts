@@ -1,6 +1,6 @@
 // One-sentence captions for a server's file events.
 
-import type { EngineEvent } from '../../../../engine/index.ts';
+import type { EngineEvent } from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
 import type { Caption } from '../../play/caption.ts';
 

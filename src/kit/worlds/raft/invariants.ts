@@ -5,7 +5,7 @@
 // The first violation stops the world. Its `entries` are indexes into the run, so the reader can
 // seek to them.
 
-import { type InvariantsOptions, RaftInvariants } from '../../../../engine/index.ts';
+import { type InvariantsOptions, RaftInvariants } from '../../engine.ts';
 import type { Watch } from './machine.ts';
 
 export function raftInvariants(options: InvariantsOptions = {}): () => Watch {

@@ -16,7 +16,7 @@ import {
   type WorldEvent,
   type WorldOptions,
   type ClusterSetup as WorldSetup,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import type { Context } from '../../play/scenario.ts';
 import type { ClusterAction } from './actions.ts';
 import { producePreset } from './presets.ts';

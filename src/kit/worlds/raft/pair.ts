@@ -14,7 +14,7 @@ import {
   type Recorded,
   serversOf,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import { run } from '../../play/history.ts';
 import type { Context, Mark, Scenario } from '../../play/scenario.ts';
@@ -55,7 +55,7 @@ export interface PairOptions {
   readonly script: readonly ClusterAction[];
   readonly opening: Caption;
   readonly sides: readonly [PairSide, PairSide];
-  readonly offers: readonly ClusterAction[];
+  readonly buttons: readonly ClusterAction[];
   readonly ticksPerMs?: number;
   readonly posed?: PairScenario['posed'];
 }
@@ -101,8 +101,8 @@ export function pairScenario(options: PairOptions): PairScenario {
     ],
     mark: (entry): Mark | undefined => clusterMark(inner(entry)),
     label: clusterLabel,
-    offers: () =>
-      options.offers.map((action) => ({
+    buttons: () =>
+      options.buttons.map((action) => ({
         action,
         ...(GENTLE.has(action.do) ? {} : { kind: 'fault' as const }),
       })),

@@ -2,13 +2,13 @@
 
 import type { Selection } from '../../draw/cluster-selection.ts';
 import type { Player } from '../../play/player.svelte.ts';
-import type { Offer } from '../../play/scenario.ts';
+import type { ActionButton } from '../../play/scenario.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import type { MessageView } from '../projections/cluster-network.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
 import { type ClusterAction, VIOLATED } from './actions.ts';
 
-export interface NamedOffer extends Offer<ClusterAction> {
+export interface NamedOffer extends ActionButton<ClusterAction> {
   /** Shorter than the action's own label, because the panel already names the target. */
   readonly label: string;
   /** The keyboard shortcut. */
@@ -82,13 +82,13 @@ export function beforeActing(
 }
 
 /** Lists the actions for the selection. There are none once a violation has stopped the world. */
-export function offersFor(
+export function buttonsFor(
   state: ClusterState,
   selected: Selection | undefined,
   forTicks: number,
 ): NamedOffer[] {
-  const offers = allOffersFor(state, selected, forTicks);
-  return state.violation ? offers.map((offer) => ({ ...offer, unavailable: VIOLATED })) : offers;
+  const buttons = allOffersFor(state, selected, forTicks);
+  return state.violation ? buttons.map((button) => ({ ...button, unavailable: VIOLATED })) : buttons;
 }
 
 function allOffersFor(

@@ -7,7 +7,7 @@
 //                      the others elect a new leader
 //     divergent logs   the same, and both leaders receive a write
 
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../engine.ts';
 import type { PresetState } from './actions.ts';
 import type { ClusterControls } from './machine.ts';
 

@@ -1,6 +1,6 @@
 // Helpers for the hex view of a server's files, which shows the newest Raft log by default.
 
-import type { EngineEvent, Recorded, WorldEvent } from '../../../../engine/index.ts';
+import type { EngineEvent, Recorded, WorldEvent } from '../../engine.ts';
 import type { ClusterState } from '../projections/cluster.ts';
 import type { FileState } from '../projections/files.ts';
 

@@ -36,11 +36,11 @@ import {
   serversOf,
   TICKS_PER_MS,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
 import type { Caption } from '../../play/caption.ts';
 import { run } from '../../play/history.ts';
-import type { Mark, Offer, Scenario } from '../../play/scenario.ts';
+import type { Mark, ActionButton, Scenario } from '../../play/scenario.ts';
 import { type ClusterState, clusterProjection } from '../projections/cluster.ts';
 import {
   type ClusterAction,
@@ -57,7 +57,7 @@ import { ClusterMachine, type ClusterSetup } from './machine.ts';
 export type ClusterScenario = Scenario<ClusterMachine, ClusterAction, ClusterState, WorldEvent>;
 
 /** The name of a standard button. A figure can also offer its own actions. */
-export type OfferName = 'run' | 'put' | 'get' | 'heal' | 'isolate leader' | PresetState;
+export type ButtonName = 'run' | 'put' | 'get' | 'heal' | 'isolate leader' | PresetState;
 
 export interface ClusterOptions extends ClusterSetup {
   readonly id: string;
@@ -67,7 +67,7 @@ export interface ClusterOptions extends ClusterSetup {
   readonly script: readonly ClusterAction[];
   readonly opening: Caption;
   /** Default: run, put, get, isolate leader, heal. */
-  readonly offers?: readonly (OfferName | ClusterAction)[];
+  readonly buttons?: readonly (ButtonName | ClusterAction)[];
   /**
    * Virtual ticks per millisecond of playback. With the default of 60, an election takes seconds.
    */
@@ -111,7 +111,7 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     caption: (entry, state) => caption?.(entry, state) ?? clusterCaption(entry, state),
     mark: options.mark ?? clusterMark,
     label: clusterLabel,
-    offers: (state) => (options.offers ?? OFFERS).map((one) => offerOf(one, state, options)),
+    buttons: (state) => (options.buttons ?? OFFERS).map((one) => offerOf(one, state, options)),
     parse: parseClusterAction,
     ...(poster ? { poster } : {}),
     ...(posed ? { posed } : {}),
@@ -142,14 +142,14 @@ export function clusterMark({ event, node }: Recorded<WorldEvent>): Mark | undef
 }
 
 function offerOf(
-  offer: OfferName | ClusterAction,
+  button: ButtonName | ClusterAction,
   state: ClusterState,
   options: ClusterOptions,
-): Offer<ClusterAction> {
-  if (typeof offer !== 'string') return { action: offer, ...(isFault(offer) ? FAULT : {}) };
+): ActionButton<ClusterAction> {
+  if (typeof button !== 'string') return { action: button, ...(isFault(button) ? FAULT : {}) };
   const { forTicks = FOR_TICKS } = options;
   const [client = 0] = state.clients;
-  switch (offer) {
+  switch (button) {
     case 'run':
       return { action: { do: 'run', ticks: forTicks } };
     case 'put': {
@@ -166,11 +166,11 @@ function offerOf(
     case 'isolate leader':
       return isolateLeader(state, forTicks);
     default:
-      return { action: { do: 'tell', state: offer, forTicks }, ...FAULT };
+      return { action: { do: 'tell', state: button, forTicks }, ...FAULT };
   }
 }
 
-function isolateLeader(state: ClusterState, forTicks: number): Offer<ClusterAction> {
+function isolateLeader(state: ClusterState, forTicks: number): ActionButton<ClusterAction> {
   const leaders = state.nodes.filter(({ role, machine }) => role === 'leader' && machine === 'up');
   const newest = leaders.sort((a, b) => b.term - a.term)[0];
   const action: ClusterAction = { do: 'isolate', node: newest?.id ?? 1, forTicks };

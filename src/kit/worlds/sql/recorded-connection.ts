@@ -5,7 +5,7 @@
 //     ann.run('SELECT * FROM orders');    // sql.statement, sql.read, ..., sql.result
 //     storedKeys(store, 'orders');        // the keys for a KeyStrip
 
-import { Committer, FerrisError, MemoryFiles, Store } from '../../../../engine/index.ts';
+import { Committer, FerrisError, MemoryFiles, Store } from '../../engine.ts';
 import { createContext } from '../../../../engine/sql/context.ts';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';

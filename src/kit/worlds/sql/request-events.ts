@@ -1,6 +1,6 @@
 // Converts the SQL executor's requests, and a driver's responses, into figure events.
 
-import { hex } from '../../../../engine/index.ts';
+import { hex } from '../../engine.ts';
 import { createContext } from '../../../../engine/sql/context.ts';
 import type { Entry, Source, SqlRequest, SqlWrite } from '../../../../engine/sql/requests.ts';
 import { ValueReader } from '../../../../engine/sql/storage/codec.ts';

@@ -5,7 +5,7 @@
 // The rows depend only on the size. The statements are standard SQL with literal values, so they
 // also load into the simulated cluster, SQLite and PostgreSQL.
 
-import { Random } from '../../../../engine/index.ts';
+import { Random } from '../../engine.ts';
 
 export interface ShopSize {
   readonly customers: number;

@@ -1,6 +1,6 @@
 // A fresh database on which an exercise tries the reader's SQL.
 
-import { FerrisError, type Store } from '../../../../engine/index.ts';
+import { FerrisError, type Store } from '../../engine.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import type { Verdict } from '../../exercise/check.ts';
@@ -36,8 +36,8 @@ export class Trial {
     try {
       return check();
     } catch (error) {
-      if (error instanceof WrongAnswer) return { verdict: 'wrong', say: error.message };
-      if (error instanceof FerrisError) return { verdict: 'wrong', say: failure(error) };
+      if (error instanceof WrongAnswer) return { verdict: 'wrong', message: error.message };
+      if (error instanceof FerrisError) return { verdict: 'wrong', message: failure(error) };
       throw error;
     } finally {
       this.store.close();

@@ -20,7 +20,7 @@ import {
   type SyncMode,
   tracedFiles,
   utf8,
-} from '../../../../engine/index.ts';
+} from '../../engine.ts';
 import type { Context, Cut } from '../../play/scenario.ts';
 
 /** One operation in a batch: a key and its value, or null for a delete. */

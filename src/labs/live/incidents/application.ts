@@ -15,7 +15,7 @@ import {
   type Random,
   TICKS_PER_MS,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 
 export const ACCOUNTS = 8;

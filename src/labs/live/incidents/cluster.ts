@@ -5,7 +5,7 @@
 // which is far more than in reality. The servers therefore saturate at request rates
 // that a phone can simulate.
 
-import { accountKey, FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { accountKey, FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { DatabaseMachine, DatabaseOptions } from '../../../kit/worlds/database/machine.ts';
 import type { Sample } from '../../../kit/worlds/database/meter.ts';
 import type { LiveSetup } from '../run/setup.ts';

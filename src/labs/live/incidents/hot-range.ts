@@ -1,6 +1,6 @@
 // A hot range: nearly all reads go to one range, whose three servers run out of CPU.
 
-import { accountKey } from '../../../../engine/index.ts';
+import { accountKey } from '../../../kit/engine.ts';
 import { COORDINATORS, ms, POLICY, RACK_1, RACK_2 } from './cluster.ts';
 import type { IncidentDefinition } from './incident.ts';
 import { doubleCpu, MORE_CONNECTIONS, TRANSFER } from './remedies.ts';

@@ -3,7 +3,7 @@
 //
 //     start ── healthy ──> fault ── symptoms ──> alert ── the reader's changes ──> resolved
 
-import { type Random, TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
+import { type Random, TICKS_PER_MS, type WorldEvent } from '../../../kit/engine.ts';
 import type { DatabaseMachine, Driver } from '../../../kit/worlds/database/machine.ts';
 import { ACCOUNTS, Application, type Policy, type Traffic } from './application.ts';
 import { type Checks, check, type Targets } from './judge.ts';

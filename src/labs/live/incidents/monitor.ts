@@ -7,7 +7,7 @@ import {
   type StorageView,
   TICKS_PER_MS,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 import { isClient } from '../../../kit/draw/nodes.ts';
 import type { Outcomes } from './application.ts';

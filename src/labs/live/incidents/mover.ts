@@ -1,6 +1,6 @@
 // Carries out changes to the range map that take several steps, as an operator's script would.
 
-import { FIRST_CLIENT, TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
+import { FIRST_CLIENT, TICKS_PER_MS, type WorldEvent } from '../../../kit/engine.ts';
 import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 
 type Change =

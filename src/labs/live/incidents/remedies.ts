@@ -1,7 +1,7 @@
 // The remedies that several incidents offer. Each one changes the running cluster or application,
 // and none of them knows whether it will help.
 
-import { TRANSFER_LEADERSHIP } from '../../../../engine/index.ts';
+import { TRANSFER_LEADERSHIP } from '../../../kit/engine.ts';
 import type { Policy } from './application.ts';
 import { ms, type Remedy } from './cluster.ts';
 import type { IncidentDriver } from './incident-driver.ts';

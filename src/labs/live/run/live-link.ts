@@ -3,7 +3,7 @@
 //
 //     [{ do: 'run', ticks: 4_500_000 }, { do: 'crash', node: 1 }, { do: 'run', ticks: 200_000 }]
 
-import { DATABASE_BEHAVIOR_VERSION } from '../../../../engine/index.ts';
+import { DATABASE_BEHAVIOR_VERSION } from '../../../kit/engine.ts';
 import {
   type DatabaseAction,
   parseDatabaseAction,

@@ -10,7 +10,7 @@
 // 3. Only recent events, samples and frames are kept.
 // 4. Time only moves forward. To rewind, replay the history in a new run.
 
-import { databaseNodes, Random, type Recorded } from '../../../../engine/index.ts';
+import { databaseNodes, Random, type Recorded } from '../../../kit/engine.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import {
   DatabaseMachine,

@@ -9,7 +9,7 @@ import {
   FIRST_STORAGE,
   type Random,
   TICKS_PER_MS,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 import type { LiveSetup } from './setup.ts';
 import type { Transfer, TransferOrder } from '../../../kit/worlds/database/transfers.ts';

@@ -1,6 +1,6 @@
 // The definition of a live cluster: its nodes, the actions that prepare it, and its workload.
 
-import type { Random } from '../../../../engine/index.ts';
+import type { Random } from '../../../kit/engine.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseMachine, DatabaseOptions } from '../../../kit/worlds/database/machine.ts';
 import type { Sample } from '../../../kit/worlds/database/meter.ts';

@@ -1,6 +1,6 @@
 // The faults that the reader can inject and repair, and their short names.
 
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { type DatabaseAction, databaseLabel } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
 import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';

@@ -1,7 +1,7 @@
 // The caption of the live cluster. It explains the most serious current condition and its effect on
 // transfers, so it changes only when that condition does.
 
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import { type DatabaseState, moneyIn } from '../../../kit/worlds/database/state.ts';
 import { isClient } from '../../../kit/draw/nodes.ts';

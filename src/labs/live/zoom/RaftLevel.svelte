@@ -1,6 +1,6 @@
 <script lang="ts">
 // One coordinator's Raft log: how it compares with the other logs, and what its entries contain.
-import { recordNote } from '../../../../engine/index.ts';
+import { recordNote } from '../../../kit/engine.ts';
 import type { TransactionName } from '../../../kit/worlds/database/state.ts';
 import LogMatrix from '../../../kit/draw/LogMatrix.svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';

@@ -1,6 +1,6 @@
 // Describes the record or block of a file that contains a given byte, for the view of the bytes.
 
-import { describeDatabaseFile, type Span } from '../../../../engine/index.ts';
+import { describeDatabaseFile, type Span } from '../../../kit/engine.ts';
 import { leavesOf } from '../../../kit/draw/hex-grid.ts';
 import type { FilePlace, Instant } from './instant.ts';
 import { keyName, writeOf } from './writes.ts';

@@ -4,7 +4,7 @@
 // the disks' inspection methods and in-memory structures. They never call `Store.get` or open a
 // file, because that would fill caches, count calls and trigger injected faults.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type {
   DatabaseMachine,
   DatabaseWorldEvent,

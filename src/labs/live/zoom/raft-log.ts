@@ -9,7 +9,7 @@ import {
   RaftRecord,
   RecordFrame,
   SnapshotHead,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { FilePlace, Instant } from './instant.ts';
 import { attempt, type FileRecord, recordsIn, viewOf } from './records.ts';
 import { putsIn, type Write } from './writes.ts';

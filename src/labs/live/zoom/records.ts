@@ -5,7 +5,7 @@ import {
   FileHeader,
   isFerrisError,
   RecordFrame,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { FilePlace } from './instant.ts';
 
 export interface FileRecord extends FilePlace {

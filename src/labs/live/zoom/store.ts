@@ -10,7 +10,7 @@ import {
   readEdits,
   type StorageView,
   text,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { TransactionName } from '../../../kit/worlds/database/state.ts';
 import type { PlaceOfKey } from '../../../kit/draw/level-tree.ts';
 import type { LevelTable } from '../../../kit/worlds/projections/levels.ts';

@@ -1,7 +1,7 @@
 // Finds the traces that one transaction has left so far: its reads, its entry in each coordinator's
 // log, the decision, and its writes in each store. journey.ts puts them into words.
 
-import { text } from '../../../../engine/index.ts';
+import { text } from '../../../kit/engine.ts';
 import type { TransactionView, VersionView } from '../../../kit/worlds/database/state.ts';
 import { leaderOf } from '../../../kit/worlds/projections/cluster-terms.ts';
 import type { Instant } from './instant.ts';

@@ -9,7 +9,7 @@ import {
   FerrisError,
   FIRST_CLIENT,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import { SqlError } from '../../../../engine/sql/errors.ts';
 import { type SqlResultEvent, sqlLayer } from '../../../../engine/sql/sim/client.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';

@@ -1,7 +1,7 @@
 // Converts the text of a CSV file into the statements that import it.
 
 import Papa from 'papaparse';
-import { FerrisError } from '../../../../engine/index.ts';
+import { FerrisError } from '../../../kit/engine.ts';
 import { type ImportPlan, planImport } from '../../../../engine/sql/transfer/import-plan.ts';
 import { CSV_ROWS_MAX } from '../actions.ts';
 

@@ -1,7 +1,7 @@
 // A copy of the cluster's committed keys, without their values. It gives each key a position and a
 // name for the drawing; no statement reads from it.
 
-import { hex } from '../../../../engine/index.ts';
+import { hex } from '../../../kit/engine.ts';
 import { DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
 import type { KeyRange, Source, SqlWrite } from '../../../../engine/sql/requests.ts';
 import { describeKey } from '../../../../engine/sql/storage/describe.ts';

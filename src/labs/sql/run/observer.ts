@@ -8,7 +8,7 @@ import {
   FIRST_STORAGE,
   nameDatabaseMessage,
   type WorldEvent,
-} from '../../../../engine/index.ts';
+} from '../../../kit/engine.ts';
 import type { KeyRange, SqlRequest, SqlWrite } from '../../../../engine/sql/requests.ts';
 import { SERVERS } from '../actions.ts';
 import { type LabEvent, type LabStep, mergeReads, type Read } from '../events.ts';

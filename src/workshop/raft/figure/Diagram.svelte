@@ -139,7 +139,7 @@ function onclick({ target }: MouseEvent): void {
           style:grid-row={topOf(index)}
           data-event={row.event}
         >
-          {row.say}
+          {row.message}
         </p>
       {/if}
     {/each}

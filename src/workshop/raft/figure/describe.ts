@@ -18,7 +18,7 @@ export function describeReplay(replay: Replay, code: string): string {
 }
 
 function lineOf(row: Row): string {
-  if ('say' in row) return row.kind === 'note' ? `      * ${row.say}` : row.say;
+  if ('message' in row) return row.kind === 'note' ? `      * ${row.message}` : row.message;
   if (row.kind === 'chip') return `  ${nodeName(row.node)} ${row.text}`;
   const { from, to } = row.message;
   const { label, details } = messageText(row.message);

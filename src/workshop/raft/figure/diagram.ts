@@ -33,7 +33,7 @@ interface MessageRow {
 interface TextRow {
   readonly kind: 'note' | 'verdict';
   readonly event: number;
-  readonly say: string;
+  readonly message: string;
   readonly isDivergence?: boolean;
 }
 
@@ -52,7 +52,7 @@ export function lanesOf({ servers, events }: Replay): number[] {
 export function rowsOf(replay: Replay): Row[] {
   const rows: Row[] = [];
   const sends = new Map<number, MessageRow['sent']>();
-  const notes = new Map(replay.notes.map(({ event, say }) => [event, say]));
+  const notes = new Map(replay.notes.map(({ event, message }) => [event, message]));
   /** The note on a send, which waits for its message if that arrives next. */
   let waiting: TextRow | undefined;
   let servers = initialServers(replay);
@@ -72,18 +72,18 @@ export function rowsOf(replay: Replay): Row[] {
       const text = `${chipOf(event, servers)}${time ? ` at ${Math.round(event.atMs)} ms` : ''}`;
       rows.push({ kind: 'chip', event: index, node: event.node, type: event.type, text });
     }
-    const say = notes.get(index);
-    if (!say) continue;
+    const message = notes.get(index);
+    if (!message) continue;
     const note: TextRow = {
       kind: 'note',
       event: index,
-      say,
+      message,
       isDivergence: index === replay.divergence,
     };
     if (arrivesNext(replay.events.slice(index))) waiting = note;
     else rows.push(note);
   }
-  return [...rows, { kind: 'verdict', event: replay.events.length, say: replay.say }];
+  return [...rows, { kind: 'verdict', event: replay.events.length, message: replay.message }];
 }
 
 /** Reports whether the first event is a send whose message arrives as soon as its handler ends. */

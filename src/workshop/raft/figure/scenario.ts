@@ -1,7 +1,7 @@
 // Wraps a replay as a scenario, so that the standard player can step through it. The program is not
 // rerun: the scenario's only action emits the recorded events, and then the verdict.
 
-import type { Recorded } from '../../../../engine/index.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import type { Replay } from '../judge/replay.ts';
@@ -14,10 +14,10 @@ type Play = { readonly do: 'replay' };
 type Trace = (event: ReplayEvent) => void;
 
 export function scenarioOf(replay: Replay): Scenario<Trace, Play, Servers, ReplayEvent> {
-  const notes = new Map(replay.notes.map(({ event, say }) => [event, say]));
+  const notes = new Map(replay.notes.map(({ event, message }) => [event, message]));
 
   function caption({ event, index }: Recorded<ReplayEvent>, servers: Servers): Caption {
-    if (event.type === 'verdict') return [replay.say];
+    if (event.type === 'verdict') return [replay.message];
     const note = notes.get(index);
     return [...captionOf(event, servers), ...(note ? [` ${note}`] : [])];
   }
@@ -51,7 +51,7 @@ export function scenarioOf(replay: Replay): Scenario<Trace, Play, Servers, Repla
     caption,
     mark,
     label: () => 'Replay',
-    offers: () => [],
+    buttons: () => [],
     parse: () => undefined,
   };
 }

@@ -42,13 +42,13 @@ export function explainCalls(story: Story, evidence: readonly ClusterEvent[]): E
     deposedLeader(story, symptom, latest) ??
     repeatedWrite(story, symptom, [...writes, own]) ??
     missingWrite(story, symptom, latest);
-  const say = `Linearizability is violated: ${resultSentence(symptom, writes, latest)}`;
+  const message = `Linearizability is violated: ${resultSentence(symptom, writes, latest)}`;
   const known = latest && {
     event: latest.proof,
-    say: `Every call that begins after this must see the effect of ${latest.text}.`,
+    message: `Every call that begins after this must see the effect of ${latest.text}.`,
   };
   return {
-    say: cause ? `${say} ${cause.say}` : say,
+    message: cause ? `${message} ${cause.message}` : message,
     notes: [...(known ? [known] : []), ...(cause?.notes ?? [])],
     divergence: cause?.divergence ?? symptom.reply ?? end,
   };
@@ -125,8 +125,8 @@ function resultSentence(
 function wrongResponse({ request, end, reply }: Symptom): Explanation | undefined {
   const seq = reply && JSON.parse(reply.message.json).seq;
   if (!reply || seq === request.seq) return undefined;
-  const say = `${nodeName(end.node)} finished request #${request.seq} with the response to request #${seq}.`;
-  return { say, notes: [{ event: end, say }], divergence: end };
+  const message = `${nodeName(end.node)} finished request #${request.seq} with the response to request #${seq}.`;
+  return { message, notes: [{ event: end, message }], divergence: end };
 }
 
 /** Recognizes a server that reports its applied entries, and acknowledges a write without one. */
@@ -138,8 +138,8 @@ function falseAcknowledgment(
   if (!reply) return undefined;
   const applied = story.all('applied', { node: reply.node, before: latest.end });
   if (applied.length === 0 || applied.some((event) => applies(event, latest))) return undefined;
-  const say = `${nodeName(reply.node)} acknowledged ${latest.text} without having applied it.`;
-  return { say, notes: [{ event: reply, say }], divergence: reply };
+  const message = `${nodeName(reply.node)} acknowledged ${latest.text} without having applied it.`;
+  return { message, notes: [{ event: reply, message }], divergence: reply };
 }
 
 const applies = ({ request }: EventOf<'applied'>, operation: Operation) =>
@@ -161,10 +161,10 @@ function deposedLeader(
   const isAlone = story.heard({ node: reply.node, after, before: reply }).length === 0;
   const how = isAlone ? ' without hearing from any other server since the request arrived' : '';
   return {
-    say: `${old}, the leader of term ${own.term}, responded after ${current} had won term ${successor.term}.${clockDrift(story, own, successor, reply)}`,
+    message: `${old}, the leader of term ${own.term}, responded after ${current} had won term ${successor.term}.${clockDrift(story, own, successor, reply)}`,
     notes: [
-      { event: successor, say: `${current} replaces ${old} as the leader.` },
-      { event: reply, say: `${old} is no longer the leader, but it responds${how}.` },
+      { event: successor, message: `${current} replaces ${old} as the leader.` },
+      { event: reply, message: `${old} is no longer the leader, but it responds${how}.` },
     ],
     divergence: reply,
   };
@@ -212,11 +212,11 @@ function repeatedWrite(
       ? 'Its request arrived twice, and every response must carry the result of the first execution.'
       : `The request for ${write.text} arrived twice, and the result suggests that it was executed twice.`;
   return {
-    say: rule,
+    message: rule,
     notes: [
-      { event: first, say: `${nodeName(first.node)} receives ${write.text} for the first time.` },
+      { event: first, message: `${nodeName(first.node)} receives ${write.text} for the first time.` },
       ...story.restartNotes({ node: second.node, after: first, before: second }),
-      { event: second, say: `${write.text} arrives again. It must not take effect a second time.` },
+      { event: second, message: `${write.text} arrives again. It must not take effect a second time.` },
     ],
     divergence: response ?? again ?? reply,
   };
@@ -237,8 +237,8 @@ function missingWrite(
   const acknowledgment = replyOf(story, latest.proof);
   if (!receipt && acknowledgment && story.all('leads').length === 0) {
     const verb = latest.proof === latest.end ? 'acknowledged' : 'revealed the effect of';
-    const say = `${nodeName(acknowledgment.node)} ${verb} ${text}, but ${name} never received it.`;
-    return { say, notes: [{ event: acknowledgment, say }], divergence: acknowledgment };
+    const message = `${nodeName(acknowledgment.node)} ${verb} ${text}, but ${name} never received it.`;
+    return { message, notes: [{ event: acknowledgment, message }], divergence: acknowledgment };
   }
   const [start] = story.all('start', { node, before: reply }).slice(-1);
   const applied = story.all('applied', { node, after: start, before: reply });
@@ -246,6 +246,6 @@ function missingWrite(
   if (!story.all('applied').some(isIt) || applied.some(isIt)) return undefined;
   const restart = receipt ? story.restartNotes({ node, after: receipt, before: reply }) : [];
   const since = restart.length > 0 ? ' since it restarted' : '';
-  const say = `${name} responded although it had not applied ${text}${since}.`;
-  return { say, notes: [...restart, { event: reply, say }], divergence: reply };
+  const message = `${name} responded although it had not applied ${text}${since}.`;
+  return { message, notes: [...restart, { event: reply, message }], divergence: reply };
 }

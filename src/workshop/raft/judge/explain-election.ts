@@ -26,9 +26,9 @@ export function explainElection(
     minority(story, a) ??
     doubleSupport(story, a, b);
   const both = namesText([first.node, second.node].sort());
-  const say = `Election safety is violated: ${both} are both leaders of term ${first.term}.`;
-  if (!cause) return { say, notes: [], divergence: second };
-  return { ...cause, say: `${say} ${cause.say}` };
+  const message = `Election safety is violated: ${both} are both leaders of term ${first.term}.`;
+  if (!cause) return { message, notes: [], divergence: second };
+  return { ...cause, message: `${message} ${cause.message}` };
 }
 
 export function campaignOf(story: Story, leads: EventOf<'leads'>): Campaign {
@@ -70,16 +70,16 @@ function staleSupport(story: Story, { leads, start, support }: Campaign): Explan
     if (!request || story.compare(request, start) > 0) continue;
     const old = `a response from ${nodeName(voter)} that belongs to an earlier election`;
     const notes = [
-      { event: response, say: `${nodeName(voter)} responds to this election of ${leader}.` },
+      { event: response, message: `${nodeName(voter)} responds to this election of ${leader}.` },
       {
         event: start,
-        say: `${leader} starts another election before ${nodeName(voter)}’s response arrives.`,
+        message: `${leader} starts another election before ${nodeName(voter)}’s response arrives.`,
       },
-      { event: leads, say: `${leader} claims term ${leads.term} after receiving ${old}.` },
+      { event: leads, message: `${leader} claims term ${leads.term} after receiving ${old}.` },
     ];
     const isInOrder = story.compare(response, start) < 0;
     return {
-      say: `${leader} won after receiving ${old}.`,
+      message: `${leader} won after receiving ${old}.`,
       notes: isInOrder ? notes : notes.slice(2),
       divergence: leads,
     };
@@ -98,14 +98,14 @@ function minority(story: Story, { leads, start, support }: Campaign): Explanatio
       .some((other) => other.message.from === message.from && other.message.json === message.json),
   );
   const from = support.size === 0 ? 'no other server' : `only ${namesText([...support.keys()])}`;
-  const say =
+  const message =
     `${leader} claims term ${leads.term} after hearing from ${from}. ` +
     `With its own vote, that is ${count} of ${story.servers} servers, which is not a majority.`;
   const notes = repeats.map((event) => ({
     event,
-    say: `${leader} has already received this message from ${nodeName(event.message.from)}.`,
+    message: `${leader} has already received this message from ${nodeName(event.message.from)}.`,
   }));
-  return { say, notes: [...notes, { event: leads, say }], divergence: leads };
+  return { message, notes: [...notes, { event: leads, message }], divergence: leads };
 }
 
 /** Finds a server in both majorities. A candidate supports itself from the start of its election. */
@@ -139,21 +139,21 @@ function twoVotes(story: Story, first: Vote, second: Vote): Explanation {
   const restart = story.restartNotes({ node, after: first.event, before: second.event });
   const why = restart.length > 0 ? ' It forgot its first vote when it restarted.' : '';
   const notes: Note[] = [
-    { event: first.event, say: `${voter} votes for ${one} in term ${term}.` },
+    { event: first.event, message: `${voter} votes for ${one} in term ${term}.` },
     ...restart,
-    { event: second.event, say: `${voter} votes for ${other}, also in term ${term}.${why}` },
+    { event: second.event, message: `${voter} votes for ${other}, also in term ${term}.${why}` },
   ];
   if (first.event.type === 'send' && story.unsavedAfter(first.event) !== undefined) {
-    const say = `${voter} sent its vote to ${one} and crashed before saving it. After restarting, it voted for ${other} in the same term.`;
+    const message = `${voter} sent its vote to ${one} and crashed before saving it. After restarting, it voted for ${other} in the same term.`;
     const early = `${voter} votes for ${one} in term ${term}, but has not saved the vote.`;
     return {
-      say,
-      notes: notes.with(0, { event: first.event, say: early }),
+      message,
+      notes: notes.with(0, { event: first.event, message: early }),
       divergence: first.event,
     };
   }
   const between = restart.length > 0 ? ', restarted,' : '';
-  const say = `${voter} voted for ${one}${between} and then voted for ${other} in the same term.`;
+  const message = `${voter} voted for ${one}${between} and then voted for ${other} in the same term.`;
   const sent = story.handlerOf(second.event).find(({ type }) => type === 'send');
-  return { say, notes, divergence: second.event.type === 'send' ? second.event : sent };
+  return { message, notes, divergence: second.event.type === 'send' ? second.event : sent };
 }

@@ -25,15 +25,15 @@ export function floodEvidence(story: Story): ClusterEvent[] {
 export function explainFlood(
   story: Story,
   [send, timed]: readonly ClusterEvent[],
-  say: string,
+  message: string,
 ): Explanation {
-  if (!send || !isReaction(story, send)) return { say, notes: [], divergence: send };
+  if (!send || !isReaction(story, send)) return { message, notes: [], divergence: send };
   const callers = send.stack?.slice(send.stack.indexOf(send.line ?? 0));
   Object.assign(send, {
     line: callers?.find((line) => !timed?.stack?.includes(line)) ?? send.line,
   });
   const note = `${nodeName(send.node)} answers a message with another one, and the exchange repeats.`;
-  return { say, notes: [{ event: send, say: note }], divergence: send };
+  return { message, notes: [{ event: send, message: note }], divergence: send };
 }
 
 const isPeer = ({ message }: EventOf<'send'>): boolean => message.kind === 'peer';

@@ -26,12 +26,12 @@ interface Cause extends Explanation {
 export function explainLog(story: Story, first: Applied, second: Applied): Explanation {
   const [one, other] = entryTexts(first.request, second.request);
   const next = second.node === first.node ? 'later' : nodeName(second.node);
-  const say =
+  const message =
     `State machine safety is violated: ${nodeName(first.node)} applied ${one} at index ` +
     `${first.index}, but ${next} applied ${other} there.`;
   const commit = {
     event: first,
-    say: `${nodeName(first.node)} applies ${one}, so index ${first.index} must never change.`,
+    message: `${nodeName(first.node)} applies ${one}, so index ${first.index} must never change.`,
   };
   const entry = first.request
     ? requestEntry(story, first.request, one)
@@ -42,7 +42,7 @@ export function explainLog(story: Story, first: Applied, second: Applied): Expla
   ].filter((cause) => cause !== undefined);
   const [cause] = causes;
   return {
-    say: cause ? `${say} ${cause.say}` : say,
+    message: cause ? `${message} ${cause.message}` : message,
     notes: [commit, ...causes.flatMap(({ notes }) => notes)],
     divergence: cause?.divergence ?? second,
   };
@@ -79,8 +79,8 @@ function tooFewCopies({ story, first, entry }: Conflict): Cause | undefined {
   if (story.isMajority(holders.length)) return undefined;
   const count = `${holders.length} of ${story.servers} servers`;
   return {
-    say: `When it was applied, ${entry.text} had reached only ${count}.`,
-    notes: [{ event: first, say: `But it has reached only ${namesText(holders)}, or ${count}.` }],
+    message: `When it was applied, ${entry.text} had reached only ${count}.`,
+    notes: [{ event: first, message: `But it has reached only ${namesText(holders)}, or ${count}.` }],
     divergence: first,
   };
 }
@@ -97,13 +97,13 @@ function forgotten({ story, second, entry }: Conflict): Cause | undefined {
     const name = nodeName(node);
     const to = nodeName(send.message.to);
     return {
-      say: entry.isIn(story.unsavedAfter(send))
+      message: entry.isIn(story.unsavedAfter(send))
         ? `${name} received ${entry.text}, sent a message to ${to}, and crashed before saving the entry.`
         : `${name} received ${entry.text}, but restarted without having saved it.`,
       notes: [
         {
           event: send,
-          say: `${name} sends a message to ${to} without having saved ${entry.text}.`,
+          message: `${name} sends a message to ${to} without having saved ${entry.text}.`,
         },
         ...story.restartNotes({ node, after: arrival, before: second }),
       ],
@@ -128,8 +128,8 @@ function removed({ story, first, second, entry }: Conflict): Cause | undefined {
   const name = nodeName(event.node);
   const why = occasionOf(story, event, first);
   return {
-    say: `${name} had saved ${entry.text}, but removed it${why}.`,
-    notes: [{ event, say: `${name} removes ${entry.text} from its saved state.` }],
+    message: `${name} had saved ${entry.text}, but removed it${why}.`,
+    notes: [{ event, message: `${name} removes ${entry.text} from its saved state.` }],
     divergence: event,
   };
 }
@@ -161,15 +161,15 @@ function leaderWithout({ story, first, second, entry }: Conflict): Cause | undef
     );
   if (!event) return undefined;
   const name = nodeName(event.node);
-  const say = `${name} won term ${event.term} although it did not have ${entry.text}.`;
-  const won = { event, say: `${name} wins term ${event.term} without ${entry.text}.` };
+  const message = `${name} won term ${event.term} although it did not have ${entry.text}.`;
+  const won = { event, message: `${name} wins term ${event.term} without ${entry.text}.` };
   const vote = [...campaignOf(story, event).support.values()].find((send) =>
     hasEntry(story, entry, send),
   );
-  if (!vote) return { say, notes: [won], divergence: event };
+  if (!vote) return { message, notes: [won], divergence: event };
   const voter = nodeName(vote.node);
-  const voted = { event: vote, say: `${voter} has ${entry.text}, but votes for ${name}.` };
-  return { say, notes: [voted, won], divergence: vote };
+  const voted = { event: vote, message: `${voter} has ${entry.text}, but votes for ${name}.` };
+  return { message, notes: [voted, won], divergence: vote };
 }
 
 /** Reports whether a node had the entry at an event, judging by its saved state if it has any. */
@@ -195,13 +195,13 @@ function earlierTerm({ story, first, second, entry }: Conflict): Cause | undefin
   const [leader, other] = [nodeName(first.node), nodeName(rival.node)];
   const old = `an entry from term ${origin.term} while leading term ${current.term}`;
   return {
-    say: `${leader} committed ${old}, but ${other}, the leader of term ${rival.term}, could still be reelected.`,
+    message: `${leader} committed ${old}, but ${other}, the leader of term ${rival.term}, could still be reelected.`,
     notes: [
       origin.note,
-      { event: rival, say: `${other}’s new entries will have a later term than ${entry.text}.` },
+      { event: rival, message: `${other}’s new entries will have a later term than ${entry.text}.` },
       {
         event: first,
-        say: `But ${leader} now leads term ${current.term}, and the entry is from term ${origin.term}, so counting its replicas is not enough.`,
+        message: `But ${leader} now leads term ${current.term}, and the entry is from term ${origin.term}, so counting its replicas is not enough.`,
       },
     ],
     divergence: first,
@@ -213,8 +213,8 @@ function originOf(story: Story, entry: Entry): { term: number; note: Note } | un
   const [event] = entry.arrivals;
   const leads = event && story.all('leads', { node: event.node, before: event }).at(-1);
   if (!event || !leads) return undefined;
-  const say = `${nodeName(event.node)} adds ${entry.text} as the leader of term ${leads.term}.`;
-  return { term: leads.term, note: { event, say } };
+  const message = `${nodeName(event.node)} adds ${entry.text} as the leader of term ${leads.term}.`;
+  return { term: leads.term, note: { event, message } };
 }
 
 /** Recognizes a follower that applies an entry which its current leader never had. */
@@ -229,8 +229,8 @@ function leftoverEntry(story: Story, first: Applied, second: Applied): Cause | u
   const termOf = (node: number) => story.all('leads', { node, before: second }).at(-1)?.term ?? -1;
   if (termOf(from) <= Math.max(origin.term, termOf(second.node))) return undefined;
   if (entry.arrivals.some(({ node }) => node === from)) return undefined;
-  const say =
+  const message =
     `${nodeName(second.node)} applied an entry from term ${origin.term} that its current leader, ` +
     `${nodeName(from)}, never had.`;
-  return { say, notes: [origin.note, { event: second, say }], divergence: second };
+  return { message, notes: [origin.note, { event: second, message }], divergence: second };
 }

@@ -21,11 +21,11 @@ export type Handler = readonly ClusterEvent[];
 
 export interface Note {
   readonly event: ClusterEvent;
-  readonly say: string;
+  readonly message: string;
 }
 
 export interface Explanation {
-  readonly say: string;
+  readonly message: string;
   readonly notes: readonly Note[];
   readonly divergence: ClusterEvent | undefined;
 }
@@ -148,11 +148,11 @@ export class Story {
     const kept = start.json
       ? `It had saved only ${jsonText(start.json)}${where}.`
       : 'It had saved nothing.';
-    const restart = { event: start, say: `${name} restarts and loses its variables. ${kept}` };
+    const restart = { event: start, message: `${name} restarts and loses its variables. ${kept}` };
     if (crash.unsaved === undefined || !this.handlerOf(crash).some(({ type }) => type === 'send'))
       return [restart];
-    const say = `${name} crashes after sending, but before it saves ${jsonText(crash.unsaved)}.`;
-    return [{ event: crash, say }, restart];
+    const message = `${name} crashes after sending, but before it saves ${jsonText(crash.unsaved)}.`;
+    return [{ event: crash, message }, restart];
   }
 }
 

@@ -10,9 +10,9 @@ import { callText, nodeName, resultText } from './explain-text.ts';
 import type { Violation } from './replay.ts';
 
 /** The evidence must consist of the story's own events. */
-export function explain(story: Story, { property, evidence, say }: Violation): Explanation {
+export function explain(story: Story, { property, evidence, message }: Violation): Explanation {
   const [first, second] = evidence;
-  if (say === undefined) {
+  if (message === undefined) {
     if (first?.type === 'leads' && second?.type === 'leads')
       return explainElection(story, first, second);
     if (first?.type === 'applied' && second?.type === 'applied')
@@ -23,8 +23,8 @@ export function explain(story: Story, { property, evidence, say }: Violation): E
   }
   const unfinished = property === 'progress' ? evidence.filter(({ type }) => type === 'call') : [];
   return {
-    say: say ?? `The run violates ${property}.`,
-    notes: unfinished.map((event) => ({ event, say: 'This call does not finish.' })),
+    message: message ?? `The run violates ${property}.`,
+    notes: unfinished.map((event) => ({ event, message: 'This call does not finish.' })),
     divergence: evidence.findLast(({ line }) => line !== undefined),
   };
 }
@@ -41,13 +41,13 @@ export function withRestarts(story: Story, explanation: Explanation): Explanatio
 }
 
 function explainError(event: EventOf<'error'>): Explanation {
-  return { say: `${nodeName(event.node)} failed: ${event.text}`, notes: [], divergence: event };
+  return { message: `${nodeName(event.node)} failed: ${event.text}`, notes: [], divergence: event };
 }
 
 function explainType(story: Story, event: EventOf<'return'>): Explanation {
   const { call, result } = event;
   const expected = call.kind === 'get' ? 'a string or null' : 'true or false';
   const divergence: ClusterEvent = replyOf(story, event) ?? event;
-  const say = `${callText(call)} returned ${resultText(result)}, but it must return ${expected}.`;
-  return { say, notes: [], divergence };
+  const message = `${callText(call)} returned ${resultText(result)}, but it must return ${expected}.`;
+  return { message, notes: [], divergence };
 }

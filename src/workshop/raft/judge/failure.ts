@@ -28,7 +28,7 @@ export function failureOf(
     const whole = stillFails(faults) ?? { run, violation };
     return stalledFailure(program, whole.run, whole.violation, faults.moves.length);
   }
-  if (violation.say !== undefined) return stalledFailure(program, run, violation, 0);
+  if (violation.message !== undefined) return stalledFailure(program, run, violation, 0);
   const short = shrink(program, run, violation.property);
   const failure = short && safetyFailure(program, short);
   return failure ?? stalledFailure(program, run, unrepeatable(violation), 0);
@@ -38,7 +38,7 @@ export function failureOf(
 function unrepeatable({ property, evidence: [event] }: Violation): Violation {
   const what = event?.type === 'error' ? event.text : `The run violated ${property}.`;
   const why = 'Check that your code keeps no state on globalThis or on built-in objects.';
-  return { property, evidence: [], say: `${what} Repeating the run gave another result. ${why}` };
+  return { property, evidence: [], message: `${what} Repeating the run gave another result. ${why}` };
 }
 
 function safetyFailure(program: Program, run: Run): ReplayedFailure | undefined {
@@ -71,7 +71,7 @@ function stalledFailure(
   const violation = { ...found, evidence: traced.slice(0, count) };
   const view = stalledView(story, faultMoves, violation.evidence);
   const explanation = found.isFlood
-    ? explainFlood(story, traced, found.say ?? '')
+    ? explainFlood(story, traced, found.message ?? '')
     : explain(story, violation);
   const faultEvents = story.handlers.slice(0, faultMoves).flat().length;
   const timedFrom = view.events.findIndex((event) => story.indexOf(event) >= faultEvents);
@@ -93,10 +93,10 @@ function sameEvents(story: Story, events: readonly ClusterEvent[]): ClusterEvent
 function endingNotes(story: Story, { events }: View, timedFrom: number): Note[] {
   const notes: Note[] = [];
   const lastFault = events[timedFrom - 1];
-  if (lastFault) notes.push({ event: lastFault, say: 'No new faults occur after this point.' });
+  if (lastFault) notes.push({ event: lastFault, message: 'No new faults occur after this point.' });
   const last = events.at(-1);
-  const say = last && continuation(story, last);
-  return say ? [...notes, { event: last, say }] : notes;
+  const message = last && continuation(story, last);
+  return message ? [...notes, { event: last, message }] : notes;
 }
 
 /** Summarizes the part of a run that follows the last event shown. */
@@ -105,31 +105,31 @@ function continuation(story: Story, after: ClusterEvent): string | undefined {
   const ms = Math.round((story.events.at(-1)?.atMs ?? 0) - after.atMs);
   if (messages < 2 || ms === 0) return undefined;
   const [time, count] = [ms, messages].map((number) => number.toLocaleString('en-US'));
-  const say = `The run continues for ${time} ms and ${count} more messages.`;
-  if (story.all('leads').length === 0) return say;
+  const message = `The run continues for ${time} ms and ${count} more messages.`;
+  if (story.all('leads').length === 0) return message;
   const wins = story.all('leads', { after }).length;
   const elections = wins > 1 ? `${wins} elections are` : `${wins ? 'One' : 'No'} election is`;
-  return `${say} ${elections} won in that time.`;
+  return `${message} ${elections} won in that time.`;
 }
 
 function assemble(
   story: Story,
   { earlier, events }: View,
   { property, evidence }: Violation,
-  { say, notes, divergence }: Explanation,
+  { message, notes, divergence }: Explanation,
 ): ReplayedFailure {
   const replay: Replay = {
     servers: story.servers,
     earlier,
     events,
     property,
-    say,
+    message,
     evidence: evidence.map((event) => events.indexOf(event)).filter((index) => index >= 0),
     notes: events.flatMap((event, index) => {
       const own = notes.filter((note) => note.event === event);
-      return own.length > 0 ? { event: index, say: own.map((note) => note.say).join(' ') } : [];
+      return own.length > 0 ? { event: index, message: own.map((note) => note.message).join(' ') } : [];
     }),
     ...(divergence && events.includes(divergence) && { divergence: events.indexOf(divergence) }),
   };
-  return { say, replay, ...(divergence?.line !== undefined && { line: divergence.line }) };
+  return { message, replay, ...(divergence?.line !== undefined && { line: divergence.line }) };
 }

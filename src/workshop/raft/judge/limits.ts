@@ -23,12 +23,12 @@ export class Limits {
       this.#sends = 0;
       this.#fires.clear();
     }
-    const say = this.#excess(event);
-    if (say === undefined) return undefined;
+    const message = this.#excess(event);
+    if (message === undefined) return undefined;
     return {
       property: 'cost',
       evidence: [event],
-      say,
+      message,
       isFlood: this.#sends > SENDS_PER_SECOND_MAX,
     };
   }

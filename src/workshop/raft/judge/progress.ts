@@ -14,8 +14,8 @@ const IN_TIME = `within ${DEADLINE_MS / 1000} seconds`;
 const SETTLE_MS = 1000;
 const STABLE_MS = 3000;
 
-function fail(run: TestRun, say: string, evidence: Violation['evidence'] = []): void {
-  run.fail({ property: 'progress', evidence, say });
+function fail(run: TestRun, message: string, evidence: Violation['evidence'] = []): void {
+  run.fail({ property: 'progress', evidence, message });
 }
 
 /** Describes the conditions under which a goal was missed. */
@@ -69,8 +69,8 @@ export function expectStableLeader(run: TestRun): void {
   if (!run.scheduler.advance(STABLE_MS, () => run.elections.length > length)) return;
   const evidence = run.elections.slice(-2);
   const [before, after] = evidence.map(({ node, term }) => `${nodeName(node)} won term ${term}`);
-  const say = `The network was healthy, but ${before} and then ${after}. The leader’s heartbeats must prevent further elections.`;
-  fail(run, say, evidence);
+  const message = `The network was healthy, but ${before} and then ${after}. The leader’s heartbeats must prevent further elections.`;
+  fail(run, message, evidence);
 }
 
 /** Every running server must apply every request that some server has applied by now. */
@@ -78,9 +78,9 @@ export function expectAllToApply(run: TestRun): void {
   const { running } = run;
   const entries = [...run.applied];
   if (entries.length === 0) {
-    const say =
+    const message =
       'Calls finished, but no server reported their log entries. Every server must call node.applied(index, request) for each entry that it applies.';
-    fail(run, say);
+    fail(run, message);
     return;
   }
   const isApplied = ([, by]: (typeof entries)[number]) => running.every((id) => by.has(id));
@@ -90,8 +90,8 @@ export function expectAllToApply(run: TestRun): void {
     return;
   const [index, by] = entries.find((entry) => !isApplied(entry)) as (typeof entries)[number];
   const late = namesText(running.filter((id) => !by.has(id)));
-  const say = `${namesText([...by].sort())} applied the entry at index ${index}, but ${late} did not ${IN_TIME}, ${although(run)}. Every server must receive each committed entry and call node.applied for it.`;
-  fail(run, say);
+  const message = `${namesText([...by].sort())} applied the entry at index ${index}, but ${late} did not ${IN_TIME}, ${although(run)}. Every server must receive each committed entry and call node.applied for it.`;
+  fail(run, message);
 }
 
 /** Restarts all servers or just enough for a majority, if the rules allow restarts. */

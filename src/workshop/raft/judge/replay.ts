@@ -23,7 +23,7 @@ export interface Violation {
   /** The events that show the violation. */
   readonly evidence: readonly ClusterEvent[];
   /** The explanation, for the properties that only the step's own checks can detect. */
-  readonly say?: string;
+  readonly message?: string;
   /** Set if the evidence is only the message that happened to exceed the limit on messages. */
   readonly isFlood?: boolean;
 }
@@ -37,11 +37,11 @@ export interface Replay {
   readonly events: readonly ClusterEvent[];
   readonly property: Property;
   /** One or two sentences that state the violation. */
-  readonly say: string;
+  readonly message: string;
   /** The indexes of the events that show the violation. */
   readonly evidence: readonly number[];
   /** Remarks on the events that lead to the violation, in order. */
-  readonly notes: readonly { readonly event: number; readonly say: string }[];
+  readonly notes: readonly { readonly event: number; readonly message: string }[];
   /** The index of the event at which the servers first diverge. The editor marks its line. */
   readonly divergence?: number;
   /** The index of the first event whose time is meaningful. Shrinking distorts earlier times. */

@@ -1,6 +1,6 @@
 // Checks the safety properties of a run as its events happen.
 
-import { checkLinearizable, HistoryBuilder } from '../../../../engine/index.ts';
+import { checkLinearizable, HistoryBuilder } from '../../../kit/engine.ts';
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Call, Result } from '../solutions/api.ts';
 import type { Violation } from './replay.ts';

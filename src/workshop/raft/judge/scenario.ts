@@ -6,7 +6,7 @@
 // The ending depends only on the seed and on the moves before it. A progress failure therefore
 // shrinks by removing moves from the faults and playing the ending again.
 
-import { Random } from '../../../../engine/index.ts';
+import { Random } from '../../../kit/engine.ts';
 import type { Failure, Program } from '../../../kit/runner/harness.ts';
 import { HEALTHY } from '../sim/links.ts';
 import type { ClusterOptions, Run } from '../sim/moves.ts';
@@ -63,7 +63,7 @@ export function play(
 export function failureIn(program: Program, outcome: Outcome): Failure | undefined {
   const { run, faults, violation } = outcome;
   if (violation === undefined) return undefined;
-  if (violation.say === undefined) return failureOf(program, run, violation);
+  if (violation.message === undefined) return failureOf(program, run, violation);
   return failureOf(program, faults, violation, retrier(program, outcome, violation));
 }
 

@@ -4,7 +4,7 @@
 // A run stops at its first violation. From then on every move is refused and time stands still, so
 // a schedule can continue to its end without checking.
 
-import { Random } from '../../../../engine/index.ts';
+import { Random } from '../../../kit/engine.ts';
 import type { Program } from '../../../kit/runner/harness.ts';
 import type { ClusterEvent } from '../sim/events.ts';
 import type { ClusterOptions, Move } from '../sim/moves.ts';

@@ -3,7 +3,7 @@
 // and its layout with labs/live, but the run is in a worker, because the code is the reader's.
 import { onMount } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
-import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import Icon from '../../../kit/ui/Icon.svelte';
 import LiveChart from '../../../kit/draw/cluster/LiveChart.svelte';
 import LiveTransport from '../../../kit/ui/LiveTransport.svelte';

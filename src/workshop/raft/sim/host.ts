@@ -1,6 +1,6 @@
 // Runs the reader's code for one server or client, with its timers and its randomness.
 
-import { Random } from '../../../../engine/index.ts';
+import { Random } from '../../../kit/engine.ts';
 import { type Program, ProgramError, thrownText } from '../../../kit/runner/harness.ts';
 import { lineOf } from '../../../kit/runner/program.ts';
 import type { Timers } from '../solutions/api.ts';

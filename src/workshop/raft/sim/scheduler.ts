@@ -11,7 +11,7 @@
 // 2. The scheduler reacts only to events, so a caller may make its own moves with `apply`. Between
 //    `suspend` and `resume`, the caller makes all the moves.
 
-import { Random } from '../../../../engine/index.ts';
+import { Random } from '../../../kit/engine.ts';
 import type { Program } from '../../../kit/runner/harness.ts';
 import { Agenda } from './agenda.ts';
 import { Clients } from './clients.ts';

@@ -2,7 +2,8 @@
 // differ from the author's, and plausible mistakes. Each answer is one table entry.
 
 import type { Verdict } from '../../../../src/kit/exercise/check.ts';
-import { type Check, captionOf } from '../../../../src/kit/exercise/check.ts';
+import { type Check } from '../../../../src/kit/exercise/check.ts';
+import { captionOf } from '../../../../src/kit/play/caption.ts';
 import { type HistoryResult, madeBy } from '../../../../src/kit/exercise/history.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../../../../src/kit/play/scenario.ts';
 import { codeVerdict } from '../../../../src/kit/runner/code-verdict.ts';
@@ -13,7 +14,7 @@ import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
 export interface Judged {
   readonly verdict: Verdict['verdict'];
   /** The verdict's sentence, and those of the cases that fail. */
-  readonly say: string;
+  readonly message: string;
 }
 
 export interface AnswerTable<Made = unknown> {
@@ -31,11 +32,11 @@ export function answers<Made>(table: AnswerTable<Made>): AnswerTable {
   return table as unknown as AnswerTable;
 }
 
-export function judged({ verdict, say }: Verdict): Judged {
-  const parts = captionOf(say).map((part) =>
+export function judged({ verdict, message }: Verdict): Judged {
+  const parts = captionOf(message).map((part) =>
     typeof part === 'string' ? part : Object.values(part).join(' '),
   );
-  return { verdict, say: parts.join('') };
+  return { verdict, message: parts.join('') };
 }
 
 /** Judges the run that these actions make. */
@@ -50,9 +51,9 @@ export function byRun<W, A extends AnyAction, S, E extends AnyEvent>(
 export function byCode(harness: Harness): (code: string) => Promise<Judged> {
   return async (code) => {
     const report = await reportOf(harness, code);
-    const { verdict, say } = judged(codeVerdict(report));
-    const failed = report.cases.map((one: CaseResult) => one.say).filter(Boolean);
-    return { verdict, say: [say, report.message, ...failed].filter(Boolean).join(' ') };
+    const { verdict, message } = judged(codeVerdict(report));
+    const failed = report.cases.map((one: CaseResult) => one.message).filter(Boolean);
+    return { verdict, message: [message, report.message, ...failed].filter(Boolean).join(' ') };
   };
 }
 

@@ -11,13 +11,13 @@ import { byRun } from '../answers/table.ts';
 test('both winners of a term are named, even if the first has stepped down', () => {
   const deposeA = historyOf([{ patience: 2 }, { from: 2, to: 1 }]).slice(byHand.script.length);
   const actions = [...SOLUTION.slice(0, -2), ...deposeA, ...SOLUTION.slice(-2)];
-  expect(byRun(byHand, twoLeaders)(actions).say).toContain('A and D were both elected in term 1');
+  expect(byRun(byHand, twoLeaders)(actions).message).toContain('A and D were both elected in term 1');
 });
 
 test('a cheap catch-up is credited to overwritten values only if there were any', () => {
   const keys = Array.from({ length: 14 }, () => stage('Write eight new keys', 10_000));
   const heal = { do: 'heal', forTicks: 900_000 } as const;
-  const { verdict, say } = byRun(catchUp, catchesUpCheaply)([...catchUp.script, ...keys, heal]);
+  const { verdict, message } = byRun(catchUp, catchesUpCheaply)([...catchUp.script, ...keys, heal]);
   expect(verdict).toBe('right');
-  expect(say).not.toContain('overwritten');
+  expect(message).not.toContain('overwritten');
 });

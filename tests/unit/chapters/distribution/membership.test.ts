@@ -85,8 +85,8 @@ describe('the live cluster', () => {
       const { state } = grown(...actions);
       const steps = nextSteps(currentOf(state)).map((one) => JSON.stringify(one));
       expect(new Set(steps).size).toBe(steps.length);
-      const offers = membership.offers(state).map(({ action }) => membership.label(action));
-      expect(new Set(offers).size).toBe(offers.length);
+      const buttons = membership.buttons(state).map(({ action }) => membership.label(action));
+      expect(new Set(buttons).size).toBe(buttons.length);
     }
   });
 });
@@ -143,7 +143,7 @@ describe('the direct membership change', () => {
 
   test('every button does something', () => {
     const { state, entries } = madeBy(naive, SOLUTION.slice(0, 4));
-    for (const { action } of naive.offers(state))
+    for (const { action } of naive.buttons(state))
       expect(madeBy(naive, [...SOLUTION.slice(0, 4), action]).entries.length).toBeGreaterThan(
         entries.length,
       );

@@ -49,8 +49,8 @@ describe('the figures of the page on the real log', () => {
   test('the files of a server can be inspected after its lying disk lost them', () => {
     const player = new Player(realLog);
     for (const button of ['B’s disk lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
-      const offer = player.offers.find(({ action }) => realLog.label(action) === button);
-      player.act(offer?.action as ClusterAction);
+      const button = player.buttons.find(({ action }) => realLog.label(action) === button);
+      player.act(button?.action as ClusterAction);
       player.seek(player.length);
     }
     const { state } = player;

@@ -51,7 +51,7 @@ describe('crash anywhere', () => {
   test('rewinds', () => checkRewind(crashAnywhere));
 
   test('rewinds after further client actions', () => {
-    for (const { action } of crashAnywhere.offers(states.at(-1) as CrashState))
+    for (const { action } of crashAnywhere.buttons(states.at(-1) as CrashState))
       checkRewind(crashAnywhere, {
         ...whole.history,
         actions: [...whole.history.actions, action],
@@ -139,8 +139,8 @@ describe('crash anywhere', () => {
     const state = states[cursor] as CrashState;
     const outcome = crashAt(crashAnywhere, whole, cursor, state);
     expect(outcome).toMatchObject({ asked: 6, survived: 5, promised: 5 });
-    const { say } = verdictOf(outcome, state);
-    expect(typeof say === 'string' ? say : captionText(say)).toBe(
+    const { message } = verdictOf(outcome, state);
+    expect(typeof message === 'string' ? message : captionText(message)).toBe(
       'The first 5 of 6 writes survived. That includes everything acknowledged as durable: writes 1 to 5.',
     );
   });

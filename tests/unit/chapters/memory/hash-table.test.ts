@@ -44,7 +44,7 @@ describe('the figure of a hash table', () => {
     expect(last.table.buckets).toHaveLength(16);
     expect(last.calls.at(-1)?.answer).toBe(`[${keysOf(last).join(', ')}]`);
     expect(captions.at(-1)).toContain('This order is arbitrary.');
-    expect(hashTable.offers(last)[0]?.unavailable).toBeDefined();
+    expect(hashTable.buttons(last)[0]?.unavailable).toBeDefined();
   });
 
   test('the highlighted entry is the subject of the event', () => {

@@ -21,7 +21,7 @@ describe('a hash table compared with a sorted list', () => {
   test('rewinds', () => checkRewind(order));
 
   test('rewinds after any further action', () => {
-    for (const { action } of order.offers(stateAfter(...PUTS)))
+    for (const { action } of order.buttons(stateAfter(...PUTS)))
       checkRewind(order, { ...scriptOf(order), actions: [...order.script, action, action] });
   });
 
@@ -90,7 +90,7 @@ describe('a hash table compared with a sorted list', () => {
       ...Array.from({ length: KEYS_MAX }, (_, i): OrderAction => ({ do: 'put', key: `k${i}` })),
     );
     expect(full.hash.buckets).toHaveLength(16);
-    expect(order.offers(full)[0]?.unavailable).toBeDefined();
+    expect(order.buttons(full)[0]?.unavailable).toBeDefined();
   });
 
   test('actions from a link are validated', () => {

@@ -75,7 +75,7 @@ describe('the figure of surviving a crash', () => {
     const rest = ORDERS.slice(5).map(() => order);
     const { state } = play([...script.actions, ...again, ...rest, ...again]);
     expect([state.cuts, sold(state)]).toEqual([2, ORDERS.length]);
-    const offered = crashHero.offers(state).find(({ action }) => action.do === 'order');
+    const offered = crashHero.buttons(state).find(({ action }) => action.do === 'order');
     expect(offered?.unavailable).toBe('Sold out.');
   });
 });

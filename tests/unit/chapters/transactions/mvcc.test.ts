@@ -50,7 +50,7 @@ describe('readers of every version', () => {
 
   test('no writes are offered when the grid is full, and a key can be deleted only once', () => {
     const { state } = madeBy(asOf, [...asOf.script, { do: 'delete', key: 'eel' }]);
-    expect(asOf.offers(state).map(({ unavailable }) => unavailable)).toEqual([
+    expect(asOf.buttons(state).map(({ unavailable }) => unavailable)).toEqual([
       undefined,
       'There is no eel to delete.',
     ]);
@@ -58,7 +58,7 @@ describe('readers of every version', () => {
       { length: VERSIONS_MAX },
       (): AsOfAction => ({ do: 'put', key: 'eel' }),
     );
-    for (const { unavailable } of asOf.offers(madeBy(asOf, full).state))
+    for (const { unavailable } of asOf.buttons(madeBy(asOf, full).state))
       expect(unavailable).toContain('no room');
   });
 });

@@ -87,7 +87,7 @@ export const ledger: Scenario<Ledger, LedgerAction, LedgerState, LedgerEvent> = 
   opening: ['An empty ledger.'],
   caption: ({ event }) => [event.type],
   label: (action) => (action.do === 'write' ? `write ${action.count}` : action.do),
-  offers: (state) => [
+  buttons: (state) => [
     { action: { do: 'write', count: 2 }, ...(state.on ? {} : { unavailable: 'no power' }) },
     { action: { do: 'cut' }, kind: 'fault', ...(state.on ? {} : { unavailable: 'no power' }) },
     { action: { do: 'restart' }, ...(state.on ? { unavailable: 'it runs' } : {}) },

@@ -1,8 +1,9 @@
-// Tests that no figure loses a button press while the previous press is still playing. No frames
+// Tests that every press is narrated, and that none is lost while the previous one plays. No frames
 // are drawn here, so the second press arrives before any of the first has been shown.
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import { readingVarint } from '../../../../src/chapters/memory/typescript/scenario.ts';
+import { checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
 import { scenarios } from '../../../scenarios.ts';
@@ -67,7 +68,7 @@ test('a stopped run accepts no more actions, and the buttons explain why', () =>
   player.act({ do: 'fail' });
   player.seek(player.length);
   expect(player.ended).toBe('it failed');
-  expect(player.offers.every(({ unavailable }) => unavailable !== undefined)).toBe(true);
+  expect(player.buttons.every(({ unavailable }) => unavailable !== undefined)).toBe(true);
   player.act(write(1));
   expect(added(player)).toEqual([{ do: 'fail' }]);
   player.seek(3);
@@ -93,22 +94,27 @@ test('an action during another is queued after it, and is refused if it is inval
 const isLike = (one: AnyAction) => (other: AnyAction) => one.do === other.do;
 
 test.each([...scenarios, readingVarint].map((scenario) => [scenario.id, scenario] as const))(
-  '%s: every button counts when it is pressed twice',
+  '%s: every button plays one to five steps, and counts when it is pressed twice',
   (_, scenario: AnyScenario) => {
-    const offers = new Player(scenario).offers.filter(({ unavailable }) => !unavailable);
-    for (const { action } of offers) {
+    expect(scenario.narrate ?? scenario.prologue).toBeDefined();
+    checkSteps(scenario, new Player(scenario).run);
+    const buttons = new Player(scenario).buttons.filter(({ unavailable }) => !unavailable);
+    for (const { action } of buttons) {
       const player = new Player(scenario);
       player.act(action);
       const once = player.run.history.actions.filter(isLike(action)).length;
       const label = scenario.label(action);
-      const why = player.offers.find((one) => scenario.label(one.action) === label)?.unavailable;
+      const why = player.buttons.find((one) => scenario.label(one.action) === label)?.unavailable;
       expect(player.playing || why, `${label} shows something`).toBeTruthy();
       if (!player.playing) continue;
+      expect(player.stepsAhead().length, `steps of ${label}`).toBeLessThanOrEqual(5);
+      checkSteps(scenario, player.run);
       const afterwards = player.stateAt(player.length);
-      const again = scenario.offers(afterwards).find((one) => one.action.do === action.do);
+      const again = scenario.buttons(afterwards).find((one) => one.action.do === action.do);
       player.act(action);
       const twice = player.run.history.actions.filter(isLike(action)).length;
       expect(player.run.error).toBeUndefined();
+      checkSteps(scenario, player.run);
       if (!again?.unavailable && !scenario.ended?.(afterwards)) expect(twice).toBe(once + 1);
     }
   },

@@ -81,7 +81,7 @@ test('a name is suggested after a dot, accepted with Tab, and documented', async
 
 test('an error is shown below its line and announced, until the line is changed', async () => {
   const content = open('let a;\nlet b;\nlet c;', 10);
-  editor.markWrong({ line: 2, say: 'No b.' });
+  editor.markWrong({ line: 2, message: 'No b.' });
   editor.markCurrent(3);
   expect(content.querySelector('.cm-wrong')?.textContent).toBe('let b;');
   expect(content.querySelector('.cm-wrong + .cm-message')?.textContent).toBe('No b.');
@@ -91,7 +91,7 @@ test('an error is shown below its line and announced, until the line is changed'
   expect(content.querySelector('.cm-message')).toBeNull();
   expect(content.querySelector('.cm-current')?.textContent).toBe('let c;');
   editor.markCurrent(undefined);
-  editor.markWrong({ line: 99, say: 'There is no such line.' });
+  editor.markWrong({ line: 99, message: 'There is no such line.' });
   expect(content.querySelector('.cm-current, .cm-wrong')).toBeNull();
 });
 

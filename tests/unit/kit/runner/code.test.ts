@@ -18,11 +18,11 @@ describe.each(harnesses)('$functionName', (harness) => {
   test.each(['', 'return 7', 'return []', 'return 7n', 'throw new Error("no")'])(
     'an invalid answer gets an explanation: %s',
     async (body) => {
-      const { verdict, say } = await byCode(harness)(
+      const { verdict, message } = await byCode(harness)(
         `function ${harness.functionName}() { ${body} }`,
       );
       expect(verdict).toBe('wrong');
-      expect(say.length).toBeGreaterThan(30);
+      expect(message.length).toBeGreaterThan(30);
     },
   );
 });

@@ -40,7 +40,7 @@ test('the ambient supplies randomness and every clock', async () => {
 test('every case gets the same random sequence', async () => {
   const run: Case['run'] = (start) => `${start()} ${start()}`;
   const messages = await messagesOf('return Math.random() + crypto.randomUUID();', run, run);
-  const [first, second] = resultsIn(messages).map(({ say }) => say?.split(' '));
+  const [first, second] = resultsIn(messages).map(({ message }) => message?.split(' '));
   expect(first).toEqual(second);
   expect(first?.[0]).not.toBe(first?.[1]);
 });
@@ -94,12 +94,12 @@ describe('console output', () => {
       'for (let n = 0; n < a; n++) console.warn(n);',
       (start) => void start(2),
       (start) => void start(1000),
-      (start) => ({ say: `${start(2)}`, replay: 'moves' }),
+      (start) => ({ message: `${start(2)}`, replay: 'moves' }),
     );
     const [few, many, replayed] = resultsIn(messages);
     expect(few?.output).toEqual(['0', '1']);
     expect(many?.output?.slice(19)).toEqual(['19', '… (further output is omitted)']);
-    expect(replayed).toEqual({ title: '', passed: false, say: 'undefined', replay: 'moves' });
+    expect(replayed).toEqual({ title: '', passed: false, message: 'undefined', replay: 'moves' });
   });
 });
 
@@ -126,7 +126,7 @@ test('a harness can stop at its first failure, and the verdict counts the skippe
     (message) => messages.push(message),
   );
   expect(messages.at(-1)).toEqual({ kind: 'end', skippedCount: 1 });
-  expect(codeVerdict({ kind: 'ended', cases: resultsIn(messages), skippedCount: 1 }).say).toBe(
+  expect(codeVerdict({ kind: 'ended', cases: resultsIn(messages), skippedCount: 1 }).message).toBe(
     'Case 2 of 3 fails, so the run ended there.',
   );
 });

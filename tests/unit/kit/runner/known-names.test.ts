@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { FILE_NAMES } from '../../../../src/kit/runner/file-names.ts';
 import { type KnownName, nameAt, namesAfter } from '../../../../src/kit/runner/known-names.ts';
 
-const PUT = { name: 'put', signature: 'put(key: string): void', say: 'Yours.' };
+const PUT = { name: 'put', signature: 'put(key: string): void', message: 'Yours.' };
 const NAMES: readonly KnownName[] = [...FILE_NAMES, PUT];
 
 /** Of which type the names are that may stand at the end of the code. */

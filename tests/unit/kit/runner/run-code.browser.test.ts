@@ -22,12 +22,12 @@ const startReplay = () =>
 test('a right answer passes every case', async () => {
   const report = await runCode(start, SOLUTION);
   expect(report.cases.filter(({ passed }) => !passed)).toEqual([]);
-  expect(codeVerdict(report)).toEqual({ verdict: 'right', say: 'All 5 cases pass.' });
+  expect(codeVerdict(report)).toEqual({ verdict: 'right', message: 'All 5 cases pass.' });
 });
 
 test('power cuts and recoveries of the engine run in a worker too', async () => {
   const report = await runCode(startReplay, REPLAY_SOLUTION);
-  expect(codeVerdict(report)).toEqual({ verdict: 'right', say: 'All 7 cases pass.' });
+  expect(codeVerdict(report)).toEqual({ verdict: 'right', message: 'All 7 cases pass.' });
 });
 
 test('an exported function is accepted', async () => {
@@ -53,7 +53,7 @@ test('TypeScript runs with its types stripped, and exceptions report their line'
   expect(codeVerdict(await runCode(start, typed)).verdict).toBe('right');
   const code = `interface Box {\n  bytes: number[];\n}\nconst encodeVarint = (value: number): Box => {\n  throw new Error('no');\n};`;
   const { cases } = await runCode(start, code);
-  expect(cases[0]).toMatchObject({ say: 'Error: no', line: 5 });
+  expect(cases[0]).toMatchObject({ message: 'Error: no', line: 5 });
 });
 
 test('a browser without Promise.withResolvers runs code too', async () => {
@@ -87,7 +87,7 @@ test('slow code is stopped, and the page stays responsive', async () => {
   });
   clearInterval(heart);
   expect(report).toMatchObject({ kind: 'stopped', message: '0 to 127 take one byte', cases: [] });
-  expect(codeVerdict(report).say).toContain('timed out after 0.5 seconds');
+  expect(codeVerdict(report).message).toContain('timed out after 0.5 seconds');
   expect(begun).toEqual(['0 to 127 take one byte']);
   expect(codeVerdict(report).verdict).toBe('wrong');
   expect(beats).toBeGreaterThan(10);
@@ -103,9 +103,9 @@ test('stopping a run keeps its partial results', async () => {
     oncase: () => setTimeout(() => stopper.abort()),
   });
   expect(report).toMatchObject({ kind: 'cancelled', cases: [{ passed: true }] });
-  const { verdict, say } = codeVerdict(report);
+  const { verdict, message } = codeVerdict(report);
   expect(verdict).toBe('open');
-  expect(say).toMatch(/^You stopped the run in the case “.+”\.$/);
+  expect(message).toMatch(/^You stopped the run in the case “.+”\.$/);
 });
 
 test('an infinite loop is stopped and reported with its line, and the other cases still run', async () => {
@@ -115,8 +115,8 @@ test('an infinite loop is stopped and reported with its line, and the other case
   expect(cases).toHaveLength(5);
   for (const [index, result] of cases.entries()) {
     const rounds = index === 0 ? '5,000,000' : '500,000';
-    const say = `The loop on line 2 is still running after ${rounds} iterations.`;
-    expect(result).toMatchObject({ say, line: 2 });
+    const message = `The loop on line 2 is still running after ${rounds} iterations.`;
+    expect(result).toMatchObject({ message, line: 2 });
   }
 });
 
@@ -130,7 +130,7 @@ test('infinite recursion is reported with the function or the call', async () =>
     'function encodeVarint(value) {\n  return encodeVarint(value);\n}',
   );
   expect(cases[0]).toMatchObject({
-    say: 'The call stack overflowed. Check for infinite recursion.',
+    message: 'The call stack overflowed. Check for infinite recursion.',
   });
   expect([1, 2]).toContain(cases[0]?.line);
 });
@@ -141,7 +141,7 @@ test('an exception is shown with its line, and the other cases still run', async
   const { kind, cases } = await runCode(start, code);
   expect(kind).toBe('ended');
   expect(cases.map(({ passed }) => passed)).toEqual([true, false, false, false, false]);
-  expect(cases[1]).toMatchObject({ say: 'Error: big', line: 3 });
+  expect(cases[1]).toMatchObject({ message: 'Error: big', line: 3 });
 });
 
 test('an exception before the first case reports its location', async () => {

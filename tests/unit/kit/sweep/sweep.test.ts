@@ -29,7 +29,7 @@ const counter: Scenario<(event: Counted) => void, Count, number, Counted> = {
   caption: ({ event }): [string] => [String(event.value)],
   mark: (): Mark | undefined => undefined,
   label: ({ to }) => `to ${to}`,
-  offers: () => [],
+  buttons: () => [],
   parse: () => undefined,
 };
 

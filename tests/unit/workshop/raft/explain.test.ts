@@ -51,8 +51,8 @@ test.each<[number, RegExp, RegExp]>([
   [8, /won term \d although it did not have/, /RequestVoteResponse/],
   [10, /committed an entry from term 1 while leading term 3/, /applied/],
 ])('step %i explains why the previous solution fails', async (step, cause, line) => {
-  const [say, source] = (await explained(raftSolutionOf(step - 1), step)).split('\n').slice(-2);
-  expect(say).toMatch(cause);
+  const [message, source] = (await explained(raftSolutionOf(step - 1), step)).split('\n').slice(-2);
+  expect(message).toMatch(cause);
   expect(source).toMatch(line);
 });
 
@@ -147,7 +147,7 @@ test.each<[string, Edit, RegExp]>([
     raftHarnessOf(6, { seeds: 1 }),
     edited(raftSolutionOf(6), edit),
   );
-  expect(failed?.say).toMatch(advice);
+  expect(failed?.message).toMatch(advice);
 });
 
 test('a flood marks the line that answers each response with a request', async () => {

@@ -34,9 +34,9 @@ const REPLAY: Replay = {
     at(1, { type: 'start', json: '{"term":2,"vote":1}' }),
   ],
   property: 'error',
-  say: 'It fails.',
+  message: 'It fails.',
   evidence: [],
-  notes: [{ event: 2, say: 'A note.' }],
+  notes: [{ event: 2, message: 'A note.' }],
   divergence: 1,
 };
 
@@ -62,7 +62,7 @@ test('a note on a send stays with its message when the handler continues', () =>
     at(1, { type: 'crash', unsaved: '1' }),
     at(2, { type: 'receive', message: ping(0) }),
   ];
-  const rows = rowsOf({ ...REPLAY, events, notes: [{ event: 0, say: 'A note.' }] });
+  const rows = rowsOf({ ...REPLAY, events, notes: [{ event: 0, message: 'A note.' }] });
   expect(rows.map(({ kind }) => kind)).toEqual(['chip', 'message', 'note', 'verdict']);
 });
 

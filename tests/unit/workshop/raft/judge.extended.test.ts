@@ -7,15 +7,15 @@ import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
 import { firstFailure } from './implementations/verdict.ts';
 
-type Mistake = readonly [name: string, step: number, find: string, replace: string, say: RegExp];
+type Mistake = readonly [name: string, step: number, find: string, replace: string, message: RegExp];
 
-async function expectSay([, step, find, replace, say]: Mistake): Promise<void> {
+async function expectSay([, step, find, replace, message]: Mistake): Promise<void> {
   const solution = raftSolutionOf(step);
   expect(solution).toContain(find);
   const failure = await firstFailure(raftHarnessOf(step), solution.replace(find, replace));
-  expect(failure?.say).toMatch(say);
+  expect(failure?.message).toMatch(message);
   // The runner cuts a longer message short.
-  expect(failure?.say.length).toBeLessThanOrEqual(300);
+  expect(failure?.message.length).toBeLessThanOrEqual(300);
 }
 
 const named = (mistakes: readonly Mistake[]) => mistakes.map((one) => [one[0], one] as const);
@@ -148,7 +148,7 @@ test('a program without onRequest passes the step that has no clients', async ()
   const code = edited(6, ['onRequest(', 'unused(']);
   expect(await firstFailure(raftHarnessOf(6, { seeds: 3 }), code)).toBeUndefined();
   const failure = await firstFailure(raftHarnessOf(7), code);
-  expect(failure?.say).toMatch(/needs a function onRequest/);
+  expect(failure?.message).toMatch(/needs a function onRequest/);
 });
 
 test('a read lease fails, because the servers’ clocks run at different speeds', async () => {
@@ -173,5 +173,5 @@ test('a read lease fails, because the servers’ clocks run at different speeds'
   );
   const failure = await firstFailure(raftHarnessOf(11), code);
   expect(failure).toMatchObject({ title: 'a deposed leader serves no stale value' });
-  expect(failure?.say).toMatch(/Linearizability/);
+  expect(failure?.message).toMatch(/Linearizability/);
 });

@@ -74,7 +74,7 @@ describe('a long run with two leaders', async () => {
     expect(run.moves.length).toBeGreaterThan(1000);
     expect(countOf(replay, 'receive')).toBeLessThanOrEqual(8);
     expect(countOf(replay, 'fire')).toBe(2);
-    expect(replay.say).toMatch(/leaders of term 1\. S\d voted for S\d, restarted, and then voted/);
+    expect(replay.message).toMatch(/leaders of term 1\. S\d voted for S\d, restarted, and then voted/);
   });
 
   test('shrinks to the same run every time, which fails in a plain cluster', () => {
@@ -84,8 +84,8 @@ describe('a long run with two leaders', async () => {
   });
 
   test('is not explained if it cannot be repeated', () => {
-    const { say } = failureOf(program, { ...run, moves: run.moves.slice(0, 50) }, violation);
-    expect(say).toContain('Repeating the run gave another result');
+    const { message } = failureOf(program, { ...run, moves: run.moves.slice(0, 50) }, violation);
+    expect(message).toContain('Repeating the run gave another result');
   });
 });
 
@@ -94,8 +94,8 @@ test('an error keeps its line, its cause and the console output', async () => {
     FORGETFUL.replace('node.leads(term)', '{ console.log("won", term); node.missing(); }'),
   );
   const { run, violation } = longFailure(program);
-  const { say, line, replay } = failureOf(program, run, violation);
-  expect(say).toMatch(/^S\d failed: TypeError: node\.missing is not a function/);
+  const { message, line, replay } = failureOf(program, run, violation);
+  expect(message).toMatch(/^S\d failed: TypeError: node\.missing is not a function/);
   expect(line).toBe(17);
   expect(replay.servers).toBe(3);
   expect(countOf(replay, 'receive')).toBe(2);
@@ -119,10 +119,10 @@ test('a stalled run shows a window of its ending, and says how it continues', as
   scheduler.moves = moves;
   scheduler.startAll();
   scheduler.advance(5000);
-  const violation = { property: 'progress', evidence: [], say: 'No leader.' } as const;
-  const { say, replay } = failureOf(program, { options, moves }, violation);
-  expect(say).toBe('No leader.');
+  const violation = { property: 'progress', evidence: [], message: 'No leader.' } as const;
+  const { message, replay } = failureOf(program, { options, moves }, violation);
+  expect(message).toBe('No leader.');
   expect(countOf(replay, 'receive')).toBe(16);
-  expect(replay.notes.at(-1)?.say).toMatch(/^The run continues for [\d,]+ ms and \d+ more/);
+  expect(replay.notes.at(-1)?.message).toMatch(/^The run continues for [\d,]+ ms and \d+ more/);
   expect(replay.events.find(({ type }) => type === 'send')?.line).toBe(10);
 });

@@ -25,11 +25,11 @@ const OPENING_FAILURES: readonly (readonly [Property, RegExp])[] = [
 test.each(raftSteps)(
   'the first case of step $number rejects the previous solution',
   async (step) => {
-    const [property, say] = OPENING_FAILURES[step.number - 1] ?? [];
+    const [property, message] = OPENING_FAILURES[step.number - 1] ?? [];
     const harness = raftHarnessOf(step.number);
     const failure = await firstFailure(harness, raftSolutionOf(step.number - 1));
     expect(failure).toMatchObject({ title: harness.cases[0]?.title, replay: { property } });
-    expect(failure?.say).toMatch(say as RegExp);
+    expect(failure?.message).toMatch(message as RegExp);
   },
 );
 

@@ -1,6 +1,6 @@
 // The actions of the two-phase commit figure: transfers, crashes and lost messages.
 
-import { accountsOf, TICKS_PER_MS, type WorldAction } from '../../../../../engine/index.ts';
+import { accountsOf, TICKS_PER_MS, type WorldAction } from '../../../../kit/engine.ts';
 import { letterOf } from '../../../../kit/draw/nodes.ts';
 import type { MessageView } from '../../../../kit/worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../../../kit/worlds/projections/cluster-node.ts';

@@ -5,7 +5,7 @@ import type {
   RefusalReason,
   TwoPhaseEvent,
   WorldEvent,
-} from '../../../../../engine/index.ts';
+} from '../../../../kit/engine.ts';
 import { letterOf } from '../../../../kit/draw/nodes.ts';
 import type { Caption, CaptionPart } from '../../../../kit/play/caption.ts';
 import { clusterCaption } from '../../../../kit/worlds/raft/captions.ts';

@@ -10,7 +10,7 @@ import {
   type World,
   type WorldAction,
   type WorldEvent,
-} from '../../../../../engine/index.ts';
+} from '../../../../kit/engine.ts';
 import type { Context } from '../../../../kit/play/scenario.ts';
 import type { TwoPhaseAction } from './actions.ts';
 

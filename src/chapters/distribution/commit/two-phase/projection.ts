@@ -11,7 +11,7 @@ import {
   type Recorded,
   type TwoPhaseEvent,
   type WorldEvent,
-} from '../../../../../engine/index.ts';
+} from '../../../../kit/engine.ts';
 import { type ClusterState, clusterProjection } from '../../../../kit/worlds/projections/cluster.ts';
 import type { Payment } from './actions.ts';
 import { COORDINATORS, HOLDERS, SETUP } from './machine.ts';

@@ -1,6 +1,6 @@
 // Scenario: a two-phase commit between two servers, whose coordinator can crash at any message.
 
-import { type Recorded, TICKS_PER_MS, type WorldEvent } from '../../../../../engine/index.ts';
+import { type Recorded, TICKS_PER_MS, type WorldEvent } from '../../../../kit/engine.ts';
 import { letterOf } from '../../../../kit/draw/nodes.ts';
 import type { Mark, Scenario } from '../../../../kit/play/scenario.ts';
 import {
@@ -49,7 +49,7 @@ export const twoPhase: TwoPhaseScenario = {
   caption: twoPhaseCaption,
   mark,
   label: labelTwoPhase,
-  offers: (state) => [
+  buttons: (state) => [
     { action: WAIT, ...(isQuiet(state) && { unavailable: 'Nothing is in flight.' }) },
   ],
   parse: parseTwoPhase,

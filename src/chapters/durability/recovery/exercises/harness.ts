@@ -18,7 +18,7 @@ import {
   text,
   utf8,
   WAL_FORMAT,
-} from '../../../../../engine/index.ts';
+} from '../../../../kit/engine.ts';
 import type { Answer, Case, Harness, Program } from '../../../../kit/runner/harness.ts';
 import { shown } from '../../../../kit/runner/shown.ts';
 
@@ -147,8 +147,8 @@ function cuts(title: string, payments: readonly Payment[], runs: readonly number
       machine.recover();
       const what =
         counts.length === 0 ? 'After one recovery' : `With a crash after ${recordsText(counts)}`;
-      const say = wrong(machine, payments, what);
-      if (say !== undefined) return say;
+      const message = wrong(machine, payments, what);
+      if (message !== undefined) return message;
     }
     return undefined;
   };

@@ -1,7 +1,7 @@
 // Test cases for the exercise of deleting from a hash chain. The chains are copied from the
 // engine's hash table, and the reader's result is compared with that of the engine's own delete.
 
-import { HashTable, Random, text, utf8 } from '../../../../../engine/index.ts';
+import { HashTable, Random, text, utf8 } from '../../../../kit/engine.ts';
 import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
 import { shown } from '../../../../kit/runner/shown.ts';
 
@@ -56,8 +56,8 @@ function deletes(
       const given = remove(chains, bucket, key);
       const right = table.delete(utf8(key));
       if (given !== right) return `remove of ${shown(key)} returns ${shown(given)}, not ${right}.`;
-      const say = difference(chains, chainsOf(table), key, keys.length);
-      if (say !== undefined) return say;
+      const message = difference(chains, chainsOf(table), key, keys.length);
+      if (message !== undefined) return message;
     }
     return undefined;
   };

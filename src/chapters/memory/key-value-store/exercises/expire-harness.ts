@@ -1,7 +1,7 @@
 // Test cases for the expiring cache exercise. The reader's cache stores its entries in the engine's
 // hash table and reads a clock that the cases control.
 
-import { Random } from '../../../../../engine/index.ts';
+import { Random } from '../../../../kit/engine.ts';
 import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
 import { shown } from '../../../../kit/runner/shown.ts';
 import { TextTable } from './text-table.ts';

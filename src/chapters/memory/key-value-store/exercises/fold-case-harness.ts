@@ -1,7 +1,7 @@
 // Test cases for the case-insensitive keys exercise. The reader's store is built on the engine's
 // hash table, which compares keys as raw bytes.
 
-import { Random } from '../../../../../engine/index.ts';
+import { Random } from '../../../../kit/engine.ts';
 import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
 import { listOf, shown } from '../../../../kit/runner/shown.ts';
 import { TextTable } from './text-table.ts';
@@ -54,8 +54,8 @@ function randomCalls(store: Store): string | undefined {
         return `delete of ${shown(key)} returns ${shown(found)}, not ${wanted}.`;
     }
     const keys = [...model.values()].map((entry) => entry.key);
-    const say = getGives(store, key, model.get(folded)?.value) ?? keysAre(store, keys);
-    if (say !== undefined) return say;
+    const message = getGives(store, key, model.get(folded)?.value) ?? keysAre(store, keys);
+    if (message !== undefined) return message;
   }
   return undefined;
 }
@@ -98,8 +98,8 @@ export const harness: Harness = {
     passes('values are returned unchanged', (store) => {
       for (const value of ['Crab', '', '["A","b"]', '|']) {
         store.put('k', value);
-        const say = getGives(store, 'K', value);
-        if (say !== undefined) return say;
+        const message = getGives(store, 'K', value);
+        if (message !== undefined) return message;
       }
       return undefined;
     }),

@@ -36,8 +36,8 @@ function scans(title: string, pairs: readonly Pair[], ...prefixes: readonly stri
     const table = new TextTable();
     for (const [key, value] of pairs) table.put(key, value);
     for (const prefix of prefixes) {
-      const say = difference(scanPrefix(table, prefix), wantedOf(pairs, prefix), prefix);
-      if (say !== undefined) return say;
+      const message = difference(scanPrefix(table, prefix), wantedOf(pairs, prefix), prefix);
+      if (message !== undefined) return message;
       if (table.count !== pairs.length) return 'The scan modified the table.';
     }
     return undefined;

@@ -1,6 +1,6 @@
 // A string-based wrapper of the engine's hash table, which the exercises pass to the reader's code.
 
-import { HashTable, text, utf8 } from '../../../../../engine/index.ts';
+import { HashTable, text, utf8 } from '../../../../kit/engine.ts';
 import { shown } from '../../../../kit/runner/shown.ts';
 
 export class TextTable {

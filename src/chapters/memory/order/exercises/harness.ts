@@ -2,7 +2,7 @@
 // memtable. Cursor steps are counted, so a solution that walks the whole range to find its end
 // fails.
 
-import { KIND_PUT, Memtable, SEQUENCE_MAX, text, utf8 } from '../../../../../engine/index.ts';
+import { KIND_PUT, Memtable, SEQUENCE_MAX, text, utf8 } from '../../../../kit/engine.ts';
 import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
 import { listOf, shown } from '../../../../kit/runner/shown.ts';
 

@@ -1,6 +1,6 @@
 // Test cases for the `readVarint` exercise. The engine encodes each value for the reader to decode.
 
-import { Random, varintSize, writeVarint } from '../../../../../engine/index.ts';
+import { Random, varintSize, writeVarint } from '../../../../kit/engine.ts';
 import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
 import { shown } from '../../../../kit/runner/shown.ts';
 

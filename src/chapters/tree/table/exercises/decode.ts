@@ -1,6 +1,6 @@
 // The block and the check for the "Decode a restart point" exercise.
 
-import { KIND_PUT, MemoryFiles, TableWriter, utf8 } from '../../../../../engine/index.ts';
+import { KIND_PUT, MemoryFiles, TableWriter, utf8 } from '../../../../kit/engine.ts';
 import type { Check, Verdict } from '../../../../kit/exercise/check.ts';
 import { type BlockShape, type EntryShape, shapeOf } from '../shape.ts';
 
@@ -75,7 +75,7 @@ function answerIn({ span, entries, restarts }: BlockShape): Decoded {
 }
 
 /** A hint for each wrong field that does not reveal the answer. */
-const MISTAKES: readonly (readonly [field: keyof Decoded, say: string])[] = [
+const MISTAKES: readonly (readonly [field: keyof Decoded, message: string])[] = [
   [
     'at',
     'The entry starts at a different offset. The last four bytes hold the number of restart points, and their offsets come just before that, four bytes each with the lowest byte first.',
@@ -123,12 +123,12 @@ export const checkDecoded: Check<Typed> = (typed): Verdict => {
   const { answer } = puzzle();
   const empty = FIELD_NAMES.find((field) => typed[field].trim() === '');
   if (empty)
-    return { verdict: 'open', say: `Fill in all six fields: “${FIELDS[empty]}” is empty.` };
+    return { verdict: 'open', message: `Fill in all six fields: “${FIELDS[empty]}” is empty.` };
   const mistake = MISTAKES.find(([field]) => !isRight(typed[field], answer[field]));
-  if (mistake) return { verdict: 'wrong', say: mistake[1] };
+  if (mistake) return { verdict: 'wrong', message: mistake[1] };
   return {
     verdict: 'right',
-    say: [
+    message: [
       'The engine decodes the same entries: ',
       { code: answer.key },
       ` with a ${answer.valueBytes}-byte value, followed by `,

@@ -73,8 +73,8 @@ function majorityBeforeResponse(run: TestRun): Listener {
     } else if (event.type === 'return' && (event.call.kind === 'put' || event.result === true)) {
       const { call = event, reached } = calls.get(event.node) ?? {};
       if (reached === undefined || reached.size >= run.majority) return;
-      const say = `A ${event.call.kind} was acknowledged when at most ${reached.size} of the ${run.ids.length} servers could have had it. The primary must wait until ${run.majority} different servers, including itself, have this write.`;
-      run.fail({ property: 'durability', evidence: [call, event], say });
+      const message = `A ${event.call.kind} was acknowledged when at most ${reached.size} of the ${run.ids.length} servers could have had it. The primary must wait until ${run.majority} different servers, including itself, have this write.`;
+      run.fail({ property: 'durability', evidence: [call, event], message });
     }
   };
 }

@@ -43,7 +43,7 @@ function retryBudget(run: TestRun): Listener {
     const times = sendsMs.get(event.node) ?? [];
     const earlierMs = times.at(-REQUESTS_PER_SECOND_MAX);
     times.push(event.atMs);
-    const fail = (say: string) => run.fail({ property: 'cost', evidence: [event], say });
+    const fail = (message: string) => run.fail({ property: 'cost', evidence: [event], message });
     if (!run.pending.has(event.node))
       fail(
         'The client sent a request although no call was in progress. It must stop retrying when the call finishes.',

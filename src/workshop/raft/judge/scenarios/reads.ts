@@ -21,8 +21,8 @@ export const readsWithoutSaves: Scenario = {
     run.listeners.push((event) => {
       if (event.type !== 'save' || event.json === saved[event.node - 1]) return;
       if (elections.length > length) return;
-      const say = `${nodeName(event.node)} saved new state during a get, although the leader was stable and no write was in progress. The leader must serve a get without appending it to the log.`;
-      run.fail({ property: 'cost', evidence: [...run.pending.values(), event], say });
+      const message = `${nodeName(event.node)} saved new state during a get, although the leader was stable and no write was in progress. The leader must serve a get without appending it to the log.`;
+      run.fail({ property: 'cost', evidence: [...run.pending.values(), event], message });
     });
     for (let count = 0; count < 3; count++) expectCall(run, GET);
   },

@@ -8,7 +8,7 @@
 // 1. The result does not depend on how time is sliced into calls of `advanceTo`.
 // 2. The run ends at the first violation, or at a limit that bounds its memory.
 
-import { Random, TICKS_PER_MS } from '../../../../../engine/index.ts';
+import { Random, TICKS_PER_MS } from '../../../../kit/engine.ts';
 import type { Sample } from '../../../../kit/worlds/database/meter.ts';
 import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
 import type { Program } from '../../../../kit/runner/harness.ts';

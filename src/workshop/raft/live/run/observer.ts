@@ -4,7 +4,7 @@
 // until it crashes or saves a later term. If its saved state has no recognizable term, it counts
 // until another server wins a later term.
 
-import { TICKS_PER_MS } from '../../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../../kit/engine.ts';
 import type { Sample } from '../../../../kit/worlds/database/meter.ts';
 import { shortened } from '../../../../kit/runner/harness.ts';
 import { callText, nodeName, resultText } from '../../judge/explain-text.ts';

@@ -4,7 +4,7 @@
 // 2. Commands are queued, so a press counts even while the worker is starting or rewinding.
 // 3. While the reader scrubs, the map shows a cached frame. `settle` then moves the run there.
 
-import { TICKS_PER_MS } from '../../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../../kit/engine.ts';
 import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
 import type { Property } from '../../judge/replay.ts';
 import type { ClusterView } from './cluster-view.ts';
@@ -19,7 +19,7 @@ export interface Ending {
   /** Undefined if the run reached a limit, or the code could not run. */
   readonly violated?: Property;
   /** Undefined while a violation is being shrunk. */
-  readonly say?: string;
+  readonly message?: string;
   readonly line?: number | undefined;
   readonly replay?: Explanation['replay'];
 }
@@ -184,7 +184,7 @@ export class RaftPlayer {
     this.phase = 'ready';
     if (this.ending || !(violated || limit)) return;
     this.pause();
-    this.ending = violated ? { violated } : { say: limit as string };
+    this.ending = violated ? { violated } : { message: limit as string };
     if (violated) this.#enqueue(() => ({ do: 'explain' }));
   }
 
@@ -197,11 +197,11 @@ export class RaftPlayer {
     this.timeline = { frames: frames.slice(-SAMPLES_MAX) };
   }
 
-  #fail(say: string, line?: number): void {
+  #fail(message: string, line?: number): void {
     this.destroy();
     this.phase = 'ready';
     this.#isScrubbing = false;
-    this.ending = { ...this.ending, say, line };
+    this.ending = { ...this.ending, message, line };
   }
 
   #schedule(): void {

@@ -34,7 +34,7 @@ export interface Update {
 
 export interface Explanation {
   readonly kind: 'explanation';
-  readonly say: string;
+  readonly message: string;
   readonly line: number | undefined;
   readonly replay: Replay;
 }
@@ -77,6 +77,6 @@ export class Session {
 
 function explanationOf(program: Program, { recording, violation }: LiveRun): Explanation {
   if (violation === undefined) throw new Error('The run has no violation.');
-  const { say, line, replay } = failureOf(program, recording, violation);
-  return { kind: 'explanation', say, line, replay };
+  const { message, line, replay } = failureOf(program, recording, violation);
+  return { kind: 'explanation', message, line, replay };
 }

@@ -5,16 +5,16 @@ import type { Ending } from '../run/raft-player.svelte.ts';
 let { ending, code }: { ending: Ending; code: string } = $props();
 
 const title = $derived.by(() => {
-  const { violated, say = '' } = ending;
+  const { violated, message = '' } = ending;
   if (violated === 'error') return 'The code failed.';
-  const isNamed = violated === undefined || say.toLowerCase().includes(violated);
+  const isNamed = violated === undefined || message.toLowerCase().includes(violated);
   return isNamed ? 'The run has stopped.' : `Violation of ${violated}.`;
 });
 </script>
 
 <p>
   <b class:wrong={ending.violated}>{title}</b>
-  {ending.say ?? 'Searching for a short run with the same failure…'}
+  {ending.message ?? 'Searching for a short run with the same failure…'}
 </p>
 {#if ending.line !== undefined}
   <p class="source">Line {ending.line}: <code>{code.split('\n')[ending.line - 1]?.trim()}</code></p>

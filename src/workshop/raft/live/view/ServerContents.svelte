@@ -1,6 +1,6 @@
 <script lang="ts">
 // The inside of a server: its term, the indexes that it applied last, and its election timer.
-import { TICKS_PER_MS } from '../../../../../engine/index.ts';
+import { TICKS_PER_MS } from '../../../../kit/engine.ts';
 import type { ServerView } from '../run/cluster-view.ts';
 
 let { server, atTicks }: { server: ServerView; atTicks: number } = $props();

@@ -18,8 +18,8 @@ export async function firstFailure(
   if ('message' in program) throw new Error(`line ${program.line}: ${program.message}`);
   for (const { title, run } of cases) {
     const outcome = await run(program.restart(), program);
-    if (typeof outcome === 'string') return { title, say: outcome, replay: undefined };
-    if (outcome) return { title, say: outcome.say, replay: outcome.replay as Replay | undefined };
+    if (typeof outcome === 'string') return { title, message: outcome, replay: undefined };
+    if (outcome) return { title, message: outcome.message, replay: outcome.replay as Replay | undefined };
   }
   return undefined;
 }

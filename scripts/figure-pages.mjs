@@ -1,0 +1,31 @@
+// Opens pages and starts figures for the scripts that take screenshots.
+
+/**
+ * Opens a page with reduced motion and without the site's fixed bars, which would cover a figure.
+ * `serve`, if given, answers all requests.
+ */
+export async function openPage(browser, url, { widthPx, theme, serve }) {
+  const context = await browser.newContext({
+    viewport: { width: widthPx, height: 1400 },
+    colorScheme: theme,
+    reducedMotion: 'reduce',
+    serviceWorkers: 'block',
+  });
+  context.setDefaultTimeout(180_000); // the development server compiles a page on first use
+  if (serve) await context.route('**', serve);
+  const page = await context.newPage();
+  await page.goto(url);
+  await page.addStyleTag({ content: 'header.header, mobile-starlight-toc { display: none; }' });
+  await page.evaluate(() => {
+    for (const details of document.querySelectorAll('main details:has(.figure)')) details.open = true;
+  });
+  return page;
+}
+
+/** Hydrates a figure, and returns it. */
+export async function startFigure(figure) {
+  await figure.scrollIntoViewIfNeeded();
+  await figure.dispatchEvent('pointerover');
+  await figure.and(figure.page().locator('[data-state="ready"]')).waitFor();
+  return figure;
+}

@@ -1,0 +1,49 @@
+<script lang="ts" module>
+import type { AnyPlayer } from '../play/player.svelte.ts';
+import type { ActionButton, AnyAction } from '../play/scenario.ts';
+
+/** A button that applies an action or, given a function, calls it. A function needs a label. */
+export type Button<A extends AnyAction = AnyAction> = ActionButton<A | (() => void)>;
+</script>
+
+<script lang="ts">
+// A row of action buttons, in which the suggested press is the most prominent.
+import type { Snippet } from 'svelte';
+import Icon from './Icon.svelte';
+
+interface Props {
+  player: AnyPlayer;
+  /** Defaults to the scenario's buttons. */
+  buttons?: readonly Button[] | undefined;
+  /** Set for a row that suggests no press, because another control leads. */
+  isSecondary?: boolean;
+  /** Further controls, which follow the buttons. */
+  children?: Snippet | undefined;
+}
+let { player, buttons, isSecondary = false, children }: Props = $props();
+
+const shown: readonly Button[] = $derived(buttons ?? player.buttons);
+const reasonOf = ({ action, unavailable }: Button) =>
+  unavailable ?? (typeof action === 'function' ? undefined : player.ended);
+const available = $derived(isSecondary ? [] : shown.filter((one) => reasonOf(one) === undefined));
+const suggested = $derived(available.find(({ isSuggested }) => isSuggested) ?? available[0]);
+</script>
+
+<div class="figure-actions" role="group" aria-label="Actions">
+  <!-- Keyed by position, so a pressed button keeps the focus even if its label changes. -->
+  {#each shown as button, place (place)}
+    {@const { action, label, kind, key } = button}
+    <button
+      class="action"
+      type="button"
+      data-kind={kind}
+      data-primary={button === suggested ? '' : undefined}
+      disabled={reasonOf(button) !== undefined}
+      title={reasonOf(button)}
+      aria-keyshortcuts={key}
+      onclick={() => (typeof action === 'function' ? action() : player.act(action))}
+      >{#if typeof action === 'object' && action.do === 'cut'}<Icon name="crash" size={18} />{/if}{label ?? player.scenario.label(action)}</button
+    >
+  {/each}
+  {@render children?.()}
+</div>

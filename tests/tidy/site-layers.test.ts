@@ -1,0 +1,34 @@
+// The layers of the site (docs/decisions/0048-one-kit-and-narrated-steps.md), and the layout of the
+// unit tests.
+
+import { existsSync, globSync } from 'node:fs';
+import { test } from 'vitest';
+import { expectNone } from './expect-none.ts';
+import { importsOf, sources } from './sources.ts';
+
+/** The directory within which a file may import anything: a chapter, a lab, the workshops or the kit. */
+const UNIT = /^src\/(kit|workshop|site|labs\/[^/]+|chapters\/[^/]+\/[^/]+)\//;
+
+test('chapters, labs and workshops import the kit and not each other, and the kit imports none', () => {
+  const problems = sources('src/{kit,chapters,labs,workshop}/**/*.{ts,svelte,astro}').flatMap(
+    (source) => {
+      const unit = UNIT.exec(source.path)?.[0];
+      if (!unit) return [`${source.path} is not in a chapter's or a lab's directory`];
+      return importsOf(source)
+        .filter(({ target }) => target?.startsWith('src/'))
+        .filter(({ target }) => !target!.startsWith(unit) && !target!.startsWith('src/kit/'))
+        .map(({ line, specifier }) => `${source.path}:${line} imports ${specifier}`);
+    },
+  );
+  expectNone(problems, 'Move the shared part to src/kit, or combine the parts in the page.');
+});
+
+test('each directory of unit tests mirrors a source directory', () => {
+  const directories = globSync('tests/unit/**/*.test.ts').map((path) =>
+    path.replaceAll('\\', '/').replace(/^tests\/unit\/|[^/]+$/g, ''),
+  );
+  const problems = [...new Set(directories)].filter(
+    (path) => path === '' || !(existsSync(path) || existsSync(`src/${path}`)),
+  );
+  expectNone(problems, 'Put the test at the path of its subject, without the leading src/.');
+});
