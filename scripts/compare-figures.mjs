@@ -50,15 +50,20 @@ writeFileSync(
   join(OUT, 'index.html'),
   `<style>img { max-width: 49%; vertical-align: top }</style>${changed.map(pair).join('\n')}`,
 );
-console.log([...changed, `${changed.length} of ${names.length} differ: ${OUT}/index.html`].join('\n'));
+console.log(
+  [...changed, `${changed.length} of ${names.length} differ: ${OUT}/index.html`].join('\n'),
+);
 process.exitCode = changed.length > 0 ? 1 : 0;
 
 /** Calls `use` with the directory of a version's built site. */
 async function withSite(version, use) {
   if (existsSync(join(version, 'index.html'))) return use(version);
   const checkout = mkdtempSync(join(tmpdir(), 'ferrisdb-figures-'));
-  const run = (command, ...args) => execFileSync(command, args, { cwd: checkout, stdio: 'inherit' });
-  const commit = execFileSync('git', ['rev-parse', '--verify', version], { encoding: 'utf8' }).trim();
+  const run = (command, ...args) =>
+    execFileSync(command, args, { cwd: checkout, stdio: 'inherit' });
+  const commit = execFileSync('git', ['rev-parse', '--verify', version], {
+    encoding: 'utf8',
+  }).trim();
   try {
     run('git', 'clone', '--quiet', '--no-checkout', resolve('.'), '.');
     run('git', 'checkout', '--quiet', commit);

@@ -17,7 +17,8 @@ export async function openPage(browser, url, { widthPx, theme, serve }) {
   await page.goto(url);
   await page.addStyleTag({ content: 'header.header, mobile-starlight-toc { display: none; }' });
   await page.evaluate(() => {
-    for (const details of document.querySelectorAll('main details:has(.figure)')) details.open = true;
+    for (const details of document.querySelectorAll('main details:has(.figure)'))
+      details.open = true;
   });
   return page;
 }

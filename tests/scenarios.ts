@@ -4,6 +4,7 @@
 import { crashTransfer } from '../src/chapters/distribution/commit/crash-scenario.ts';
 import { stopTheLog } from '../src/chapters/distribution/commit/stuck.ts';
 import { transfer } from '../src/chapters/distribution/commit/transfer.ts';
+import { twoPhase } from '../src/chapters/distribution/commit/two-phase/scenario.ts';
 import {
   election,
   equalTimeouts,
@@ -28,7 +29,6 @@ import {
   replication,
 } from '../src/chapters/distribution/replication/scenario.ts';
 import { catchUp, snapshots } from '../src/chapters/distribution/snapshots/scenario.ts';
-import { twoPhase } from '../src/chapters/distribution/commit/two-phase/scenario.ts';
 import { promise } from '../src/chapters/durability/acknowledged-writes/scenario.ts';
 import { rotation } from '../src/chapters/durability/group-commit/rotation.ts';
 import { groupCommit, meetP99 } from '../src/chapters/durability/group-commit/scenario.ts';
@@ -41,7 +41,6 @@ import { load } from '../src/chapters/operation/load/scenario.ts';
 import { onePut } from '../src/chapters/operation/one-put/scenario.ts';
 import { twins } from '../src/chapters/operation/simulation/twins.ts';
 import { decisions } from '../src/chapters/operation/where-next/scenario.ts';
-import { disk } from '../src/kit/worlds/disk/scenario.ts';
 import { crashHero } from '../src/chapters/start/home/scenario.ts';
 import { anomalies, isolation } from '../src/chapters/transactions/isolation/scenario.ts';
 import { asOf } from '../src/chapters/transactions/mvcc/as-of.ts';
@@ -69,6 +68,7 @@ import { skipList } from '../src/chapters/tree/skip-list/scenario.ts';
 import { threads } from '../src/chapters/tree/skip-list/threads-scenario.ts';
 import { tableLookup } from '../src/chapters/tree/table/scenario.ts';
 import type { AnyScenario } from '../src/kit/play/scenario.ts';
+import { disk } from '../src/kit/worlds/disk/scenario.ts';
 
 export const scenarios: readonly AnyScenario[] = [
   anomalies,

@@ -291,7 +291,10 @@ test('byte parameters are copied with copyOf', () => {
     });
     return found;
   });
-  expectNone(problems, 'They may be a Buffer, whose slice() shares its memory: message copyOf(bytes).');
+  expectNone(
+    problems,
+    'They may be a Buffer, whose slice() shares its memory: message copyOf(bytes).',
+  );
 });
 
 const FUNCTION_LINES_MAX = 70;

@@ -1,6 +1,7 @@
 // The scenarios of figures that other pages link to, keyed by the page that contains them.
 
 import { transfer } from '../chapters/distribution/commit/transfer.ts';
+import { twoPhase } from '../chapters/distribution/commit/two-phase/scenario.ts';
 import { election, preVote } from '../chapters/distribution/election/scenario.ts';
 import { leases } from '../chapters/distribution/linearizability/lease-scenario.ts';
 import { bench } from '../chapters/distribution/linearizability/scenario.ts';
@@ -11,7 +12,6 @@ import { ranges } from '../chapters/distribution/ranges/scenario.ts';
 import { forgetful } from '../chapters/distribution/real-log/scenario.ts';
 import { figureEight, replication } from '../chapters/distribution/replication/scenario.ts';
 import { snapshots } from '../chapters/distribution/snapshots/scenario.ts';
-import { twoPhase } from '../chapters/distribution/commit/two-phase/scenario.ts';
 import { promise } from '../chapters/durability/acknowledged-writes/scenario.ts';
 import { rotation } from '../chapters/durability/group-commit/rotation.ts';
 import { groupCommit } from '../chapters/durability/group-commit/scenario.ts';
@@ -19,7 +19,6 @@ import { logBytes } from '../chapters/durability/log-bytes/scenario.ts';
 import { crashAnywhere, recoverySteps } from '../chapters/durability/recovery/scenario.ts';
 import { hashTable } from '../chapters/memory/key-value-store/scenario.ts';
 import { order } from '../chapters/memory/order/scenario.ts';
-import { disk } from '../kit/worlds/disk/scenario.ts';
 import { anomalies, isolation } from '../chapters/transactions/isolation/scenario.ts';
 import { asOf } from '../chapters/transactions/mvcc/as-of.ts';
 import { bloat } from '../chapters/transactions/mvcc/bloat.ts';
@@ -38,6 +37,7 @@ import { skipList } from '../chapters/tree/skip-list/scenario.ts';
 import { threads } from '../chapters/tree/skip-list/threads-scenario.ts';
 import { tableLookup } from '../chapters/tree/table/scenario.ts';
 import type { AnyScenario } from '../kit/play/scenario.ts';
+import { disk } from '../kit/worlds/disk/scenario.ts';
 
 export const FIGURES: Readonly<Record<string, readonly AnyScenario[]>> = {
   'memory/key-value-store': [hashTable],

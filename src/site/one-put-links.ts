@@ -2,9 +2,6 @@
 // Figures that accept any key get the reader's key. This module imports all of those figures, so it
 // is used only at build time.
 
-import { FIRST_CLIENT, TICKS_PER_MS } from '../kit/engine.ts';
-import { EVENTS_MAX, run, scriptOf } from '../kit/play/history.ts';
-import type { AnyAction, AnyScenario } from '../kit/play/scenario.ts';
 import { committed } from '../chapters/distribution/commit/facts.ts';
 import { transfer } from '../chapters/distribution/commit/transfer.ts';
 import { messages } from '../chapters/distribution/messages/scenario.ts';
@@ -13,11 +10,14 @@ import { promise } from '../chapters/durability/acknowledged-writes/scenario.ts'
 import { groupCommit } from '../chapters/durability/group-commit/scenario.ts';
 import { logBytes } from '../chapters/durability/log-bytes/scenario.ts';
 import { NAMES, order } from '../chapters/memory/order/scenario.ts';
+import { ANY_KEY, type PieceLink } from '../chapters/operation/one-put/keyed-link.ts';
+import type { PieceId } from '../chapters/operation/one-put/pieces.ts';
 import { compaction } from '../chapters/tree/compaction/scenario.ts';
 import { memtable } from '../chapters/tree/memtable/scenario.ts';
 import { tableLookup } from '../chapters/tree/table/scenario.ts';
-import { ANY_KEY, type PieceLink } from '../chapters/operation/one-put/keyed-link.ts';
-import type { PieceId } from '../chapters/operation/one-put/pieces.ts';
+import { FIRST_CLIENT, TICKS_PER_MS } from '../kit/engine.ts';
+import { EVENTS_MAX, run, scriptOf } from '../kit/play/history.ts';
+import type { AnyAction, AnyScenario } from '../kit/play/scenario.ts';
 
 interface Moment {
   /** The complete history. Defaults to the figure's script. */

@@ -78,31 +78,31 @@ async function load(): Promise<void> {
 <div hidden={!isOpen}><VersionList {versions} {code} {take} /></div>
 
 <style>
-  .tools {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-4);
-    margin-top: var(--space-2);
-  }
+.tools {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-4);
+  margin-top: var(--space-2);
+}
 
-  button {
-    min-height: var(--target);
-    padding: 0;
-    background: none;
-    border: 0;
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    color: var(--accent);
-    text-decoration: underline;
-    text-underline-offset: 0.2em;
-    cursor: pointer;
-  }
+button {
+  min-height: var(--target);
+  padding: 0;
+  background: none;
+  border: 0;
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  color: var(--accent);
+  text-decoration: underline;
+  text-underline-offset: 0.2em;
+  cursor: pointer;
+}
 
-  p {
-    max-width: var(--measure);
-    margin: 0 0 var(--space-2);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    color: var(--ink-soft);
-  }
+p {
+  max-width: var(--measure);
+  margin: 0 0 var(--space-2);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  color: var(--ink-soft);
+}
 </style>

@@ -22,29 +22,31 @@ let { before, origin, onunfinished }: Props = $props();
     {/if}
   </p>
   {#if onunfinished}
-    <button class="action" type="button" onclick={onunfinished}>My unfinished code from step {before}</button>
+    <button class="action" type="button" onclick={onunfinished}>
+      My unfinished code from step {before}
+    </button>
   {/if}
 </div>
 
 <style>
-  .note {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2) var(--space-4);
-    padding: var(--space-2) var(--space-3);
-    background: var(--band);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    line-height: 1.45;
-  }
+.note {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2) var(--space-4);
+  padding: var(--space-2) var(--space-3);
+  background: var(--band);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  line-height: 1.45;
+}
 
-  [data-origin='solution'] {
-    font-weight: 600;
-  }
+[data-origin='solution'] {
+  font-weight: 600;
+}
 
-  p {
-    flex: 1 1 16rem;
-    margin: 0;
-  }
+p {
+  flex: 1 1 16rem;
+  margin: 0;
+}
 </style>

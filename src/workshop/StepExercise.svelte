@@ -99,7 +99,11 @@ function onreplace(code: string): void {
 {/snippet}
 
 {#snippet note(take: (code: string) => void)}
-  <StartNote {before} {origin} onunfinished={unfinished === undefined ? undefined : () => take(unfinished)} />
+  <StartNote
+    {before}
+    {origin}
+    onunfinished={unfinished === undefined ? undefined : () => take(unfinished)}
+  />
 {/snippet}
 
 <CodeExercise

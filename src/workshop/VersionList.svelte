@@ -31,68 +31,68 @@ const time = new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeStyle: 
 </ol>
 
 <style>
-  ol {
-    max-height: 17rem;
-    margin: 0;
-    padding: 0;
-    overflow-y: auto;
-    border-block: 1px solid var(--line);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    list-style: none;
-  }
+ol {
+  max-height: 17rem;
+  margin: 0;
+  padding: 0;
+  overflow-y: auto;
+  border-block: 1px solid var(--line);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  list-style: none;
+}
 
+li {
+  display: grid;
+  grid-template-columns: 13rem 4.5rem 4.5rem 1fr;
+  align-items: center;
+  min-height: var(--target);
+  padding-inline: var(--space-2);
+}
+
+li:nth-child(odd) {
+  background: var(--band);
+}
+
+[data-outcome='passed'] .outcome {
+  color: var(--right);
+}
+
+[data-outcome='failed'] .outcome {
+  color: var(--wrong);
+}
+
+[data-outcome='not run'] .outcome,
+.here {
+  color: var(--ink-soft);
+}
+
+button,
+.here {
+  justify-self: end;
+}
+
+button {
+  min-height: var(--target);
+  padding: 0;
+  background: none;
+  border: 0;
+  font: inherit;
+  color: var(--accent);
+  text-decoration: underline;
+  text-underline-offset: 0.2em;
+  cursor: pointer;
+}
+
+@media (width < 40rem) {
   li {
-    display: grid;
-    grid-template-columns: 13rem 4.5rem 4.5rem 1fr;
-    align-items: center;
-    min-height: var(--target);
-    padding-inline: var(--space-2);
+    grid-template-columns: auto auto 1fr;
+    gap: 0 var(--space-3);
   }
 
-  li:nth-child(odd) {
-    background: var(--band);
+  li > :first-child {
+    grid-column: 1 / -1;
+    padding-top: var(--space-2);
   }
-
-  [data-outcome='passed'] .outcome {
-    color: var(--right);
-  }
-
-  [data-outcome='failed'] .outcome {
-    color: var(--wrong);
-  }
-
-  [data-outcome='not run'] .outcome,
-  .here {
-    color: var(--ink-soft);
-  }
-
-  button,
-  .here {
-    justify-self: end;
-  }
-
-  button {
-    min-height: var(--target);
-    padding: 0;
-    background: none;
-    border: 0;
-    font: inherit;
-    color: var(--accent);
-    text-decoration: underline;
-    text-underline-offset: 0.2em;
-    cursor: pointer;
-  }
-
-  @media (width < 40rem) {
-    li {
-      grid-template-columns: auto auto 1fr;
-      gap: 0 var(--space-3);
-    }
-
-    li > :first-child {
-      grid-column: 1 / -1;
-      padding-top: var(--space-2);
-    }
-  }
+}
 </style>

@@ -4,9 +4,9 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { DatabaseConsole } from '../../engine/index.ts';
 import { linkOf } from '../../scripts/sim/story.ts';
+import { run, scriptOf } from '../../src/kit/play/history.ts';
 import { labOf } from '../../src/labs/database/scenario.ts';
 import { databaseSwarm } from '../../src/labs/database/swarm.ts';
-import { run, scriptOf } from '../../src/kit/play/history.ts';
 import { moment, press, startFigure, toTheEnd } from './figure.ts';
 import { overflowPx, watchForTrouble } from './pages.ts';
 

@@ -151,7 +151,9 @@ test('a link from before the page was split leads to the figure’s new location
 test('a link in the prose opens between a sync request and its completion', async ({ page }) => {
   await open(page, FILES, 'disk');
   await page.getByRole('link', { name: 'Pause while a sync is in flight' }).click();
-  await expect(figure(page, 'disk').locator('.figure-caption')).toContainText('syncs the first 768');
+  await expect(figure(page, 'disk').locator('.figure-caption')).toContainText(
+    'syncs the first 768',
+  );
 });
 
 test('an acknowledged write is lost, and the engine reports it', { tag: '@phone' }, async ({

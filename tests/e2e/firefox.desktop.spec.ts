@@ -3,8 +3,8 @@
 import { expect, test } from '@playwright/test';
 import type { Browser, Page } from 'puppeteer-core';
 import { linkOf } from '../../scripts/sim/story.ts';
-import { databaseSwarm } from '../../src/labs/database/swarm.ts';
 import { run, scriptOf } from '../../src/kit/play/history.ts';
+import { databaseSwarm } from '../../src/labs/database/swarm.ts';
 import { figureHashes } from './figure-hashes.ts';
 import { firefoxPath, launchFirefox, noFirefox } from './firefox.ts';
 import { builtPages } from './pages.ts';

@@ -80,7 +80,9 @@ test('a power cut before the sync restores the input tables', { tag: '@phone' },
   await press(button(figure, 'Restart, unsynced lost'), hasTouch);
   await seek(figure);
   await expect(figure.locator('.figure-caption')).toContainText('keys read back correctly');
-  await expect(figure.locator('.figure-caption')).toContainText('000009.sst (never part of a version)');
+  await expect(figure.locator('.figure-caption')).toContainText(
+    '000009.sst (never part of a version)',
+  );
   await expect(figure.locator('[data-file="000009.sst"]')).toContainText('garbage');
   await expect(figure.locator('[data-file="000004.sst"]')).toContainText('in the version');
 });

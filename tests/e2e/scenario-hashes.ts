@@ -1,7 +1,7 @@
 // Runs each figure's scenario in Node to compute the trace hash that browsers must match.
 
-import { labOf } from '../../src/labs/database/scenario.ts';
 import { run, scriptOf } from '../../src/kit/play/history.ts';
+import { labOf } from '../../src/labs/database/scenario.ts';
 import { scenarios } from '../scenarios.ts';
 
 const byId = new Map([...scenarios, labOf(5)].map((scenario) => [scenario.id, scenario]));

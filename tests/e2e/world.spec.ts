@@ -3,9 +3,9 @@
 
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { ClusterConsole } from '../../engine/index.ts';
+import { run, scriptOf } from '../../src/kit/play/history.ts';
 import { worldOf } from '../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../src/labs/world/swarm.ts';
-import { run, scriptOf } from '../../src/kit/play/history.ts';
 import { moment, press, startFigure, toTheEnd } from './figure.ts';
 import { overflowPx, watchForTrouble } from './pages.ts';
 

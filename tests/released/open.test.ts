@@ -30,9 +30,9 @@ import {
   World,
 } from '../../engine/node.ts';
 import { parseProgress, parseProgressFile } from '../../src/kit/exercise/progress.ts';
-import { openLiveLink } from '../../src/labs/live/run/live-link.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
 import type { Harness } from '../../src/kit/runner/harness.ts';
+import { openLiveLink } from '../../src/labs/live/run/live-link.ts';
 import { byCode } from '../unit/chapters/answers/table.ts';
 import { importFrom } from './checkout.ts';
 import { readFixture, releasesWith } from './fixtures.ts';

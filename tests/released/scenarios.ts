@@ -1,15 +1,18 @@
 // Every figure's scenario, looked up by its id, which is what a share link names.
 
 import { globSync } from 'node:fs';
-import type { LiveSetup } from '../../src/labs/live/run/setup.ts';
 import type { AnyScenario } from '../../src/kit/play/scenario.ts';
+import type { LiveSetup } from '../../src/labs/live/run/setup.ts';
 import { importFrom } from './checkout.ts';
 
 /** The scenarios that the modules of a checkout export. */
 export async function scenariosIn(checkout: string): Promise<Map<string, AnyScenario>> {
   const found = new Map<string, AnyScenario>();
   // Older releases keep their figures in src/figures, src/widgets and src/exercise.
-  const pattern = ['src/{chapters,kit/worlds,figures,labs}/**/*.ts', 'src/{widgets,exercise}/*/*.ts'];
+  const pattern = [
+    'src/{chapters,kit/worlds,figures,labs}/**/*.ts',
+    'src/{widgets,exercise}/*/*.ts',
+  ];
   for (const path of globSync(pattern, { cwd: checkout }).sort()) {
     if (/worker|svelte|facts|harness/.test(path)) continue; // they work when they are imported
     const module: Record<string, unknown> = await importFrom(checkout, path).catch(() => ({}));

@@ -2,7 +2,12 @@
 // A hash table drawn as a row of bins, each holding its chain from the top down. An entry keeps its
 // identity, so it slides to its new bin during a resize. A narrow figure wraps after eight bins.
 import type { Snippet } from 'svelte';
-import { bitsOf, bitText, type HashEntryState, type HashState } from '../worlds/projections/hash.ts';
+import {
+  bitsOf,
+  bitText,
+  type HashEntryState,
+  type HashState,
+} from '../worlds/projections/hash.ts';
 
 interface Props {
   table: HashState;
@@ -28,9 +33,19 @@ const entries = $derived(
 );
 </script>
 
-<div class="bins" style:--wide-columns={count} style:--narrow-columns={narrowColumns} style:--depth={depth}>
+<div
+  class="bins"
+  style:--wide-columns={count}
+  style:--narrow-columns={narrowColumns}
+  style:--depth={depth}
+>
   {#each table.buckets as _, bucket (bucket)}
-    <div class="bin" aria-hidden="true" data-here={table.at?.bucket === bucket ? '' : undefined} data-visited={visited?.has(bucket) ? '' : undefined}>
+    <div
+      class="bin"
+      aria-hidden="true"
+      data-here={table.at?.bucket === bucket ? '' : undefined}
+      data-visited={visited?.has(bucket) ? '' : undefined}
+    >
       {isBinary ? bitText(bucket, bitsOf(count)) : bucket}
     </div>
   {/each}
@@ -50,61 +65,64 @@ const entries = $derived(
 </div>
 
 <style>
+.bins {
+  --columns: var(--wide-columns);
+  --head: 1.375rem;
+  --bank: calc(var(--head) + var(--depth) * var(--slot) + var(--space-2));
+  position: relative;
+  display: grid;
+  grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+  grid-auto-rows: var(--bank);
+}
+
+.bin {
+  margin: 0 1px var(--space-1);
+  border: var(--stroke) solid var(--line-strong);
+  border-top: 0;
+  border-radius: 0 0 6px 6px;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  text-align: center;
+  color: var(--ink-soft);
+}
+
+.bin[data-visited] {
+  background: var(--band);
+}
+
+.bin[data-here] {
+  background: var(--accent-wash);
+  border-color: var(--c-current);
+  font-weight: 700;
+  color: var(--ink);
+}
+
+.place {
+  --x: var(--bucket);
+  --y: 0;
+  position: absolute;
+  top: var(--head);
+  left: 0;
+  display: grid;
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  box-sizing: border-box;
+  width: calc(100% / var(--columns));
+  height: var(--slot);
+  padding: 0 4px 3px;
+  transform: translate(
+    calc(var(--x) * 100%),
+    calc(var(--y) * var(--bank) + var(--position) * 100%)
+  );
+}
+
+@container figure (width < 44rem) {
   .bins {
-    --columns: var(--wide-columns);
-    --head: 1.375rem;
-    --bank: calc(var(--head) + var(--depth) * var(--slot) + var(--space-2));
-    position: relative;
-    display: grid;
-    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
-    grid-auto-rows: var(--bank);
-  }
-
-  .bin {
-    margin: 0 1px var(--space-1);
-    border: var(--stroke) solid var(--line-strong);
-    border-top: 0;
-    border-radius: 0 0 6px 6px;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    text-align: center;
-    color: var(--ink-soft);
-  }
-
-  .bin[data-visited] {
-    background: var(--band);
-  }
-
-  .bin[data-here] {
-    background: var(--accent-wash);
-    border-color: var(--c-current);
-    font-weight: 700;
-    color: var(--ink);
+    --columns: var(--narrow-columns);
   }
 
   .place {
-    --x: var(--bucket);
-    --y: 0;
-    position: absolute;
-    top: var(--head);
-    left: 0;
-    display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    box-sizing: border-box;
-    width: calc(100% / var(--columns));
-    height: var(--slot);
-    padding: 0 4px 3px;
-    transform: translate(calc(var(--x) * 100%), calc(var(--y) * var(--bank) + var(--position) * 100%));
+    --x: var(--narrow-x);
+    --y: var(--narrow-y);
   }
-
-  @container figure (width < 44rem) {
-    .bins {
-      --columns: var(--narrow-columns);
-    }
-
-    .place {
-      --x: var(--narrow-x);
-      --y: var(--narrow-y);
-    }
-  }
+}
 </style>

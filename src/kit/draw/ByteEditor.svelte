@@ -49,77 +49,79 @@ function onchange(event: Event): void {
         aria-label="Flip bit {bit}, now {(byte >> bit) & 1}"
         onkeydown={(event) => rove(event, bits, 'row')}
         onfocus={() => (stop = bit)}
-        onclick={() => onwrite(byte ^ (1 << bit))}>{(byte >> bit) & 1}</button
+        onclick={() => onwrite(byte ^ (1 << bit))}
       >
+        {(byte >> bit) & 1}
+      </button>
     {/each}
   </span>
 </div>
 
 <style>
-  .editor {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2) var(--space-6);
-    padding-block: var(--space-2);
-  }
+.editor {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2) var(--space-6);
+  padding-block: var(--space-2);
+}
 
-  label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-  }
+label {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+}
 
+.bits {
+  display: flex;
+  gap: var(--space-1);
+}
+
+/* Separate the two nibbles. */
+.bits :nth-child(5) {
+  margin-inline-start: var(--space-2);
+}
+
+button,
+input {
+  box-sizing: border-box;
+  height: var(--target);
+  margin: 0;
+  padding: 0;
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font: inherit;
+  text-align: center;
+  color: var(--ink);
+}
+
+button {
+  width: 2.25rem;
+  cursor: pointer;
+}
+
+input {
+  width: 3.5rem;
+  font-size: 1rem;
+  font-weight: 600;
+}
+
+button:hover {
+  background: var(--ink);
+  color: var(--ground);
+}
+
+@media (pointer: coarse) {
   .bits {
-    display: flex;
-    gap: var(--space-1);
+    gap: 0;
   }
-
-  /* Separate the two nibbles. */
   .bits :nth-child(5) {
-    margin-inline-start: var(--space-2);
+    margin-inline-start: 1px;
   }
-
-  button,
-  input {
-    box-sizing: border-box;
-    height: var(--target);
-    margin: 0;
-    padding: 0;
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font: inherit;
-    text-align: center;
-    color: var(--ink);
-  }
-
   button {
-    width: 2.25rem;
-    cursor: pointer;
+    width: calc((100cqw - 1px) / 8);
+    max-width: var(--target);
   }
-
-  input {
-    width: 3.5rem;
-    font-size: 1rem;
-    font-weight: 600;
-  }
-
-  button:hover {
-    background: var(--ink);
-    color: var(--ground);
-  }
-
-  @media (pointer: coarse) {
-    .bits {
-      gap: 0;
-    }
-    .bits :nth-child(5) {
-      margin-inline-start: 1px;
-    }
-    button {
-      width: calc((100cqw - 1px) / 8);
-      max-width: var(--target);
-    }
-  }
+}
 </style>

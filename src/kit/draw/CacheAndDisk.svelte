@@ -44,95 +44,95 @@ const percent = (part: number) => `${part * 100}%`;
 </div>
 
 <style>
-  .strip {
-    position: relative;
-    height: calc(2 * var(--lane) + var(--gap));
-  }
+.strip {
+  position: relative;
+  height: calc(2 * var(--lane) + var(--gap));
+}
 
-  .cache,
-  .disk {
-    position: absolute;
-    inset-inline: 0;
-    height: var(--lane);
-  }
+.cache,
+.disk {
+  position: absolute;
+  inset-inline: 0;
+  height: var(--lane);
+}
 
-  .cache {
-    top: 0;
-    border-block: 1px dashed var(--line);
-  }
+.cache {
+  top: 0;
+  border-block: 1px dashed var(--line);
+}
 
-  .disk {
-    bottom: 0;
-    background: var(--band);
-    border-block: 1px solid var(--line-strong);
-  }
+.disk {
+  bottom: 0;
+  background: var(--band);
+  border-block: 1px solid var(--line-strong);
+}
 
-  .strip[data-lies] .disk {
-    background: repeating-linear-gradient(-45deg, var(--line) 0 1px, transparent 1px 7px) var(--band);
-    border-block-style: dotted;
-  }
+.strip[data-lies] .disk {
+  background: repeating-linear-gradient(-45deg, var(--line) 0 1px, transparent 1px 7px) var(--band);
+  border-block-style: dotted;
+}
 
-  .strip[data-off] .cache {
-    background: repeating-linear-gradient(-45deg, var(--line) 0 1px, transparent 1px 6px);
-  }
+.strip[data-off] .cache {
+  background: repeating-linear-gradient(-45deg, var(--line) 0 1px, transparent 1px 6px);
+}
 
-  .tick {
-    position: absolute;
-    bottom: 0;
-    width: 1px;
-    height: var(--lane);
-    background: var(--line-strong);
-  }
+.tick {
+  position: absolute;
+  bottom: 0;
+  width: 1px;
+  height: var(--lane);
+  background: var(--line-strong);
+}
 
-  .watermark {
-    position: absolute;
-    bottom: -5px;
-    z-index: 1;
-    width: 2px;
-    height: calc(var(--lane) + 11px);
-    translate: -1px 0;
-    background: var(--c-durable);
-    transition: inset-inline-start var(--motion-step) var(--motion-ease);
-  }
+.watermark {
+  position: absolute;
+  bottom: -5px;
+  z-index: 1;
+  width: 2px;
+  height: calc(var(--lane) + 11px);
+  translate: -1px 0;
+  background: var(--c-durable);
+  transition: inset-inline-start var(--motion-step) var(--motion-ease);
+}
 
-  .watermark::after {
-    position: absolute;
-    top: -5px;
-    left: -4px;
-    border: 5px solid transparent;
-    border-top-color: var(--c-durable);
-    content: '';
-  }
+.watermark::after {
+  position: absolute;
+  top: -5px;
+  left: -4px;
+  border: 5px solid transparent;
+  border-top-color: var(--c-durable);
+  content: '';
+}
 
-  .box {
-    position: absolute;
-    top: 0;
-    display: grid;
-    place-items: center;
-    height: var(--lane);
-    overflow: hidden;
-    transform: translateY(calc(var(--row) * (var(--lane) + var(--gap))));
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-weight: 600;
-  }
+.box {
+  position: absolute;
+  top: 0;
+  display: grid;
+  place-items: center;
+  height: var(--lane);
+  overflow: hidden;
+  transform: translateY(calc(var(--row) * (var(--lane) + var(--gap))));
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-weight: 600;
+}
 
-  .box[data-current] {
-    z-index: 2;
-    overflow: visible;
-  }
+.box[data-current] {
+  z-index: 2;
+  overflow: visible;
+}
 
-  .box[data-concept='durable'] {
-    border-inline-end-color: var(--surface);
-  }
+.box[data-concept='durable'] {
+  border-inline-end-color: var(--surface);
+}
 
-  .box[data-concept='lost'] span {
-    padding-inline: 0.4em;
-    background: var(--surface);
-    text-decoration: line-through;
-  }
+.box[data-concept='lost'] span {
+  padding-inline: 0.4em;
+  background: var(--surface);
+  text-decoration: line-through;
+}
 
-  .strip[data-off] .box[data-concept='volatile'] {
-    opacity: 0.6;
-  }
+.strip[data-off] .box[data-concept='volatile'] {
+  opacity: 0.6;
+}
 </style>

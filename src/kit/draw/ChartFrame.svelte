@@ -50,7 +50,10 @@ let {
   {/each}
   <svg viewBox="0 0 {width} {height}" preserveAspectRatio="none" aria-hidden="true">
     {@render background?.()}
-    {#each ticks as { percent }}<path class="grid" d="M0 {(percent / 100) * height}H{width}" />{/each}
+    {#each ticks as { percent }}<path
+        class="grid"
+        d="M0 {(percent / 100) * height}H{width}"
+      />{/each}
     {#each columns as x}<path class="grid" d="M{x} 0V{height}" />{/each}
     {@render marks?.()}
     {#each lines as path, line}<path class="line" data-line={line} d={path} />{/each}
@@ -59,64 +62,64 @@ let {
 </div>
 
 <style>
-  .chart {
-    position: relative;
-    height: var(--chart-height);
-    margin-inline-start: var(--scale-width);
-  }
+.chart {
+  position: relative;
+  height: var(--chart-height);
+  margin-inline-start: var(--scale-width);
+}
 
-  .chart :global([data-line]) {
-    --tone: var(--line-0, var(--c-durable));
-  }
+.chart :global([data-line]) {
+  --tone: var(--line-0, var(--c-durable));
+}
 
-  .chart :global([data-line='1']) {
-    --tone: var(--line-1, var(--accent));
-  }
+.chart :global([data-line='1']) {
+  --tone: var(--line-1, var(--accent));
+}
 
-  .chart :global([data-line='2']) {
-    --tone: var(--line-2, var(--ink-soft));
-  }
+.chart :global([data-line='2']) {
+  --tone: var(--line-2, var(--ink-soft));
+}
 
-  .tick {
-    position: absolute;
-    right: calc(100% + var(--space-2));
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-    white-space: nowrap;
-    translate: 0 -50%;
-  }
+.tick {
+  position: absolute;
+  right: calc(100% + var(--space-2));
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+  white-space: nowrap;
+  translate: 0 -50%;
+}
 
-  svg {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    overflow: visible;
-    pointer-events: none;
-  }
+svg {
+  position: absolute;
+  inset: 0;
+  width: 100%;
+  height: 100%;
+  overflow: visible;
+  pointer-events: none;
+}
 
-  svg :global(path) {
-    fill: none;
-    vector-effect: non-scaling-stroke;
-  }
+svg :global(path) {
+  fill: none;
+  vector-effect: non-scaling-stroke;
+}
 
-  .grid {
-    stroke: var(--line);
-    stroke-width: 1px;
-  }
+.grid {
+  stroke: var(--line);
+  stroke-width: 1px;
+}
 
-  .line {
-    stroke: var(--tone);
-    stroke-width: var(--line-width, 2px);
-    stroke-linejoin: round;
-  }
+.line {
+  stroke: var(--tone);
+  stroke-width: var(--line-width, 2px);
+  stroke-linejoin: round;
+}
 
-  .line[data-line='1'] {
-    stroke-dasharray: 7 4;
-  }
+.line[data-line='1'] {
+  stroke-dasharray: 7 4;
+}
 
-  .line[data-line='2'] {
-    stroke-dasharray: 2 4;
-  }
+.line[data-line='2'] {
+  stroke-dasharray: 2 4;
+}
 </style>

@@ -8,20 +8,20 @@ let { line, children }: { line: number; children?: Snippet } = $props();
 <span data-line={line}>{@render children?.()}</span>
 
 <style>
-  span::before {
-    display: inline-block;
-    width: 1.5em;
-    margin-inline-end: 0.4em;
-    vertical-align: middle;
-    content: '';
-    border-top: 2.5px solid var(--line-0, var(--c-durable));
-  }
+span::before {
+  display: inline-block;
+  width: 1.5em;
+  margin-inline-end: 0.4em;
+  vertical-align: middle;
+  content: '';
+  border-top: 2.5px solid var(--line-0, var(--c-durable));
+}
 
-  span[data-line='1']::before {
-    border-top: 2.5px dashed var(--line-1, var(--accent));
-  }
+span[data-line='1']::before {
+  border-top: 2.5px dashed var(--line-1, var(--accent));
+}
 
-  span[data-line='2']::before {
-    border-top: 2.5px dotted var(--line-2, var(--ink-soft));
-  }
+span[data-line='2']::before {
+  border-top: 2.5px dotted var(--line-2, var(--ink-soft));
+}
 </style>

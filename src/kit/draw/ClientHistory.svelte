@@ -35,13 +35,18 @@ const percent = (part: number) => `${(part * 100).toFixed(2)}%`;
                 class="label"
                 data-end={isFlushRight(left) ? '' : undefined}
                 data-high={label === 'high' ? '' : undefined}
-                aria-hidden="true">{bar.label.replace(' -> ', ' → ')}</span
+                aria-hidden="true"
               >
+                {bar.label.replace(' -> ', ' → ')}
+              </span>
             {/if}
             {#if point !== undefined}
-              <span class="point" style:left={percent(Math.min(1, Math.max(0, (point - left) / width)))}
-                ><b>{bar.point?.number}</b></span
+              <span
+                class="point"
+                style:left={percent(Math.min(1, Math.max(0, (point - left) / width)))}
               >
+                <b>{bar.point?.number}</b>
+              </span>
             {/if}
           </li>
         {/each}
@@ -49,116 +54,118 @@ const percent = (part: number) => `${(part * 100).toFixed(2)}%`;
     </div>
   {/each}
   <p class="axis">
-    <span>{(picture.fromTicks / 1000).toFixed(0)} ms</span><span>{(picture.toTicks / 1000).toFixed(0)} ms</span>
+    <span>{(picture.fromTicks / 1000).toFixed(0)} ms</span><span>
+      {(picture.toTicks / 1000).toFixed(0)} ms
+    </span>
   </p>
 </div>
 
 <style>
-  .history {
-    font-size: var(--text-min);
-  }
+.history {
+  font-size: var(--text-min);
+}
 
-  .client {
-    display: grid;
-    grid-template-columns: 2rem 1fr;
-    align-items: center;
-    border-block-end: 1px solid var(--line);
-  }
+.client {
+  display: grid;
+  grid-template-columns: 2rem 1fr;
+  align-items: center;
+  border-block-end: 1px solid var(--line);
+}
 
-  .name {
-    display: grid;
-    place-items: center;
-    width: 1.6rem;
-    height: 1.6rem;
-    margin: 0;
-    border: var(--stroke) solid var(--ink);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-weight: 700;
-  }
+.name {
+  display: grid;
+  place-items: center;
+  width: 1.6rem;
+  height: 1.6rem;
+  margin: 0;
+  border: var(--stroke) solid var(--ink);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-weight: 700;
+}
 
-  .lane {
-    position: relative;
-    height: 4.2rem;
-    margin: 0;
-    padding: 0;
-    overflow: hidden;
-    list-style: none;
-  }
+.lane {
+  position: relative;
+  height: 4.2rem;
+  margin: 0;
+  padding: 0;
+  overflow: hidden;
+  list-style: none;
+}
 
-  li {
-    position: absolute;
-    inset-block-end: 0.85rem;
-    height: 1.2rem;
-    margin: 0;
-    background: color-mix(in srgb, var(--s-committed) 22%, var(--surface));
-    border: var(--stroke) solid var(--s-committed);
-  }
+li {
+  position: absolute;
+  inset-block-end: 0.85rem;
+  height: 1.2rem;
+  margin: 0;
+  background: color-mix(in srgb, var(--s-committed) 22%, var(--surface));
+  border: var(--stroke) solid var(--s-committed);
+}
 
-  li[data-outcome='failed'] {
-    background: var(--surface);
-    border-color: var(--c-lost);
-  }
+li[data-outcome='failed'] {
+  background: var(--surface);
+  border-color: var(--c-lost);
+}
 
-  li:is([data-outcome='unknown'], [data-open]) {
-    background: repeating-linear-gradient(-45deg, var(--x-intent) 0 1.5px, var(--surface) 1.5px 6px);
-    border-color: var(--x-intent);
-    border-style: dashed;
-  }
+li:is([data-outcome='unknown'], [data-open]) {
+  background: repeating-linear-gradient(-45deg, var(--x-intent) 0 1.5px, var(--surface) 1.5px 6px);
+  border-color: var(--x-intent);
+  border-style: dashed;
+}
 
-  li[data-open] {
-    border-inline-end: 0;
-  }
+li[data-open] {
+  border-inline-end: 0;
+}
 
-  li:is([data-mark='core'], [data-mark='stuck']) {
-    background: var(--c-corrupt-wash);
-    border: 2.5px solid var(--c-corrupt);
-  }
+li:is([data-mark='core'], [data-mark='stuck']) {
+  background: var(--c-corrupt-wash);
+  border: 2.5px solid var(--c-corrupt);
+}
 
-  .label {
-    position: absolute;
-    inset-block-end: calc(100% + 2px);
-    inset-inline-start: 0;
-    font-family: var(--font-mono);
-    line-height: 1.4;
-    white-space: nowrap;
-  }
+.label {
+  position: absolute;
+  inset-block-end: calc(100% + 2px);
+  inset-inline-start: 0;
+  font-family: var(--font-mono);
+  line-height: 1.4;
+  white-space: nowrap;
+}
 
-  .label[data-high] {
-    inset-block-end: calc(100% + 1.1rem);
-  }
+.label[data-high] {
+  inset-block-end: calc(100% + 1.1rem);
+}
 
-  .label[data-end] {
-    inset-inline: auto 0;
-  }
+.label[data-end] {
+  inset-inline: auto 0;
+}
 
-  [data-mark='stuck'] .label {
-    font-weight: 700;
-    color: var(--c-corrupt);
-  }
+[data-mark='stuck'] .label {
+  font-weight: 700;
+  color: var(--c-corrupt);
+}
 
-  .point {
-    position: absolute;
-    inset-block: 0 -2px;
-    width: 2px;
-    background: var(--ink);
-  }
+.point {
+  position: absolute;
+  inset-block: 0 -2px;
+  width: 2px;
+  background: var(--ink);
+}
 
-  .point b {
-    position: absolute;
-    inset-block-start: 100%;
-    translate: calc(-50% + 1px) 0;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    line-height: 1;
-  }
+.point b {
+  position: absolute;
+  inset-block-start: 100%;
+  translate: calc(-50% + 1px) 0;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  line-height: 1;
+}
 
-  .axis {
-    display: flex;
-    justify-content: space-between;
-    margin: 0;
-    padding: var(--space-1) 0 0 2rem;
-    font-family: var(--font-mono);
-    color: var(--ink-soft);
-  }
+.axis {
+  display: flex;
+  justify-content: space-between;
+  margin: 0;
+  padding: var(--space-1) 0 0 2rem;
+  font-family: var(--font-mono);
+  color: var(--ink-soft);
+}
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
 // A list of the run's events with the current one highlighted. It is the figure's text alternative,
 // and shares its cursor. Only visible rows are rendered, so long runs cost no more than short ones.
-import CaptionText from '../ui/CaptionText.svelte';
+
 import type { AnyPlayer } from '../play/player.svelte.ts';
+import CaptionText from '../ui/CaptionText.svelte';
 import { indices, windowOf } from './window.ts';
 
 let { player }: { player: AnyPlayer } = $props();
@@ -79,75 +80,75 @@ function onkeydown(event: KeyboardEvent): void {
 </div>
 
 <style>
-  .events {
-    height: max(var(--stage-height, 16rem) - 2 * var(--figure-pad, 1rem), 13rem);
-    overflow-y: auto;
-    border: 1px solid var(--line);
-  }
+.events {
+  height: max(var(--stage-height, 16rem) - 2 * var(--figure-pad, 1rem), 13rem);
+  overflow-y: auto;
+  border: 1px solid var(--line);
+}
 
-  .all {
-    position: relative;
-    padding: 0;
-    background: none !important;
-  }
+.all {
+  position: relative;
+  padding: 0;
+  background: none !important;
+}
 
+.row {
+  position: absolute;
+  inset-inline: 0;
+  display: grid;
+  grid-template-columns: 3ch minmax(11rem, max-content) 1fr;
+  align-items: center;
+  gap: var(--space-3);
+  padding-inline: var(--space-3);
+  cursor: pointer;
+}
+
+.row[data-band] {
+  background: var(--band);
+}
+
+.row:hover {
+  background: var(--accent-wash);
+}
+
+.row[data-current] {
+  outline: 2px solid var(--c-current);
+  outline-offset: -2px;
+  background: var(--accent-wash);
+}
+
+.number {
+  text-align: end;
+  color: var(--ink-soft);
+}
+
+.words {
+  overflow: hidden;
+  font-family: var(--font-ui);
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+
+.words :global(.concept)::before {
+  margin-inline-start: 0.15em;
+}
+
+@container figure (width < 40rem) {
   .row {
-    position: absolute;
-    inset-inline: 0;
-    display: grid;
-    grid-template-columns: 3ch minmax(11rem, max-content) 1fr;
-    align-items: center;
-    gap: var(--space-3);
-    padding-inline: var(--space-3);
-    cursor: pointer;
+    grid-template-columns: 3ch 1fr;
+    grid-template-rows: 1fr 1fr;
+    gap: 0 var(--space-2);
   }
-
-  .row[data-band] {
-    background: var(--band);
-  }
-
-  .row:hover {
-    background: var(--accent-wash);
-  }
-
-  .row[data-current] {
-    outline: 2px solid var(--c-current);
-    outline-offset: -2px;
-    background: var(--accent-wash);
-  }
-
   .number {
-    text-align: end;
+    grid-row: span 2;
+  }
+  .type {
+    align-self: end;
+    font-size: var(--text-min);
     color: var(--ink-soft);
   }
-
   .words {
-    overflow: hidden;
-    font-family: var(--font-ui);
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    align-self: start;
   }
-
-  .words :global(.concept)::before {
-    margin-inline-start: 0.15em;
-  }
-
-  @container figure (width < 40rem) {
-    .row {
-      grid-template-columns: 3ch 1fr;
-      grid-template-rows: 1fr 1fr;
-      gap: 0 var(--space-2);
-    }
-    .number {
-      grid-row: span 2;
-    }
-    .type {
-      align-self: end;
-      font-size: var(--text-min);
-      color: var(--ink-soft);
-    }
-    .words {
-      align-self: start;
-    }
-  }
+}
 </style>

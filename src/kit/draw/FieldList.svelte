@@ -75,7 +75,9 @@ function namesOf(path: string): readonly [of: string, name: string] {
         onblur={() => onpoint(undefined)}
       >
         <span class="swatch" aria-hidden="true"></span>
-        <span class="path"><span class="of">{namesOf(path)[0]}</span><span>{namesOf(path)[1]}</span></span>
+        <span class="path">
+          <span class="of">{namesOf(path)[0]}</span><span>{namesOf(path)[1]}</span>
+        </span>
         <span class="value">{shownValue(span)}</span>
       </button>
     </li>
@@ -83,93 +85,93 @@ function namesOf(path: string): readonly [of: string, name: string] {
 </ul>
 
 <style>
-  ul {
-    position: relative;
-    isolation: isolate; /* avoids repainting while other elements move */
-    display: grid;
-    align-content: start;
-    max-height: var(--grid);
-    margin: 0;
-    padding: 0;
-    overflow-y: auto;
-    list-style: none;
-  }
+ul {
+  position: relative;
+  isolation: isolate; /* avoids repainting while other elements move */
+  display: grid;
+  align-content: start;
+  max-height: var(--grid);
+  margin: 0;
+  padding: 0;
+  overflow-y: auto;
+  list-style: none;
+}
 
-  li[data-field='corrupt'] {
-    --tint: var(--c-corrupt-wash);
-    --tint-ink: var(--c-corrupt);
-  }
+li[data-field='corrupt'] {
+  --tint: var(--c-corrupt-wash);
+  --tint-ink: var(--c-corrupt);
+}
 
+button {
+  display: grid;
+  grid-template-columns: 1rem 1fr auto;
+  align-items: center;
+  gap: var(--space-2);
+  width: 100%;
+  min-height: 1.875rem;
+  padding: 0 var(--space-2);
+  background: none;
+  border: 0;
+  font: inherit;
+  text-align: start;
+  color: var(--ink);
+  cursor: pointer;
+}
+
+@media (pointer: coarse) {
   button {
-    display: grid;
-    grid-template-columns: 1rem 1fr auto;
-    align-items: center;
-    gap: var(--space-2);
-    width: 100%;
-    min-height: 1.875rem;
-    padding: 0 var(--space-2);
-    background: none;
-    border: 0;
-    font: inherit;
-    text-align: start;
-    color: var(--ink);
-    cursor: pointer;
+    min-height: var(--target);
   }
+}
 
-  @media (pointer: coarse) {
-    button {
-      min-height: var(--target);
-    }
-  }
+[data-lit] button,
+button:hover {
+  background: var(--accent-wash);
+}
 
-  [data-lit] button,
-  button:hover {
-    background: var(--accent-wash);
-  }
+.swatch {
+  width: 1rem;
+  height: 1rem;
+  background: var(--tint);
+  border: 1px solid var(--tint-ink);
+}
 
-  .swatch {
-    width: 1rem;
-    height: 1rem;
-    background: var(--tint);
-    border: 1px solid var(--tint-ink);
-  }
+[data-lit] .swatch {
+  background: var(--tint-ink);
+}
 
-  [data-lit] .swatch {
-    background: var(--tint-ink);
-  }
+.path {
+  display: flex;
+  min-width: 0;
+  white-space: pre;
+}
 
-  .path {
-    display: flex;
-    min-width: 0;
-    white-space: pre;
-  }
+.path span {
+  flex: none;
+  max-width: 100%;
+}
 
-  .path span {
-    flex: none;
-    max-width: 100%;
-  }
+.path .of {
+  flex: 0 1 auto;
+  min-width: 2ch;
+}
 
-  .path .of {
-    flex: 0 1 auto;
-    min-width: 2ch;
-  }
+.path span,
+.value {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: pre;
+}
 
-  .path span,
-  .value {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: pre;
-  }
+.value {
+  max-width: 14ch;
+  color: var(--ink-soft);
+}
 
-  .value {
-    max-width: 14ch;
-    color: var(--ink-soft);
+@container hex (width < 640px) {
+  ul {
+    max-height: 11.5rem;
+    border-bottom: 1px solid var(--line);
   }
-
-  @container hex (width < 640px) {
-    ul {
-      max-height: 11.5rem;
-      border-bottom: 1px solid var(--line);
-    }
-  }
+}
 </style>

@@ -2,9 +2,9 @@
 // The inspector's view of one file: an annotated window of bytes, with navigation. The reader can
 // corrupt bytes in a copy to see which checksum detects the change.
 import { describeBlockContents, type describeFile, fileKind } from '../engine.ts';
+import { compressedBlock, partAt, WINDOW_BYTES, windowAt, windowFor } from './file-view.ts';
 import HexGrid from './HexGrid.svelte';
 import { leafAt, leavesOf } from './hex-grid.ts';
-import { compressedBlock, partAt, WINDOW_BYTES, windowAt, windowFor } from './file-view.ts';
 
 interface Props {
   name: string;
@@ -77,10 +77,19 @@ function undoChanges(): void {
 <div class="file-view" bind:clientWidth={widthPx}>
   <p class="what">
     <b translate="no">{name}</b>
-    {describe ? 'a file from your store' : kind ? KINDS[kind] : 'not a database file'}, {bytes.length.toLocaleString('en-US')} bytes
+    {describe ? 'a file from your store' : kind ? KINDS[kind] : 'not a database file'}, {bytes.length.toLocaleString(
+      'en-US',
+    )} bytes
   </p>
   <div class="ways" role="group" aria-label="Navigation">
-    <button class="action" type="button" disabled={from === 0} onclick={() => go(from - WINDOW_BYTES)}>Back</button>
+    <button
+      class="action"
+      type="button"
+      disabled={from === 0}
+      onclick={() => go(from - WINDOW_BYTES)}
+    >
+      Back
+    </button>
     <input
       type="range"
       min="0"
@@ -92,9 +101,16 @@ function undoChanges(): void {
       aria-valuetext="byte {from} of {bytes.length}"
       oninput={(event) => go(Number(event.currentTarget.value))}
     />
-    <button class="action" type="button" disabled={from >= last} onclick={() => go(from + WINDOW_BYTES)}>Forward</button>
-    <label
-      >go to
+    <button
+      class="action"
+      type="button"
+      disabled={from >= last}
+      onclick={() => go(from + WINDOW_BYTES)}
+    >
+      Forward
+    </button>
+    <label>
+      go to
       <select
         value=""
         onchange={(event) => {
@@ -108,14 +124,16 @@ function undoChanges(): void {
           <option value={offset}>{what} at {offset}</option>
         {/each}
         <option value={Math.max(0, bytes.length - 64)}>the end</option>
-      </select></label
-    >
+      </select>
+    </label>
     <button
       class="action"
       type="button"
       disabled={!part || part.offset + part.size >= bytes.length}
-      onclick={() => part && go(part.offset + part.size)}>Next part</button
+      onclick={() => part && go(part.offset + part.size)}
     >
+      Next part
+    </button>
   </div>
   <HexGrid
     bytes={view.bytes}
@@ -136,7 +154,9 @@ function undoChanges(): void {
       <p>Corruption found:</p>
       <ul>
         {#each view.damage as { name: what, offset, doc } (offset)}
-          <li><span class="concept" data-concept="corrupt">{what}</span> at {place(offset)}: {doc}</li>
+          <li>
+            <span class="concept" data-concept="corrupt">{what}</span> at {place(offset)}: {doc}
+          </li>
         {/each}
       </ul>
     {:else if !describe}
@@ -145,77 +165,83 @@ function undoChanges(): void {
   </div>
   {#if changed.length > 0}
     <p>
-      {changed.length} {changed.length === 1 ? 'byte' : 'bytes'} of this copy changed.
+      {changed.length}
+      {changed.length === 1 ? 'byte' : 'bytes'} of this copy changed.
       <button class="action" type="button" onclick={undoChanges}>Undo all changes</button>
     </p>
   {/if}
   {#if inside}
     <h3>Block {packed}, decompressed: {inside.bytes.length} bytes</h3>
-    <HexGrid bytes={inside.bytes} spans={inside.span.children ?? []} label="block {packed}, decompressed" rowsMax={NARROW_ROWS} />
+    <HexGrid
+      bytes={inside.bytes}
+      spans={inside.span.children ?? []}
+      label="block {packed}, decompressed"
+      rowsMax={NARROW_ROWS}
+    />
   {/if}
 </div>
 
 <style>
-  .file-view {
-    container: figure / inline-size;
-    padding-block-start: var(--space-3);
-    border-block-start: 1px solid var(--line);
-  }
+.file-view {
+  container: figure / inline-size;
+  padding-block-start: var(--space-3);
+  border-block-start: 1px solid var(--line);
+}
 
-  .what,
-  .damage p,
-  .doc {
-    margin: 0 0 var(--space-2);
-  }
+.what,
+.damage p,
+.doc {
+  margin: 0 0 var(--space-2);
+}
 
-  .what b {
-    font-family: var(--font-mono);
-  }
+.what b {
+  font-family: var(--font-mono);
+}
 
-  .ways {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    margin-block-end: var(--space-3);
-  }
+.ways {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  margin-block-end: var(--space-3);
+}
 
-  input[type='range'] {
-    flex: 1 1 6rem;
-    min-width: 0;
-    min-height: var(--target);
-    accent-color: var(--accent);
-  }
+input[type='range'] {
+  flex: 1 1 6rem;
+  min-width: 0;
+  min-height: var(--target);
+  accent-color: var(--accent);
+}
 
-  select {
-    height: var(--target);
-    max-width: 12rem;
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font: inherit;
-    color: var(--ink);
-  }
+select {
+  height: var(--target);
+  max-width: 12rem;
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font: inherit;
+  color: var(--ink);
+}
 
-  .doc {
-    min-height: 2.8em;
-    padding-block-start: var(--space-2);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.doc {
+  min-height: 2.8em;
+  padding-block-start: var(--space-2);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .doc b {
-    color: var(--ink);
-  }
+.doc b {
+  color: var(--ink);
+}
 
-  .damage ul {
-    margin: 0 0 var(--space-3);
-    padding-inline-start: 1.25rem;
-  }
+.damage ul {
+  margin: 0 0 var(--space-3);
+  padding-inline-start: 1.25rem;
+}
 
-  h3 {
-    margin: var(--space-4) 0 var(--space-2);
-    font-size: var(--text-ui);
-  }
+h3 {
+  margin: var(--space-4) 0 var(--space-2);
+  font-size: var(--text-ui);
+}
 </style>

@@ -27,57 +27,61 @@ const groups = $derived(
   {#if look}
     <span><span class="field" data-field="key">{look.key}</span> hashes to</span>
     <span class="bits" role="img" aria-label="32 bits that end in {bitText(look.hash, bits)}">
-      {#each groups as group, index (index)}<span class="group"
-          >{#each group as { bit, counts }, at (at)}<span data-counts={counts ? '' : undefined}>{bit}</span>{/each}</span
-        >{/each}
+      {#each groups as group, index (index)}<span class="group">
+          {#each group as { bit, counts }, at (at)}<span data-counts={counts ? '' : undefined}>
+              {bit}
+            </span>{/each}
+        </span>{/each}
     </span>
     <span>bucket <b>{look.bucket}</b> of {buckets}</span>
   {:else}
-    <span class="quiet">{buckets} buckets: the last {bits} bits of a key’s hash will choose one.</span>
+    <span class="quiet">
+      {buckets} buckets: the last {bits} bits of a key’s hash will choose one.
+    </span>
   {/if}
 </p>
 
 <style>
-  .hash {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-3);
-    align-items: baseline;
-    min-height: 1.5rem;
-    margin: 0;
-    font-size: var(--text-label);
-  }
+.hash {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-3);
+  align-items: baseline;
+  min-height: 1.5rem;
+  margin: 0;
+  font-size: var(--text-label);
+}
 
-  .quiet {
-    color: var(--ink-soft);
+.quiet {
+  color: var(--ink-soft);
+}
+
+.bits {
+  display: inline-flex;
+  gap: 0.4em;
+  font-family: var(--font-mono);
+  color: var(--ink-soft);
+}
+
+[data-counts] {
+  background: var(--accent-wash);
+  box-shadow: 0 2px 0 var(--c-current);
+  font-weight: 700;
+  color: var(--ink);
+}
+
+b {
+  font-family: var(--font-mono);
+}
+
+@container figure (width < 34rem) {
+  .hash {
+    min-height: 4.25rem;
+    align-content: start;
   }
 
   .bits {
-    display: inline-flex;
-    gap: 0.4em;
-    font-family: var(--font-mono);
-    color: var(--ink-soft);
+    width: 100%;
   }
-
-  [data-counts] {
-    background: var(--accent-wash);
-    box-shadow: 0 2px 0 var(--c-current);
-    font-weight: 700;
-    color: var(--ink);
-  }
-
-  b {
-    font-family: var(--font-mono);
-  }
-
-  @container figure (width < 34rem) {
-    .hash {
-      min-height: 4.25rem;
-      align-content: start;
-    }
-
-    .bits {
-      width: 100%;
-    }
-  }
+}
 </style>

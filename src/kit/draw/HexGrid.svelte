@@ -142,84 +142,95 @@ const inCurrent = (offset: number) =>
 
 <div class="hex" bind:clientWidth={widthPx} translate="no">
   <div class="body" data-fields={leaves.length ? '' : undefined}>
-  <div
-    class="grid"
-    role="listbox"
-    tabindex="0"
-    aria-label="Bytes of {label}"
-    aria-activedescendant={bytes.length ? `${uid}-${at}` : undefined}
-    style:max-height="{rowsMax * ROW_PX}px"
-    bind:this={scroller}
-    onscroll={() => (scrollTop = scroller?.scrollTop ?? 0)}
-    {onkeydown}
-    {onpointerover}
-    onpointerleave={() => (pointed = undefined)}
-    {onclick}
-  >
-    <!--
+    <div
+      class="grid"
+      role="listbox"
+      tabindex="0"
+      aria-label="Bytes of {label}"
+      aria-activedescendant={bytes.length ? `${uid}-${at}` : undefined}
+      style:max-height="{rowsMax * ROW_PX}px"
+      bind:this={scroller}
+      onscroll={() => (scrollTop = scroller?.scrollTop ?? 0)}
+      {onkeydown}
+      {onpointerover}
+      onpointerleave={() => (pointed = undefined)}
+      {onclick}
+    >
+      <!--
       Only the selected byte is exposed to screen readers. It has its own parent, because inserting
       an element restyles all of its siblings.
     -->
-    <div role="presentation">
-      {#key at}
-        {#if bytes.length}
-          <span
-            class="sr-only"
-            id="{uid}-{at}"
-            role="option"
-            aria-selected="true"
-            aria-setsize={bytes.length}
-            aria-posinset={at + 1}>{byteText(bytes[at]!, base + at, leaves[leafAt(leaves, at)], conceptAt?.(at))}</span
+      <div role="presentation">
+        {#key at}
+          {#if bytes.length}
+            <span
+              class="sr-only"
+              id="{uid}-{at}"
+              role="option"
+              aria-selected="true"
+              aria-setsize={bytes.length}
+              aria-posinset={at + 1}
+            >
+              {byteText(bytes[at]!, base + at, leaves[leafAt(leaves, at)], conceptAt?.(at))}
+            </span>
+          {/if}
+        {/key}
+      </div>
+      {#if bytes.length === 0}<p>No bytes to show.</p>{/if}
+      <div class="all" role="presentation" style:--halves={halves} style:--row="{ROW_PX}px">
+        {#each indices(shown) as half (half)}
+          {@const from = half * HALF_BYTES}
+          <div
+            class="half"
+            role="presentation"
+            style:--half={half}
+            data-odd={half % 2 ? '' : undefined}
           >
-        {/if}
-      {/key}
+            <span class="offset" aria-hidden="true">{hexOffset(base + from)}</span>
+            <span class="bytes" aria-hidden="true">
+              {#each bytes.subarray(from, from + HALF_BYTES) as byte, place (place)}
+                {@const offset = from + place}
+                {@const leaf = leafAt(leaves, offset)}
+                <span
+                  class="byte"
+                  data-selected={offset === at ? '' : undefined}
+                  data-offset={offset}
+                  data-field={leaf < 0 ? undefined : tintOf(leaves[leaf]!.span.kind)}
+                  data-concept={conceptAt?.(offset)}
+                  data-lit={leaf >= 0 && leaf === litLeaf ? '' : undefined}
+                  data-event={inCurrent(offset) ? '' : undefined}
+                >
+                  {offset === at && digit ? `${digit.toLowerCase()}_` : hexByte(byte)}
+                </span>
+              {/each}
+            </span>
+            <span class="characters" aria-hidden="true">
+              {#each bytes.subarray(from, from + HALF_BYTES) as byte, place (place)}
+                {@const leaf = leafAt(leaves, from + place)}
+                <span
+                  data-offset={from + place}
+                  data-field={leaf < 0 ? undefined : tintOf(leaves[leaf]!.span.kind)}
+                  data-lit={leaf >= 0 && leaf === litLeaf ? '' : undefined}
+                >
+                  {asciiOf(byte)}
+                </span>
+              {/each}
+            </span>
+          </div>
+        {/each}
+      </div>
     </div>
-    {#if bytes.length === 0}<p>No bytes to show.</p>{/if}
-    <div class="all" role="presentation" style:--halves={halves} style:--row="{ROW_PX}px">
-      {#each indices(shown) as half (half)}
-        {@const from = half * HALF_BYTES}
-        <div class="half" role="presentation" style:--half={half} data-odd={half % 2 ? '' : undefined}>
-          <span class="offset" aria-hidden="true">{hexOffset(base + from)}</span>
-          <span class="bytes" aria-hidden="true">
-            {#each bytes.subarray(from, from + HALF_BYTES) as byte, place (place)}
-              {@const offset = from + place}
-              {@const leaf = leafAt(leaves, offset)}
-              <span
-                class="byte"
-                data-selected={offset === at ? '' : undefined}
-                data-offset={offset}
-                data-field={leaf < 0 ? undefined : tintOf(leaves[leaf]!.span.kind)}
-                data-concept={conceptAt?.(offset)}
-                data-lit={leaf >= 0 && leaf === litLeaf ? '' : undefined}
-                data-event={inCurrent(offset) ? '' : undefined}>{offset === at && digit ? `${digit.toLowerCase()}_` : hexByte(byte)}</span
-              >
-            {/each}
-          </span>
-          <span class="characters" aria-hidden="true">
-            {#each bytes.subarray(from, from + HALF_BYTES) as byte, place (place)}
-              {@const leaf = leafAt(leaves, from + place)}
-              <span
-                data-offset={from + place}
-                data-field={leaf < 0 ? undefined : tintOf(leaves[leaf]!.span.kind)}
-                data-lit={leaf >= 0 && leaf === litLeaf ? '' : undefined}>{asciiOf(byte)}</span
-              >
-            {/each}
-          </span>
-        </div>
-      {/each}
-    </div>
-  </div>
 
-  {#if leaves.length}
-    <FieldList
-      {leaves}
-      selected={leafAt(leaves, at)}
-      lit={litLeaf}
-      heightPx={rowsMax * ROW_PX}
-      onselect={select}
-      onpoint={(leaf) => (pointed = leaf)}
-    />
-  {/if}
+    {#if leaves.length}
+      <FieldList
+        {leaves}
+        selected={leafAt(leaves, at)}
+        lit={litLeaf}
+        heightPx={rowsMax * ROW_PX}
+        onselect={select}
+        onpoint={(leaf) => (pointed = leaf)}
+      />
+    {/if}
   </div>
 
   {#if onwrite && bytes.length}
@@ -228,168 +239,168 @@ const inCurrent = (offset: number) =>
 </div>
 
 <style>
-  .hex {
-    container: hex / inline-size;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-variant-ligatures: none;
-    font-variant-numeric: tabular-nums;
-  }
+.hex {
+  container: hex / inline-size;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-variant-ligatures: none;
+  font-variant-numeric: tabular-nums;
+}
 
-  .grid {
-    isolation: isolate; /* avoids repainting while other elements move */
-    overflow: auto;
-    border-block: 1px solid var(--line);
-  }
+.grid {
+  isolation: isolate; /* avoids repainting while other elements move */
+  overflow: auto;
+  border-block: 1px solid var(--line);
+}
 
-  /* The field list goes beside the bytes if there is room, and otherwise below. */
+/* The field list goes beside the bytes if there is room, and otherwise below. */
+.body[data-fields] {
+  display: grid;
+  grid-template-columns: 80ch minmax(14rem, 1fr);
+  align-items: start;
+  gap: 0 var(--space-4);
+}
+
+.all {
+  position: relative;
+  height: calc(round(up, var(--halves) / 2, 1) * var(--row));
+}
+
+/* Each row has two halves, side by side or, on a phone, stacked. */
+.half {
+  --halves: 0; /* if inherited, every byte would be restyled as the file grows */
+  --x: mod(var(--half), 2);
+  display: contents;
+}
+
+.offset,
+.bytes,
+.characters {
+  position: absolute;
+  top: calc(round(down, var(--half) / 2, 1) * var(--row));
+  height: var(--row);
+  line-height: var(--row);
+  white-space: nowrap;
+}
+
+.offset {
+  left: 0;
+  width: 7ch;
+  color: var(--ink-soft);
+}
+
+.half[data-odd] .offset {
+  display: none;
+}
+
+.bytes {
+  left: calc(8ch + var(--x) * (8 * 3.25ch + 1ch));
+  display: flex;
+}
+
+.characters {
+  left: calc(8ch + 2 * (8 * 3.25ch + 1ch) + var(--x) * 8.5ch);
+  display: flex;
+  color: var(--ink-soft);
+}
+
+.characters span {
+  width: 1ch;
+  text-align: center;
+  cursor: pointer;
+}
+
+.byte {
+  width: 3.25ch;
+  height: calc(var(--row) - 4px);
+  margin-block: 2px;
+  line-height: calc(var(--row) - 6px);
+  text-align: center;
+  border-bottom: 2px solid transparent;
+  cursor: pointer;
+}
+
+/* Bytes that cannot be parsed as any field. */
+[data-field='corrupt'] {
+  --tint: var(--c-corrupt-wash);
+  --tint-ink: var(--c-corrupt);
+}
+
+[data-field] {
+  background: var(--tint);
+  color: var(--tint-ink);
+}
+
+.byte[data-concept='durable'] {
+  border-bottom-color: var(--tone);
+}
+
+.byte[data-concept='volatile'] {
+  border-bottom: 2px dashed var(--tone);
+}
+
+.byte[data-concept='lost'] {
+  color: var(--tone);
+  text-decoration-line: line-through;
+}
+
+.byte[data-concept='corrupt'] {
+  text-decoration-line: underline; /* concepts.css makes it wavy */
+  text-underline-offset: 2px;
+}
+
+.byte[data-event] {
+  box-shadow: inset 0 2px var(--c-current);
+}
+
+.bytes [data-lit],
+.characters [data-lit] {
+  background: var(--tint-ink);
+  color: var(--tint);
+}
+
+.bytes [data-field='corrupt'][data-lit],
+.characters [data-field='corrupt'][data-lit] {
+  background: var(--tint);
+  box-shadow: inset 0 -3px var(--tint-ink);
+  color: var(--tint-ink);
+}
+
+.byte[data-selected] {
+  outline: 2px solid var(--c-current);
+  outline-offset: -1px;
+}
+
+@container hex (width < 640px) {
   .body[data-fields] {
-    display: grid;
-    grid-template-columns: 80ch minmax(14rem, 1fr);
-    align-items: start;
-    gap: 0 var(--space-4);
+    grid-template-columns: 1fr;
   }
-
   .all {
-    position: relative;
-    height: calc(round(up, var(--halves) / 2, 1) * var(--row));
+    height: calc(var(--halves) * var(--row));
   }
-
-  /* Each row has two halves, side by side or, on a phone, stacked. */
   .half {
-    --halves: 0; /* if inherited, every byte would be restyled as the file grows */
-    --x: mod(var(--half), 2);
-    display: contents;
+    --x: 0;
   }
-
   .offset,
   .bytes,
   .characters {
-    position: absolute;
-    top: calc(round(down, var(--half) / 2, 1) * var(--row));
-    height: var(--row);
-    line-height: var(--row);
-    white-space: nowrap;
+    top: calc(var(--half) * var(--row));
   }
-
-  .offset {
-    left: 0;
-    width: 7ch;
-    color: var(--ink-soft);
-  }
-
   .half[data-odd] .offset {
-    display: none;
+    display: block;
   }
-
+  .offset {
+    width: 6ch;
+    font-size: var(--text-min);
+  }
   .bytes {
-    left: calc(8ch + var(--x) * (8 * 3.25ch + 1ch));
-    display: flex;
+    left: 6ch;
   }
-
-  .characters {
-    left: calc(8ch + 2 * (8 * 3.25ch + 1ch) + var(--x) * 8.5ch);
-    display: flex;
-    color: var(--ink-soft);
-  }
-
-  .characters span {
-    width: 1ch;
-    text-align: center;
-    cursor: pointer;
-  }
-
   .byte {
-    width: 3.25ch;
-    height: calc(var(--row) - 4px);
-    margin-block: 2px;
-    line-height: calc(var(--row) - 6px);
-    text-align: center;
-    border-bottom: 2px solid transparent;
-    cursor: pointer;
+    width: 3ch;
   }
-
-  /* Bytes that cannot be parsed as any field. */
-  [data-field='corrupt'] {
-    --tint: var(--c-corrupt-wash);
-    --tint-ink: var(--c-corrupt);
+  .characters {
+    left: calc(6ch + 8 * 3ch + 0.75ch);
   }
-
-  [data-field] {
-    background: var(--tint);
-    color: var(--tint-ink);
-  }
-
-  .byte[data-concept='durable'] {
-    border-bottom-color: var(--tone);
-  }
-
-  .byte[data-concept='volatile'] {
-    border-bottom: 2px dashed var(--tone);
-  }
-
-  .byte[data-concept='lost'] {
-    color: var(--tone);
-    text-decoration-line: line-through;
-  }
-
-  .byte[data-concept='corrupt'] {
-    text-decoration-line: underline; /* concepts.css makes it wavy */
-    text-underline-offset: 2px;
-  }
-
-  .byte[data-event] {
-    box-shadow: inset 0 2px var(--c-current);
-  }
-
-  .bytes [data-lit],
-  .characters [data-lit] {
-    background: var(--tint-ink);
-    color: var(--tint);
-  }
-
-  .bytes [data-field='corrupt'][data-lit],
-  .characters [data-field='corrupt'][data-lit] {
-    background: var(--tint);
-    box-shadow: inset 0 -3px var(--tint-ink);
-    color: var(--tint-ink);
-  }
-
-  .byte[data-selected] {
-    outline: 2px solid var(--c-current);
-    outline-offset: -1px;
-  }
-
-  @container hex (width < 640px) {
-    .body[data-fields] {
-      grid-template-columns: 1fr;
-    }
-    .all {
-      height: calc(var(--halves) * var(--row));
-    }
-    .half {
-      --x: 0;
-    }
-    .offset,
-    .bytes,
-    .characters {
-      top: calc(var(--half) * var(--row));
-    }
-    .half[data-odd] .offset {
-      display: block;
-    }
-    .offset {
-      width: 6ch;
-      font-size: var(--text-min);
-    }
-    .bytes {
-      left: 6ch;
-    }
-    .byte {
-      width: 3ch;
-    }
-    .characters {
-      left: calc(6ch + 8 * 3ch + 0.75ch);
-    }
-  }
+}
 </style>

@@ -18,59 +18,59 @@ let { name, call, stage, tone }: Props = $props();
 </div>
 
 <style>
-  .client {
-    display: flex;
-    flex-direction: column;
-    height: 100%;
-    font-size: var(--machine-text, var(--text-label));
-    line-height: 1.2;
-    text-align: center;
-    white-space: nowrap;
-  }
+.client {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  font-size: var(--machine-text, var(--text-label));
+  line-height: 1.2;
+  text-align: center;
+  white-space: nowrap;
+}
 
-  .screen {
-    display: grid;
-    flex: 1;
-    place-content: center;
-    margin-inline: 3%;
-    contain: strict;
-    background: var(--surface);
-    border: var(--stroke) solid var(--ink);
-    border-bottom: 0;
-    border-radius: 6px 6px 0 0;
-  }
+.screen {
+  display: grid;
+  flex: 1;
+  place-content: center;
+  margin-inline: 3%;
+  contain: strict;
+  background: var(--surface);
+  border: var(--stroke) solid var(--ink);
+  border-bottom: 0;
+  border-radius: 6px 6px 0 0;
+}
 
+b {
+  font-weight: 600;
+}
+
+span {
+  color: var(--ink-soft);
+}
+
+[data-tone='success'] span {
+  font-weight: 700;
+  color: var(--x-committed);
+}
+
+[data-tone='trouble'] span {
+  font-weight: 700;
+  color: var(--wrong);
+}
+
+.keyboard {
+  background: var(--band);
+  border: var(--stroke) solid var(--ink);
+  border-radius: 2px 2px 8px 8px;
+  box-shadow: 0 3px 0 var(--line);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+@container map (width < 19rem) {
   b {
-    font-weight: 600;
+    font-weight: 400;
+    letter-spacing: -0.03em;
   }
-
-  span {
-    color: var(--ink-soft);
-  }
-
-  [data-tone='success'] span {
-    font-weight: 700;
-    color: var(--x-committed);
-  }
-
-  [data-tone='trouble'] span {
-    font-weight: 700;
-    color: var(--wrong);
-  }
-
-  .keyboard {
-    background: var(--band);
-    border: var(--stroke) solid var(--ink);
-    border-radius: 2px 2px 8px 8px;
-    box-shadow: 0 3px 0 var(--line);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  @container map (width < 19rem) {
-    b {
-      font-weight: 400;
-      letter-spacing: -0.03em;
-    }
-  }
+}
 </style>

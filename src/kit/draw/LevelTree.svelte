@@ -74,8 +74,10 @@ function fullness(level: number, bytes: number): string {
                 type="button"
                 aria-label={box.title}
                 aria-pressed={picked.includes(box.number)}
-                onclick={() => onpick(box.number)}><span class="number">{box.label}</span></button
+                onclick={() => onpick(box.number)}
               >
+                <span class="number">{box.label}</span>
+              </button>
             {:else}
               <span role="img" aria-label={box.title}><span class="number">{box.label}</span></span>
             {/if}
@@ -87,142 +89,142 @@ function fullness(level: number, bytes: number): string {
 </div>
 
 <style>
-  .levels {
-    --box: 1.75rem;
-    display: grid;
-    gap: var(--space-4);
-  }
+.levels {
+  --box: 1.75rem;
+  display: grid;
+  gap: var(--space-4);
+}
 
-  .levels[data-slim] {
-    --box: 1.1rem;
-    gap: var(--space-2);
-  }
+.levels[data-slim] {
+  --box: 1.1rem;
+  gap: var(--space-2);
+}
 
+.level {
+  display: grid;
+  grid-template-columns: 7rem 1fr;
+  align-items: start;
+}
+
+[data-slim] .level {
+  grid-template-columns: 5.5rem 1fr;
+}
+
+[data-slim] .name {
+  font-size: var(--text-min);
+  line-height: 1.2;
+}
+
+.name {
+  margin: 0;
+  font-size: var(--text-label);
+  font-weight: 600;
+  line-height: 1.35;
+}
+
+.name span {
+  display: block;
+  font-family: var(--font-mono);
+  font-weight: 400;
+  color: var(--ink-soft);
+}
+
+.strip {
+  position: relative;
+  height: calc(var(--rows) * (var(--box) + 2px));
+  background: var(--band);
+  border-block-end: 1px solid var(--line-strong);
+}
+
+.strip[data-output] {
+  outline: 1px dashed var(--accent);
+  outline-offset: 1px;
+}
+
+.box {
+  position: absolute;
+  top: 0;
+  display: grid;
+  place-items: center;
+  height: var(--box);
+  padding: 0;
+  overflow: hidden;
+  container: table / inline-size;
+  transform: translateY(calc(var(--row) * (var(--box) + 2px)));
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  font-weight: 600;
+}
+
+/* Hide a number that does not fit, because a truncated one would name another table. */
+@container table (width < 1.4ch) {
+  .number {
+    display: none;
+  }
+}
+
+@container table (width < 2.4ch) {
+  [data-digits='2'] .number {
+    display: none;
+  }
+}
+
+@container table (width < 3.4ch) {
+  [data-digits='3'] .number {
+    display: none;
+  }
+}
+
+.box button {
+  width: 100%;
+  height: 100%;
+  padding: 0;
+  border: 0;
+  background: none;
+  font: inherit;
+  color: inherit;
+  cursor: pointer;
+}
+
+.box[data-input] {
+  background-image: repeating-linear-gradient(
+    -45deg,
+    transparent 0 5px,
+    color-mix(in srgb, var(--surface) 45%, transparent) 5px 7px
+  );
+}
+
+.box[data-input] .number {
+  padding-inline: 0.35em;
+  background: var(--tone);
+}
+
+.box[data-picked] {
+  outline: 3px solid var(--accent);
+  outline-offset: -3px;
+}
+
+.box[data-current] {
+  z-index: 1;
+}
+
+@container figure (width < 40rem) {
   .level {
-    display: grid;
-    grid-template-columns: 7rem 1fr;
-    align-items: start;
-  }
-
-  [data-slim] .level {
-    grid-template-columns: 5.5rem 1fr;
-  }
-
-  [data-slim] .name {
-    font-size: var(--text-min);
-    line-height: 1.2;
-  }
-
-  .name {
-    margin: 0;
-    font-size: var(--text-label);
-    font-weight: 600;
-    line-height: 1.35;
+    grid-template-columns: 1fr;
   }
 
   .name span {
+    display: inline;
+    margin-inline-start: var(--space-3);
+  }
+
+  [data-slim] .level {
+    grid-template-columns: 4.5rem 1fr;
+  }
+
+  [data-slim] .name span {
     display: block;
-    font-family: var(--font-mono);
-    font-weight: 400;
-    color: var(--ink-soft);
+    margin: 0;
   }
-
-  .strip {
-    position: relative;
-    height: calc(var(--rows) * (var(--box) + 2px));
-    background: var(--band);
-    border-block-end: 1px solid var(--line-strong);
-  }
-
-  .strip[data-output] {
-    outline: 1px dashed var(--accent);
-    outline-offset: 1px;
-  }
-
-  .box {
-    position: absolute;
-    top: 0;
-    display: grid;
-    place-items: center;
-    height: var(--box);
-    padding: 0;
-    overflow: hidden;
-    container: table / inline-size;
-    transform: translateY(calc(var(--row) * (var(--box) + 2px)));
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    font-weight: 600;
-  }
-
-  /* Hide a number that does not fit, because a truncated one would name another table. */
-  @container table (width < 1.4ch) {
-    .number {
-      display: none;
-    }
-  }
-
-  @container table (width < 2.4ch) {
-    [data-digits='2'] .number {
-      display: none;
-    }
-  }
-
-  @container table (width < 3.4ch) {
-    [data-digits='3'] .number {
-      display: none;
-    }
-  }
-
-  .box button {
-    width: 100%;
-    height: 100%;
-    padding: 0;
-    border: 0;
-    background: none;
-    font: inherit;
-    color: inherit;
-    cursor: pointer;
-  }
-
-  .box[data-input] {
-    background-image: repeating-linear-gradient(
-      -45deg,
-      transparent 0 5px,
-      color-mix(in srgb, var(--surface) 45%, transparent) 5px 7px
-    );
-  }
-
-  .box[data-input] .number {
-    padding-inline: 0.35em;
-    background: var(--tone);
-  }
-
-  .box[data-picked] {
-    outline: 3px solid var(--accent);
-    outline-offset: -3px;
-  }
-
-  .box[data-current] {
-    z-index: 1;
-  }
-
-  @container figure (width < 40rem) {
-    .level {
-      grid-template-columns: 1fr;
-    }
-
-    .name span {
-      display: inline;
-      margin-inline-start: var(--space-3);
-    }
-
-    [data-slim] .level {
-      grid-template-columns: 4.5rem 1fr;
-    }
-
-    [data-slim] .name span {
-      display: block;
-      margin: 0;
-    }
-  }
+}
 </style>

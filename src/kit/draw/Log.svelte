@@ -22,20 +22,20 @@ let { name = 'Log', records, part = 'log', children }: Props = $props();
 </div>
 
 <style>
-  .log {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    gap: var(--space-2);
-    align-items: center;
-    min-height: var(--log-height, 2.5rem);
-    padding-block: 3px;
-    border: var(--stroke) solid var(--ink);
-    border-inline-end: 0;
-    border-inline-start-width: 4px;
-  }
+.log {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  gap: var(--space-2);
+  align-items: center;
+  min-height: var(--log-height, 2.5rem);
+  padding-block: 3px;
+  border: var(--stroke) solid var(--ink);
+  border-inline-end: 0;
+  border-inline-start-width: 4px;
+}
 
-  b {
-    padding-inline-start: var(--space-2);
-    font-size: var(--text-label);
-  }
+b {
+  padding-inline-start: var(--space-2);
+  font-size: var(--text-label);
+}
 </style>

@@ -34,41 +34,41 @@ const isLost = $derived(isOff && kind === 'memory');
 </div>
 
 <style>
-  .medium {
-    min-width: 0;
-    padding: var(--space-1) var(--space-2) var(--space-2);
-    border: var(--stroke) solid var(--ink);
-    border-radius: 6px;
-    box-shadow: 0 3px 0 var(--line);
-  }
+.medium {
+  min-width: 0;
+  padding: var(--space-1) var(--space-2) var(--space-2);
+  border: var(--stroke) solid var(--ink);
+  border-radius: 6px;
+  box-shadow: 0 3px 0 var(--line);
+}
 
-  [data-medium='memory'] {
-    border: var(--stroke) dashed var(--c-volatile);
-    box-shadow: none;
-  }
+[data-medium='memory'] {
+  border: var(--stroke) dashed var(--c-volatile);
+  box-shadow: none;
+}
 
-  .lost {
-    background: var(--c-lost-wash);
-    border-color: var(--c-lost);
-  }
+.lost {
+  background: var(--c-lost-wash);
+  border-color: var(--c-lost);
+}
 
-  .lost .contents {
-    visibility: hidden;
-  }
+.lost .contents {
+  visibility: hidden;
+}
 
-  p {
-    display: flex;
-    gap: 0.4em;
-    align-items: center;
-    margin-block-end: var(--space-1);
-    font-size: var(--text-label);
-  }
+p {
+  display: flex;
+  gap: 0.4em;
+  align-items: center;
+  margin-block-end: var(--space-1);
+  font-size: var(--text-label);
+}
 
-  svg {
-    flex: none;
-    width: 16px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 1.3;
-  }
+svg {
+  flex: none;
+  width: 16px;
+  fill: none;
+  stroke: currentColor;
+  stroke-width: 1.3;
+}
 </style>

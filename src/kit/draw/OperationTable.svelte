@@ -24,8 +24,11 @@ function outcomeText({ outcome, value, result }: OperationView): string {
   <caption class="sr-only">Client operations, newest first</caption>
   <thead>
     <tr>
-      <th scope="col">client</th><th scope="col">call</th><th scope="col">sent to</th><th scope="col">result</th
-      ><th scope="col">latency</th>
+      <th scope="col">client</th><th scope="col">call</th><th scope="col">sent to</th><th
+        scope="col"
+      >
+        result
+      </th><th scope="col">latency</th>
     </tr>
   </thead>
   <tbody>
@@ -35,9 +38,11 @@ function outcomeText({ outcome, value, result }: OperationView): string {
         <td class="mono">{operationText(one)}</td>
         <td class="mono">{one.attempts.map(({ to }) => letterOf(to)).join(' ')}</td>
         <td>{outcomeText(one)}</td>
-        <td class="mono"
-          >{one.returnedAtTicks === undefined ? '' : msText(one.returnedAtTicks - one.invokedAtTicks)}</td
-        >
+        <td class="mono">
+          {one.returnedAtTicks === undefined
+            ? ''
+            : msText(one.returnedAtTicks - one.invokedAtTicks)}
+        </td>
       </tr>
     {:else}
       <tr><td colspan="5">No client has sent a request yet.</td></tr>
@@ -46,43 +51,43 @@ function outcomeText({ outcome, value, result }: OperationView): string {
 </table>
 
 <style>
-  table {
-    display: table;
-    width: 100%;
-    margin: 0;
-    border-collapse: collapse;
-    font-size: var(--text-label);
-  }
+table {
+  display: table;
+  width: 100%;
+  margin: 0;
+  border-collapse: collapse;
+  font-size: var(--text-label);
+}
 
+th,
+td {
+  padding: 0.35rem var(--space-2);
+  border: 0;
+  border-block-end: 1px solid var(--line);
+  text-align: start;
+}
+
+th {
+  font-weight: 600;
+  color: var(--ink-soft);
+}
+
+.mono {
+  font-family: var(--font-mono);
+}
+
+td:last-child {
+  white-space: nowrap;
+}
+
+@container figure (width < 28rem) {
   th,
   td {
-    padding: 0.35rem var(--space-2);
-    border: 0;
-    border-block-end: 1px solid var(--line);
-    text-align: start;
+    padding-inline: var(--space-1);
   }
+}
 
-  th {
-    font-weight: 600;
-    color: var(--ink-soft);
-  }
-
-  .mono {
-    font-family: var(--font-mono);
-  }
-
-  td:last-child {
-    white-space: nowrap;
-  }
-
-  @container figure (width < 28rem) {
-    th,
-    td {
-      padding-inline: var(--space-1);
-    }
-  }
-
-  [data-outcome='unknown'] td {
-    color: var(--x-intent);
-  }
+[data-outcome='unknown'] td {
+  color: var(--x-intent);
+}
 </style>

@@ -113,223 +113,222 @@ function endCut(): void {
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (drawing a line has buttons that do the same) -->
 <div class="frame" style:aspect-ratio="{RING_WIDTH} / {RING_HEIGHT}">
-<svg
-  class="ring"
-  class:cuttable={onpartition}
-  viewBox="0 0 {RING_WIDTH} {RING_HEIGHT}"
-  role="group"
-  aria-label="Servers and messages in flight"
-  bind:this={svg}
-  onpointerdown={beginCut}
-  onpointermove={(event) => cutFrom && (cutTo = pointOf(event))}
-  onpointerup={endCut}
-  onpointercancel={() => (cutFrom = cutTo = undefined)}
->
-  {#each chords as chord (chord.key)}
-    <path
-      class="chord"
-      data-cut={chord.cut}
-      d="M{chord.a.x} {chord.a.y}L{chord.b.x} {chord.b.y}"
-    />
-  {/each}
-  {#if wall}
-    <path class="wall" d="M{wall[0].x} {wall[0].y}L{wall[1].x} {wall[1].y}" />
-  {/if}
-
-  {#each clients as id (id)}
-    {@const place = places.get(id)}
-    <g transform={translate(place)}>
-      <rect class="client" x="-17" y="-17" width="34" height="34" />
-      <text class="letter" data-client>{letterOf(id)}</text>
-      <text class="role" y="35">client</text>
-    </g>
-  {/each}
-
-  {#if onselect}
-    <!-- Drawn below the servers, so a departing message does not intercept their clicks. -->
-    <g>
-      {#each flying as message (message.id)}
-        <!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events (a wider target for the button that is drawn above) -->
-        <circle
-          class="reach"
-          transform={translate(placeMessage(places, message, progressOf(message, nowTicks)))}
-          onclick={() => select('message', message.id)}
-        />
-      {/each}
-    </g>
-  {/if}
-
-  {#each cluster.nodes as node (node.id)}
-    <RingServer
-      {node}
-      place={places.get(node.id)}
-      {nowTicks}
-      isSelected={isSelected('node', node.id)}
-      isStop={stopNow === `n${node.id}`}
-      onpick={onselect && (() => select('node', node.id))}
-      onfocus={() => (stop = `n${node.id}`)}
-      onkeydown={(event) => onkeydown(event, 'node', node.id)}
-    />
-  {/each}
-
-  <g>
-    {#each lost as message (message.id)}
-      <path class="cross" transform={translate(lostAt(message))} d="M-5-5L5 5M-5 5L5-5" />
+  <svg
+    class="ring"
+    class:cuttable={onpartition}
+    viewBox="0 0 {RING_WIDTH} {RING_HEIGHT}"
+    role="group"
+    aria-label="Servers and messages in flight"
+    bind:this={svg}
+    onpointerdown={beginCut}
+    onpointermove={(event) => cutFrom && (cutTo = pointOf(event))}
+    onpointerup={endCut}
+    onpointercancel={() => (cutFrom = cutTo = undefined)}
+  >
+    {#each chords as chord (chord.key)}
+      <path
+        class="chord"
+        data-cut={chord.cut}
+        d="M{chord.a.x} {chord.a.y}L{chord.b.x} {chord.b.y}"
+      />
     {/each}
+    {#if wall}
+      <path class="wall" d="M{wall[0].x} {wall[0].y}L{wall[1].x} {wall[1].y}" />
+    {/if}
 
-    {#each flying as message (message.id)}
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (an image unless it can be picked) -->
-      <g
-        class="message"
-        data-kind={message.kind}
-        data-reply={message.isReply ? '' : undefined}
-        data-selected={isSelected('message', message.id) ? '' : undefined}
-        transform={translate(placeMessage(places, message, progressOf(message, nowTicks)))}
-        data-stop={onselect ? '' : undefined}
-        role={onselect ? 'button' : 'img'}
-        tabindex={onselect && stopNow === `m${message.id}` ? 0 : -1}
-        aria-label={messageText(message)}
-        aria-pressed={onselect ? isSelected('message', message.id) : undefined}
-        onclick={() => select('message', message.id)}
-        onfocus={() => (stop = `m${message.id}`)}
-        onkeydown={(event) => onkeydown(event, 'message', message.id)}
-      >
-        <circle class="focus" r="18" />
-        <path class="mark" d={MESSAGE_SHAPES[message.kind]} />
-        {#if isSelected('message', message.id)}<circle class="chosen" r="13" />{/if}
+    {#each clients as id (id)}
+      {@const place = places.get(id)}
+      <g transform={translate(place)}>
+        <rect class="client" x="-17" y="-17" width="34" height="34" />
+        <text class="letter" data-client>{letterOf(id)}</text>
+        <text class="role" y="35">client</text>
       </g>
     {/each}
-  </g>
 
-  {#if cutFrom && cutTo}
-    <path class="cut" d="M{cutFrom.x} {cutFrom.y}L{cutTo.x} {cutTo.y}" />
-  {/if}
-</svg>
+    {#if onselect}
+      <!-- Drawn below the servers, so a departing message does not intercept their clicks. -->
+      <g>
+        {#each flying as message (message.id)}
+          <!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events (a wider target for the button that is drawn above) -->
+          <circle
+            class="reach"
+            transform={translate(placeMessage(places, message, progressOf(message, nowTicks)))}
+            onclick={() => select('message', message.id)}
+          />
+        {/each}
+      </g>
+    {/if}
+
+    {#each cluster.nodes as node (node.id)}
+      <RingServer
+        {node}
+        place={places.get(node.id)}
+        {nowTicks}
+        isSelected={isSelected('node', node.id)}
+        isStop={stopNow === `n${node.id}`}
+        onpick={onselect && (() => select('node', node.id))}
+        onfocus={() => (stop = `n${node.id}`)}
+        onkeydown={(event) => onkeydown(event, 'node', node.id)}
+      />
+    {/each}
+
+    <g>
+      {#each lost as message (message.id)}
+        <path class="cross" transform={translate(lostAt(message))} d="M-5-5L5 5M-5 5L5-5" />
+      {/each}
+
+      {#each flying as message (message.id)}
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (an image unless it can be picked) -->
+        <g
+          class="message"
+          data-kind={message.kind}
+          data-reply={message.isReply ? '' : undefined}
+          data-selected={isSelected('message', message.id) ? '' : undefined}
+          transform={translate(placeMessage(places, message, progressOf(message, nowTicks)))}
+          data-stop={onselect ? '' : undefined}
+          role={onselect ? 'button' : 'img'}
+          tabindex={onselect && stopNow === `m${message.id}` ? 0 : -1}
+          aria-label={messageText(message)}
+          aria-pressed={onselect ? isSelected('message', message.id) : undefined}
+          onclick={() => select('message', message.id)}
+          onfocus={() => (stop = `m${message.id}`)}
+          onkeydown={(event) => onkeydown(event, 'message', message.id)}
+        >
+          <circle class="focus" r="18" />
+          <path class="mark" d={MESSAGE_SHAPES[message.kind]} />
+          {#if isSelected('message', message.id)}<circle class="chosen" r="13" />{/if}
+        </g>
+      {/each}
+    </g>
+
+    {#if cutFrom && cutTo}
+      <path class="cut" d="M{cutFrom.x} {cutFrom.y}L{cutTo.x} {cutTo.y}" />
+    {/if}
+  </svg>
 </div>
 
 <style>
-  .frame {
-    width: 100%;
-    max-width: 30rem;
-    margin-inline: auto;
-    container: ring / inline-size;
-    contain: strict; /* the ring repaints every frame; its surroundings need not */
-  }
+.frame {
+  width: 100%;
+  max-width: 30rem;
+  margin-inline: auto;
+  container: ring / inline-size;
+  contain: strict; /* the ring repaints every frame; its surroundings need not */
+}
 
-  /* The drawing scales with its container, but its text stays at least 11px. */
+/* The drawing scales with its container, but its text stays at least 11px. */
+.ring {
+  --words: 13px;
+
+  width: 100%;
+  font-family: var(--font-ui);
+  user-select: none;
+}
+
+@container ring (width < 24rem) {
   .ring {
-    --words: 13px;
-
-    width: 100%;
-    font-family: var(--font-ui);
-    user-select: none;
+    --words: 17px;
   }
+}
 
-  @container ring (width < 24rem) {
-    .ring {
-      --words: 17px;
-    }
+@container ring (width < 19rem) {
+  .ring {
+    --words: 20px;
   }
+}
 
-  @container ring (width < 19rem) {
-    .ring {
-      --words: 20px;
-    }
-  }
+.cuttable {
+  cursor: crosshair;
+  touch-action: pan-y;
+}
 
-  .cuttable {
-    cursor: crosshair;
-    touch-action: pan-y;
-  }
+.chord {
+  fill: none;
+  stroke: var(--line);
+  stroke-width: 1;
+}
 
-  .chord {
-    fill: none;
-    stroke: var(--line);
-    stroke-width: 1;
-  }
+.chord[data-cut='both'] {
+  stroke: var(--line);
+  stroke-dasharray: 1 7;
+}
 
-  .chord[data-cut='both'] {
-    stroke: var(--line);
-    stroke-dasharray: 1 7;
-  }
+.chord[data-cut='one'] {
+  stroke: var(--line-strong);
+  stroke-dasharray: 6 5;
+}
 
-  .chord[data-cut='one'] {
-    stroke: var(--line-strong);
-    stroke-dasharray: 6 5;
-  }
+.wall,
+.cut {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 3;
+  stroke-dasharray: 9 4 2 4;
+}
 
-  .wall,
-  .cut {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 3;
-    stroke-dasharray: 9 4 2 4;
-  }
+.cut {
+  stroke: var(--c-current);
+}
 
-  .cut {
-    stroke: var(--c-current);
-  }
+[data-stop] {
+  cursor: pointer;
+  outline: none;
+}
 
-  [data-stop] {
-    cursor: pointer;
-    outline: none;
-  }
+.client {
+  fill: var(--surface);
+  stroke: var(--ink);
+  stroke-width: var(--stroke);
+}
 
-  .client {
-    fill: var(--surface);
-    stroke: var(--ink);
-    stroke-width: var(--stroke);
-  }
+.ring .letter {
+  fill: var(--on-solid);
+  font-family: var(--font-mono);
+  font-size: 20px;
+  font-weight: 700;
+  text-anchor: middle;
+  dominant-baseline: central;
+}
 
-  .ring .letter {
-    fill: var(--on-solid);
-    font-family: var(--font-mono);
-    font-size: 20px;
-    font-weight: 700;
-    text-anchor: middle;
-    dominant-baseline: central;
-  }
+.ring .letter[data-client] {
+  fill: var(--ink);
+  font-size: 18px;
+}
 
-  .ring .letter[data-client] {
-    fill: var(--ink);
-    font-size: 18px;
-  }
+.ring .role {
+  font-size: max(14px, var(--words) - 1px);
+  text-anchor: middle;
+}
 
-  .ring .role {
-    font-size: max(14px, var(--words) - 1px);
-    text-anchor: middle;
-  }
+.cross {
+  fill: none;
+  stroke: var(--c-corrupt);
+  stroke-width: 2.5;
+}
 
-  .cross {
-    fill: none;
-    stroke: var(--c-corrupt);
-    stroke-width: 2.5;
-  }
+.reach {
+  r: 20px;
+  cursor: pointer;
+  fill: transparent;
+}
 
+/* A 44px touch target on a phone, where the drawing is scaled to 75%. */
+@media (pointer: coarse) {
   .reach {
-    r: 20px;
-    cursor: pointer;
-    fill: transparent;
+    r: 31px;
   }
+}
 
-  /* A 44px touch target on a phone, where the drawing is scaled to 75%. */
-  @media (pointer: coarse) {
-    .reach {
-      r: 31px;
-    }
-  }
+.focus {
+  fill: none;
+  stroke: none;
+  pointer-events: none;
+}
 
-  .focus {
-    fill: none;
-    stroke: none;
-    pointer-events: none;
-  }
-
-  .chosen,
-  .message:focus-visible .focus {
-    fill: none;
-    stroke: var(--c-current);
-    stroke-width: 2.5;
-  }
-
+.chosen,
+.message:focus-visible .focus {
+  fill: none;
+  stroke: var(--c-current);
+  stroke-width: 2.5;
+}
 </style>

@@ -89,150 +89,155 @@ const timerLeft = $derived.by(() => {
   <g class="words" transform={translate(label)} text-anchor={label.anchor} aria-hidden="true">
     <text class="mono">{node.machine === 'down' ? 'down' : `term ${node.term}`}</text>
     {#if asks && node.votesNeeded > 0}
-      <text class="mono soft" y="15">{node.votes} {node.votes === 1 ? 'vote' : 'votes'}, needs {node.votesNeeded}</text>
+      <text class="mono soft" y="15">
+        {node.votes}
+        {node.votes === 1 ? 'vote' : 'votes'}, needs {node.votesNeeded}
+      </text>
     {:else if node.diskStuck}
       <text class="mono soft" y="15">disk hangs</text>
     {:else if node.diskLies}
       <text class="mono soft" y="15">disk lies</text>
     {:else if node.ratePpm}
-      <text class="mono soft" y="15">clock {node.ratePpm > 0 ? '+' : ''}{node.ratePpm / 10_000} %</text>
+      <text class="mono soft" y="15">
+        clock {node.ratePpm > 0 ? '+' : ''}{node.ratePpm / 10_000} %
+      </text>
     {/if}
   </g>
 {/if}
 
 <style>
-  [data-stop] {
-    cursor: pointer;
-    outline: none;
-  }
+[data-stop] {
+  cursor: pointer;
+  outline: none;
+}
 
-  .halo {
-    fill: transparent;
-    stroke: none;
-  }
+.halo {
+  fill: transparent;
+  stroke: none;
+}
 
-  .server[data-selected] .halo,
-  .server:focus-visible .halo {
-    fill: var(--accent-wash);
-    stroke: var(--c-current);
-    stroke-width: 2;
-  }
+.server[data-selected] .halo,
+.server:focus-visible .halo {
+  fill: var(--accent-wash);
+  stroke: var(--c-current);
+  stroke-width: 2;
+}
 
-  .body {
-    fill: var(--tone);
-    stroke: var(--tone);
-    stroke-width: 2;
-  }
+.body {
+  fill: var(--tone);
+  stroke: var(--tone);
+  stroke-width: 2;
+}
 
-  .server:is([data-machine='down'], [data-machine='off']) .body {
-    fill: var(--surface);
-    stroke: var(--c-lost);
-    stroke-dasharray: 4 4;
-  }
+.server:is([data-machine='down'], [data-machine='off']) .body {
+  fill: var(--surface);
+  stroke: var(--c-lost);
+  stroke-dasharray: 4 4;
+}
 
-  .server[data-machine='paused'] .body {
-    fill-opacity: 0.45;
-  }
+.server[data-machine='paused'] .body {
+  fill-opacity: 0.45;
+}
 
-  .letter {
-    fill: var(--on-solid);
-    font-family: var(--font-mono);
-    font-size: 20px;
-    font-weight: 700;
-    text-anchor: middle;
-    dominant-baseline: central;
-  }
+.letter {
+  fill: var(--on-solid);
+  font-family: var(--font-mono);
+  font-size: 20px;
+  font-weight: 700;
+  text-anchor: middle;
+  dominant-baseline: central;
+}
 
-  .server:is([data-machine='down'], [data-machine='off']) .letter {
-    fill: var(--ink-soft);
-  }
+.server:is([data-machine='down'], [data-machine='off']) .letter {
+  fill: var(--ink-soft);
+}
 
-  .server[data-machine='paused'] .letter {
-    fill: var(--ink);
-  }
+.server[data-machine='paused'] .letter {
+  fill: var(--ink);
+}
 
-  .timer-track,
-  .timer {
-    fill: none;
-    stroke: var(--line);
-    stroke-width: 3;
-  }
+.timer-track,
+.timer {
+  fill: none;
+  stroke: var(--line);
+  stroke-width: 3;
+}
 
-  .timer {
-    stroke: var(--tone);
-  }
+.timer {
+  stroke: var(--tone);
+}
 
-  .crown {
-    fill: var(--r-leader);
-  }
+.crown {
+  fill: var(--r-leader);
+}
 
-  .question {
-    fill: none;
-    stroke: var(--r-candidate);
-    stroke-width: 5;
-    rotate: -60deg;
-  }
+.question {
+  fill: none;
+  stroke: var(--r-candidate);
+  stroke-width: 5;
+  rotate: -60deg;
+}
 
-  .server[data-role='pre-candidate'] .question {
-    stroke-width: 2.5;
-  }
+.server[data-role='pre-candidate'] .question {
+  stroke-width: 2.5;
+}
 
-  .learner {
-    fill: none;
-    stroke: var(--r-learner);
-    stroke-width: 3;
-    stroke-dasharray: 2 5;
-  }
+.learner {
+  fill: none;
+  stroke: var(--r-learner);
+  stroke-width: 3;
+  stroke-dasharray: 2 5;
+}
 
-  .strike {
-    fill: none;
-    stroke: var(--c-lost);
-    stroke-width: 2;
-  }
+.strike {
+  fill: none;
+  stroke: var(--c-lost);
+  stroke-width: 2;
+}
 
-  .pause {
-    fill: var(--ink);
-    stroke: var(--surface);
-    stroke-width: 1.5;
-  }
+.pause {
+  fill: var(--ink);
+  stroke: var(--surface);
+  stroke-width: 1.5;
+}
 
-  .at {
-    pointer-events: none;
-  }
+.at {
+  pointer-events: none;
+}
 
-  .vote circle {
-    r: calc(var(--words) * 0.72);
-    fill: var(--surface);
-    stroke: var(--tone);
-    stroke-width: 2;
-  }
+.vote circle {
+  r: calc(var(--words) * 0.72);
+  fill: var(--surface);
+  stroke: var(--tone);
+  stroke-width: 2;
+}
 
-  .vote .unsure {
-    stroke-dasharray: 3 2.5;
-  }
+.vote .unsure {
+  stroke-dasharray: 3 2.5;
+}
 
-  .vote text {
-    font-family: var(--font-mono);
-    font-size: calc(var(--words) * 0.94);
-    font-weight: 700;
-    text-anchor: middle;
-    dominant-baseline: central;
-  }
+.vote text {
+  font-family: var(--font-mono);
+  font-size: calc(var(--words) * 0.94);
+  font-weight: 700;
+  text-anchor: middle;
+  dominant-baseline: central;
+}
 
-  .mono {
-    font-family: var(--font-mono);
-    font-size: var(--words);
-  }
+.mono {
+  font-family: var(--font-mono);
+  font-size: var(--words);
+}
 
-  .soft {
-    fill: var(--ink-soft);
-    translate: 0 calc(var(--words) - 13px);
-  }
+.soft {
+  fill: var(--ink-soft);
+  translate: 0 calc(var(--words) - 13px);
+}
 
-  .words text {
-    paint-order: stroke;
-    stroke: var(--surface);
-    stroke-width: 4px;
-    stroke-linejoin: round;
-  }
+.words text {
+  paint-order: stroke;
+  stroke: var(--surface);
+  stroke-width: 4px;
+  stroke-linejoin: round;
+}
 </style>

@@ -34,7 +34,13 @@ let {
 }: Props = $props();
 </script>
 
-<div class="machine" class:down={isDown} class:leader={isLeader} class:selected={isSelected} data-node={node}>
+<div
+  class="machine"
+  class:down={isDown}
+  class:leader={isLeader}
+  class:selected={isSelected}
+  data-node={node}
+>
   {#if onselect}
     <button
       type="button"
@@ -46,7 +52,9 @@ let {
     ></button>
   {/if}
   {#if isLeader}
-    <svg class="crown" viewBox="0 0 24 14" aria-hidden="true"><path d="M2 14L0 2l7 5 5-7 5 7 7-5-2 12z" /></svg>
+    <svg class="crown" viewBox="0 0 24 14" aria-hidden="true">
+      <path d="M2 14L0 2l7 5 5-7 5 7 7-5-2 12z" />
+    </svg>
   {/if}
   <div class="panel">
     <b>{name}</b>
@@ -57,7 +65,9 @@ let {
   <div class="contents">{@render children?.()}</div>
   {#if isDown}
     <span class="tag off">
-      <svg viewBox="0 0 22 12" aria-hidden="true"><path d="M0 5h5V3l3-3h6v2h6v2h-6v4h6v2h-6v2H8L5 9V7H0z" /></svg>
+      <svg viewBox="0 0 22 12" aria-hidden="true">
+        <path d="M0 5h5V3l3-3h6v2h6v2h-6v4h6v2h-6v2H8L5 9V7H0z" />
+      </svg>
       off
     </span>
   {:else if warning}
@@ -66,138 +76,138 @@ let {
 </div>
 
 <style>
-  .machine {
-    position: relative;
-    display: flex;
-    flex-direction: column;
-    box-sizing: border-box;
-    width: 100%;
-    height: 100%;
-    background: var(--surface);
-    border: var(--stroke) solid var(--ink);
-    border-radius: 6px;
-    box-shadow: 0 3px 0 var(--line);
-    font-size: var(--machine-text, var(--text-label));
-    line-height: 1.2;
-  }
+.machine {
+  position: relative;
+  display: flex;
+  flex-direction: column;
+  box-sizing: border-box;
+  width: 100%;
+  height: 100%;
+  background: var(--surface);
+  border: var(--stroke) solid var(--ink);
+  border-radius: 6px;
+  box-shadow: 0 3px 0 var(--line);
+  font-size: var(--machine-text, var(--text-label));
+  line-height: 1.2;
+}
 
-  .selected {
-    outline: 3px solid var(--c-current);
-    outline-offset: 1px;
-  }
+.selected {
+  outline: 3px solid var(--c-current);
+  outline-offset: 1px;
+}
 
-  button {
-    position: absolute;
-    inset: -2px;
-    max-height: var(--button-height, none);
-    z-index: 1;
-    padding: 0;
-    background: none;
-    border: 0;
-    border-radius: 6px;
-    cursor: pointer;
-  }
+button {
+  position: absolute;
+  inset: -2px;
+  max-height: var(--button-height, none);
+  z-index: 1;
+  padding: 0;
+  background: none;
+  border: 0;
+  border-radius: 6px;
+  cursor: pointer;
+}
 
-  button:hover {
-    outline: 2px solid var(--c-current);
-  }
+button:hover {
+  outline: 2px solid var(--c-current);
+}
 
-  .panel {
-    display: flex;
-    flex: none;
-    gap: 0.35em;
-    align-items: center;
-    height: var(--panel-height, 1.85em);
-    padding-inline: 0.45em;
-    overflow: hidden;
-    background: var(--band);
-    border-bottom: 1px solid var(--line-strong);
-    border-radius: 4.5px 4.5px 0 0;
-    white-space: nowrap;
-  }
+.panel {
+  display: flex;
+  flex: none;
+  gap: 0.35em;
+  align-items: center;
+  height: var(--panel-height, 1.85em);
+  padding-inline: 0.45em;
+  overflow: hidden;
+  background: var(--band);
+  border-bottom: 1px solid var(--line-strong);
+  border-radius: 4.5px 4.5px 0 0;
+  white-space: nowrap;
+}
 
-  b {
-    font-family: var(--font-mono);
-    font-size: 1.1em;
-  }
+b {
+  font-family: var(--font-mono);
+  font-size: 1.1em;
+}
 
-  .vents {
-    flex: 1;
-    height: 0.7em;
-    background: repeating-linear-gradient(90deg, var(--line-strong) 0 1px, transparent 1px 4px);
-  }
+.vents {
+  flex: 1;
+  height: 0.7em;
+  background: repeating-linear-gradient(90deg, var(--line-strong) 0 1px, transparent 1px 4px);
+}
 
-  .light {
-    flex: none;
-    box-sizing: border-box;
-    width: 8px;
-    height: 8px;
-    background: var(--right);
-    border-radius: 50%;
-  }
+.light {
+  flex: none;
+  box-sizing: border-box;
+  width: 8px;
+  height: 8px;
+  background: var(--right);
+  border-radius: 50%;
+}
 
-  .contents {
-    flex: 1;
-    min-height: 0;
-  }
+.contents {
+  flex: 1;
+  min-height: 0;
+}
 
-  .leader .panel {
-    background: var(--r-leader);
-    color: var(--on-solid);
-  }
+.leader .panel {
+  background: var(--r-leader);
+  color: var(--on-solid);
+}
 
-  .leader .light {
-    box-shadow: 0 0 0 1.5px var(--on-solid);
-  }
+.leader .light {
+  box-shadow: 0 0 0 1.5px var(--on-solid);
+}
 
-  .crown {
-    position: absolute;
-    top: -14px;
-    left: 5px;
-    width: 22px;
-    height: 13px;
-    fill: var(--r-leader);
-  }
+.crown {
+  position: absolute;
+  top: -14px;
+  left: 5px;
+  width: 22px;
+  height: 13px;
+  fill: var(--r-leader);
+}
 
-  .down {
-    background: var(--c-lost-wash);
-    border: var(--stroke) dashed var(--c-lost);
-    box-shadow: none;
-    color: var(--ink-soft);
-  }
+.down {
+  background: var(--c-lost-wash);
+  border: var(--stroke) dashed var(--c-lost);
+  box-shadow: none;
+  color: var(--ink-soft);
+}
 
-  .down .panel {
-    background: none;
-  }
+.down .panel {
+  background: none;
+}
 
-  .down b {
-    text-decoration: line-through;
-  }
+.down b {
+  text-decoration: line-through;
+}
 
-  .down .light {
-    background: none;
-    border: 1px solid var(--c-lost);
-  }
+.down .light {
+  background: none;
+  border: 1px solid var(--c-lost);
+}
 
-  .tag {
-    position: absolute;
-    top: -0.95rem;
-    right: -2px;
-    display: flex;
-    gap: 4px;
-    align-items: center;
-    padding: 1px 5px;
-    background: var(--wrong);
-    border-radius: var(--radius);
-    font-size: var(--text-min);
-    font-weight: 600;
-    white-space: nowrap;
-    color: var(--on-solid);
-  }
+.tag {
+  position: absolute;
+  top: -0.95rem;
+  right: -2px;
+  display: flex;
+  gap: 4px;
+  align-items: center;
+  padding: 1px 5px;
+  background: var(--wrong);
+  border-radius: var(--radius);
+  font-size: var(--text-min);
+  font-weight: 600;
+  white-space: nowrap;
+  color: var(--on-solid);
+}
 
-  .tag svg {
-    width: 20px;
-    height: 11px;
-    fill: currentColor;
-  }
+.tag svg {
+  width: 20px;
+  height: 11px;
+  fill: currentColor;
+}
 </style>

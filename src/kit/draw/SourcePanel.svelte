@@ -31,14 +31,24 @@ async function show(file: string, line: number): Promise<void> {
 
 <div class="source">
   <p class="place" translate="no">
-    {#if place}{place.file}<span>:{place.line}</span>{:else if type}The engine doesn’t emit <code
-        >{type}</code
-      >; this figure does.{:else}Step forward to highlight the line that emits each event.{/if}
+    {#if place}{place.file}<span>:{place.line}</span>{:else if type}The engine doesn’t emit <code>
+        {type}
+      </code>; this figure does.{:else}Step forward to highlight the line that emits each event.{/if}
   </p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scroll container has to be reachable by keyboard) -->
-  <div class="code" role="region" aria-label="Source of the engine" tabindex="0" translate="no" bind:this={scroller}>
+  <div
+    class="code"
+    role="region"
+    aria-label="Source of the engine"
+    tabindex="0"
+    translate="no"
+    bind:this={scroller}
+  >
     {#each lines as html, index (index)}
-      <div class="line" aria-current={index + 1 === place?.line && shownFile === place.file ? 'step' : undefined}>
+      <div
+        class="line"
+        aria-current={index + 1 === place?.line && shownFile === place.file ? 'step' : undefined}
+      >
         <span class="number" aria-hidden="true">{index + 1}</span>
         <!-- eslint-disable-next-line -- made at build time from the engine's own files -->
         <code>{@html html || ' '}</code>
@@ -48,78 +58,78 @@ async function show(file: string, line: number): Promise<void> {
 </div>
 
 <style>
-  .source {
-    display: grid;
-    grid-template-rows: auto 1fr;
-    height: max(var(--stage-height, 16rem) - 2 * var(--figure-pad, 1rem), 13rem);
-  }
+.source {
+  display: grid;
+  grid-template-rows: auto 1fr;
+  height: max(var(--stage-height, 16rem) - 2 * var(--figure-pad, 1rem), 13rem);
+}
 
-  .place {
-    margin: 0;
-    padding-block-end: var(--space-2);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-  }
+.place {
+  margin: 0;
+  padding-block-end: var(--space-2);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+}
 
-  .place span {
-    color: var(--ink-soft);
-  }
+.place span {
+  color: var(--ink-soft);
+}
 
-  .code {
-    position: relative;
-    min-height: 0;
-    overflow-y: auto;
-    border: 1px solid var(--line);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-variant-ligatures: none;
-    line-height: 1.55;
-  }
+.code {
+  position: relative;
+  min-height: 0;
+  overflow-y: auto;
+  border: 1px solid var(--line);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-variant-ligatures: none;
+  line-height: 1.55;
+}
 
-  .line {
-    display: grid;
-    grid-template-columns: 3.25em 1fr;
-  }
+.line {
+  display: grid;
+  grid-template-columns: 3.25em 1fr;
+}
 
-  .line[aria-current] {
-    outline: 2px solid var(--c-current);
-    outline-offset: -2px;
-    background: var(--accent-wash);
-  }
+.line[aria-current] {
+  outline: 2px solid var(--c-current);
+  outline-offset: -2px;
+  background: var(--accent-wash);
+}
 
-  .number {
-    padding-inline-end: 1em;
-    text-align: end;
-    color: var(--ink-soft);
-    user-select: none;
-  }
+.number {
+  padding-inline-end: 1em;
+  text-align: end;
+  color: var(--ink-soft);
+  user-select: none;
+}
 
-  code {
-    padding: 0;
-    background: none;
-    border: 0;
-    font: inherit;
-    color: inherit;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-    /* A wrapped line hangs, so that it isn't taken for two. */
-    padding-inline-start: 2ch;
-    text-indent: -2ch;
-  }
+code {
+  padding: 0;
+  background: none;
+  border: 0;
+  font: inherit;
+  color: inherit;
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+  /* A wrapped line hangs, so that it isn't taken for two. */
+  padding-inline-start: 2ch;
+  text-indent: -2ch;
+}
 
-  code :global(.k) {
-    font-weight: 700;
-  }
-  code :global(.s) {
-    color: var(--f-value-ink);
-  }
-  code :global(.n) {
-    color: var(--f-key-ink);
-  }
-  code :global(:is(.t, .f)) {
-    color: var(--f-length-ink);
-  }
-  code :global(.c) {
-    color: var(--ink-soft);
-  }
+code :global(.k) {
+  font-weight: 700;
+}
+code :global(.s) {
+  color: var(--f-value-ink);
+}
+code :global(.n) {
+  color: var(--f-key-ink);
+}
+code :global(:is(.t, .f)) {
+  color: var(--f-length-ink);
+}
+code :global(.c) {
+  color: var(--ink-soft);
+}
 </style>

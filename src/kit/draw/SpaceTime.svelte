@@ -127,8 +127,10 @@ $effect(() =>
             class:client={isClient(id)}
             data-node={isClient(id) ? undefined : id}
             data-down={node?.machine === 'down' ? '' : undefined}
-            style:--at="{lanePlace(sheet, id)}px">{letterOf(id)}</span
+            style:--at="{lanePlace(sheet, id)}px"
           >
+            {letterOf(id)}
+          </span>
         {/each}
       </div>
       <div
@@ -156,109 +158,109 @@ $effect(() =>
 </div>
 
 <style>
-  .space-time {
-    container: space-time / inline-size;
-  }
+.space-time {
+  container: space-time / inline-size;
+}
 
-  .sheet {
+.sheet {
+  display: grid;
+}
+
+.sheet[data-direction='across'] {
+  grid-template-columns: 40px 1fr;
+}
+
+/* Until the width is measured, CSS selects the direction. */
+.sheet[data-direction='down']:not([data-sole]) {
+  display: none;
+}
+
+@container space-time (width < 560px) {
+  .sheet[data-direction='down'] {
     display: grid;
   }
-
-  .sheet[data-direction='across'] {
-    grid-template-columns: 40px 1fr;
-  }
-
-  /* Until the width is measured, CSS selects the direction. */
-  .sheet[data-direction='down']:not([data-sole]) {
+  .sheet[data-direction='across']:not([data-sole]) {
     display: none;
   }
-
-  @container space-time (width < 560px) {
-    .sheet[data-direction='down'] {
-      display: grid;
-    }
-    .sheet[data-direction='across']:not([data-sole]) {
-      display: none;
-    }
-    .sheet[data-direction='down']:not([data-sole]) {
-      display: grid;
-    }
-  }
-
-  .names {
-    position: relative;
-  }
-
-  [data-direction='down'] .names {
-    height: 2rem;
-  }
-
-  .names span {
-    position: absolute;
-    width: 1.6em;
-    height: 1.6em;
-    translate: -50% -50%;
-  }
-
-  [data-direction='across'] .names span {
-    inset-block-start: var(--at);
-    inset-inline-start: 14px;
-  }
-
-  [data-direction='down'] .names span {
-    inset-block-start: 14px;
-    inset-inline-start: var(--at);
-  }
-
-  .names .client {
+  .sheet[data-direction='down']:not([data-sole]) {
     display: grid;
-    place-items: center;
-    border: var(--stroke) solid var(--ink);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-weight: 700;
-    line-height: 1;
   }
+}
 
-  .names [data-down] {
-    outline: 2px dashed var(--c-lost);
-    background: var(--surface);
-    color: var(--ink-soft);
-  }
+.names {
+  position: relative;
+}
 
-  .view {
-    position: relative;
-    overflow: hidden;
-    contain: strict;
-  }
+[data-direction='down'] .names {
+  height: 2rem;
+}
 
-  /* Fade out the future, so that no ruler label is cut off abruptly. */
-  [data-direction='across'] .view {
-    mask-image: linear-gradient(to right, #000 calc(100% - 4.5rem), transparent);
-    height: calc(var(--across) - 22px);
-  }
+.names span {
+  position: absolute;
+  width: 1.6em;
+  height: 1.6em;
+  translate: -50% -50%;
+}
 
-  [data-direction='down'] .view {
-    height: var(--length);
-  }
+[data-direction='across'] .names span {
+  inset-block-start: var(--at);
+  inset-inline-start: 14px;
+}
 
-  .now {
-    position: absolute;
-    background: var(--c-current);
-    pointer-events: none;
-  }
+[data-direction='down'] .names span {
+  inset-block-start: 14px;
+  inset-inline-start: var(--at);
+}
 
-  [data-direction='across'] .now {
-    inset-block: 0;
-    inset-inline-start: 0;
-    width: 2px;
-    transform: translateX(var(--at));
-  }
+.names .client {
+  display: grid;
+  place-items: center;
+  border: var(--stroke) solid var(--ink);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-weight: 700;
+  line-height: 1;
+}
 
-  [data-direction='down'] .now {
-    inset-inline: 0;
-    inset-block-start: 0;
-    height: 2px;
-    transform: translateY(var(--at));
-  }
+.names [data-down] {
+  outline: 2px dashed var(--c-lost);
+  background: var(--surface);
+  color: var(--ink-soft);
+}
+
+.view {
+  position: relative;
+  overflow: hidden;
+  contain: strict;
+}
+
+/* Fade out the future, so that no ruler label is cut off abruptly. */
+[data-direction='across'] .view {
+  mask-image: linear-gradient(to right, #000 calc(100% - 4.5rem), transparent);
+  height: calc(var(--across) - 22px);
+}
+
+[data-direction='down'] .view {
+  height: var(--length);
+}
+
+.now {
+  position: absolute;
+  background: var(--c-current);
+  pointer-events: none;
+}
+
+[data-direction='across'] .now {
+  inset-block: 0;
+  inset-inline-start: 0;
+  width: 2px;
+  transform: translateX(var(--at));
+}
+
+[data-direction='down'] .now {
+  inset-inline: 0;
+  inset-block-start: 0;
+  height: 2px;
+  transform: translateY(var(--at));
+}
 </style>

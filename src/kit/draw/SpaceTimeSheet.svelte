@@ -121,7 +121,9 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
       <text class="mono time" x={along + 3} y={sheetSize(sheet) - 3}>{tick / 1000} ms</text>
     {:else}
       <path class="tick" d="M0 {along}H{sheetSize(sheet)}" />
-      <text class="mono time" x={sheetSize(sheet)} y={along - 3} text-anchor="end">{tick / 1000} ms</text>
+      <text class="mono time" x={sheetSize(sheet)} y={along - 3} text-anchor="end">
+        {tick / 1000} ms
+      </text>
     {/if}
   {/each}
   {#each lanes as id (id)}
@@ -167,7 +169,11 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
           onfocus={() => (stop = message.id)}
           onkeydown={(event) => onkeydown(event, message.id)}
         >
-          {#if onselect}<path class="reach" data-message={message.id} d={shape.d || shape.rest} />{/if}
+          {#if onselect}<path
+              class="reach"
+              data-message={message.id}
+              d={shape.d || shape.rest}
+            />{/if}
           {#if shape.rest}<path class="rest" d={shape.rest} />{/if}
           {#if shape.d}<path class="way" d={shape.d} />{/if}
         </g>
@@ -202,127 +208,127 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
 </svg>
 
 <style>
-  .sheet {
-    max-width: none;
-    will-change: transform;
-    overflow: visible;
-  }
+.sheet {
+  max-width: none;
+  will-change: transform;
+  overflow: visible;
+}
 
-  .tick {
-    stroke: var(--line);
-    stroke-width: 1;
-    stroke-dasharray: 2 4;
-  }
+.tick {
+  stroke: var(--line);
+  stroke-width: 1;
+  stroke-dasharray: 2 4;
+}
 
-  .time {
-    fill: var(--ink-soft);
-    font-size: 12px;
-  }
+.time {
+  fill: var(--ink-soft);
+  font-size: 12px;
+}
 
-  .besides {
-    pointer-events: none;
-  }
+.besides {
+  pointer-events: none;
+}
 
-  .lane {
-    stroke: var(--line);
-    stroke-width: 1.5;
-  }
+.lane {
+  stroke: var(--line);
+  stroke-width: 1.5;
+}
 
-  .band rect {
-    fill: var(--tone);
-    stroke: none;
-  }
+.band rect {
+  fill: var(--tone);
+  stroke: none;
+}
 
-  .band[data-role='follower'] rect {
-    fill-opacity: 0.28;
-  }
+.band[data-role='follower'] rect {
+  fill-opacity: 0.28;
+}
 
-  .band:is([data-role='candidate'], [data-role='pre-candidate']) rect {
-    fill: var(--surface);
-    stroke: var(--r-candidate);
-    stroke-width: 2;
-  }
+.band:is([data-role='candidate'], [data-role='pre-candidate']) rect {
+  fill: var(--surface);
+  stroke: var(--r-candidate);
+  stroke-width: 2;
+}
 
-  .band[data-role='pre-candidate'] rect {
-    stroke-dasharray: 3 3;
-  }
+.band[data-role='pre-candidate'] rect {
+  stroke-dasharray: 3 3;
+}
 
-  .band[data-machine='paused'] rect {
-    fill-opacity: 0.1;
-    stroke: var(--tone);
-    stroke-width: 1;
-    stroke-dasharray: 2 4;
-  }
+.band[data-machine='paused'] rect {
+  fill-opacity: 0.1;
+  stroke: var(--tone);
+  stroke-width: 1;
+  stroke-dasharray: 2 4;
+}
 
-  .cross-out {
-    fill: none;
-    stroke: var(--c-lost);
-    stroke-width: 2.5;
-  }
+.cross-out {
+  fill: none;
+  stroke: var(--c-lost);
+  stroke-width: 2.5;
+}
 
-  .term {
-    font-size: 12px;
-    paint-order: stroke;
-    stroke: var(--surface);
-    stroke-width: 3px;
-  }
+.term {
+  font-size: 12px;
+  paint-order: stroke;
+  stroke: var(--surface);
+  stroke-width: 3px;
+}
 
-  .way,
-  .rest,
+.way,
+.rest,
+.reach {
+  fill: none;
+  stroke: var(--m);
+  stroke-width: 1.6;
+}
+
+.message[data-kind='heartbeat'] .way {
+  stroke-width: 1;
+}
+
+.message[data-reply] .way {
+  stroke-dasharray: 5 2.5;
+}
+
+.rest {
+  stroke-dasharray: 1.5 4;
+}
+
+.message[data-fate='dropped'] .way {
+  stroke: var(--c-corrupt);
+  stroke-dasharray: none;
+}
+
+.reach {
+  stroke: transparent;
+  stroke-width: 16;
+  pointer-events: stroke;
+}
+
+@media (pointer: coarse) {
   .reach {
-    fill: none;
-    stroke: var(--m);
-    stroke-width: 1.6;
+    stroke-width: 28;
   }
+}
 
-  .message[data-kind='heartbeat'] .way {
-    stroke-width: 1;
-  }
+.message[data-stop] {
+  cursor: pointer;
+  outline: none;
+}
 
-  .message[data-reply] .way {
-    stroke-dasharray: 5 2.5;
-  }
+.message:is(:focus-visible, :hover) .way,
+.message[data-selected] .way {
+  stroke-width: 3.5;
+}
 
-  .rest {
-    stroke-dasharray: 1.5 4;
-  }
+.message:focus-visible .reach {
+  stroke: color-mix(in srgb, var(--c-current) 35%, transparent);
+}
 
-  .message[data-fate='dropped'] .way {
-    stroke: var(--c-corrupt);
-    stroke-dasharray: none;
-  }
+.message[data-selected] .reach {
+  stroke: var(--accent-wash);
+}
 
-  .reach {
-    stroke: transparent;
-    stroke-width: 16;
-    pointer-events: stroke;
-  }
-
-  @media (pointer: coarse) {
-    .reach {
-      stroke-width: 28;
-    }
-  }
-
-  .message[data-stop] {
-    cursor: pointer;
-    outline: none;
-  }
-
-  .message:is(:focus-visible, :hover) .way,
-  .message[data-selected] .way {
-    stroke-width: 3.5;
-  }
-
-  .message:focus-visible .reach {
-    stroke: color-mix(in srgb, var(--c-current) 35%, transparent);
-  }
-
-  .message[data-selected] .reach {
-    stroke: var(--accent-wash);
-  }
-
-  .head {
-    pointer-events: none;
-  }
+.head {
+  pointer-events: none;
+}
 </style>

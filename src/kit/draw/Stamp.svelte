@@ -6,25 +6,25 @@ let { verdict, word }: { verdict: 'right' | 'wrong' | 'open'; word: string } = $
 <p class="stamp" data-verdict={verdict}>{word}</p>
 
 <style>
-  .stamp {
-    display: inline-block;
-    margin: 0 0 var(--space-2);
-    padding: 0 var(--space-2);
-    border: var(--stroke) dashed var(--line-strong);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-weight: 600;
-    color: var(--ink-soft);
-  }
+.stamp {
+  display: inline-block;
+  margin: 0 0 var(--space-2);
+  padding: 0 var(--space-2);
+  border: var(--stroke) dashed var(--line-strong);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-weight: 600;
+  color: var(--ink-soft);
+}
 
-  .stamp[data-verdict='right'] {
-    border: 2px solid var(--s-committed);
-    color: var(--s-committed);
-  }
+.stamp[data-verdict='right'] {
+  border: 2px solid var(--s-committed);
+  color: var(--s-committed);
+}
 
-  .stamp[data-verdict='wrong'] {
-    border: 2.5px solid var(--c-corrupt);
-    background: var(--c-corrupt-wash);
-    color: var(--c-corrupt);
-  }
+.stamp[data-verdict='wrong'] {
+  border: 2.5px solid var(--c-corrupt);
+  background: var(--c-corrupt-wash);
+  color: var(--c-corrupt);
+}
 </style>

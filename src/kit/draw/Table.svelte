@@ -30,18 +30,18 @@ let { name, note, cells, concept = 'durable', part, children }: Props = $props()
 </div>
 
 <style>
-  .table {
-    min-width: 0;
-  }
+.table {
+  min-width: 0;
+}
 
-  p {
-    padding: 1px var(--space-2);
-    font-size: var(--text-label);
-  }
+p {
+  padding: 1px var(--space-2);
+  font-size: var(--text-label);
+}
 
-  .keys {
-    padding: var(--space-1);
-    border: var(--stroke) solid var(--tone);
-    border-block-start: 0;
-  }
+.keys {
+  padding: var(--space-1);
+  border: var(--stroke) solid var(--tone);
+  border-block-start: 0;
+}
 </style>

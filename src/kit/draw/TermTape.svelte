@@ -62,68 +62,68 @@ function outcome(term: TermView): string {
 </ol>
 
 <style>
-  .tape {
-    position: relative;
-    display: flex;
-    gap: 2px;
-    margin: 0;
-    padding: 0;
-    overflow: hidden;
-    list-style: none;
-    font-size: var(--text-label);
+.tape {
+  position: relative;
+  display: flex;
+  gap: 2px;
+  margin: 0;
+  padding: 0;
+  overflow: hidden;
+  list-style: none;
+  font-size: var(--text-label);
+}
+
+li {
+  flex: 0 1 8.5rem;
+  display: grid;
+  align-content: start;
+  gap: 0.15rem;
+  min-width: 0;
+  min-height: 6.1rem;
+  margin: 0;
+  padding: 0.35rem 0.5rem;
+  background: var(--band);
+  border-block-start: 4px dashed var(--r-candidate);
+}
+
+li[data-led] {
+  border-block-start: 4px solid var(--tone);
+}
+
+.number,
+.votes {
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.who {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0.15rem;
+  min-height: 1.3rem;
+}
+
+.outcome {
+  line-height: 1.2;
+}
+
+@container figure (width < 40rem) {
+  li:nth-last-child(n + 5) {
+    display: none;
   }
 
+  /* Four terms share the width, and their text must not wrap. */
   li {
-    flex: 0 1 8.5rem;
-    display: grid;
-    align-content: start;
-    gap: 0.15rem;
-    min-width: 0;
-    min-height: 6.1rem;
-    margin: 0;
-    padding: 0.35rem 0.5rem;
-    background: var(--band);
-    border-block-start: 4px dashed var(--r-candidate);
-  }
-
-  li[data-led] {
-    border-block-start: 4px solid var(--tone);
-  }
-
-  .number,
-  .votes {
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  .who {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0.15rem;
-    min-height: 1.3rem;
+    min-height: 6.8rem;
+    padding-inline: 0.3rem;
   }
 
   .outcome {
-    line-height: 1.2;
+    font-size: var(--text-min);
+    letter-spacing: -0.02em;
+    white-space: nowrap;
   }
-
-  @container figure (width < 40rem) {
-    li:nth-last-child(n + 5) {
-      display: none;
-    }
-
-    /* Four terms share the width, and their text must not wrap. */
-    li {
-      min-height: 6.8rem;
-      padding-inline: 0.3rem;
-    }
-
-    .outcome {
-      font-size: var(--text-min);
-      letter-spacing: -0.02em;
-      white-space: nowrap;
-    }
-  }
+}
 </style>

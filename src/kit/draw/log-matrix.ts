@@ -10,7 +10,12 @@
 
 import type { ClusterState } from '../worlds/projections/cluster.ts';
 import type { OperationView } from '../worlds/projections/cluster-clients.ts';
-import { entryAt, type LogEntry, type LogView, lastIndex } from '../worlds/projections/cluster-log.ts';
+import {
+  entryAt,
+  type LogEntry,
+  type LogView,
+  lastIndex,
+} from '../worlds/projections/cluster-log.ts';
 import type { NodeView, PeerView } from '../worlds/projections/cluster-node.ts';
 import { leaderOf } from '../worlds/projections/cluster-terms.ts';
 import { letterOf } from './nodes.ts';

@@ -29,7 +29,8 @@ function sizeOf(text: string): string {
 <div aria-live="polite">
   {#if draft.problem}
     <p class="notice">
-      Your code is not saved, because {PROBLEMS[draft.problem]}. Make a copy before you leave this page.
+      Your code is not saved, because {PROBLEMS[draft.problem]}. Make a copy before you leave this
+      page.
     </p>
   {/if}
   {#if draft.others.length > 0}
@@ -38,8 +39,12 @@ function sizeOf(text: string): string {
       {#each draft.others as other, index (index)}
         <p class="other">
           <span>Other version, {sizeOf(other)}</span>
-          <button class="action" type="button" onclick={() => choose('switchTo', other)}>Switch to it</button>
-          <button class="action" type="button" onclick={() => choose('discard', other)}>Discard it</button>
+          <button class="action" type="button" onclick={() => choose('switchTo', other)}>
+            Switch to it
+          </button>
+          <button class="action" type="button" onclick={() => choose('discard', other)}>
+            Discard it
+          </button>
         </p>
       {/each}
     </div>
@@ -47,34 +52,34 @@ function sizeOf(text: string): string {
 </div>
 
 <style>
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .notice {
-    max-height: 30svh;
-    margin-top: var(--space-2);
-    padding: var(--space-2) var(--space-3);
-    overflow-y: auto;
-    background: var(--accent-wash);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    line-height: 1.45;
-  }
+.notice {
+  max-height: 30svh;
+  margin-top: var(--space-2);
+  padding: var(--space-2) var(--space-3);
+  overflow-y: auto;
+  background: var(--accent-wash);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  line-height: 1.45;
+}
 
-  .other {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-    margin-top: var(--space-2);
-  }
+.other {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+  margin-top: var(--space-2);
+}
 
-  .other button {
-    padding-inline: var(--space-2);
-  }
+.other button {
+  padding-inline: var(--space-2);
+}
 
-  .other span {
-    flex: 1 0 7rem;
-  }
+.other span {
+  flex: 1 0 7rem;
+}
 </style>

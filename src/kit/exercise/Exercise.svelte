@@ -7,10 +7,10 @@
 // The styles are in src/site/styles/blocks.css. To add an exercise, see
 // content/docs/contribute/exercises.mdx.
 import { onMount, type Snippet } from 'svelte';
-import CaptionText from '../ui/CaptionText.svelte';
 import type { Caption } from '../play/caption.ts';
-import { type Check, type Verdict } from './check.ts';
 import { captionOf } from '../play/caption.ts';
+import CaptionText from '../ui/CaptionText.svelte';
+import { type Check, type Verdict } from './check.ts';
 import { isExerciseId } from './progress.ts';
 import { progress } from './progress-store.svelte.ts';
 
@@ -117,43 +117,48 @@ function opened(event: Event, count: number): void {
     {@render layout(task, status, help)}
   {:else}
     {@render task()}
-    <div class="exercise-arena not-content">{@render arena?.((made) => judge(made), () => wait())}</div>
+    <div class="exercise-arena not-content">
+      {@render arena?.(
+        (made) => judge(made),
+        () => wait(),
+      )}
+    </div>
     {@render status()}
     {@render help()}
   {/if}
 </section>
 
 <style>
-  .exercise-task {
-    max-width: var(--measure);
-  }
+.exercise-task {
+  max-width: var(--measure);
+}
 
-  .exercise-arena {
-    margin-block: var(--space-4);
-  }
+.exercise-arena {
+  margin-block: var(--space-4);
+}
 
-  /* The "solved" badge: the square of a correct verdict, followed by the word. */
-  .solved {
-    margin-inline-start: var(--space-3);
-    color: var(--right);
-  }
+/* The "solved" badge: the square of a correct verdict, followed by the word. */
+.solved {
+  margin-inline-start: var(--space-3);
+  color: var(--right);
+}
 
-  .solved::before {
-    display: inline-block;
-    width: 9px;
-    height: 9px;
-    margin-inline-end: 0.4em;
-    content: '';
-    background: currentColor;
-  }
+.solved::before {
+  display: inline-block;
+  width: 9px;
+  height: 9px;
+  margin-inline-end: 0.4em;
+  content: '';
+  background: currentColor;
+}
 
-  .verdict {
-    margin: 0;
-    scroll-margin-block-end: var(--space-4);
-  }
+.verdict {
+  margin: 0;
+  scroll-margin-block-end: var(--space-4);
+}
 
-  .hint :global(p) {
-    margin: 0;
-    padding-bottom: var(--space-3);
-  }
+.hint :global(p) {
+  margin: 0;
+  padding-bottom: var(--space-3);
+}
 </style>

@@ -1,9 +1,9 @@
 <script lang="ts" generics="W, A extends AnyAction, S, E extends AnyEvent">
 // A HistoryExercise whose figure is a single stage in the standard frame, without the source tab.
 import type { ComponentProps, Snippet } from 'svelte';
-import Figure from '../ui/Figure.svelte';
 import type { Player } from '../play/player.svelte.ts';
 import type { AnyAction, AnyEvent } from '../play/scenario.ts';
+import Figure from '../ui/Figure.svelte';
 import HistoryExercise from './HistoryExercise.svelte';
 
 interface Props extends Omit<ComponentProps<typeof HistoryExercise<W, A, S, E>>, 'arena'> {

@@ -7,13 +7,13 @@
 // 2. The script, a run from a share link and the solution also get a verdict, but only the reader's
 //    own runs count as attempts.
 import { type Snippet, untrack } from 'svelte';
-import CaptionText from '../ui/CaptionText.svelte';
 import type { Caption } from '../play/caption.ts';
+import { captionOf } from '../play/caption.ts';
 import { type Run, scriptOf } from '../play/history.ts';
 import { Player } from '../play/player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
+import CaptionText from '../ui/CaptionText.svelte';
 import { type Check } from './check.ts';
-import { captionOf } from '../play/caption.ts';
 import Exercise from './Exercise.svelte';
 import type { HistoryResult } from './history.ts';
 
@@ -70,9 +70,9 @@ function playSolution(actions: readonly A[]): void {
 {#snippet explained()}
   {#if solution}
     <p><CaptionText caption={captionOf(solution.message)} /></p>
-    <button class="action" type="button" onclick={() => playSolution(solution.actions)}
-      >Play it in the figure</button
-    >
+    <button class="action" type="button" onclick={() => playSolution(solution.actions)}>
+      Play it in the figure
+    </button>
   {/if}
 {/snippet}
 

@@ -1,59 +1,59 @@
 <script lang="ts">
-  // A multiple-choice prediction: the reader commits to an outcome, then a figure shows it.
-  //
-  // Only the first answer is stored, so guessing again gains nothing. The verdict and explanation
-  // appear in place, and a second click scrolls to the figure.
-  import { onMount, type Snippet } from 'svelte';
-  import CaptionText from '../ui/CaptionText.svelte';
-  import { captionOf } from '../play/caption.ts';
-  import { isExerciseId } from './progress.ts';
-  import type { Choice, PredictionDeclaration } from './prediction.ts';
-  import { followLink } from '../play/link-figure.ts';
-  import { progress } from './progress-store.svelte.ts';
-  import { showMoment } from './show-moment.ts';
+// A multiple-choice prediction: the reader commits to an outcome, then a figure shows it.
+//
+// Only the first answer is stored, so guessing again gains nothing. The verdict and explanation
+// appear in place, and a second click scrolls to the figure.
+import { onMount, type Snippet } from 'svelte';
+import { captionOf } from '../play/caption.ts';
+import { followLink } from '../play/link-figure.ts';
+import CaptionText from '../ui/CaptionText.svelte';
+import type { Choice, PredictionDeclaration } from './prediction.ts';
+import { isExerciseId } from './progress.ts';
+import { progress } from './progress-store.svelte.ts';
+import { showMoment } from './show-moment.ts';
 
-  interface Props extends Omit<PredictionDeclaration, 'answer'> {
-    /** ID of the correct choice, or a function that computes it by running the engine. */
-    answer: string | (() => string);
-    /** Introductory text, for a question that needs more than one sentence. */
-    children?: Snippet | undefined;
-    /** Shows the answer in a figure that belongs to the same component. */
-    onsee?: () => void;
+interface Props extends Omit<PredictionDeclaration, 'answer'> {
+  /** ID of the correct choice, or a function that computes it by running the engine. */
+  answer: string | (() => string);
+  /** Introductory text, for a question that needs more than one sentence. */
+  children?: Snippet | undefined;
+  /** Shows the answer in a figure that belongs to the same component. */
+  onsee?: () => void;
+}
+let { id, question, choices, answer, children, see, onsee }: Props = $props();
+
+const uid = $props.id();
+let picked: string | undefined = $state();
+const committed = $derived(choices.find((choice) => choice.id === progress.of(id).answer));
+const right = $derived(typeof answer === 'function' ? answer() : answer);
+
+// svelte-ignore state_referenced_locally (an id never changes)
+if (!isExerciseId(id)) throw new Error(`prediction id ${id}: write it as page/name`);
+
+let root: HTMLElement;
+
+onMount(() => {
+  progress.load();
+  // A choice made before hydration is recorded only in the DOM.
+  picked ??= root.querySelector<HTMLInputElement>('input:checked')?.value;
+});
+
+function commit(): void {
+  if (!committed) {
+    if (picked) progress.answer(id, picked);
+    return;
   }
-  let { id, question, choices, answer, children, see, onsee }: Props = $props();
+  onsee?.();
+  if (typeof see === 'string') followLink(see);
+  else if (see) showMoment(see.figure, see.cursor);
+}
 
-  const uid = $props.id();
-  let picked: string | undefined = $state();
-  const committed = $derived(choices.find((choice) => choice.id === progress.of(id).answer));
-  const right = $derived(typeof answer === 'function' ? answer() : answer);
-
-  // svelte-ignore state_referenced_locally (an id never changes)
-  if (!isExerciseId(id)) throw new Error(`prediction id ${id}: write it as page/name`);
-
-  let root: HTMLElement;
-
-  onMount(() => {
-    progress.load();
-    // A choice made before hydration is recorded only in the DOM.
-    picked ??= root.querySelector<HTMLInputElement>('input:checked')?.value;
-  });
-
-  function commit(): void {
-    if (!committed) {
-      if (picked) progress.answer(id, picked);
-      return;
-    }
-    onsee?.();
-    if (typeof see === 'string') followLink(see);
-    else if (see) showMoment(see.figure, see.cursor);
-  }
-
-  /** Returns the style of a choice after the answer is revealed. */
-  function verdictOn(choice: Choice): 'right' | 'wrong' | undefined {
-    if (!committed) return undefined;
-    if (choice.id === right) return 'right';
-    return choice === committed ? 'wrong' : undefined;
-  }
+/** Returns the style of a choice after the answer is revealed. */
+function verdictOn(choice: Choice): 'right' | 'wrong' | undefined {
+  if (!committed) return undefined;
+  if (choice.id === right) return 'right';
+  return choice === committed ? 'wrong' : undefined;
+}
 </script>
 
 <section class="predict" data-prediction={id} aria-labelledby="{uid}-question" bind:this={root}>
@@ -79,9 +79,9 @@
           onclick={() => (picked = choice.id)}
         />
         <span><CaptionText caption={captionOf(choice.text)} /></span>
-        {#if choice === committed}<span class="mark">your answer</span>{:else if verdictOn(choice)}<span
-            class="mark">correct</span
-          >{/if}
+        {#if choice === committed}<span class="mark">
+            your answer
+          </span>{:else if verdictOn(choice)}<span class="mark">correct</span>{/if}
       </label>
     {/each}
   </div>
@@ -89,17 +89,21 @@
     The answer is shown by running the engine in your browser, which requires JavaScript.
   </p>
   <div class="predict-foot not-content">
-    <button class="action" type="button" aria-disabled={!committed && !picked} onclick={commit}
-      >{committed ? 'See it in the figure' : 'See what happens'}</button
-    >
+    <button class="action" type="button" aria-disabled={!committed && !picked} onclick={commit}>
+      {committed ? 'See it in the figure' : 'See what happens'}
+    </button>
   </div>
-  <p class="verdict" data-verdict={committed ? (committed.id === right ? 'right' : 'wrong') : 'open'} role="status">
+  <p
+    class="verdict"
+    data-verdict={committed ? (committed.id === right ? 'right' : 'wrong') : 'open'}
+    role="status"
+  >
     {#if committed}
-      <span
-        >{committed.id === right ? 'Correct. ' : 'Incorrect. '}<CaptionText
+      <span>
+        {committed.id === right ? 'Correct. ' : 'Incorrect. '}<CaptionText
           caption={captionOf(committed.why)}
-        /></span
-      >
+        />
+      </span>
     {:else}
       <span>Choose the outcome that you expect.</span>
     {/if}
@@ -107,38 +111,38 @@
 </section>
 
 <style>
-  .choice:has(:focus-visible) {
-    outline: 2.5px solid var(--accent);
-    outline-offset: 2px;
-  }
+.choice:has(:focus-visible) {
+  outline: 2.5px solid var(--accent);
+  outline-offset: 2px;
+}
 
-  .choice:has(:checked)::before {
-    background: radial-gradient(var(--ink) 0 3.5px, transparent 4px);
-  }
+.choice:has(:checked)::before {
+  background: radial-gradient(var(--ink) 0 3.5px, transparent 4px);
+}
 
-  .mark {
-    flex: none;
-    margin-inline-start: auto;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.mark {
+  flex: none;
+  margin-inline-start: auto;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .choice:has(:disabled) {
-    cursor: default;
-  }
+.choice:has(:disabled) {
+  cursor: default;
+}
 
-  .action[aria-disabled='true'] {
-    border-color: var(--line);
-    color: var(--ink-soft);
-    background: none;
-    cursor: not-allowed;
-  }
+.action[aria-disabled='true'] {
+  border-color: var(--line);
+  color: var(--ink-soft);
+  background: none;
+  cursor: not-allowed;
+}
 
-  .predict-foot {
-    margin-top: var(--space-3);
-  }
+.predict-foot {
+  margin-top: var(--space-3);
+}
 
-  .verdict {
-    margin: var(--space-3) 0 0;
-  }
+.verdict {
+  margin: var(--space-3) 0 0;
+}
 </style>

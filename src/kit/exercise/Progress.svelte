@@ -85,17 +85,20 @@ function summary(): string {
   <p class="count">{summary()}</p>
   <p class="where">
     {#if progress.kept === 'here only'}
-      Browser storage is unavailable, so your progress is lost when you close the page.
-      Save it as a file to keep it.
+      Browser storage is unavailable, so your progress is lost when you close the page. Save it as a
+      file to keep it.
     {:else if progress.kept === 'newer site'}
-      Your progress was saved by a newer version of this site and is unchanged. Reload the page to see it.
+      Your progress was saved by a newer version of this site and is unchanged. Reload the page to
+      see it.
     {:else}
-      Your progress is stored only in this browser. To move it to another browser, save it as a file and
-      load the file there. The file does not include your code.
+      Your progress is stored only in this browser. To move it to another browser, save it as a file
+      and load the file there. The file does not include your code.
     {/if}
   </p>
   <div class="buttons not-content">
-    <button class="action" type="button" disabled={!ready || empty} onclick={save}>Save as a file</button>
+    <button class="action" type="button" disabled={!ready || empty} onclick={save}>
+      Save as a file
+    </button>
     <button class="action" type="button" onclick={() => picker.click()}>Load a file</button>
     <input
       type="file"
@@ -107,49 +110,59 @@ function summary(): string {
     />
     {#if asking}
       <span class="asked" role="group" aria-label="Delete all progress?">
-        <button class="action" type="button" data-kind="fault" onclick={forget}>Delete all progress</button>
-        <button class="action" type="button" data-keep onclick={() => setConfirming(false)}>Cancel</button>
+        <button class="action" type="button" data-kind="fault" onclick={forget}>
+          Delete all progress
+        </button>
+        <button class="action" type="button" data-keep onclick={() => setConfirming(false)}>
+          Cancel
+        </button>
       </span>
     {:else}
-      <button class="action" type="button" data-forget disabled={!ready || empty} onclick={() => setConfirming(true)}
-        >Start over</button
+      <button
+        class="action"
+        type="button"
+        data-forget
+        disabled={!ready || empty}
+        onclick={() => setConfirming(true)}
       >
+        Start over
+      </button>
     {/if}
   </div>
   <p class="said" role="status">{said}</p>
 </section>
 
 <style>
-  .progress {
-    max-width: var(--measure);
-    margin-block: var(--space-12) var(--space-8);
-    padding-top: var(--space-3);
-    border-top: 2px solid var(--ink);
-  }
+.progress {
+  max-width: var(--measure);
+  margin-block: var(--space-12) var(--space-8);
+  padding-top: var(--space-3);
+  border-top: 2px solid var(--ink);
+}
 
-  .count {
-    margin: var(--space-1) 0 0;
-    font-family: var(--font-prose);
-    font-size: var(--text-h3);
-    font-variant-numeric: tabular-nums;
-  }
+.count {
+  margin: var(--space-1) 0 0;
+  font-family: var(--font-prose);
+  font-size: var(--text-h3);
+  font-variant-numeric: tabular-nums;
+}
 
-  .where {
-    margin: var(--space-2) 0 var(--space-4);
-  }
+.where {
+  margin: var(--space-2) 0 var(--space-4);
+}
 
-  .buttons,
-  .asked {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
+.buttons,
+.asked {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
 
-  .said {
-    min-height: 1.5em;
-    margin: var(--space-2) 0 0;
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    color: var(--ink-soft);
-  }
+.said {
+  min-height: 1.5em;
+  margin: var(--space-2) 0 0;
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  color: var(--ink-soft);
+}
 </style>

@@ -44,7 +44,10 @@ export class FrameClock {
 }
 
 /** Reports each change in the visibility of an element. Returns a function that stops watching. */
-export function watchVisibility(element: Element, onChange: (visible: boolean) => void): () => void {
+export function watchVisibility(
+  element: Element,
+  onChange: (visible: boolean) => void,
+): () => void {
   // A batch can hold several changes of the same element, and only the last one is current.
   const observer = new IntersectionObserver((entries) =>
     onChange(entries.at(-1)?.isIntersecting ?? true),

@@ -5,13 +5,7 @@
 // Links are untrusted. Sizes are checked before parsing, and every action goes through the
 // scenario's `parse`. An invalid link yields a `Refusal` with a message, never an exception.
 
-import {
-  LINK_ACTIONS_MAX,
-  LINK_CHARACTERS_MAX,
-  LINK_FORMAT,
-  shareLink,
-  text,
-} from '../engine.ts';
+import { LINK_ACTIONS_MAX, LINK_CHARACTERS_MAX, LINK_FORMAT, shareLink, text } from '../engine.ts';
 import { EVENTS_MAX, type History } from './history.ts';
 import type { AnyAction, AnyEvent, Cut, Scenario } from './scenario.ts';
 

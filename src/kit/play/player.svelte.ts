@@ -10,12 +10,12 @@
 import { Fold, type Recorded, shareLink } from '../engine.ts';
 import { type Branches, currentBranch, rootBranch, switchTo } from './branches.ts';
 import type { Caption } from './caption.ts';
+import { FrameClock } from './clock.ts';
 import { type History, type Run, run, scriptOf } from './history.ts';
 import type { Refusal } from './link.ts';
-import { FrameClock } from './clock.ts';
 import { nextSpeed, type Speed, type Timing, timingOf } from './pace.ts';
 import { press, whyEnded } from './press.ts';
-import type { AnyAction, AnyEvent, Mark, ActionButton, Scenario } from './scenario.ts';
+import type { ActionButton, AnyAction, AnyEvent, Mark, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
 import { Narration, type Step } from './steps.ts';
 

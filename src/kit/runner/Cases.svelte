@@ -56,16 +56,22 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
           type="button"
           aria-expanded={isOpened}
           onclick={() => (opened = isOpened ? undefined : result)}
-          >{isOpened ? 'Close' : 'Step through it'}</button
         >
+          {isOpened ? 'Close' : 'Step through it'}
+        </button>
       {/if}
     </div>
     {#if result === opened && result.run}
       <div class="run">
-        <Lazy load={() => import('./run/RunFigure.svelte')} props={{ run: result.run, code, online }} />
+        <Lazy
+          load={() => import('./run/RunFigure.svelte')}
+          props={{ run: result.run, code, online }}
+        />
       </div>
     {:else if result === opened && replayFigure}
-      <div class="run"><Lazy load={replayFigure} props={{ replay: result.replay, code, online }} /></div>
+      <div class="run">
+        <Lazy load={replayFigure} props={{ replay: result.replay, code, online }} />
+      </div>
     {/if}
   </li>
 {/snippet}
@@ -74,14 +80,19 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
   <ul class="cases" aria-label="Cases">
     {#each shown as result, index (index)}{@render row(result)}{/each}
     {#if folded.length > 0}
-      <li data-passed="true" data-waits={folded.some((one) => waiting.includes(one)) ? '' : undefined}>
+      <li
+        data-passed="true"
+        data-waits={folded.some((one) => waiting.includes(one)) ? '' : undefined}
+      >
         <span>passes</span>
         <details>
           <summary>
             {folded.length === 1 ? 'One case' : `${folded.length} cases`} from earlier steps
           </summary>
           <ul class="cases">
-            {#each folded as result, index (index)}<li>{result.title}{@render output(result)}</li>{/each}
+            {#each folded as result, index (index)}<li>
+                {result.title}{@render output(result)}
+              </li>{/each}
           </ul>
         </details>
       </li>
@@ -90,86 +101,86 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
 {/if}
 
 <style>
-  .cases {
-    padding: 0;
-    margin: var(--space-4) 0 0;
-    border-top: 1px solid var(--line);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    line-height: 1.45;
-    list-style: none;
-  }
+.cases {
+  padding: 0;
+  margin: var(--space-4) 0 0;
+  border-top: 1px solid var(--line);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  line-height: 1.45;
+  list-style: none;
+}
 
-  .cases li {
-    padding-block: var(--space-2);
-    border-bottom: 1px solid var(--line);
-  }
+.cases li {
+  padding-block: var(--space-2);
+  border-bottom: 1px solid var(--line);
+}
 
-  .cases li[data-passed] {
-    display: grid;
-    grid-template-columns: 4.5rem minmax(0, 1fr);
-  }
+.cases li[data-passed] {
+  display: grid;
+  grid-template-columns: 4.5rem minmax(0, 1fr);
+}
 
-  .cases li:last-child {
-    border-bottom: 0;
-  }
+.cases li:last-child {
+  border-bottom: 0;
+}
 
-  .cases li > span {
-    color: var(--right);
-  }
+.cases li > span {
+  color: var(--right);
+}
 
-  .cases [data-passed='false'] > span {
-    color: var(--wrong);
-    font-weight: 600;
-  }
+.cases [data-passed='false'] > span {
+  color: var(--wrong);
+  font-weight: 600;
+}
 
-  .cases [data-waits] {
-    opacity: 0.5;
-  }
+.cases [data-waits] {
+  opacity: 0.5;
+}
 
-  .cases p {
-    margin: var(--space-1) 0 0;
-    color: var(--ink-soft);
-    overflow-wrap: anywhere;
-  }
+.cases p {
+  margin: var(--space-1) 0 0;
+  color: var(--ink-soft);
+  overflow-wrap: anywhere;
+}
 
-  .cases .action {
-    margin-top: var(--space-2);
-  }
+.cases .action {
+  margin-top: var(--space-2);
+}
 
-  .output {
-    margin-top: var(--space-1);
-    color: var(--ink-soft);
-  }
+.output {
+  margin-top: var(--space-1);
+  color: var(--ink-soft);
+}
 
-  pre {
-    margin: var(--space-1) 0 0;
-    padding: var(--space-2) var(--space-3);
-    background: var(--ground);
-    color: var(--ink);
-    font-family: var(--font-mono);
-    font-size: 0.875rem;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
+pre {
+  margin: var(--space-1) 0 0;
+  padding: var(--space-2) var(--space-3);
+  background: var(--ground);
+  color: var(--ink);
+  font-family: var(--font-mono);
+  font-size: 0.875rem;
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
 
-  .run {
-    grid-column: 1 / -1;
-    min-width: 0;
-  }
+.run {
+  grid-column: 1 / -1;
+  min-width: 0;
+}
 
-  .cases .cases {
-    margin-top: var(--space-2);
-  }
+.cases .cases {
+  margin-top: var(--space-2);
+}
 
+summary {
+  cursor: pointer;
+}
+
+@media (pointer: coarse) {
   summary {
-    cursor: pointer;
+    padding-block: var(--space-3);
+    margin-block: calc(-1 * var(--space-3)); /* keeps the text on its baseline */
   }
-
-  @media (pointer: coarse) {
-    summary {
-      padding-block: var(--space-3);
-      margin-block: calc(-1 * var(--space-3)); /* keeps the text on its baseline */
-    }
-  }
+}
 </style>

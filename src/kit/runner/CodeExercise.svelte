@@ -208,7 +208,12 @@ async function take(text: string): Promise<void> {
 {#snippet controls()}
   <RunButton {running} onrun={run} onstop={stop} />
   {#if isExpandable}
-    <progress class={{ edge: isFull }} aria-label="Progress of the run" value={fraction} data-running={running}></progress>
+    <progress
+      class={{ edge: isFull }}
+      aria-label="Progress of the run"
+      value={fraction}
+      data-running={running}
+    ></progress>
   {:else}
     {@render restarts()}
   {/if}
@@ -235,7 +240,14 @@ async function take(text: string): Promise<void> {
   />
 {/snippet}
 
-<Exercise {id} {...frame} {children} check={codeVerdict} bind:this={exercise} solution={solution ? solved : undefined}>
+<Exercise
+  {id}
+  {...frame}
+  {children}
+  check={codeVerdict}
+  bind:this={exercise}
+  solution={solution ? solved : undefined}
+>
   {#snippet layout(task, verdict, hints)}
     <Workspace
       bind:this={workspace}
@@ -251,50 +263,50 @@ async function take(text: string): Promise<void> {
 </Exercise>
 
 <style>
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin-top: var(--space-2);
-  }
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  margin-top: var(--space-2);
+}
 
-  /* The bar keeps its space while idle, so the buttons do not move when a run starts. */
-  progress {
-    flex: 1;
-    width: 2rem;
-    height: 0.5rem;
-    appearance: none;
-    background: var(--line);
-    border: 0;
-  }
+/* The bar keeps its space while idle, so the buttons do not move when a run starts. */
+progress {
+  flex: 1;
+  width: 2rem;
+  height: 0.5rem;
+  appearance: none;
+  background: var(--line);
+  border: 0;
+}
 
-  progress.edge {
-    position: absolute;
-    inset: auto 0 0;
-    width: 100%;
-    height: 0.375rem;
-  }
+progress.edge {
+  position: absolute;
+  inset: auto 0 0;
+  width: 100%;
+  height: 0.375rem;
+}
 
-  progress[data-running='false'] {
-    visibility: hidden;
-  }
+progress[data-running='false'] {
+  visibility: hidden;
+}
 
-  progress::-webkit-progress-bar {
-    background: none;
-  }
+progress::-webkit-progress-bar {
+  background: none;
+}
 
-  progress::-webkit-progress-value {
-    background: var(--accent);
-  }
+progress::-webkit-progress-value {
+  background: var(--accent);
+}
 
-  progress::-moz-progress-bar {
-    background: var(--accent);
-  }
+progress::-moz-progress-bar {
+  background: var(--accent);
+}
 
-  .message {
-    margin: var(--space-3) 0 0;
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    overflow-wrap: anywhere;
-  }
+.message {
+  margin: var(--space-3) 0 0;
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  overflow-wrap: anywhere;
+}
 </style>

@@ -128,8 +128,7 @@ function onkeydown(event: KeyboardEvent): void {
       bind:this={area}
       onpointerover={load}
       onfocus={load}
-      {onkeydown}
-    ></textarea>
+      {onkeydown}></textarea>
   {/if}
 </div>
 {#if names.length > 0}
@@ -139,171 +138,174 @@ function onkeydown(event: KeyboardEvent): void {
   </p>
 {/if}
 <p class={['keys', { fills }]} id="{uid}-keys">
-  JavaScript or TypeScript. <kbd>Ctrl</kbd> + <kbd>Enter</kbd> runs the code, and <kbd>Escape</kbd> stops it. <kbd>Tab</kbd> accepts a suggestion
-  or indents. To leave the editor, press <kbd>Escape</kbd> and then <kbd>Tab</kbd>.
+  JavaScript or TypeScript. <kbd>Ctrl</kbd> + <kbd>Enter</kbd> runs the code, and <kbd>Escape</kbd>
+  stops it. <kbd>Tab</kbd> accepts a suggestion or indents. To leave the editor, press
+  <kbd>Escape</kbd>
+  and then <kbd>Tab</kbd>.
 </p>
 
 <style>
+.editor {
+  --editor-height: 80svh;
+  --gutter: calc(3ch + 2 * var(--space-2));
+
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  max-height: var(--editor-height);
+  overflow: hidden auto;
+  background: var(--ground);
+  border-bottom: var(--stroke) solid var(--ink);
+  font-family: var(--font-mono);
+  font-size: 1rem; /* with a smaller size, phones zoom in when the editor gets the focus */
+  line-height: 1.5;
+  font-variant-ligatures: none;
+}
+
+.editor > :global(.cm-editor) {
+  min-width: 0;
+  min-height: 0;
+}
+
+.numbers,
+.editor textarea {
+  grid-area: 1 / 1;
+  min-height: calc(12rem + 2 * var(--space-2));
+  padding: var(--space-2) var(--space-2) calc(var(--space-2) + 1lh)
+    calc(var(--gutter) + var(--space-1));
+  white-space: pre-wrap;
+  overflow-wrap: break-word;
+  tab-size: 2;
+}
+
+.numbers {
+  display: flex;
+  flex-direction: column;
+  counter-reset: line;
+  color: var(--ink-soft);
+  pointer-events: none;
+}
+
+.numbers span {
+  min-height: 1lh;
+  counter-increment: line;
+}
+
+.numbers span::before {
+  float: left;
+  width: 3ch;
+  margin-inline-start: calc(var(--space-2) - var(--gutter) - var(--space-1));
+  content: counter(line);
+  text-align: end;
+}
+
+.numbers span::after {
+  content: attr(data-line);
+  visibility: hidden;
+}
+
+.editor:has(:focus-visible) {
+  outline: 2.5px solid var(--accent);
+  outline-offset: 2px;
+}
+
+.editor textarea:focus-visible {
+  outline: none;
+}
+
+.editor textarea {
+  resize: none;
+  overflow: hidden;
+  background: none;
+  border: 0;
+  font: inherit;
+}
+
+.explained,
+.keys {
+  margin: var(--space-2) 0 0;
+  font-family: var(--font-ui);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.explained {
+  min-height: 2lh;
+  font-size: var(--text-ui);
+}
+
+.explained code {
+  color: var(--ink);
+  font-family: var(--font-mono);
+  font-size: 0.875rem;
+}
+
+.keys kbd {
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+}
+
+/* On tablets and phones, the code uses the full width of the exercise. */
+@media (width < 64rem) {
   .editor {
-    --editor-height: 80svh;
-    --gutter: calc(3ch + 2 * var(--space-2));
-
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    max-height: var(--editor-height);
-    overflow: hidden auto;
-    background: var(--ground);
-    border-bottom: var(--stroke) solid var(--ink);
-    font-family: var(--font-mono);
-    font-size: 1rem; /* with a smaller size, phones zoom in when the editor gets the focus */
-    line-height: 1.5;
-    font-variant-ligatures: none;
+    margin-inline: calc(-1 * var(--space-6));
   }
+}
 
-  .editor > :global(.cm-editor) {
-    min-width: 0;
-    min-height: 0;
+@media (max-width: 45em) {
+  .editor {
+    margin-inline: calc(-1 * var(--space-4));
   }
+}
 
-  .numbers,
-  .editor textarea {
-    grid-area: 1 / 1;
-    min-height: calc(12rem + 2 * var(--space-2));
-    padding: var(--space-2) var(--space-2) calc(var(--space-2) + 1lh) calc(var(--gutter) + var(--space-1));
-    white-space: pre-wrap;
-    overflow-wrap: break-word;
-    tab-size: 2;
-  }
+.editor.fills {
+  --editor-height: none;
+  flex: 1;
+  grid-template-rows: minmax(0, 1fr);
+  min-height: 6rem;
+  margin: 0;
+  border-bottom: 1px solid var(--line);
+}
 
-  .numbers {
-    display: flex;
-    flex-direction: column;
-    counter-reset: line;
-    color: var(--ink-soft);
-    pointer-events: none;
-  }
+p.fills {
+  box-sizing: content-box;
+  flex: none;
+  min-height: 2lh;
+  margin: 0;
+  padding: var(--space-1) var(--space-4);
+  font-size: var(--text-label);
+  line-height: 1.35;
+}
 
-  .numbers span {
-    min-height: 1lh;
-    counter-increment: line;
-  }
+p.fills :is(code, kbd) {
+  line-height: 1;
+}
 
-  .numbers span::before {
-    float: left;
-    width: 3ch;
-    margin-inline-start: calc(var(--space-2) - var(--gutter) - var(--space-1));
-    content: counter(line);
-    text-align: end;
-  }
+/* The focus ring is drawn inside, because the editor touches the edges of the window. */
+.editor.fills:has(:focus-visible) {
+  outline-offset: -2.5px;
+}
 
-  .numbers span::after {
-    content: attr(data-line);
-    visibility: hidden;
-  }
-
-  .editor:has(:focus-visible) {
-    outline: 2.5px solid var(--accent);
-    outline-offset: 2px;
-  }
-
-  .editor textarea:focus-visible {
-    outline: none;
-  }
-
-  .editor textarea {
-    resize: none;
-    overflow: hidden;
-    background: none;
-    border: 0;
-    font: inherit;
-  }
-
-  .explained,
-  .keys {
-    margin: var(--space-2) 0 0;
-    font-family: var(--font-ui);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .explained {
-    min-height: 2lh;
-    font-size: var(--text-ui);
-  }
-
-  .explained code {
-    color: var(--ink);
-    font-family: var(--font-mono);
+@media (pointer: fine) {
+  .editor.fills {
     font-size: 0.875rem;
   }
 
-  .keys kbd {
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
+  /* To save height, the documentation and the list of keys take turns. */
+  .explained.fills:not(.known),
+  .known + .keys.fills {
+    display: none;
   }
+}
 
-  /* On tablets and phones, the code uses the full width of the exercise. */
-  @media (width < 64rem) {
-    .editor {
-      margin-inline: calc(-1 * var(--space-6));
-    }
-  }
-
-  @media (max-width: 45em) {
-    .editor {
-      margin-inline: calc(-1 * var(--space-4));
-    }
-  }
-
-  .editor.fills {
-    --editor-height: none;
-    flex: 1;
-    grid-template-rows: minmax(0, 1fr);
-    min-height: 6rem;
-    margin: 0;
-    border-bottom: 1px solid var(--line);
-  }
-
+@media (height < 30rem) {
   p.fills {
-    box-sizing: content-box;
-    flex: none;
-    min-height: 2lh;
-    margin: 0;
-    padding: var(--space-1) var(--space-4);
-    font-size: var(--text-label);
-    line-height: 1.35;
+    display: none;
   }
+}
 
-  p.fills :is(code, kbd) {
-    line-height: 1;
+@media (pointer: coarse) {
+  .keys {
+    display: none;
   }
-
-  /* The focus ring is drawn inside, because the editor touches the edges of the window. */
-  .editor.fills:has(:focus-visible) {
-    outline-offset: -2.5px;
-  }
-
-  @media (pointer: fine) {
-    .editor.fills {
-      font-size: 0.875rem;
-    }
-
-    /* To save height, the documentation and the list of keys take turns. */
-    .explained.fills:not(.known),
-    .known + .keys.fills {
-      display: none;
-    }
-  }
-
-  @media (height < 30rem) {
-    p.fills {
-      display: none;
-    }
-  }
-
-  @media (pointer: coarse) {
-    .keys {
-      display: none;
-    }
-  }
+}
 </style>

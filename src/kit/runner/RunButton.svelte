@@ -46,8 +46,8 @@ function onkeydown(event: KeyboardEvent): void {
 </button>
 
 <style>
-  button {
-    justify-content: center;
-    min-inline-size: 5.25rem; /* fits the longer label, so adjacent elements do not move */
-  }
+button {
+  justify-content: center;
+  min-inline-size: 5.25rem; /* fits the longer label, so adjacent elements do not move */
+}
 </style>

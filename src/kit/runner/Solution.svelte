@@ -18,7 +18,8 @@ const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length >
 </script>
 
 <p class="key">
-  <span data-kind="solution">only in the solution</span> <span data-kind="yours">only in your code</span>
+  <span data-kind="solution">only in the solution</span>
+  <span data-kind="yours">only in your code</span>
 </p>
 <div class="compared not-content">
   {#each stretches as stretch, index (index)}
@@ -39,52 +40,52 @@ const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length >
 {/snippet}
 
 <style>
-  .compared {
-    margin-bottom: var(--space-3);
-    padding-block: var(--space-2);
-    background: var(--ground);
-    font-family: var(--font-mono);
-    font-size: 0.875rem;
-    line-height: 1.5;
-  }
+.compared {
+  margin-bottom: var(--space-3);
+  padding-block: var(--space-2);
+  background: var(--ground);
+  font-family: var(--font-mono);
+  font-size: 0.875rem;
+  line-height: 1.5;
+}
 
-  .key {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-4);
-    font-family: var(--font-ui);
-    font-size: var(--text-label);
-  }
+.key {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-4);
+  font-family: var(--font-ui);
+  font-size: var(--text-label);
+}
 
-  [data-kind] {
-    padding: 0 var(--space-3);
-    border-inline-start: 4px solid transparent;
-  }
+[data-kind] {
+  padding: 0 var(--space-3);
+  border-inline-start: 4px solid transparent;
+}
 
-  pre {
-    margin: 0;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-    font: inherit;
-    font-variant-ligatures: none;
-  }
+pre {
+  margin: 0;
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+  font: inherit;
+  font-variant-ligatures: none;
+}
 
-  [data-kind='solution'] {
-    background: color-mix(in srgb, var(--right) 12%, transparent);
-    border-color: var(--right);
-  }
+[data-kind='solution'] {
+  background: color-mix(in srgb, var(--right) 12%, transparent);
+  border-color: var(--right);
+}
 
-  [data-kind='yours'] {
-    color: var(--ink-soft);
-    border-color: var(--line-strong);
-    border-inline-start-style: dashed;
-  }
+[data-kind='yours'] {
+  color: var(--ink-soft);
+  border-color: var(--line-strong);
+  border-inline-start-style: dashed;
+}
 
-  summary {
-    padding: var(--space-2) var(--space-4);
-    font-family: var(--font-ui);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-    cursor: pointer;
-  }
+summary {
+  padding: var(--space-2) var(--space-4);
+  font-family: var(--font-ui);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+  cursor: pointer;
+}
 </style>

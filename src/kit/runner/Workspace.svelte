@@ -131,10 +131,14 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
       <p>{title}</p>
       <div class="selector" role="group" aria-label="Pane">
         {#each offered as name (name)}
-          <button type="button" aria-pressed={name === current} onclick={() => show(name)}>{LABELS[name]}</button>
+          <button type="button" aria-pressed={name === current} onclick={() => show(name)}>
+            {LABELS[name]}
+          </button>
         {/each}
       </div>
-      <button class="action" type="button" aria-label="Exit full window" onclick={collapse}>Exit</button>
+      <button class="action" type="button" aria-label="Exit full window" onclick={collapse}>
+        Exit
+      </button>
     </div>
   {/if}
   {@render pane('task', true)}
@@ -152,181 +156,184 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
 </div>
 
 <style>
-  .workspace > * {
-    min-width: 0;
-    margin: 0;
-  }
+.workspace > * {
+  min-width: 0;
+  margin: 0;
+}
 
-  .controls {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-  }
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+}
 
-  [data-layout='page'] > :is([data-pane='code'], .status) {
-    margin-top: var(--space-4);
-  }
+[data-layout='page'] > :is([data-pane='code'], .status) {
+  margin-top: var(--space-4);
+}
 
-  [data-layout='page'] > .controls {
-    margin-top: var(--space-3);
-  }
+[data-layout='page'] > .controls {
+  margin-top: var(--space-3);
+}
 
-  [data-layout='page'] > :is(.status, [data-pane='hints']) {
-    max-width: var(--measure);
-  }
+[data-layout='page'] > :is(.status, [data-pane='hints']) {
+  max-width: var(--measure);
+}
 
-  .workspace[data-full] {
-    position: fixed;
-    inset: 0;
-    z-index: 100; /* for browsers without popovers */
-    display: grid;
-    grid-template: 'head head' auto 'pane pane' minmax(0, 1fr) 'controls status' auto / auto minmax(0, 1fr);
-    width: auto;
-    height: auto;
-    margin: 0;
-    padding: 0;
-    overflow: hidden;
+.workspace[data-full] {
+  position: fixed;
+  inset: 0;
+  z-index: 100; /* for browsers without popovers */
+  display: grid;
+  grid-template: 'head head' auto 'pane pane' minmax(0, 1fr) 'controls status' auto / auto minmax(
+      0,
+      1fr
+    );
+  width: auto;
+  height: auto;
+  margin: 0;
+  padding: 0;
+  overflow: hidden;
+  background: var(--surface);
+  border: 0;
+  outline: none;
+  color: inherit;
+}
+
+.workspace[data-layout='tall'] {
+  grid-template:
+    'head head' auto 'code code' minmax(0, 1fr) 'pane pane' minmax(0, 2fr) 'controls status' auto /
+    auto minmax(0, 1fr);
+}
+
+/* At 1280 px, the pane has just enough room for the wide layout of a figure. */
+.workspace[data-layout='wide'] {
+  grid-template:
+    'head head head' auto 'code code pane' minmax(0, 1fr) 'controls status pane' auto /
+    auto minmax(0, 1fr) min(54%, 56rem);
+}
+
+[data-full] > .pane {
+  position: relative;
+  grid-area: pane;
+  isolation: isolate;
+  padding: var(--space-3) var(--space-4) 0; /* a tall figure pins its caption to the bottom edge */
+  overflow: hidden auto;
+  overscroll-behavior: contain;
+  outline-offset: -3px;
+}
+
+/* Unlike `display: none`, this preserves the pane's size and scroll position. */
+[data-full] > [data-hidden] {
+  visibility: hidden;
+  opacity: 0; /* also hides descendants that set their own visibility */
+  pointer-events: none;
+}
+
+[data-full] > [data-pane='code'] {
+  display: flex;
+  flex-direction: column;
+  padding: 0;
+}
+
+:is([data-layout='wide'], [data-layout='tall']) > [data-pane='code'] {
+  grid-area: code;
+}
+
+[data-layout='wide'] > .pane:not([data-pane='code']) {
+  border-inline-start: 1px solid var(--line-strong);
+}
+
+[data-layout='tall'] > [data-pane='code'] {
+  border-bottom: 1px solid var(--line-strong);
+}
+
+/* A figure pins its controls only if it is taller than the window, but a pane is shorter. */
+@media (height >= 36rem) {
+  [data-full] > .pane :global(:is(.figure-controls, .figure-caption)) {
+    position: sticky;
+    z-index: 3;
+    bottom: 0;
     background: var(--surface);
-    border: 0;
-    outline: none;
-    color: inherit;
   }
+}
 
-  .workspace[data-layout='tall'] {
-    grid-template:
-      'head head' auto 'code code' minmax(0, 1fr) 'pane pane' minmax(0, 2fr) 'controls status' auto /
-      auto minmax(0, 1fr);
-  }
+[data-full] > :is(.controls, .status) {
+  border-top: 1px solid var(--line-strong);
+}
 
-  /* At 1280 px, the pane has just enough room for the wide layout of a figure. */
-  .workspace[data-layout='wide'] {
-    grid-template:
-      'head head head' auto 'code code pane' minmax(0, 1fr) 'controls status pane' auto /
-      auto minmax(0, 1fr) min(54%, 56rem);
-  }
+[data-full] > .controls {
+  grid-area: controls;
+  align-items: end;
+  padding: var(--space-2) var(--space-4) var(--space-3);
+}
 
-  [data-full] > .pane {
-    position: relative;
-    grid-area: pane;
-    isolation: isolate;
-    padding: var(--space-3) var(--space-4) 0; /* a tall figure pins its caption to the bottom edge */
-    overflow: hidden auto;
-    overscroll-behavior: contain;
-    outline-offset: -3px;
-  }
+[data-full] > .status {
+  display: grid;
+  grid-area: status;
+  align-items: center;
+  padding: var(--space-1) var(--space-4) var(--space-2) 0;
+  line-height: 1.25;
+}
 
-  /* Unlike `display: none`, this preserves the pane's size and scroll position. */
-  [data-full] > [data-hidden] {
-    visibility: hidden;
-    opacity: 0; /* also hides descendants that set their own visibility */
-    pointer-events: none;
-  }
+[data-full] > .status > :global(.verdict) {
+  padding: 0;
+  border: 0;
+}
 
-  [data-full] > [data-pane='code'] {
-    display: flex;
-    flex-direction: column;
-    padding: 0;
-  }
+.head {
+  display: flex;
+  grid-area: head;
+  align-items: center;
+  gap: 0 var(--space-4);
+  padding: var(--space-1) var(--space-4);
+  border-bottom: var(--stroke) solid var(--ink);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  line-height: 1.25;
+}
 
-  :is([data-layout='wide'], [data-layout='tall']) > [data-pane='code'] {
-    grid-area: code;
-  }
+.head p {
+  flex: 1;
+  margin: 0;
+  font-weight: 600;
+}
 
-  [data-layout='wide'] > .pane:not([data-pane='code']) {
-    border-inline-start: 1px solid var(--line-strong);
-  }
+.selector {
+  display: flex;
+}
 
-  [data-layout='tall'] > [data-pane='code'] {
-    border-bottom: 1px solid var(--line-strong);
-  }
+.selector button {
+  flex: auto;
+  min-width: var(--target);
+  min-height: var(--target);
+  padding: 0 var(--space-3);
+  background: none;
+  border: 0;
+  border-bottom: 3px solid transparent;
+  font: inherit;
+  color: var(--ink-soft);
+  cursor: pointer;
+}
 
-  /* A figure pins its controls only if it is taller than the window, but a pane is shorter. */
-  @media (height >= 36rem) {
-    [data-full] > .pane :global(:is(.figure-controls, .figure-caption)) {
-      position: sticky;
-      z-index: 3;
-      bottom: 0;
-      background: var(--surface);
-    }
-  }
+.selector [aria-pressed='true'] {
+  border-color: var(--accent);
+  color: var(--ink);
+}
 
-  [data-full] > :is(.controls, .status) {
-    border-top: 1px solid var(--line-strong);
-  }
-
-  [data-full] > .controls {
-    grid-area: controls;
-    align-items: end;
-    padding: var(--space-2) var(--space-4) var(--space-3);
-  }
-
-  [data-full] > .status {
-    display: grid;
-    grid-area: status;
-    align-items: center;
-    padding: var(--space-1) var(--space-4) var(--space-2) 0;
-    line-height: 1.25;
-  }
-
-  [data-full] > .status > :global(.verdict) {
-    padding: 0;
-    border: 0;
-  }
-
+@media (width < 40rem) {
   .head {
-    display: flex;
-    grid-area: head;
-    align-items: center;
-    gap: 0 var(--space-4);
-    padding: var(--space-1) var(--space-4);
-    border-bottom: var(--stroke) solid var(--ink);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    line-height: 1.25;
-  }
-
-  .head p {
-    flex: 1;
-    margin: 0;
-    font-weight: 600;
+    flex-wrap: wrap;
+    padding-bottom: 0;
   }
 
   .selector {
-    display: flex;
+    order: 1;
+    width: 100%;
   }
 
   .selector button {
-    flex: auto;
-    min-width: var(--target);
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: none;
-    border: 0;
-    border-bottom: 3px solid transparent;
-    font: inherit;
-    color: var(--ink-soft);
-    cursor: pointer;
+    padding: 0;
   }
-
-  .selector [aria-pressed='true'] {
-    border-color: var(--accent);
-    color: var(--ink);
-  }
-
-  @media (width < 40rem) {
-    .head {
-      flex-wrap: wrap;
-      padding-bottom: 0;
-    }
-
-    .selector {
-      order: 1;
-      width: 100%;
-    }
-
-    .selector button {
-      padding: 0;
-    }
-  }
+}
 </style>

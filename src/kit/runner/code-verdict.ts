@@ -34,5 +34,7 @@ export function wrongLine(report: CodeReport | undefined): WrongLine | undefined
   const { line, message, cases = [] } = report ?? {};
   if (line !== undefined) return { line, message: message ?? '' };
   const failed = cases.find((result) => result.line !== undefined);
-  return failed?.line === undefined ? undefined : { line: failed.line, message: failed.message ?? '' };
+  return failed?.line === undefined
+    ? undefined
+    : { line: failed.line, message: failed.message ?? '' };
 }

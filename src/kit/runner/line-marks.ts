@@ -24,7 +24,9 @@ export const lineMarks = [
   marks(markCurrent, (line, doc) => lineAs('cm-current', line, doc)),
   marks(markWrong, ({ line, message }, doc) => [
     ...lineAs('cm-wrong', line, doc),
-    Decoration.widget({ widget: new Message(message), block: true, side: 1 }).range(doc.line(line).to),
+    Decoration.widget({ widget: new Message(message), block: true, side: 1 }).range(
+      doc.line(line).to,
+    ),
   ]),
 ];
 

@@ -115,123 +115,123 @@ function describe(index: number): string {
 </details>
 
 <style>
-  .legend {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-6);
-    margin: 0 0 var(--space-2);
-    padding: 0;
-    list-style: none;
-  }
+.legend {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-6);
+  margin: 0 0 var(--space-2);
+  padding: 0;
+  list-style: none;
+}
 
-  .legend li {
-    margin: 0;
-  }
+.legend li {
+  margin: 0;
+}
 
+.plot {
+  --chart-height: 13rem;
+  --scale-width: 4.5rem;
+
+  padding-top: var(--space-2);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.plot > :global(.chart) {
+  border-block-end: 1px solid var(--line-strong);
+}
+
+/* Draw the lines above the highlight of the selected column. */
+.plot :global(svg) {
+  z-index: 1;
+}
+
+.place {
+  position: absolute;
+  inset-block: 0;
+  outline-offset: -2px;
+}
+
+.place[data-selected] {
+  background: var(--accent-wash);
+}
+
+.point {
+  position: absolute;
+  z-index: 2;
+  left: 50%;
+  width: 10px;
+  height: 10px;
+  background: var(--tone);
+  border-radius: 50%;
+  translate: -50% 50%;
+}
+
+.point[data-line='1'] {
+  width: 14px;
+  height: 14px;
+  background: none;
+  border: 2.5px solid var(--tone);
+  border-radius: 0;
+  rotate: 45deg;
+}
+
+.point[data-line='2'] {
+  width: 6px;
+  height: 6px;
+}
+
+.values {
+  display: flex;
+  margin-inline-start: var(--scale-width);
+  font-family: var(--font-mono);
+}
+
+.values span {
+  flex: 1 1 0;
+  min-width: 0;
+  padding-top: 4px;
+  text-align: center;
+  overflow-wrap: anywhere;
+}
+
+.values [data-selected] {
+  font-weight: 600;
+  color: var(--ink);
+}
+
+.axis {
+  margin: 0;
+  text-align: end;
+}
+
+.table {
+  margin-top: var(--space-2);
+}
+
+.table summary {
+  display: inline-flex;
+  align-items: center;
+  min-height: var(--target);
+  color: var(--ink-soft);
+  text-decoration: underline;
+  text-underline-offset: 0.2em;
+  cursor: pointer;
+}
+
+.scroll {
+  overflow-x: auto;
+}
+
+td,
+tbody th {
+  font-family: var(--font-mono);
+  text-align: end;
+}
+
+@container figure (width < 40rem) {
   .plot {
-    --chart-height: 13rem;
-    --scale-width: 4.5rem;
-
-    padding-top: var(--space-2);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
+    --scale-width: 3.5rem;
   }
-
-  .plot > :global(.chart) {
-    border-block-end: 1px solid var(--line-strong);
-  }
-
-  /* Draw the lines above the highlight of the selected column. */
-  .plot :global(svg) {
-    z-index: 1;
-  }
-
-  .place {
-    position: absolute;
-    inset-block: 0;
-    outline-offset: -2px;
-  }
-
-  .place[data-selected] {
-    background: var(--accent-wash);
-  }
-
-  .point {
-    position: absolute;
-    z-index: 2;
-    left: 50%;
-    width: 10px;
-    height: 10px;
-    background: var(--tone);
-    border-radius: 50%;
-    translate: -50% 50%;
-  }
-
-  .point[data-line='1'] {
-    width: 14px;
-    height: 14px;
-    background: none;
-    border: 2.5px solid var(--tone);
-    border-radius: 0;
-    rotate: 45deg;
-  }
-
-  .point[data-line='2'] {
-    width: 6px;
-    height: 6px;
-  }
-
-  .values {
-    display: flex;
-    margin-inline-start: var(--scale-width);
-    font-family: var(--font-mono);
-  }
-
-  .values span {
-    flex: 1 1 0;
-    min-width: 0;
-    padding-top: 4px;
-    text-align: center;
-    overflow-wrap: anywhere;
-  }
-
-  .values [data-selected] {
-    font-weight: 600;
-    color: var(--ink);
-  }
-
-  .axis {
-    margin: 0;
-    text-align: end;
-  }
-
-  .table {
-    margin-top: var(--space-2);
-  }
-
-  .table summary {
-    display: inline-flex;
-    align-items: center;
-    min-height: var(--target);
-    color: var(--ink-soft);
-    text-decoration: underline;
-    text-underline-offset: 0.2em;
-    cursor: pointer;
-  }
-
-  .scroll {
-    overflow-x: auto;
-  }
-
-  td,
-  tbody th {
-    font-family: var(--font-mono);
-    text-align: end;
-  }
-
-  @container figure (width < 40rem) {
-    .plot {
-      --scale-width: 3.5rem;
-    }
-  }
+}
 </style>

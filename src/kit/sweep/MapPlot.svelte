@@ -44,7 +44,11 @@ const tintOf = (value: number | undefined) =>
 </script>
 
 <div class="scroll">
-  <table style:--columns={columns} style:--letters={lettersMax} aria-label="{measure.label} by {sweep.x.label} and {y.label}">
+  <table
+    style:--columns={columns}
+    style:--letters={lettersMax}
+    aria-label="{measure.label} by {sweep.x.label} and {y.label}"
+  >
     <thead>
       <tr>
         <td class="corner">{y.label}</td>
@@ -74,8 +78,10 @@ const tintOf = (value: number | undefined) =>
                 onfocus={() => onselect(index)}
                 onpointerenter={(event) => isMouse(event) && onselect(index)}
                 onclick={(event) => onclick(event, index)}
-                {onkeydown}>{written(measure, value)}</a
+                {onkeydown}
               >
+                {written(measure, value)}
+              </a>
             </td>
           {/each}
         </tr>
@@ -85,77 +91,77 @@ const tintOf = (value: number | undefined) =>
 </div>
 
 <style>
-  .scroll {
-    overflow-x: auto;
+.scroll {
+  overflow-x: auto;
+}
+
+table {
+  width: 100%;
+  border-collapse: separate;
+  border-spacing: 2px;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  table-layout: fixed;
+}
+
+th,
+td {
+  padding: 0;
+  border: 0;
+  font-weight: 400;
+  text-align: center;
+  color: var(--ink-soft);
+  background: none;
+}
+
+thead td,
+tbody th {
+  width: 5rem;
+  padding-inline-end: var(--space-2);
+  text-align: end;
+}
+
+.corner,
+thead tr:first-child th {
+  font-family: var(--font-ui);
+}
+
+.place {
+  display: grid;
+  place-items: center;
+  min-height: 2.5rem;
+  white-space: nowrap;
+  color: var(--ink);
+  text-decoration: none;
+  background: color-mix(in oklab, var(--c-current) var(--tint), var(--surface));
+  outline-offset: 1px;
+}
+
+.place:not([data-known]) {
+  background: repeating-linear-gradient(-45deg, var(--line) 0 1px, transparent 1px 5px);
+}
+
+.place[data-selected] {
+  outline: 2px solid var(--ink);
+  outline-offset: -2px;
+}
+
+@container figure (width < 40rem) {
+  thead td,
+  tbody th {
+    width: 3.2rem;
+    white-space: normal;
+  }
+
+  tbody th,
+  thead th[scope='col'],
+  .place {
+    white-space: normal;
   }
 
   table {
-    width: 100%;
-    border-collapse: separate;
-    border-spacing: 2px;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    table-layout: fixed;
+    letter-spacing: -0.06em;
+    min-width: calc(3.2rem + var(--columns) * (var(--letters) * 0.55em + 6px));
   }
-
-  th,
-  td {
-    padding: 0;
-    border: 0;
-    font-weight: 400;
-    text-align: center;
-    color: var(--ink-soft);
-    background: none;
-  }
-
-  thead td,
-  tbody th {
-    width: 5rem;
-    padding-inline-end: var(--space-2);
-    text-align: end;
-  }
-
-  .corner,
-  thead tr:first-child th {
-    font-family: var(--font-ui);
-  }
-
-  .place {
-    display: grid;
-    place-items: center;
-    min-height: 2.5rem;
-    white-space: nowrap;
-    color: var(--ink);
-    text-decoration: none;
-    background: color-mix(in oklab, var(--c-current) var(--tint), var(--surface));
-    outline-offset: 1px;
-  }
-
-  .place:not([data-known]) {
-    background: repeating-linear-gradient(-45deg, var(--line) 0 1px, transparent 1px 5px);
-  }
-
-  .place[data-selected] {
-    outline: 2px solid var(--ink);
-    outline-offset: -2px;
-  }
-
-  @container figure (width < 40rem) {
-    thead td,
-    tbody th {
-      width: 3.2rem;
-      white-space: normal;
-    }
-
-    tbody th,
-    thead th[scope='col'],
-    .place {
-      white-space: normal;
-    }
-
-    table {
-      letter-spacing: -0.06em;
-      min-width: calc(3.2rem + var(--columns) * (var(--letters) * 0.55em + 6px));
-    }
-  }
+}
 </style>

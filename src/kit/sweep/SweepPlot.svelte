@@ -171,7 +171,10 @@ const marks = $derived({
       <p class="where">{where}</p>
       <dl>
         {#each readout as { label, text } (label)}
-          <div><dt>{label}</dt><dd>{text}</dd></div>
+          <div>
+            <dt>{label}</dt>
+            <dd>{text}</dd>
+          </div>
         {/each}
       </dl>
       <a class="open" href={hrefOf(selected)}>Open this run in the figure</a>
@@ -182,9 +185,7 @@ const marks = $derived({
       <button class="action" type="button" onclick={() => run.cancel()}>Cancel</button>
       <progress max={run.places.length} value={run.measured} aria-label="Runs measured"></progress>
     {:else}
-      <button class="action" type="button" onclick={() => run.start()}
-        >Measure it here</button
-      >
+      <button class="action" type="button" onclick={() => run.start()}>Measure it here</button>
     {/if}
     <p class="status" role="status">{status}</p>
   </div>
@@ -192,76 +193,76 @@ const marks = $derived({
 </section>
 
 <style>
-  .choices {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-6);
-    margin-bottom: var(--space-4);
-  }
+.choices {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-6);
+  margin-bottom: var(--space-4);
+}
 
-  .choices label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    color: var(--ink-soft);
-  }
+.choices label {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+  color: var(--ink-soft);
+}
 
-  .readout {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    gap: var(--space-1) var(--space-6);
-    min-height: 3.5rem;
-    margin-top: var(--space-3);
-    padding-top: var(--space-2);
-    border-top: 1px solid var(--line);
-  }
+.readout {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: var(--space-1) var(--space-6);
+  min-height: 3.5rem;
+  margin-top: var(--space-3);
+  padding-top: var(--space-2);
+  border-top: 1px solid var(--line);
+}
 
-  .where {
-    flex-basis: 100%;
-    margin: 0;
-    font-weight: 600;
-  }
+.where {
+  flex-basis: 100%;
+  margin: 0;
+  font-weight: 600;
+}
 
-  dl {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-6);
-    margin: 0;
-  }
+dl {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-6);
+  margin: 0;
+}
 
-  dl div {
-    display: flex;
-    gap: var(--space-2);
-  }
+dl div {
+  display: flex;
+  gap: var(--space-2);
+}
 
-  dt {
-    color: var(--ink-soft);
-  }
+dt {
+  color: var(--ink-soft);
+}
 
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
-  }
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+}
 
-  .open {
-    display: inline-flex;
-    align-items: center;
-    min-height: var(--target);
-    margin-inline-start: auto;
-    color: var(--accent);
-  }
+.open {
+  display: inline-flex;
+  align-items: center;
+  min-height: var(--target);
+  margin-inline-start: auto;
+  color: var(--accent);
+}
 
-  .figure-actions {
-    align-items: center;
-  }
+.figure-actions {
+  align-items: center;
+}
 
-  progress {
-    accent-color: var(--accent);
-  }
+progress {
+  accent-color: var(--accent);
+}
 
-  .status {
-    margin: 0;
-    color: var(--ink-soft);
-  }
+.status {
+  margin: 0;
+  color: var(--ink-soft);
+}
 </style>

@@ -7,9 +7,9 @@
 // Each run has its own worker, which is terminated when the run ends or is canceled, when the
 // settings change, and when the component unmounts.
 
+import { WorkerJob } from '../play/worker-job.ts';
 import type { SweepMessage, SweepRequest } from './serve.ts';
 import { type Coordinates, initialSettings, placesOf, type Sweep, type Values } from './sweep.ts';
-import { WorkerJob } from '../play/worker-job.ts';
 
 export type SweepPhase = 'known' | 'running' | 'done' | 'cancelled' | 'failed';
 

@@ -42,8 +42,12 @@ const suggested = $derived(available.find(({ isSuggested }) => isSuggested) ?? a
       title={reasonOf(button)}
       aria-keyshortcuts={key}
       onclick={() => (typeof action === 'function' ? action() : player.act(action))}
-      >{#if typeof action === 'object' && action.do === 'cut'}<Icon name="crash" size={18} />{/if}{label ?? player.scenario.label(action)}</button
     >
+      {#if typeof action === 'object' && action.do === 'cut'}<Icon
+          name="crash"
+          size={18}
+        />{/if}{label ?? player.scenario.label(action)}
+    </button>
   {/each}
   {@render children?.()}
 </div>

@@ -43,34 +43,41 @@ function onload({ currentTarget }: Event): void {
     bind:clientHeight={screenHeightPx}
     onfullscreenchange={() => document.fullscreenElement || dialog.close()}
   >
-    <iframe src={url} {title} style:width="{100 / scale}%" style:height="{100 / scale}%" style:scale {onload}></iframe>
+    <iframe
+      src={url}
+      {title}
+      style:width="{100 / scale}%"
+      style:height="{100 / scale}%"
+      style:scale
+      {onload}
+    ></iframe>
     <button class="action" type="button" onclick={() => dialog.close()}>Exit</button>
   </div>
 </dialog>
 
 <style>
-  dialog,
-  .screen {
-    width: 100%;
-    max-width: none;
-    height: 100%;
-    max-height: none;
-    margin: 0;
-    padding: 0;
-    overflow: hidden;
-    background: var(--surface);
-    border: 0;
-  }
+dialog,
+.screen {
+  width: 100%;
+  max-width: none;
+  height: 100%;
+  max-height: none;
+  margin: 0;
+  padding: 0;
+  overflow: hidden;
+  background: var(--surface);
+  border: 0;
+}
 
-  iframe {
-    max-width: none;
-    border: 0;
-    transform-origin: 0 0;
-  }
+iframe {
+  max-width: none;
+  border: 0;
+  transform-origin: 0 0;
+}
 
-  .action {
-    position: absolute;
-    inset-block-end: var(--space-2);
-    inset-inline-end: var(--space-2);
-  }
+.action {
+  position: absolute;
+  inset-block-end: var(--space-2);
+  inset-inline-end: var(--space-2);
+}
 </style>

@@ -23,8 +23,8 @@ export type IconName = keyof typeof icons;
 </script>
 
 <script lang="ts">
-  let { name, size = 24 }: { name: IconName; size?: number } = $props();
-  let [solid, line] = $derived(icons[name].split('|') as [string, string]);
+let { name, size = 24 }: { name: IconName; size?: number } = $props();
+let [solid, line] = $derived(icons[name].split('|') as [string, string]);
 </script>
 
 <svg class="icon" viewBox="0 0 24 24" width={size} height={size} aria-hidden="true">

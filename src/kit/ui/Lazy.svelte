@@ -30,7 +30,9 @@ async function fetchCode(): Promise<void> {
   <Loaded {...props} />
 {:else if failed}
   <p role="alert">
-    This view failed to load. <button class="action" type="button" onclick={fetchCode}>Try again</button>
+    This view failed to load. <button class="action" type="button" onclick={fetchCode}>
+      Try again
+    </button>
   </p>
 {:else}
   <p role="status">Loading this view.</p>

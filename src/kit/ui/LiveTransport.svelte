@@ -1,8 +1,9 @@
 <script lang="ts">
 // The playback controls of the live cluster. They look like those of a figure, but the scrubber
 // covers a moving window of time instead of a fixed list of events.
-import Icon from './Icon.svelte';
+
 import type { Mark } from '../draw/cluster/chart.ts';
+import Icon from './Icon.svelte';
 
 interface Playback {
   readonly playing: boolean;
@@ -67,18 +68,21 @@ function rewind(): void {
 
 <div class="transport" role="group" aria-label="Playback">
   <div class="transport-keys">
-    <button class="transport-button" type="button" onclick={rewind}><Icon name="back" size={20} />Rewind</button>
+    <button class="transport-button" type="button" onclick={rewind}>
+      <Icon name="back" size={20} />Rewind
+    </button>
     <button
       class="transport-button"
       type="button"
       data-primary
       data-control="play"
       onclick={() => (player.playing ? player.pause() : player.play())}
-      ><Icon name={player.playing ? 'pause' : 'play'} size={20} />{player.playing ? 'Pause' : 'Play'}</button
     >
-    <button class="transport-button" type="button" onclick={() => player.changeSpeed()}
-      ><b>{player.speed === 0.5 ? '½' : player.speed}×</b>Speed</button
-    >
+      <Icon name={player.playing ? 'pause' : 'play'} size={20} />{player.playing ? 'Pause' : 'Play'}
+    </button>
+    <button class="transport-button" type="button" onclick={() => player.changeSpeed()}>
+      <b>{player.speed === 0.5 ? '½' : player.speed}×</b>Speed
+    </button>
   </div>
   <div class="scrubber">
     <span class="scrubber-past" style:width="{(100 * index) / last}%"></span>
@@ -100,35 +104,42 @@ function rewind(): void {
   </div>
   <span class="transport-count" style:--digits="6ch"><b>{seconds}</b> s</span>
   <div class="transport-tools">
-    <button class="transport-button" type="button" onclick={onreset}><Icon name="restart" size={20} />Start over</button>
+    <button class="transport-button" type="button" onclick={onreset}>
+      <Icon name="restart" size={20} />Start over
+    </button>
     {#if onshare}
-      <button class="transport-button" type="button" aria-label="Share a link to this moment" onclick={onshare}
-        ><Icon name="share" size={20} />Share</button
+      <button
+        class="transport-button"
+        type="button"
+        aria-label="Share a link to this moment"
+        onclick={onshare}
       >
+        <Icon name="share" size={20} />Share
+      </button>
     {/if}
   </div>
 </div>
 
 <style>
-  .transport-button {
-    padding-inline: var(--space-1);
+.transport-button {
+  padding-inline: var(--space-1);
+}
+
+.transport-button b {
+  font-family: var(--font-mono);
+  font-size: var(--text-ui);
+  font-weight: 400;
+  line-height: 20px;
+}
+
+/* These five buttons fit in one row even on a small phone. */
+@container figure (width < 40rem) {
+  .transport-keys {
+    grid-area: 2 / 1;
   }
 
-  .transport-button b {
-    font-family: var(--font-mono);
-    font-size: var(--text-ui);
-    font-weight: 400;
-    line-height: 20px;
+  .transport-tools {
+    grid-area: 2 / 2;
   }
-
-  /* These five buttons fit in one row even on a small phone. */
-  @container figure (width < 40rem) {
-    .transport-keys {
-      grid-area: 2 / 1;
-    }
-
-    .transport-tools {
-      grid-area: 2 / 2;
-    }
-  }
+}
 </style>

@@ -35,60 +35,60 @@ function focusFirst(panel: HTMLElement): void {
 </div>
 
 <style>
-  .menu {
-    --width: min(19.5rem, 100cqw);
-    position: absolute;
-    top: calc(var(--y) * var(--unit));
-    left: clamp(0px, var(--x) - var(--width) / 2, 100cqw - var(--width));
-    z-index: 4;
-    box-sizing: border-box;
-    width: var(--width);
-    padding: 0 var(--space-2) var(--space-2);
-    background: var(--surface);
-    border: 2px solid var(--c-current);
-    border-radius: 6px;
-    box-shadow: 0 6px 18px color-mix(in srgb, var(--ground) 40%, rgb(0 0 0 / 0.3));
-  }
+.menu {
+  --width: min(19.5rem, 100cqw);
+  position: absolute;
+  top: calc(var(--y) * var(--unit));
+  left: clamp(0px, var(--x) - var(--width) / 2, 100cqw - var(--width));
+  z-index: 4;
+  box-sizing: border-box;
+  width: var(--width);
+  padding: 0 var(--space-2) var(--space-2);
+  background: var(--surface);
+  border: 2px solid var(--c-current);
+  border-radius: 6px;
+  box-shadow: 0 6px 18px color-mix(in srgb, var(--ground) 40%, rgb(0 0 0 / 0.3));
+}
 
-  .above {
-    translate: 0 -100%;
-  }
+.above {
+  translate: 0 -100%;
+}
 
-  p {
-    display: flex;
-    align-items: center;
-    min-height: var(--target);
-    margin: 0 var(--target) 0 0;
-    font-weight: 600;
-    line-height: 1.2;
-  }
+p {
+  display: flex;
+  align-items: center;
+  min-height: var(--target);
+  margin: 0 var(--target) 0 0;
+  font-weight: 600;
+  line-height: 1.2;
+}
 
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px;
-  }
+.actions {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px;
+}
 
-  .actions :global(.action) {
-    flex: 1 0 40%;
-    justify-content: center;
-    padding-inline: var(--space-1);
-  }
+.actions :global(.action) {
+  flex: 1 0 40%;
+  justify-content: center;
+  padding-inline: var(--space-1);
+}
 
-  .actions :global(.action[data-kind='fault']) {
-    padding-inline-start: var(--space-4);
-  }
+.actions :global(.action[data-kind='fault']) {
+  padding-inline-start: var(--space-4);
+}
 
-  .close {
-    position: absolute;
-    top: 0;
-    right: 0;
-    width: var(--target);
-    height: var(--target);
-    padding: 0;
-    background: none;
-    border: 0;
-    font-size: 1.5rem;
-    cursor: pointer;
-  }
+.close {
+  position: absolute;
+  top: 0;
+  right: 0;
+  width: var(--target);
+  height: var(--target);
+  padding: 0;
+  background: none;
+  border: 0;
+  font-size: 1.5rem;
+  cursor: pointer;
+}
 </style>

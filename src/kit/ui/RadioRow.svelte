@@ -16,7 +16,12 @@ const uid = $props.id();
   <span class="options">
     {#each options as [option, text] (option)}
       <label>
-        <input type="radio" name={uid} checked={option === value} onchange={() => onchoose(option)} />
+        <input
+          type="radio"
+          name={uid}
+          checked={option === value}
+          onchange={() => onchoose(option)}
+        />
         {text}
       </label>
     {/each}
@@ -24,66 +29,66 @@ const uid = $props.id();
 </div>
 
 <style>
-  .radio-row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 2px var(--space-2);
-    align-items: center;
-  }
+.radio-row {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 2px var(--space-2);
+  align-items: center;
+}
 
-  .name {
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.name {
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .options {
-    display: flex;
-    flex: 1 1 auto;
-  }
+.options {
+  display: flex;
+  flex: 1 1 auto;
+}
 
+label {
+  position: relative;
+  display: grid;
+  flex: 1 1 auto;
+  place-items: center;
+  min-width: var(--target);
+  min-height: var(--target);
+  padding: 0 var(--space-3);
+  border: var(--stroke) solid var(--line-strong);
+  white-space: nowrap;
+}
+
+label + label {
+  margin-inline-start: -1px;
+}
+
+label:has(:checked) {
+  z-index: 1;
+  background: var(--band);
+  border-color: var(--ink);
+  box-shadow: inset 0 -3px 0 var(--ink);
+  font-weight: 600;
+}
+
+label:has(:focus-visible) {
+  z-index: 2;
+  outline: 2.5px solid var(--accent);
+  outline-offset: 1px;
+}
+
+input {
+  position: absolute;
+  inset: 0;
+  width: 100%;
+  height: 100%;
+  margin: 0;
+  opacity: 0;
+  cursor: pointer;
+}
+
+@container figure (width < 40rem) {
   label {
-    position: relative;
-    display: grid;
-    flex: 1 1 auto;
-    place-items: center;
-    min-width: var(--target);
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    border: var(--stroke) solid var(--line-strong);
-    white-space: nowrap;
+    padding-inline: var(--space-2);
   }
-
-  label + label {
-    margin-inline-start: -1px;
-  }
-
-  label:has(:checked) {
-    z-index: 1;
-    background: var(--band);
-    border-color: var(--ink);
-    box-shadow: inset 0 -3px 0 var(--ink);
-    font-weight: 600;
-  }
-
-  label:has(:focus-visible) {
-    z-index: 2;
-    outline: 2.5px solid var(--accent);
-    outline-offset: 1px;
-  }
-
-  input {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    margin: 0;
-    opacity: 0;
-    cursor: pointer;
-  }
-
-  @container figure (width < 40rem) {
-    label {
-      padding-inline: var(--space-2);
-    }
-  }
+}
 </style>

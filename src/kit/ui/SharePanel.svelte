@@ -46,7 +46,9 @@ async function save(): Promise<void> {
 </script>
 
 <div class="share-panel" role="group" aria-label="Show this figure elsewhere" bind:this={panel}>
-  <button class="action" type="button" onclick={() => (fullScreenPx = heightPx())}>Full screen</button>
+  <button class="action" type="button" onclick={() => (fullScreenPx = heightPx())}>
+    Full screen
+  </button>
   <button class="action" type="button" onclick={copyCode}>Embed</button>
   <button class="action" type="button" onclick={save}>Save image</button>
   <span role="status">{status}</span>
@@ -70,17 +72,17 @@ async function save(): Promise<void> {
 </div>
 
 <style>
-  .share-panel {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    padding: 0 var(--figure-pad) var(--space-3);
-    background: var(--accent-wash);
-  }
+.share-panel {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  padding: 0 var(--figure-pad) var(--space-3);
+  background: var(--accent-wash);
+}
 
-  input {
-    flex: 1 0 100%;
-    min-width: 0;
-  }
+input {
+  flex: 1 0 100%;
+  min-width: 0;
+}
 </style>

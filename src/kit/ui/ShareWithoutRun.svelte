@@ -23,25 +23,25 @@ function toggle(): void {
 {/if}
 
 <style>
-  .figure-share {
-    margin: 0;
-    padding-inline: var(--figure-pad);
-    text-align: end;
-  }
+.figure-share {
+  margin: 0;
+  padding-inline: var(--figure-pad);
+  text-align: end;
+}
 
-  .figure-share:has([aria-expanded='true']) {
-    background: var(--accent-wash);
-  }
+.figure-share:has([aria-expanded='true']) {
+  background: var(--accent-wash);
+}
 
-  button {
-    min-width: var(--target);
-    min-height: var(--target);
-    padding: 0;
-    background: none;
-    border: 0;
-    font-size: var(--text-label);
-    text-decoration: underline;
-    color: var(--ink-soft);
-    cursor: pointer;
-  }
+button {
+  min-width: var(--target);
+  min-height: var(--target);
+  padding: 0;
+  background: none;
+  border: 0;
+  font-size: var(--text-label);
+  text-decoration: underline;
+  color: var(--ink-soft);
+  cursor: pointer;
+}
 </style>

@@ -27,19 +27,25 @@ let view: (typeof VIEWS)[number][0] = $state('events');
     class="action"
     type="button"
     aria-keyshortcuts={SHORTCUTS.previousEvent}
-    onclick={() => player.moveByEvents(-1)}>Previous event</button
+    onclick={() => player.moveByEvents(-1)}
   >
+    Previous event
+  </button>
   <button
     class="action"
     type="button"
     aria-keyshortcuts={SHORTCUTS.nextEvent}
-    onclick={() => player.moveByEvents(1)}>Next event</button
+    onclick={() => player.moveByEvents(1)}
   >
-  <button class="action" type="button" onclick={() => player.changeSpeed()}
-    >Speed {player.speed === 0.5 ? '½' : player.speed}×</button
-  >
+    Next event
+  </button>
+  <button class="action" type="button" onclick={() => player.changeSpeed()}>
+    Speed {player.speed === 0.5 ? '½' : player.speed}×
+  </button>
   <span class="transport-count">
-    Event {player.cursor} of {player.length}{#if player.scenario.ticksPerMs}, at {((player.entry?.timeTicks ?? 0) / 1000).toFixed(1)} ms{/if}
+    Event {player.cursor} of {player.length}{#if player.scenario.ticksPerMs}, at {(
+        (player.entry?.timeTicks ?? 0) / 1000
+      ).toFixed(1)} ms{/if}
   </span>
 </div>
 {#if onstartover}
@@ -50,8 +56,10 @@ let view: (typeof VIEWS)[number][0] = $state('events');
         class="branch"
         type="button"
         aria-pressed={branch.id === player.branches.currentId}
-        onclick={() => player.switchTo(branch.id)}>{branch.name}</button
+        onclick={() => player.switchTo(branch.id)}
       >
+        {branch.name}
+      </button>
     {/each}
     <button class="action" type="button" onclick={onstartover}>Start over</button>
   </div>
@@ -62,5 +70,8 @@ let view: (typeof VIEWS)[number][0] = $state('events');
 {#if view === 'events'}
   <EventList {player} />
 {:else}
-  <Lazy load={() => import('../draw/SourcePanel.svelte')} props={{ type: player.entry?.event.type }} />
+  <Lazy
+    load={() => import('../draw/SourcePanel.svelte')}
+    props={{ type: player.entry?.event.type }}
+  />
 {/if}

@@ -51,8 +51,10 @@ function onfocusin({ target }: FocusEvent): void {
     data-control={control}
     tabindex={control === stop ? 0 : -1}
     {onclick}
-    {...aria}><Icon name={icon} size={18} />{text}</button
+    {...aria}
   >
+    <Icon name={icon} size={18} />{text}
+  </button>
 {/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (its keys move between its controls) -->

@@ -67,7 +67,15 @@ onMount(() => void openLink());
     {/each}
   </select>
   <label for="{uid}-seed">Seed</label>
-  <input id="{uid}-seed" type="number" min="0" max="4294967295" step="1" required bind:value={seed} />
+  <input
+    id="{uid}-seed"
+    type="number"
+    min="0"
+    max="4294967295"
+    step="1"
+    required
+    bind:value={seed}
+  />
   <button type="submit">Show</button>
 </form>
 
@@ -76,32 +84,32 @@ onMount(() => void openLink());
 {/key}
 
 <style>
-  form {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-3);
-    align-items: center;
-    margin-block-end: var(--space-4);
-  }
+form {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-3);
+  align-items: center;
+  margin-block-end: var(--space-4);
+}
 
-  select,
-  input,
-  button {
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    font: inherit;
-    color: var(--ink);
-  }
+select,
+input,
+button {
+  min-height: var(--target);
+  padding: 0 var(--space-3);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  font: inherit;
+  color: var(--ink);
+}
 
-  input {
-    width: 9rem;
-    font-family: var(--font-mono);
-  }
+input {
+  width: 9rem;
+  font-family: var(--font-mono);
+}
 
-  button {
-    font-weight: 600;
-    cursor: pointer;
-  }
+button {
+  font-weight: 600;
+  cursor: pointer;
+}
 </style>

@@ -52,7 +52,12 @@ const times = (ratio: number | undefined) =>
   ratio === undefined ? '' : `${ratio.toFixed(ratio < 10 ? 2 : 1)}×`;
 </script>
 
-<section class="run not-content" aria-label="Benchmark in this browser" data-try-run data-state={ready ? 'ready' : 'loading'}>
+<section
+  class="run not-content"
+  aria-label="Benchmark in this browser"
+  data-try-run
+  data-state={ready ? 'ready' : 'loading'}
+>
   <div class="head">
     {#if stop}
       <button class="action" onclick={cancel}>Stop</button>
@@ -94,106 +99,106 @@ const times = (ratio: number | undefined) =>
 </section>
 
 <style>
-  .run {
-    max-width: var(--figure-full);
-    min-height: 9rem;
-    margin-block: var(--space-8);
-    padding: var(--space-4);
-    background: var(--surface);
-    border-block: 2px solid var(--ink);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    line-height: 1.35;
-  }
+.run {
+  max-width: var(--figure-full);
+  min-height: 9rem;
+  margin-block: var(--space-8);
+  padding: var(--space-4);
+  background: var(--surface);
+  border-block: 2px solid var(--ink);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  line-height: 1.35;
+}
 
-  .head {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2) var(--space-4);
-  }
+.head {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2) var(--space-4);
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .quiet {
-    color: var(--ink-soft);
-  }
+.quiet {
+  color: var(--ink-soft);
+}
 
-  .progress {
-    display: grid;
-    flex: 1 1 12rem;
-    font-size: var(--text-label);
-  }
+.progress {
+  display: grid;
+  flex: 1 1 12rem;
+  font-size: var(--text-label);
+}
 
-  progress {
-    width: 100%;
-    height: 0.75rem;
-    border: 1.5px solid var(--ink);
-    border-radius: 0;
-    background: var(--surface);
-    appearance: none;
-  }
+progress {
+  width: 100%;
+  height: 0.75rem;
+  border: 1.5px solid var(--ink);
+  border-radius: 0;
+  background: var(--surface);
+  appearance: none;
+}
 
-  progress::-webkit-progress-bar {
-    background: var(--surface);
-  }
+progress::-webkit-progress-bar {
+  background: var(--surface);
+}
 
-  progress::-webkit-progress-value {
-    background: var(--ink);
-  }
+progress::-webkit-progress-value {
+  background: var(--ink);
+}
 
-  progress::-moz-progress-bar {
-    background: var(--ink);
-  }
+progress::-moz-progress-bar {
+  background: var(--ink);
+}
 
-  .status {
-    min-height: 1.35em;
-    margin-top: var(--space-2);
-    overflow-wrap: anywhere;
-  }
+.status {
+  min-height: 1.35em;
+  margin-top: var(--space-2);
+  overflow-wrap: anywhere;
+}
 
-  table {
-    width: 100%;
-    margin-top: var(--space-4);
-    border-collapse: collapse;
-  }
+table {
+  width: 100%;
+  margin-top: var(--space-4);
+  border-collapse: collapse;
+}
 
-  caption {
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-    text-align: start;
-  }
+caption {
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+  text-align: start;
+}
 
-  :is(th, td) {
-    padding: var(--space-2) var(--space-2) var(--space-2) 0;
-    border-top: 1px solid var(--line);
-    font-variant-numeric: tabular-nums;
-    text-align: end;
-    vertical-align: bottom;
-  }
+:is(th, td) {
+  padding: var(--space-2) var(--space-2) var(--space-2) 0;
+  border-top: 1px solid var(--line);
+  font-variant-numeric: tabular-nums;
+  text-align: end;
+  vertical-align: bottom;
+}
 
-  th:first-child {
-    text-align: start;
-  }
+th:first-child {
+  text-align: start;
+}
 
-  thead th {
-    border: 0;
-    font-size: var(--text-label);
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
+thead th {
+  border: 0;
+  font-size: var(--text-label);
+  font-weight: 400;
+  color: var(--ink-soft);
+}
 
-  tbody th {
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-weight: 600;
-    overflow-wrap: anywhere;
-  }
+tbody th {
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-weight: 600;
+  overflow-wrap: anywhere;
+}
 
-  tbody td {
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-  }
+tbody td {
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+}
 </style>

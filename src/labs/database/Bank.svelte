@@ -35,32 +35,32 @@ const { committed, conflict, unknown, failed } = $derived(database.ended);
 </dl>
 
 <style>
-  dl {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-6);
-    align-items: baseline;
-    margin: 0;
-    font-size: var(--text-ui);
-  }
+dl {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1) var(--space-6);
+  align-items: baseline;
+  margin: 0;
+  font-size: var(--text-ui);
+}
 
-  div {
-    display: flex;
-    gap: var(--space-2);
-    align-items: baseline;
-  }
+div {
+  display: flex;
+  gap: var(--space-2);
+  align-items: baseline;
+}
 
-  dt {
-    color: var(--ink-soft);
-  }
+dt {
+  color: var(--ink-soft);
+}
 
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
-    font-weight: 600;
-  }
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+  font-weight: 600;
+}
 
-  .sum dd {
-    font-size: 1.25rem;
-  }
+.sum dd {
+  font-size: 1.25rem;
+}
 </style>

@@ -2,10 +2,10 @@
 // Shows recent transactions, and the serializability checker's verdict on the whole history. The
 // checker runs only while playback is paused.
 
-import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import ClientHistory from '../../kit/draw/ClientHistory.svelte';
 import Stamp from '../../kit/draw/Stamp.svelte';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
+import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import { barsOf, judge } from './judged.ts';
 
 let { player }: { player: PlayerOf<DatabaseScenario> } = $props();
@@ -27,15 +27,14 @@ const word = $derived(judged ? (judged.lie ? 'incorrect result' : judged.verdict
   {:else if judged.anomaly}
     {judged.anomaly.name}: {judged.anomaly.reasons.join('; ')}.
   {:else}
-    All {judged.count} transactions fit a serial order that is consistent with their start and end
-    times.
+    All {judged.count} transactions fit a serial order that is consistent with their start and end times.
   {/if}
 </p>
 
 <style>
-  p {
-    min-height: 3em;
-    margin: var(--space-2) 0 0;
-    font-size: var(--text-ui);
-  }
+p {
+  min-height: 3em;
+  margin: var(--space-2) 0 0;
+  font-size: var(--text-ui);
+}
 </style>

@@ -1,7 +1,8 @@
 <script lang="ts">
 // The database lab: a distributed database of a chosen size, or the swarm test run for a seed.
-import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
+
 import Worlds from '../../kit/ui/Worlds.svelte';
+import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import LabFigure from './LabFigure.svelte';
 import { CONSOLE_SIZES, consoleOf, labOf, SIZES } from './scenario.ts';
 

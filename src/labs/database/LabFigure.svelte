@@ -6,15 +6,15 @@
 //     c p o s g   the selected server: crash or restart, pause or resume, isolate, disk, drain
 //     d l u       the selected message: drop, delay, duplicate
 
-import Violation from '../../kit/worlds/raft/Violation.svelte';
-import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
-import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import type { Selection } from '../../kit/draw/cluster-selection.ts';
+import { Player, type PlayerOf } from '../../kit/play/player.svelte.ts';
 import Figure from '../../kit/ui/Figure.svelte';
 import Lazy from '../../kit/ui/Lazy.svelte';
-import { Player, type PlayerOf } from '../../kit/play/player.svelte.ts';
+import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
+import Violation from '../../kit/worlds/raft/Violation.svelte';
 import Picked from './Picked.svelte';
-import { messageSentence, buttonsOf } from './picked.ts';
+import { buttonsOf, messageSentence } from './picked.ts';
 import Stage from './Stage.svelte';
 
 type LabPlayer = PlayerOf<DatabaseScenario>;
@@ -128,7 +128,9 @@ function onkeydown(event: KeyboardEvent): void {
 
 {#snippet bytes(player: LabPlayer)}
   {@const { event } = player.entry ?? {}}
-  {@const id = message?.id ?? (event && 'message' in event && typeof event.message === 'number' ? event.message : 0)}
+  {@const id =
+    message?.id ??
+    (event && 'message' in event && typeof event.message === 'number' ? event.message : 0)}
   {@const one = player.state.cluster.network.messages.find((known) => known.id === id)}
   {#if player.playing}
     <p>Pause the simulation to inspect a message.</p>
@@ -154,21 +156,21 @@ function onkeydown(event: KeyboardEvent): void {
 {/snippet}
 
 <style>
-  p {
-    margin: 0 0 var(--space-3);
-  }
+p {
+  margin: 0 0 var(--space-3);
+}
 
-  .controls {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-3);
-    align-items: center;
-  }
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-3);
+  align-items: center;
+}
 
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-  }
+select {
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+}
 </style>

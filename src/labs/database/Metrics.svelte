@@ -1,8 +1,8 @@
 <script lang="ts">
 // A table of the metrics of one node role, with a row per metric and a column per node.
 
-import type { DatabaseState } from '../../kit/worlds/database/state.ts';
 import { letterOf } from '../../kit/draw/nodes.ts';
+import type { DatabaseState } from '../../kit/worlds/database/state.ts';
 import { metricRows, PARTS, type Part } from './metrics.ts';
 
 let { state: database }: { state: DatabaseState } = $props();
@@ -43,47 +43,47 @@ const table = $derived(metricRows(database.metrics, part));
 {/if}
 
 <style>
-  .part {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    margin-block-end: var(--space-2);
-    font-size: var(--text-ui);
-  }
+.part {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  margin-block-end: var(--space-2);
+  font-size: var(--text-ui);
+}
 
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-  }
+select {
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+}
 
-  .wide {
-    overflow-x: auto;
-  }
+.wide {
+  overflow-x: auto;
+}
 
-  table {
-    display: table;
-    border-collapse: collapse;
-    font-size: var(--text-ui);
-  }
+table {
+  display: table;
+  border-collapse: collapse;
+  font-size: var(--text-ui);
+}
 
-  th,
-  td {
-    padding: var(--space-1) var(--space-3) var(--space-1) 0;
-    border: 0;
-    font-weight: 400;
-    text-align: end;
-    white-space: nowrap;
-  }
+th,
+td {
+  padding: var(--space-1) var(--space-3) var(--space-1) 0;
+  border: 0;
+  font-weight: 400;
+  text-align: end;
+  white-space: nowrap;
+}
 
-  th[scope='row'] {
-    text-align: start;
-    color: var(--ink-soft);
-  }
+th[scope='row'] {
+  text-align: start;
+  color: var(--ink-soft);
+}
 
-  td {
-    font-family: var(--font-mono);
-  }
+td {
+  font-family: var(--font-mono);
+}
 </style>

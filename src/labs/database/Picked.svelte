@@ -1,13 +1,13 @@
 <script lang="ts">
 // A panel that describes the selected node or message and offers its actions.
 import type { Snippet } from 'svelte';
-import Offers from '../../kit/worlds/raft/Offers.svelte';
-import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
-import type { DatabaseState } from '../../kit/worlds/database/state.ts';
 import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import { letterOf } from '../../kit/draw/nodes.ts';
+import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+import type { DatabaseState } from '../../kit/worlds/database/state.ts';
 import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
-import { messageSentence, nodeSentence, buttonsOf } from './picked.ts';
+import Offers from '../../kit/worlds/raft/Offers.svelte';
+import { buttonsOf, messageSentence, nodeSentence } from './picked.ts';
 
 interface Props {
   state: DatabaseState;
@@ -54,7 +54,11 @@ const isCut = $derived(
   <div class="links">
     {#if node}
       <label for="{uid}-link">Its link to</label>
-      <select id="{uid}-link" value={to} onchange={({ currentTarget }) => (other = Number(currentTarget.value))}>
+      <select
+        id="{uid}-link"
+        value={to}
+        onchange={({ currentTarget }) => (other = Number(currentTarget.value))}
+      >
         {#each others as id (id)}<option value={id}>{letterOf(id)}</option>{/each}
       </select>
       <button
@@ -62,54 +66,57 @@ const isCut = $derived(
         type="button"
         data-kind={isCut ? undefined : 'fault'}
         onclick={() => act({ do: 'link', between: [node.id, to], isCut: !isCut, forTicks })}
-        >{isCut ? 'Reconnect' : 'Cut'}</button
       >
+        {isCut ? 'Reconnect' : 'Cut'}
+      </button>
     {/if}
     <button
       class="action"
       type="button"
       disabled={isWhole}
       title={isWhole ? 'No link is cut.' : undefined}
-      onclick={() => act({ do: 'heal', forTicks })}>Heal the network</button
+      onclick={() => act({ do: 'heal', forTicks })}
     >
+      Heal the network
+    </button>
   </div>
   <p class="advice">{@render children()}</p>
 </div>
 
 <style>
-  .picked {
-    min-height: 11rem;
-    font-size: var(--text-ui);
-  }
+.picked {
+  min-height: 11rem;
+  font-size: var(--text-ui);
+}
 
-  p {
-    margin: 0 0 var(--space-2);
-  }
+p {
+  margin: 0 0 var(--space-2);
+}
 
-  .advice {
-    color: var(--ink-soft);
-  }
+.advice {
+  color: var(--ink-soft);
+}
 
-  .links {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    margin-block: var(--space-2);
-  }
+.links {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  margin-block: var(--space-2);
+}
 
-  .links .action {
-    padding-inline: var(--space-3);
-  }
+.links .action {
+  padding-inline: var(--space-3);
+}
 
-  .links .action[data-kind='fault'] {
-    padding-inline-start: 1.4rem;
-  }
+.links .action[data-kind='fault'] {
+  padding-inline-start: 1.4rem;
+}
 
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-  }
+select {
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+}
 </style>

@@ -2,6 +2,9 @@
 // The stage of the database lab. From top to bottom, it shows the total balance, the coordinators,
 // their log and its followers, and the range map. Everything selectable is a button.
 import type { Snippet } from 'svelte';
+import type { Selection } from '../../kit/draw/cluster-selection.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
+import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import KeyLine from '../../kit/worlds/database/KeyLine.svelte';
 import type { KeyRange } from '../../kit/worlds/database/key-line.ts';
@@ -9,9 +12,6 @@ import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import { coordinatorsIn, rangesIn, storageIn } from '../../kit/worlds/database/state.ts';
 import Tape from '../../kit/worlds/database/Tape.svelte';
 import { tapeOf } from '../../kit/worlds/database/tape.ts';
-import type { Selection } from '../../kit/draw/cluster-selection.ts';
-import { letterOf } from '../../kit/draw/nodes.ts';
-import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import Bank from './Bank.svelte';
 import Picked from './Picked.svelte';
 
@@ -96,78 +96,78 @@ function ask(command: Extract<DatabaseAction, { do: 'command' }>['command']): vo
       {#if chosen}
         Select an empty slot next to this replica to move it there.
       {:else if !selected}
-        Each box is a replica of a range of accounts. Select one to move it or to act on its server. Select an
-        account number to split the range there.
+        Each box is a replica of a range of accounts. Select one to move it or to act on its server.
+        Select an account number to split the range there.
       {/if}
     </Picked>
   </div>
 </div>
 
 <style>
-  .coordinators {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin-block: var(--space-3);
+.coordinators {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  margin-block: var(--space-3);
+}
+
+.coordinator {
+  display: inline-flex;
+  gap: var(--space-2);
+  align-items: center;
+  min-height: var(--target);
+  padding: 0 var(--space-3);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  cursor: pointer;
+}
+
+.coordinator[data-leads] {
+  border: 2px solid var(--r-leader);
+  font-weight: 600;
+}
+
+.coordinator[data-down] {
+  border-style: dashed;
+  color: var(--ink-soft);
+}
+
+.coordinator[aria-pressed='true'] {
+  outline: 2.5px solid var(--c-current);
+  outline-offset: 1px;
+}
+
+.term {
+  font-size: var(--text-label);
+  font-weight: 400;
+  color: var(--ink-soft);
+}
+
+.below {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) minmax(0, 26.5rem);
+  gap: var(--space-6);
+  margin-block-start: var(--space-3);
+}
+
+.hands-on {
+  display: grid;
+  gap: var(--space-3);
+  align-content: start;
+}
+
+@container figure (width < 46rem) {
+  .below {
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
   }
 
   .coordinator {
-    display: inline-flex;
-    gap: var(--space-2);
-    align-items: center;
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    cursor: pointer;
-  }
-
-  .coordinator[data-leads] {
-    border: 2px solid var(--r-leader);
-    font-weight: 600;
-  }
-
-  .coordinator[data-down] {
-    border-style: dashed;
-    color: var(--ink-soft);
-  }
-
-  .coordinator[aria-pressed='true'] {
-    outline: 2.5px solid var(--c-current);
-    outline-offset: 1px;
+    padding-inline: var(--space-2);
   }
 
   .term {
-    font-size: var(--text-label);
-    font-weight: 400;
-    color: var(--ink-soft);
+    display: none;
   }
-
-  .below {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 26.5rem);
-    gap: var(--space-6);
-    margin-block-start: var(--space-3);
-  }
-
-  .hands-on {
-    display: grid;
-    gap: var(--space-3);
-    align-content: start;
-  }
-
-  @container figure (width < 46rem) {
-    .below {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-3);
-    }
-
-    .coordinator {
-      padding-inline: var(--space-2);
-    }
-
-    .term {
-      display: none;
-    }
-  }
+}
 </style>

@@ -1,5 +1,7 @@
 // Converts the client history to timeline bars, and checks whether it is serializable.
 
+import type { HistoryBar, HistoryShape } from '../../kit/draw/client-history.ts';
+import { letterOf } from '../../kit/draw/nodes.ts';
 import {
   checkSerializable,
   DatabaseHistory,
@@ -9,8 +11,6 @@ import {
 } from '../../kit/engine.ts';
 import type { DatabaseWorldEvent } from '../../kit/worlds/database/machine.ts';
 import type { DatabaseState } from '../../kit/worlds/database/state.ts';
-import type { HistoryBar, HistoryShape } from '../../kit/draw/client-history.ts';
-import { letterOf } from '../../kit/draw/nodes.ts';
 
 export interface Judgment extends SerializableVerdict {
   readonly count: number;

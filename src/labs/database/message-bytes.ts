@@ -1,10 +1,10 @@
 // Recovers the bytes of a message by replaying the run up to its send, because events do not
 // contain them.
 
+import type { History } from '../../kit/play/history.ts';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import type { DatabaseMachine } from '../../kit/worlds/database/machine.ts';
 import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
-import type { History } from '../../kit/play/history.ts';
 
 class Sent extends Error {}
 

@@ -1,15 +1,15 @@
 // The actions available for the selected node. Message actions come from the cluster figures.
 
-import { VIOLATED } from '../../kit/worlds/raft/actions.ts';
-import { buttonsFor } from '../../kit/worlds/raft/picked.ts';
-import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
-import type { DatabaseState } from '../../kit/worlds/database/state.ts';
 import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import { letterOf, msText } from '../../kit/draw/nodes.ts';
 import type { ActionButton } from '../../kit/play/scenario.ts';
+import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+import type { DatabaseState } from '../../kit/worlds/database/state.ts';
 import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
 import type { MessageView } from '../../kit/worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
+import { VIOLATED } from '../../kit/worlds/raft/actions.ts';
+import { buttonsFor } from '../../kit/worlds/raft/picked.ts';
 
 export interface PickedOffer extends ActionButton<DatabaseAction> {
   readonly label: string;

@@ -16,139 +16,158 @@ function takeOpening(): ReactiveRun {
 </script>
 
 <script lang="ts">
-  // The live cluster: an endless run of the distributed database that the reader can break, rewind
-  // and zoom into. docs/decisions/0034-live-cluster.md explains the design.
-  import { onMount, tick, untrack } from 'svelte';
-  import { MediaQuery } from 'svelte/reactivity';
-  import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
-  import { moneyIn, type TransactionName } from '../../kit/worlds/database/state.ts';
-  import Icon from '../../kit/ui/Icon.svelte';
-  import Lazy from '../../kit/ui/Lazy.svelte';
-  import { figureOfLink, reveal } from '../../kit/play/link-figure.ts';
-  import IncidentAlert from './incidents/IncidentAlert.svelte';
-  import { INCIDENTS } from './incidents/incidents.ts';
-  import { type LiveMoment, liveLink, openLiveLink } from './run/live-link.ts';
-  import { LivePlayer } from './run/live-player.svelte.ts';
-  import type { LiveSetup } from './run/setup.ts';
-  import { actionName } from './view/faults.ts';
-  import LiveActions from './view/LiveActions.svelte';
-  import LiveChart from '../../kit/draw/cluster/LiveChart.svelte';
-  import LiveMap from './view/LiveMap.svelte';
-  import LiveTransport from '../../kit/ui/LiveTransport.svelte';
-  import { narrate } from './view/narration.ts';
+// The live cluster: an endless run of the distributed database that the reader can break, rewind
+// and zoom into. docs/decisions/0034-live-cluster.md explains the design.
+import { onMount, tick, untrack } from 'svelte';
+import { MediaQuery } from 'svelte/reactivity';
+import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
+import { moneyIn, type TransactionName } from '../../kit/worlds/database/state.ts';
+import Icon from '../../kit/ui/Icon.svelte';
+import Lazy from '../../kit/ui/Lazy.svelte';
+import { figureOfLink, reveal } from '../../kit/play/link-figure.ts';
+import IncidentAlert from './incidents/IncidentAlert.svelte';
+import { INCIDENTS } from './incidents/incidents.ts';
+import { type LiveMoment, liveLink, openLiveLink } from './run/live-link.ts';
+import { LivePlayer } from './run/live-player.svelte.ts';
+import type { LiveSetup } from './run/setup.ts';
+import { actionName } from './view/faults.ts';
+import LiveActions from './view/LiveActions.svelte';
+import LiveChart from '../../kit/draw/cluster/LiveChart.svelte';
+import LiveMap from './view/LiveMap.svelte';
+import LiveTransport from '../../kit/ui/LiveTransport.svelte';
+import { narrate } from './view/narration.ts';
 
-  type Closeup = { readonly node: number } | { readonly transaction: TransactionName | undefined };
+type Closeup = { readonly node: number } | { readonly transaction: TransactionName | undefined };
 
-  const SETUPS: readonly LiveSetup[] = [SANDBOX, ...INCIDENTS.map(({ setup }) => setup)];
+const SETUPS: readonly LiveSetup[] = [SANDBOX, ...INCIDENTS.map(({ setup }) => setup)];
 
-  const uid = $props.id();
-  const player = new LivePlayer(takeOpening());
-  const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
-  /** A press on Play before hydration is replayed afterward, and must not pause the cluster. */
-  const isPlayQueued = !import.meta.env.SSR && document.querySelector('[data-live] [data-control="play"][data-taken]') !== null;
+const uid = $props.id();
+const player = new LivePlayer(takeOpening());
+const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
+/** A press on Play before hydration is replayed afterward, and must not pause the cluster. */
+const isPlayQueued =
+  !import.meta.env.SSR &&
+  document.querySelector('[data-live] [data-control="play"][data-taken]') !== null;
 
-  let root = $state() as HTMLElement;
-  let ready = $state(false);
-  let hasStarted = $state(false);
-  let showsHousekeeping = $state(false);
-  let closeup: Closeup | undefined = $state.raw();
-  let notice = $state('');
-  let sharedUrl = $state('');
+let root = $state() as HTMLElement;
+let ready = $state(false);
+let hasStarted = $state(false);
+let showsHousekeeping = $state(false);
+let closeup: Closeup | undefined = $state.raw();
+let notice = $state('');
+let sharedUrl = $state('');
 
-  const run = $derived(player.run);
-  const setup = $derived(run.setup);
-  const incident = $derived(INCIDENTS.find(({ id }) => id === setup.id));
-  const frame = $derived(player.frame);
-  /** An incident's state changes faster than anyone can read, so it is sampled during playback. */
-  const isSampled = $derived(incident !== undefined && player.playing && player.progress === undefined);
-  const database = $derived(isSampled ? run.sampledState : frame.state);
-  const commits = $derived(database.ended.committed);
-  const samples = $derived(player.timeline.samples);
-  const index = $derived(Math.max(samples.findLastIndex(({ atTicks }) => atTicks <= frame.atTicks), 0));
-  const actions = $derived(run.history.actions);
-  const marks = $derived(actions.map(({ atTicks, action }) => ({ atTicks, name: actionName(action) })));
-  /** The caption follows the state, so frames without an event do not recompute it. */
-  const caption = $derived(narrate({ state: database, atTicks: untrack(() => frame.atTicks) }, setup, actions));
+const run = $derived(player.run);
+const setup = $derived(run.setup);
+const incident = $derived(INCIDENTS.find(({ id }) => id === setup.id));
+const frame = $derived(player.frame);
+/** An incident's state changes faster than anyone can read, so it is sampled during playback. */
+const isSampled = $derived(
+  incident !== undefined && player.playing && player.progress === undefined,
+);
+const database = $derived(isSampled ? run.sampledState : frame.state);
+const commits = $derived(database.ended.committed);
+const samples = $derived(player.timeline.samples);
+const index = $derived(
+  Math.max(
+    samples.findLastIndex(({ atTicks }) => atTicks <= frame.atTicks),
+    0,
+  ),
+);
+const actions = $derived(run.history.actions);
+const marks = $derived(
+  actions.map(({ atTicks, action }) => ({ atTicks, name: actionName(action) })),
+);
+/** The caption follows the state, so frames without an event do not recompute it. */
+const caption = $derived(
+  narrate({ state: database, atTicks: untrack(() => frame.atTicks) }, setup, actions),
+);
 
-  $effect(() => {
-    if (!player.playing) return;
-    hasStarted = true;
-    sharedUrl = '';
-    notice = '';
+$effect(() => {
+  if (!player.playing) return;
+  hasStarted = true;
+  sharedUrl = '';
+  notice = '';
+});
+
+onMount(() => {
+  const seen = new IntersectionObserver((all) =>
+    player.setVisible(all.at(-1)?.isIntersecting ?? true),
+  );
+  seen.observe(root);
+  Object.assign(root, { ferrisLive: player });
+  void openLink().then((isLinked) => {
+    ready = true;
+    const startsItself = !isLinked || document.documentElement.hasAttribute('data-alone');
+    if (startsItself && !isPlayQueued && !reducedMotion.current) player.play();
   });
+  return () => {
+    seen.disconnect();
+    player.destroy();
+  };
+});
 
-  onMount(() => {
-    const seen = new IntersectionObserver((all) => player.setVisible(all.at(-1)?.isIntersecting ?? true));
-    seen.observe(root);
-    Object.assign(root, { ferrisLive: player });
-    void openLink().then((isLinked) => {
-      ready = true;
-      const startsItself = !isLinked || document.documentElement.hasAttribute('data-alone');
-      if (startsItself && !isPlayQueued && !reducedMotion.current) player.play();
-    });
-    return () => {
-      seen.disconnect();
-      player.destroy();
-    };
-  });
+/** Shows the moment that the URL names. Returns false if the URL is not a link to this figure. */
+async function openLink(): Promise<boolean> {
+  const linked = SETUPS.find(({ id }) => id === figureOfLink(location.hash));
+  if (linked === undefined) return false;
+  reveal(root);
+  player.pause();
+  closeup = undefined;
+  const moment = openLiveLink(location.hash, linked);
+  notice = typeof moment === 'string' ? moment : '';
+  if (typeof moment !== 'string')
+    await player
+      .open(linked, moment)
+      .catch(() => (notice = 'This link contains a run that can’t be replayed.'));
+  return true;
+}
 
-  /** Shows the moment that the URL names. Returns false if the URL is not a link to this figure. */
-  async function openLink(): Promise<boolean> {
-    const linked = SETUPS.find(({ id }) => id === figureOfLink(location.hash));
-    if (linked === undefined) return false;
-    reveal(root);
-    player.pause();
-    closeup = undefined;
-    const moment = openLiveLink(location.hash, linked);
-    notice = typeof moment === 'string' ? moment : '';
-    if (typeof moment !== 'string')
-      await player.open(linked, moment).catch(() => (notice = 'This link contains a run that can’t be replayed.'));
-    return true;
+async function startOver(next: LiveSetup): Promise<void> {
+  if (SETUPS.some(({ id }) => id === figureOfLink(location.hash)))
+    history.replaceState(history.state, '', location.pathname + location.search);
+  closeup = undefined;
+  notice = '';
+  sharedUrl = '';
+  await player.open(next);
+  if (!reducedMotion.current) player.play();
+}
+
+async function share(): Promise<void> {
+  player.pause();
+  notice = '';
+  try {
+    sharedUrl = new URL(liveLink({ history: run.history, atTicks: frame.atTicks }), location.href)
+      .href;
+    history.replaceState(history.state, '', sharedUrl);
+    notice = 'The link is in the address bar.';
+    await navigator.clipboard.writeText(sharedUrl);
+    notice = 'Link copied. It opens the cluster at this exact moment.';
+  } catch (error) {
+    if (!notice) notice = (error as Error).message;
   }
+}
 
-  async function startOver(next: LiveSetup): Promise<void> {
-    if (SETUPS.some(({ id }) => id === figureOfLink(location.hash)))
-      history.replaceState(history.state, '', location.pathname + location.search);
-    closeup = undefined;
-    notice = '';
-    sharedUrl = '';
-    await player.open(next);
-    if (!reducedMotion.current) player.play();
-  }
+async function zoomIn(to: Closeup): Promise<void> {
+  player.pause();
+  await player.settle();
+  closeup = to;
+}
 
-  async function share(): Promise<void> {
-    player.pause();
-    notice = '';
-    try {
-      sharedUrl = new URL(liveLink({ history: run.history, atTicks: frame.atTicks }), location.href).href;
-      history.replaceState(history.state, '', sharedUrl);
-      notice = 'The link is in the address bar.';
-      await navigator.clipboard.writeText(sharedUrl);
-      notice = 'Link copied. It opens the cluster at this exact moment.';
-    } catch (error) {
-      if (!notice) notice = (error as Error).message;
-    }
-  }
+async function zoomOut(): Promise<void> {
+  const opener =
+    closeup && 'node' in closeup ? `[data-machine="${closeup.node}"]` : '[data-follow]';
+  closeup = undefined;
+  await tick();
+  root.querySelector<HTMLElement>(opener)?.focus();
+}
 
-  async function zoomIn(to: Closeup): Promise<void> {
-    player.pause();
-    await player.settle();
-    closeup = to;
-  }
+const act = (...chosen: DatabaseAction[]): void => void player.act(...chosen);
 
-  async function zoomOut(): Promise<void> {
-    const opener = closeup && 'node' in closeup ? `[data-machine="${closeup.node}"]` : '[data-follow]';
-    closeup = undefined;
-    await tick();
-    root.querySelector<HTMLElement>(opener)?.focus();
-  }
-
-  const act = (...chosen: DatabaseAction[]): void => void player.act(...chosen);
-
-  function branchName({ history }: LiveMoment): string {
-    const last = history.actions.at(-1);
-    return last ? actionName(last.action) : 'no faults';
-  }
+function branchName({ history }: LiveMoment): string {
+  const last = history.actions.at(-1);
+  return last ? actionName(last.action) : 'no faults';
+}
 </script>
 
 <svelte:window onhashchange={openLink} />
@@ -163,7 +182,9 @@ function takeOpening(): ReactiveRun {
   bind:this={root}
 >
   <header class="figure-head">
-    <p class="figure-question" id="{uid}-question">{incident ? `Incident: ${incident.title}` : 'Can you make this bank lose money?'}</p>
+    <p class="figure-question" id="{uid}-question">
+      {incident ? `Incident: ${incident.title}` : 'Can you make this bank lose money?'}
+    </p>
     <select
       class="control live-choice"
       aria-label="Scenario"
@@ -171,17 +192,27 @@ function takeOpening(): ReactiveRun {
       onchange={({ currentTarget }) => startOver(SETUPS[currentTarget.selectedIndex] ?? SANDBOX)}
     >
       <option value={SANDBOX.id}>{incident ? 'Back to free play' : 'Fix an incident…'}</option>
-      {#each INCIDENTS as { id, title }, place (id)}<option value={id}>{place + 1}. {title}</option>{/each}
+      {#each INCIDENTS as { id, title }, place (id)}<option value={id}>
+          {place + 1}. {title}
+        </option>{/each}
     </select>
   </header>
   {#if closeup}
     <div class="figure-stage">
       {#if 'node' in closeup}
-        <Lazy load={() => import('./zoom/Zoom.svelte')} props={{ run, node: closeup.node, revision: run.revision, onclose: zoomOut }} />
+        <Lazy
+          load={() => import('./zoom/Zoom.svelte')}
+          props={{ run, node: closeup.node, revision: run.revision, onclose: zoomOut }}
+        />
       {:else}
         <Lazy
           load={() => import('./zoom/Follow.svelte')}
-          props={{ run, transaction: closeup.transaction, revision: run.revision, onclose: zoomOut }}
+          props={{
+            run,
+            transaction: closeup.transaction,
+            revision: run.revision,
+            onclose: zoomOut,
+          }}
         />
       {/if}
     </div>
@@ -212,16 +243,22 @@ function takeOpening(): ReactiveRun {
         {/key}
         <p class="live-hint">Select a server<span>, cut a cable</span> or drag a range.</p>
         {#if player.progress !== undefined}
-          <p class="live-overlay" role="status">Replaying <progress value={player.progress} aria-label="Replay"></progress></p>
+          <p class="live-overlay" role="status">
+            Replaying <progress value={player.progress} aria-label="Replay"></progress>
+          </p>
         {:else if !hasStarted && !sharedUrl}
-          <button class="action live-start" type="button" onclick={() => player.play()}><Icon name="play" size={18} />Start</button>
+          <button class="action live-start" type="button" onclick={() => player.play()}>
+            <Icon name="play" size={18} />Start
+          </button>
         {/if}
       </div>
       <p class="figure-caption" aria-live="polite">{caption}</p>
     {/if}
     {#if incident}
       {#key incident}
-        <div class="live-panel"><Lazy load={() => import('./incidents/IncidentPanel.svelte')} props={{ run, incident }} /></div>
+        <div class="live-panel">
+          <Lazy load={() => import('./incidents/IncidentPanel.svelte')} props={{ run, incident }} />
+        </div>
       {/key}
     {/if}
     {#if !closeup}
@@ -229,23 +266,42 @@ function takeOpening(): ReactiveRun {
         <LiveChart {samples} {index} sampleTicks={setup.sampleTicks} actions={marks} />
       </div>
       <div class="live-tools">
-        <button class="action" type="button" data-follow onclick={() => zoomIn({ transaction: undefined })}>Follow a transfer</button>
+        <button
+          class="action"
+          type="button"
+          data-follow
+          onclick={() => zoomIn({ transaction: undefined })}
+        >
+          Follow a transfer
+        </button>
         <label><input type="checkbox" bind:checked={showsHousekeeping} />Heartbeats</label>
       </div>
     {/if}
   </div>
   <div class="figure-controls">
-    <LiveTransport {player} {index} sampleTicks={setup.sampleTicks} actions={marks} onreset={() => startOver(setup)} onshare={share} />
+    <LiveTransport
+      {player}
+      {index}
+      sampleTicks={setup.sampleTicks}
+      actions={marks}
+      onreset={() => startOver(setup)}
+      onshare={share}
+    />
   </div>
   {#if player.branches.length > 0}
     <div class="branches" role="group" aria-label="Other branches">
       {#each player.branches as branch (branch)}
-        <button class="branch" type="button" onclick={() => player.switchTo(branch)}>Return to the branch with {branchName(branch)}</button>
+        <button class="branch" type="button" onclick={() => player.switchTo(branch)}>
+          Return to the branch with {branchName(branch)}
+        </button>
       {/each}
     </div>
   {/if}
   <p class="figure-note" role="status" hidden={!notice}>{notice}</p>
   {#if sharedUrl}
-    <Lazy load={() => import('../../kit/ui/SharePanel.svelte')} props={{ figure: root, url: sharedUrl }} />
+    <Lazy
+      load={() => import('../../kit/ui/SharePanel.svelte')}
+      props={{ figure: root, url: sharedUrl }}
+    />
   {/if}
 </figure>

@@ -1,7 +1,8 @@
 <script lang="ts">
 // The SQL lab: an editor, and what the latest statement did on a simulated cluster.
-import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
+
 import Figure from '../../kit/ui/Figure.svelte';
+import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
 import type { Connection, RunAction } from './actions.ts';
 import { counted } from './counted.ts';
 import type { LabEvent } from './events.ts';
@@ -69,7 +70,10 @@ function runExample(action: RunAction): void {
         <Panel title="Servers" note="{Math.round(latest?.elapsedMs ?? 0).toLocaleString('en')} ms">
           <Servers {lab} requests={latest?.requests ?? []} onact={(action) => player.act(action)} />
         </Panel>
-        <Panel title="Result" note={outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}>
+        <Panel
+          title="Result"
+          note={outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}
+        >
           <ResultRows {outcome} />
         </Panel>
         <div class="stack">
@@ -86,26 +90,26 @@ function runExample(action: RunAction): void {
 </Figure>
 
 <style>
-  .lab,
-  .panels,
-  .stack {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3) var(--space-6);
-    align-content: start;
-  }
+.lab,
+.panels,
+.stack {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-3) var(--space-6);
+  align-content: start;
+}
 
-  .problem {
-    margin: 0;
-    padding: var(--space-2) var(--space-3);
-    background: var(--accent-wash);
-    font-size: var(--text-ui);
-    overflow-wrap: anywhere;
-  }
+.problem {
+  margin: 0;
+  padding: var(--space-2) var(--space-3);
+  background: var(--accent-wash);
+  font-size: var(--text-ui);
+  overflow-wrap: anywhere;
+}
 
-  @container figure (width >= 40rem) {
-    .panels {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
+@container figure (width >= 40rem) {
+  .panels {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
+}
 </style>

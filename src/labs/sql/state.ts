@@ -1,7 +1,7 @@
 // Folds the lab's events into the state that it draws.
 
-import type { Recorded } from '../../kit/engine.ts';
 import type { PlanNode } from '../../../engine/sql/plan/plan-node.ts';
+import type { Recorded } from '../../kit/engine.ts';
 import type { Connection } from './actions.ts';
 import {
   type LabEvent,

@@ -36,79 +36,79 @@ const full = $derived(Math.max(FULL_MIN, ...(bank?.accounts ?? [])));
 </ol>
 
 <style>
-  .head,
-  dl,
-  dl div {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-6);
-    align-items: baseline;
-    margin: 0;
-  }
+.head,
+dl,
+dl div {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-6);
+  align-items: baseline;
+  margin: 0;
+}
 
-  .head {
-    justify-content: space-between;
-    margin-bottom: var(--space-2);
-  }
+.head {
+  justify-content: space-between;
+  margin-bottom: var(--space-2);
+}
 
-  dl div {
-    gap: var(--space-2);
-  }
+dl div {
+  gap: var(--space-2);
+}
 
-  h2 {
-    margin: 0;
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    font-weight: 600;
-  }
+h2 {
+  margin: 0;
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  font-weight: 600;
+}
 
-  dt {
-    color: var(--ink-soft);
-  }
+dt {
+  color: var(--ink-soft);
+}
 
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
-    font-weight: 600;
-  }
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+  font-weight: 600;
+}
 
-  .sum {
-    font-size: 1.25rem;
-  }
+.sum {
+  font-size: 1.25rem;
+}
 
-  [data-wrong='true'] .sum {
-    color: var(--wrong);
-    text-decoration-line: underline;
-    text-decoration-style: wavy;
-  }
+[data-wrong='true'] .sum {
+  color: var(--wrong);
+  text-decoration-line: underline;
+  text-decoration-style: wavy;
+}
 
-  ol {
-    display: grid;
-    grid-template-columns: repeat(8, minmax(0, 1fr));
-    gap: var(--space-2);
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+ol {
+  display: grid;
+  grid-template-columns: repeat(8, minmax(0, 1fr));
+  gap: var(--space-2);
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
 
-  .room {
-    display: block;
-    height: 5rem;
-    background: var(--band);
-  }
+.room {
+  display: block;
+  height: 5rem;
+  background: var(--band);
+}
 
-  .bar {
-    display: block;
-    height: 100%;
-    background: var(--c-durable);
-    transform-origin: bottom;
-    transition: scale var(--motion-step) var(--motion-ease);
-  }
+.bar {
+  display: block;
+  height: 100%;
+  background: var(--c-durable);
+  transform-origin: bottom;
+  transition: scale var(--motion-step) var(--motion-ease);
+}
 
-  .amount {
-    display: block;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    text-align: center;
-  }
+.amount {
+  display: block;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  text-align: center;
+}
 </style>

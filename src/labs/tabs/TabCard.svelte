@@ -53,61 +53,61 @@ const copy = $derived.by(() => {
 </li>
 
 <style>
-  li {
-    display: flex;
-    gap: var(--space-3);
-    align-items: center;
-    padding: var(--space-2) var(--space-3);
-    border: 1px solid var(--line);
-  }
+li {
+  display: flex;
+  gap: var(--space-3);
+  align-items: center;
+  padding: var(--space-2) var(--space-3);
+  border: 1px solid var(--line);
+}
 
-  li[data-here='false'] {
-    border-style: dashed;
-    color: var(--ink-soft);
-  }
+li[data-here='false'] {
+  border-style: dashed;
+  color: var(--ink-soft);
+}
 
-  svg {
-    flex: none;
-  }
+svg {
+  flex: none;
+}
 
-  circle {
-    fill: var(--tone);
-    stroke: var(--tone);
-    stroke-width: 2;
-  }
+circle {
+  fill: var(--tone);
+  stroke: var(--tone);
+  stroke-width: 2;
+}
 
-  text {
-    fill: var(--on-solid);
-    font-family: var(--font-mono);
-    font-size: 20px;
-    font-weight: 700;
-    text-anchor: middle;
-    dominant-baseline: central;
-  }
+text {
+  fill: var(--on-solid);
+  font-family: var(--font-mono);
+  font-size: 20px;
+  font-weight: 700;
+  text-anchor: middle;
+  dominant-baseline: central;
+}
 
-  li[data-here='false'] circle {
-    fill: var(--surface);
-    stroke: var(--c-lost);
-    stroke-dasharray: 4 4;
-  }
+li[data-here='false'] circle {
+  fill: var(--surface);
+  stroke: var(--c-lost);
+  stroke-dasharray: 4 4;
+}
 
-  li[data-here='false'] text {
-    fill: var(--ink-soft);
-  }
+li[data-here='false'] text {
+  fill: var(--ink-soft);
+}
 
-  .crown {
-    fill: var(--r-leader);
-  }
+.crown {
+  fill: var(--r-leader);
+}
 
-  p {
-    display: grid;
-    min-width: 0;
-    margin: 0;
-  }
+p {
+  display: grid;
+  min-width: 0;
+  margin: 0;
+}
 
-  .copy {
-    min-height: 1.4em;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.copy {
+  min-height: 1.4em;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 </style>

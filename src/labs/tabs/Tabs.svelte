@@ -83,14 +83,18 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
     <p class="situation" role="status" data-failed={tab.failed}>{situation}</p>
     <div class="actions">
       {#if phase === 'out'}
-        <button class="action first" type="button" onclick={() => tab.start()}>Make this tab a server</button>
+        <button class="action first" type="button" onclick={() => tab.start()}>
+          Make this tab a server
+        </button>
       {:else}
         <button
           class="action first"
           type="button"
           disabled={!isIn || !report?.bank}
-          onclick={() => tab.setMoving(!isMoving)}>{isMoving ? 'Stop transfers' : 'Start transfers'}</button
+          onclick={() => tab.setMoving(!isMoving)}
         >
+          {isMoving ? 'Stop transfers' : 'Start transfers'}
+        </button>
         <a class="action" href={SERVING} target="_blank">Open another tab</a>
       {/if}
       <button
@@ -99,8 +103,10 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
         data-kind="fault"
         disabled={phase === 'deletes'}
         onclick={remove}
-        onblur={() => (deleting = false)}>{deleting ? 'Really delete them?' : 'Delete all files'}</button
+        onblur={() => (deleting = false)}
       >
+        {deleting ? 'Really delete them?' : 'Delete all files'}
+      </button>
     </div>
   </div>
 
@@ -137,113 +143,115 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
           {isOver ? 'was' : 'is'} <b>{seconds(longestMs)}</b>{isOver ? '' : ' so far'}.
         </li>
       {:else}
-        <li class="none">Close one of the tabs to see how long the others have to wait for a response.</li>
+        <li class="none">
+          Close one of the tabs to see how long the others have to wait for a response.
+        </li>
       {/each}
     </ul>
   </div>
 </section>
 
 <style>
-  .part {
-    padding: var(--space-3) var(--figure-pad) var(--space-4);
-    border-top: 1px solid var(--line);
-  }
+.part {
+  padding: var(--space-3) var(--figure-pad) var(--space-4);
+  border-top: 1px solid var(--line);
+}
 
-  .figure-head + .part {
-    border-top: 0;
-  }
+.figure-head + .part {
+  border-top: 0;
+}
 
-  .situation {
-    min-height: 1.4em;
-    margin: 0 0 var(--space-3);
-    font-size: var(--text-prose);
-    text-wrap: pretty;
-  }
+.situation {
+  min-height: 1.4em;
+  margin: 0 0 var(--space-3);
+  font-size: var(--text-prose);
+  text-wrap: pretty;
+}
 
-  .situation[data-failed='true'] {
-    color: var(--wrong);
-    font-weight: 600;
-  }
+.situation[data-failed='true'] {
+  color: var(--wrong);
+  font-weight: 600;
+}
 
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
+.actions {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
+
+.actions a {
+  text-decoration: none;
+}
+
+/* A button's replacement has the same size, so a second click cannot hit another control. */
+.first {
+  justify-content: center;
+  min-width: 13rem;
+}
+
+.line {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-6);
+  align-items: baseline;
+  justify-content: space-between;
+}
+
+.line p {
+  margin: 0;
+  color: var(--ink-soft);
+}
+
+h2 {
+  margin: 0 0 var(--space-2);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  font-weight: 600;
+}
+
+ul {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+
+.servers {
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+  gap: var(--space-3);
+}
+
+.departures {
+  min-height: 5.1em;
+  line-height: 1.7;
+}
+
+.none {
+  color: var(--ink-soft);
+}
+
+b {
+  font-family: var(--font-mono);
+}
+
+@container figure (width < 40rem) {
+  .servers {
+    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-2);
   }
 
-  .actions a {
-    text-decoration: none;
+  .part {
+    padding-inline: var(--space-3);
   }
 
-  /* A button's replacement has the same size, so a second click cannot hit another control. */
-  .first {
-    justify-content: center;
-    min-width: 13rem;
-  }
-
-  .line {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-6);
-    align-items: baseline;
-    justify-content: space-between;
-  }
-
-  .line p {
-    margin: 0;
-    color: var(--ink-soft);
-  }
-
-  h2 {
-    margin: 0 0 var(--space-2);
-    font-family: var(--font-ui);
+  .situation {
+    min-height: 2.8em;
     font-size: var(--text-ui);
-    font-weight: 600;
   }
 
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
+  .actions .action {
+    flex: 1 1 auto;
+    justify-content: center;
   }
-
-  .servers {
-    display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    gap: var(--space-3);
-  }
-
-  .departures {
-    min-height: 5.1em;
-    line-height: 1.7;
-  }
-
-  .none {
-    color: var(--ink-soft);
-  }
-
-  b {
-    font-family: var(--font-mono);
-  }
-
-  @container figure (width < 40rem) {
-    .servers {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-2);
-    }
-
-    .part {
-      padding-inline: var(--space-3);
-    }
-
-    .situation {
-      min-height: 2.8em;
-      font-size: var(--text-ui);
-    }
-
-    .actions .action {
-      flex: 1 1 auto;
-      justify-content: center;
-    }
-  }
+}
 </style>

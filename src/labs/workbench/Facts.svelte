@@ -40,41 +40,46 @@ function share(part: number, rest: number): string {
 
 <dl>
   {#each FACTS as [name, of] (name)}
-    <div><dt>{name}</dt><dd data-fact={name}>{reading && point ? of(reading, point) : NONE}</dd></div>
+    <div>
+      <dt>{name}</dt>
+      <dd data-fact={name}>{reading && point ? of(reading, point) : NONE}</dd>
+    </div>
   {/each}
 </dl>
 {#if reading && reading.wrongAnswers > 0}
-  <p role="alert">{reading.wrongAnswers} responses were incorrect. This is a bug, so please report it.</p>
+  <p role="alert">
+    {reading.wrongAnswers} responses were incorrect. This is a bug, so please report it.
+  </p>
 {/if}
 
 <style>
-  dl {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(8.5rem, 1fr));
-    gap: 0 var(--space-4);
-    margin: 0;
-  }
+dl {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(8.5rem, 1fr));
+  gap: 0 var(--space-4);
+  margin: 0;
+}
 
-  div {
-    padding: var(--space-1) 0;
-    border-top: 1px solid var(--line);
-  }
+div {
+  padding: var(--space-1) 0;
+  border-top: 1px solid var(--line);
+}
 
-  dt {
-    font-size: var(--text-min);
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
+dt {
+  font-size: var(--text-min);
+  font-weight: 400;
+  color: var(--ink-soft);
+}
 
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
-    font-size: var(--text-ui);
-    font-variant-numeric: tabular-nums;
-    white-space: nowrap;
-  }
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+  font-size: var(--text-ui);
+  font-variant-numeric: tabular-nums;
+  white-space: nowrap;
+}
 
-  p {
-    color: var(--wrong);
-  }
+p {
+  color: var(--wrong);
+}
 </style>

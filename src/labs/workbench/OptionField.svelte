@@ -43,11 +43,22 @@ function step(up: boolean): void {
   <label for="{id}-field">{control.label}</label>
   <div class="field">
     {#if control.kind === 'choice'}
-      <select id="{id}-field" value={text} aria-describedby="{id}-doc" onchange={(event) => set(event.currentTarget.value)}>
+      <select
+        id="{id}-field"
+        value={text}
+        aria-describedby="{id}-doc"
+        onchange={(event) => set(event.currentTarget.value)}
+      >
         {#each control.choices as { value, label } (value)}<option {value}>{label}</option>{/each}
       </select>
     {:else}
-      <button type="button" aria-label="{control.label}: {isBytes ? 'halve' : 'decrease'}" onclick={() => step(false)}>−</button>
+      <button
+        type="button"
+        aria-label="{control.label}: {isBytes ? 'halve' : 'decrease'}"
+        onclick={() => step(false)}
+      >
+        −
+      </button>
       <input
         id="{id}-field"
         type="text"
@@ -59,89 +70,101 @@ function step(up: boolean): void {
         aria-invalid={fault !== undefined}
         onchange={(event) => type(event.currentTarget)}
       />
-      <button type="button" aria-label="{control.label}: {isBytes ? 'double' : 'increase'}" onclick={() => step(true)}>+</button>
+      <button
+        type="button"
+        aria-label="{control.label}: {isBytes ? 'double' : 'increase'}"
+        onclick={() => step(true)}
+      >
+        +
+      </button>
     {/if}
   </div>
   <p id="{id}-doc">
     {control.doc}
     {#if control.kind === 'choice'}
-      <span>Default {control.choices.find(({ value }) => value === control.byDefault)?.label}.</span>
+      <span>
+        Default {control.choices.find(({ value }) => value === control.byDefault)?.label}.
+      </span>
     {:else}
-      <span>Default {shown(control.byDefault)}, from {shown(control.low)} to {shown(control.high)}{isBytes ? '' : ` ${control.unit}`}.</span>
+      <span>
+        Default {shown(control.byDefault)}, from {shown(control.low)} to {shown(
+          control.high,
+        )}{isBytes ? '' : ` ${control.unit}`}.
+      </span>
     {/if}
   </p>
   <p class="fault" role="alert">{fault ?? ''}</p>
 </div>
 
 <style>
-  .option {
-    font-size: var(--text-label);
-  }
+.option {
+  font-size: var(--text-label);
+}
 
-  label {
-    font-size: var(--text-ui);
-    font-weight: 600;
-  }
+label {
+  font-size: var(--text-ui);
+  font-weight: 600;
+}
 
-  .field {
-    display: flex;
-    border-bottom: var(--stroke) solid var(--ink);
-    background: var(--ground);
-  }
+.field {
+  display: flex;
+  border-bottom: var(--stroke) solid var(--ink);
+  background: var(--ground);
+}
 
-  :is(input, select) {
-    flex: 1 1 0;
-    min-width: 0;
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: none;
-    border: 0;
-    border-radius: 0;
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    color: var(--ink);
-  }
+:is(input, select) {
+  flex: 1 1 0;
+  min-width: 0;
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: none;
+  border: 0;
+  border-radius: 0;
+  font-family: var(--font-mono);
+  font-size: 1rem;
+  color: var(--ink);
+}
 
-  select {
-    background: var(--ground);
-    font-size: var(--text-ui);
-  }
+select {
+  background: var(--ground);
+  font-size: var(--text-ui);
+}
 
-  input {
-    text-align: center;
-  }
+input {
+  text-align: center;
+}
 
-  button {
-    flex: none;
-    width: var(--target);
-    min-height: var(--target);
-    padding: 0;
-    background: none;
-    border: 0;
-    font-family: var(--font-mono);
-    font-size: 1.125rem;
-    color: var(--ink);
-    cursor: pointer;
-  }
+button {
+  flex: none;
+  width: var(--target);
+  min-height: var(--target);
+  padding: 0;
+  background: none;
+  border: 0;
+  font-family: var(--font-mono);
+  font-size: 1.125rem;
+  color: var(--ink);
+  cursor: pointer;
+}
 
-  button:hover {
-    background: var(--ink);
-    color: var(--ground);
-  }
+button:hover {
+  background: var(--ink);
+  color: var(--ground);
+}
 
-  p {
-    margin: var(--space-1) 0 0;
-    color: var(--ink-soft);
-    line-height: 1.35;
-  }
+p {
+  margin: var(--space-1) 0 0;
+  color: var(--ink-soft);
+  line-height: 1.35;
+}
 
-  p span {
-    display: block;
-  }
+p span {
+  display: block;
+}
 
-  .fault {
-    font-weight: 600;
-    color: var(--wrong);
-    overflow-wrap: anywhere;
-  }
+.fault {
+  font-weight: 600;
+  color: var(--wrong);
+  overflow-wrap: anywhere;
+}
 </style>

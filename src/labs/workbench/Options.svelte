@@ -30,10 +30,17 @@ async function setAll(options: TuningOptions): Promise<void> {
 }
 </script>
 
-<section class="options not-content" aria-label="Options" data-options data-state={ready ? 'ready' : 'loading'}>
+<section
+  class="options not-content"
+  aria-label="Options"
+  data-options
+  data-state={ready ? 'ready' : 'loading'}
+>
   <h2>Options</h2>
   <p class="row">
-    <button class="action" type="button" onclick={() => setAll(START_TUNING)}>Small levels (initial settings)</button>
+    <button class="action" type="button" onclick={() => setAll(START_TUNING)}>
+      Small levels (initial settings)
+    </button>
     <button class="action" type="button" onclick={() => setAll({})}>Engine defaults</button>
   </p>
   <p class="fault" role="alert">{fault ?? ''}</p>
@@ -58,47 +65,47 @@ async function setAll(options: TuningOptions): Promise<void> {
 </section>
 
 <style>
-  .options {
-    max-width: var(--figure-full);
-    margin-block: 0 var(--space-8);
-    padding: var(--space-4);
-    background: var(--surface);
-    border: 1px solid var(--line);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    line-height: 1.35;
-  }
+.options {
+  max-width: var(--figure-full);
+  margin-block: 0 var(--space-8);
+  padding: var(--space-4);
+  background: var(--surface);
+  border: 1px solid var(--line);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  line-height: 1.35;
+}
 
-  h2 {
-    margin: 0 0 var(--space-2);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    font-weight: 600;
-  }
+h2 {
+  margin: 0 0 var(--space-2);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  font-weight: 600;
+}
 
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin: 0;
-  }
+.row {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  margin: 0;
+}
 
-  h3 {
-    margin: var(--space-4) 0 var(--space-2);
-    font-family: var(--font-ui);
-    font-size: var(--text-label);
-    font-weight: 600;
-    color: var(--ink-soft);
-  }
+h3 {
+  margin: var(--space-4) 0 var(--space-2);
+  font-family: var(--font-ui);
+  font-size: var(--text-label);
+  font-weight: 600;
+  color: var(--ink-soft);
+}
 
-  .group {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(12rem, 1fr));
-    gap: var(--space-4) var(--space-6);
-  }
+.group {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(12rem, 1fr));
+  gap: var(--space-4) var(--space-6);
+}
 
-  .fault {
-    margin: 0;
-    color: var(--wrong);
-  }
+.fault {
+  margin: 0;
+  color: var(--wrong);
+}
 </style>

@@ -36,72 +36,72 @@ const summary = ({ title, lines }: Panel) =>
 <p class="axis">The charts show the last two minutes, with gaps where nothing was measured.</p>
 
 <style>
-  .series {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
-    gap: var(--space-4) var(--space-6);
-  }
+.series {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
+  gap: var(--space-4) var(--space-6);
+}
 
-  .panel {
-    --chart-height: 6.5rem;
-    --scale-width: 4rem;
+.panel {
+  --chart-height: 6.5rem;
+  --scale-width: 4rem;
 
-    font-size: var(--text-label);
-  }
+  font-size: var(--text-label);
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .name {
-    margin-inline-start: var(--scale-width);
-    margin-bottom: var(--space-2);
-    font-weight: 600;
-  }
+.name {
+  margin-inline-start: var(--scale-width);
+  margin-bottom: var(--space-2);
+  font-weight: 600;
+}
 
-  .plot {
-    height: var(--chart-height);
-    contain: layout size;
-  }
+.plot {
+  height: var(--chart-height);
+  contain: layout size;
+}
 
-  .stall {
-    stroke: var(--accent-wash);
-    stroke-width: 3;
-  }
+.stall {
+  stroke: var(--accent-wash);
+  stroke-width: 3;
+}
 
-  .stall[data-stall='stop'] {
-    stroke: var(--wrong);
-    stroke-width: 1.5;
-  }
+.stall[data-stall='stop'] {
+  stroke: var(--wrong);
+  stroke-width: 1.5;
+}
 
-  .labels {
-    display: flex;
-    margin-inline-start: var(--scale-width);
-    flex-wrap: wrap;
-    gap: 0 var(--space-4);
-    padding-top: var(--space-1);
-    color: var(--ink-soft);
-  }
+.labels {
+  display: flex;
+  margin-inline-start: var(--scale-width);
+  flex-wrap: wrap;
+  gap: 0 var(--space-4);
+  padding-top: var(--space-1);
+  color: var(--ink-soft);
+}
 
-  .labels b {
-    font-family: var(--font-mono);
-    color: var(--ink);
-  }
+.labels b {
+  font-family: var(--font-mono);
+  color: var(--ink);
+}
 
-  .stalled::before {
-    display: inline-block;
-    width: 4px;
-    height: 1em;
-    margin-inline-end: var(--space-1);
-    vertical-align: middle;
-    content: '';
-    background: var(--accent-wash);
-    border-inline-end: 1.5px solid var(--wrong);
-  }
+.stalled::before {
+  display: inline-block;
+  width: 4px;
+  height: 1em;
+  margin-inline-end: var(--space-1);
+  vertical-align: middle;
+  content: '';
+  background: var(--accent-wash);
+  border-inline-end: 1.5px solid var(--wrong);
+}
 
-  .axis {
-    margin-top: var(--space-2);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.axis {
+  margin-top: var(--space-2);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 </style>

@@ -1,12 +1,12 @@
 <script lang="ts">
 // The cluster lab: a Raft cluster of a chosen size, or the swarm test run for a seed.
 
+import { Player } from '../../kit/play/player.svelte.ts';
+import Worlds from '../../kit/ui/Worlds.svelte';
 import ClusterFigure from '../../kit/worlds/raft/ClusterFigure.svelte';
 import type { ClusterScenario } from '../../kit/worlds/raft/world.ts';
-import { Player } from '../../kit/play/player.svelte.ts';
 import { OFFERED_SIZES, SIZES, worldOf } from './scenario.ts';
 import { isSwarm, SWARM_NAMES, swarmId } from './swarm-names.ts';
-import Worlds from '../../kit/ui/Worlds.svelte';
 
 const worlds = [
   ...SIZES.map((size) => ({

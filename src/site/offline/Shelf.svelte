@@ -82,14 +82,21 @@ async function renew(): Promise<void> {
 }
 </script>
 
-<section class="shelf not-content" aria-label="On this device" data-shelf={refused ? 'refused' : shelf ? 'ready' : 'loading'}>
+<section
+  class="shelf not-content"
+  aria-label="On this device"
+  data-shelf={refused ? 'refused' : shelf ? 'ready' : 'loading'}
+>
   {#if elsewhere}
     <p class="lead">You are offline, and this page isn’t on this device.</p>
     <button class="action" type="button" onclick={() => location.reload()}>Try again</button>
   {/if}
   {#if refused}
     <p class="lead">This browser can’t save the site for offline reading.</p>
-    <p>The usual causes are a private window, blocked site data or a connection without HTTPS. All pages still work while you are online.</p>
+    <p>
+      The usual causes are a private window, blocked site data or a connection without HTTPS. All
+      pages still work while you are online.
+    </p>
   {:else if shelf}
     <p class="lead">
       {#if isWhole}The whole book is on this device: {shelf.pagesOfBook} pages, the search and the engine.
@@ -103,10 +110,20 @@ async function renew(): Promise<void> {
     {/if}
     <div class="buttons">
       {#if saving}
-        <button class="action" type="button" onclick={() => { saving = false; }}>Stop</button>
+        <button
+          class="action"
+          type="button"
+          onclick={() => {
+            saving = false;
+          }}
+        >
+          Stop
+        </button>
       {:else}
         {#if !isWhole}
-          <button class="action" type="button" onclick={save}>Save the whole book ({megabytes(shelf.missingBytes)})</button>
+          <button class="action" type="button" onclick={save}>
+            Save the whole book ({megabytes(shelf.missingBytes)})
+          </button>
         {/if}
         <button class="action" type="button" onclick={renew}>Check for updates</button>
         <button class="action" type="button" onclick={forget}>Remove</button>
@@ -126,75 +143,75 @@ async function renew(): Promise<void> {
 </section>
 
 <style>
-  .shelf {
-    display: grid;
-    gap: var(--space-3);
-    justify-items: start;
-    max-width: var(--figure-full);
-    min-height: 14rem;
-    align-content: start;
-    margin-block: var(--space-8);
-    padding: var(--space-4);
-    background: var(--surface);
-    border-block: 2px solid var(--ink);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-  }
+.shelf {
+  display: grid;
+  gap: var(--space-3);
+  justify-items: start;
+  max-width: var(--figure-full);
+  min-height: 14rem;
+  align-content: start;
+  margin-block: var(--space-8);
+  padding: var(--space-4);
+  background: var(--surface);
+  border-block: 2px solid var(--ink);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .lead {
-    font-size: 1.125rem;
-    font-weight: 600;
-  }
+.lead {
+  font-size: 1.125rem;
+  font-weight: 600;
+}
 
-  label {
-    display: grid;
-    gap: var(--space-1);
-    width: 100%;
-    font-variant-numeric: tabular-nums;
-  }
+label {
+  display: grid;
+  gap: var(--space-1);
+  width: 100%;
+  font-variant-numeric: tabular-nums;
+}
 
-  progress {
-    appearance: none;
-    width: 100%;
-    height: 0.75rem;
-    background: var(--band);
-    border: 1px solid var(--line-strong);
-  }
+progress {
+  appearance: none;
+  width: 100%;
+  height: 0.75rem;
+  background: var(--band);
+  border: 1px solid var(--line-strong);
+}
 
-  progress::-webkit-progress-bar {
-    background: var(--band);
-  }
+progress::-webkit-progress-bar {
+  background: var(--band);
+}
 
-  progress::-webkit-progress-value {
-    background: var(--c-durable);
-  }
+progress::-webkit-progress-value {
+  background: var(--c-durable);
+}
 
-  progress::-moz-progress-bar {
-    background: var(--c-durable);
-  }
+progress::-moz-progress-bar {
+  background: var(--c-durable);
+}
 
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
 
-  ul {
-    columns: 15rem;
-    width: 100%;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+ul {
+  columns: 15rem;
+  width: 100%;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
 
-  a {
-    display: flex;
-    align-items: center;
-    min-height: var(--target);
-    color: var(--accent);
-  }
+a {
+  display: flex;
+  align-items: center;
+  min-height: var(--target);
+  color: var(--accent);
+}
 </style>

@@ -2,8 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { captionOf } from '../../kit/play/caption.ts';
-import { captionText } from '../../kit/play/caption.ts';
+import { captionOf, captionText } from '../../kit/play/caption.ts';
 import { codeVerdict } from '../../kit/runner/code-verdict.ts';
 import type { CaseResult, CodeMessage, CodeReport, Harness } from '../../kit/runner/harness.ts';
 import { judgeCode } from '../../kit/runner/judge-code.ts';
@@ -61,7 +60,9 @@ async function reportOf(code: string, harness: Harness, file: string): Promise<C
 }
 
 function caseText({ passed, title, message, line, output = [] }: CaseResult, file: string): string {
-  const result = passed ? [`passes  ${title}`] : [`fails   ${title}`, `${message}${where(file, line)}`];
+  const result = passed
+    ? [`passes  ${title}`]
+    : [`fails   ${title}`, `${message}${where(file, line)}`];
   return [...result, ...output.map((text) => `| ${text}`)].join('\n        ');
 }
 

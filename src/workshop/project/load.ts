@@ -25,7 +25,10 @@ export async function codeIn(kind: ProjectKind, file: File): Promise<Loaded> {
   const bytes = new Uint8Array(await file.arrayBuffer());
   const code = isZip ? sourceIn(bytes, source) : bytes;
   if (!code) return refused(`${name} contains no readable ${source}.ts.`);
-  return { code: strFromU8(code), message: `${name} is in the editor. Press Run to see if it passes.` };
+  return {
+    code: strFromU8(code),
+    message: `${name} is in the editor. Press Run to see if it passes.`,
+  };
 }
 
 function refused(why: string): Loaded {

@@ -40,4 +40,9 @@ export const NODE_NAMES: readonly KnownName[] = Object.entries({
   ...SERVER,
   ...TIMERS,
   ...CLIENT,
-}).map(([signature, message]) => ({ of: 'Node', name: signature.replace(/\W.*/, ''), signature, message }));
+}).map(([signature, message]) => ({
+  of: 'Node',
+  name: signature.replace(/\W.*/, ''),
+  signature,
+  message,
+}));

@@ -103,8 +103,7 @@ function onkeydown(event: KeyboardEvent): void {
       spellcheck="false"
       autocapitalize="off"
       autocomplete="off"
-      enterkeyhint="send"
-    ></textarea>
+      enterkeyhint="send"></textarea>
     <button class="action" type="button" onclick={submit}>Enter</button>
   </div>
   <div class="actions">
@@ -112,7 +111,9 @@ function onkeydown(event: KeyboardEvent): void {
     <button class="action" type="button" data-kind="fault" onclick={() => send({ do: 'cut' })}>
       Cut the power
     </button>
-    <button class="action" type="button" onclick={() => send({ do: 'erase' })}>Delete all files</button>
+    <button class="action" type="button" onclick={() => send({ do: 'erase' })}>
+      Delete all files
+    </button>
   </div>
   <div role="group" aria-label="Files">
     {#each files.slice(0, FILES_MAX) as file (file.name)}
@@ -131,152 +132,152 @@ function onkeydown(event: KeyboardEvent): void {
 </div>
 
 <style>
-  .try {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    line-height: 1.4;
-  }
+.try {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  line-height: 1.4;
+}
 
-  p {
-    margin: 0;
-    overflow-wrap: anywhere;
-  }
+p {
+  margin: 0;
+  overflow-wrap: anywhere;
+}
 
-  .help,
-  .note,
-  .log {
-    color: var(--ink-soft);
-  }
+.help,
+.note,
+.log {
+  color: var(--ink-soft);
+}
 
-  code,
-  .name,
-  .bytes,
-  .input,
-  .result,
-  .log {
-    font-family: var(--font-mono);
-  }
+code,
+.name,
+.bytes,
+.input,
+.result,
+.log {
+  font-family: var(--font-mono);
+}
 
-  .transcript {
-    block-size: 11rem;
-    padding: var(--space-2) var(--space-3);
-    overflow-y: auto;
-    background: var(--ground);
-    border: 1px solid var(--line);
-  }
+.transcript {
+  block-size: 11rem;
+  padding: var(--space-2) var(--space-3);
+  overflow-y: auto;
+  background: var(--ground);
+  border: 1px solid var(--line);
+}
 
-  .text,
-  .bytes span {
-    white-space: pre-wrap;
-  }
+.text,
+.bytes span {
+  white-space: pre-wrap;
+}
 
-  .transcript p {
-    position: relative;
-    padding-inline-start: var(--space-4);
-  }
+.transcript p {
+  position: relative;
+  padding-inline-start: var(--space-4);
+}
 
-  .transcript p::before {
-    position: absolute;
-    inset-inline-start: 0;
-    color: var(--ink-soft);
-  }
+.transcript p::before {
+  position: absolute;
+  inset-inline-start: 0;
+  color: var(--ink-soft);
+}
 
-  .input {
-    font-weight: 600;
-  }
+.input {
+  font-weight: 600;
+}
 
-  .input:not(:first-child) {
-    margin-block-start: var(--space-1);
-  }
+.input:not(:first-child) {
+  margin-block-start: var(--space-1);
+}
 
-  .input::before {
-    content: '›';
-  }
+.input::before {
+  content: '›';
+}
 
-  .result::before {
-    content: '=';
-  }
+.result::before {
+  content: '=';
+}
 
-  .error {
-    color: var(--wrong);
-  }
+.error {
+  color: var(--wrong);
+}
 
-  .error::before {
-    content: '×';
-  }
+.error::before {
+  content: '×';
+}
 
-  .transcript .note {
-    margin-block: var(--space-1);
-    padding-inline-start: 0;
-  }
+.transcript .note {
+  margin-block: var(--space-1);
+  padding-inline-start: 0;
+}
 
-  .prompt,
-  .actions {
-    display: flex;
-    align-items: start;
-    gap: var(--space-2);
-  }
+.prompt,
+.actions {
+  display: flex;
+  align-items: start;
+  gap: var(--space-2);
+}
 
-  .actions {
-    flex-wrap: wrap;
-  }
+.actions {
+  flex-wrap: wrap;
+}
 
-  textarea {
-    flex: 1;
-    min-inline-size: 0;
-    min-block-size: var(--target);
-    padding: var(--space-2) var(--space-3);
-    resize: none;
-    field-sizing: content;
-    background: var(--ground);
-    color: var(--ink);
-    border: 1px solid var(--line-strong);
-    font-family: var(--font-mono);
-    font-size: 1rem; /* iOS zooms into smaller fields */
-    line-height: 1.6;
-  }
+textarea {
+  flex: 1;
+  min-inline-size: 0;
+  min-block-size: var(--target);
+  padding: var(--space-2) var(--space-3);
+  resize: none;
+  field-sizing: content;
+  background: var(--ground);
+  color: var(--ink);
+  border: 1px solid var(--line-strong);
+  font-family: var(--font-mono);
+  font-size: 1rem; /* iOS zooms into smaller fields */
+  line-height: 1.6;
+}
 
-  textarea::placeholder {
-    color: var(--ink-soft);
-  }
+textarea::placeholder {
+  color: var(--ink-soft);
+}
 
-  details {
-    margin-block-start: var(--space-1);
-    padding-inline: var(--space-3);
-    background: var(--c-durable-wash);
-    border: 1px solid var(--c-durable);
-  }
+details {
+  margin-block-start: var(--space-1);
+  padding-inline: var(--space-3);
+  background: var(--c-durable-wash);
+  border: 1px solid var(--c-durable);
+}
 
-  details.volatile {
-    background: none;
-    border: 1px dashed var(--c-volatile);
-  }
+details.volatile {
+  background: none;
+  border: 1px dashed var(--c-volatile);
+}
 
-  summary {
-    align-content: center;
-    min-block-size: var(--target);
-    overflow-wrap: anywhere;
-    cursor: pointer;
-  }
+summary {
+  align-content: center;
+  min-block-size: var(--target);
+  overflow-wrap: anywhere;
+  cursor: pointer;
+}
 
-  .name {
-    margin-inline-end: var(--space-1);
-    font-weight: 600;
-  }
+.name {
+  margin-inline-end: var(--space-1);
+  font-weight: 600;
+}
 
-  .bytes {
-    padding-block-end: var(--space-2);
-    line-height: 1.7;
-  }
+.bytes {
+  padding-block-end: var(--space-2);
+  line-height: 1.7;
+}
 
-  .hex {
-    margin-inline: 2px;
-    padding-inline: 2px;
-    background: var(--ground);
-    color: var(--ink-soft);
-    outline: 1px solid var(--line);
-  }
+.hex {
+  margin-inline: 2px;
+  padding-inline: 2px;
+  background: var(--ground);
+  color: var(--ink-soft);
+  outline: 1px solid var(--line);
+}
 </style>

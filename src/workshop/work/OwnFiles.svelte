@@ -61,7 +61,11 @@ async function fill(): Promise<void> {
 }
 </script>
 
-<section class="own not-content" aria-label="Your store’s files" data-own-files={ready ? 'ready' : 'loading'}>
+<section
+  class="own not-content"
+  aria-label="Your store’s files"
+  data-own-files={ready ? 'ready' : 'loading'}
+>
   <p class="question">What is in your files?</p>
   <label class="layout">
     File layout, one structure per line
@@ -72,8 +76,7 @@ async function fill(): Promise<void> {
       wrap="off"
       spellcheck="false"
       autocapitalize="off"
-      aria-invalid={!('layout' in understood)}
-    ></textarea>
+      aria-invalid={!('layout' in understood)}></textarea>
   </label>
   <p class="wrong" role="status">
     {'message' in understood ? `Line ${understood.line}: ${understood.message}` : ''}
@@ -81,9 +84,14 @@ async function fill(): Promise<void> {
   <div class="bar">
     <button class="action" type="button" onclick={fill}>Write sample data</button>
     {#each files as one (one.name)}
-      <button class="action" type="button" aria-pressed={one.name === name} onclick={() => (name = one.name)}
-        >{one.name}</button
+      <button
+        class="action"
+        type="button"
+        aria-pressed={one.name === name}
+        onclick={() => (name = one.name)}
       >
+        {one.name}
+      </button>
     {/each}
   </div>
   <p class="said" role="status">{said}</p>
@@ -95,60 +103,60 @@ async function fill(): Promise<void> {
 </section>
 
 <style>
-  .own {
-    margin-block: var(--space-6);
-    padding: var(--space-3) var(--space-4);
-    background: var(--surface);
-    border: 1px solid var(--line);
-    border-block-start: 2px solid var(--ink);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    line-height: 1.4;
-  }
+.own {
+  margin-block: var(--space-6);
+  padding: var(--space-3) var(--space-4);
+  background: var(--surface);
+  border: 1px solid var(--line);
+  border-block-start: 2px solid var(--ink);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  line-height: 1.4;
+}
 
-  .question {
-    margin: 0 0 var(--space-2);
-    font-family: var(--font-prose);
-    font-size: var(--text-question);
-    font-weight: 600;
-  }
+.question {
+  margin: 0 0 var(--space-2);
+  font-family: var(--font-prose);
+  font-size: var(--text-question);
+  font-weight: 600;
+}
 
-  .layout {
-    display: grid;
-    gap: var(--space-1);
-  }
+.layout {
+  display: grid;
+  gap: var(--space-1);
+}
 
-  textarea {
-    inline-size: 100%;
-    padding: var(--space-2) var(--space-3);
-    resize: vertical;
-    overflow-x: auto;
-    background: var(--ground);
-    color: var(--ink);
-    border: 1px solid var(--line-strong);
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    line-height: 1.5;
-  }
+textarea {
+  inline-size: 100%;
+  padding: var(--space-2) var(--space-3);
+  resize: vertical;
+  overflow-x: auto;
+  background: var(--ground);
+  color: var(--ink);
+  border: 1px solid var(--line-strong);
+  font-family: var(--font-mono);
+  font-size: 1rem;
+  line-height: 1.5;
+}
 
-  .wrong {
-    min-block-size: 1.4em;
-    margin: var(--space-1) 0;
-    color: var(--wrong);
-  }
+.wrong {
+  min-block-size: 1.4em;
+  margin: var(--space-1) 0;
+  color: var(--wrong);
+}
 
-  .bar {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
+.bar {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
 
-  .bar [aria-pressed='true'] {
-    background: var(--accent-wash);
-    border-color: var(--accent);
-  }
+.bar [aria-pressed='true'] {
+  background: var(--accent-wash);
+  border-color: var(--accent);
+}
 
-  .said {
-    margin: var(--space-2) 0;
-  }
+.said {
+  margin: var(--space-2) 0;
+}
 </style>

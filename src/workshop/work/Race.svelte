@@ -67,7 +67,11 @@ function shown({ perSecond }: Measured): string {
 }
 </script>
 
-<section class="race not-content" aria-label="Your store compared with the engine" data-race={ready ? 'ready' : 'loading'}>
+<section
+  class="race not-content"
+  aria-label="Your store compared with the engine"
+  data-race={ready ? 'ready' : 'loading'}
+>
   <p class="question">How fast is your store?</p>
   <div class="bar">
     <RunButton label="Start" {running} onrun={start} onstop={() => end('Stopped.')} />
@@ -90,9 +94,12 @@ function shown({ perSecond }: Measured): string {
               {@const one = of(work).find((each) => each.who === who)}
               <div class="one" data-who={who}>
                 <span class="name">{name}</span>
-                <span class="track"
-                  ><span class="fill" style:inline-size="{one ? (one.perSecond / (most.get(work) ?? 1)) * 100 : 0}%"></span></span
-                >
+                <span class="track">
+                  <span
+                    class="fill"
+                    style:inline-size="{one ? (one.perSecond / (most.get(work) ?? 1)) * 100 : 0}%"
+                  ></span>
+                </span>
                 <span class="number">{one ? shown(one) : '–'}</span>
               </div>
             {/each}
@@ -105,123 +112,123 @@ function shown({ perSecond }: Measured): string {
 </section>
 
 <style>
-  .race {
-    margin-block: var(--space-6);
-    padding: var(--space-3) var(--space-4);
-    background: var(--surface);
-    border: 1px solid var(--line);
-    border-block-start: 2px solid var(--ink);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    line-height: 1.4;
-  }
+.race {
+  margin-block: var(--space-6);
+  padding: var(--space-3) var(--space-4);
+  background: var(--surface);
+  border: 1px solid var(--line);
+  border-block-start: 2px solid var(--ink);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  line-height: 1.4;
+}
 
-  .question {
-    margin: 0 0 var(--space-2);
-    font-family: var(--font-prose);
-    font-size: var(--text-question);
-    font-weight: 600;
-  }
+.question {
+  margin: 0 0 var(--space-2);
+  font-family: var(--font-prose);
+  font-size: var(--text-question);
+  font-weight: 600;
+}
 
-  .bar {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2) var(--space-4);
-  }
+.bar {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2) var(--space-4);
+}
 
-  select {
-    height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font: inherit;
-    color: var(--ink);
-  }
+select {
+  height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font: inherit;
+  color: var(--ink);
+}
 
-  table {
-    inline-size: 100%;
-    margin-block: var(--space-3);
-    border-collapse: collapse;
-  }
+table {
+  inline-size: 100%;
+  margin-block: var(--space-3);
+  border-collapse: collapse;
+}
 
-  thead {
-    position: absolute;
-    clip-path: inset(50%);
-  }
+thead {
+  position: absolute;
+  clip-path: inset(50%);
+}
 
-  tr {
-    border-block-start: 1px solid var(--line);
-  }
+tr {
+  border-block-start: 1px solid var(--line);
+}
 
+th,
+td {
+  padding-block: var(--space-2);
+  text-align: start;
+  vertical-align: top;
+  font-weight: 400;
+}
+
+th {
+  inline-size: 11rem;
+  color: var(--ink-soft);
+}
+
+th b {
+  display: block;
+  color: var(--ink);
+  font-family: var(--font-mono);
+}
+
+.one {
+  display: grid;
+  grid-template-columns: 5.5rem 1fr 9rem;
+  gap: var(--space-2);
+  align-items: center;
+}
+
+.track {
+  block-size: 0.7rem;
+  border-inline-start: 1px solid var(--line-strong);
+}
+
+.fill {
+  display: block;
+  block-size: 100%;
+  background: var(--ink-soft);
+}
+
+[data-who='yours'] .fill {
+  background: var(--accent);
+}
+
+.number {
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  text-align: end;
+  white-space: nowrap;
+}
+
+.said {
+  min-block-size: 1.4em;
+  margin: 0;
+}
+
+@media (max-width: 40rem) {
   th,
   td {
-    padding-block: var(--space-2);
-    text-align: start;
-    vertical-align: top;
-    font-weight: 400;
-  }
-
-  th {
-    inline-size: 11rem;
-    color: var(--ink-soft);
+    display: block;
+    inline-size: auto;
+    padding-block: var(--space-1);
   }
 
   th b {
-    display: block;
-    color: var(--ink);
-    font-family: var(--font-mono);
+    display: inline;
   }
 
   .one {
-    display: grid;
-    grid-template-columns: 5.5rem 1fr 9rem;
-    gap: var(--space-2);
-    align-items: center;
+    grid-template-columns: 4.5rem 1fr 8.75rem;
   }
-
-  .track {
-    block-size: 0.7rem;
-    border-inline-start: 1px solid var(--line-strong);
-  }
-
-  .fill {
-    display: block;
-    block-size: 100%;
-    background: var(--ink-soft);
-  }
-
-  [data-who='yours'] .fill {
-    background: var(--accent);
-  }
-
-  .number {
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    text-align: end;
-    white-space: nowrap;
-  }
-
-  .said {
-    min-block-size: 1.4em;
-    margin: 0;
-  }
-
-  @media (max-width: 40rem) {
-    th,
-    td {
-      display: block;
-      inline-size: auto;
-      padding-block: var(--space-1);
-    }
-
-    th b {
-      display: inline;
-    }
-
-    .one {
-      grid-template-columns: 4.5rem 1fr 8.75rem;
-    }
-  }
+}
 </style>

@@ -8,15 +8,15 @@ import {
 import { runDatabase } from '../../../engine/sim/database/database-swarm.ts';
 import { isFailure } from '../../../engine/sim/run-swarm.ts';
 import { linkOf } from '../../../scripts/sim/story.ts';
+import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../src/kit/play/history.ts';
+import { decodeLink } from '../../../src/kit/play/link.ts';
 import { moneyIn } from '../../../src/kit/worlds/database/state.ts';
 import { judge } from '../../../src/labs/database/judged.ts';
 import { bytesOfMessage } from '../../../src/labs/database/message-bytes.ts';
 import { metricRows } from '../../../src/labs/database/metrics.ts';
 import { consoleOf, labOf, SIZES } from '../../../src/labs/database/scenario.ts';
 import { databaseSwarm } from '../../../src/labs/database/swarm.ts';
-import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
-import { run, scriptOf } from '../../../src/kit/play/history.ts';
-import { decodeLink } from '../../../src/kit/play/link.ts';
 
 describe('a database with fault injection', () => {
   test('rewinds', () => {

@@ -1,6 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
 import { MemoryFiles, Random, TableWriter, utf8, WAL_FORMAT } from '../../../engine/index.ts';
-import { OwnStore } from '../../../src/labs/inspector/own-store.ts';
 import {
   compressedBlock,
   partAt,
@@ -8,6 +7,7 @@ import {
   windowAt,
   windowFor,
 } from '../../../src/kit/draw/file-view.ts';
+import { OwnStore } from '../../../src/labs/inspector/own-store.ts';
 
 async function filesOf(store: OwnStore): Promise<Map<string, Uint8Array>> {
   const all = new Map<string, Uint8Array>();

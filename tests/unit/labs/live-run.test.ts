@@ -2,6 +2,8 @@
 
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { DATABASE_BEHAVIOR_VERSION, shareLink } from '../../../engine/index.ts';
+import { balanceAt } from '../../../src/kit/draw/cluster/balances.ts';
+import { cargoOf } from '../../../src/kit/draw/cluster/cargo.ts';
 import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
 import { moneyIn } from '../../../src/kit/worlds/database/state.ts';
 import { LINK_TICKS_MAX, liveLink, openLiveLink } from '../../../src/labs/live/run/live-link.ts';
@@ -9,8 +11,6 @@ import { LivePlayer } from '../../../src/labs/live/run/live-player.svelte.ts';
 import { ENTRIES_KEPT, LiveRun, SAMPLES_MAX } from '../../../src/labs/live/run/live-run.ts';
 import { ReactiveRun } from '../../../src/labs/live/run/reactive-run.svelte.ts';
 import { SANDBOX } from '../../../src/labs/live/run/sandbox.ts';
-import { balanceAt } from '../../../src/kit/draw/cluster/balances.ts';
-import { cargoOf } from '../../../src/kit/draw/cluster/cargo.ts';
 import { kill, repairs, slowDisk } from '../../../src/labs/live/view/faults.ts';
 import { narrate } from '../../../src/labs/live/view/narration.ts';
 

@@ -2,6 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { Fold } from '../../../engine/index.ts';
+import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { type LabAction, parseAction, tableNameOf } from '../../../src/labs/sql/actions.ts';
 import { LabCluster } from '../../../src/labs/sql/run/cluster.ts';
 import { planCsv } from '../../../src/labs/sql/run/csv.ts';
@@ -15,8 +17,6 @@ import {
 } from '../../../src/labs/sql/sample.ts';
 import { Recording, sqlLab } from '../../../src/labs/sql/scenario.ts';
 import { isInTransaction, type LabState } from '../../../src/labs/sql/state.ts';
-import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
-import { run, scriptOf } from '../../../src/kit/play/history.ts';
 
 const PETS = 1;
 const FILES = new Map([[PETS, 'name;age\r\nRex;3\r\n"O\'Malley; Jr.";11\r\n']]);

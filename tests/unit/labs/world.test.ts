@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { ClusterConsole, planSwarm, SWARM_SCENARIOS } from '../../../engine/index.ts';
 import { isFailure, runSwarm } from '../../../engine/sim/run-swarm.ts';
-import { OFFERED_SIZES, SIZES, worldOf } from '../../../src/labs/world/scenario.ts';
-import { swarmOf } from '../../../src/labs/world/swarm.ts';
-import { SWARM_NAMES, swarmId } from '../../../src/labs/world/swarm-names.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../src/kit/play/link.ts';
 import { figureOfLink } from '../../../src/kit/play/link-figure.ts';
+import { OFFERED_SIZES, SIZES, worldOf } from '../../../src/labs/world/scenario.ts';
+import { swarmOf } from '../../../src/labs/world/swarm.ts';
+import { SWARM_NAMES, swarmId } from '../../../src/labs/world/swarm-names.ts';
 
 describe('a world of any size', () => {
   test.each(OFFERED_SIZES)('of %i servers rewinds', (size) => {

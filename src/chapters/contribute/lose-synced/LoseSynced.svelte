@@ -21,7 +21,8 @@ let { children }: { children?: Snippet | undefined } = $props();
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Append an order and sync the file, but not the directory. After a power cut, the bytes are on disk, but no directory entry refers to them.',
+    message:
+      'Append an order and sync the file, but not the directory. After a power cut, the bytes are on disk, but no directory entry refers to them.',
   }}
   {children}
 >

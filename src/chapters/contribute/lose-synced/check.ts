@@ -3,8 +3,8 @@
 import type { EngineEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import type { FilesState } from '../../../kit/worlds/projections/files.ts';
 import { type DiskAction, FILE_NAME } from '../../../kit/worlds/disk/scenario.ts';
+import type { FilesState } from '../../../kit/worlds/projections/files.ts';
 
 type Made = HistoryResult<DiskAction, FilesState, EngineEvent>;
 

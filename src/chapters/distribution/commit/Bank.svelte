@@ -35,71 +35,71 @@ const money = $derived(moneyIn(state));
 </div>
 
 <style>
-  .bank {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-4);
-    align-items: center;
-    margin-block: var(--space-3);
-    padding-block: var(--space-2);
-    border-block: 1px solid var(--line);
-  }
+.bank {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-4);
+  align-items: center;
+  margin-block: var(--space-3);
+  padding-block: var(--space-2);
+  border-block: 1px solid var(--line);
+}
 
-  /* As the first child, it needs no border in addition to the figure's. */
-  .bank:first-child {
-    margin-block-start: 0;
-    padding-block-start: 0;
-    border-block-start: 0;
-  }
+/* As the first child, it needs no border in addition to the figure's. */
+.bank:first-child {
+  margin-block-start: 0;
+  padding-block-start: 0;
+  border-block-start: 0;
+}
 
-  .account,
-  .copy {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-  }
+.account,
+.copy {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+}
 
-  .copy {
-    min-width: 4.5rem;
-    min-height: 1.9rem;
-    padding: 0 var(--space-2);
-    border: var(--stroke) solid var(--line-strong);
-    font-family: var(--font-mono);
-  }
+.copy {
+  min-width: 4.5rem;
+  min-height: 1.9rem;
+  padding: 0 var(--space-2);
+  border: var(--stroke) solid var(--line-strong);
+  font-family: var(--font-mono);
+}
 
+.coordinator {
+  gap: var(--space-1);
+  min-width: 4.9rem;
+  padding: 0 var(--space-1);
+  font-size: var(--text-label);
+}
+
+.copy b {
+  margin-inline-start: auto;
+}
+
+.copy[data-down] {
+  border-style: dashed;
+  text-decoration: line-through;
+  color: var(--ink-soft);
+}
+
+.sum {
+  margin: 0 0 0 auto;
+  font-family: var(--font-mono);
+}
+
+.sum b {
+  font-size: 1.25rem;
+}
+
+@container figure (width < 40rem) {
   .coordinator {
-    gap: var(--space-1);
-    min-width: 4.9rem;
-    padding: 0 var(--space-1);
-    font-size: var(--text-label);
-  }
-
-  .copy b {
-    margin-inline-start: auto;
-  }
-
-  .copy[data-down] {
-    border-style: dashed;
-    text-decoration: line-through;
-    color: var(--ink-soft);
+    min-width: 4.5rem;
   }
 
   .sum {
-    margin: 0 0 0 auto;
-    font-family: var(--font-mono);
+    margin-inline-start: 0;
   }
-
-  .sum b {
-    font-size: 1.25rem;
-  }
-
-  @container figure (width < 40rem) {
-    .coordinator {
-      min-width: 4.5rem;
-    }
-
-    .sum {
-      margin-inline-start: 0;
-    }
-  }
+}
 </style>

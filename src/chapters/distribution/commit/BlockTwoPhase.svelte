@@ -2,9 +2,9 @@
 // Exercise: crash one server so that the others can neither commit nor abort.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import { blocksTwoPhase } from './stuck.ts';
 import { BLOCKED, twoPhase } from './two-phase/scenario.ts';
 import TwoPhase from './two-phase/TwoPhase.svelte';
-import { blocksTwoPhase } from './stuck.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
@@ -21,7 +21,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: BLOCKED,
-    message: 'Crash the coordinator after both participants have voted, but before either learns the decision.',
+    message:
+      'Crash the coordinator after both participants have voted, but before either learns the decision.',
   }}
   {children}
 >

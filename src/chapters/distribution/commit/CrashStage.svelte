@@ -6,9 +6,9 @@ import { prefersReducedMotion, Tween } from 'svelte/motion';
 import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
 import { actionsAt, scriptOf } from '../../../kit/play/history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { isDown } from '../../../kit/worlds/database/outage.ts';
 import { moneyIn } from '../../../kit/worlds/database/state.ts';
+import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { type crashTransfer, LEADER_CRASHES } from './crash-scenario.ts';
 import { drawnState, HOP_TICKS, shownTransfer } from './crash-view.ts';
 import type { CrashAction } from './crash-world.ts';
@@ -77,7 +77,7 @@ function toggle(node: number): void {
     {/snippet}
     {#snippet inside(node)}
       <div class="accounts">
-        {#each ACCOUNTS.filter(({ key }) => replicasOf(database, key).includes(node)) as { name, key } (key)}
+        {#each ACCOUNTS.filter( ({ key }) => replicasOf(database, key).includes(node) ) as { name, key } (key)}
           {@const balance = balancesOf(database, key).find((one) => one.node === node)?.balance}
           <p data-account={name} class:changed={balance !== EACH}>{name} <b>${balance}</b></p>
         {/each}
@@ -88,99 +88,106 @@ function toggle(node: number): void {
 </div>
 
 <div class="controls">
-  <button class="action" type="button" data-kind="fault" onclick={() => playFrom(1, LEADER_CRASHES)}
-    >Crash the leader midway</button
+  <button
+    class="action"
+    type="button"
+    data-kind="fault"
+    onclick={() => playFrom(1, LEADER_CRASHES)}
   >
-  <button class="action" type="button" onclick={() => playFrom(1, player.scenario.script)}>Send ${AMOUNT}</button>
+    Crash the leader midway
+  </button>
+  <button class="action" type="button" onclick={() => playFrom(1, player.scenario.script)}>
+    Send ${AMOUNT}
+  </button>
   <p>Or press any server to crash it.</p>
 </div>
 
 <style>
-  .cluster {
-    position: relative;
-    max-width: 44rem;
-    margin-inline: auto;
-  }
+.cluster {
+  position: relative;
+  max-width: 44rem;
+  margin-inline: auto;
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  /* The transfer is the only cargo here, so its coins can be larger than in the live cluster. */
-  .cluster :global([data-cargo]) {
-    padding: 3px 7px;
-    font-size: 1.05rem;
-  }
+/* The transfer is the only cargo here, so its coins can be larger than in the live cluster. */
+.cluster :global([data-cargo]) {
+  padding: 3px 7px;
+  font-size: 1.05rem;
+}
 
-  .log {
-    display: grid;
-    place-content: center;
-    height: 100%;
-    font-size: var(--text-min);
-    text-align: center;
-    white-space: nowrap;
-  }
+.log {
+  display: grid;
+  place-content: center;
+  height: 100%;
+  font-size: var(--text-min);
+  text-align: center;
+  white-space: nowrap;
+}
 
-  .role {
-    font-size: var(--text-ui);
-  }
+.role {
+  font-size: var(--text-ui);
+}
 
-  .entry {
-    padding-inline: 3px;
-    background: var(--f-value);
-    border: var(--stroke) dashed var(--x-intent);
-    border-radius: 1rem;
-    font-size: var(--machine-text, var(--text-label));
-    font-weight: 700;
-    color: var(--f-value-ink);
-  }
+.entry {
+  padding-inline: 3px;
+  background: var(--f-value);
+  border: var(--stroke) dashed var(--x-intent);
+  border-radius: 1rem;
+  font-size: var(--machine-text, var(--text-label));
+  font-weight: 700;
+  color: var(--f-value-ink);
+}
 
-  .committed {
-    background: var(--x-committed);
-    border-color: transparent;
-    color: var(--on-solid);
-  }
+.committed {
+  background: var(--x-committed);
+  border-color: transparent;
+  color: var(--on-solid);
+}
 
-  .accounts {
-    min-height: 3.4rem;
-    padding-block: var(--space-1);
-    font-size: var(--text-ui);
-    font-weight: 600;
-    text-align: center;
-  }
+.accounts {
+  min-height: 3.4rem;
+  padding-block: var(--space-1);
+  font-size: var(--text-ui);
+  font-weight: 600;
+  text-align: center;
+}
 
-  .accounts b {
-    display: block;
-    font-size: clamp(1.4rem, 36cqw, 2.5rem);
-    line-height: 1;
-  }
+.accounts b {
+  display: block;
+  font-size: clamp(1.4rem, 36cqw, 2.5rem);
+  line-height: 1;
+}
 
-  .changed b {
-    color: var(--x-committed);
-  }
+.changed b {
+  color: var(--x-committed);
+}
 
-  .total {
-    position: absolute;
-    inset: auto 0 -0.35rem auto;
-    line-height: 1.2;
-  }
+.total {
+  position: absolute;
+  inset: auto 0 -0.35rem auto;
+  line-height: 1.2;
+}
 
-  .total b {
-    font-size: var(--text-h3);
-  }
+.total b {
+  font-size: var(--text-h3);
+}
 
-  .controls {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-2);
-    align-items: center;
-    justify-content: center;
-    margin-block-start: var(--space-4);
-  }
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1) var(--space-2);
+  align-items: center;
+  justify-content: center;
+  margin-block-start: var(--space-4);
+}
 
-  .controls p {
-    font-size: var(--text-label);
-    line-height: 1.2;
-    color: var(--ink-soft);
-  }
+.controls p {
+  font-size: var(--text-label);
+  line-height: 1.2;
+  color: var(--ink-soft);
+}
 </style>

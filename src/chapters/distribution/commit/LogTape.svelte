@@ -14,9 +14,9 @@ const TRANSACTIONS = 2;
 <p>The log, and each storage server’s position in it</p>
 
 <style>
-  p {
-    margin: var(--space-1) 0 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+p {
+  margin: var(--space-1) 0 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 </style>

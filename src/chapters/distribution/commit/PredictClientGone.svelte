@@ -45,5 +45,9 @@ function answer(): string {
   ]}
   {answer}
   onsee={() =>
-    showRun(transfer.id, { ...scriptOf(transfer), actions }, whenCounted(madeBy(transfer, actions).entries))}
+    showRun(
+      transfer.id,
+      { ...scriptOf(transfer), actions },
+      whenCounted(madeBy(transfer, actions).entries),
+    )}
 />

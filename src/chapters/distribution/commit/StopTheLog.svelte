@@ -23,7 +23,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: STOPPED,
-    message: 'With A and B down, C is the only one of the three coordinators left. It can’t win an election, so no entry can commit.',
+    message:
+      'With A and B down, C is the only one of the three coordinators left. It can’t win an election, so no entry can commit.',
   }}
   {children}
 >

@@ -1,8 +1,9 @@
 <script lang="ts">
 // Figure: every combination of a node and a message at which it can crash during a transfer.
+
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { DatabaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import TransferStage from './TransferStage.svelte';
 import { transfer } from './transfer.ts';

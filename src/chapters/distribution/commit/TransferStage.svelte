@@ -53,12 +53,15 @@ function change(changed: Partial<typeof kill>): void {
     min="0"
     max={MOMENTS.length - 1}
     value={kill.moment}
-    aria-valuetext="{kill.moment + 1} of {MOMENTS.length}: {letterOf(moment.node)} sends {moment.names.join(', ')}"
+    aria-valuetext="{kill.moment + 1} of {MOMENTS.length}: {letterOf(
+      moment.node,
+    )} sends {moment.names.join(', ')}"
     onkeydown={(event) => event.stopPropagation()}
     oninput={({ currentTarget }) => change({ moment: Number(currentTarget.value) })}
   />
   <output for="{uid}-moment">
-    {kill.moment + 1} of {MOMENTS.length}: {letterOf(moment.node)} sends <code>{moment.names.join(', ')}</code>
+    {kill.moment + 1} of {MOMENTS.length}: {letterOf(moment.node)} sends
+    <code>{moment.names.join(', ')}</code>
   </output>
 </div>
 
@@ -72,53 +75,53 @@ function change(changed: Partial<typeof kill>): void {
 </p>
 
 <style>
+.kill {
+  display: grid;
+  grid-template-columns: auto auto auto minmax(8rem, 1fr);
+  gap: 0 var(--space-3);
+  align-items: center;
+}
+
+select {
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  color: var(--ink);
+}
+
+input {
+  width: 100%;
+  min-height: var(--target);
+  accent-color: var(--accent);
+}
+
+output {
+  grid-column: 1 / -1;
+  min-height: 1.5rem;
+  font-size: var(--text-ui);
+  color: var(--ink-soft);
+}
+
+code {
+  font-family: var(--font-mono);
+  font-size: 0.9em;
+  color: var(--ink);
+}
+
+.counted {
+  min-height: 1.8rem;
+  margin: var(--space-3) 0 0;
+}
+
+.counted b {
+  font-size: 1.25rem;
+}
+
+@container figure (width < 40rem) {
   .kill {
-    display: grid;
-    grid-template-columns: auto auto auto minmax(8rem, 1fr);
-    gap: 0 var(--space-3);
-    align-items: center;
+    grid-template-columns: auto minmax(0, 1fr);
   }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    color: var(--ink);
-  }
-
-  input {
-    width: 100%;
-    min-height: var(--target);
-    accent-color: var(--accent);
-  }
-
-  output {
-    grid-column: 1 / -1;
-    min-height: 1.5rem;
-    font-size: var(--text-ui);
-    color: var(--ink-soft);
-  }
-
-  code {
-    font-family: var(--font-mono);
-    font-size: 0.9em;
-    color: var(--ink);
-  }
-
-  .counted {
-    min-height: 1.8rem;
-    margin: var(--space-3) 0 0;
-  }
-
-  .counted b {
-    font-size: 1.25rem;
-  }
-
-  @container figure (width < 40rem) {
-    .kill {
-      grid-template-columns: auto minmax(0, 1fr);
-    }
-  }
+}
 </style>

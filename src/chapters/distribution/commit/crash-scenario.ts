@@ -1,7 +1,7 @@
 // Scenario: the transfer of transfer.ts, told in a few steps, with crashes chosen by the reader.
 
-import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { crashCaption, isDown } from '../../../kit/worlds/database/outage.ts';

@@ -1,7 +1,7 @@
 // Adapts a step of the transfer to the props of the cluster map.
 
-import type { Transfer } from '../../../kit/worlds/database/transfers.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
+import type { Transfer } from '../../../kit/worlds/database/transfers.ts';
 import type { CrashState } from './crash-scenario.ts';
 import { AMOUNT, PAYER, transfersIn } from './transfer.ts';
 

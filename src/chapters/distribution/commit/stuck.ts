@@ -1,19 +1,19 @@
 // Checks for two exercises on how many crashes block a transfer: one with two-phase commit, and one
 // with a replicated log.
 
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import { TICKS_PER_MS, type WorldEvent } from '../../../kit/engine.ts';
 import type { Check } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import { isDown } from '../../../kit/worlds/database/outage.ts';
 import type { DatabaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import type { DatabaseState, TransactionView } from '../../../kit/worlds/database/state.ts';
+import { AMOUNT, ANN, blockedBy, PAY, SERVERS, SETUP, transfer, transfersIn } from './transfer.ts';
 import type { TwoPhaseAction } from './two-phase/actions.ts';
 import { HOLDERS } from './two-phase/machine.ts';
 import type { TwoPhaseState } from './two-phase/projection.ts';
-import { AMOUNT, ANN, blockedBy, PAY, SERVERS, SETUP, transfer, transfersIn } from './transfer.ts';
 
 const ms = (count: number) => count * TICKS_PER_MS;
 

@@ -6,9 +6,9 @@
 //
 // A moment is a simulation step that sends messages. All messages of a step leave together.
 
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import { FIRST_CLIENT, type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';

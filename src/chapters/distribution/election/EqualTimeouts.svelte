@@ -4,4 +4,7 @@ import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
 import { equalTimeouts } from './scenario.ts';
 </script>
 
-<ClusterFigure scenario={equalTimeouts} question="Which server wins if all five have the same timeout?" />
+<ClusterFigure
+  scenario={equalTimeouts}
+  question="Which server wins if all five have the same timeout?"
+/>

@@ -22,7 +22,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'When messages take 150 to 300 ms, heartbeats, vote requests and responses all arrive late. Another server times out before a candidate can collect a majority.',
+    message:
+      'When messages take 150 to 300 ms, heartbeats, vote requests and responses all arrive late. Another server times out before a candidate can collect a majority.',
   }}
   {children}
 >

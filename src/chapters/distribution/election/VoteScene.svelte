@@ -1,12 +1,13 @@
 <script lang="ts">
 // Draws an election: five servers with their timers, the votes in flight, and the candidate's count.
-import { majority } from '../../../kit/engine.ts';
+
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { majority } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import ButtonRow, { type Button } from '../../../kit/worlds/raft/ButtonRow.svelte';
 import Scene from '../../../kit/worlds/raft/Scene.svelte';
 import SceneServer from '../../../kit/worlds/raft/SceneServer.svelte';
 import { pairsOf, type Spots } from '../../../kit/worlds/raft/scene.ts';
@@ -60,50 +61,58 @@ function statusOf({ machine, role, vote, leader: followed }: NodeView): string {
 <div class="ring">
   <Scene state={now} nowTicks={player.nowTicks} spots={SPOTS} links={LINKS} {labelOf}>
     {#each now.nodes as node, at (node.id)}
-      <SceneServer {node} spot={SPOTS[node.id]} side={SIDES[at] ?? 'below'} timerLeft={timerLeft(node)}>
-        <span class:strong={node.role !== 'follower'} class:crowned={node.role === 'leader' && SIDES[at] === 'above'}
-          >{statusOf(node)}</span
+      <SceneServer
+        {node}
+        spot={SPOTS[node.id]}
+        side={SIDES[at] ?? 'below'}
+        timerLeft={timerLeft(node)}
+      >
+        <span
+          class:strong={node.role !== 'follower'}
+          class:crowned={node.role === 'leader' && SIDES[at] === 'above'}
         >
+          {statusOf(node)}
+        </span>
       </SceneServer>
     {/each}
     {#if now.nodes[0]?.timer}<p class="hint">election timer</p>{/if}
   </Scene>
 </div>
-<ButtonRow {player} {buttons} />
+<Actions {player} {buttons} />
 
 <style>
-  .ring {
-    --link: var(--line);
-    --label-gap: 11px;
-    --scene-height: 18.5rem;
+.ring {
+  --link: var(--line);
+  --label-gap: 11px;
+  --scene-height: 18.5rem;
 
-    max-width: 30rem;
-    margin-inline: auto;
-  }
+  max-width: 30rem;
+  margin-inline: auto;
+}
 
-  .strong {
-    font-weight: 700;
-  }
+.strong {
+  font-weight: 700;
+}
 
-  .crowned {
-    display: block;
-    padding-block-end: 4px;
-  }
+.crowned {
+  display: block;
+  padding-block-end: 4px;
+}
 
-  .hint {
-    position: absolute;
-    inset: 15% calc(50% + 30px) auto auto;
-    display: flex;
-    gap: 4px;
-    align-items: center;
-    margin: 0;
-    translate: 0 -50%;
-    color: var(--ink-soft);
-  }
+.hint {
+  position: absolute;
+  inset: 15% calc(50% + 30px) auto auto;
+  display: flex;
+  gap: 4px;
+  align-items: center;
+  margin: 0;
+  translate: 0 -50%;
+  color: var(--ink-soft);
+}
 
-  .hint::after {
-    width: 14px;
-    border-block-start: 1px solid;
-    content: '';
-  }
+.hint::after {
+  width: 14px;
+  border-block-start: 1px solid;
+  content: '';
+}
 </style>

@@ -20,7 +20,8 @@ export function splitsThrice({
   if (run >= SPLITS_WANTED && isBroken)
     return {
       verdict: 'open',
-      message: 'You caused three split votes in a row, but at the end a server is down or a link is cut. Finish with a healthy cluster.',
+      message:
+        'You caused three split votes in a row, but at the end a server is down or a link is cut. Finish with a healthy cluster.',
     };
   if (run >= SPLITS_WANTED)
     return {

@@ -1,7 +1,7 @@
 // Scenarios for the election figures. All run real Raft servers, with different options.
 
-import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';

@@ -1,8 +1,9 @@
 <script lang="ts">
 // Figure: an editable client history, checked for linearizability.
+
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Details from '../../../kit/worlds/raft/Details.svelte';
 import OneCopy from './OneCopy.svelte';
 import { bench } from './scenario.ts';

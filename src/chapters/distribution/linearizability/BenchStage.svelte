@@ -1,9 +1,10 @@
 <script lang="ts">
 // The history editor: calls drawn as bars with the checker's annotations, and a row of controls for
 // each call. Every edit is checked immediately.
-import { drawHistory } from '../../../kit/engine.ts';
+
 import ClientHistory from '../../../kit/draw/ClientHistory.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
+import { drawHistory } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { answersOf, type EditableCall, type End, LINE_MS, rangeOf } from './calls.ts';
 import type { BenchAction, BenchScenario } from './scenario.ts';
@@ -67,8 +68,10 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
     tabindex={key === stopNow ? 0 : -1}
     onfocus={() => (stop = key)}
     onkeydown={(event) => rove(event, list, 'row')}
-    onclick={() => isPossible && act({ do: 'move', call: index, end, byMs })}>{byMs < 0 ? '−' : '+'}</button
+    onclick={() => isPossible && act({ do: 'move', call: index, end, byMs })}
   >
+    {byMs < 0 ? '−' : '+'}
+  </button>
 {/snippet}
 
 <VerdictStamp verdict={now.verdict} />
@@ -93,7 +96,9 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
               onchange={({ currentTarget }) =>
                 act({ do: 'answer', call: index, value: currentTarget.value || null })}
             >
-              {#each answers as value (value)}<option value={value ?? ''}>{value ?? 'nothing'}</option>{/each}
+              {#each answers as value (value)}<option value={value ?? ''}>
+                  {value ?? 'nothing'}
+                </option>{/each}
             </select>
           </label>
         {/if}
@@ -116,94 +121,94 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
 </ul>
 
 <style>
-  .history {
-    min-height: 15rem;
-  }
+.history {
+  min-height: 15rem;
+}
 
-  .calls {
-    margin: var(--space-2) 0 0;
-    padding: 0;
-    list-style: none;
-    border-block-start: 1px solid var(--line);
-  }
+.calls {
+  margin: var(--space-2) 0 0;
+  padding: 0;
+  list-style: none;
+  border-block-start: 1px solid var(--line);
+}
 
+li {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto auto;
+  gap: var(--space-1) var(--space-6);
+  align-items: center;
+  margin: 0;
+  padding-block: var(--space-1);
+  border-block-end: 1px solid var(--line);
+}
+
+p {
+  margin: 0;
+  font-family: var(--font-mono);
+}
+
+label {
+  display: inline-flex;
+  gap: var(--space-2);
+  align-items: center;
+}
+
+.end {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  justify-content: flex-end;
+}
+
+.end > span {
+  color: var(--ink-soft);
+}
+
+.end .action {
+  justify-content: center;
+  min-width: var(--target);
+  padding: 0;
+}
+
+.end .action[aria-disabled='true'] {
+  border-color: var(--line);
+  color: var(--ink-soft);
+  background: none;
+  cursor: not-allowed;
+}
+
+output,
+.never {
+  min-width: 2ch;
+  font-family: var(--font-mono);
+  text-align: center;
+}
+
+.never {
+  min-width: 8rem;
+}
+
+@container figure (width < 40rem) {
   li {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto auto;
-    gap: var(--space-1) var(--space-6);
-    align-items: center;
-    margin: 0;
-    padding-block: var(--space-1);
-    border-block-end: 1px solid var(--line);
-  }
-
-  p {
-    margin: 0;
-    font-family: var(--font-mono);
-  }
-
-  label {
-    display: inline-flex;
-    gap: var(--space-2);
-    align-items: center;
+    grid-template-columns: auto auto;
+    column-gap: var(--space-2);
+    justify-content: space-between;
   }
 
   .end {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    justify-content: flex-end;
+    gap: var(--space-1);
   }
 
-  .end > span {
-    color: var(--ink-soft);
+  p {
+    grid-column: 1 / -1;
   }
 
-  .end .action {
-    justify-content: center;
-    min-width: var(--target);
-    padding: 0;
-  }
-
-  .end .action[aria-disabled='true'] {
-    border-color: var(--line);
-    color: var(--ink-soft);
-    background: none;
-    cursor: not-allowed;
-  }
-
-  output,
-  .never {
-    min-width: 2ch;
-    font-family: var(--font-mono);
-    text-align: center;
+  .end {
+    justify-content: flex-start;
   }
 
   .never {
-    min-width: 8rem;
+    min-width: 0;
   }
-
-  @container figure (width < 40rem) {
-    li {
-      grid-template-columns: auto auto;
-      column-gap: var(--space-2);
-      justify-content: space-between;
-    }
-
-    .end {
-      gap: var(--space-1);
-    }
-
-    p {
-      grid-column: 1 / -1;
-    }
-
-    .end {
-      justify-content: flex-start;
-    }
-
-    .never {
-      min-width: 0;
-    }
-  }
+}
 </style>

@@ -1,8 +1,8 @@
 <script lang="ts">
 // Exercise: get a stale read from a cluster that uses lease reads.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
 import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
 import { breaksLease, SOLUTION } from './check.ts';
 import Judgment from './Judgment.svelte';
@@ -27,7 +27,8 @@ const TO_TICKS = 2_200_000;
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Slow the leader’s clock, and then isolate it. The other servers elect a new leader and commit a write. When m reads from the old leader, the slow clock shows that its lease is still valid.',
+    message:
+      'Slow the leader’s clock, and then isolate it. The other servers elect a new leader and commit a write. When m reads from the old leader, the slow clock shows that its lease is still valid.',
   }}
   {children}
 >

@@ -1,7 +1,8 @@
 <script lang="ts">
 // The client history up to the current event, with the linearizability checker's verdict.
-import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
+
 import ClientHistory from '../../../kit/draw/ClientHistory.svelte';
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import CaptionText from '../../../kit/ui/CaptionText.svelte';
 import { judge } from './judged.ts';
 import VerdictStamp from './VerdictStamp.svelte';
@@ -38,13 +39,13 @@ const picture = $derived.by(() => {
 </div>
 
 <style>
-  .judgment {
-    min-width: 0;
-  }
+.judgment {
+  min-width: 0;
+}
 
-  p {
-    min-height: 4.2em;
-    margin: var(--space-2) 0 0;
-    font-size: var(--text-ui);
-  }
+p {
+  min-height: 4.2em;
+  margin: var(--space-2) 0 0;
+  font-size: var(--text-ui);
+}
 </style>

@@ -1,10 +1,11 @@
 <script lang="ts">
 // Draws a client history above the single copy that would have to explain it. If the checker finds
 // an order, each operation drops a line to the instant at which it takes effect on that copy.
-import { drawHistory } from '../../../kit/engine.ts';
+
 import { barText } from '../../../kit/draw/client-history.ts';
+import { drawHistory } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import ButtonRow, { type Button } from '../../../kit/worlds/raft/ButtonRow.svelte';
+import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
 import { moved } from './calls.ts';
 import type { BenchScenario } from './scenario.ts';
 import { copyOf, NOT_CHECKED } from './single-copy.ts';
@@ -52,7 +53,9 @@ const buttons: Button[] = $derived([
 
 <VerdictStamp verdict={now.verdict} />
 <div class="sheet" style:--lanes={lanes.length}>
-  {#each lanes as name, lane (name)}<p class="name" style:--lane={lane}>client <b>{name}</b></p>{/each}
+  {#each lanes as name, lane (name)}<p class="name" style:--lane={lane}>
+      client <b>{name}</b>
+    </p>{/each}
   <p class="name" style:--lane={lanes.length}><b>single copy</b></p>
   <div class="time">
     {#each points as { id, ticks } (id)}
@@ -73,7 +76,9 @@ const buttons: Button[] = $derived([
     {/each}
     <div class="copy" class:blamed={now.verdict?.verdict === 'not linearizable'}>
       {#each values as { value, fromTicks, toTicks }, at (at)}
-        <b class="value" style:left={percent(fromTicks)} style:width={percent(toTicks - fromTicks)}>{value}</b>
+        <b class="value" style:left={percent(fromTicks)} style:width={percent(toTicks - fromTicks)}>
+          {value}
+        </b>
       {:else}
         {now.verdict ? 'No order explains these results' : 'When did x change?'}
       {/each}
@@ -81,117 +86,117 @@ const buttons: Button[] = $derived([
   </div>
 </div>
 <p class="axis">Each bar lasts from request to response. Time →</p>
-<ButtonRow {player} {buttons} />
+<Actions {player} {buttons} />
 
 <style>
+.sheet {
+  --row: calc(11.25rem / max(var(--lanes), 1));
+  --bar: 1.5rem;
+
+  position: relative;
+  height: 15rem;
+  font-size: var(--text-label);
+}
+
+p {
+  margin: 0;
+}
+
+.name {
+  position: absolute;
+  inset-block-start: calc(var(--lane) * var(--row) + 1.6rem);
+  width: 3.2rem;
+  line-height: 1.15;
+}
+
+.time {
+  position: absolute;
+  inset: 0 0 0 3.2rem;
+}
+
+.bar {
+  position: absolute;
+  inset-block-start: calc(var(--lane) * var(--row) + 1.4rem);
+  box-sizing: border-box;
+  height: var(--bar);
+  background: color-mix(in srgb, var(--s-committed) 20%, transparent);
+  border: 2px solid var(--s-committed);
+  border-radius: 4px;
+}
+
+.open {
+  border-style: dashed;
+  border-inline-end: 0;
+}
+
+.label {
+  position: absolute;
+  inset: auto auto calc(100% + 3px) 50%;
+  translate: -50%;
+  background: var(--surface);
+  font-weight: 600;
+  line-height: 1.2;
+  white-space: nowrap;
+}
+
+.point {
+  position: absolute;
+  inset-block: calc(var(--lane) * var(--row) + 1.4rem + var(--bar) / 2) 2.5rem;
+  border-inline-start: 1.5px dotted var(--ink);
+}
+
+.point::before {
+  position: absolute;
+  inset: -5px auto auto -6px;
+  border: 5px solid var(--ink);
+  border-radius: 50%;
+  content: '';
+}
+
+.copy {
+  position: absolute;
+  inset: auto 0 0;
+  display: grid;
+  place-items: center;
+  height: 2.5rem;
+  border: 1.5px dashed var(--line-strong);
+}
+
+.value {
+  position: absolute;
+  inset-block: 0;
+  display: grid;
+  place-items: center;
+  overflow: hidden;
+  background: var(--s-committed);
+  border-inline-start: 2px solid var(--surface);
+  color: var(--on-solid);
+  white-space: nowrap;
+}
+
+.blamed {
+  background: var(--c-corrupt-wash);
+  border: 2.5px solid var(--c-corrupt);
+}
+
+.axis {
+  padding-block-start: var(--space-1);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+  text-align: end;
+}
+
+@container figure (width >= 40rem) {
   .sheet {
-    --row: calc(11.25rem / max(var(--lanes), 1));
-    --bar: 1.5rem;
-
-    position: relative;
-    height: 15rem;
-    font-size: var(--text-label);
-  }
-
-  p {
-    margin: 0;
+    font-size: var(--text-ui);
   }
 
   .name {
-    position: absolute;
-    inset-block-start: calc(var(--lane) * var(--row) + 1.6rem);
-    width: 3.2rem;
-    line-height: 1.15;
+    width: auto;
   }
 
   .time {
-    position: absolute;
-    inset: 0 0 0 3.2rem;
+    inset-inline-start: 6rem;
   }
-
-  .bar {
-    position: absolute;
-    inset-block-start: calc(var(--lane) * var(--row) + 1.4rem);
-    box-sizing: border-box;
-    height: var(--bar);
-    background: color-mix(in srgb, var(--s-committed) 20%, transparent);
-    border: 2px solid var(--s-committed);
-    border-radius: 4px;
-  }
-
-  .open {
-    border-style: dashed;
-    border-inline-end: 0;
-  }
-
-  .label {
-    position: absolute;
-    inset: auto auto calc(100% + 3px) 50%;
-    translate: -50%;
-    background: var(--surface);
-    font-weight: 600;
-    line-height: 1.2;
-    white-space: nowrap;
-  }
-
-  .point {
-    position: absolute;
-    inset-block: calc(var(--lane) * var(--row) + 1.4rem + var(--bar) / 2) 2.5rem;
-    border-inline-start: 1.5px dotted var(--ink);
-  }
-
-  .point::before {
-    position: absolute;
-    inset: -5px auto auto -6px;
-    border: 5px solid var(--ink);
-    border-radius: 50%;
-    content: '';
-  }
-
-  .copy {
-    position: absolute;
-    inset: auto 0 0;
-    display: grid;
-    place-items: center;
-    height: 2.5rem;
-    border: 1.5px dashed var(--line-strong);
-  }
-
-  .value {
-    position: absolute;
-    inset-block: 0;
-    display: grid;
-    place-items: center;
-    overflow: hidden;
-    background: var(--s-committed);
-    border-inline-start: 2px solid var(--surface);
-    color: var(--on-solid);
-    white-space: nowrap;
-  }
-
-  .blamed {
-    background: var(--c-corrupt-wash);
-    border: 2.5px solid var(--c-corrupt);
-  }
-
-  .axis {
-    padding-block-start: var(--space-1);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-    text-align: end;
-  }
-
-  @container figure (width >= 40rem) {
-    .sheet {
-      font-size: var(--text-ui);
-    }
-
-    .name {
-      width: auto;
-    }
-
-    .time {
-      inset-inline-start: 6rem;
-    }
-  }
+}
 </style>

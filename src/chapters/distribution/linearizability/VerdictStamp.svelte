@@ -1,7 +1,8 @@
 <script lang="ts">
 // A stamp that shows the checker's verdict on a history.
-import type { Verdict } from '../../../kit/engine.ts';
+
 import Stamp from '../../../kit/draw/Stamp.svelte';
+import type { Verdict } from '../../../kit/engine.ts';
 
 let { verdict }: { verdict: Verdict | undefined } = $props();
 

@@ -1,9 +1,9 @@
 // The check for the "break a lease" exercise, which uses the linearizability checker.
 
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { judge } from './judged.ts';

@@ -1,7 +1,7 @@
 // Numbers quoted on the page, computed at build time by running the checker and the clusters.
 
-import { checkLinearizable, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
 import { msText } from '../../../kit/draw/nodes.ts';
+import { checkLinearizable, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { historyOf, NAMED, NAMES } from './calls.ts';

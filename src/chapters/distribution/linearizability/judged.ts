@@ -1,5 +1,6 @@
 // Runs the linearizability checker on the client history of a partial run.
 
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import {
   ClientHistory,
   checkLinearizable,
@@ -10,7 +11,6 @@ import {
   type Verdict,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 
 export interface Judged {
   readonly operations: readonly Operation[];

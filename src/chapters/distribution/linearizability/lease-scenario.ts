@@ -6,8 +6,8 @@
 //
 // For comparison, a second cluster confirms leadership with a majority before serving a read.
 
-import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
 import { type PairEvent, pairScenario } from '../../../kit/worlds/raft/pair.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/world.ts';

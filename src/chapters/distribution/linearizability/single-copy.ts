@@ -1,7 +1,7 @@
 // Converts the checker's order into the values of a single copy over time.
 
-import type { Operation } from '../../../kit/engine.ts';
 import type { HistoryBar } from '../../../kit/draw/client-history.ts';
+import type { Operation } from '../../../kit/engine.ts';
 
 /** A stand-in verdict for drawing a history that hasn't been checked. */
 export const NOT_CHECKED = { verdict: 'unknown', keys: [], steps: 0 } as const;

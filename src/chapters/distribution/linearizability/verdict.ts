@@ -1,7 +1,7 @@
 // Formats the checker's verdict and its proof as a caption.
 
-import type { Operation, Verdict } from '../../../kit/engine.ts';
 import { msText } from '../../../kit/draw/nodes.ts';
+import type { Operation, Verdict } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 
 export function verdictCaption(verdict: Verdict, operations: readonly Operation[]): Caption {

@@ -39,8 +39,10 @@ const sideOf = (id: number) =>
             type="button"
             aria-pressed={list.includes(id)}
             data-side={list.includes(id) ? sideOf(id) : undefined}
-            onclick={() => choose(toggle(list, id))}>{letterOf(id)}</button
+            onclick={() => choose(toggle(list, id))}
           >
+            {letterOf(id)}
+          </button>
         {/each}
       </div>
     {/snippet}
@@ -48,7 +50,10 @@ const sideOf = (id: number) =>
     {@render row('after', after, (next) => (after = next))}
     <dl aria-live="polite">
       {#if isEmpty}
-        <div><dt>Members</dt><dd>Select at least one server in each row.</dd></div>
+        <div>
+          <dt>Members</dt>
+          <dd>Select at least one server in each row.</dd>
+        </div>
       {:else}
         <div data-verdict={atOnce.example ? 'wrong' : 'right'}>
           <dt>Direct</dt>
@@ -80,72 +85,72 @@ const sideOf = (id: number) =>
 </section>
 
 <style>
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1);
-    align-items: center;
-    margin-block-end: var(--space-2);
-  }
+.row {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1);
+  align-items: center;
+  margin-block-end: var(--space-2);
+}
 
+.name {
+  width: 4.5rem;
+  color: var(--ink-soft);
+}
+
+button {
+  min-width: var(--target);
+  min-height: var(--target);
+  background: none;
+  border: var(--stroke) dashed var(--line);
+  border-radius: var(--radius);
+  color: var(--ink-soft);
+  font: inherit;
+  cursor: pointer;
+}
+
+button[aria-pressed='true'] {
+  border: var(--stroke) solid var(--line-strong);
+  background: var(--surface);
+  color: var(--ink);
+  font-weight: 700;
+}
+
+button[data-side='a'] {
+  border-bottom-width: 5px;
+}
+
+button[data-side='b'] {
+  border-top-width: 5px;
+}
+
+dl {
+  min-height: 5rem;
+  margin: var(--space-4) 0 0;
+}
+
+dl div {
+  display: grid;
+  grid-template-columns: 4.5rem minmax(0, 1fr);
+  gap: var(--space-1);
+  margin-block-end: var(--space-2);
+}
+
+dt {
+  color: var(--ink-soft);
+}
+
+dd {
+  margin: 0;
+}
+
+@container figure (width < 30rem) {
   .name {
-    width: 4.5rem;
-    color: var(--ink-soft);
-  }
-
-  button {
-    min-width: var(--target);
-    min-height: var(--target);
-    background: none;
-    border: var(--stroke) dashed var(--line);
-    border-radius: var(--radius);
-    color: var(--ink-soft);
-    font: inherit;
-    cursor: pointer;
-  }
-
-  button[aria-pressed='true'] {
-    border: var(--stroke) solid var(--line-strong);
-    background: var(--surface);
-    color: var(--ink);
-    font-weight: 700;
-  }
-
-  button[data-side='a'] {
-    border-bottom-width: 5px;
-  }
-
-  button[data-side='b'] {
-    border-top-width: 5px;
+    flex-basis: 100%;
   }
 
   dl {
-    min-height: 5rem;
-    margin: var(--space-4) 0 0;
+    min-height: 11rem;
   }
-
-  dl div {
-    display: grid;
-    grid-template-columns: 4.5rem minmax(0, 1fr);
-    gap: var(--space-1);
-    margin-block-end: var(--space-2);
-  }
-
-  dt {
-    color: var(--ink-soft);
-  }
-
-  dd {
-    margin: 0;
-  }
-
-  @container figure (width < 30rem) {
-    .name {
-      flex-basis: 100%;
-    }
-
-    dl {
-      min-height: 11rem;
-    }
-  }
+}
 </style>

@@ -56,7 +56,8 @@ const SPOKEN = {
         {#each rows as { id } (id)}
           {@const sign = signOf(row, id)}
           <td>
-            <span class="sign" data-sign={sign} data-node={id} role="img" aria-label={SPOKEN[sign]}></span>
+            <span class="sign" data-sign={sign} data-node={id} role="img" aria-label={SPOKEN[sign]}
+            ></span>
           </td>
         {/each}
         <td class="needed">{row.needed}</td>
@@ -66,66 +67,66 @@ const SPOKEN = {
 </table>
 
 <style>
-  .beliefs {
-    width: auto;
-    min-height: 12rem;
-    margin: 0;
-    border-collapse: collapse;
-    font-size: var(--text-ui);
-  }
+.beliefs {
+  width: auto;
+  min-height: 12rem;
+  margin: 0;
+  border-collapse: collapse;
+  font-size: var(--text-ui);
+}
 
-  caption {
-    padding-block-end: var(--space-1);
-    text-align: start;
-    color: var(--ink-soft);
-    font-size: var(--text-label);
-  }
+caption {
+  padding-block-end: var(--space-1);
+  text-align: start;
+  color: var(--ink-soft);
+  font-size: var(--text-label);
+}
 
-  th,
-  td {
-    padding: 2px var(--space-1);
-    border: 0;
-    text-align: center;
-    font-weight: 400;
-  }
+th,
+td {
+  padding: 2px var(--space-1);
+  border: 0;
+  text-align: center;
+  font-weight: 400;
+}
 
-  td.needed {
-    min-width: 11.5em; /* fits two majorities, so the columns never shift */
-  }
+td.needed {
+  min-width: 11.5em; /* fits two majorities, so the columns never shift */
+}
 
-  .needed {
-    padding-inline-start: var(--space-3);
-    text-align: start;
-    white-space: nowrap;
-    color: var(--ink-soft);
-  }
+.needed {
+  padding-inline-start: var(--space-3);
+  text-align: start;
+  white-space: nowrap;
+  color: var(--ink-soft);
+}
 
-  tr[data-leads] .needed {
-    font-weight: 700;
-    color: var(--ink);
-  }
+tr[data-leads] .needed {
+  font-weight: 700;
+  color: var(--ink);
+}
 
-  .sign {
-    display: block;
-    box-sizing: border-box;
-    width: 1.25rem;
-    height: 1.25rem;
-    border: 1px solid var(--line);
-  }
+.sign {
+  display: block;
+  box-sizing: border-box;
+  width: 1.25rem;
+  height: 1.25rem;
+  border: 1px solid var(--line);
+}
 
-  .sign[data-sign='both'] {
-    background: var(--ink-soft);
-  }
+.sign[data-sign='both'] {
+  background: var(--ink-soft);
+}
 
-  .sign[data-sign='old'] {
-    background: linear-gradient(var(--ink-soft) 50%, transparent 50%);
-  }
+.sign[data-sign='old'] {
+  background: linear-gradient(var(--ink-soft) 50%, transparent 50%);
+}
 
-  .sign[data-sign='new'] {
-    background: linear-gradient(transparent 50%, var(--ink-soft) 50%);
-  }
+.sign[data-sign='new'] {
+  background: linear-gradient(transparent 50%, var(--ink-soft) 50%);
+}
 
-  .sign[data-sign='learner'] {
-    border: 2px dotted var(--ink-soft);
-  }
+.sign[data-sign='learner'] {
+  border: 2px dotted var(--ink-soft);
+}
 </style>

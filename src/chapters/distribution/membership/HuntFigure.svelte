@@ -4,9 +4,9 @@
 
 import { onMount } from 'svelte';
 import { scriptOf } from '../../../kit/play/history.ts';
-import ShareWithoutRun from '../../../kit/ui/ShareWithoutRun.svelte';
 import { showRun } from '../../../kit/play/show-run.ts';
 import { WorkerJob } from '../../../kit/play/worker-job.ts';
+import ShareWithoutRun from '../../../kit/ui/ShareWithoutRun.svelte';
 import { STEPS, type StepName } from './founders.ts';
 import { DEPTH_MAX, type Hunt, type HuntReport } from './hunt.ts';
 import { moveLabel, moveName } from './moves.ts';
@@ -89,7 +89,11 @@ function show(): void {
   <div class="figure-stage">
     <label>
       <span>Change</span>
-      <select class="control" value={step} onchange={({ currentTarget }) => choose(currentTarget.value as StepName)}>
+      <select
+        class="control"
+        value={step}
+        onchange={({ currentTarget }) => choose(currentTarget.value as StepName)}
+      >
         {#each names as name (name)}<option value={name}>{STEPS[name].name}</option>{/each}
       </select>
     </label>
@@ -114,29 +118,29 @@ function show(): void {
 </section>
 
 <style>
-  .figure-stage {
-    min-height: 5rem;
-  }
+.figure-stage {
+  min-height: 5rem;
+}
 
-  label {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--space-2);
-    color: var(--ink-soft);
-  }
+label {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: var(--space-2);
+  color: var(--ink-soft);
+}
 
-  ol {
-    margin: var(--space-3) 0 0;
-    padding-inline-start: 1.6rem;
-  }
+ol {
+  margin: var(--space-3) 0 0;
+  padding-inline-start: 1.6rem;
+}
 
-  .figure-actions {
-    align-items: center;
-  }
+.figure-actions {
+  align-items: center;
+}
 
-  .status {
-    margin: 0;
-    color: var(--ink-soft);
-  }
+.status {
+  margin: 0;
+  color: var(--ink-soft);
+}
 </style>

@@ -3,9 +3,9 @@
 // with the leader's progress toward a majority of each.
 import { isLearner } from '../../../kit/draw/nodes.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import ButtonRow, { type Button } from '../../../kit/worlds/raft/ButtonRow.svelte';
 import Scene from '../../../kit/worlds/raft/Scene.svelte';
 import SceneServer from '../../../kit/worlds/raft/SceneServer.svelte';
 import type { Spots } from '../../../kit/worlds/raft/scene.ts';
@@ -73,7 +73,9 @@ const buttons: Button<ClusterAction>[] = $derived([
 <div class="quorums">
   <div class="tallies">
     {#if old}
-      <div data-set="old"><Tally label="Old voters" counted={old.counted} needed={old.needed} /></div>
+      <div data-set="old">
+        <Tally label="Old voters" counted={old.counted} needed={old.needed} />
+      </div>
     {/if}
     <div data-set="new"><Tally label={nextName} counted={next.counted} needed={next.needed} /></div>
   </div>
@@ -87,7 +89,9 @@ const buttons: Button<ClusterAction>[] = $derived([
       {/each}
     {/snippet}
     {#each outlines as { set, isOuter } (set)}
-      <b class="name" class:outer={isOuter} data-set={set}>{set === 'old' ? 'old voters' : nextName.toLowerCase()}</b>
+      <b class="name" class:outer={isOuter} data-set={set}>
+        {set === 'old' ? 'old voters' : nextName.toLowerCase()}
+      </b>
     {/each}
     {#each now.nodes as node (node.id)}
       <SceneServer {node} spot={SPOTS[node.id]}>
@@ -96,59 +100,59 @@ const buttons: Button<ClusterAction>[] = $derived([
     {/each}
   </Scene>
 </div>
-<ButtonRow {player} {buttons} />
+<Actions {player} {buttons} />
 
 <style>
-  .quorums {
-    --scene-height: 15rem;
+.quorums {
+  --scene-height: 15rem;
 
-    max-width: 36rem;
-    margin-inline: auto;
-  }
+  max-width: 36rem;
+  margin-inline: auto;
+}
 
-  [data-set='old'] {
-    --tally: var(--r-candidate);
-  }
+[data-set='old'] {
+  --tally: var(--r-candidate);
+}
 
-  [data-set='new'] {
-    --tally: var(--s-committed);
-  }
+[data-set='new'] {
+  --tally: var(--s-committed);
+}
 
-  .tallies {
-    display: grid;
-    grid-template-rows: 1fr 1fr;
-    gap: 2px;
-  }
+.tallies {
+  display: grid;
+  grid-template-rows: 1fr 1fr;
+  gap: 2px;
+}
 
-  .edge,
-  .inside {
-    stroke-linecap: round;
-    stroke-linejoin: round;
-    vector-effect: non-scaling-stroke;
-  }
+.edge,
+.inside {
+  stroke-linecap: round;
+  stroke-linejoin: round;
+  vector-effect: non-scaling-stroke;
+}
 
-  .edge {
-    fill: none;
-    stroke: var(--tally);
-  }
+.edge {
+  fill: none;
+  stroke: var(--tally);
+}
 
-  .inside {
-    fill: color-mix(in srgb, var(--tally) 10%, var(--surface));
-    stroke: color-mix(in srgb, var(--tally) 10%, var(--surface));
-  }
+.inside {
+  fill: color-mix(in srgb, var(--tally) 10%, var(--surface));
+  stroke: color-mix(in srgb, var(--tally) 10%, var(--surface));
+}
 
-  .name {
-    position: absolute;
-    inset: 42% auto auto 35%;
-    padding-inline: 0.4em;
-    translate: -50% -50%;
-    background: var(--tally);
-    border-radius: var(--radius);
-    color: var(--on-solid);
-    white-space: nowrap;
-  }
+.name {
+  position: absolute;
+  inset: 42% auto auto 35%;
+  padding-inline: 0.4em;
+  translate: -50% -50%;
+  background: var(--tally);
+  border-radius: var(--radius);
+  color: var(--on-solid);
+  white-space: nowrap;
+}
 
-  .outer {
-    inset: 22% auto auto 65%;
-  }
+.outer {
+  inset: 22% auto auto 65%;
+}
 </style>

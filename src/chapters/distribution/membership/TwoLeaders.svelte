@@ -24,7 +24,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'A and D time out. A’s request reaches B, D’s requests reach C and E, and then the responses arrive. A has two votes out of three, and D has three out of five.',
+    message:
+      'A and D time out. A’s request reaches B, D’s requests reach C and E, and then the responses arrive. A has two votes out of three, and D has three out of five.',
   }}
   {children}
 >

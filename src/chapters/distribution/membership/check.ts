@@ -1,9 +1,9 @@
 // The check for the two-leaders exercise, which uses the engine's election safety invariant.
 
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { Move } from './moves.ts';

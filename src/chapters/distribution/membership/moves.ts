@@ -6,8 +6,8 @@
 // 2. A timeout is triggered by advancing the server's clock, so the real timer fires.
 // 3. A message is delivered early with the simulator's `fire`, as in the search.
 
-import { TICKS_PER_MS, type World } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { TICKS_PER_MS, type World } from '../../../kit/engine.ts';
 
 const ms = (count: number) => count * TICKS_PER_MS;
 

@@ -1,6 +1,7 @@
 // Scenarios for the membership figures: a live cluster that grows and shrinks, and a cluster whose
 // servers disagree about the membership.
 
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import {
   FIRST_CLIENT,
   type Recorded,
@@ -9,7 +10,6 @@ import {
   type WorldAction,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';

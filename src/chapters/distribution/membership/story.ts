@@ -1,8 +1,8 @@
 // The majorities that the leader needs for a membership change, and the captions and message labels
 // of the drawing that outlines them.
 
-import { majority, type WorldEvent } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { majority, type WorldEvent } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';

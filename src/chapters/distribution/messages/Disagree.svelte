@@ -22,7 +22,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION_DISAGREE,
-    message: 'Two consecutive heartbeats from C to A are dropped, while those from C to B still arrive.',
+    message:
+      'Two consecutive heartbeats from C to A are dropped, while those from C to B still arrive.',
   }}
   {children}
 >

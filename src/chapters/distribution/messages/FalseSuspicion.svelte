@@ -22,7 +22,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'B is paused for longer than the timeout. It could resume at any time, but its peers receive no heartbeats from it.',
+    message:
+      'B is paused for longer than the timeout. It could resume at any time, but its peers receive no heartbeats from it.',
   }}
   {children}
 >

@@ -1,7 +1,8 @@
 <script lang="ts">
 // The exercises' figure: the detailed view of three servers, with a fixed timeout.
-import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
 import Stage from './Stage.svelte';
 import { type MessagesScenario, messages } from './scenario.ts';
 

@@ -31,77 +31,79 @@ const isSuspected = $derived(suspectsOf(now, by).includes(C));
     <path d="M0 34H{WINDOW_MS}" />
     <path d={spikes} transform="translate({(WINDOW_MS - nowTicks / 1000).toFixed(1)})" />
   </svg>
-  <div class="bar"><span style:transform="scaleX({Math.min(1, silentTicks / now.timeoutTicks).toFixed(2)})"></span></div>
+  <div class="bar">
+    <span style:transform="scaleX({Math.min(1, silentTicks / now.timeoutTicks).toFixed(2)})"></span>
+  </div>
   <p class="scale"><span>silence</span><span>max {now.timeoutTicks / 1000} ms</span></p>
   <p><b>{isSuspected ? '“C has crashed”' : '“C is alive”'}</b></p>
 </div>
 
 <style>
+.monitor {
+  --trace: var(--n-3);
+
+  padding: var(--space-1) var(--space-2);
+  border: 1.5px solid var(--line-strong);
+  border-radius: 8px;
+  text-align: center;
+  white-space: nowrap;
+}
+
+[data-suspected] {
+  background: var(--c-corrupt-wash);
+  border: 1.5px dashed var(--c-corrupt);
+}
+
+p {
+  margin: 0;
+}
+
+b {
+  font-size: 1.15em;
+}
+
+svg {
+  width: 100%;
+  height: 3em;
+}
+
+path {
+  fill: none;
+  stroke: var(--trace);
+  stroke-width: 2;
+  stroke-linejoin: round;
+  vector-effect: non-scaling-stroke;
+}
+
+.bar {
+  height: 8px;
+  margin-block-start: var(--space-1);
+  background: var(--line);
+  border-inline-end: 2px solid var(--ink);
+}
+
+.bar span {
+  display: block;
+  height: 100%;
+  background: var(--ink-soft);
+  transform-origin: left;
+}
+
+[data-suspected] .bar span {
+  background: var(--c-corrupt);
+}
+
+.scale {
+  display: flex;
+  justify-content: space-between;
+  gap: var(--space-1);
+  font-size: var(--text-min);
+}
+
+@container figure (width < 21.5rem) {
   .monitor {
-    --trace: var(--n-3);
-
-    padding: var(--space-1) var(--space-2);
-    border: 1.5px solid var(--line-strong);
-    border-radius: 8px;
-    text-align: center;
-    white-space: nowrap;
-  }
-
-  [data-suspected] {
-    background: var(--c-corrupt-wash);
-    border: 1.5px dashed var(--c-corrupt);
-  }
-
-  p {
-    margin: 0;
-  }
-
-  b {
-    font-size: 1.15em;
-  }
-
-  svg {
-    width: 100%;
-    height: 3em;
-  }
-
-  path {
-    fill: none;
-    stroke: var(--trace);
-    stroke-width: 2;
-    stroke-linejoin: round;
-    vector-effect: non-scaling-stroke;
-  }
-
-  .bar {
-    height: 8px;
-    margin-block-start: var(--space-1);
-    background: var(--line);
-    border-inline-end: 2px solid var(--ink);
-  }
-
-  .bar span {
-    display: block;
-    height: 100%;
-    background: var(--ink-soft);
-    transform-origin: left;
-  }
-
-  [data-suspected] .bar span {
-    background: var(--c-corrupt);
-  }
-
-  .scale {
-    display: flex;
-    justify-content: space-between;
-    gap: var(--space-1);
+    padding-inline: 3px;
     font-size: var(--text-min);
   }
-
-  @container figure (width < 21.5rem) {
-    .monitor {
-      padding-inline: 3px;
-      font-size: var(--text-min);
-    }
-  }
+}
 </style>

@@ -1,9 +1,9 @@
 <script lang="ts">
 // Draws C's heartbeats traveling to A and B, and what each of them concludes.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
 import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import ButtonRow, { type Button } from '../../../kit/worlds/raft/ButtonRow.svelte';
 import Scene from '../../../kit/worlds/raft/Scene.svelte';
 import SceneServer from '../../../kit/worlds/raft/SceneServer.svelte';
 import { type Labeler, listText, type Spots } from '../../../kit/worlds/raft/scene.ts';
@@ -51,21 +51,21 @@ const buttons: Button[] = $derived(
     </div>
   </Scene>
 </div>
-<ButtonRow {player} {buttons} />
+<Actions {player} {buttons} />
 
 <style>
-  .pulse {
-    --scene-height: 19rem;
+.pulse {
+  --scene-height: 19rem;
 
-    max-width: 44rem;
-    margin-inline: auto;
-  }
+  max-width: 44rem;
+  margin-inline: auto;
+}
 
-  .monitors {
-    position: absolute;
-    inset: calc(50% + 26px) 0 auto;
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: 4%;
-  }
+.monitors {
+  position: absolute;
+  inset: calc(50% + 26px) 0 auto;
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: 4%;
+}
 </style>

@@ -82,7 +82,8 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
 <div class="picked">
   {#if message}
     <p>
-      <b>Heartbeat</b> from {letterOf(message.from)} to {letterOf(message.to)}, {message.note}: sent at
+      <b>Heartbeat</b> from {letterOf(message.from)} to {letterOf(message.to)}, {message.note}: sent
+      at
       {msText(message.sentAtTicks)}, {fate}.
     </p>
     {#each messageActions(message) as { label, action, unavailable } (label)}
@@ -92,8 +93,10 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
         data-kind="fault"
         disabled={unavailable !== undefined}
         title={unavailable}
-        onclick={() => act(action)}>{label}</button
+        onclick={() => act(action)}
       >
+        {label}
+      </button>
     {/each}
   {:else}
     <p class="hint">Each line is a heartbeat. Select one to drop or delay it.</p>
@@ -105,7 +108,9 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
   {#each nodes as node (node.id)}
     <li>
       <p class="who">
-        <span class="node" data-node={node.id} data-machine={node.machine}>{letterOf(node.id)}</span>
+        <span class="node" data-node={node.id} data-machine={node.machine}>
+          {letterOf(node.id)}
+        </span>
         <span class="machine">{stateText(node)}</span>
       </p>
       <dl>
@@ -125,8 +130,10 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
             disabled={unavailable !== undefined}
             title={unavailable}
             aria-label="{label} {letterOf(node.id)}"
-            onclick={() => act(action)}>{label}</button
+            onclick={() => act(action)}
           >
+            {label}
+          </button>
         {/each}
       </div>
     </li>
@@ -141,7 +148,11 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
         class="control control-mono"
         value={now.timeoutTicks / 1000}
         onchange={({ currentTarget }) =>
-          act({ do: 'timeout', timeoutTicks: Number(currentTarget.value) * 1000, forTicks: 300_000 })}
+          act({
+            do: 'timeout',
+            timeoutTicks: Number(currentTarget.value) * 1000,
+            forTicks: 300_000,
+          })}
       >
         {#each timeouts as ms (ms)}<option value={ms}>{ms} ms</option>{/each}
       </select>
@@ -154,179 +165,179 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
 </div>
 
 <style>
-  .diagram {
-    min-height: 10rem;
-  }
+.diagram {
+  min-height: 10rem;
+}
 
-  .suspicion path {
-    fill: none;
-    stroke: var(--tone);
-    stroke-width: 4;
-  }
+.suspicion path {
+  fill: none;
+  stroke: var(--tone);
+  stroke-width: 4;
+}
 
-  .suspicion[data-false] path {
-    stroke-dasharray: 3 3;
-  }
+.suspicion[data-false] path {
+  stroke-dasharray: 3 3;
+}
 
-  .diagram .suspicion text {
-    font-size: 12px;
-    font-weight: 700;
-    fill: var(--ink);
-    paint-order: stroke;
-    stroke: var(--surface);
-    stroke-width: 3px;
-  }
+.diagram .suspicion text {
+  font-size: 12px;
+  font-weight: 700;
+  fill: var(--ink);
+  paint-order: stroke;
+  stroke: var(--surface);
+  stroke-width: 3px;
+}
 
-  .picked {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-4);
-    align-items: center;
-    min-height: 4rem;
-    font-size: var(--text-ui);
-  }
+.picked {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-4);
+  align-items: center;
+  min-height: 4rem;
+  font-size: var(--text-ui);
+}
 
-  .picked p {
-    flex: 1 1 16rem;
-    margin: 0;
-  }
+.picked p {
+  flex: 1 1 16rem;
+  margin: 0;
+}
 
-  .hint {
-    color: var(--ink-soft);
-  }
+.hint {
+  color: var(--ink-soft);
+}
 
-  .head {
-    margin: 0 0 var(--space-1);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.head {
+  margin: 0 0 var(--space-1);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .servers {
-    display: grid;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-    border-block-start: 1px solid var(--line);
-  }
+.servers {
+  display: grid;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+  border-block-start: 1px solid var(--line);
+}
 
+.servers li {
+  display: grid;
+  grid-template-columns: 7rem minmax(0, 1fr) auto;
+  gap: var(--space-2) var(--space-4);
+  align-items: center;
+  margin: 0;
+  padding-block: var(--space-2);
+  border-block-end: 1px solid var(--line);
+}
+
+.who {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  margin: 0;
+}
+
+.machine {
+  color: var(--ink-soft);
+}
+
+.node[data-machine='down'] {
+  outline: 2px dashed var(--c-lost);
+  outline-offset: 1px;
+  background: var(--surface);
+  color: var(--ink-soft);
+}
+
+dl {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1) var(--space-4);
+  margin: 0;
+}
+
+dl div {
+  display: flex;
+  gap: var(--space-2);
+  min-width: 7.5rem;
+  padding-inline: var(--space-2);
+  border: var(--stroke) solid transparent;
+}
+
+dl div[data-suspected] {
+  border: var(--stroke) dashed var(--c-corrupt);
+  background: var(--c-corrupt-wash);
+}
+
+dt {
+  font-family: var(--font-mono);
+  font-weight: 700;
+}
+
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+}
+
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
+
+.buttons .action {
+  padding-inline: var(--space-3);
+}
+
+.buttons .action[data-kind='fault'],
+.picked .action[data-kind='fault'] {
+  padding-inline-start: 1.4rem;
+}
+
+.foot {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-6);
+  align-items: center;
+  margin-block-start: var(--space-2);
+}
+
+.foot p {
+  margin: 0;
+  color: var(--ink-soft);
+}
+
+.count {
+  font-family: var(--font-mono);
+  font-weight: 600;
+  color: var(--ink);
+}
+
+.foot label {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  color: var(--ink-soft);
+}
+
+@container figure (width < 46rem) {
   .servers li {
-    display: grid;
-    grid-template-columns: 7rem minmax(0, 1fr) auto;
-    gap: var(--space-2) var(--space-4);
-    align-items: center;
-    margin: 0;
-    padding-block: var(--space-2);
-    border-block-end: 1px solid var(--line);
-  }
-
-  .who {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    margin: 0;
-  }
-
-  .machine {
-    color: var(--ink-soft);
-  }
-
-  .node[data-machine='down'] {
-    outline: 2px dashed var(--c-lost);
-    outline-offset: 1px;
-    background: var(--surface);
-    color: var(--ink-soft);
-  }
-
-  dl {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-4);
-    margin: 0;
-  }
-
-  dl div {
-    display: flex;
-    gap: var(--space-2);
-    min-width: 7.5rem;
-    padding-inline: var(--space-2);
-    border: var(--stroke) solid transparent;
-  }
-
-  dl div[data-suspected] {
-    border: var(--stroke) dashed var(--c-corrupt);
-    background: var(--c-corrupt-wash);
-  }
-
-  dt {
-    font-family: var(--font-mono);
-    font-weight: 700;
-  }
-
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
+    grid-template-columns: auto minmax(0, 1fr);
   }
 
   .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
+    grid-column: 1 / -1;
   }
 
-  .buttons .action {
-    padding-inline: var(--space-3);
+  dl {
+    gap: var(--space-1);
+    justify-content: flex-end;
+    font-size: var(--text-label);
   }
 
-  .buttons .action[data-kind='fault'],
-  .picked .action[data-kind='fault'] {
-    padding-inline-start: 1.4rem;
+  dl div {
+    gap: var(--space-1);
+    min-width: 0;
+    padding-inline: 3px;
   }
-
-  .foot {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-6);
-    align-items: center;
-    margin-block-start: var(--space-2);
-  }
-
-  .foot p {
-    margin: 0;
-    color: var(--ink-soft);
-  }
-
-  .count {
-    font-family: var(--font-mono);
-    font-weight: 600;
-    color: var(--ink);
-  }
-
-  .foot label {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    color: var(--ink-soft);
-  }
-
-  @container figure (width < 46rem) {
-    .servers li {
-      grid-template-columns: auto minmax(0, 1fr);
-    }
-
-    .buttons {
-      grid-column: 1 / -1;
-    }
-
-    dl {
-      gap: var(--space-1);
-      justify-content: flex-end;
-      font-size: var(--text-label);
-    }
-
-    dl div {
-      gap: var(--space-1);
-      min-width: 0;
-      padding-inline: 3px;
-    }
-  }
+}
 </style>

@@ -1,8 +1,12 @@
 // The actions of the failure detector figure. Each can be followed by a period of virtual time.
 
-import { TICKS_PER_MS, type WorldAction } from '../../../kit/engine.ts';
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
-import { clusterLabel, parseClusterAction, shortenCluster } from '../../../kit/worlds/raft/actions.ts';
+import { TICKS_PER_MS, type WorldAction } from '../../../kit/engine.ts';
+import {
+  clusterLabel,
+  parseClusterAction,
+  shortenCluster,
+} from '../../../kit/worlds/raft/actions.ts';
 
 /** The simulator actions that apply to a world without disks or clients. */
 const VERBS = [

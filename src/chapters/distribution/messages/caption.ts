@@ -1,7 +1,7 @@
 // Captions for the failure detector figure: the standard ones, plus those for suspicions.
 
-import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';

@@ -1,8 +1,8 @@
 // Numbers quoted on the page and the targets of its links, computed at build time by running the
 // servers.
 
-import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
 import type { MessagesAction } from './actions.ts';

@@ -6,8 +6,8 @@
 // A receiver rejects a message with the wrong length, magic number or checksum, so a flipped bit
 // cannot make a dead server appear alive.
 
-import { crc32, type Span } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { crc32, type Span } from '../../../kit/engine.ts';
 
 export interface Heartbeat {
   readonly sender: number;

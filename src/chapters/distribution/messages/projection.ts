@@ -5,7 +5,11 @@
 // slow server is not down. The servers themselves cannot tell the difference.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { type ClusterState, clusterProjection, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import {
+  type ClusterState,
+  clusterProjection,
+  nodeOf,
+} from '../../../kit/worlds/projections/cluster.ts';
 import { TIMEOUT_TICKS } from './detector.ts';
 import { type MessagesEvent, SERVERS } from './machine.ts';
 

@@ -1,8 +1,8 @@
 // Scenarios for the failure detector figure: three servers exchange heartbeats, and one goes
 // silent.
 
-import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { labelMessages, type MessagesAction, parseMessages, shortenMessages } from './actions.ts';
 import { messagesCaption } from './caption.ts';

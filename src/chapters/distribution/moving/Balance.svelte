@@ -29,7 +29,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Split before eel, dab and fly. Move dab’s range to one idle server and fly’s range to the other. Then switch to new orders, and split their range twice.',
+    message:
+      'Split before eel, dab and fly. Move dab’s range to one idle server and fly’s range to the other. Then switch to new orders, and split their range twice.',
   }}
   question="Can three servers share the load, with at most {LIMIT} requests per second each?"
   stageLabel="Heat map"

@@ -36,7 +36,12 @@ function isNews(range: BusyRange, column: number): boolean {
 }
 </script>
 
-<div class="map" style:--rows={keys.length} style:--seconds={SECONDS_SHOWN} style:--letters={letters}>
+<div
+  class="map"
+  style:--rows={keys.length}
+  style:--seconds={SECONDS_SHOWN}
+  style:--letters={letters}
+>
   {#each keys as key, row (key)}
     <!-- The key list next to the map provides the same action for touch and keyboard. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
@@ -44,8 +49,10 @@ function isNews(range: BusyRange, column: number): boolean {
       class="key"
       data-chosen={key === chosen ? '' : undefined}
       style:grid-row={row + 1}
-      onclick={() => onchoose(key)}><span>{key}</span></span
+      onclick={() => onchoose(key)}
     >
+      <span>{key}</span>
+    </span>
   {/each}
   {#each shown as ranges, column (column + skipped)}
     {#each ranges as range (range.start)}
@@ -56,85 +63,98 @@ function isNews(range: BusyRange, column: number): boolean {
         style:--heat={(range.perSecond ?? 0) / PER_SECOND}
         style:grid-column={column + 2}
         style:grid-row={rowsOf(range)}
-        >{#if isNews(range, column)}<b>{letterOf(range.node)}</b>{/if}</span
       >
+        {#if isNews(range, column)}<b>{letterOf(range.node)}</b>{/if}
+      </span>
     {/each}
   {/each}
   {#each last as range (range.start)}
-    <span class="now" data-split={range.start === '' ? undefined : ''} style:grid-row={rowsOf(range)}>
+    <span
+      class="now"
+      data-split={range.start === '' ? undefined : ''}
+      style:grid-row={rowsOf(range)}
+    >
       <span class="sr-only">{keysText(range)}:</span>
       {letterOf(range.node)} <b>{range.perSecond ?? '?'}/s</b>
     </span>
   {/each}
 </div>
-<p class="legend" aria-hidden="true">One column per second. A stronger color means more requests.</p>
+<p class="legend" aria-hidden="true">
+  One column per second. A stronger color means more requests.
+</p>
 
 <style>
+.map {
+  display: grid;
+  grid-template-rows: repeat(var(--rows), 1.35rem);
+  grid-template-columns: calc(var(--letters) * 1ch + 0.6rem) repeat(
+      var(--seconds),
+      minmax(0, 1fr)
+    ) 4.75rem;
+  border-block: 1px solid var(--line-strong);
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  line-height: 1.35rem;
+}
+
+.legend {
+  margin: 0;
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.key {
+  grid-column: 1 / -1;
+  z-index: 2;
+  cursor: pointer;
+}
+
+.key[data-chosen] {
+  border-block-start: 2px solid var(--accent);
+}
+
+.key > span {
+  display: inline-block;
+  min-width: 4.75rem;
+}
+
+.key[data-chosen] > span {
+  font-weight: 600;
+  color: var(--accent);
+}
+
+.second {
+  min-width: 0;
+  background: color-mix(in srgb, var(--s-replicated) calc(var(--heat) * 100%), var(--surface));
+}
+
+.second[data-split],
+.now[data-split] {
+  border-block-start: 1.5px solid var(--ink);
+}
+
+.second b {
+  position: relative;
+  z-index: 1;
+  display: inline-block;
+  padding-inline: 0.2rem;
+  background: var(--surface);
+  border: 1px solid var(--ink);
+  line-height: 1.1;
+}
+
+.now {
+  grid-column: -2;
+  padding-inline-start: var(--space-2);
+  white-space: nowrap;
+}
+
+@container figure (width < 40rem) {
   .map {
-    display: grid;
-    grid-template-rows: repeat(var(--rows), 1.35rem);
-    grid-template-columns: calc(var(--letters) * 1ch + 0.6rem) repeat(var(--seconds), minmax(0, 1fr)) 4.75rem;
-    border-block: 1px solid var(--line-strong);
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    line-height: 1.35rem;
+    grid-template-columns: calc(var(--letters) * 1ch + 0.4rem) repeat(
+        var(--seconds),
+        minmax(0, 1fr)
+      ) 4.25rem;
   }
-
-  .legend {
-    margin: 0;
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  .key {
-    grid-column: 1 / -1;
-    z-index: 2;
-    cursor: pointer;
-  }
-
-  .key[data-chosen] {
-    border-block-start: 2px solid var(--accent);
-  }
-
-  .key > span {
-    display: inline-block;
-    min-width: 4.75rem;
-  }
-
-  .key[data-chosen] > span {
-    font-weight: 600;
-    color: var(--accent);
-  }
-
-  .second {
-    min-width: 0;
-    background: color-mix(in srgb, var(--s-replicated) calc(var(--heat) * 100%), var(--surface));
-  }
-
-  .second[data-split],
-  .now[data-split] {
-    border-block-start: 1.5px solid var(--ink);
-  }
-
-  .second b {
-    position: relative;
-    z-index: 1;
-    display: inline-block;
-    padding-inline: 0.2rem;
-    background: var(--surface);
-    border: 1px solid var(--ink);
-    line-height: 1.1;
-  }
-
-  .now {
-    grid-column: -2;
-    padding-inline-start: var(--space-2);
-    white-space: nowrap;
-  }
-
-  @container figure (width < 40rem) {
-    .map {
-      grid-template-columns: calc(var(--letters) * 1ch + 0.4rem) repeat(var(--seconds), minmax(0, 1fr)) 4.25rem;
-    }
-  }
+}
 </style>

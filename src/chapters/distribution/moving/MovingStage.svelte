@@ -33,7 +33,8 @@ const others = $derived(STORAGE.filter((node) => node !== range?.node));
       <dt>{letterOf(node)}</dt>
       <dd>
         <span class="bar" style:width="{((busy[i] ?? 0) / PER_SECOND) * 100}%"></span>
-        {#if limit !== undefined}<span class="limit" style:left="{(limit / PER_SECOND) * 100}%"></span>{/if}
+        {#if limit !== undefined}<span class="limit" style:left="{(limit / PER_SECOND) * 100}%"
+          ></span>{/if}
       </dd>
       <dd class="number">{busy[i]}/s</dd>
     </div>
@@ -52,15 +53,18 @@ const others = $derived(STORAGE.filter((node) => node !== range?.node));
     type="button"
     disabled={isStart}
     title={isStart ? 'A range already starts at this key.' : undefined}
-    onclick={() => player.act({ do: 'split', key: wanted })}>Split before {wanted}</button
+    onclick={() => player.act({ do: 'split', key: wanted })}
   >
+    Split before {wanted}
+  </button>
   {#each others as node (node)}
     <button
       class="action"
       type="button"
       onclick={() => player.act({ do: 'move', key: wanted, to: node })}
-      >Move to {letterOf(node)}</button
     >
+      Move to {letterOf(node)}
+    </button>
   {/each}
 </div>
 <p>
@@ -74,62 +78,62 @@ const others = $derived(STORAGE.filter((node) => node !== range?.node));
 </p>
 
 <style>
-  dl {
-    display: grid;
-    gap: 2px;
-    margin: 0 0 var(--space-3);
-  }
+dl {
+  display: grid;
+  gap: 2px;
+  margin: 0 0 var(--space-3);
+}
 
-  dl div {
-    display: grid;
-    grid-template-columns: 2rem minmax(0, 1fr) 3.25rem;
-    align-items: center;
-  }
+dl div {
+  display: grid;
+  grid-template-columns: 2rem minmax(0, 1fr) 3.25rem;
+  align-items: center;
+}
 
-  dt,
-  .number {
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-  }
+dt,
+.number {
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+}
 
-  dd {
-    position: relative;
-    margin: 0;
-  }
+dd {
+  position: relative;
+  margin: 0;
+}
 
-  .number {
-    font-weight: 600;
-    text-align: end;
-  }
+.number {
+  font-weight: 600;
+  text-align: end;
+}
 
-  .bar {
-    display: block;
-    height: 0.9rem;
-    background: var(--s-replicated);
-  }
+.bar {
+  display: block;
+  height: 0.9rem;
+  background: var(--s-replicated);
+}
 
-  [data-over] .bar {
-    background: var(--c-corrupt);
-  }
+[data-over] .bar {
+  background: var(--c-corrupt);
+}
 
-  .limit {
-    position: absolute;
-    inset-block: -2px;
-    border-inline-start: 2px dashed var(--ink);
-  }
+.limit {
+  position: absolute;
+  inset-block: -2px;
+  border-inline-start: 2px dashed var(--ink);
+}
 
-  .hands {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    margin-block-start: var(--space-3);
-  }
+.hands {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  margin-block-start: var(--space-3);
+}
 
-  p {
-    min-height: 1.6rem;
-    margin: var(--space-2) 0 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+p {
+  min-height: 1.6rem;
+  margin: var(--space-2) 0 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 </style>

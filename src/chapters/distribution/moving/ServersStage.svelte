@@ -3,8 +3,8 @@
 // and its ranges. Every key has a bar for its share of the requests.
 import Machine from '../../../kit/draw/Server.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Actions from '../../../kit/ui/Actions.svelte';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
-import StageActions from '../../../kit/ui/StageActions.svelte';
 import { PER_SECOND, PRODUCT_KEYS } from './load.ts';
 import { choicesIn, keyRates, keysIn } from './rebalance.ts';
 import { lastReport, type MovingScenario, requestRates } from './scenario.ts';
@@ -43,101 +43,104 @@ const buttons = $derived(choicesIn(player.playing ? player.stateAt(player.length
     >
       <ul aria-label="A range on S{STORAGE.indexOf(range.node) + 1}">
         {#each keys as key (key)}
-          <li>{key}<i style:transform="scaleX({(heat[PRODUCT_KEYS.indexOf(key)] ?? 0) / hottest})"></i></li>
+          <li>
+            {key}<i style:transform="scaleX({(heat[PRODUCT_KEYS.indexOf(key)] ?? 0) / hottest})"
+            ></i>
+          </li>
         {/each}
       </ul>
     </div>
   {/each}
 </div>
 <p class="note">Each box is a range of keys. A longer bar means more requests for that key.</p>
-<StageActions {player} {buttons} />
+<Actions {player} {buttons} />
 
 <style>
-  .servers {
-    --machine-text: var(--text-ui);
-    --motion-step: calc(var(--motion-quick) * 4);
-    --pitch: 1.5rem;
-    --head: 5.1rem;
-    position: relative;
-    display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    max-width: 46rem;
-    height: calc(var(--head) + var(--keys) * var(--pitch) + 0.4rem);
-    margin: var(--space-2) auto 0;
-  }
+.servers {
+  --machine-text: var(--text-ui);
+  --motion-step: calc(var(--motion-quick) * 4);
+  --pitch: 1.5rem;
+  --head: 5.1rem;
+  position: relative;
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+  max-width: 46rem;
+  height: calc(var(--head) + var(--keys) * var(--pitch) + 0.4rem);
+  margin: var(--space-2) auto 0;
+}
 
-  .server {
-    padding-inline: 3%;
-  }
+.server {
+  padding-inline: 3%;
+}
 
-  p {
-    margin: 0;
-    font-size: var(--text-label);
-    text-align: center;
-    color: var(--ink-soft);
-  }
+p {
+  margin: 0;
+  font-size: var(--text-label);
+  text-align: center;
+  color: var(--ink-soft);
+}
 
-  .load b {
-    display: block;
-    font-size: 1.9rem;
-    line-height: 1.05;
-    color: var(--ink);
-  }
+.load b {
+  display: block;
+  font-size: 1.9rem;
+  line-height: 1.05;
+  color: var(--ink);
+}
 
-  .hot b {
-    color: var(--wrong);
-  }
+.hot b {
+  color: var(--wrong);
+}
 
-  .idle {
-    margin-block-start: 5rem;
-    font-size: var(--text-ui);
-  }
+.idle {
+  margin-block-start: 5rem;
+  font-size: var(--text-ui);
+}
 
-  .slot {
-    position: absolute;
-    top: calc(var(--head) + var(--row) * var(--pitch));
-    box-sizing: border-box;
-    width: calc(100% / 3);
-    padding-inline: 2.4%;
-    transform: translateX(calc(var(--column) * 100%));
-  }
+.slot {
+  position: absolute;
+  top: calc(var(--head) + var(--row) * var(--pitch));
+  box-sizing: border-box;
+  width: calc(100% / 3);
+  padding-inline: 2.4%;
+  transform: translateX(calc(var(--column) * 100%));
+}
 
-  ul {
-    display: grid;
-    margin: 0;
-    padding: 0 0.3rem;
-    background: var(--c-durable-wash);
-    border: var(--stroke) solid var(--c-durable);
-    border-radius: var(--radius);
-  }
+ul {
+  display: grid;
+  margin: 0;
+  padding: 0 0.3rem;
+  background: var(--c-durable-wash);
+  border: var(--stroke) solid var(--c-durable);
+  border-radius: var(--radius);
+}
 
-  li {
-    display: grid;
-    grid-template-columns: 1.8rem minmax(0, 1fr);
-    align-items: center;
-    height: var(--pitch);
-    margin: 0;
-    font-size: var(--text-label);
-    line-height: 1;
-  }
+li {
+  display: grid;
+  grid-template-columns: 1.8rem minmax(0, 1fr);
+  align-items: center;
+  height: var(--pitch);
+  margin: 0;
+  font-size: var(--text-label);
+  line-height: 1;
+}
 
-  /* Leaves a gap between adjacent ranges. */
-  li:first-child {
-    margin-block-start: -4px;
-  }
+/* Leaves a gap between adjacent ranges. */
+li:first-child {
+  margin-block-start: -4px;
+}
 
-  li:last-child {
-    margin-block-end: -3px;
-  }
+li:last-child {
+  margin-block-end: -3px;
+}
 
-  i {
-    height: 0.65rem;
-    background: var(--accent);
-    transform-origin: left;
-  }
+i {
+  height: 0.65rem;
+  background: var(--accent);
+  transform-origin: left;
+}
 
-  .note {
-    margin-block-start: var(--space-2);
-    line-height: 1.25;
-  }
+.note {
+  margin-block-start: var(--space-2);
+  line-height: 1.25;
+}
 </style>

@@ -84,7 +84,8 @@ function afterTheTurn(state: MovingState, splits: number): Verdict {
   if (most < ALL_OF_IT)
     return {
       verdict: 'open',
-      message: 'During this second, the orders crossed from one range into the next. Wait another second.',
+      message:
+        'During this second, the orders crossed from one range into the next. Wait another second.',
     };
   return {
     verdict: 'right',

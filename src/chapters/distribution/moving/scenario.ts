@@ -1,8 +1,8 @@
 // Scenarios for the rebalancing figures: the load on each range per second, and the operator's
 // splits and moves.
 
-import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-line.ts';

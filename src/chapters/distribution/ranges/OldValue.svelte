@@ -22,7 +22,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Move the range so that k’s map is stale. Write a new value, which only the new server receives. Then let k read.',
+    message:
+      'Move the range so that k’s map is stale. Write a new value, which only the new server receives. Then let k read.',
   }}
   question="What if servers didn’t check range ownership?"
   stageLabel="Ranges"

@@ -33,8 +33,9 @@ function answerOf({ answer }: Asked): string {
         class="shape"
         data-concept={node === holder ? undefined : 'corrupt'}
         style:grid-column={placeOf(range)}
-        >{letterOf(node)}{#if node !== holder}<span class="old">, stale</span>{/if}</span
       >
+        {letterOf(node)}{#if node !== holder}<span class="old">, stale</span>{/if}
+      </span>
     {/each}
   </div>
 </div>
@@ -54,90 +55,90 @@ function answerOf({ answer }: Asked): string {
 </p>
 
 <style>
+.names {
+  --names: 3.75rem;
+}
+
+.memory {
+  display: grid;
+  grid-template-columns: var(--names) repeat(var(--columns), minmax(0, 1fr));
+  align-items: center;
+  min-height: 2.2rem;
+  margin-block-start: var(--space-3);
+  padding-block-start: var(--space-3);
+  border-block-start: 1px solid var(--line);
+  font-size: var(--text-label);
+}
+
+.memory > * {
+  grid-row: 1;
+}
+
+.whose {
+  white-space: nowrap;
+}
+
+.unknown {
+  grid-column: 2 / -1;
+  border-block-start: 2px dotted var(--line-strong);
+}
+
+.shape {
+  margin-inline: 5px 3px;
+  padding: 0.2rem 0.4rem;
+  overflow: hidden;
+  white-space: nowrap;
+}
+
+ol {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-3);
+  align-content: start;
+  min-height: 3.6rem;
+  margin: var(--space-4) 0 0;
+  padding: 0;
+  list-style: none;
+}
+
+li {
+  display: grid;
+  margin: 0;
+  padding: var(--space-1) var(--space-3);
+  border-inline-start: 3px solid var(--line-strong);
+  font-size: var(--text-label);
+  line-height: 1.4;
+}
+
+li b {
+  font-family: var(--font-mono);
+  font-size: var(--text-ui);
+}
+
+li[data-answer='moved'] {
+  border-color: var(--c-corrupt);
+}
+
+li[data-answer='value'] {
+  border-color: var(--s-committed);
+}
+
+.result {
+  min-height: 1.6rem;
+  margin: var(--space-2) 0 0;
+}
+
+@container figure (width < 40rem) {
   .names {
-    --names: 3.75rem;
+    --names: 2.9rem;
   }
 
-  .memory {
-    display: grid;
-    grid-template-columns: var(--names) repeat(var(--columns), minmax(0, 1fr));
-    align-items: center;
-    min-height: 2.2rem;
-    margin-block-start: var(--space-3);
-    padding-block-start: var(--space-3);
-    border-block-start: 1px solid var(--line);
-    font-size: var(--text-label);
-  }
-
-  .memory > * {
-    grid-row: 1;
-  }
-
-  .whose {
-    white-space: nowrap;
-  }
-
-  .unknown {
-    grid-column: 2 / -1;
-    border-block-start: 2px dotted var(--line-strong);
-  }
-
-  .shape {
-    margin-inline: 5px 3px;
-    padding: 0.2rem 0.4rem;
-    overflow: hidden;
-    white-space: nowrap;
+  .old {
+    display: none;
   }
 
   ol {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-3);
-    align-content: start;
-    min-height: 3.6rem;
-    margin: var(--space-4) 0 0;
-    padding: 0;
-    list-style: none;
+    min-height: 5.8rem;
   }
-
-  li {
-    display: grid;
-    margin: 0;
-    padding: var(--space-1) var(--space-3);
-    border-inline-start: 3px solid var(--line-strong);
-    font-size: var(--text-label);
-    line-height: 1.4;
-  }
-
-  li b {
-    font-family: var(--font-mono);
-    font-size: var(--text-ui);
-  }
-
-  li[data-answer='moved'] {
-    border-color: var(--c-corrupt);
-  }
-
-  li[data-answer='value'] {
-    border-color: var(--s-committed);
-  }
-
-  .result {
-    min-height: 1.6rem;
-    margin: var(--space-2) 0 0;
-  }
-
-  @container figure (width < 40rem) {
-    .names {
-      --names: 2.9rem;
-    }
-
-    .old {
-      display: none;
-    }
-
-    ol {
-      min-height: 5.8rem;
-    }
-  }
+}
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The stage of the opening ranges figure: the machines of the live cluster, one range that moves
 // between them, and the requests of a client that follows its cached map.
-import Machine from '../../../kit/draw/Server.svelte';
+
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import Machine from '../../../kit/draw/Server.svelte';
 import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
 import { type Asked, holderIn, type RangesState } from './scenario.ts';
@@ -36,17 +37,30 @@ function textOf({ answer }: Asked): string {
 
 <div class="routing">
   <svg class="up" aria-hidden="true">
-    <line x1="50%" x2="50%" y2="100%" class:used={now.asked.some(({ node }) => node === undefined)} />
+    <line
+      x1="50%"
+      x2="50%"
+      y2="100%"
+      class:used={now.asked.some(({ node }) => node === undefined)}
+    />
   </svg>
   <svg class="down" aria-hidden="true">
     {#each STORAGE as node (node)}
       {@const isUsed = now.asked.some((one) => one.node === node)}
-      <line x1="50%" x2="{centerOf(node)}%" y2="100%" class:used={isUsed} class:cached={!isUsed && node === cached} />
+      <line
+        x1="50%"
+        x2="{centerOf(node)}%"
+        y2="100%"
+        class:used={isUsed}
+        class:cached={!isUsed && node === cached}
+      />
     {/each}
   </svg>
   <div class="coordinator">
     <Machine node={COORDINATOR} label="coordinator">
-      <p>{#if holder}range map: {KEY} is on <b>{letterOf(holder)}</b>{/if}</p>
+      <p>
+        {#if holder}range map: {KEY} is on <b>{letterOf(holder)}</b>{/if}
+      </p>
     </Machine>
   </div>
   <div class="client">
@@ -68,7 +82,9 @@ function textOf({ answer }: Asked): string {
     {/each}
     {#if moving}
       {#if joining}
-        <p class="slot" style:--column={columnOf(joining)}><span class="range shape" data-concept="volatile">copying</span></p>
+        <p class="slot" style:--column={columnOf(joining)}>
+          <span class="range shape" data-concept="volatile">copying</span>
+        </p>
       {/if}
       <p class="slot" data-moves data-holder={letterOf(holder)} style:--column={columnOf(holder)}>
         <span class="range shape" data-concept="durable">{@render keys(moving)}</span>
@@ -82,7 +98,9 @@ function textOf({ answer }: Asked): string {
         data-to={one.node === undefined ? 'coordinator' : 'storage'}
         style:--x={one.node === undefined ? 50 : 50 + (centerOf(one.node) - 50) * 0.92}
       >
-        <i aria-hidden="true">{i + 1}</i><span class="sr-only">{one.node === undefined ? 'the coordinator' : letterOf(one.node)}</span>
+        <i aria-hidden="true">{i + 1}</i><span class="sr-only">
+          {one.node === undefined ? 'the coordinator' : letterOf(one.node)}
+        </span>
         {textOf(one)}
       </li>
     {/each}
@@ -90,187 +108,187 @@ function textOf({ answer }: Asked): string {
 </div>
 
 <style>
-  /* The rows: coordinator, cable, client, cables, storage servers. */
-  .routing {
-    --machine-text: var(--text-ui);
-    --motion-step: calc(var(--motion-quick) * 4);
-    position: relative;
-    display: grid;
-    grid-template: 3.7rem 3.2rem 3.5rem 4.8rem 6.4rem / minmax(0, 1fr);
-    max-width: 42rem;
-    margin-inline: auto;
-    container: routing / inline-size;
-  }
+/* The rows: coordinator, cable, client, cables, storage servers. */
+.routing {
+  --machine-text: var(--text-ui);
+  --motion-step: calc(var(--motion-quick) * 4);
+  position: relative;
+  display: grid;
+  grid-template: 3.7rem 3.2rem 3.5rem 4.8rem 6.4rem / minmax(0, 1fr);
+  max-width: 42rem;
+  margin-inline: auto;
+  container: routing / inline-size;
+}
 
-  p,
-  ol,
-  li {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-    text-align: center;
-    white-space: nowrap;
-  }
+p,
+ol,
+li {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+  text-align: center;
+  white-space: nowrap;
+}
 
-  svg {
-    width: 100%;
-    height: 100%;
-  }
+svg {
+  width: 100%;
+  height: 100%;
+}
 
-  .up {
-    grid-row: 2;
-  }
+.up {
+  grid-row: 2;
+}
 
-  .down {
-    grid-row: 4;
-  }
+.down {
+  grid-row: 4;
+}
 
-  line {
-    stroke: var(--line);
-    stroke-width: 1.5;
-  }
+line {
+  stroke: var(--line);
+  stroke-width: 1.5;
+}
 
-  .used,
-  .cached {
-    stroke: var(--ink-soft);
-    stroke-width: 3;
-  }
+.used,
+.cached {
+  stroke: var(--ink-soft);
+  stroke-width: 3;
+}
 
-  .cached {
-    stroke-dasharray: 6 5;
-  }
+.cached {
+  stroke-dasharray: 6 5;
+}
 
-  .coordinator,
-  .client {
-    justify-self: center;
-    width: 14rem;
-  }
+.coordinator,
+.client {
+  justify-self: center;
+  width: 14rem;
+}
 
-  .coordinator {
-    grid-row: 1;
-  }
+.coordinator {
+  grid-row: 1;
+}
 
-  .coordinator p {
-    line-height: 1.8rem;
-  }
+.coordinator p {
+  line-height: 1.8rem;
+}
 
-  .client {
-    display: grid;
-    grid-row: 3;
-    grid-template-rows: 1fr auto;
-    text-align: center;
-  }
+.client {
+  display: grid;
+  grid-row: 3;
+  grid-template-rows: 1fr auto;
+  text-align: center;
+}
 
-  .client p {
-    margin-inline: 4%;
-    border: var(--stroke) solid var(--ink);
-    border-bottom: 0;
-    border-radius: 6px 6px 0 0;
-    font-size: var(--text-ui);
-    line-height: 2.1rem;
-  }
+.client p {
+  margin-inline: 4%;
+  border: var(--stroke) solid var(--ink);
+  border-bottom: 0;
+  border-radius: 6px 6px 0 0;
+  font-size: var(--text-ui);
+  line-height: 2.1rem;
+}
 
-  .stale {
-    background: var(--c-corrupt-wash);
-  }
+.stale {
+  background: var(--c-corrupt-wash);
+}
 
-  .client span {
-    background: var(--band);
-    border: var(--stroke) solid var(--ink);
-    border-radius: 2px 2px 8px 8px;
-    box-shadow: 0 3px 0 var(--line);
-    font-size: var(--text-label);
-    line-height: 1.3;
-  }
+.client span {
+  background: var(--band);
+  border: var(--stroke) solid var(--ink);
+  border-radius: 2px 2px 8px 8px;
+  box-shadow: 0 3px 0 var(--line);
+  font-size: var(--text-label);
+  line-height: 1.3;
+}
 
-  .servers {
-    position: relative;
-    display: grid;
-    grid-row: 5;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-  }
+.servers {
+  position: relative;
+  display: grid;
+  grid-row: 5;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+}
 
-  .servers > div {
-    padding-inline: 3%;
-  }
+.servers > div {
+  padding-inline: 3%;
+}
 
+.range {
+  display: flex;
+  justify-content: space-evenly;
+  border-radius: var(--radius);
+  font-size: var(--text-label);
+  line-height: 1.65rem;
+}
+
+.range b {
+  text-decoration: underline;
+}
+
+.own {
+  margin: 2.4rem 3.5% 0;
+  background: var(--c-durable-wash);
+}
+
+.slot {
+  position: absolute;
+  top: 2.1rem;
+  box-sizing: border-box;
+  width: calc(100% / 3);
+  padding-inline: 2.4%;
+  transform: translateX(calc(var(--column) * 100%));
+}
+
+/* A request starts at the client and travels along its cable, where it stays as a label. */
+li {
+  position: absolute;
+  top: 0;
+  left: 0;
+  padding-inline: 0.2rem 0.5rem;
+  background: var(--surface);
+  border: 2px solid var(--ink-soft);
+  border-radius: 1rem;
+  font-size: var(--text-label);
+  font-weight: 700;
+  line-height: 1.5rem;
+  transform: translate(calc(var(--x) * 1cqw - 50%), 13.3rem);
+  animation: send var(--motion-step) var(--motion-ease);
+}
+
+li[data-to='coordinator'] {
+  transform: translate(calc(50cqw - 50%), 4.45rem);
+}
+
+li i {
+  display: inline-block;
+  width: 1.1rem;
+  background: var(--ink);
+  border-radius: 50%;
+  font-style: normal;
+  line-height: 1.1rem;
+  color: var(--on-solid);
+}
+
+li[data-answer='moved'] {
+  background: var(--c-corrupt-wash);
+  border-color: var(--c-corrupt);
+}
+
+li[data-answer='value'] {
+  background: var(--s-committed);
+  border-color: var(--s-committed);
+  color: var(--on-solid);
+}
+
+@keyframes send {
+  from {
+    opacity: 0;
+    transform: translate(calc(50cqw - 50%), 8rem);
+  }
+}
+
+@container routing (width > 32rem) {
   .range {
-    display: flex;
-    justify-content: space-evenly;
-    border-radius: var(--radius);
-    font-size: var(--text-label);
-    line-height: 1.65rem;
+    font-size: var(--text-ui);
   }
-
-  .range b {
-    text-decoration: underline;
-  }
-
-  .own {
-    margin: 2.4rem 3.5% 0;
-    background: var(--c-durable-wash);
-  }
-
-  .slot {
-    position: absolute;
-    top: 2.1rem;
-    box-sizing: border-box;
-    width: calc(100% / 3);
-    padding-inline: 2.4%;
-    transform: translateX(calc(var(--column) * 100%));
-  }
-
-  /* A request starts at the client and travels along its cable, where it stays as a label. */
-  li {
-    position: absolute;
-    top: 0;
-    left: 0;
-    padding-inline: 0.2rem 0.5rem;
-    background: var(--surface);
-    border: 2px solid var(--ink-soft);
-    border-radius: 1rem;
-    font-size: var(--text-label);
-    font-weight: 700;
-    line-height: 1.5rem;
-    transform: translate(calc(var(--x) * 1cqw - 50%), 13.3rem);
-    animation: send var(--motion-step) var(--motion-ease);
-  }
-
-  li[data-to='coordinator'] {
-    transform: translate(calc(50cqw - 50%), 4.45rem);
-  }
-
-  li i {
-    display: inline-block;
-    width: 1.1rem;
-    background: var(--ink);
-    border-radius: 50%;
-    font-style: normal;
-    line-height: 1.1rem;
-    color: var(--on-solid);
-  }
-
-  li[data-answer='moved'] {
-    background: var(--c-corrupt-wash);
-    border-color: var(--c-corrupt);
-  }
-
-  li[data-answer='value'] {
-    background: var(--s-committed);
-    border-color: var(--s-committed);
-    color: var(--on-solid);
-  }
-
-  @keyframes send {
-    from {
-      opacity: 0;
-      transform: translate(calc(50cqw - 50%), 8rem);
-    }
-  }
-
-  @container routing (width > 32rem) {
-    .range {
-      font-size: var(--text-ui);
-    }
-  }
+}
 </style>

@@ -1,8 +1,8 @@
 // Numbers quoted on the page, computed by running its figures and by hashing the same keys.
 
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import { crc32, utf8 } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
 import { ranges } from './scenario.ts';

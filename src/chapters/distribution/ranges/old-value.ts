@@ -12,7 +12,8 @@ export function readsOldValue({
   if (entries.some(({ event }) => event.type === 'client.read' && event.isOld))
     return {
       verdict: 'right',
-      message: 'Client k read from the server in its cached map. That server had missed the write and didn’t check whether it still owned the range.',
+      message:
+        'Client k read from the server in its cached map. That server had missed the write and didn’t check whether it still owned the range.',
     };
   if (entries.at(-1)?.event.type !== 'client.read')
     return { verdict: 'open', message: 'Client k has to read to see a value.' };
@@ -24,7 +25,8 @@ export function readsOldValue({
       }
     : {
         verdict: 'wrong',
-        message: 'Client k got the latest value, but from a server that no longer owns the range. What would that server miss?',
+        message:
+          'Client k got the latest value, but from a server that no longer owns the range. What would that server miss?',
       };
 }
 

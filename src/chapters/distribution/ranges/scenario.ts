@@ -1,7 +1,7 @@
 // Scenario: a range moves, and a client with a stale map sends a read to the previous server.
 
-import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-line.ts';

@@ -4,8 +4,8 @@
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import ButtonRow, { type Button } from '../../../kit/worlds/raft/ButtonRow.svelte';
 import Scene from '../../../kit/worlds/raft/Scene.svelte';
 import SceneServer from '../../../kit/worlds/raft/SceneServer.svelte';
 import type { Spots } from '../../../kit/worlds/raft/scene.ts';
@@ -59,7 +59,9 @@ const buttons: Button<ClusterAction>[] = $derived([
           <p class="record shape" data-concept="lost"><b>lost</b></p>
         {/if}
       </div>
-      <p class="sync" class:running={held}>fsync<span class="arrow"></span>{held ? 'running' : 'idle'}</p>
+      <p class="sync" class:running={held}>
+        fsync<span class="arrow"></span>{held ? 'running' : 'idle'}
+      </p>
       <div data-part="disk">
         {node.diskLies ? 'B’s lying disk' : 'B’s disk'}
         {@render record(disk, 'durable')}
@@ -82,88 +84,88 @@ const buttons: Button<ClusterAction>[] = $derived([
     {/if}
   </Scene>
 </div>
-<ButtonRow {player} {buttons} />
+<Actions {player} {buttons} />
 
 <style>
-  .voter {
-    max-width: 40rem;
-    margin-inline: auto;
-  }
+.voter {
+  max-width: 40rem;
+  margin-inline: auto;
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .machine {
-    position: absolute;
-    inset: 50% 0 0;
-    display: grid;
-    grid-template-columns: 1fr auto 1fr;
-    gap: var(--space-2);
-    align-items: center;
-    padding: var(--space-3);
-    background: var(--surface);
-    border: 2px solid var(--n-2);
-    border-radius: 10px;
-    text-align: center;
-  }
+.machine {
+  position: absolute;
+  inset: 50% 0 0;
+  display: grid;
+  grid-template-columns: 1fr auto 1fr;
+  gap: var(--space-2);
+  align-items: center;
+  padding: var(--space-3);
+  background: var(--surface);
+  border: 2px solid var(--n-2);
+  border-radius: 10px;
+  text-align: center;
+}
 
-  .down {
-    border: 2px dashed var(--c-lost);
-  }
+.down {
+  border: 2px dashed var(--c-lost);
+}
 
-  .record {
-    display: grid;
-    place-content: center;
-    height: 6em;
-    margin-block-start: var(--space-1);
-  }
+.record {
+  display: grid;
+  place-content: center;
+  height: 6em;
+  margin-block-start: var(--space-1);
+}
 
-  .record b {
-    font-size: 1.2em;
-  }
+.record b {
+  font-size: 1.2em;
+}
 
-  .sync {
-    display: grid;
-    gap: 2px;
-    width: 3.8em;
-    padding-block-start: 1.5em;
-    color: var(--ink-soft);
-  }
+.sync {
+  display: grid;
+  gap: 2px;
+  width: 3.8em;
+  padding-block-start: 1.5em;
+  color: var(--ink-soft);
+}
 
-  .arrow {
-    height: 1em;
-    background: var(--line-strong);
-    clip-path: polygon(0 35%, 72% 35%, 72% 0, 100% 50%, 72% 100%, 72% 65%, 0 65%);
-  }
+.arrow {
+  height: 1em;
+  background: var(--line-strong);
+  clip-path: polygon(0 35%, 72% 35%, 72% 0, 100% 50%, 72% 100%, 72% 65%, 0 65%);
+}
 
-  .running {
-    color: var(--ink);
-    font-weight: 700;
-  }
+.running {
+  color: var(--ink);
+  font-weight: 700;
+}
 
-  .running .arrow {
-    background: var(--c-current);
-  }
+.running .arrow {
+  background: var(--c-current);
+}
 
-  /* The response sits where its flight to A will start. */
-  .held b {
-    position: absolute;
-    inset: 38% auto auto 37%;
-    padding: 1px 6px;
-    translate: -50% -50%;
-    background: var(--accent-wash);
-    border: 2px dashed var(--c-current);
-    border-radius: 1em;
-    white-space: nowrap;
-  }
+/* The response sits where its flight to A will start. */
+.held b {
+  position: absolute;
+  inset: 38% auto auto 37%;
+  padding: 1px 6px;
+  translate: -50% -50%;
+  background: var(--accent-wash);
+  border: 2px dashed var(--c-current);
+  border-radius: 1em;
+  white-space: nowrap;
+}
 
-  .held span {
-    position: absolute;
-    inset: auto auto calc(62% + 1.1em) 50%;
-    width: 9.5em;
-    translate: -50%;
-    font-weight: 600;
-    text-align: center;
-  }
+.held span {
+  position: absolute;
+  inset: auto auto calc(62% + 1.1em) 50%;
+  width: 9.5em;
+  translate: -50%;
+  font-weight: 600;
+  text-align: center;
+}
 </style>

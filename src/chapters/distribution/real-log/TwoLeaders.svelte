@@ -22,11 +22,17 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Isolate C, and let A and B elect a leader. Crash B, whose disk has persisted nothing. Isolate A so that B can’t learn about the first election, and restart B. B and C are now both in their initial state, so they elect a second leader in the same term.',
+    message:
+      'Isolate C, and let A and B elect a leader. Crash B, whose disk has persisted nothing. Isolate A so that B can’t learn about the first election, and restart B. B and C are now both in their initial state, so they elect a second leader in the same term.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <ClusterFigure scenario={twoLeaders} {player} id="two-leaders" question="Can B be made to vote twice?" />
+    <ClusterFigure
+      scenario={twoLeaders}
+      {player}
+      id="two-leaders"
+      question="Can B be made to vote twice?"
+    />
   {/snippet}
 </HistoryExercise>

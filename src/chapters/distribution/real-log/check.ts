@@ -1,10 +1,10 @@
 // The check for the exercise that elects two leaders in one term with a disk that ignores fsync. It
 // uses the engine's invariant.
 
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { withLetters } from '../../../kit/worlds/raft/violation-text.ts';

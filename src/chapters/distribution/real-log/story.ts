@@ -1,7 +1,7 @@
 // What B has in memory and on disk, and the captions of the drawing that shows both.
 
-import type { WorldEvent } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';

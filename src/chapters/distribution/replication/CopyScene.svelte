@@ -1,11 +1,12 @@
 <script lang="ts">
 // Draws one write: the waiting client, the leader and its followers, and each server's copy.
-import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
+
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import ButtonRow, { type Button } from '../../../kit/worlds/raft/ButtonRow.svelte';
 import Scene from '../../../kit/worlds/raft/Scene.svelte';
 import SceneServer from '../../../kit/worlds/raft/SceneServer.svelte';
 import type { Spots } from '../../../kit/worlds/raft/scene.ts';
@@ -60,7 +61,11 @@ const buttons: Button<ClusterAction>[] = $derived([
 ]);
 </script>
 
-<Tally label="Confirmed copies" counted={write?.confirmed ?? []} needed={majority(now.nodes.length)} />
+<Tally
+  label="Confirmed copies"
+  counted={write?.confirmed ?? []}
+  needed={majority(now.nodes.length)}
+/>
 <div class="copies">
   <Scene state={now} nowTicks={player.nowTicks} {spots} {links} {labelOf}>
     <p class="client" data-status={status}>Client<b>{status}</b></p>
@@ -68,58 +73,62 @@ const buttons: Button<ClusterAction>[] = $derived([
       {@const copy = copyOn(node, write?.entry)}
       <SceneServer {node} spot={spots[node.id]} side={node.id === head ? 'right' : 'below'}>
         {#if node.id === head}<b>{node.machine === 'down' ? 'down' : node.role}</b>{/if}
-        <span class="copy" class:shape={copy !== 'none'} data-concept={copy === 'none' ? undefined : copy}
-          >{copy === 'none' ? '' : write?.text}</span
+        <span
+          class="copy"
+          class:shape={copy !== 'none'}
+          data-concept={copy === 'none' ? undefined : copy}
         >
+          {copy === 'none' ? '' : write?.text}
+        </span>
         {node.machine === 'down' && node.id !== head ? 'down' : WHERE[copy]}
       </SceneServer>
     {/each}
   </Scene>
 </div>
-<ButtonRow {player} {buttons} />
+<Actions {player} {buttons} />
 
 <style>
-  .copies {
-    --scene-height: 17.5rem;
+.copies {
+  --scene-height: 17.5rem;
 
-    max-width: 44rem;
-    margin-inline: auto;
-  }
+  max-width: 44rem;
+  margin-inline: auto;
+}
 
-  .client {
-    position: absolute;
-    inset: 20% auto auto 12%;
-    display: grid;
-    width: 4.8em;
-    margin: 0;
-    padding-block: var(--space-2);
-    translate: -50% -50%;
-    background: var(--surface);
-    border: 2px solid var(--ink);
-    text-align: center;
-  }
+.client {
+  position: absolute;
+  inset: 20% auto auto 12%;
+  display: grid;
+  width: 4.8em;
+  margin: 0;
+  padding-block: var(--space-2);
+  translate: -50% -50%;
+  background: var(--surface);
+  border: 2px solid var(--ink);
+  text-align: center;
+}
 
-  [data-status='waiting'] {
-    background: var(--accent-wash);
-    border-color: var(--c-current);
-  }
+[data-status='waiting'] {
+  background: var(--accent-wash);
+  border-color: var(--c-current);
+}
 
-  [data-status='done'] {
-    background: var(--s-committed);
-    border-color: var(--s-committed);
-    color: var(--on-solid);
-  }
+[data-status='done'] {
+  background: var(--s-committed);
+  border-color: var(--s-committed);
+  color: var(--on-solid);
+}
 
-  .copy {
-    display: grid;
-    place-items: center;
-    box-sizing: border-box;
-    width: 4.4em;
-    height: 1.7em;
-    font-family: var(--font-mono);
-  }
+.copy {
+  display: grid;
+  place-items: center;
+  box-sizing: border-box;
+  width: 4.4em;
+  height: 1.7em;
+  font-family: var(--font-mono);
+}
 
-  .copy:not(.shape) {
-    border: 1px solid var(--line-strong);
-  }
+.copy:not(.shape) {
+  border: 1px solid var(--line-strong);
+}
 </style>

@@ -10,4 +10,8 @@ await prepare(figureEight);
 import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
 </script>
 
-<ClusterFigure scenario={figureEight} stage="logs" question="Three of five servers have the entry. Is it safe?" />
+<ClusterFigure
+  scenario={figureEight}
+  stage="logs"
+  question="Three of five servers have the entry. Is it safe?"
+/>

@@ -21,11 +21,17 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: KEEP_SOLUTION,
-    message: 'Crash the leader and then its successor, restart one server, and crash another. Any three servers include one that has the entry, and only a server with the entry can win their votes.',
+    message:
+      'Crash the leader and then its successor, restart one server, and crash another. Any three servers include one that has the entry, and only a server with the entry can win their votes.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <ClusterFigure scenario={keepOne} {player} id="keep-one" question="Can an acknowledged write be lost?" />
+    <ClusterFigure
+      scenario={keepOne}
+      {player}
+      id="keep-one"
+      question="Can an acknowledged write be lost?"
+    />
   {/snippet}
 </HistoryExercise>

@@ -22,7 +22,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: LOSE_SOLUTION,
-    message: 'Isolate the leader and write, so that the entry reaches only the leader’s disk. The other servers elect a new leader, whose first entry has the same index. When the network heals, the old leader sees the higher term and replaces its conflicting entry.',
+    message:
+      'Isolate the leader and write, so that the entry reaches only the leader’s disk. The other servers elect a new leader, whose first entry has the same index. When the network heals, the old leader sees the higher term and replaces its conflicting entry.',
   }}
   {children}
 >

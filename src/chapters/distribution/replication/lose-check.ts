@@ -1,9 +1,9 @@
 // The check for the exercise that loses an entry that never reached a majority.
 
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import { FIRST_CLIENT, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';

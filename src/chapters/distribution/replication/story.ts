@@ -1,9 +1,13 @@
 // The captions and message labels of the replication drawing, which follows the latest write.
 
-import { majority, type WorldEvent } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { majority, type WorldEvent } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import { type ClusterState, type CommandView, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import {
+  type ClusterState,
+  type CommandView,
+  leadersOf,
+} from '../../../kit/worlds/projections/cluster.ts';
 import type { OperationView } from '../../../kit/worlds/projections/cluster-clients.ts';
 import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';

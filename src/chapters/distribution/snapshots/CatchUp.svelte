@@ -22,7 +22,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Overwrite x many times, and then heal the network. The log contains every value that x has had, but the snapshot contains only one.',
+    message:
+      'Overwrite x many times, and then heal the network. The log contains every value that x has had, but the snapshot contains only one.',
   }}
   {children}
 >

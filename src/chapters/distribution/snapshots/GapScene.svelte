@@ -2,13 +2,13 @@
 // Draws the leader's log above C's, aligned by index, with the snapshot that fills C's gap.
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
+import { plural } from '../../../kit/ui/format.ts';
 import { type LogView, lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import ButtonRow, { type Button } from '../../../kit/worlds/raft/ButtonRow.svelte';
 import Scene from '../../../kit/worlds/raft/Scene.svelte';
 import type { Spots } from '../../../kit/worlds/raft/scene.ts';
 import type { ClusterScenario } from '../../../kit/worlds/raft/world.ts';
-import { plural } from '../../../kit/ui/format.ts';
 import { away, C, heal } from './scenario.ts';
 import { stage } from './stages.ts';
 import { catchUpOf, labelOf } from './story.ts';
@@ -55,7 +55,11 @@ const buttons: Button<ClusterAction>[] = $derived([
     </p>
   {/if}
   {#each entries as { index, persisted } (index)}
-    <p class="shape" data-concept={persisted ? 'durable' : 'volatile'} style:grid-column={span(index, index)}>
+    <p
+      class="shape"
+      data-concept={persisted ? 'durable' : 'volatile'}
+      style:grid-column={span(index, index)}
+    >
       {index}
     </p>
   {/each}
@@ -76,9 +80,18 @@ const buttons: Button<ClusterAction>[] = $derived([
         {@render cells(follower.log)}
         {#if needsSnapshot}
           <p class="missing discarded" style:grid-column={span(has + 1, source.log.base)}>
-            <span class="fill" style:transform="scaleX({transfer ? transfer.receivedBytes / transfer.totalBytes : 0})"></span>
+            <span
+              class="fill"
+              style:transform="scaleX({transfer
+                ? transfer.receivedBytes / transfer.totalBytes
+                : 0})"
+            ></span>
             <b>{range(has + 1, source.log.base)} missing</b>
-            <span>{transfer?.receivedBytes ? `${transfer.receivedBytes} of ${transfer.totalBytes} bytes` : `not in ${letterOf(source.id)}’s log`}</span>
+            <span>
+              {transfer?.receivedBytes
+                ? `${transfer.receivedBytes} of ${transfer.totalBytes} bytes`
+                : `not in ${letterOf(source.id)}’s log`}
+            </span>
           </p>
         {/if}
         {#each source.log.entries.filter(({ index }) => index > has) as { index } (index)}
@@ -87,90 +100,91 @@ const buttons: Button<ClusterAction>[] = $derived([
       </div>
       <p class="name">
         <span class="node" data-node={C}>C</span>
-        Follower’s log: <b>{has < last ? `${plural(last - has, 'entry', 'entries')} behind` : 'up to date'}</b>
+        Follower’s log:
+        <b>{has < last ? `${plural(last - has, 'entry', 'entries')} behind` : 'up to date'}</b>
       </p>
     </div>
   </Scene>
 </div>
-<ButtonRow {player} {buttons} />
+<Actions {player} {buttons} />
 
 <style>
-  .gap {
-    max-width: 46rem;
-    margin-inline: auto;
-  }
+.gap {
+  max-width: 46rem;
+  margin-inline: auto;
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .row {
-    position: absolute;
-    inset: 0 0 auto;
-    display: grid;
-    gap: var(--space-2);
-  }
+.row {
+  position: absolute;
+  inset: 0 0 auto;
+  display: grid;
+  gap: var(--space-2);
+}
 
-  .follower {
-    inset-block-start: 68%;
-  }
+.follower {
+  inset-block-start: 68%;
+}
 
-  .name {
-    display: flex;
-    gap: 0.4em;
-    align-items: center;
-    font-size: var(--text-ui);
-  }
+.name {
+  display: flex;
+  gap: 0.4em;
+  align-items: center;
+  font-size: var(--text-ui);
+}
 
-  .node {
-    font-size: 1em;
-  }
+.node {
+  font-size: 1em;
+}
 
-  .log {
-    display: grid;
-    grid-template-columns: var(--columns);
-    height: 4.4em;
-    background: var(--surface);
-  }
+.log {
+  display: grid;
+  grid-template-columns: var(--columns);
+  height: 4.4em;
+  background: var(--surface);
+}
 
-  .log p {
-    position: relative;
-    display: grid;
-    grid-row: 1;
-    place-content: center;
-    margin-inline: 1px;
-    overflow: hidden;
-    text-align: center;
-  }
+.log p {
+  position: relative;
+  display: grid;
+  grid-row: 1;
+  place-content: center;
+  margin-inline: 1px;
+  overflow: hidden;
+  text-align: center;
+}
 
-  .snapshot {
-    background: var(--c-durable-wash);
-    border: 2.5px solid var(--c-durable);
-    border-radius: 8px;
-  }
+.snapshot {
+  background: var(--c-durable-wash);
+  border: 2.5px solid var(--c-durable);
+  border-radius: 8px;
+}
 
-  .missing {
-    border: 1.5px dotted var(--ink-soft);
-    color: var(--ink-soft);
-  }
+.missing {
+  border: 1.5px dotted var(--ink-soft);
+  color: var(--ink-soft);
+}
 
-  .discarded {
-    isolation: isolate;
-    color: var(--ink);
-    border: 2px dashed var(--c-current);
-  }
+.discarded {
+  isolation: isolate;
+  color: var(--ink);
+  border: 2px dashed var(--c-current);
+}
 
-  .fill {
-    position: absolute;
-    inset: 0;
-    z-index: -1;
-    background: color-mix(in srgb, var(--c-durable) 28%, var(--surface));
-    transform-origin: left;
-  }
+.fill {
+  position: absolute;
+  inset: 0;
+  z-index: -1;
+  background: color-mix(in srgb, var(--c-durable) 28%, var(--surface));
+  transform-origin: left;
+}
 
-  .cut {
-    position: absolute;
-    inset: 45% auto auto calc(36% + var(--space-3));
-    font-weight: 700;
-  }
+.cut {
+  position: absolute;
+  inset: 45% auto auto calc(36% + var(--space-3));
+  font-weight: 700;
+}
 </style>

@@ -1,7 +1,7 @@
 // The progress of C's catch-up, and the captions and message labels of its drawing.
 
-import type { WorldEvent } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';

@@ -2,12 +2,12 @@
 // The chapter's opening figure: orders travel from a client to the disk, and a power cut shows which
 // acknowledgments were premature. The second tab has the log's layout and all of the disk faults.
 import type { SyncMode } from '../../../kit/engine.ts';
-import Icon from '../../../kit/ui/Icon.svelte';
-import Figure from '../../../kit/ui/Figure.svelte';
-import { Player } from '../../../kit/play/player.svelte.ts';
 import { actInPlace } from '../../../kit/play/act-in-place.ts';
+import { Player } from '../../../kit/play/player.svelte.ts';
+import Actions from '../../../kit/ui/Actions.svelte';
+import Figure from '../../../kit/ui/Figure.svelte';
+import Icon from '../../../kit/ui/Icon.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import StageActions from '../../../kit/ui/StageActions.svelte';
 import OrderRows from './OrderRows.svelte';
 import PromiseStage from './PromiseStage.svelte';
 import { promise, SYNCS } from './scenario.ts';
@@ -48,35 +48,42 @@ function crash(): void {
         type="button"
         disabled={cannotWrite !== undefined}
         title={cannotWrite}
-        onclick={() => player.act({ do: 'write', sync })}>Write an order</button
+        onclick={() => player.act({ do: 'write', sync })}
       >
-      <button class="action power" type="button" data-kind={isOff ? undefined : 'fault'} onclick={crash}
-        >{#if isOff}Restart{:else}<Icon name="crash" size={18} />Cut the power{/if}</button
+        Write an order
+      </button>
+      <button
+        class="action power"
+        type="button"
+        data-kind={isOff ? undefined : 'fault'}
+        onclick={crash}
       >
+        {#if isOff}Restart{:else}<Icon name="crash" size={18} />Cut the power{/if}
+      </button>
     </div>
   {/snippet}
 </Figure>
 
 {#snippet faults()}
   <PromiseStage state={player.state} entry={player.entry} />
-  <StageActions {player} />
+  <Actions {player} />
 {/snippet}
 
 <style>
-  .controls {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin-top: var(--space-3);
-  }
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  margin-top: var(--space-3);
+}
 
-  .power {
-    margin-inline-start: auto;
-  }
+.power {
+  margin-inline-start: auto;
+}
 
-  @container figure (width < 40rem) {
-    .controls > :global(.radio-row) {
-      flex-basis: 100%;
-    }
+@container figure (width < 40rem) {
+  .controls > :global(.radio-row) {
+    flex-basis: 100%;
   }
+}
 </style>

@@ -43,10 +43,14 @@ const orders = $derived(
   <p class="head client"><b>Client</b><span>what it was told</span></p>
   <div class="server">
     <p class="head cache">
-      <b>{#if store.phase === 'off'}<Icon name="crash" size={16} />No power{:else}Page cache{/if}</b>
+      <b>
+        {#if store.phase === 'off'}<Icon name="crash" size={16} />No power{:else}Page cache{/if}
+      </b>
       <span>server memory</span>
     </p>
-    <p class="head disk"><b>{lies ? 'Lying disk' : 'Disk'}</b><span>{lies ? 'skips its syncs' : 'durable'}</span></p>
+    <p class="head disk">
+      <b>{lies ? 'Lying disk' : 'Disk'}</b><span>{lies ? 'skips its syncs' : 'durable'}</span>
+    </p>
   </div>
   <ol aria-label="Orders">
     {#each orders as { write, sync, told, verdict, loss, concept, lane } (write)}
@@ -60,9 +64,11 @@ const orders = $derived(
             <span class="loss"><b>{loss[0]}</b> <span>{loss[1]}</span></span>
           {:else}
             <span class="carrier" data-moves style:transform="translateX({lane * 100}%)">
-              <span class="shape order" data-concept={concept}
-                ><span>order {write}{verdict === 'kept' ? ' kept' : ''}</span><span class="sr-only">, {concept}</span></span
-              >
+              <span class="shape order" data-concept={concept}>
+                <span>order {write}{verdict === 'kept' ? ' kept' : ''}</span><span class="sr-only">
+                  , {concept}
+                </span>
+              </span>
             </span>
           {/if}
         </span>
@@ -72,170 +78,170 @@ const orders = $derived(
 </div>
 
 <style>
+.orders {
+  --columns: minmax(0, 1fr) minmax(0, 2fr);
+  --between: var(--space-8);
+  --head: 2.75rem;
+  display: grid;
+  grid-template: var(--head) 16.5rem / var(--columns);
+  column-gap: var(--between);
+}
+
+.head {
+  display: grid;
+  align-content: start;
+  justify-items: center;
+  margin: 0;
+  padding-top: var(--space-1);
+  line-height: 1.2;
+}
+
+.head b {
+  display: flex;
+  align-items: center;
+}
+
+.head span {
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.client {
+  grid-area: 1 / 1;
+}
+
+.server {
+  display: grid;
+  grid-area: 1 / 2 / 3 / 3;
+  grid-template-columns: 1fr 1fr;
+  overflow: hidden;
+  border: 2px solid var(--ink);
+  border-radius: var(--space-2);
+}
+
+.disk {
+  background: var(--band);
+  border-inline-start: 1px solid var(--line-strong);
+}
+
+[data-phase='off'] .cache b {
+  color: var(--c-current);
+}
+
+ol {
+  display: grid;
+  grid-area: 2 / 1 / 3 / 3;
+  grid-template-rows: repeat(var(--rows), minmax(0, 1fr));
+  margin: 0;
+  padding: 0 0 var(--space-1);
+  list-style: none;
+}
+
+li {
+  display: grid;
+  grid-template-columns: var(--columns);
+  column-gap: var(--between);
+  align-items: center;
+  margin: 0;
+}
+
+.receipt,
+.order,
+.loss {
+  display: grid;
+  place-content: center;
+  justify-items: center;
+  box-sizing: border-box;
+  height: min(3.25rem, 16rem / var(--rows) - 0.25rem);
+  border-radius: var(--radius);
+  line-height: 1.2;
+  white-space: nowrap;
+}
+
+.receipt {
+  border: var(--stroke) dotted var(--line-strong);
+  color: var(--ink-soft);
+}
+
+.receipt:is([data-told='durable'], [data-told='written']) {
+  border: var(--stroke) solid;
+  color: var(--right);
+}
+
+.receipt span,
+.loss span {
+  font-size: var(--text-label);
+}
+
+.receipt span {
+  color: var(--ink);
+}
+
+.carrier {
+  display: block;
+  width: 50%;
+}
+
+.order {
+  width: min(86%, 10rem);
+  margin-inline: auto;
+  font-weight: 600;
+}
+
+.loss {
+  margin-inline: var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) dotted var(--line-strong);
+  color: var(--ink-soft);
+}
+
+:is([data-outcome='lost'], [data-outcome='broken']) .loss {
+  background: var(--wrong);
+  border: 0;
+  color: var(--on-solid);
+}
+
+@container figure (width < 40rem) {
   .orders {
-    --columns: minmax(0, 1fr) minmax(0, 2fr);
-    --between: var(--space-8);
-    --head: 2.75rem;
-    display: grid;
-    grid-template: var(--head) 16.5rem / var(--columns);
-    column-gap: var(--between);
-  }
-
-  .head {
-    display: grid;
-    align-content: start;
-    justify-items: center;
-    margin: 0;
-    padding-top: var(--space-1);
-    line-height: 1.2;
-  }
-
-  .head b {
-    display: flex;
-    align-items: center;
-  }
-
-  .head span {
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  .client {
-    grid-area: 1 / 1;
-  }
-
-  .server {
-    display: grid;
-    grid-area: 1 / 2 / 3 / 3;
-    grid-template-columns: 1fr 1fr;
-    overflow: hidden;
-    border: 2px solid var(--ink);
-    border-radius: var(--space-2);
-  }
-
-  .disk {
-    background: var(--band);
-    border-inline-start: 1px solid var(--line-strong);
-  }
-
-  [data-phase='off'] .cache b {
-    color: var(--c-current);
-  }
-
-  ol {
-    display: grid;
-    grid-area: 2 / 1 / 3 / 3;
-    grid-template-rows: repeat(var(--rows), minmax(0, 1fr));
-    margin: 0;
-    padding: 0 0 var(--space-1);
-    list-style: none;
-  }
-
-  li {
-    display: grid;
-    grid-template-columns: var(--columns);
-    column-gap: var(--between);
-    align-items: center;
-    margin: 0;
-  }
-
-  .receipt,
-  .order,
-  .loss {
-    display: grid;
-    place-content: center;
-    justify-items: center;
-    box-sizing: border-box;
-    height: min(3.25rem, 16rem / var(--rows) - 0.25rem);
-    border-radius: var(--radius);
-    line-height: 1.2;
-    white-space: nowrap;
-  }
-
-  .receipt {
-    border: var(--stroke) dotted var(--line-strong);
-    color: var(--ink-soft);
-  }
-
-  .receipt:is([data-told='durable'], [data-told='written']) {
-    border: var(--stroke) solid;
-    color: var(--right);
+    --columns: 8.25rem minmax(0, 1fr);
+    --between: var(--space-2);
   }
 
   .receipt span,
   .loss span {
-    font-size: var(--text-label);
+    font-size: var(--text-min);
   }
 
-  .receipt span {
-    color: var(--ink);
-  }
-
-  .carrier {
-    display: block;
-    width: 50%;
-  }
-
+  .receipt b,
+  .loss b,
   .order {
-    width: min(86%, 10rem);
-    margin-inline: auto;
-    font-weight: 600;
+    font-size: 0.875rem;
   }
 
   .loss {
-    margin-inline: var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) dotted var(--line-strong);
-    color: var(--ink-soft);
+    margin-inline: var(--space-1);
+    line-height: 1.1;
+    text-align: center;
+    white-space: normal;
   }
 
-  :is([data-outcome='lost'], [data-outcome='broken']) .loss {
-    background: var(--wrong);
-    border: 0;
-    color: var(--on-solid);
+  .order {
+    padding-inline: var(--space-2);
+    text-align: center;
+    white-space: normal;
+  }
+}
+
+@container figure (width < 21rem) {
+  .orders {
+    --columns: 7.25rem minmax(0, 1fr);
+    --between: var(--space-1);
   }
 
-  @container figure (width < 40rem) {
-    .orders {
-      --columns: 8.25rem minmax(0, 1fr);
-      --between: var(--space-2);
-    }
-
-    .receipt span,
-    .loss span {
-      font-size: var(--text-min);
-    }
-
-    .receipt b,
-    .loss b,
-    .order {
-      font-size: 0.875rem;
-    }
-
-    .loss {
-      margin-inline: var(--space-1);
-      line-height: 1.1;
-      text-align: center;
-      white-space: normal;
-    }
-
-    .order {
-      padding-inline: var(--space-2);
-      text-align: center;
-      white-space: normal;
-    }
+  .head b,
+  .loss b,
+  .order {
+    font-size: var(--text-min);
   }
-
-  @container figure (width < 21rem) {
-    .orders {
-      --columns: 7.25rem minmax(0, 1fr);
-      --between: var(--space-1);
-    }
-
-    .head b,
-    .loss b,
-    .order {
-      font-size: var(--text-min);
-    }
-  }
+}
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The figure of the acknowledged-writes exercises, which shows the acknowledgment that each write
 // received and whether the write survives a power cut.
-import Figure from '../../../kit/ui/Figure.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import PromiseStage from './PromiseStage.svelte';
 import { promise } from './scenario.ts';
 

@@ -37,22 +37,22 @@ const currentBoxes = $derived(layout.columns.find(({ write }) => write === curre
 </p>
 
 <style>
-  .strip {
-    grid-area: strip;
-  }
+.strip {
+  grid-area: strip;
+}
 
-  .scale {
-    margin: 0;
-    position: relative;
-    grid-area: scale;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
+.scale {
+  margin: 0;
+  position: relative;
+  grid-area: scale;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
 
-  .scale span {
-    position: absolute;
-    top: 0.35rem;
-    translate: -50% 0;
-  }
+.scale span {
+  position: absolute;
+  top: 0.35rem;
+  translate: -50% 0;
+}
 </style>

@@ -11,10 +11,14 @@
 // The records of a log are contiguous and equal in size, so the columns also draw the log to scale.
 // A second log, created after a restart, continues to the right.
 
-import { type Recorded, SECTOR_BYTES } from '../../../kit/engine.ts';
 import type { LaneBox } from '../../../kit/draw/file-lanes.ts';
+import { type Recorded, SECTOR_BYTES } from '../../../kit/engine.ts';
 import type { Concept } from '../../../kit/play/caption.ts';
-import { conceptOf, type Segment, type SegmentState } from '../../../kit/worlds/projections/files.ts';
+import {
+  conceptOf,
+  type Segment,
+  type SegmentState,
+} from '../../../kit/worlds/projections/files.ts';
 import type { StoreState, WriteState } from '../../../kit/worlds/projections/store.ts';
 import {
   type Acknowledgment,

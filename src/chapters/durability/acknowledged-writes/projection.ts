@@ -10,7 +10,11 @@
 
 import type { Projection, Recorded } from '../../../kit/engine.ts';
 import type { FileState, Segment } from '../../../kit/worlds/projections/files.ts';
-import { projectStore, type StoreState, type WriteState } from '../../../kit/worlds/projections/store.ts';
+import {
+  projectStore,
+  type StoreState,
+  type WriteState,
+} from '../../../kit/worlds/projections/store.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
 
 /** Events that this figure emits when the reader injects a disk fault. */

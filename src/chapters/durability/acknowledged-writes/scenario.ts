@@ -8,7 +8,7 @@
 // (the only manifest does not change here).
 
 import { type Recorded, Recorder, type SyncMode } from '../../../kit/engine.ts';
-import type { Context, Cut, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Context, Cut, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { NO_STORE } from '../../../kit/worlds/projections/store.ts';
 import {
   applyStoreAction,
@@ -196,11 +196,17 @@ function buttons({ store, lies, syncWillFail }: PromiseState): ActionButton<Prom
   ];
 }
 
-function button(action: PromiseAction, unavailable: string | undefined): ActionButton<PromiseAction> {
+function button(
+  action: PromiseAction,
+  unavailable: string | undefined,
+): ActionButton<PromiseAction> {
   return unavailable === undefined ? { action } : { action, unavailable };
 }
 
-function fault(action: PromiseAction, unavailable: string | undefined): ActionButton<PromiseAction> {
+function fault(
+  action: PromiseAction,
+  unavailable: string | undefined,
+): ActionButton<PromiseAction> {
   return { ...button(action, unavailable), kind: 'fault' };
 }
 

@@ -2,9 +2,9 @@
 // Exercise: lose a synced file because its directory entry was never synced.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import { losesSynced, SOLUTION } from '../../contribute/lose-synced/check.ts';
 import Disk from '../../../kit/worlds/disk/Disk.svelte';
 import { disk } from '../../../kit/worlds/disk/scenario.ts';
+import { losesSynced, SOLUTION } from '../../contribute/lose-synced/check.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 const diskAtStart: typeof disk = { ...disk, script: [] };
@@ -22,7 +22,8 @@ const diskAtStart: typeof disk = { ...disk, script: [] };
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Append an order and sync the file, but not the directory. After the power cut, the data is on disk but no directory entry refers to it.',
+    message:
+      'Append an order and sync the file, but not the directory. After the power cut, the data is on disk but no directory entry refers to it.',
   }}
   {children}
 >

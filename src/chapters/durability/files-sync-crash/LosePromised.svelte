@@ -21,11 +21,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: LIED_TO,
-    message: 'Let the disk lie, write with sync full, cut the power, and choose “Restart: all lost”. The store behaves correctly, but the disk doesn’t.',
+    message:
+      'Let the disk lie, write with sync full, cut the power, and choose “Restart: all lost”. The store behaves correctly, but the disk doesn’t.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <Promises {player} id="lose-promised" question="Can a store guarantee durability on a disk that lies?" />
+    <Promises
+      {player}
+      id="lose-promised"
+      question="Can a store guarantee durability on a disk that lies?"
+    />
   {/snippet}
 </HistoryExercise>

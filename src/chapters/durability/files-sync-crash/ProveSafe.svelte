@@ -91,25 +91,32 @@ const count = (value: number) => value.toLocaleString('en-US');
   {children}
 >
   {#snippet arena()}
-    <Promises {player} id="prove-safe" question="Can you write three orders that survive any power cut?" />
+    <Promises
+      {player}
+      id="prove-safe"
+      question="Can you write three orders that survive any power cut?"
+    />
     <div class="proof">
       <p class="buttons">
         {#if running}
           <button class="action" type="button" onclick={stop}>Stop</button>
         {:else}
-          <button class="action" type="button" onclick={tryAll}
-            >Run the crash test, {SEEDS} seeds</button
-          >
+          <button class="action" type="button" onclick={tryAll}>
+            Run the crash test, {SEEDS} seeds
+          </button>
         {/if}
         {#if !running && proof?.loss}
           <button class="action" type="button" onclick={showLoss}>Show the first loss</button>
         {/if}
       </p>
-      <progress value={proof?.runs ?? 0} max={proof?.runsInAll ?? 1} aria-label="Runs completed"></progress>
+      <progress value={proof?.runs ?? 0} max={proof?.runsInAll ?? 1} aria-label="Runs completed"
+      ></progress>
       <dl>
         <div>
           <dt>runs</dt>
-          <dd>{count(proof?.runs ?? 0)}{running && proof ? ` of ${count(proof.runsInAll)}` : ''}</dd>
+          <dd>
+            {count(proof?.runs ?? 0)}{running && proof ? ` of ${count(proof.runsInAll)}` : ''}
+          </dd>
         </div>
         <div>
           <dt>crash points</dt>
@@ -137,69 +144,69 @@ const count = (value: number) => value.toLocaleString('en-US');
 </Exercise>
 
 <style>
-  .proof {
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-  }
+.proof {
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+}
 
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin: 0 0 var(--space-3);
-  }
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  margin: 0 0 var(--space-3);
+}
 
-  progress {
-    display: block;
-    width: 100%;
-    height: 6px;
-    appearance: none;
-    background: var(--band);
-    border: 0;
-  }
+progress {
+  display: block;
+  width: 100%;
+  height: 6px;
+  appearance: none;
+  background: var(--band);
+  border: 0;
+}
 
-  progress::-webkit-progress-bar {
-    background: var(--band);
-  }
+progress::-webkit-progress-bar {
+  background: var(--band);
+}
 
-  progress::-webkit-progress-value {
-    background: var(--ink);
-  }
+progress::-webkit-progress-value {
+  background: var(--ink);
+}
 
-  progress::-moz-progress-bar {
-    background: var(--ink);
-  }
+progress::-moz-progress-bar {
+  background: var(--ink);
+}
 
-  dl {
-    display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    gap: var(--space-3) var(--space-4);
-    margin: var(--space-3) 0 0;
-  }
+dl {
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+  gap: var(--space-3) var(--space-4);
+  margin: var(--space-3) 0 0;
+}
 
-  dl div {
-    padding-inline-start: var(--space-2);
-    border-inline-start: 3px solid var(--line);
-  }
+dl div {
+  padding-inline-start: var(--space-2);
+  border-inline-start: 3px solid var(--line);
+}
 
-  dt {
-    font-size: var(--text-label);
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
+dt {
+  font-size: var(--text-label);
+  font-weight: 400;
+  color: var(--ink-soft);
+}
 
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    font-weight: 600;
-  }
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+  font-size: 1rem;
+  font-weight: 600;
+}
 
-  [data-lost] {
-    border-color: var(--c-corrupt) !important;
-  }
+[data-lost] {
+  border-color: var(--c-corrupt) !important;
+}
 
-  [data-lost] dd {
-    color: var(--c-corrupt);
-  }
+[data-lost] dd {
+  color: var(--c-corrupt);
+}
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The chapter's opening figure, which shows writes sharing syncs. The second tab has every setting.
-import Figure from '../../../kit/ui/Figure.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import StageActions from '../../../kit/ui/StageActions.svelte';
+import Actions from '../../../kit/ui/Actions.svelte';
+import Figure from '../../../kit/ui/Figure.svelte';
 import FunnelStage from './FunnelStage.svelte';
 import GroupStage from './GroupStage.svelte';
 import { groupCommit } from './scenario.ts';
@@ -23,5 +24,5 @@ import { groupCommit } from './scenario.ts';
 
 {#snippet timeline(player: PlayerOf<typeof groupCommit>)}
   <GroupStage {player} />
-  <StageActions {player} />
+  <Actions {player} />
 {/snippet}

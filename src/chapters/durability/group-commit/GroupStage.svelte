@@ -122,7 +122,11 @@ function change(rule: Partial<Rules>, everyTicks?: number): void {
   {#each shownKnobs as knob (knob.label)}
     <label>
       <span>{knob.label}</span>
-      <select class="control control-mono" value={knob.value} onchange={({ currentTarget }) => knob.set(Number(currentTarget.value))}>
+      <select
+        class="control control-mono"
+        value={knob.value}
+        onchange={({ currentTarget }) => knob.set(Number(currentTarget.value))}
+      >
         {#each choicesOf(knob) as value (value)}<option {value}>{knob.show(value)}</option>{/each}
       </select>
     </label>
@@ -133,26 +137,38 @@ function change(rule: Partial<Rules>, everyTicks?: number): void {
   <p class="lane-label">clients</p>
   <div class="clients">
     {#each bars as { client, lane, queued, written } (client.id)}
-      <span class="queued" style="{style(queued)};--lane:{lane}" data-current={client.id === current ? '' : undefined}></span>
+      <span
+        class="queued"
+        style="{style(queued)};--lane:{lane}"
+        data-current={client.id === current ? '' : undefined}
+      ></span>
       {#if written}
         <span
           class="shape written"
           style="{style(written)};--lane:{lane}"
           data-concept={client.answeredTicks === NOT_YET ? 'volatile' : 'durable'}
           data-current={client.id === current ? '' : undefined}
-          ><span>{client.answeredTicks === NOT_YET
-              ? client.id
-              : ((client.answeredTicks - client.arrivedTicks) / 10).toFixed(1)}</span></span
         >
+          <span>
+            {client.answeredTicks === NOT_YET
+              ? client.id
+              : ((client.answeredTicks - client.arrivedTicks) / 10).toFixed(1)}
+          </span>
+        </span>
       {/if}
     {/each}
   </div>
   <p class="lane-label">disk</p>
   <div class="disk">
     {#each syncs as { sync, index, members, ...bar } (index)}
-      <span class="sync" style={style(bar)} data-done={sync.doneTicks === NOT_YET ? undefined : ''} data-kind={sync.kind}
-        ><span>{sync.kind === 'records' ? members : KIND_LABELS[sync.kind]}</span></span
+      <span
+        class="sync"
+        style={style(bar)}
+        data-done={sync.doneTicks === NOT_YET ? undefined : ''}
+        data-kind={sync.kind}
       >
+        <span>{sync.kind === 'records' ? members : KIND_LABELS[sync.kind]}</span>
+      </span>
     {/each}
   </div>
   <div class="axis" aria-hidden="true">
@@ -170,7 +186,10 @@ function change(rule: Partial<Rules>, everyTicks?: number): void {
 
 <dl class="sums">
   {#each sums as [name, value] (name)}
-    <div><dt>{name}</dt><dd>{value}</dd></div>
+    <div>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
+    </div>
   {/each}
 </dl>
 <p class="legend">
@@ -180,167 +199,170 @@ function change(rule: Partial<Rules>, everyTicks?: number): void {
 </p>
 
 <style>
+.knobs {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-6);
+  margin-bottom: var(--space-3);
+}
+
+.knobs label {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+  color: var(--ink-soft);
+}
+
+.time {
+  --row: 1.3rem;
+  position: relative;
+}
+
+.lane-label {
+  margin: 0;
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.clients {
+  position: relative;
+  height: calc(var(--lanes) * var(--row));
+  background: repeating-linear-gradient(
+    var(--band) 0 var(--row),
+    transparent var(--row) calc(2 * var(--row))
+  );
+}
+
+.queued,
+.written {
+  position: absolute;
+  top: calc(var(--lane) * var(--row));
+  height: var(--row);
+}
+
+.queued::before {
+  position: absolute;
+  inset-inline: 0;
+  top: calc(50% - 1px);
+  height: 2px;
+  content: '';
+  background: var(--ink-soft);
+}
+
+.queued[data-current]::before {
+  background: var(--c-current);
+}
+
+.queued::after {
+  position: absolute;
+  left: -3px;
+  top: calc(50% - 3px);
+  width: 6px;
+  height: 6px;
+  content: '';
+  background: var(--ink-soft);
+  border-radius: 50%;
+}
+
+.written {
+  z-index: 1;
+  display: grid;
+  place-items: center;
+  height: calc(var(--row) - 2px);
+  margin-top: 1px;
+  overflow: hidden;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  line-height: 1;
+  white-space: nowrap;
+}
+
+.disk {
+  position: relative;
+  height: 2rem;
+  border-block: 1px solid var(--line);
+}
+
+.sync {
+  position: absolute;
+  inset-block: 2px;
+  display: grid;
+  place-items: center;
+  overflow: hidden;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  background: repeating-linear-gradient(-45deg, var(--line) 0 2px, transparent 2px 6px);
+  border: 1.5px solid var(--ink);
+}
+
+.sync[data-done] {
+  background: var(--ink);
+  border-inline-end-color: var(--ground);
+  color: var(--ground);
+}
+
+.sync[data-kind='header'][data-done],
+.sync[data-kind='name'][data-done] {
+  color: var(--ink);
+  background: var(--band);
+  border-color: var(--ink);
+}
+
+.sync > span {
+  padding-inline: 2px;
+}
+
+.sync:not([data-done]) > span {
+  background: var(--surface);
+}
+
+.axis {
+  position: relative;
+  height: 1.3rem;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.axis span {
+  position: absolute;
+  padding-inline-start: 3px;
+  border-inline-start: 1px solid var(--line-strong);
+}
+
+.now {
+  position: absolute;
+  top: 1.2rem;
+  bottom: 1.3rem;
+  width: 2px;
+  margin-inline-start: -1px;
+  background: var(--c-current);
+  pointer-events: none;
+}
+
+.log {
+  min-height: 4rem;
+}
+
+.legend {
+  margin: var(--space-2) 0 0;
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+@container figure (width < 40rem) {
   .knobs {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-6);
-    margin-bottom: var(--space-3);
+    display: grid;
+    gap: var(--space-1);
   }
 
   .knobs label {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    color: var(--ink-soft);
+    justify-content: space-between;
   }
 
-  .time {
-    --row: 1.3rem;
-    position: relative;
+  .written span,
+  .axis span:nth-child(even) {
+    visibility: hidden;
   }
-
-  .lane-label {
-    margin: 0;
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  .clients {
-    position: relative;
-    height: calc(var(--lanes) * var(--row));
-    background: repeating-linear-gradient(var(--band) 0 var(--row), transparent var(--row) calc(2 * var(--row)));
-  }
-
-  .queued,
-  .written {
-    position: absolute;
-    top: calc(var(--lane) * var(--row));
-    height: var(--row);
-  }
-
-  .queued::before {
-    position: absolute;
-    inset-inline: 0;
-    top: calc(50% - 1px);
-    height: 2px;
-    content: '';
-    background: var(--ink-soft);
-  }
-
-  .queued[data-current]::before {
-    background: var(--c-current);
-  }
-
-  .queued::after {
-    position: absolute;
-    left: -3px;
-    top: calc(50% - 3px);
-    width: 6px;
-    height: 6px;
-    content: '';
-    background: var(--ink-soft);
-    border-radius: 50%;
-  }
-
-  .written {
-    z-index: 1;
-    display: grid;
-    place-items: center;
-    height: calc(var(--row) - 2px);
-    margin-top: 1px;
-    overflow: hidden;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    line-height: 1;
-    white-space: nowrap;
-  }
-
-.disk {
-    position: relative;
-    height: 2rem;
-    border-block: 1px solid var(--line);
-  }
-
-  .sync {
-    position: absolute;
-    inset-block: 2px;
-    display: grid;
-    place-items: center;
-    overflow: hidden;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    background: repeating-linear-gradient(-45deg, var(--line) 0 2px, transparent 2px 6px);
-    border: 1.5px solid var(--ink);
-  }
-
-  .sync[data-done] {
-    background: var(--ink);
-    border-inline-end-color: var(--ground);
-    color: var(--ground);
-  }
-
-  .sync[data-kind='header'][data-done],
-  .sync[data-kind='name'][data-done] {
-    color: var(--ink);
-    background: var(--band);
-    border-color: var(--ink);
-  }
-
-  .sync > span {
-    padding-inline: 2px;
-  }
-
-  .sync:not([data-done]) > span {
-    background: var(--surface);
-  }
-
-  .axis {
-    position: relative;
-    height: 1.3rem;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  .axis span {
-    position: absolute;
-    padding-inline-start: 3px;
-    border-inline-start: 1px solid var(--line-strong);
-  }
-
-  .now {
-    position: absolute;
-    top: 1.2rem;
-    bottom: 1.3rem;
-    width: 2px;
-    margin-inline-start: -1px;
-    background: var(--c-current);
-    pointer-events: none;
-  }
-
-  .log {
-    min-height: 4rem;
-  }
-
-  .legend {
-    margin: var(--space-2) 0 0;
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  @container figure (width < 40rem) {
-    .knobs {
-      display: grid;
-      gap: var(--space-1);
-    }
-
-    .knobs label {
-      justify-content: space-between;
-    }
-
-    .written span,
-    .axis span:nth-child(even) {
-      visibility: hidden;
-    }
-  }
+}
 </style>

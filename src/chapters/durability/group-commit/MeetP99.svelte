@@ -23,7 +23,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Use groups of eight and a delay of 4.0 ms. The worst-case latency is the delay plus one 2.0 ms sync.',
+    message:
+      'Use groups of eight and a delay of 4.0 ms. The worst-case latency is the delay plus one 2.0 ms sync.',
   }}
   {children}
 >

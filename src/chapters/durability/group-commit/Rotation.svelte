@@ -1,5 +1,7 @@
 <script lang="ts">
 // The log rotation figure, which shows how each log's header links it to the previous log.
+
+import { currentBytes } from '../../../kit/draw/file-lanes.ts';
 import {
   describeBatch,
   describeLog,
@@ -7,10 +9,9 @@ import {
   type Recorded,
   WAL_FORMAT,
 } from '../../../kit/engine.ts';
-import { currentBytes } from '../../../kit/draw/file-lanes.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { bytesOf } from '../../../kit/worlds/projections/files.ts';
 import RotationStage from './RotationStage.svelte';
 import { rotation } from './rotation.ts';

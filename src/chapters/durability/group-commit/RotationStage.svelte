@@ -2,11 +2,11 @@
 // The stage of the log rotation figure: one row per log, with its header's link to the previous
 // log.
 
-import { FileHeader } from '../../../kit/engine.ts';
 import LogRow from '../../../kit/draw/LogRow.svelte';
+import { FileHeader } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { bytesOf, conceptAt } from '../../../kit/worlds/projections/files.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { bytesOf, conceptAt } from '../../../kit/worlds/projections/files.ts';
 import { LOG_BYTES, type rotation } from './rotation.ts';
 
 let { player }: { player: PlayerOf<typeof rotation> } = $props();
@@ -62,55 +62,58 @@ const tables = $derived(now.tables.filter(({ live }) => live));
 <p class="rest">
   In memory: {plural(now.memtable.length + now.frozen.length, 'entry', 'entries')}.
   {#if tables.length > 0}In {tables.length === 1 ? 'a table' : `${tables.length} tables`}:
-    {plural(tables.reduce((sum, { entries }) => sum + entries, 0), 'entry', 'entries')}, whose logs are obsolete.{:else}No table yet,
-    so every log is needed.{/if}
+    {plural(
+      tables.reduce((sum, { entries }) => sum + entries, 0),
+      'entry',
+      'entries',
+    )}, whose logs are obsolete.{:else}No table yet, so every log is needed.{/if}
 </p>
 
 <style>
-  .logs {
-    display: grid;
-    gap: var(--space-3);
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+.logs {
+  display: grid;
+  gap: var(--space-3);
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
 
-  .logs > li {
-    margin: 0;
-    padding-inline-start: var(--space-3);
-    border-inline-start: 3px solid var(--line-strong);
-  }
+.logs > li {
+  margin: 0;
+  padding-inline-start: var(--space-3);
+  border-inline-start: 3px solid var(--line-strong);
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .name {
-    display: flex;
-    gap: var(--space-4);
-    justify-content: space-between;
-    font-weight: 600;
-  }
+.name {
+  display: flex;
+  gap: var(--space-4);
+  justify-content: space-between;
+  font-weight: 600;
+}
 
-  .mono,
-  .size,
-  b {
-    font-family: var(--font-mono);
-  }
+.mono,
+.size,
+b {
+  font-family: var(--font-mono);
+}
 
-  .size {
-    font-size: var(--text-label);
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
+.size {
+  font-size: var(--text-label);
+  font-weight: 400;
+  color: var(--ink-soft);
+}
 
-  .link {
-    margin-block: var(--space-1);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.link {
+  margin-block: var(--space-1);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .rest {
-    margin-top: var(--space-3);
-  }
+.rest {
+  margin-top: var(--space-3);
+}
 </style>

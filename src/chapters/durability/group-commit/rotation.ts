@@ -6,7 +6,7 @@
 
 import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { NO_STORE, projectStore, type StoreState } from '../../../kit/worlds/projections/store.ts';
 import {
   applyStoreAction,

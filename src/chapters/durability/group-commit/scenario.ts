@@ -1,7 +1,7 @@
 // The scenario of the group commit figure: clients, a store and a slow disk in virtual time.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { caption, msText, OPENING } from './caption.ts';
 import { type GroupEvent, type Load, Machine, type Rules } from './machine.ts';
 import { type GroupState, NO_GROUPS, projectGroups, syncsDone } from './projection.ts';

@@ -5,9 +5,9 @@ import { untrack } from 'svelte';
 import type { Check } from '../../../kit/exercise/check.ts';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import Figure from '../../../kit/ui/Figure.svelte';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import { losesNothing, losesTheLastTwo, raisesTheDead, SOLUTIONS } from './checks.ts';
 import LogStage from './LogStage.svelte';
 import type { LogBytesState } from './projection.ts';
@@ -37,7 +37,8 @@ const TASKS: readonly Task[] = [
       'Every record has its own checksums. Which bytes of the file are not part of any record?',
       'skip-corrupt can find the first record even if the bytes before it are damaged.',
     ],
-    message: 'Flip any bit in the first 64 bytes. The file header has its own checksum and contains no writes.',
+    message:
+      'Flip any bit in the first 64 bytes. The file header has its own checksum and contains no writes.',
   },
   {
     name: 'raisesTheDead',
@@ -49,7 +50,8 @@ const TASKS: readonly Task[] = [
       'Which write deletes eel? If that write is lost, the earlier value becomes visible again.',
       'A later record must show that the damaged record was durable, or the default mode will treat it as a torn tail.',
     ],
-    message: 'Damage any byte of record 4. skip-corrupt skips the delete, so the earlier put of eel is visible again.',
+    message:
+      'Damage any byte of record 4. skip-corrupt skips the delete, so the earlier put of eel is visible again.',
   },
   {
     name: 'losesTheLastTwo',
@@ -61,7 +63,8 @@ const TASKS: readonly Task[] = [
       'Damage to record 4 alone is corruption, because record 5 shows that it was durable. You must damage record 5 as well.',
       'The frame has its own checksum, so a record with a damaged payload still shows how much of the log was durable.',
     ],
-    message: 'Damage any byte of record 4 and the frame of record 5. Damaging the payload of record 5 is not enough.',
+    message:
+      'Damage any byte of record 4 and the frame of record 5. Damaging the payload of record 5 is not enough.',
   },
 ];
 
@@ -106,16 +109,25 @@ function playSolution(name: Task['name']): void {
 </Figure>
 
 {#each TASKS as { name, id, title, task, check, hints, message }, index (id)}
-  <Exercise {id} label={labels[index] ?? "Exercise"} {title} {check} {hints} bind:this={exercises[index]}>
+  <Exercise
+    {id}
+    label={labels[index] ?? 'Exercise'}
+    {title}
+    {check}
+    {hints}
+    bind:this={exercises[index]}
+  >
     <p>{task}</p>
     {#snippet arena(judge)}
-      <button class="action" type="button" onclick={() => judge(made())}>Check the log above</button>
+      <button class="action" type="button" onclick={() => judge(made())}>
+        Check the log above
+      </button>
     {/snippet}
     {#snippet solution()}
       <p>{message}</p>
-      <button class="action" type="button" onclick={() => playSolution(name)}
-        >Show it in the log above</button
-      >
+      <button class="action" type="button" onclick={() => playSolution(name)}>
+        Show it in the log above
+      </button>
     {/snippet}
   </Exercise>
 {/each}

@@ -1,7 +1,8 @@
 <script lang="ts">
 // The log bytes figure, in which the reader damages a log and sees how recovery handles the damage.
-import Figure from '../../../kit/ui/Figure.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import LogStage from './LogStage.svelte';
 import { lastChangeOf } from './projection.ts';
 import RecordsStage from './RecordsStage.svelte';

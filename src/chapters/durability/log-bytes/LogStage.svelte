@@ -104,78 +104,86 @@ const conceptAt = (offset: number) =>
       type="button"
       data-kind="fault"
       disabled={log.bytes.length === 0}
-      onclick={() => change({ do: 'truncate', size: at })}>Truncate at byte {at}</button
+      onclick={() => change({ do: 'truncate', size: at })}
     >
-    <button class="action" type="button" data-kind="fault" disabled={!isRecord} onclick={copyRecord}
-      >Copy {isRecord ? `record ${row?.key.slice('record '.length)}` : 'this record'} to the end</button
+      Truncate at byte {at}
+    </button>
+    <button
+      class="action"
+      type="button"
+      data-kind="fault"
+      disabled={!isRecord}
+      onclick={copyRecord}
     >
-    <button class="action" type="button" disabled={isWhole} onclick={() => change({ do: 'mend' })}
-      >Restore all bytes</button
-    >
-    <button class="action" type="button" aria-pressed={isComparing} onclick={compare}
-      >Compare four recovery modes</button
-    >
+      Copy {isRecord ? `record ${row?.key.slice('record '.length)}` : 'this record'} to the end
+    </button>
+    <button class="action" type="button" disabled={isWhole} onclick={() => change({ do: 'mend' })}>
+      Restore all bytes
+    </button>
+    <button class="action" type="button" aria-pressed={isComparing} onclick={compare}>
+      Compare four recovery modes
+    </button>
   </div>
 </div>
 
 <style>
-  .stage {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
+.stage {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
+}
 
-  /*
+/*
    * Reserve the final height so that the layout does not shift as the log grows. A grid row is 28
    * px high and the byte editor 60 px.
    */
+.stage :global(.hex) {
+  min-height: calc(var(--rows) * 28px + 60px);
+}
+
+.field-doc {
+  min-height: 1.4em;
+  margin: 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.field-doc b {
+  font-family: var(--font-mono);
+  font-weight: 600;
+  color: var(--ink);
+}
+
+.changes {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  padding-block-start: var(--space-2);
+}
+
+.outcome {
+  display: grid;
+  grid-template-columns: minmax(0, 1.9fr) minmax(0, 1fr);
+  gap: var(--space-4);
+  min-height: 17.5rem;
+}
+
+@container figure (width < 40rem) {
   .stage :global(.hex) {
-    min-height: calc(var(--rows) * 28px + 60px);
+    min-height: calc(var(--rows-narrow) * 28px + 7rem);
   }
-
-  .field-doc {
-    min-height: 1.4em;
-    margin: 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
+  /* Hide the field list, because the line below the grid names the selected field. */
+  .stage :global(.hex .body > ul) {
+    display: none;
   }
-
-  .field-doc b {
-    font-family: var(--font-mono);
-    font-weight: 600;
-    color: var(--ink);
+  /* Override the wide layout's height, which applies until a script measures the screen. */
+  .stage :global(.hex .grid) {
+    max-height: calc(var(--rows-narrow) * 28px) !important;
   }
-
-  .changes {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    padding-block-start: var(--space-2);
-  }
-
   .outcome {
-    display: grid;
-    grid-template-columns: minmax(0, 1.9fr) minmax(0, 1fr);
-    gap: var(--space-4);
-    min-height: 17.5rem;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    min-height: 22rem;
   }
-
-  @container figure (width < 40rem) {
-    .stage :global(.hex) {
-      min-height: calc(var(--rows-narrow) * 28px + 7rem);
-    }
-    /* Hide the field list, because the line below the grid names the selected field. */
-    .stage :global(.hex .body > ul) {
-      display: none;
-    }
-    /* Override the wide layout's height, which applies until a script measures the screen. */
-    .stage :global(.hex .grid) {
-      max-height: calc(var(--rows-narrow) * 28px) !important;
-    }
-    .outcome {
-      grid-template-columns: minmax(0, 1fr);
-      align-content: start;
-      min-height: 22rem;
-    }
-  }
+}
 </style>

@@ -36,67 +36,67 @@ const titles = {
 </div>
 
 <style>
+.result {
+  min-height: 9rem;
+  padding-inline-start: var(--space-4);
+  border-inline-start: 1px solid var(--line-strong);
+}
+
+p {
+  margin: 0;
+}
+
+.title {
+  display: flex;
+  gap: 0.5ch;
+  align-items: center;
+  min-height: var(--target);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+code {
+  padding: 0;
+  background: none;
+  border: 0;
+  font-family: var(--font-mono);
+  color: var(--ink);
+}
+
+.error {
+  padding: var(--space-2) var(--space-3);
+  background: var(--c-corrupt-wash);
+  font-size: var(--text-label);
+  overflow-wrap: anywhere;
+}
+
+dl {
+  display: grid;
+  grid-template-columns: auto 1fr;
+  gap: var(--space-2) var(--space-3);
+  margin: 0;
+  font-size: var(--text-label);
+}
+
+dt,
+dd {
+  margin: 0;
+}
+
+.remark {
+  display: inline-block;
+  color: var(--ink-soft);
+}
+
+[data-right='false'] .remark {
+  color: var(--c-corrupt);
+  font-weight: 600;
+}
+
+@container figure (width < 40rem) {
   .result {
-    min-height: 9rem;
-    padding-inline-start: var(--space-4);
-    border-inline-start: 1px solid var(--line-strong);
-  }
-
-  p {
-    margin: 0;
-  }
-
-  .title {
-    display: flex;
-    gap: 0.5ch;
-    align-items: center;
-    min-height: var(--target);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  code {
     padding: 0;
-    background: none;
     border: 0;
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
-
-  .error {
-    padding: var(--space-2) var(--space-3);
-    background: var(--c-corrupt-wash);
-    font-size: var(--text-label);
-    overflow-wrap: anywhere;
-  }
-
-  dl {
-    display: grid;
-    grid-template-columns: auto 1fr;
-    gap: var(--space-2) var(--space-3);
-    margin: 0;
-    font-size: var(--text-label);
-  }
-
-  dt,
-  dd {
-    margin: 0;
-  }
-
-  .remark {
-    display: inline-block;
-    color: var(--ink-soft);
-  }
-
-  [data-right='false'] .remark {
-    color: var(--c-corrupt);
-    font-weight: 600;
-  }
-
-  @container figure (width < 40rem) {
-    .result {
-      padding: 0;
-      border: 0;
-    }
-  }
+}
 </style>

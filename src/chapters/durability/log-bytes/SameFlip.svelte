@@ -2,8 +2,8 @@
 // A figure that flips the same bit in two logs with the same writes. One log was synced after every
 // write, and the other was never synced.
 import { showMoment } from '../../../kit/exercise/show-moment.ts';
-import Figure from '../../../kit/ui/Figure.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import { caseOf, type LogBytesState, logOf } from './projection.ts';
 import SamePredictions from './SamePredictions.svelte';
 import { flipOf, sameFlip } from './scenario.ts';
@@ -55,8 +55,9 @@ function see(write: number): void {
             data-kind="fault"
             aria-label="record {write + 1}"
             onclick={() => flip(state, write, 'payload')}
-            >{write + 1}</button
           >
+            {write + 1}
+          </button>
         {/each}
       </div>
       <div class="flips full-rows" role="group" aria-label="More changes">
@@ -65,39 +66,43 @@ function see(write: number): void {
           type="button"
           data-kind="fault"
           disabled={logOf(state, 'full').records.length < 5}
-          onclick={() => change(flipOf(state, 4, 'frame'))}>Also flip a bit in record 5’s frame</button
+          onclick={() => change(flipOf(state, 4, 'frame'))}
         >
+          Also flip a bit in record 5’s frame
+        </button>
         <button
           class="action"
           type="button"
           disabled={player.buttons[0]?.unavailable !== undefined}
-          onclick={() => change({ do: 'mend' })}>Restore all bytes</button
+          onclick={() => change({ do: 'mend' })}
         >
+          Restore all bytes
+        </button>
       </div>
     </div>
   {/snippet}
 </Figure>
 
 <style>
-  .logs {
-    display: grid;
-    gap: var(--space-6);
-  }
+.logs {
+  display: grid;
+  gap: var(--space-6);
+}
 
-  .flips {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-  }
+.flips {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+}
 
-  @container figure (width < 40rem) {
-    .flips > span {
-      width: 100%;
-    }
+@container figure (width < 40rem) {
+  .flips > span {
+    width: 100%;
   }
+}
 
-  .flips + .flips {
-    margin-block-start: calc(-1 * var(--space-4));
-  }
+.flips + .flips {
+  margin-block-start: calc(-1 * var(--space-4));
+}
 </style>

@@ -38,8 +38,9 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
             aria-pressed={each.id === chosen}
             onkeydown={(event) => rove(event, head, 'row')}
             onclick={() => onchoose(each.id)}
-            >{cases.length === 1 ? 'what recovery finds' : each.id}</button
           >
+            {cases.length === 1 ? 'what recovery finds' : each.id}
+          </button>
         </th>
       {/each}
     </tr>
@@ -62,8 +63,9 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
           {@const fate = fateOf(each, log, row)}
           {@const concept = fate && FATE_CONCEPTS[fate]}
           <td data-chosen={each.id === chosen ? '' : undefined}>
-            {#if concept}<span class="concept" data-concept={concept}>{fate}</span
-              >{:else if fate === 'unread'}<span class="unread">unread</span>{/if}
+            {#if concept}<span class="concept" data-concept={concept}>
+                {fate}
+              </span>{:else if fate === 'unread'}<span class="unread">unread</span>{/if}
           </td>
         {/each}
       </tr>
@@ -83,131 +85,131 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
 </table>
 
 <style>
-  table {
-    display: table;
-    width: 100%;
-    margin: 0;
-    table-layout: fixed;
-    border-collapse: collapse;
-    font-size: var(--text-label);
-    line-height: 1.25;
-  }
+table {
+  display: table;
+  width: 100%;
+  margin: 0;
+  table-layout: fixed;
+  border-collapse: collapse;
+  font-size: var(--text-label);
+  line-height: 1.25;
+}
 
-  th,
-  td {
-    height: 2rem;
-    padding: 0 var(--space-2);
-    border: 0;
-    font-weight: 400;
-    text-align: start;
-    vertical-align: middle;
-  }
+th,
+td {
+  height: 2rem;
+  padding: 0 var(--space-2);
+  border: 0;
+  font-weight: 400;
+  text-align: start;
+  vertical-align: middle;
+}
 
-  thead :is(th, td) {
-    padding: 0;
-  }
+thead :is(th, td) {
+  padding: 0;
+}
 
-  thead td {
-    width: 10.25rem;
-  }
+thead td {
+  width: 10.25rem;
+}
 
+button {
+  width: 100%;
+  min-height: 2rem;
+  margin: 0;
+  padding: 0 var(--space-2);
+  background: none;
+  border: 0;
+  font: inherit;
+  text-align: start;
+  color: inherit;
+  cursor: pointer;
+}
+
+thead button {
+  min-height: var(--target);
+  border-bottom: 3px solid var(--line);
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+thead button[aria-pressed='true'] {
+  border-bottom-color: var(--ink);
+  font-weight: 600;
+  color: var(--ink);
+}
+
+tbody th {
+  padding: 0;
+  font-family: var(--font-mono);
+  white-space: nowrap;
+}
+
+tbody tr:nth-child(odd) {
+  background: var(--band);
+}
+
+tbody tr[aria-current] th {
+  box-shadow: inset 3px 0 var(--c-current);
+}
+
+tbody button {
+  display: flex;
+  align-items: center;
+}
+
+.number {
+  flex: none;
+  width: 2ch;
+  color: var(--ink-soft);
+}
+
+.unread {
+  color: var(--ink-soft);
+}
+
+tfoot :is(th, td) {
+  height: 2.75rem;
+  border-top: 1px solid var(--line-strong);
+}
+
+tfoot span {
+  display: block;
+  color: var(--ink-soft);
+}
+
+[data-opens='refuses'] b {
+  color: var(--c-corrupt);
+}
+
+@media (pointer: coarse) {
   button {
-    width: 100%;
-    min-height: 2rem;
-    margin: 0;
-    padding: 0 var(--space-2);
-    background: none;
-    border: 0;
-    font: inherit;
-    text-align: start;
-    color: inherit;
-    cursor: pointer;
-  }
-
-  thead button {
     min-height: var(--target);
-    border-bottom: 3px solid var(--line);
-    font-family: var(--font-mono);
+  }
+}
+
+@container figure (width < 40rem) {
+  th,
+  td,
+  button {
+    padding-inline: var(--space-1);
+  }
+  table,
+  .concept {
     font-size: var(--text-min);
-    color: var(--ink-soft);
   }
-
-  thead button[aria-pressed='true'] {
-    border-bottom-color: var(--ink);
-    font-weight: 600;
-    color: var(--ink);
-  }
-
   tbody th {
-    padding: 0;
-    font-family: var(--font-mono);
-    white-space: nowrap;
+    white-space: normal;
   }
-
-  tbody tr:nth-child(odd) {
-    background: var(--band);
+  thead td {
+    width: 7rem;
   }
-
-  tbody tr[aria-current] th {
-    box-shadow: inset 3px 0 var(--c-current);
+  [data-alone] thead td {
+    width: 11rem;
   }
-
-  tbody button {
-    display: flex;
-    align-items: center;
+  thead button {
+    font-family: var(--font-ui);
   }
-
-  .number {
-    flex: none;
-    width: 2ch;
-    color: var(--ink-soft);
-  }
-
-  .unread {
-    color: var(--ink-soft);
-  }
-
-  tfoot :is(th, td) {
-    height: 2.75rem;
-    border-top: 1px solid var(--line-strong);
-  }
-
-  tfoot span {
-    display: block;
-    color: var(--ink-soft);
-  }
-
-  [data-opens='refuses'] b {
-    color: var(--c-corrupt);
-  }
-
-  @media (pointer: coarse) {
-    button {
-      min-height: var(--target);
-    }
-  }
-
-  @container figure (width < 40rem) {
-    th,
-    td,
-    button {
-      padding-inline: var(--space-1);
-    }
-    table,
-    .concept {
-      font-size: var(--text-min);
-    }
-    tbody th {
-      white-space: normal;
-    }
-    thead td {
-      width: 7rem;
-    }
-    [data-alone] thead td {
-      width: 11rem;
-    }
-    thead button {
-      font-family: var(--font-ui);
-    }
-  }
+}
 </style>

@@ -69,7 +69,8 @@ export function raisesTheDead(made: Made): Verdict {
     return wrong(`skip-corrupt loses one write, but eel is still deleted.`);
   return {
     verdict: 'right',
-    message: 'Only the delete is lost, so eel reappears. The store was never in this state, which is why the default mode refuses to open.',
+    message:
+      'Only the delete is lost, so eel reappears. The store was never in this state, which is why the default mode refuses to open.',
   };
 }
 

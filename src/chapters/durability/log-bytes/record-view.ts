@@ -1,8 +1,8 @@
 // Describes a record of the log as it is now on disk: its key and value, the bytes that changed, and
 // whether its checksums still match.
 
-import { crc32, describeBatch, RecordFrame, type SpanKind } from '../../../kit/engine.ts';
 import { asciiOf, leavesOf } from '../../../kit/draw/hex-grid.ts';
+import { crc32, describeBatch, RecordFrame, type SpanKind } from '../../../kit/engine.ts';
 import type { LogState, WrittenRecord } from './projection.ts';
 
 export interface ByteView {

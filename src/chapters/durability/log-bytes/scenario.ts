@@ -3,7 +3,7 @@
 import type { BadRecordReason, EventOf, Recorded, RecoveryMode } from '../../../kit/engine.ts';
 import { equalBytes, hex, RecordFrame } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { keptWrites, verdictLabel, writeText } from './outcome.ts';
 import {

@@ -9,7 +9,7 @@ await prepare(crashAnywhere);
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import StageActions from '../../../kit/ui/StageActions.svelte';
+import Actions from '../../../kit/ui/Actions.svelte';
 import CrashStage from './CrashStage.svelte';
 import PrefixStage from './PrefixStage.svelte';
 </script>
@@ -29,5 +29,5 @@ import PrefixStage from './PrefixStage.svelte';
 
 {#snippet details(player: PlayerOf<typeof crashAnywhere>)}
   <CrashStage {player} />
-  <StageActions {player} />
+  <Actions {player} />
 {/snippet}

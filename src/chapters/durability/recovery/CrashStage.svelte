@@ -3,9 +3,9 @@
 // recovery, the client's writes and the verdict. A chart summarizes all other crash points.
 
 import { captionOf } from '../../../kit/play/caption.ts';
-import CaptionText from '../../../kit/ui/CaptionText.svelte';
 import { encodeLink } from '../../../kit/play/link.ts';
 import type { Player } from '../../../kit/play/player.svelte.ts';
+import CaptionText from '../../../kit/ui/CaptionText.svelte';
 import DiskRows from './DiskRows.svelte';
 import { changeDisk, diskOf } from './disk-choice.ts';
 import { diskRows, fileNamesOf, placeOf } from './disk-rows.ts';
@@ -93,9 +93,11 @@ const roll = () => changeDisk(player, { keeps: 'chance', roll: (disk.roll + 1) %
       {#if after.map}
         <span class="map-label">recovered data</span>
         {#each after.map as [key, value] (key)}
-          <span class="pair"
-            ><span class="field" data-field="key">{key}</span><span class="field" data-field="value">{value}</span></span
-          >
+          <span class="pair">
+            <span class="field" data-field="key">{key}</span><span class="field" data-field="value">
+              {value}
+            </span>
+          </span>
         {:else}
           <span>no keys</span>
         {/each}
@@ -117,8 +119,10 @@ const roll = () => changeDisk(player, { keeps: 'chance', roll: (disk.roll + 1) %
           class="option"
           type="button"
           aria-pressed={disk.keeps === keeps}
-          onclick={() => changeDisk(player, { keeps })}>{label}</button
+          onclick={() => changeDisk(player, { keeps })}
         >
+          {label}
+        </button>
       {/each}
       <button class="action" type="button" onclick={roll}>Roll again</button>
     </div>
@@ -128,140 +132,141 @@ const roll = () => changeDisk(player, { keeps: 'chance', roll: (disk.roll + 1) %
       data-kind={disk.lies ? undefined : 'fault'}
       aria-pressed={disk.lies}
       onclick={() => changeDisk(player, { lies: !disk.lies })}
-      >{disk.lies ? 'Use an honest disk' : 'Use a lying disk'}</button
     >
+      {disk.lies ? 'Use an honest disk' : 'Use a lying disk'}
+    </button>
   </div>
 </div>
 
 <style>
-  .stage {
-    display: grid;
+.stage {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-3);
+}
+
+.sides {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) 20.75rem;
+  gap: var(--space-4);
+  align-items: start;
+}
+
+.result {
+  display: grid;
+  gap: var(--space-1);
+  min-height: 5.25rem;
+  align-content: start;
+  border-block-start: 1px solid var(--line-strong);
+}
+
+.verdict {
+  min-height: 2.9rem;
+  margin: 0;
+  border: 0;
+  font-size: 1rem;
+}
+
+.verdict :global(code) {
+  overflow-wrap: anywhere;
+}
+
+.map {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1) var(--space-3);
+  align-items: center;
+  min-height: 1.75rem;
+  margin: 0;
+  font-size: var(--text-label);
+}
+
+.map-label,
+.group-label {
+  color: var(--ink-soft);
+}
+
+.pair {
+  display: inline-flex;
+  gap: 2px;
+}
+
+.map a {
+  display: inline-flex;
+  align-items: center;
+  margin-inline-start: auto;
+  min-height: 1.75rem;
+  color: var(--accent);
+}
+
+.controls,
+.keeps {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+}
+
+.controls {
+  justify-content: space-between;
+}
+
+.group-label {
+  font-size: var(--text-label);
+}
+
+.option {
+  min-height: var(--target);
+  padding: 0 var(--space-3);
+  background: none;
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  cursor: pointer;
+}
+
+.option[aria-pressed='true'] {
+  border: 2px solid var(--ink);
+  font-weight: 600;
+}
+
+@container figure (width < 54rem) {
+  .sides {
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-3);
   }
+}
 
-  .sides {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) 20.75rem;
-    gap: var(--space-4);
-    align-items: start;
+@container figure (width < 40rem) {
+  /* Keep the playback controls near the chart. The recovery steps figure shows the files. */
+  .disk {
+    display: none;
   }
 
-  .result {
-    display: grid;
-    gap: var(--space-1);
-    min-height: 5.25rem;
-    align-content: start;
-    border-block-start: 1px solid var(--line-strong);
+  .group-label {
+    flex-basis: 100%;
+  }
+
+  .keeps {
+    flex-basis: 100%;
+  }
+
+  .keeps > :is(.option, .action) {
+    flex: 1 0 auto;
+    justify-content: center;
+    padding-inline: var(--space-2);
+  }
+
+  .controls > .action {
+    flex: 1;
   }
 
   .verdict {
-    min-height: 2.9rem;
-    margin: 0;
-    border: 0;
-    font-size: 1rem;
-  }
-
-  .verdict :global(code) {
-    overflow-wrap: anywhere;
+    min-height: 4.2rem;
   }
 
   .map {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-3);
-    align-items: center;
-    min-height: 1.75rem;
-    margin: 0;
-    font-size: var(--text-label);
+    align-content: start;
+    min-height: calc(2 * 1.75rem + var(--space-1));
   }
-
-  .map-label,
-  .group-label {
-    color: var(--ink-soft);
-  }
-
-  .pair {
-    display: inline-flex;
-    gap: 2px;
-  }
-
-  .map a {
-    display: inline-flex;
-    align-items: center;
-    margin-inline-start: auto;
-    min-height: 1.75rem;
-    color: var(--accent);
-  }
-
-  .controls,
-  .keeps {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-  }
-
-  .controls {
-    justify-content: space-between;
-  }
-
-  .group-label {
-    font-size: var(--text-label);
-  }
-
-  .option {
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: none;
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    cursor: pointer;
-  }
-
-  .option[aria-pressed='true'] {
-    border: 2px solid var(--ink);
-    font-weight: 600;
-  }
-
-  @container figure (width < 54rem) {
-    .sides {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-3);
-    }
-  }
-
-  @container figure (width < 40rem) {
-    /* Keep the playback controls near the chart. The recovery steps figure shows the files. */
-    .disk {
-      display: none;
-    }
-
-    .group-label {
-      flex-basis: 100%;
-    }
-
-    .keeps {
-      flex-basis: 100%;
-    }
-
-    .keeps > :is(.option, .action) {
-      flex: 1 0 auto;
-      justify-content: center;
-      padding-inline: var(--space-2);
-    }
-
-    .controls > .action {
-      flex: 1;
-    }
-
-    .verdict {
-      min-height: 4.2rem;
-    }
-
-    .map {
-      align-content: start;
-      min-height: calc(2 * 1.75rem + var(--space-1));
-    }
-  }
+}
 </style>

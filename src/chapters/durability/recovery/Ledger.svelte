@@ -40,17 +40,18 @@ const rows = $derived(
         <td class="mono">{write.sync}</td>
         <td>
           {#if now?.stage === 'acknowledged'}
-            {#if now.promised}<span class="concept" data-concept="durable">durable</span>{:else}<span
-                class="concept"
-                data-concept="volatile">written</span
-              >{/if}
+            {#if now.promised}<span class="concept" data-concept="durable">
+                durable
+              </span>{:else}<span class="concept" data-concept="volatile">written</span>{/if}
           {:else if now}nothing yet{/if}
         </td>
         <td>
           {#if now}
-            {#if isThere}<span class="concept" data-concept="durable">kept</span
-              >{:else if isBroken}<span class="concept" data-concept="corrupt">broken</span
-              >{:else}<span class="concept" data-concept="lost">lost</span>{/if}
+            {#if isThere}<span class="concept" data-concept="durable">
+                kept
+              </span>{:else if isBroken}<span class="concept" data-concept="corrupt">
+                broken
+              </span>{:else}<span class="concept" data-concept="lost">lost</span>{/if}
           {/if}
         </td>
       </tr>
@@ -59,67 +60,67 @@ const rows = $derived(
 </table>
 
 <style>
+table {
+  display: table;
+  width: 100%;
+  margin: 0;
+  border-collapse: collapse;
+  font-size: var(--text-label);
+  line-height: 1.2;
+}
+
+th,
+td {
+  height: 1.75rem;
+  padding: 0 var(--space-2) 0 0;
+  border: 0;
+  font-weight: 400;
+  text-align: start;
+  vertical-align: middle;
+  white-space: nowrap;
+}
+
+thead th {
+  border-bottom: 1px solid var(--line-strong);
+  color: var(--ink-soft);
+}
+
+tbody th {
+  padding-inline: var(--space-2);
+  font-family: var(--font-mono);
+  text-align: end;
+}
+
+tbody tr:nth-child(odd) {
+  background: var(--band);
+}
+
+tr:not([data-asked]) :is(th, td) {
+  color: var(--ink-soft);
+}
+
+.what,
+.mono {
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+}
+
+.what {
+  white-space: normal;
+}
+
+@container figure (width < 40rem) {
   table {
-    display: table;
-    width: 100%;
-    margin: 0;
-    border-collapse: collapse;
-    font-size: var(--text-label);
-    line-height: 1.2;
+    font-size: var(--text-min);
   }
 
   th,
   td {
-    height: 1.75rem;
-    padding: 0 var(--space-2) 0 0;
-    border: 0;
-    font-weight: 400;
-    text-align: start;
-    vertical-align: middle;
-    white-space: nowrap;
-  }
-
-  thead th {
-    border-bottom: 1px solid var(--line-strong);
-    color: var(--ink-soft);
+    padding-inline-end: var(--space-1);
   }
 
   tbody th {
-    padding-inline: var(--space-2);
-    font-family: var(--font-mono);
-    text-align: end;
+    padding-inline: var(--space-1);
   }
-
-  tbody tr:nth-child(odd) {
-    background: var(--band);
-  }
-
-  tr:not([data-asked]) :is(th, td) {
-    color: var(--ink-soft);
-  }
-
-  .what,
-  .mono {
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-  }
-
-  .what {
-    white-space: normal;
-  }
-
-  @container figure (width < 40rem) {
-    table {
-      font-size: var(--text-min);
-    }
-
-    th,
-    td {
-      padding-inline-end: var(--space-1);
-    }
-
-    tbody th {
-      padding-inline: var(--space-1);
-    }
-  }
+}
 </style>

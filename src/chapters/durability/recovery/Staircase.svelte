@@ -77,13 +77,15 @@ const release = () => (down = false);
       <path class="asked" d={line(steps.asked)} />
       <path class="survivors" d={survivors} />
       <path class="broken" d={broken.join('')} />
-      <rect class="here" x={cursor} y="0" width="1" height={height} />
+      <rect class="here" x={cursor} y="0" width="1" {height} />
     </svg>
     <span class="handle" style:--at={(cursor + 0.5) / count}></span>
   </div>
   <div class="ticks" aria-hidden="true">
     {#each steps.durable as { at, writes } (at)}
-      <span style:--at={at / count}>{writes.length === 1 ? writes[0] : `${writes[0]}–${writes.at(-1)}`}</span>
+      <span style:--at={at / count}>
+        {writes.length === 1 ? writes[0] : `${writes[0]}–${writes.at(-1)}`}
+      </span>
     {/each}
   </div>
   <p class="legend">
@@ -96,144 +98,144 @@ const release = () => (down = false);
 </div>
 
 <style>
-  .staircase {
-    display: grid;
-    grid-template-columns: 1.25rem minmax(0, 1fr);
-    gap: 0 var(--space-1);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
+.staircase {
+  display: grid;
+  grid-template-columns: 1.25rem minmax(0, 1fr);
+  gap: 0 var(--space-1);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
 
-  .scale {
-    display: flex;
-    flex-direction: column;
-    justify-content: space-between;
-    font-family: var(--font-mono);
-    text-align: end;
-  }
+.scale {
+  display: flex;
+  flex-direction: column;
+  justify-content: space-between;
+  font-family: var(--font-mono);
+  text-align: end;
+}
 
-  .chart {
-    position: relative;
-    height: 7rem;
-    border-block-end: 1px solid var(--line-strong);
-    cursor: ew-resize;
-    touch-action: pan-y;
-  }
+.chart {
+  position: relative;
+  height: 7rem;
+  border-block-end: 1px solid var(--line-strong);
+  cursor: ew-resize;
+  touch-action: pan-y;
+}
 
-  svg {
-    width: 100%;
-    height: 100%;
-  }
+svg {
+  width: 100%;
+  height: 100%;
+}
 
-  path,
-  rect {
-    fill: none;
-    vector-effect: non-scaling-stroke;
-  }
+path,
+rect {
+  fill: none;
+  vector-effect: non-scaling-stroke;
+}
 
-  .promised {
-    fill: var(--c-durable-wash);
-  }
+.promised {
+  fill: var(--c-durable-wash);
+}
 
-  .promised-edge {
-    stroke: var(--c-durable);
-    stroke-width: 1.5px;
-  }
+.promised-edge {
+  stroke: var(--c-durable);
+  stroke-width: 1.5px;
+}
 
-  .asked {
-    stroke: var(--c-volatile);
-    stroke-width: 1.5px;
-    stroke-dasharray: 5 3;
-  }
+.asked {
+  stroke: var(--c-volatile);
+  stroke-width: 1.5px;
+  stroke-dasharray: 5 3;
+}
 
-  .survivors {
-    stroke: var(--ink);
-    stroke-width: 4px;
-  }
+.survivors {
+  stroke: var(--ink);
+  stroke-width: 4px;
+}
 
-  .broken {
-    stroke: var(--c-corrupt);
-    stroke-width: 4px;
-  }
+.broken {
+  stroke: var(--c-corrupt);
+  stroke-width: 4px;
+}
 
-  .here {
-    fill: var(--c-current);
-    opacity: 0.85;
-  }
+.here {
+  fill: var(--c-current);
+  opacity: 0.85;
+}
 
-  .handle {
-    position: absolute;
-    inset-block-end: -7px;
-    left: calc(var(--at) * 100%);
-    width: 13px;
-    height: 13px;
-    margin-inline-start: -6.5px;
-    background: var(--c-current);
-    border: 2px solid var(--surface);
-    rotate: 45deg;
-  }
+.handle {
+  position: absolute;
+  inset-block-end: -7px;
+  left: calc(var(--at) * 100%);
+  width: 13px;
+  height: 13px;
+  margin-inline-start: -6.5px;
+  background: var(--c-current);
+  border: 2px solid var(--surface);
+  rotate: 45deg;
+}
 
-  .ticks {
-    position: relative;
-    grid-column: 2;
-    height: 1.5rem;
-    font-family: var(--font-mono);
-  }
+.ticks {
+  position: relative;
+  grid-column: 2;
+  height: 1.5rem;
+  font-family: var(--font-mono);
+}
 
+.ticks span {
+  position: absolute;
+  top: 3px;
+  left: calc(var(--at) * 100%);
+  padding-inline-start: 4px;
+  border-inline-start: 3px solid var(--c-durable);
+  line-height: 1.2;
+  white-space: nowrap;
+  color: var(--ink);
+}
+
+@container figure (width < 40rem) {
   .ticks span {
-    position: absolute;
-    top: 3px;
-    left: calc(var(--at) * 100%);
-    padding-inline-start: 4px;
-    border-inline-start: 3px solid var(--c-durable);
-    line-height: 1.2;
-    white-space: nowrap;
-    color: var(--ink);
+    padding-inline-start: 2px;
+    letter-spacing: -0.08em;
   }
+}
 
-  @container figure (width < 40rem) {
-    .ticks span {
-      padding-inline-start: 2px;
-      letter-spacing: -0.08em;
-    }
-  }
+.legend {
+  display: flex;
+  flex-wrap: wrap;
+  grid-column: 2;
+  gap: 0 var(--space-4);
+  margin: 0;
+}
 
-  .legend {
-    display: flex;
-    flex-wrap: wrap;
-    grid-column: 2;
-    gap: 0 var(--space-4);
-    margin: 0;
-  }
+.key::before {
+  display: inline-block;
+  width: 1.1rem;
+  height: 0;
+  margin-inline-end: 0.4em;
+  vertical-align: middle;
+  content: '';
+  border-top: 2px dashed var(--c-volatile);
+}
 
-  .key::before {
-    display: inline-block;
-    width: 1.1rem;
-    height: 0;
-    margin-inline-end: 0.4em;
-    vertical-align: middle;
-    content: '';
-    border-top: 2px dashed var(--c-volatile);
-  }
+.key[data-key='promised']::before {
+  height: 0.6rem;
+  background: var(--c-durable-wash);
+  border-top: 2px solid var(--c-durable);
+}
 
-  .key[data-key='promised']::before {
-    height: 0.6rem;
-    background: var(--c-durable-wash);
-    border-top: 2px solid var(--c-durable);
-  }
+.key[data-key='survivors']::before {
+  border-top: 4px solid var(--ink);
+}
 
-  .key[data-key='survivors']::before {
-    border-top: 4px solid var(--ink);
-  }
+.key[data-key='broken']::before {
+  border-top: 4px solid var(--c-corrupt);
+}
 
-  .key[data-key='broken']::before {
-    border-top: 4px solid var(--c-corrupt);
-  }
-
-  .key[data-key='tick']::before {
-    width: 0;
-    height: 0.8rem;
-    border-top: 0;
-    border-inline-start: 3px solid var(--c-durable);
-  }
+.key[data-key='tick']::before {
+  width: 0;
+  height: 0.8rem;
+  border-top: 0;
+  border-inline-start: 3px solid var(--c-durable);
+}
 </style>

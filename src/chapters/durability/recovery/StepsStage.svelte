@@ -39,8 +39,10 @@ const outcomes = $derived(moment.outcomes.slice(1));
     {#each STEPS as each, index (each)}
       <li
         aria-current={each === step ? 'step' : undefined}
-        data-done={index < reached ? '' : undefined}>{WORDS[each]}</li
+        data-done={index < reached ? '' : undefined}
       >
+        {WORDS[each]}
+      </li>
     {/each}
   </ol>
   <div class="sides">
@@ -54,12 +56,14 @@ const outcomes = $derived(moment.outcomes.slice(1));
       <p class="memory">
         <span class="memory-label">memtable</span>
         {#each moment.store.memtable as { key, value, sequence } (sequence)}
-          <span class="pair" title="sequence number {sequence}"
-            ><span class="field" data-field="key">{key}</span>{#if value === null}<span
+          <span class="pair" title="sequence number {sequence}">
+            <span class="field" data-field="key">{key}</span>{#if value === null}<span
                 class="field"
-                data-field="type">deleted</span
-              >{:else}<span class="field" data-field="value">{value}</span>{/if}</span
-          >
+                data-field="type"
+              >
+                deleted
+              </span>{:else}<span class="field" data-field="value">{value}</span>{/if}
+          </span>
         {:else}
           <span class="memory-label">empty</span>
         {/each}
@@ -68,22 +72,30 @@ const outcomes = $derived(moment.outcomes.slice(1));
         <span class="memory-label">recovered data</span>
         {#if moment.map}
           {#each moment.map as [key, value] (key)}
-            <span class="pair"
-              ><span class="field" data-field="key">{key}</span><span class="field" data-field="value">{value}</span
-              ></span
-            >
+            <span class="pair">
+              <span class="field" data-field="key">{key}</span><span
+                class="field"
+                data-field="value"
+              >
+                {value}
+              </span>
+            </span>
           {/each}
         {:else}<span class="memory-label">nothing yet</span>{/if}
       </p>
       <ol class="recoveries" aria-label="Recoveries so far">
         {#each outcomes as { records, lastSequence }, index (index)}
           <li>
-            Recovery {index + 1} replayed {records} {records === 1 ? 'record' : 'records'}, up to sequence number
+            Recovery {index + 1} replayed {records}
+            {records === 1 ? 'record' : 'records'}, up to sequence number
             {lastSequence}.
           </li>
         {/each}
         {#if moment.cutShort > 0}
-          <li>Interrupted by another power cut: {moment.cutShort} {moment.cutShort === 1 ? 'time' : 'times'}.</li>
+          <li>
+            Interrupted by another power cut: {moment.cutShort}
+            {moment.cutShort === 1 ? 'time' : 'times'}.
+          </li>
         {/if}
       </ol>
     </div>
@@ -91,104 +103,104 @@ const outcomes = $derived(moment.outcomes.slice(1));
 </div>
 
 <style>
-  .stage {
-    display: grid;
-    gap: var(--space-3);
+.stage {
+  display: grid;
+  gap: var(--space-3);
+}
+
+.steps {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1);
+  margin: 0;
+  padding: 0;
+  font-size: var(--text-label);
+  list-style: none;
+}
+
+.steps li {
+  flex: 1 0 auto;
+  margin: 0;
+  padding: var(--space-1) var(--space-2);
+  border-block-start: 3px solid var(--line);
+  color: var(--ink-soft);
+}
+
+.steps li[data-done] {
+  border-color: var(--ink);
+  color: var(--ink);
+}
+
+.steps li[aria-current] {
+  border-color: var(--c-current);
+  background: var(--accent-wash);
+  color: var(--ink);
+  font-weight: 600;
+}
+
+.sides {
+  display: grid;
+  grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr);
+  gap: var(--space-4) var(--space-6);
+}
+
+.system {
+  display: grid;
+  gap: var(--space-2);
+  align-content: start;
+}
+
+/* Matches the header of the adjacent file table. */
+.head {
+  height: 1.75rem;
+  margin: 0;
+  border-block-end: 1px solid var(--line-strong);
+  font-size: var(--text-label);
+  line-height: 1.75rem;
+  color: var(--ink-soft);
+}
+
+.memory {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1) var(--space-2);
+  align-items: center;
+  min-height: 1.75rem;
+  margin: 0;
+  font-size: var(--text-label);
+}
+
+.memory-label {
+  color: var(--ink-soft);
+}
+
+.pair {
+  display: inline-flex;
+  gap: 2px;
+}
+
+.recoveries {
+  min-height: 2.75rem;
+  margin: 0;
+  padding: 0;
+  border-block-start: 1px solid var(--line);
+  font-size: var(--text-label);
+  list-style: none;
+}
+
+@container figure (width < 48rem) {
+  .sides {
+    grid-template-columns: minmax(0, 1fr);
   }
 
   .steps {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1);
-    margin: 0;
-    padding: 0;
-    font-size: var(--text-label);
-    list-style: none;
+    display: grid;
+    grid-template-columns: repeat(4, 1fr);
   }
 
   .steps li {
-    flex: 1 0 auto;
-    margin: 0;
-    padding: var(--space-1) var(--space-2);
-    border-block-start: 3px solid var(--line);
-    color: var(--ink-soft);
+    padding-inline: var(--space-1);
+    font-size: var(--text-min);
   }
-
-  .steps li[data-done] {
-    border-color: var(--ink);
-    color: var(--ink);
-  }
-
-  .steps li[aria-current] {
-    border-color: var(--c-current);
-    background: var(--accent-wash);
-    color: var(--ink);
-    font-weight: 600;
-  }
-
-  .sides {
-    display: grid;
-    grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr);
-    gap: var(--space-4) var(--space-6);
-  }
-
-  .system {
-    display: grid;
-    gap: var(--space-2);
-    align-content: start;
-  }
-
-  /* Matches the header of the adjacent file table. */
-  .head {
-    height: 1.75rem;
-    margin: 0;
-    border-block-end: 1px solid var(--line-strong);
-    font-size: var(--text-label);
-    line-height: 1.75rem;
-    color: var(--ink-soft);
-  }
-
-  .memory {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-2);
-    align-items: center;
-    min-height: 1.75rem;
-    margin: 0;
-    font-size: var(--text-label);
-  }
-
-  .memory-label {
-    color: var(--ink-soft);
-  }
-
-  .pair {
-    display: inline-flex;
-    gap: 2px;
-  }
-
-  .recoveries {
-    min-height: 2.75rem;
-    margin: 0;
-    padding: 0;
-    border-block-start: 1px solid var(--line);
-    font-size: var(--text-label);
-    list-style: none;
-  }
-
-  @container figure (width < 48rem) {
-    .sides {
-      grid-template-columns: minmax(0, 1fr);
-    }
-
-    .steps {
-      display: grid;
-      grid-template-columns: repeat(4, 1fr);
-    }
-
-    .steps li {
-      padding-inline: var(--space-1);
-      font-size: var(--text-min);
-    }
-  }
+}
 </style>

@@ -2,7 +2,7 @@
 // recovery shown step by step.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 import { caption, OPENING, operationsText } from './caption.ts';
 import { type CrashState, NO_CRASH, projectCrash } from './projection.ts';

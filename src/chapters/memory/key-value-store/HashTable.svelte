@@ -2,8 +2,8 @@
 // The hash table figure, which shows how a key is assigned to a bucket and found again.
 import Buckets from '../../../kit/draw/Buckets.svelte';
 import HashBits from '../../../kit/draw/HashBits.svelte';
-import Figure from '../../../kit/ui/Figure.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import { hashCount } from '../../../kit/worlds/projections/hash.ts';
 import Console from './Console.svelte';
 import LookupStage from './LookupStage.svelte';
@@ -34,8 +34,8 @@ import { hashTable } from './scenario.ts';
         {#if gone}
           Entries lost: {hashCount(table)}.
         {:else}
-          Entries: {hashCount(table)}, in {table.buckets.length} buckets. So far: keys hashed {table.picks}, checked {table.probes},
-          moved {table.moves}.
+          Entries: {hashCount(table)}, in {table.buckets.length} buckets. So far: keys hashed {table.picks},
+          checked {table.probes}, moved {table.moves}.
         {/if}
       </p>
     </div>
@@ -43,27 +43,27 @@ import { hashTable } from './scenario.ts';
 {/snippet}
 
 <style>
+.stage {
+  display: grid;
+  grid-template-columns: minmax(0, 19rem) minmax(0, 1fr);
+  gap: var(--space-4) var(--space-6);
+}
+
+.table {
+  display: grid;
+  grid-template-rows: auto minmax(17rem, auto) auto;
+  gap: var(--space-2);
+}
+
+.counts {
+  margin: 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+@container figure (width < 48rem) {
   .stage {
-    display: grid;
-    grid-template-columns: minmax(0, 19rem) minmax(0, 1fr);
-    gap: var(--space-4) var(--space-6);
+    grid-template-columns: minmax(0, 1fr);
   }
-
-  .table {
-    display: grid;
-    grid-template-rows: auto minmax(17rem, auto) auto;
-    gap: var(--space-2);
-  }
-
-  .counts {
-    margin: 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  @container figure (width < 48rem) {
-    .stage {
-      grid-template-columns: minmax(0, 1fr);
-    }
-  }
+}
 </style>

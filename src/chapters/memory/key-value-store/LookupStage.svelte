@@ -1,11 +1,12 @@
 <script lang="ts">
 // The opening view of the hash table: one key, its hash, and the bucket that the hash selects.
-import Icon from '../../../kit/ui/Icon.svelte';
-import { rove } from '../../../kit/draw/roving.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { bitsOf, bitText, hashCount } from '../../../kit/worlds/projections/hash.ts';
-import { actInPlace } from '../../../kit/play/act-in-place.ts';
+
 import BucketBins from '../../../kit/draw/BucketBins.svelte';
+import { rove } from '../../../kit/draw/roving.ts';
+import { actInPlace } from '../../../kit/play/act-in-place.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Icon from '../../../kit/ui/Icon.svelte';
+import { bitsOf, bitText, hashCount } from '../../../kit/worlds/projections/hash.ts';
 import { type hashTable, KEYS_MAX } from './scenario.ts';
 
 let { player }: { player: PlayerOf<typeof hashTable> } = $props();
@@ -44,7 +45,9 @@ function put(): void {
     <span class="arrow" aria-hidden="true">→</span>
     <p>
       <span class="name">hash of the key</span>
-      <span class="hash">{#if hash}…{hash.slice(0, -bits)}<mark>{hash.slice(-bits)}</mark>{:else}?{/if}</span>
+      <span class="hash">
+        {#if hash}…{hash.slice(0, -bits)}<mark>{hash.slice(-bits)}</mark>{:else}?{/if}
+      </span>
     </p>
     <span class="arrow" aria-hidden="true">→</span>
     <p><span class="name">result</span><b class="result">{call?.answer ?? '?'}</b></p>
@@ -59,12 +62,18 @@ function put(): void {
   </div>
   <BucketBins table={gone ? { ...table, at: undefined } : table} depthMin={3} isBinary>
     {#snippet entry({ key, value }, isCurrent)}
-      <span class="shape entry" data-concept={gone ? 'lost' : 'volatile'} data-current={isCurrent ? '' : undefined}
-        ><b>{key}</b> <span>{value}</span></span
+      <span
+        class="shape entry"
+        data-concept={gone ? 'lost' : 'volatile'}
+        data-current={isCurrent ? '' : undefined}
       >
+        <b>{key}</b> <span>{value}</span>
+      </span>
     {/snippet}
   </BucketBins>
-  <p class="name count">{table.buckets.length} buckets. The last {bits} bits of the hash select one.</p>
+  <p class="name count">
+    {table.buckets.length} buckets. The last {bits} bits of the hash select one.
+  </p>
   <div class="controls full-rows">
     <div class="keys" role="group" aria-label="Get a key" bind:this={keys}>
       <span class="name">Get</span>
@@ -76,182 +85,192 @@ function put(): void {
           tabindex={key === tabStop ? 0 : -1}
           onfocus={() => (tabStop = key)}
           onkeydown={(event) => rove(event, keys, 'row')}
-          onclick={() => actInPlace(player, { do: 'get', key })}>{key}</button
+          onclick={() => actInPlace(player, { do: 'get', key })}
         >
+          {key}
+        </button>
       {/each}
     </div>
-    <button class="action" type="button" disabled={newKey === undefined} onclick={put}>Put a new key</button>
-    <button class="action" type="button" data-kind="fault" onclick={() => actInPlace(player, { do: 'cut' })}
-      ><Icon name="crash" size={18} />Reload the page</button
+    <button class="action" type="button" disabled={newKey === undefined} onclick={put}>
+      Put a new key
+    </button>
+    <button
+      class="action"
+      type="button"
+      data-kind="fault"
+      onclick={() => actInPlace(player, { do: 'cut' })}
     >
+      <Icon name="crash" size={18} />Reload the page
+    </button>
   </div>
 </div>
 
 <style>
+.stage {
+  --slot: 2.75rem;
+  --flow-text: 1.375rem;
+}
+
+p {
+  margin: 0;
+}
+
+.name {
+  font-family: var(--font-ui);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.flow {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto auto auto minmax(0, 1fr);
+  gap: var(--space-4);
+  align-items: end;
+  font-family: var(--font-mono);
+  font-size: var(--flow-text);
+}
+
+.flow p {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  text-align: center;
+}
+
+.flow b {
+  overflow-wrap: anywhere;
+}
+
+.hash {
+  width: 13ch;
+  white-space: nowrap;
+}
+
+.arrow,
+.hash {
+  color: var(--ink-soft);
+}
+
+mark {
+  background: var(--accent-wash);
+  box-shadow: 0 2px 0 var(--c-current);
+  font-weight: 700;
+  color: var(--ink);
+}
+
+/* An elbow from the highlighted bits to their bucket. It has the font of the hash, for `ch`. */
+.link {
+  height: 2rem;
+  font-family: var(--font-mono);
+  font-size: var(--flow-text);
+}
+
+.link span {
+  --wire: linear-gradient(var(--c-current) 0 0);
+  position: relative;
+  display: block;
+  height: 100%;
+  background:
+    var(--wire) var(--from) 0 / 2px 50% no-repeat,
+    var(--wire) var(--to) 100% / 2px 50% no-repeat;
+}
+
+.link span::after {
+  position: absolute;
+  inset-inline: calc(min(var(--from), var(--to)) - 1px)
+    calc(100% - max(var(--from), var(--to)) - 1px);
+  top: calc(50% - 1px);
+  height: 2px;
+  content: '';
+  background: var(--wire);
+}
+
+.entry {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 1ch;
+  place-content: center;
+  overflow: hidden;
+  border-radius: var(--radius);
+  font-family: var(--font-mono);
+  line-height: 1.15;
+}
+
+[data-large] .entry {
+  flex-flow: column;
+  align-items: center;
+}
+
+.count {
+  margin-bottom: var(--space-3);
+  text-align: center;
+}
+
+.controls,
+.keys {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+}
+
+.controls {
+  flex-wrap: wrap;
+}
+
+.keys {
+  flex: 1 0 auto;
+  gap: var(--space-1);
+}
+
+.keys .name {
+  margin-inline-end: var(--space-1);
+  font-size: inherit;
+  font-weight: 600;
+  color: var(--ink);
+}
+
+.keys .action {
+  font-family: var(--font-mono);
+}
+
+@container figure (width < 44rem) {
   .stage {
-    --slot: 2.75rem;
-    --flow-text: 1.375rem;
-  }
-
-  p {
-    margin: 0;
-  }
-
-  .name {
-    font-family: var(--font-ui);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
+    --slot: 2.375rem;
+    --flow-text: 0.875rem;
   }
 
   .flow {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto auto auto minmax(0, 1fr);
-    gap: var(--space-4);
-    align-items: end;
-    font-family: var(--font-mono);
-    font-size: var(--flow-text);
-  }
-
-  .flow p {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    text-align: center;
-  }
-
-  .flow b {
-    overflow-wrap: anywhere;
-  }
-
-  .hash {
-    width: 13ch;
-    white-space: nowrap;
-  }
-
-  .arrow,
-  .hash {
-    color: var(--ink-soft);
-  }
-
-  mark {
-    background: var(--accent-wash);
-    box-shadow: 0 2px 0 var(--c-current);
-    font-weight: 700;
-    color: var(--ink);
-  }
-
-  /* An elbow from the highlighted bits to their bucket. It has the font of the hash, for `ch`. */
-  .link {
-    height: 2rem;
-    font-family: var(--font-mono);
-    font-size: var(--flow-text);
-  }
-
-  .link span {
-    --wire: linear-gradient(var(--c-current) 0 0);
-    position: relative;
-    display: block;
-    height: 100%;
-    background:
-      var(--wire) var(--from) 0 / 2px 50% no-repeat,
-      var(--wire) var(--to) 100% / 2px 50% no-repeat;
-  }
-
-  .link span::after {
-    position: absolute;
-    inset-inline: calc(min(var(--from), var(--to)) - 1px) calc(100% - max(var(--from), var(--to)) - 1px);
-    top: calc(50% - 1px);
-    height: 2px;
-    content: '';
-    background: var(--wire);
+    gap: var(--space-1);
+    min-height: 3.75rem;
   }
 
   .entry {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 1ch;
-    place-content: center;
-    overflow: hidden;
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    line-height: 1.15;
-  }
-
-  [data-large] .entry {
     flex-flow: column;
     align-items: center;
+    font-size: var(--text-label);
   }
 
-  .count {
-    margin-bottom: var(--space-3);
-    text-align: center;
+  .stage[data-large] {
+    --slot: 1.5rem;
   }
 
-  .controls,
-  .keys {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
+  [data-large] .link {
+    height: var(--space-2);
+    visibility: hidden;
   }
 
-  .controls {
-    flex-wrap: wrap;
+  [data-large] .entry span {
+    display: none;
   }
 
   .keys {
-    flex: 1 0 auto;
-    gap: var(--space-1);
+    flex: 1 1 100%;
+    gap: 2px;
   }
 
-  .keys .name {
-    margin-inline-end: var(--space-1);
-    font-size: inherit;
-    font-weight: 600;
-    color: var(--ink);
+  .controls .keys .action {
+    flex: 1 1 0;
+    min-width: 0;
+    padding: 0;
   }
-
-  .keys .action {
-    font-family: var(--font-mono);
-  }
-
-  @container figure (width < 44rem) {
-    .stage {
-      --slot: 2.375rem;
-      --flow-text: 0.875rem;
-    }
-
-    .flow {
-      gap: var(--space-1);
-      min-height: 3.75rem;
-    }
-
-    .entry {
-      flex-flow: column;
-      align-items: center;
-      font-size: var(--text-label);
-    }
-
-    .stage[data-large] {
-      --slot: 1.5rem;
-    }
-
-    [data-large] .link {
-      height: var(--space-2);
-      visibility: hidden;
-    }
-
-    [data-large] .entry span {
-      display: none;
-    }
-
-    .keys {
-      flex: 1 1 100%;
-      gap: 2px;
-    }
-
-    .controls .keys .action {
-      flex: 1 1 0;
-      min-width: 0;
-      padding: 0;
-    }
-  }
+}
 </style>

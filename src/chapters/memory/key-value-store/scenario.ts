@@ -6,14 +6,8 @@
 // The table starts with only four buckets and has a maximum load factor of 1, so it grows after
 // four keys. A simulated page reload discards all of its contents.
 
-import {
-  type EngineEvent,
-  HashTable,
-  type Recorded,
-  text,
-  utf8,
-} from '../../../kit/engine.ts';
-import type { Context, Cut, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import { type EngineEvent, HashTable, type Recorded, text, utf8 } from '../../../kit/engine.ts';
+import type { ActionButton, Context, Cut, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import {
   bitsOf,
   bitText,

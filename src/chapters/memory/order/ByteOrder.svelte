@@ -24,7 +24,13 @@ const keys = $derived(
     <div class="controls">
       <label class="keys">
         Keys
-        <input bind:value={typed} maxlength="80" autocomplete="off" autocapitalize="off" spellcheck="false" />
+        <input
+          bind:value={typed}
+          maxlength="80"
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck="false"
+        />
       </label>
       <label class="pad"><input type="checkbox" bind:checked={isPadded} /> pad with zeros</label>
     </div>
@@ -35,68 +41,71 @@ const keys = $derived(
     </ol>
   </div>
   <ShareWithoutRun name="byte-order" />
-  <figcaption class="figure-caption">Each key’s bytes appear below it in hexadecimal. The first byte that differs determines the order.</figcaption>
+  <figcaption class="figure-caption">
+    Each key’s bytes appear below it in hexadecimal. The first byte that differs determines the
+    order.
+  </figcaption>
 </figure>
 
 <style>
-  .body {
-    display: grid;
-    gap: var(--space-3);
-    padding: var(--space-3) var(--space-4);
-  }
+.body {
+  display: grid;
+  gap: var(--space-3);
+  padding: var(--space-3) var(--space-4);
+}
 
-  .controls {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-6);
-    align-items: end;
-  }
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-6);
+  align-items: end;
+}
 
-  .keys {
-    display: grid;
-    flex: 1 1 14rem;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.keys {
+  display: grid;
+  flex: 1 1 14rem;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .keys input {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--ground);
-    border: 0;
-    border-bottom: var(--stroke) solid var(--ink);
-    border-radius: 0;
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    color: var(--ink);
-  }
+.keys input {
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--ground);
+  border: 0;
+  border-bottom: var(--stroke) solid var(--ink);
+  border-radius: 0;
+  font-family: var(--font-mono);
+  font-size: 1rem;
+  color: var(--ink);
+}
 
-  .pad {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    min-height: var(--target);
-  }
+.pad {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  min-height: var(--target);
+}
 
-  ol {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    min-height: 3.5rem;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-    font-family: var(--font-mono);
-  }
+ol {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  min-height: 3.5rem;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+  font-family: var(--font-mono);
+}
 
-  li {
-    display: grid;
-    padding: var(--space-1) var(--space-2);
-    background: var(--band);
-  }
+li {
+  display: grid;
+  padding: var(--space-1) var(--space-2);
+  background: var(--band);
+}
 
-  li span {
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+li span {
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 </style>

@@ -21,7 +21,10 @@ const rows = $derived(
 
 <dl>
   {#each rows as [what, count] (what)}
-    <div><dt>{what}</dt><dd>{count}</dd></div>
+    <div>
+      <dt>{what}</dt>
+      <dd>{count}</dd>
+    </div>
   {/each}
   <div class="answer">
     <dt>result</dt>
@@ -30,39 +33,39 @@ const rows = $derived(
 </dl>
 
 <style>
-  dl {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-4);
-    margin: 0;
-    font-size: var(--text-label);
-  }
+dl {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-4);
+  margin: 0;
+  font-size: var(--text-label);
+}
 
-  div {
-    display: flex;
-    gap: var(--space-1);
-    align-items: baseline;
-  }
+div {
+  display: flex;
+  gap: var(--space-1);
+  align-items: baseline;
+}
 
+.answer {
+  flex: 1 0 100%;
+  min-height: 1.4rem;
+}
+
+@container figure (width < 34rem) {
   .answer {
-    flex: 1 0 100%;
-    min-height: 1.4rem;
+    min-height: 2.8rem;
   }
+}
 
-  @container figure (width < 34rem) {
-    .answer {
-      min-height: 2.8rem;
-    }
-  }
+dt {
+  font-weight: 400;
+  color: var(--ink-soft);
+}
 
-  dt {
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
-
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
-    font-weight: 600;
-  }
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+  font-weight: 600;
+}
 </style>

@@ -1,8 +1,8 @@
 <script lang="ts">
 // The order figure, which compares lookups and range scans in a hash table and a sorted list.
 import Buckets from '../../../kit/draw/Buckets.svelte';
-import Figure from '../../../kit/ui/Figure.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import Costs from './Costs.svelte';
 import RequestForms from './RequestForms.svelte';
 import ScanStage from './ScanStage.svelte';
@@ -51,34 +51,34 @@ import { order } from './scenario.ts';
 {/snippet}
 
 <style>
-  .stage {
-    display: grid;
+.stage {
+  display: grid;
+  gap: var(--space-3);
+}
+
+.sides {
+  display: grid;
+  grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+  gap: var(--space-6);
+}
+
+section {
+  display: grid;
+  grid-template-rows: auto minmax(26rem, auto) auto;
+  gap: var(--space-1);
+  align-content: start;
+}
+
+.name {
+  margin: 0;
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  font-weight: 600;
+}
+
+@container figure (width < 34rem) {
+  .sides {
     gap: var(--space-3);
   }
-
-  .sides {
-    display: grid;
-    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-    gap: var(--space-6);
-  }
-
-  section {
-    display: grid;
-    grid-template-rows: auto minmax(26rem, auto) auto;
-    gap: var(--space-1);
-    align-content: start;
-  }
-
-  .name {
-    margin: 0;
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    font-weight: 600;
-  }
-
-  @container figure (width < 34rem) {
-    .sides {
-      gap: var(--space-3);
-    }
-  }
+}
 </style>

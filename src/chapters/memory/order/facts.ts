@@ -1,13 +1,6 @@
 // Numbers and link targets for the order page, computed at build time by running both structures.
 
-import {
-  HashTable,
-  KIND_PUT,
-  Memtable,
-  pathOf,
-  SEQUENCE_MAX,
-  utf8,
-} from '../../../kit/engine.ts';
+import { HashTable, KIND_PUT, Memtable, pathOf, SEQUENCE_MAX, utf8 } from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { projectOrder } from './projection.ts';
 import { NAMES, order, RANGE } from './scenario.ts';

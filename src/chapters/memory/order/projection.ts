@@ -1,7 +1,12 @@
 // State of the order figure: the contents of both structures and the cost of the current call.
 
 import { type Recorded, text } from '../../../kit/engine.ts';
-import { emptyHash, type HashState, isHashEvent, projectHash } from '../../../kit/worlds/projections/hash.ts';
+import {
+  emptyHash,
+  type HashState,
+  isHashEvent,
+  projectHash,
+} from '../../../kit/worlds/projections/hash.ts';
 import { BUCKETS, compareKeys, type OrderEvent, type Range, type Side } from './world.ts';
 
 /** The highlight of an entry in the current call: part of the result, or only examined. */

@@ -2,7 +2,7 @@
 // both a hash table and a sorted list.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { caption, OPENING } from './caption.ts';
 import { NO_ORDER, type OrderState, projectOrder } from './projection.ts';
 import {

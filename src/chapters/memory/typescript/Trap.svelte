@@ -17,42 +17,42 @@ let output: string | undefined = $state();
 </div>
 
 <style>
-  .trap {
-    max-width: var(--measure);
-    margin-block: var(--space-4);
-    padding: var(--space-3) var(--space-4);
-    background: var(--surface);
-    border-block: 1px solid var(--line-strong);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-  }
+.trap {
+  max-width: var(--measure);
+  margin-block: var(--space-4);
+  padding: var(--space-3) var(--space-4);
+  background: var(--surface);
+  border-block: 1px solid var(--line-strong);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+}
 
-  pre {
-    margin: 0;
-    overflow-x: auto;
-  }
+pre {
+  margin: 0;
+  overflow-x: auto;
+}
 
-  code,
-  output {
-    font-family: var(--font-mono);
-    font-size: 0.8125rem;
-    font-variant-ligatures: none;
-    line-height: 1.5;
-  }
+code,
+output {
+  font-family: var(--font-mono);
+  font-size: 0.8125rem;
+  font-variant-ligatures: none;
+  line-height: 1.5;
+}
 
-  .run {
-    display: flex;
-    align-items: center;
-    gap: var(--space-4);
-    min-height: 3rem;
-    margin-top: var(--space-2);
-  }
+.run {
+  display: flex;
+  align-items: center;
+  gap: var(--space-4);
+  min-height: 3rem;
+  margin-top: var(--space-2);
+}
 
-  output {
-    white-space: pre-wrap;
-  }
+output {
+  white-space: pre-wrap;
+}
 
-  .because {
-    margin: var(--space-2) 0 0;
-  }
+.because {
+  margin: var(--space-2) 0 0;
+}
 </style>

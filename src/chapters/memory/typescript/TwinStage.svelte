@@ -42,7 +42,14 @@ const input = $derived(INPUTS.find(({ hex }) => hex === now.hex));
   <legend class="sr-only">Language to compare</legend>
   {#each PORTS as { name } (name)}
     <label>
-      <input class="sr-only" type="radio" name="{uid}-language" value={name} bind:group={language} onkeydown={(event) => event.stopPropagation()} />
+      <input
+        class="sr-only"
+        type="radio"
+        name="{uid}-language"
+        value={name}
+        bind:group={language}
+        onkeydown={(event) => event.stopPropagation()}
+      />
       {name}
     </label>
   {/each}
@@ -64,133 +71,133 @@ const input = $derived(INPUTS.find(({ hex }) => hex === now.hex));
 </dl>
 
 <style>
-  .languages {
-    display: flex;
-    gap: var(--space-1);
-    margin: 0 0 var(--space-2);
-    padding: 0;
-    border: 0;
-  }
+.languages {
+  display: flex;
+  gap: var(--space-1);
+  margin: 0 0 var(--space-2);
+  padding: 0;
+  border: 0;
+}
 
-  .languages label {
-    display: grid;
-    place-items: center;
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    border-bottom: 3px solid transparent;
-    color: var(--ink-soft);
-    cursor: pointer;
-  }
+.languages label {
+  display: grid;
+  place-items: center;
+  min-height: var(--target);
+  padding: 0 var(--space-3);
+  border-bottom: 3px solid transparent;
+  color: var(--ink-soft);
+  cursor: pointer;
+}
 
-  .languages label:has(:checked) {
-    border-color: var(--ink);
-    font-weight: 600;
-    color: var(--ink);
-  }
+.languages label:has(:checked) {
+  border-color: var(--ink);
+  font-weight: 600;
+  color: var(--ink);
+}
 
-  .languages label:has(:focus-visible) {
-    outline: 2.5px solid var(--accent);
-  }
+.languages label:has(:focus-visible) {
+  outline: 2.5px solid var(--accent);
+}
 
+.pair {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  gap: var(--space-4);
+}
+
+.listing {
+  min-width: 0;
+}
+
+.name {
+  margin: 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+ol {
+  margin: 0;
+  padding: 0;
+  border-top: 1px solid var(--line);
+  list-style: none;
+}
+
+li {
+  margin: 0;
+  padding: 1px var(--space-1);
+  border-inline-start: 3px solid transparent;
+  line-height: 1.35;
+}
+
+li[data-lit] {
+  background: var(--accent-wash);
+}
+
+li[data-current] {
+  border-color: var(--c-current);
+}
+
+code {
+  display: block;
+  padding: 0;
+  background: none;
+  border: 0;
+  font-family: var(--font-mono);
+  font-size: 0.75rem;
+  font-variant-ligatures: none;
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+
+/* A hanging indent distinguishes a wrapped line from two separate lines. */
+li code {
+  padding-inline-start: calc(var(--indent) + 4ch);
+  text-indent: -4ch;
+}
+
+.twin {
+  display: none;
+}
+
+.printed {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  grid-template-rows: auto auto;
+  grid-auto-flow: column;
+  gap: 0 var(--space-4);
+  margin: var(--space-3) 0 0;
+}
+
+dt {
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+dd {
+  min-height: 2lh;
+  margin: 0;
+  font-family: var(--font-mono);
+  overflow-wrap: anywhere;
+}
+
+@container figure (max-width: 44rem) {
   .pair {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: var(--space-4);
+    grid-template-columns: 1fr;
   }
 
-  .listing {
-    min-width: 0;
-  }
-
-  .name {
-    margin: 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  ol {
-    margin: 0;
-    padding: 0;
-    border-top: 1px solid var(--line);
-    list-style: none;
-  }
-
-  li {
-    margin: 0;
-    padding: 1px var(--space-1);
-    border-inline-start: 3px solid transparent;
-    line-height: 1.35;
-  }
-
-  li[data-lit] {
-    background: var(--accent-wash);
-  }
-
-  li[data-current] {
-    border-color: var(--c-current);
-  }
-
-  code {
-    display: block;
-    padding: 0;
-    background: none;
-    border: 0;
-    font-family: var(--font-mono);
-    font-size: 0.75rem;
-    font-variant-ligatures: none;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-
-  /* A hanging indent distinguishes a wrapped line from two separate lines. */
-  li code {
-    padding-inline-start: calc(var(--indent) + 4ch);
-    text-indent: -4ch;
-  }
-
-  .twin {
+  .pair .listing + .listing {
     display: none;
   }
 
-  .printed {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    grid-template-rows: auto auto;
-    grid-auto-flow: column;
-    gap: 0 var(--space-4);
-    margin: var(--space-3) 0 0;
+  .twin {
+    display: block;
+    min-height: 4.5rem;
+    margin-top: var(--space-3);
   }
 
-  dt {
-    font-size: var(--text-label);
-    color: var(--ink-soft);
+  .twin code {
+    padding: var(--space-1);
+    background: var(--accent-wash);
   }
-
-  dd {
-    min-height: 2lh;
-    margin: 0;
-    font-family: var(--font-mono);
-    overflow-wrap: anywhere;
-  }
-
-  @container figure (max-width: 44rem) {
-    .pair {
-      grid-template-columns: 1fr;
-    }
-
-    .pair .listing + .listing {
-      display: none;
-    }
-
-    .twin {
-      display: block;
-      min-height: 4.5rem;
-      margin-top: var(--space-3);
-    }
-
-    .twin code {
-      padding: var(--space-1);
-      background: var(--accent-wash);
-    }
-  }
+}
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
 // A figure that steps through the engine's `readVarint` next to a port in another language.
-import Figure from '../../../kit/ui/Figure.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import StageActions from '../../../kit/ui/StageActions.svelte';
+import Actions from '../../../kit/ui/Actions.svelte';
+import Figure from '../../../kit/ui/Figure.svelte';
 import DecodeStage from './DecodeStage.svelte';
 import { readingVarint } from './scenario.ts';
 import TwinStage from './TwinStage.svelte';
@@ -26,5 +27,5 @@ let language = $state('Python');
 
 {#snippet whole(player: PlayerOf<typeof readingVarint>)}
   <TwinStage state={player.state} bind:language />
-  <StageActions {player} />
+  <Actions {player} />
 {/snippet}

@@ -27,7 +27,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Use 8 connections and a queue limit of 5, so that no accepted request has more than 12 ahead of it. With no queue, 8 or 16 connections also work.',
+    message:
+      'Use 8 connections and a queue limit of 5, so that no accepted request has more than 12 ahead of it. With no queue, 8 or 16 connections also work.',
   }}
   question="The load is five times higher for half a second. How long do requests wait?"
   stageLabel="Burst"

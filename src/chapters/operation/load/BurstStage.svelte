@@ -34,24 +34,29 @@ const queueText = (max: number | null) => (max === null ? 'unbounded' : String(m
 <div class="both">
   <div class="answers">
     <div class="hands">
-      <span class="knob"><label for="{uid}-connections">Connections</label>
-      <select
-        class="control"
-        id="{uid}-connections"
-        value={now.setup.connections}
-        onchange={({ currentTarget }) => change({ connections: Number(currentTarget.value) })}
-      >
-        {#each CONNECTIONS as count (count)}<option value={count}>{count}</option>{/each}
-      </select></span>
-      <span class="knob"><label for="{uid}-queue">Queue limit</label>
-      <select
-        class="control"
-        id="{uid}-queue"
-        value={queueText(now.setup.queueMax)}
-        onchange={({ currentTarget }) => change({ queueMax: QUEUES[currentTarget.selectedIndex] ?? null })}
-      >
-        {#each QUEUES as max (max)}<option>{queueText(max)}</option>{/each}
-      </select></span>
+      <span class="knob">
+        <label for="{uid}-connections">Connections</label>
+        <select
+          class="control"
+          id="{uid}-connections"
+          value={now.setup.connections}
+          onchange={({ currentTarget }) => change({ connections: Number(currentTarget.value) })}
+        >
+          {#each CONNECTIONS as count (count)}<option value={count}>{count}</option>{/each}
+        </select>
+      </span>
+      <span class="knob">
+        <label for="{uid}-queue">Queue limit</label>
+        <select
+          class="control"
+          id="{uid}-queue"
+          value={queueText(now.setup.queueMax)}
+          onchange={({ currentTarget }) =>
+            change({ queueMax: QUEUES[currentTarget.selectedIndex] ?? null })}
+        >
+          {#each QUEUES as max (max)}<option>{queueText(max)}</option>{/each}
+        </select>
+      </span>
     </div>
     <p class="name">Latency of each request</p>
     <ChartFrame {ticks} width={RUN_MS} height={1}>
@@ -60,92 +65,96 @@ const queueText = (max: number | null) => (max === null ? 'unbounded' : String(m
         <path class="limit" d="M0 {1 - scale.place(LIMIT_MS)}H{RUN_MS}" />
         <path class="dots" d={dots} />
       {/snippet}
-      <span class="limit-name" style:bottom="{scale.place(LIMIT_MS) * 100}%" aria-hidden="true">limit: {LIMIT_MS} ms</span>
+      <span class="limit-name" style:bottom="{scale.place(LIMIT_MS) * 100}%" aria-hidden="true">
+        limit: {LIMIT_MS} ms
+      </span>
     </ChartFrame>
-    <p class="times" aria-hidden="true"><span>0 s</span><span>the burst</span><span></span><span>2 s</span></p>
+    <p class="times" aria-hidden="true">
+      <span>0 s</span><span>the burst</span><span></span><span>2 s</span>
+    </p>
   </div>
   <QueuePicture state={now} limitMs={LIMIT_MS} />
 </div>
 
 <style>
+.both {
+  display: grid;
+  grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+  gap: var(--space-8);
+}
+
+.answers {
+  --chart-height: 15rem;
+  --scale-width: 3.5rem;
+
+  min-width: 0;
+}
+
+.hands {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-3);
+  align-items: center;
+}
+
+p {
+  margin: 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.name {
+  margin-block: var(--space-3) var(--space-2);
+}
+
+.knob {
+  display: inline-flex;
+  gap: var(--space-2);
+  align-items: center;
+}
+
+.limit-name {
+  position: absolute;
+  left: 0.25rem;
+  margin-block-end: 3px;
+  font-size: var(--text-min);
+}
+
+rect {
+  fill: var(--band);
+}
+
+.limit {
+  stroke: var(--ink);
+  stroke-width: 2px;
+  stroke-dasharray: 7 4;
+}
+
+.dots {
+  stroke: var(--s-replicated);
+  stroke-width: 4px;
+  stroke-linecap: round;
+}
+
+.times {
+  display: grid;
+  grid-template-columns: repeat(4, 1fr);
+  margin-inline-start: var(--scale-width);
+}
+
+.times :last-child {
+  text-align: end;
+}
+
+@container figure (width < 40rem) {
   .both {
-    display: grid;
-    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-    gap: var(--space-8);
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
   }
 
   .answers {
-    --chart-height: 15rem;
-    --scale-width: 3.5rem;
-
-    min-width: 0;
+    --chart-height: 9rem;
+    --scale-width: 3.25rem;
   }
-
-  .hands {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-3);
-    align-items: center;
-  }
-
-  p {
-    margin: 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .name {
-    margin-block: var(--space-3) var(--space-2);
-  }
-
-  .knob {
-    display: inline-flex;
-    gap: var(--space-2);
-    align-items: center;
-  }
-
-  .limit-name {
-    position: absolute;
-    left: 0.25rem;
-    margin-block-end: 3px;
-    font-size: var(--text-min);
-  }
-
-  rect {
-    fill: var(--band);
-  }
-
-  .limit {
-    stroke: var(--ink);
-    stroke-width: 2px;
-    stroke-dasharray: 7 4;
-  }
-
-  .dots {
-    stroke: var(--s-replicated);
-    stroke-width: 4px;
-    stroke-linecap: round;
-  }
-
-  .times {
-    display: grid;
-    grid-template-columns: repeat(4, 1fr);
-    margin-inline-start: var(--scale-width);
-  }
-
-  .times :last-child {
-    text-align: end;
-  }
-
-  @container figure (width < 40rem) {
-    .both {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-3);
-    }
-
-    .answers {
-      --chart-height: 9rem;
-      --scale-width: 3.25rem;
-    }
-  }
+}
 </style>

@@ -46,75 +46,77 @@ const pathOf = (id: 'p50' | 'p99') =>
   </ChartFrame>
   <p class="loads" aria-hidden="true">
     {#each curve as point, index (point.perSecond)}
-      {#if point.perSecond % LABEL_EVERY === 0}<span style:left={at(index)}>{point.perSecond}</span>{/if}
+      {#if point.perSecond % LABEL_EVERY === 0}<span style:left={at(index)}>
+          {point.perSecond}
+        </span>{/if}
     {/each}
   </p>
 </div>
 
 <style>
-  .curve {
-    --chart-height: 13rem;
-    --line-0: var(--accent);
-    --line-1: var(--c-durable);
-    --line-width: 2.5px;
-  }
+.curve {
+  --chart-height: 13rem;
+  --line-0: var(--accent);
+  --line-1: var(--c-durable);
+  --line-width: 2.5px;
+}
 
+.names {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-6);
+  margin: 0 0 var(--space-3);
+}
+
+b {
+  display: inline-block;
+  min-width: 4.2em;
+  font-family: var(--font-mono);
+}
+
+.loads {
+  position: relative;
+  height: 1.25rem;
+  margin: 0 0 -0.5rem var(--scale-width);
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.loads span {
+  position: absolute;
+  top: 0.35rem;
+  translate: -50%;
+}
+
+.now {
+  position: absolute;
+  inset-block: 0;
+  border-inline-start: 1.5px solid var(--accent);
+}
+
+.point {
+  position: absolute;
+  width: 11px;
+  height: 11px;
+  background: var(--surface);
+  border: 2.5px solid var(--tone);
+  border-radius: 50%;
+  translate: -50% 50%;
+}
+
+@container figure (width < 40rem) {
   .names {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-6);
-    margin: 0 0 var(--space-3);
+    gap: 0 var(--space-3);
+    font-size: var(--text-label);
   }
 
   b {
-    display: inline-block;
-    min-width: 4.2em;
-    font-family: var(--font-mono);
+    min-width: 0;
   }
 
-  .loads {
-    position: relative;
-    height: 1.25rem;
-    margin: 0 0 -0.5rem var(--scale-width);
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
+  .curve {
+    --chart-height: 8rem;
   }
-
-  .loads span {
-    position: absolute;
-    top: 0.35rem;
-    translate: -50%;
-  }
-
-  .now {
-    position: absolute;
-    inset-block: 0;
-    border-inline-start: 1.5px solid var(--accent);
-  }
-
-  .point {
-    position: absolute;
-    width: 11px;
-    height: 11px;
-    background: var(--surface);
-    border: 2.5px solid var(--tone);
-    border-radius: 50%;
-    translate: -50% 50%;
-  }
-
-  @container figure (width < 40rem) {
-    .names {
-      gap: 0 var(--space-3);
-      font-size: var(--text-label);
-    }
-
-    b {
-      min-width: 0;
-    }
-
-    .curve {
-      --chart-height: 8rem;
-    }
-  }
+}
 </style>

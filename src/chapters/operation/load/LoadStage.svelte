@@ -58,69 +58,69 @@ const loadAt = ({ currentTarget }: { currentTarget: HTMLInputElement }) =>
 </div>
 
 <style>
+.both {
+  display: grid;
+  grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+  gap: var(--space-8);
+}
+
+.load {
+  --scale-width: 3.5rem;
+
+  min-width: 0;
+}
+
+/* Its thumb stands below the point of the curve. */
+input[type='range'] {
+  --field: calc(100% - var(--scale-width));
+
+  display: block;
+  width: calc(var(--field) * (var(--places) - 1) / var(--places) + 16px);
+  min-height: var(--target);
+  margin: 0;
+  margin-inline-start: calc(var(--scale-width) + var(--field) / var(--places) / 2 - 8px);
+  accent-color: var(--accent);
+}
+
+label {
+  display: block;
+  margin-inline-start: var(--scale-width);
+}
+
+b {
+  display: inline-block;
+  min-width: 3ch;
+  font-family: var(--font-mono);
+  text-align: end;
+}
+
+.limit {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  min-height: var(--target);
+}
+
+input[type='checkbox'] {
+  flex: none;
+  width: 1.25rem;
+  height: 1.25rem;
+  margin: 0;
+  accent-color: var(--accent);
+}
+
+@container figure (width < 40rem) {
   .both {
-    display: grid;
-    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-    gap: var(--space-8);
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
   }
 
   .load {
-    --scale-width: 3.5rem;
-
-    min-width: 0;
-  }
-
-  /* Its thumb stands below the point of the curve. */
-  input[type='range'] {
-    --field: calc(100% - var(--scale-width));
-
-    display: block;
-    width: calc(var(--field) * (var(--places) - 1) / var(--places) + 16px);
-    min-height: var(--target);
-    margin: 0;
-    margin-inline-start: calc(var(--scale-width) + var(--field) / var(--places) / 2 - 8px);
-    accent-color: var(--accent);
+    --scale-width: 3.25rem;
   }
 
   label {
-    display: block;
-    margin-inline-start: var(--scale-width);
+    margin-inline-start: 0;
   }
-
-  b {
-    display: inline-block;
-    min-width: 3ch;
-    font-family: var(--font-mono);
-    text-align: end;
-  }
-
-  .limit {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    min-height: var(--target);
-  }
-
-  input[type='checkbox'] {
-    flex: none;
-    width: 1.25rem;
-    height: 1.25rem;
-    margin: 0;
-    accent-color: var(--accent);
-  }
-
-  @container figure (width < 40rem) {
-    .both {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-3);
-    }
-
-    .load {
-      --scale-width: 3.25rem;
-    }
-
-    label {
-      margin-inline-start: 0;
-    }
-  }
+}
 </style>

@@ -28,20 +28,28 @@ const sums = $derived([
 <div class="queue">
   <dl>
     {#each sums as [name, value, isOver] (name)}
-      <div data-over={isOver ? '' : undefined}><dt>{name}</dt><dd>{value}</dd></div>
+      <div data-over={isOver ? '' : undefined}>
+        <dt>{name}</dt>
+        <dd>{value}</dd>
+      </div>
     {/each}
   </dl>
   <div class="pool">
     <p><b>{now.sent}</b> of {now.setup.connections} connections busy</p>
     <div class="squares" aria-hidden="true">
-      {#each { length: now.setup.connections }, i}<i data-idle={i >= now.sent ? '' : undefined}></i>{/each}
+      {#each { length: now.setup.connections }, i}<i data-idle={i >= now.sent ? '' : undefined}
+        ></i>{/each}
     </div>
   </div>
   <p>
-    <b>{now.waiting}</b> in the queue{#if now.waiting > 0}; the oldest has waited <b>{shortMs(now.oldestMs)}</b>{/if}
+    <b>{now.waiting}</b> in the queue{#if now.waiting > 0}; the oldest has waited <b>
+        {shortMs(now.oldestMs)}
+      </b>{/if}
   </p>
   <div class="squares waiting" aria-hidden="true">
-    {#each { length: Math.min(now.waiting, SQUARES_MAX) }}<i></i>{:else}<span>Waiting requests appear here.</span>{/each}
+    {#each { length: Math.min(now.waiting, SQUARES_MAX) }}<i></i>{:else}<span>
+        Waiting requests appear here.
+      </span>{/each}
   </div>
   <div class="history" aria-hidden="true">
     <p>Age of the oldest request</p>
@@ -54,148 +62,148 @@ const sums = $derived([
 </div>
 
 <style>
-  .queue {
-    min-width: 0;
-  }
+.queue {
+  min-width: 0;
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  dl {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-4);
-    margin: 0 0 var(--space-2);
-  }
+dl {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-4);
+  margin: 0 0 var(--space-2);
+}
 
-  dl div {
-    display: flex;
-    gap: var(--space-2);
-    align-items: baseline;
-  }
+dl div {
+  display: flex;
+  gap: var(--space-2);
+  align-items: baseline;
+}
 
-  dt {
-    color: var(--ink-soft);
-  }
+dt {
+  color: var(--ink-soft);
+}
 
-  dd {
-    margin: 0;
-    font-size: 1.1rem;
-    font-weight: 600;
-  }
+dd {
+  margin: 0;
+  font-size: 1.1rem;
+  font-weight: 600;
+}
 
-  dd,
-  b {
-    font-family: var(--font-mono);
-    font-variant-numeric: tabular-nums;
-  }
+dd,
+b {
+  font-family: var(--font-mono);
+  font-variant-numeric: tabular-nums;
+}
 
-  [data-over] dd {
-    color: var(--wrong);
-  }
+[data-over] dd {
+  color: var(--wrong);
+}
 
-  .squares {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 2px;
-    align-content: start;
-  }
+.squares {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 2px;
+  align-content: start;
+}
 
-  .pool {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-3);
-    align-items: center;
-  }
+.pool {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-3);
+  align-items: center;
+}
 
+.waiting {
+  box-sizing: content-box;
+  height: calc(10 * 11px);
+  margin-block-start: var(--space-1);
+  padding: 3px;
+  overflow: hidden;
+  background: var(--band);
+}
+
+.waiting span {
+  margin: auto;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.waiting i {
+  background: var(--accent);
+  border-color: var(--accent);
+}
+
+i {
+  display: inline-block;
+  width: 9px;
+  height: 9px;
+  background: var(--s-replicated);
+  border: 1.5px solid var(--s-replicated);
+}
+
+i[data-idle] {
+  background: none;
+}
+
+.history p {
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.history {
+  margin-block-start: var(--space-3);
+}
+
+.ages {
+  position: relative;
+  height: 4rem;
+  border-block: 1px solid var(--line-strong);
+}
+
+.ages svg {
+  display: block;
+  width: 100%;
+  height: 100%;
+}
+
+.ages span {
+  position: absolute;
+  inset-block-start: 0;
+  inset-inline-start: 0;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+path {
+  fill: none;
+  stroke: var(--accent);
+  stroke-width: 2px;
+  vector-effect: non-scaling-stroke;
+}
+
+.times {
+  display: flex;
+  justify-content: space-between;
+}
+
+@container figure (width < 40rem) {
   .waiting {
-    box-sizing: content-box;
-    height: calc(10 * 11px);
-    margin-block-start: var(--space-1);
-    padding: 3px;
-    overflow: hidden;
-    background: var(--band);
+    height: calc(7 * 8px);
   }
 
-  .waiting span {
-    margin: auto;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
+  /* The number above says enough where there is little room. */
+  .history {
+    display: none;
   }
 
   .waiting i {
-    background: var(--accent);
-    border-color: var(--accent);
+    width: 6px;
+    height: 6px;
   }
-
-  i {
-    display: inline-block;
-    width: 9px;
-    height: 9px;
-    background: var(--s-replicated);
-    border: 1.5px solid var(--s-replicated);
-  }
-
-  i[data-idle] {
-    background: none;
-  }
-
-  .history p {
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .history {
-    margin-block-start: var(--space-3);
-  }
-
-  .ages {
-    position: relative;
-    height: 4rem;
-    border-block: 1px solid var(--line-strong);
-  }
-
-  .ages svg {
-    display: block;
-    width: 100%;
-    height: 100%;
-  }
-
-  .ages span {
-    position: absolute;
-    inset-block-start: 0;
-    inset-inline-start: 0;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  path {
-    fill: none;
-    stroke: var(--accent);
-    stroke-width: 2px;
-    vector-effect: non-scaling-stroke;
-  }
-
-  .times {
-    display: flex;
-    justify-content: space-between;
-  }
-
-  @container figure (width < 40rem) {
-    .waiting {
-      height: calc(7 * 8px);
-    }
-
-    /* The number above says enough where there is little room. */
-    .history {
-      display: none;
-    }
-
-    .waiting i {
-      width: 6px;
-      height: 6px;
-    }
-  }
+}
 </style>

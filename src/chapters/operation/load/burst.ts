@@ -31,7 +31,10 @@ export const burst = loadScenario('burst', SCRIPT, [
 export function survives({ state }: HistoryResult<LoadAction, LoadState, LoadEvent>): Verdict {
   const { perSecond, burstPerSecond } = state.setup;
   if (perSecond !== SCRIPT.perSecond || burstPerSecond !== SCRIPT.burstPerSecond)
-    return { verdict: 'open', message: 'This run has a different load. Start over to get the burst.' };
+    return {
+      verdict: 'open',
+      message: 'This run has a different load. Start over to get the burst.',
+    };
   const p99 = p99Of(state);
   const { length: answered } = state.answers;
   const numbers = `${answered} requests completed, with a p99 of ${shortMs(p99)}`;
@@ -41,7 +44,10 @@ export function survives({ state }: HistoryResult<LoadAction, LoadState, LoadEve
       message: `${numbers}. That is too slow, so accept fewer requests at a time.`,
     };
   if (answered < ANSWERED_MIN)
-    return { verdict: 'wrong', message: `${numbers}. That is fast enough, but too few were accepted.` };
+    return {
+      verdict: 'wrong',
+      message: `${numbers}. That is fast enough, but too few were accepted.`,
+    };
   return {
     verdict: 'right',
     message: `${numbers}. Another ${state.refused} were rejected immediately.`,

@@ -1,8 +1,9 @@
 <script lang="ts">
 // Draws the client and the six servers, with each copy of the put in the layer that holds it. A new
 // copy moves in from the place where it was copied from.
-import { FIRST_STORAGE, type Recorded } from '../../../kit/engine.ts';
+
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { FIRST_STORAGE, type Recorded } from '../../../kit/engine.ts';
 import { type Layer, layerOf } from './copies.ts';
 import type { PieceId } from './pieces.ts';
 import { FIRST_KEY, type PutState, timeText } from './scenario.ts';
@@ -59,8 +60,11 @@ function sourceOf(node: number, layer: Layer): readonly [columns: number, rows: 
   {/each}
   {#each Object.values(LAYERS) as { name, row, piece } (name)}
     {@const at = now.began[piece]}
-    <p class="layer" style:grid-row={row}>{name} <small>{at === undefined ? '' : timeText(at)}</small></p>
-    {#each COLUMNS as column (column)}<span class="slot" style:grid-area="{row} / {column + 2}"></span>{/each}
+    <p class="layer" style:grid-row={row}>
+      {name} <small>{at === undefined ? '' : timeText(at)}</small>
+    </p>
+    {#each COLUMNS as column (column)}<span class="slot" style:grid-area="{row} / {column + 2}"
+      ></span>{/each}
   {/each}
   {#each now.copies as { node, layer, status } (`${node} ${layer}`)}
     {@const [columns, rows] = sourceOf(node, layer)}
@@ -82,135 +86,135 @@ function sourceOf(node: number, layer: Layer): readonly [columns: number, rows: 
 </div>
 
 <style>
+.map {
+  --gap: var(--space-1);
+  --slot: 2.6rem;
+  display: grid;
+  grid-template-columns: 5.1rem repeat(3, minmax(0, 1fr));
+  grid-template-rows: 2.25rem 2rem var(--slot) 2rem repeat(4, var(--slot));
+  column-gap: var(--gap);
+  font-size: var(--text-label);
+  line-height: 1.15;
+}
+
+p {
+  margin: 0;
+}
+
+small {
+  font-size: var(--text-min);
+  font-weight: 400;
+}
+
+.group,
+.layer {
+  grid-column: 1;
+  align-self: center;
+}
+
+.group {
+  font-weight: 700;
+}
+
+.layer small {
+  display: block;
+  font-family: var(--font-mono);
+  color: var(--ink-soft);
+}
+
+.client,
+.server {
+  background: var(--band);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  text-align: center;
+}
+
+.client {
+  grid-area: 1 / 2 / 2 / -1;
+  align-content: center;
+}
+
+.client[data-done] {
+  border: 2px solid var(--s-committed);
+}
+
+.client b {
+  color: var(--s-committed);
+}
+
+.server {
+  margin-block-start: var(--space-2);
+  padding-block-start: var(--space-1);
+  font-weight: 700;
+}
+
+.server small {
+  margin-inline-start: var(--space-1);
+}
+
+.slot {
+  margin: 0 4px 4px;
+  background: var(--surface);
+}
+
+.copy {
+  display: grid;
+  padding: 0 4px 4px;
+}
+
+.shape {
+  display: grid;
+  place-content: center;
+  min-width: 0;
+  text-align: center;
+  white-space: nowrap;
+}
+
+.shape b {
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+}
+
+.shape[data-concept='aborted'] b {
+  text-decoration: line-through;
+}
+
+@media (prefers-reduced-motion: no-preference) {
+  :global(.figure:not([data-scrubbing])) .copy[data-new] {
+    z-index: 1;
+    animation: arrive 250ms var(--motion-ease);
+  }
+}
+
+@keyframes arrive {
+  from {
+    transform: translate(calc(var(--columns) * (100% + var(--gap))), calc(var(--rows) * 100%));
+  }
+}
+
+@container figure (width < 21rem) {
   .map {
-    --gap: var(--space-1);
-    --slot: 2.6rem;
-    display: grid;
-    grid-template-columns: 5.1rem repeat(3, minmax(0, 1fr));
-    grid-template-rows: 2.25rem 2rem var(--slot) 2rem repeat(4, var(--slot));
-    column-gap: var(--gap);
-    font-size: var(--text-label);
-    line-height: 1.15;
-  }
-
-  p {
-    margin: 0;
-  }
-
-  small {
+    --gap: 2px;
+    grid-template-columns: 4.5rem repeat(3, minmax(0, 1fr));
     font-size: var(--text-min);
-    font-weight: 400;
-  }
-
-  .group,
-  .layer {
-    grid-column: 1;
-    align-self: center;
-  }
-
-  .group {
-    font-weight: 700;
-  }
-
-  .layer small {
-    display: block;
-    font-family: var(--font-mono);
-    color: var(--ink-soft);
-  }
-
-  .client,
-  .server {
-    background: var(--band);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    text-align: center;
-  }
-
-  .client {
-    grid-area: 1 / 2 / 2 / -1;
-    align-content: center;
-  }
-
-  .client[data-done] {
-    border: 2px solid var(--s-committed);
-  }
-
-  .client b {
-    color: var(--s-committed);
-  }
-
-  .server {
-    margin-block-start: var(--space-2);
-    padding-block-start: var(--space-1);
-    font-weight: 700;
-  }
-
-  .server small {
-    margin-inline-start: var(--space-1);
-  }
-
-  .slot {
-    margin: 0 4px 4px;
-    background: var(--surface);
+    letter-spacing: -0.02em;
   }
 
   .copy {
-    display: grid;
-    padding: 0 4px 4px;
+    padding-inline: 2px;
   }
+}
 
-  .shape {
-    display: grid;
-    place-content: center;
-    min-width: 0;
-    text-align: center;
-    white-space: nowrap;
+@container figure (width >= 40rem) {
+  .map {
+    --gap: var(--space-6);
+    grid-template-columns: 7rem repeat(3, minmax(0, 1fr));
+    font-size: var(--text-ui);
   }
 
   .shape b {
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
+    font-size: var(--text-ui);
   }
-
-  .shape[data-concept='aborted'] b {
-    text-decoration: line-through;
-  }
-
-  @media (prefers-reduced-motion: no-preference) {
-    :global(.figure:not([data-scrubbing])) .copy[data-new] {
-      z-index: 1;
-      animation: arrive 250ms var(--motion-ease);
-    }
-  }
-
-  @keyframes arrive {
-    from {
-      transform: translate(calc(var(--columns) * (100% + var(--gap))), calc(var(--rows) * 100%));
-    }
-  }
-
-  @container figure (width < 21rem) {
-    .map {
-      --gap: 2px;
-      grid-template-columns: 4.5rem repeat(3, minmax(0, 1fr));
-      font-size: var(--text-min);
-      letter-spacing: -0.02em;
-    }
-
-    .copy {
-      padding-inline: 2px;
-    }
-  }
-
-  @container figure (width >= 40rem) {
-    .map {
-      --gap: var(--space-6);
-      grid-template-columns: 7rem repeat(3, minmax(0, 1fr));
-      font-size: var(--text-ui);
-    }
-
-    .shape b {
-      font-size: var(--text-ui);
-    }
-  }
+}
 </style>

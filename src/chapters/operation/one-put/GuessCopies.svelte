@@ -17,7 +17,11 @@ function answer(): string {
   id="one-put/copies"
   question="You put one key. One second later, how many files on the six disks contain it?"
   choices={[
-    { id: '1', text: 'One.', why: 'With only one copy, a single disk failure would lose the write.' },
+    {
+      id: '1',
+      text: 'One.',
+      why: 'With only one copy, a single disk failure would lose the write.',
+    },
     {
       id: '3',
       text: 'Three: it has three replicas.',

@@ -38,22 +38,22 @@ function put(event: SubmitEvent): void {
 </form>
 
 <style>
-  form {
-    display: flex;
-    gap: var(--space-3);
-    align-items: center;
-    margin-bottom: var(--space-2);
-  }
+form {
+  display: flex;
+  gap: var(--space-3);
+  align-items: center;
+  margin-bottom: var(--space-2);
+}
 
-  input {
-    width: 8rem;
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--ground);
-    border: 0;
-    border-bottom: var(--stroke) solid var(--ink);
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    color: var(--ink);
-  }
+input {
+  width: 8rem;
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--ground);
+  border: 0;
+  border-bottom: var(--stroke) solid var(--ink);
+  font-family: var(--font-mono);
+  font-size: 1rem;
+  color: var(--ink);
+}
 </style>

@@ -67,7 +67,11 @@ const zooms: readonly Zoom[] = $derived([
 <ol>
   {#each PIECES as { id, label }, index (id)}
     {@const at = now.began[id]}
-    <li data-piece={id} data-begun={at === undefined ? undefined : ''} data-current={now.current === id ? '' : undefined}>
+    <li
+      data-piece={id}
+      data-begun={at === undefined ? undefined : ''}
+      data-current={now.current === id ? '' : undefined}
+    >
       <a href={base + keyedLink(links[id], key)}>
         <Thumbnail piece={id} {key} />
         <span>{index + 1}. {label}</span>
@@ -79,81 +83,81 @@ const zooms: readonly Zoom[] = $derived([
 <Strips {zooms} />
 
 <style>
+ol {
+  display: grid;
+  grid-template-columns: repeat(5, 1fr);
+  gap: var(--space-2);
+  margin: 0 0 var(--space-3);
+  padding: 0;
+  list-style: none;
+}
+
+li {
+  margin: 0;
+  border: 1px dashed var(--line-strong);
+}
+
+li[data-begun] {
+  border-style: solid;
+}
+
+li[data-current] {
+  outline: 2px solid var(--c-current);
+}
+
+a {
+  display: grid;
+  grid-template-columns: 1fr auto;
+  height: 100%;
+  padding: var(--space-1) var(--space-2);
+  color: inherit;
+  text-decoration: none;
+}
+
+a:hover span {
+  text-decoration: underline;
+}
+
+a :global(svg) {
+  grid-column: 1 / -1;
+}
+
+span {
+  line-height: 1.25;
+}
+
+small {
+  align-self: end;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+@container figure (width < 44rem) {
   ol {
-    display: grid;
-    grid-template-columns: repeat(5, 1fr);
-    gap: var(--space-2);
-    margin: 0 0 var(--space-3);
-    padding: 0;
-    list-style: none;
-  }
-
-  li {
-    margin: 0;
-    border: 1px dashed var(--line-strong);
-  }
-
-  li[data-begun] {
-    border-style: solid;
-  }
-
-  li[data-current] {
-    outline: 2px solid var(--c-current);
+    grid-template-columns: 1fr 1fr;
+    gap: var(--space-1);
   }
 
   a {
-    display: grid;
-    grid-template-columns: 1fr auto;
-    height: 100%;
-    padding: var(--space-1) var(--space-2);
-    color: inherit;
-    text-decoration: none;
-  }
-
-  a:hover span {
-    text-decoration: underline;
-  }
-
-  a :global(svg) {
-    grid-column: 1 / -1;
+    column-gap: var(--space-1);
+    align-items: center;
+    min-height: var(--target);
+    padding-inline: 0.375rem;
   }
 
   span {
-    line-height: 1.25;
+    font-size: var(--text-ui);
   }
 
   small {
-    align-self: end;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
+    align-self: center;
+    font-size: var(--text-min);
+    letter-spacing: -0.03em;
   }
 
-  @container figure (width < 44rem) {
-    ol {
-      grid-template-columns: 1fr 1fr;
-      gap: var(--space-1);
-    }
-
-    a {
-      column-gap: var(--space-1);
-      align-items: center;
-      min-height: var(--target);
-      padding-inline: 0.375rem;
-    }
-
-    span {
-      font-size: var(--text-ui);
-    }
-
-    small {
-      align-self: center;
-      font-size: var(--text-min);
-      letter-spacing: -0.03em;
-    }
-
-    a :global(svg) {
-      display: none;
-    }
+  a :global(svg) {
+    display: none;
   }
+}
 </style>

@@ -29,7 +29,11 @@ let { zooms }: { zooms: readonly Zoom[] } = $props();
     <p>{label}</p>
     <div class="strip">
       {#if magnified}
-        <span class="part" style:left="{magnified[0] * 100}%" style:width="{(magnified[1] - magnified[0]) * 100}%"></span>
+        <span
+          class="part"
+          style:left="{magnified[0] * 100}%"
+          style:width="{(magnified[1] - magnified[0]) * 100}%"
+        ></span>
       {/if}
       {#if bar}<span class="bar" style:width="{bar.to * 100}%">{bar.name}</span>{/if}
       {#each points as { id, name, atTicks, isCurrent, isFlag } (id)}
@@ -38,8 +42,10 @@ let { zooms }: { zooms: readonly Zoom[] } = $props();
           data-current={isCurrent ? '' : undefined}
           data-flag={isFlag ? '' : undefined}
           data-first={atTicks === 0 ? '' : undefined}
-          style:left="{(atTicks / ticks) * 100}%"><b>{name}</b></span
+          style:left="{(atTicks / ticks) * 100}%"
         >
+          <b>{name}</b>
+        </span>
       {/each}
     </div>
     {#if magnified}
@@ -51,92 +57,92 @@ let { zooms }: { zooms: readonly Zoom[] } = $props();
 {/each}
 
 <style>
-  p {
-    margin: 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+p {
+  margin: 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .strip {
-    position: relative;
-    height: 3.1rem;
-    border: solid var(--ink);
-    border-width: 0 1.5px 1.5px;
-  }
+.strip {
+  position: relative;
+  height: 3.1rem;
+  border: solid var(--ink);
+  border-width: 0 1.5px 1.5px;
+}
 
-  .part {
-    position: absolute;
-    inset-block: 0;
-    min-width: 3px;
-    background: var(--line);
-  }
+.part {
+  position: absolute;
+  inset-block: 0;
+  min-width: 3px;
+  background: var(--line);
+}
 
-  .bar {
-    position: absolute;
-    inset-block: 0.75rem;
-    left: 0;
-    overflow: hidden;
-    padding-inline: var(--space-2);
-    background: var(--line);
-    font-size: var(--text-label);
-    line-height: 1.35rem;
-    white-space: nowrap;
-  }
+.bar {
+  position: absolute;
+  inset-block: 0.75rem;
+  left: 0;
+  overflow: hidden;
+  padding-inline: var(--space-2);
+  background: var(--line);
+  font-size: var(--text-label);
+  line-height: 1.35rem;
+  white-space: nowrap;
+}
 
-  .point {
-    position: absolute;
-    bottom: 0;
-    width: 1.5px;
-    height: 0.5rem;
-    background: var(--ink);
-  }
+.point {
+  position: absolute;
+  bottom: 0;
+  width: 1.5px;
+  height: 0.5rem;
+  background: var(--ink);
+}
 
-  b {
-    position: absolute;
-    bottom: 0.55rem;
-    left: 0;
-    min-width: 1.1rem;
-    translate: -50%;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-weight: 400;
-    line-height: 1.1rem;
-    text-align: center;
-    white-space: nowrap;
-  }
+b {
+  position: absolute;
+  bottom: 0.55rem;
+  left: 0;
+  min-width: 1.1rem;
+  translate: -50%;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-weight: 400;
+  line-height: 1.1rem;
+  text-align: center;
+  white-space: nowrap;
+}
 
-  /* A point at the left edge has its label to the right instead of centered. */
-  .point[data-first] b {
-    left: 0.3rem;
-    translate: 0;
-  }
+/* A point at the left edge has its label to the right instead of centered. */
+.point[data-first] b {
+  left: 0.3rem;
+  translate: 0;
+}
 
-  /* The flag is raised above the other labels, which can be very close to it. */
-  .point[data-flag] {
-    height: 1.95rem;
-  }
+/* The flag is raised above the other labels, which can be very close to it. */
+.point[data-flag] {
+  height: 1.95rem;
+}
 
-  .point[data-flag] b {
-    bottom: 1.95rem;
-    left: 0;
-    padding-inline: 0.3rem;
-    translate: 0;
-    background: var(--ink);
-    color: var(--ground);
-  }
+.point[data-flag] b {
+  bottom: 1.95rem;
+  left: 0;
+  padding-inline: 0.3rem;
+  translate: 0;
+  background: var(--ink);
+  color: var(--ground);
+}
 
-  .point[data-current]:not([data-flag]) b {
-    outline: 2px solid var(--c-current);
-  }
+.point[data-current]:not([data-flag]) b {
+  outline: 2px solid var(--c-current);
+}
 
-  svg {
-    display: block;
-    width: 100%;
-    height: 0.9rem;
-  }
+svg {
+  display: block;
+  width: 100%;
+  height: 0.9rem;
+}
 
-  path {
-    fill: var(--line);
-    opacity: 0.6;
-  }
+path {
+  fill: var(--line);
+  opacity: 0.6;
+}
 </style>

@@ -39,7 +39,13 @@ const FIELDS = ['length', 'checksum', 'header', 'key', 'value'];
     {@render disk(68, 'volatile')}
   {:else if piece === 'memtable'}
     {#each TOWERS as height, i (i)}
-      <rect class={i === 3 ? 'lit' : 'solid'} x={8 + i * 13} y={42 - height * 9} width="6" height={height * 9} />
+      <rect
+        class={i === 3 ? 'lit' : 'solid'}
+        x={8 + i * 13}
+        y={42 - height * 9}
+        width="6"
+        height={height * 9}
+      />
     {/each}
     <path class="line" d="M4 42H96" />
   {:else if piece === 'done'}
@@ -66,29 +72,29 @@ const FIELDS = ['length', 'checksum', 'header', 'key', 'value'];
 </svg>
 
 <style>
-  svg {
-    display: block;
-    width: 100%;
-    max-width: 7.5rem;
-    margin-inline: auto;
-  }
+svg {
+  display: block;
+  width: 100%;
+  max-width: 7.5rem;
+  margin-inline: auto;
+}
 
-  .line {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 1.2;
-  }
+.line {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 1.2;
+}
 
-  .solid {
-    fill: var(--line-strong);
-  }
+.solid {
+  fill: var(--line-strong);
+}
 
-  .lit {
-    fill: var(--accent);
-  }
+.lit {
+  fill: var(--accent);
+}
 
-  .frame {
-    fill: none;
-    stroke: var(--line-strong);
-  }
+.frame {
+  fill: none;
+  stroke: var(--line-strong);
+}
 </style>

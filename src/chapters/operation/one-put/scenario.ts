@@ -1,8 +1,8 @@
 // Two scenarios that follow one put: its full lifecycle, and the exercise in which the reader
 // chooses when to acknowledge it.
 
-import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { type Copy, projectCopies } from './copies.ts';

@@ -132,14 +132,20 @@ function things(count: number): string {
       <div class="hands">
         <label>
           <span class="sr-only">Engine</span>
-          <select class="control" value={bug.id} onchange={({ currentTarget }) => choose(currentTarget.value, changed)}>
+          <select
+            class="control"
+            value={bug.id}
+            onchange={({ currentTarget }) => choose(currentTarget.value, changed)}
+          >
             {#each BUGS as { id, name } (id)}<option value={id}>{name}</option>{/each}
           </select>
         </label>
         <label>
           <span>Faults to inject</span>
           <select class="control" bind:value={faults}>
-            {#each Object.entries(FAULT_NAMES) as [id, text] (id)}<option value={id}>{text}</option>{/each}
+            {#each Object.entries(FAULT_NAMES) as [id, text] (id)}<option value={id}>
+                {text}
+              </option>{/each}
           </select>
         </label>
         <button
@@ -147,16 +153,21 @@ function things(count: number): string {
           type="button"
           disabled={phase === 'working'}
           onclick={() => start('search', found ? found.seed + 1 : bug.firstSeed, faults)}
-          >{found ? 'Find another seed' : 'Find a seed'}</button
         >
+          {found ? 'Find another seed' : 'Find a seed'}
+        </button>
         <button
           class="action"
           type="button"
           disabled={!found || phase === 'working'}
           title={found ? undefined : 'There is no run yet.'}
-          onclick={() => found && start('shrink', found.seed, found.faults)}>Shrink the run</button
+          onclick={() => found && start('shrink', found.seed, found.faults)}
         >
-        <button class="action" type="button" disabled={phase !== 'working'} onclick={end}>Stop</button>
+          Shrink the run
+        </button>
+        <button class="action" type="button" disabled={phase !== 'working'} onclick={end}>
+          Stop
+        </button>
       </div>
       <p class="status" role="status">{status}</p>
       {#if shown}
@@ -176,8 +187,10 @@ function things(count: number): string {
             type="button"
             aria-pressed={named === id}
             disabled={!found || phase === 'working'}
-            onclick={() => name(id as RuleId, judge)}>{text}</button
+            onclick={() => name(id as RuleId, judge)}
           >
+            {text}
+          </button>
         {/each}
       </div>
     </div>
@@ -186,42 +199,44 @@ function things(count: number): string {
 
 {#snippet solution()}
   <ul>
-    {#each BUGS as { id, name, missing } (id)}<li>{name} lacks this rule: {RULES[missing]}</li>{/each}
+    {#each BUGS as { id, name, missing } (id)}<li>
+        {name} lacks this rule: {RULES[missing]}
+      </li>{/each}
   </ul>
 {/snippet}
 
 <style>
-  .search {
-    font-family: var(--font-ui);
-    font-size: 1rem;
-  }
+.search {
+  font-family: var(--font-ui);
+  font-size: 1rem;
+}
 
-  .hands {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-4);
-    align-items: center;
-  }
+.hands {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-4);
+  align-items: center;
+}
 
-  label {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    color: var(--ink-soft);
-  }
+label {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  color: var(--ink-soft);
+}
 
-  .status {
-    min-height: 1.6em;
-    margin: var(--space-2) 0 var(--space-3);
-    font-variant-numeric: tabular-nums;
-  }
+.status {
+  min-height: 1.6em;
+  margin: var(--space-2) 0 var(--space-3);
+  font-variant-numeric: tabular-nums;
+}
 
-  .predict-choices {
-    margin-block-start: var(--space-4);
-  }
+.predict-choices {
+  margin-block-start: var(--space-4);
+}
 
-  .predict-choices p {
-    margin: 0;
-    font-weight: 600;
-  }
+.predict-choices p {
+  margin: 0;
+  font-weight: 600;
+}
 </style>

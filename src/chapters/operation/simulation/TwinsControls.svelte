@@ -45,28 +45,30 @@ async function runBoth(withClock: boolean): Promise<void> {
     />
     <span>Server C uses <code>Date.now()</code></span>
   </label>
-  <button class="action" type="button" onclick={() => runBoth(now.clocks !== undefined)}>Repeat</button>
+  <button class="action" type="button" onclick={() => runBoth(now.clocks !== undefined)}>
+    Repeat
+  </button>
 </div>
 
 <style>
-  .hands {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-4);
-    align-items: center;
-  }
+.hands {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1) var(--space-4);
+  align-items: center;
+}
 
-  label {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    min-height: var(--target);
-  }
+label {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  min-height: var(--target);
+}
 
-  input {
-    width: 1.25rem;
-    height: 1.25rem;
-    margin: 0;
-    accent-color: var(--accent);
-  }
+input {
+  width: 1.25rem;
+  height: 1.25rem;
+  margin: 0;
+  accent-color: var(--accent);
+}
 </style>

@@ -35,26 +35,37 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
   <div
     class="run"
     role="img"
-    aria-label="Run {now.number + side}: {messages.length} messages, {leader ? `leader ${letterOf(leader)}` : 'no leader'}"
+    aria-label="Run {now.number + side}: {messages.length} messages, {leader
+      ? `leader ${letterOf(leader)}`
+      : 'no leader'}"
   >
     <div class="names">
       {#each LANES as node (node)}
-        {#if isClient(node)}<span>client</span>{:else}<span class="node" data-node={node}>{letterOf(node)}</span>{/if}
+        {#if isClient(node)}<span>client</span>{:else}<span class="node" data-node={node}>
+            {letterOf(node)}
+          </span>{/if}
       {/each}
     </div>
     <div class="lanes">
       <svg viewBox="0 0 100 100" preserveAspectRatio="none">
         <path class="lane" d={LANES.map((node) => `M0 ${yOf(node)}H100`).join('')} />
         <path d={messages.filter((message) => other?.messages.includes(message)).join('')} />
-        <path class="differs" d={messages.filter((message) => !other?.messages.includes(message)).join('')} />
+        <path
+          class="differs"
+          d={messages.filter((message) => !other?.messages.includes(message)).join('')}
+        />
       </svg>
       {#each timeouts as { node, ms } (node)}
         <span
           class="bar timeout"
-          data-differs={other?.timeouts.some((one) => one.node === node && one.ms === ms) ? undefined : ''}
+          data-differs={other?.timeouts.some((one) => one.node === node && one.ms === ms)
+            ? undefined
+            : ''}
           style:top="{yOf(node)}%"
-          style:width="{xOfMs(ms)}%"><span class="word">timeout&nbsp;</span>{ms.toFixed(0)} ms</span
+          style:width="{xOfMs(ms)}%"
         >
+          <span class="word">timeout&nbsp;</span>{ms.toFixed(0)} ms
+        </span>
       {/each}
       {#each elections as { node, x }, index (index)}
         <span
@@ -62,8 +73,10 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
           data-node={node}
           style:top="{yOf(node)}%"
           style:left="{x}%"
-          style:width="{(elections[index + 1]?.x ?? nowX) - x}%">{letterOf(node)} is the leader</span
+          style:width="{(elections[index + 1]?.x ?? nowX) - x}%"
         >
+          {letterOf(node)} is the leader
+        </span>
       {/each}
       {#if now.number > 1}{#key now.number}<span class="curtain"></span>{/key}{/if}
     </div>
@@ -72,133 +85,133 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
 <p class="axis"><span>0 ms</span><span>each line is a message</span><span>{RUN_MS} ms</span></p>
 
 <style>
-  .title {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    gap: 0 var(--space-2);
-    margin: var(--space-2) 0 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.title {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 0 var(--space-2);
+  margin: var(--space-2) 0 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .title b {
-    font-size: var(--text-ui);
-    color: var(--ink);
-  }
+.title b {
+  font-size: var(--text-ui);
+  color: var(--ink);
+}
 
-  .title :is(code, strong) {
-    font-weight: 700;
-    color: var(--c-corrupt);
-  }
+.title :is(code, strong) {
+  font-weight: 700;
+  color: var(--c-corrupt);
+}
 
-  .title[data-same] :is(code, strong) {
-    color: var(--right);
-  }
+.title[data-same] :is(code, strong) {
+  color: var(--right);
+}
 
-  strong {
-    margin-inline-start: auto;
-    font-size: var(--text-ui);
-  }
+strong {
+  margin-inline-start: auto;
+  font-size: var(--text-ui);
+}
 
-  .run {
-    display: grid;
-    grid-template-columns: 2.4rem minmax(0, 1fr);
-    height: 8.25rem;
-  }
+.run {
+  display: grid;
+  grid-template-columns: 2.4rem minmax(0, 1fr);
+  height: 8.25rem;
+}
 
-  .names {
-    display: grid;
-    grid-auto-rows: 1fr;
-    place-items: center start;
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
+.names {
+  display: grid;
+  grid-auto-rows: 1fr;
+  place-items: center start;
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
 
-  .lanes {
-    position: relative;
-    overflow: hidden;
-  }
+.lanes {
+  position: relative;
+  overflow: hidden;
+}
 
-  svg {
-    position: absolute;
-    width: 100%;
-    height: 100%;
-  }
+svg {
+  position: absolute;
+  width: 100%;
+  height: 100%;
+}
 
-  path {
-    fill: none;
-    stroke: var(--ink-soft);
-    vector-effect: non-scaling-stroke;
-  }
+path {
+  fill: none;
+  stroke: var(--ink-soft);
+  vector-effect: non-scaling-stroke;
+}
 
-  .lane {
-    stroke: var(--line-strong);
-  }
+.lane {
+  stroke: var(--line-strong);
+}
 
-  .differs {
-    stroke: var(--c-corrupt);
-    stroke-width: 1.5px;
-  }
+.differs {
+  stroke: var(--c-corrupt);
+  stroke-width: 1.5px;
+}
 
-  .bar {
-    position: absolute;
-    overflow: hidden;
-    font-size: var(--text-min);
-    line-height: 1rem;
-    text-indent: var(--space-1);
-    white-space: nowrap;
-    translate: 0 -50%;
-  }
+.bar {
+  position: absolute;
+  overflow: hidden;
+  font-size: var(--text-min);
+  line-height: 1rem;
+  text-indent: var(--space-1);
+  white-space: nowrap;
+  translate: 0 -50%;
+}
 
-  .timeout {
-    background: var(--band);
-    border: 1px solid var(--line-strong);
-  }
+.timeout {
+  background: var(--band);
+  border: 1px solid var(--line-strong);
+}
 
-  .timeout[data-differs] {
-    background: var(--c-corrupt-wash);
-    border: 2px solid var(--c-corrupt);
-    font-weight: 700;
-  }
+.timeout[data-differs] {
+  background: var(--c-corrupt-wash);
+  border: 2px solid var(--c-corrupt);
+  font-weight: 700;
+}
 
-  .leader {
-    background: var(--tone);
-    font-weight: 600;
-    color: var(--on-solid);
-  }
+.leader {
+  background: var(--tone);
+  font-weight: 600;
+  color: var(--on-solid);
+}
 
-  /* Reveals a repeated run from left to right, so that an identical result still shows the press. */
+/* Reveals a repeated run from left to right, so that an identical result still shows the press. */
+.curtain {
+  position: absolute;
+  inset: 0;
+  background: var(--surface);
+  transform: translateX(100%);
+}
+
+@media (prefers-reduced-motion: no-preference) {
   .curtain {
-    position: absolute;
-    inset: 0;
-    background: var(--surface);
-    transform: translateX(100%);
+    animation: reveal 700ms linear;
   }
+}
 
-  @media (prefers-reduced-motion: no-preference) {
-    .curtain {
-      animation: reveal 700ms linear;
-    }
+@keyframes reveal {
+  from {
+    transform: none;
   }
+}
 
-  @keyframes reveal {
-    from {
-      transform: none;
-    }
-  }
+.axis {
+  display: flex;
+  justify-content: space-between;
+  margin: 0 0 0 2.4rem;
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
 
-  .axis {
-    display: flex;
-    justify-content: space-between;
-    margin: 0 0 0 2.4rem;
-    font-size: var(--text-min);
-    color: var(--ink-soft);
+@container figure (width < 40rem) {
+  .word {
+    display: none;
   }
-
-  @container figure (width < 40rem) {
-    .word {
-      display: none;
-    }
-  }
+}
 </style>

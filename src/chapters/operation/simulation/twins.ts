@@ -1,7 +1,7 @@
 // Scenario: two runs of the same seed, compared event by event.
 
-import type { Recorded } from '../../../kit/engine.ts';
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { type Line, runInSteps } from './twin-run.ts';

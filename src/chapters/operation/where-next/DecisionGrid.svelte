@@ -46,91 +46,92 @@ function onkeydown(event: KeyboardEvent, row: number, column: number): void {
           onfocus={() => (stop = `${id} ${option}`)}
           onclick={() => choices[id] !== option && onchoose(id, option)}
           onkeydown={(event) => onkeydown(event, row, column)}
-          ><span class="wide">{text}</span><span class="narrow">{PHONE_LABELS[text] ?? text}</span></button
         >
+          <span class="wide">{text}</span><span class="narrow">{PHONE_LABELS[text] ?? text}</span>
+        </button>
       {/each}
     </div>
   {/each}
 </div>
 
 <style>
-  .grid {
-    display: grid;
-    gap: 2px;
-  }
+.grid {
+  display: grid;
+  gap: 2px;
+}
 
-  .decision {
-    display: flex;
-    align-items: center;
-    font-size: var(--text-label);
-    line-height: 1.15;
-  }
+.decision {
+  display: flex;
+  align-items: center;
+  font-size: var(--text-label);
+  line-height: 1.15;
+}
 
+p {
+  flex: 0 0 12rem;
+  margin: 0;
+}
+
+p span {
+  display: block;
+  color: var(--ink-soft);
+}
+
+button {
+  flex: 1 1 0;
+  min-width: 0;
+  height: var(--target);
+  padding: 0 2px;
+  background: var(--surface);
+  border: 1px solid var(--line-strong);
+  font: inherit;
+  color: var(--ink);
+  cursor: pointer;
+}
+
+button + button {
+  margin-inline-start: -1px;
+}
+
+button:hover {
+  background: var(--accent-wash);
+}
+
+button:focus-visible {
+  z-index: 1;
+}
+
+button[aria-pressed='true'] {
+  background: var(--ink);
+  font-weight: 600;
+  color: var(--ground);
+}
+
+.narrow {
+  display: none;
+}
+
+@container figure (width < 44rem) {
   p {
-    flex: 0 0 12rem;
-    margin: 0;
+    flex-basis: 4.75rem;
   }
 
-  p span {
-    display: block;
-    color: var(--ink-soft);
-  }
-
-  button {
-    flex: 1 1 0;
-    min-width: 0;
-    height: var(--target);
-    padding: 0 2px;
-    background: var(--surface);
-    border: 1px solid var(--line-strong);
-    font: inherit;
-    color: var(--ink);
-    cursor: pointer;
-  }
-
-  button + button {
-    margin-inline-start: -1px;
-  }
-
-  button:hover {
-    background: var(--accent-wash);
-  }
-
-  button:focus-visible {
-    z-index: 1;
-  }
-
-  button[aria-pressed='true'] {
-    background: var(--ink);
-    font-weight: 600;
-    color: var(--ground);
-  }
-
-  .narrow {
+  .decision .wide {
     display: none;
   }
 
-  @container figure (width < 44rem) {
-    p {
-      flex-basis: 4.75rem;
-    }
+  .narrow {
+    display: inline;
+  }
+}
 
-    .decision .wide {
-      display: none;
-    }
-
-    .narrow {
-      display: inline;
-    }
+@container figure (width < 21rem) {
+  .decision {
+    font-size: var(--text-min);
   }
 
-  @container figure (width < 21rem) {
-    .decision {
-      font-size: var(--text-min);
-    }
-
-    p {
-      flex-basis: 4.3rem;
-    }
+  p {
+    flex-basis: 4.3rem;
   }
+}
 </style>

@@ -19,9 +19,10 @@ function made(): Flips {
 
 {#snippet solved()}
   <p>
-    Each guarantee depends on one decision. For example, PostgreSQL replicates asynchronously by default,
-    so an acknowledged write can be lost with its server. It also defaults to read committed isolation,
-    so two transactions that are correct alone can produce a wrong result when they run concurrently.
+    Each guarantee depends on one decision. For example, PostgreSQL replicates asynchronously by
+    default, so an acknowledged write can be lost with its server. It also defaults to read
+    committed isolation, so two transactions that are correct alone can produce a wrong result when
+    they run concurrently.
   </p>
 {/snippet}
 
@@ -63,61 +64,61 @@ function made(): Flips {
 </Exercise>
 
 <style>
+.arena {
+  display: grid;
+  grid-template-columns: 1fr 1.6fr;
+  gap: var(--space-4) var(--space-6);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+}
+
+.product,
+.action {
+  grid-column: 1 / -1;
+  justify-self: start;
+}
+
+select {
+  min-height: var(--target);
+  margin-inline-start: var(--space-2);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font: inherit;
+  color: var(--ink);
+}
+
+fieldset {
+  min-width: 0;
+  margin: 0;
+  padding: 0;
+  border: 0;
+}
+
+legend {
+  padding: 0;
+  font-weight: 600;
+}
+
+fieldset label {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  min-height: 2.75rem;
+  line-height: 1.3;
+}
+
+input {
+  flex: none;
+  width: 1.1rem;
+  height: 1.1rem;
+  accent-color: var(--accent);
+}
+
+@media (max-width: 45em) {
   .arena {
-    display: grid;
-    grid-template-columns: 1fr 1.6fr;
-    gap: var(--space-4) var(--space-6);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
+    grid-template-columns: 1fr;
   }
-
-  .product,
-  .action {
-    grid-column: 1 / -1;
-    justify-self: start;
-  }
-
-  select {
-    min-height: var(--target);
-    margin-inline-start: var(--space-2);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font: inherit;
-    color: var(--ink);
-  }
-
-  fieldset {
-    min-width: 0;
-    margin: 0;
-    padding: 0;
-    border: 0;
-  }
-
-  legend {
-    padding: 0;
-    font-weight: 600;
-  }
-
-  fieldset label {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    min-height: 2.75rem;
-    line-height: 1.3;
-  }
-
-  input {
-    flex: none;
-    width: 1.1rem;
-    height: 1.1rem;
-    accent-color: var(--accent);
-  }
-
-  @media (max-width: 45em) {
-    .arena {
-      grid-template-columns: 1fr;
-    }
-  }
+}
 </style>

@@ -4,4 +4,7 @@ import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
 import { hangingDisk } from './hanging-disk.ts';
 </script>
 
-<ClusterFigure scenario={hangingDisk} question="Two of three servers are healthy. Why does the client get no response?" />
+<ClusterFigure
+  scenario={hangingDisk}
+  question="Two of three servers are healthy. Why does the client get no response?"
+/>

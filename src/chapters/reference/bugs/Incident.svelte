@@ -20,7 +20,11 @@ const rows = $derived(incident.steps.at(-1)?.fixed.requests.length ?? 0);
       <IncidentRun title="With the fix" frame={player.state.fixed} {rows} />
     </div>
     <div class="step" role="group" aria-label="Actions">
-      <button class="action" type="button" onclick={() => (next ? player.moveByEvents(1) : player.seek(0))}>
+      <button
+        class="action"
+        type="button"
+        onclick={() => (next ? player.moveByEvents(1) : player.seek(0))}
+      >
         {next ? `Next: ${next.action}` : 'Replay step by step'}
       </button>
     </div>
@@ -28,29 +32,29 @@ const rows = $derived(incident.steps.at(-1)?.fixed.requests.length ?? 0);
 </Figure>
 
 <style>
+.runs {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--space-3) var(--space-8);
+}
+
+.step {
+  margin-top: var(--space-4);
+}
+
+/* A fixed width keeps the button under the pointer while its label changes. */
+.action {
+  justify-content: center;
+  width: 15rem;
+}
+
+@container figure (width < 40rem) {
   .runs {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--space-3) var(--space-8);
+    grid-template-columns: minmax(0, 1fr);
   }
 
-  .step {
-    margin-top: var(--space-4);
-  }
-
-  /* A fixed width keeps the button under the pointer while its label changes. */
   .action {
-    justify-content: center;
-    width: 15rem;
+    width: 100%;
   }
-
-  @container figure (width < 40rem) {
-    .runs {
-      grid-template-columns: minmax(0, 1fr);
-    }
-
-    .action {
-      width: 100%;
-    }
-  }
+}
 </style>

@@ -38,7 +38,11 @@ function choose(player: RacePlayer, first: string, second: string): void {
   ]}
   solution={{
     actions: SOLUTION,
-    message: ['With an index on ', { code: '(status, day)' }, ', the paid orders of days 1 and 2 are adjacent, so Ann reads no others.'],
+    message: [
+      'With an index on ',
+      { code: '(status, day)' },
+      ', the paid orders of days 1 and 2 are adjacent, so Ann reads no others.',
+    ],
   }}
   question="Which orders does Ann read?"
   stageLabel="Keys"
@@ -49,7 +53,12 @@ function choose(player: RacePlayer, first: string, second: string): void {
   {#snippet stage(player)}
     {@const [first = NONE, second = NONE] = settingsOf(player).columns}
     <div class="settings">
-      <RadioRow label="First column" options={optionsOf(COLUMNS)} value={first} onchoose={(name) => choose(player, name, second)} />
+      <RadioRow
+        label="First column"
+        options={optionsOf(COLUMNS)}
+        value={first}
+        onchoose={(name) => choose(player, name, second)}
+      />
       {#if first !== NONE}
         <RadioRow
           label="Second column"
@@ -68,9 +77,9 @@ function choose(player: RacePlayer, first: string, second: string): void {
 </FigureExercise>
 
 <style>
-  .settings {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(24rem, 100%), 1fr));
-    gap: var(--space-1) var(--space-6);
-  }
+.settings {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(min(24rem, 100%), 1fr));
+  gap: var(--space-1) var(--space-6);
+}
 </style>

@@ -38,16 +38,21 @@ const ownerOf = (key: ShownKey) => owners.get(orderOf(key)) ?? 'new';
         value={columns[0] ?? ''}
         onchoose={(column) => replay(player, { columns: column === '' ? [] : [column] })}
       />
-      <RadioRow label="Bob" options={BOBS} value={bob} onchoose={(name) => replay(player, { bob: name })} />
+      <RadioRow
+        label="Bob"
+        options={BOBS}
+        value={bob}
+        onchoose={(name) => replay(player, { bob: name })}
+      />
     </div>
     <Transactions now={player.state} cellLabel={ownerOf} />
   {/snippet}
 </Figure>
 
 <style>
-  .settings {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
-    gap: var(--space-1) var(--space-6);
-  }
+.settings {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(20rem, 100%), 1fr));
+  gap: var(--space-1) var(--space-6);
+}
 </style>

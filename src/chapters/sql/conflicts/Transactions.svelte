@@ -67,71 +67,71 @@ function noteOf(who: Who, index?: string): string {
 </p>
 
 <style>
+.side {
+  display: grid;
+  grid-template-columns: 5.5rem minmax(0, 1fr);
+  gap: var(--space-1) 0;
+  align-items: center;
+  margin-block-start: var(--space-3);
+}
+
+.name {
+  display: grid;
+  justify-items: start;
+  line-height: 1.3;
+}
+
+.name :global(.stamp) {
+  margin: 0;
+  padding-inline: var(--space-1);
+  font-size: var(--text-min);
+}
+
+.strips {
+  display: grid;
+  grid-column: 1 / -1;
+  gap: var(--space-1) var(--space-6);
+}
+
+.key {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1) var(--space-2);
+  margin: var(--space-3) 0 0;
+  font-size: var(--text-min);
+}
+
+.key span {
+  padding-inline: var(--space-2);
+}
+
+.read {
+  background: var(--accent-wash);
+  outline: 2px solid var(--c-current);
+  outline-offset: -1px;
+}
+
+.written {
+  background: var(--c-durable);
+  border-radius: 0.6rem 0.6rem 0 0;
+  color: var(--on-solid);
+}
+
+.conflict {
+  background: var(--wrong);
+  border-radius: 0.6rem;
+  color: var(--on-solid);
+}
+
+@container figure (width >= 50rem) {
   .side {
-    display: grid;
-    grid-template-columns: 5.5rem minmax(0, 1fr);
-    gap: var(--space-1) 0;
-    align-items: center;
-    margin-block-start: var(--space-3);
-  }
-
-  .name {
-    display: grid;
-    justify-items: start;
-    line-height: 1.3;
-  }
-
-  .name :global(.stamp) {
-    margin: 0;
-    padding-inline: var(--space-1);
-    font-size: var(--text-min);
+    row-gap: var(--space-2);
+    margin-block: var(--space-6);
   }
 
   .strips {
-    display: grid;
-    grid-column: 1 / -1;
-    gap: var(--space-1) var(--space-6);
+    grid-auto-columns: minmax(0, 1fr);
+    grid-auto-flow: column;
   }
-
-  .key {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-2);
-    margin: var(--space-3) 0 0;
-    font-size: var(--text-min);
-  }
-
-  .key span {
-    padding-inline: var(--space-2);
-  }
-
-  .read {
-    background: var(--accent-wash);
-    outline: 2px solid var(--c-current);
-    outline-offset: -1px;
-  }
-
-  .written {
-    background: var(--c-durable);
-    border-radius: 0.6rem 0.6rem 0 0;
-    color: var(--on-solid);
-  }
-
-  .conflict {
-    background: var(--wrong);
-    border-radius: 0.6rem;
-    color: var(--on-solid);
-  }
-
-  @container figure (width >= 50rem) {
-    .side {
-      row-gap: var(--space-2);
-      margin-block: var(--space-6);
-    }
-
-    .strips {
-      grid-auto-columns: minmax(0, 1fr);
-      grid-auto-flow: column;
-    }
-  }
+}
 </style>

@@ -5,7 +5,11 @@
 
 import { Committer, hex, type Store } from '../../../kit/engine.ts';
 import type { ShownKey, SqlEvent } from '../../../kit/worlds/sql/events.ts';
-import { openDatabase, RecordedConnection, storedKeys } from '../../../kit/worlds/sql/recorded-connection.ts';
+import {
+  openDatabase,
+  RecordedConnection,
+  storedKeys,
+} from '../../../kit/worlds/sql/recorded-connection.ts';
 import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
 
 export const SHOP = { customers: 4, orders: 12 };

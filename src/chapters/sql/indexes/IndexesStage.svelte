@@ -2,9 +2,15 @@
 // The stage of the indexes figure: a query, its plan, and the keys of the index and of the table.
 import { scriptOf } from '../../../kit/play/history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import { plural } from '../../../kit/ui/format.ts';
-import { bare, keysRead, rangesIn, readsIn, type ShownKey } from '../../../kit/worlds/sql/events.ts';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import {
+  bare,
+  keysRead,
+  rangesIn,
+  readsIn,
+  type ShownKey,
+} from '../../../kit/worlds/sql/events.ts';
 import KeyStrip from '../../../kit/worlds/sql/KeyStrip.svelte';
 import PlanTree from '../../../kit/worlds/sql/PlanTree.svelte';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
@@ -40,12 +46,27 @@ function stateOf({ values }: ShownKey): 'match' | undefined {
 
 <div class="stage">
   <div class="controls">
-    <RadioRow label="WHERE" options={WHERE_OPTIONS} value={query.where} onchoose={(where) => rerun({ where })} />
-    <RadioRow label="Index" options={INDEX_OPTIONS} value={query.index} onchoose={(index) => rerun({ index })} />
+    <RadioRow
+      label="WHERE"
+      options={WHERE_OPTIONS}
+      value={query.where}
+      onchoose={(where) => rerun({ where })}
+    />
+    <RadioRow
+      label="Index"
+      options={INDEX_OPTIONS}
+      value={query.index}
+      onchoose={(index) => rerun({ index })}
+    />
   </div>
   <div class="query">
-    <Statement text={queryText(query).replace(' WHERE', '\nWHERE')} highlight={CONDITIONS[query.where]} />
-    <div class="plan"><span>Plan</span>{#if plan}<PlanTree {plan} />{/if}</div>
+    <Statement
+      text={queryText(query).replace(' WHERE', '\nWHERE')}
+      highlight={CONDITIONS[query.where]}
+    />
+    <div class="plan">
+      <span>Plan</span>{#if plan}<PlanTree {plan} />{/if}
+    </div>
   </div>
   <div class="index">
     {#if query.index === 'none'}
@@ -77,89 +98,89 @@ function stateOf({ values }: ShownKey): 'match' | undefined {
 </div>
 
 <style>
+.stage {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-4);
+}
+
+.controls,
+.query {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--space-1) var(--space-6);
+  align-items: center;
+}
+
+.plan {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  gap: var(--space-2);
+  align-items: baseline;
+}
+
+.plan > span {
+  color: var(--ink-soft);
+  font-size: var(--text-label);
+}
+
+.index {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  min-height: 4.9rem;
+}
+
+.none {
+  display: grid;
+  place-content: center;
+  margin: 0;
+  border: var(--stroke) dotted var(--line-strong);
+  color: var(--ink-soft);
+}
+
+.tally {
+  display: flex;
+  gap: var(--space-6);
+  justify-content: center;
+  margin: 0;
+  line-height: 1.3;
+}
+
+.tally span::before {
+  display: inline-block;
+  box-sizing: border-box;
+  width: 0.85em;
+  height: 0.85em;
+  margin-inline-end: 0.4em;
+  content: '';
+  vertical-align: -0.08em;
+}
+
+.read::before {
+  background: var(--accent-wash);
+  border: 2px solid var(--c-current);
+}
+
+.matching::before {
+  background: var(--right);
+}
+
+@container figure (width < 40rem) {
   .stage {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
+    gap: var(--space-2);
   }
 
   .controls,
   .query {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--space-1) var(--space-6);
-    align-items: center;
+    grid-template-columns: minmax(0, 1fr);
   }
 
   .plan {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    gap: var(--space-2);
-    align-items: baseline;
-  }
-
-  .plan > span {
-    color: var(--ink-soft);
-    font-size: var(--text-label);
+    min-height: 4.6rem;
   }
 
   .index {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    min-height: 4.9rem;
+    min-height: 4.3rem;
   }
-
-  .none {
-    display: grid;
-    place-content: center;
-    margin: 0;
-    border: var(--stroke) dotted var(--line-strong);
-    color: var(--ink-soft);
-  }
-
-  .tally {
-    display: flex;
-    gap: var(--space-6);
-    justify-content: center;
-    margin: 0;
-    line-height: 1.3;
-  }
-
-  .tally span::before {
-    display: inline-block;
-    box-sizing: border-box;
-    width: 0.85em;
-    height: 0.85em;
-    margin-inline-end: 0.4em;
-    content: '';
-    vertical-align: -0.08em;
-  }
-
-  .read::before {
-    background: var(--accent-wash);
-    border: 2px solid var(--c-current);
-  }
-
-  .matching::before {
-    background: var(--right);
-  }
-
-  @container figure (width < 40rem) {
-    .stage {
-      gap: var(--space-2);
-    }
-
-    .controls,
-    .query {
-      grid-template-columns: minmax(0, 1fr);
-    }
-
-    .plan {
-      min-height: 4.6rem;
-    }
-
-    .index {
-      min-height: 4.3rem;
-    }
-  }
+}
 </style>

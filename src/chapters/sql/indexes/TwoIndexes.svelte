@@ -57,30 +57,30 @@ let attempt: IndexAttempt | undefined = $state.raw();
 </Exercise>
 
 <style>
-  ol {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-    margin: 0 0 var(--space-3);
-    padding: 0;
-    list-style: none;
-  }
+ol {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
+  margin: 0 0 var(--space-3);
+  padding: 0;
+  list-style: none;
+}
 
-  .cost {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-4);
-    justify-content: space-between;
-    padding: var(--space-1) var(--space-3);
-  }
+.cost {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-4);
+  justify-content: space-between;
+  padding: var(--space-1) var(--space-3);
+}
 
-  b {
-    color: var(--wrong);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-  }
+b {
+  color: var(--wrong);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+}
 
-  .served {
-    color: var(--right);
-  }
+.served {
+  color: var(--right);
+}
 </style>

@@ -21,7 +21,11 @@ let last: Attempt | undefined = $state.raw();
   hints={[
     'Run the query and read its plan. The subquery runs once for each order.',
     'A join looks up all of the customers in one request. Then check how many orders the plan reads.',
-    ['No index covers ', { code: 'orders.customer_id' }, '. Create one, and keep the condition on that column, so that one range finds all of the orders.'],
+    [
+      'No index covers ',
+      { code: 'orders.customer_id' },
+      '. Create one, and keep the condition on that column, so that one range finds all of the orders.',
+    ],
   ]}
   {children}
 >

@@ -31,50 +31,50 @@ const isDense = $derived(spanTicks > BOLD_TRIPS_MAX * (trips[0]?.endTicks ?? 0))
 </div>
 
 <style>
+.lane {
+  display: grid;
+  grid-template: 3.25rem / 2.75rem minmax(0, 1fr);
+}
+
+.rails {
+  display: grid;
+  align-content: space-between;
+  color: var(--ink-soft);
+  font-size: var(--text-min);
+  line-height: 1rem;
+}
+
+svg {
+  width: 100%;
+  height: calc(100% - 1rem);
+  margin-block: 0.5rem;
+  overflow: visible;
+}
+
+path,
+polyline {
+  fill: none;
+  stroke: var(--line-strong);
+  stroke-linejoin: round;
+  vector-effect: non-scaling-stroke;
+}
+
+polyline {
+  stroke: var(--right);
+  stroke-width: var(--stroke);
+}
+
+polyline[data-tone='slow'] {
+  stroke: var(--accent);
+}
+
+.dense {
+  stroke-width: 0.6px;
+}
+
+@container figure (width >= 40rem) {
   .lane {
-    display: grid;
-    grid-template: 3.25rem / 2.75rem minmax(0, 1fr);
+    grid-template-rows: 4rem;
   }
-
-  .rails {
-    display: grid;
-    align-content: space-between;
-    color: var(--ink-soft);
-    font-size: var(--text-min);
-    line-height: 1rem;
-  }
-
-  svg {
-    width: 100%;
-    height: calc(100% - 1rem);
-    margin-block: 0.5rem;
-    overflow: visible;
-  }
-
-  path,
-  polyline {
-    fill: none;
-    stroke: var(--line-strong);
-    stroke-linejoin: round;
-    vector-effect: non-scaling-stroke;
-  }
-
-  polyline {
-    stroke: var(--right);
-    stroke-width: var(--stroke);
-  }
-
-  polyline[data-tone='slow'] {
-    stroke: var(--accent);
-  }
-
-  .dense {
-    stroke-width: 0.6px;
-  }
-
-  @container figure (width >= 40rem) {
-    .lane {
-      grid-template-rows: 4rem;
-    }
-  }
+}
 </style>

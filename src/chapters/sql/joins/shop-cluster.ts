@@ -4,13 +4,8 @@
 //     cluster  ───╲──╱──╲──╱──╲──╱───      and ends when it has no request left in flight. Requests
 //                                          that are sent together therefore count once.
 
-import {
-  FIRST_CLIENT,
-  TICKS_PER_MS,
-  type World,
-  type WorldEvent,
-} from '../../../kit/engine.ts';
 import { sqlWorld } from '../../../../engine/sql/sim/client.ts';
+import { FIRST_CLIENT, TICKS_PER_MS, type World, type WorldEvent } from '../../../kit/engine.ts';
 import { type ShopSize, shopStatements } from '../../../kit/worlds/sql/shop.ts';
 
 export type QueryResult = Extract<WorldEvent, { type: 'sql.result' }>;

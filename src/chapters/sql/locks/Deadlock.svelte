@@ -44,8 +44,9 @@ function buttonLabel(state: TransferState, transaction: number): string {
             type="button"
             aria-disabled={isStopped}
             onclick={() => isStopped || player.act(step(transaction))}
-            >{buttonLabel(player.state, transaction)}</button
           >
+            {buttonLabel(player.state, transaction)}
+          </button>
         </TransactionCard>
       {/each}
       <div class="order">
@@ -61,51 +62,51 @@ function buttonLabel(state: TransferState, transaction: number): string {
 </Figure>
 
 <style>
+.stage {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--space-2);
+  align-items: center;
+}
+
+.graph,
+.order {
+  grid-column: 1 / -1;
+}
+
+button {
+  min-height: var(--target);
+  padding: 0;
+  background: var(--accent);
+  border: var(--stroke) solid transparent;
+  border-radius: var(--radius);
+  font: 600 var(--text-ui) var(--font-ui);
+  color: var(--on-solid);
+  cursor: pointer;
+}
+
+button[aria-disabled='true'] {
+  background: none;
+  border-color: var(--line);
+  color: var(--ink-soft);
+  cursor: not-allowed;
+}
+
+@container figure (width >= 44rem) {
   .stage {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--space-2);
-    align-items: center;
+    grid-template-columns: 11rem minmax(0, 1fr) 11rem;
+    grid-auto-flow: dense;
+    gap: var(--space-4);
   }
 
   .graph,
   .order {
-    grid-column: 1 / -1;
+    grid-column: 2;
   }
 
-  button {
-    min-height: var(--target);
-    padding: 0;
-    background: var(--accent);
-    border: var(--stroke) solid transparent;
-    border-radius: var(--radius);
-    font: 600 var(--text-ui) var(--font-ui);
-    color: var(--on-solid);
-    cursor: pointer;
+  .order {
+    width: 20rem;
+    justify-self: center;
   }
-
-  button[aria-disabled='true'] {
-    background: none;
-    border-color: var(--line);
-    color: var(--ink-soft);
-    cursor: not-allowed;
-  }
-
-  @container figure (width >= 44rem) {
-    .stage {
-      grid-template-columns: 11rem minmax(0, 1fr) 11rem;
-      grid-auto-flow: dense;
-      gap: var(--space-4);
-    }
-
-    .graph,
-    .order {
-      grid-column: 2;
-    }
-
-    .order {
-      width: 20rem;
-      justify-self: center;
-    }
-  }
+}
 </style>

@@ -26,7 +26,8 @@ const HINTS = [
   hints={HINTS}
   solution={{
     actions: SOLUTION,
-    message: 'Read Ann’s row FOR UPDATE, so that no lock is upgraded, and make T3 lock Ann’s row before Cy’s.',
+    message:
+      'Read Ann’s row FOR UPDATE, so that no lock is upgraded, and make T3 lock Ann’s row before Cy’s.',
   }}
   question="Can these transfers deadlock?"
   stageLabel="Locks"
@@ -40,16 +41,17 @@ const HINTS = [
           <TransactionCard view={player.state} {transaction} {title}>
             {#snippet tools({ verb, row, mode }, position)}
               {#if verb === 'SELECT'}
-                <button type="button" onclick={() => player.act(switchMode(transaction))}
-                  >{mode === 'shared' ? 'FOR SHARE' : 'FOR UPDATE'}</button
-                >
+                <button type="button" onclick={() => player.act(switchMode(transaction))}>
+                  {mode === 'shared' ? 'FOR SHARE' : 'FOR UPDATE'}
+                </button>
               {/if}
               <button
                 type="button"
                 aria-label="Move {verb} {row} {position === 0 ? 'down' : 'up'}"
                 onclick={() => player.act(swap(transaction, Math.max(position - 1, 0)))}
-                >{position === 0 ? '↓' : '↑'}</button
               >
+                {position === 0 ? '↓' : '↑'}
+              </button>
             {/snippet}
           </TransactionCard>
         {/each}
@@ -60,45 +62,45 @@ const HINTS = [
 </FigureExercise>
 
 <style>
-  .stage,
-  .cards {
-    display: grid;
-    gap: var(--space-2);
-  }
+.stage,
+.cards {
+  display: grid;
+  gap: var(--space-2);
+}
 
+.stage {
+  align-items: center;
+}
+
+button {
+  min-width: var(--target);
+  min-height: var(--target);
+  padding: 0 var(--space-1);
+  background: var(--surface);
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+  font: inherit;
+  color: var(--ink);
+  cursor: pointer;
+}
+
+button:hover {
+  border-color: var(--ink);
+}
+
+@container figure (width >= 44rem) {
   .stage {
-    align-items: center;
+    grid-template-columns: 17rem minmax(0, 1fr);
+  }
+}
+
+@container figure (width >= 52rem) {
+  .stage {
+    grid-template-columns: minmax(0, 1fr) 19rem;
   }
 
-  button {
-    min-width: var(--target);
-    min-height: var(--target);
-    padding: 0 var(--space-1);
-    background: var(--surface);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius);
-    font: inherit;
-    color: var(--ink);
-    cursor: pointer;
+  .cards {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
-
-  button:hover {
-    border-color: var(--ink);
-  }
-
-  @container figure (width >= 44rem) {
-    .stage {
-      grid-template-columns: 17rem minmax(0, 1fr);
-    }
-  }
-
-  @container figure (width >= 52rem) {
-    .stage {
-      grid-template-columns: minmax(0, 1fr) 19rem;
-    }
-
-    .cards {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-  }
+}
 </style>

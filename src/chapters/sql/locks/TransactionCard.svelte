@@ -44,56 +44,56 @@ function stateOf(position: number): keyof typeof SIGNS {
 </div>
 
 <style>
-  .card {
-    display: grid;
-    gap: var(--space-1);
-    align-content: start;
-    padding: var(--space-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius);
-  }
+.card {
+  display: grid;
+  gap: var(--space-1);
+  align-content: start;
+  padding: var(--space-2);
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+}
 
-  .title {
-    line-height: var(--leading-tight);
-  }
+.title {
+  line-height: var(--leading-tight);
+}
 
-  ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+ol {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
 
-  li {
-    display: flex;
-    gap: var(--space-1);
-    align-items: center;
-    padding-inline-start: var(--space-1);
-    font: var(--text-label) / 1.55 var(--font-mono);
-    white-space: nowrap;
-  }
+li {
+  display: flex;
+  gap: var(--space-1);
+  align-items: center;
+  padding-inline-start: var(--space-1);
+  font: var(--text-label) / 1.55 var(--font-mono);
+  white-space: nowrap;
+}
 
-  .sign {
-    flex: none;
-    width: 1em;
-  }
+.sign {
+  flex: none;
+  width: 1em;
+}
 
-  .text {
-    flex: 1;
-  }
+.text {
+  flex: 1;
+}
 
-  [data-state='done'] {
-    color: var(--ink-soft);
-  }
+[data-state='done'] {
+  color: var(--ink-soft);
+}
 
-  [data-state='next'] {
-    background: var(--band);
-    font-weight: 700;
-  }
+[data-state='next'] {
+  background: var(--band);
+  font-weight: 700;
+}
 
-  [data-state='waiting'] {
-    outline: var(--stroke) dashed;
-    outline-offset: -1px;
-    font-weight: 700;
-    color: var(--x-intent);
-  }
+[data-state='waiting'] {
+  outline: var(--stroke) dashed;
+  outline-offset: -1px;
+  font-weight: 700;
+  color: var(--x-intent);
+}
 </style>

@@ -16,7 +16,11 @@ let { view, ring }: { view: LockView; ring: Ring } = $props();
     </g>
   {/each}
   {#each Object.entries(ring.rows) as [row, [x, y]] (row)}
-    <g class="row" data-locked={view.held.some((lock) => lock.row === row)} transform="translate({x} {y})">
+    <g
+      class="row"
+      data-locked={view.held.some((lock) => lock.row === row)}
+      transform="translate({x} {y})"
+    >
       <rect x="-42" y="-16" width="84" height="32" rx="3" />
       <text>{row}’s row</text>
     </g>
@@ -24,7 +28,9 @@ let { view, ring }: { view: LockView; ring: Ring } = $props();
   {#each ring.transactions as [x, y], transaction (transaction)}
     <g
       class="transaction"
-      data-status={view.deadlock?.victim === transaction ? 'victim' : view.progress[transaction]?.status}
+      data-status={view.deadlock?.victim === transaction
+        ? 'victim'
+        : view.progress[transaction]?.status}
       transform="translate({x} {y})"
     >
       <circle r="22" />
@@ -37,87 +43,87 @@ let { view, ring }: { view: LockView; ring: Ring } = $props();
 </svg>
 
 <style>
-  svg {
-    display: block;
-    width: 100%;
-    max-width: 27rem;
-    margin-inline: auto;
-    overflow: visible;
-  }
+svg {
+  display: block;
+  width: 100%;
+  max-width: 27rem;
+  margin-inline: auto;
+  overflow: visible;
+}
 
-  svg g text {
-    font: 600 15px var(--font-ui);
-    text-anchor: middle;
-    dominant-baseline: central;
-    fill: currentColor;
-  }
+svg g text {
+  font: 600 15px var(--font-ui);
+  text-anchor: middle;
+  dominant-baseline: central;
+  fill: currentColor;
+}
 
-  .arrow[data-kind='waiting'] {
-    color: var(--x-intent);
-  }
+.arrow[data-kind='waiting'] {
+  color: var(--x-intent);
+}
 
-  .arrow[data-cycle='true'],
-  .deadlock {
-    color: var(--c-corrupt);
-  }
+.arrow[data-cycle='true'],
+.deadlock {
+  color: var(--c-corrupt);
+}
 
-  .arrow text {
-    font-weight: 400;
-  }
+.arrow text {
+  font-weight: 400;
+}
 
-  .arrow path {
-    fill: currentColor;
-  }
+.arrow path {
+  fill: currentColor;
+}
 
-  line {
-    stroke: currentColor;
-    stroke-width: 2;
-  }
+line {
+  stroke: currentColor;
+  stroke-width: 2;
+}
 
-  [data-kind='waiting'] line {
-    stroke-dasharray: 5 4;
-  }
+[data-kind='waiting'] line {
+  stroke-dasharray: 5 4;
+}
 
-  [data-cycle='true'] line {
-    stroke-width: 3;
-  }
+[data-cycle='true'] line {
+  stroke-width: 3;
+}
 
-  .deadlock text {
-    font-size: 20px;
-  }
+.deadlock text {
+  font-size: 20px;
+}
 
-  rect,
-  circle {
-    fill: var(--surface);
-    stroke: var(--line-strong);
-    stroke-width: var(--stroke);
-  }
+rect,
+circle {
+  fill: var(--surface);
+  stroke: var(--line-strong);
+  stroke-width: var(--stroke);
+}
 
-  [data-locked='true'] rect {
-    fill: var(--f-key);
-    stroke: var(--f-key-ink);
-  }
+[data-locked='true'] rect {
+  fill: var(--f-key);
+  stroke: var(--f-key-ink);
+}
 
-  circle {
-    stroke: var(--ink);
-  }
+circle {
+  stroke: var(--ink);
+}
 
-  [data-status='aborted'] circle {
-    stroke-dasharray: 4 3;
-  }
+[data-status='aborted'] circle {
+  stroke-dasharray: 4 3;
+}
 
-  [data-status='victim'] circle {
-    fill: var(--c-corrupt);
-    stroke: none;
-  }
+[data-status='victim'] circle {
+  fill: var(--c-corrupt);
+  stroke: none;
+}
 
-  [data-status='committed'] circle {
-    fill: var(--s-committed);
-    stroke: none;
-  }
+[data-status='committed'] circle {
+  fill: var(--s-committed);
+  stroke: none;
+}
 
-  [data-status='victim'],
-  [data-status='committed'] {
-    color: var(--on-solid);
-  }
+[data-status='victim'],
+[data-status='committed'] {
+  color: var(--on-solid);
+}
 </style>

@@ -1,7 +1,8 @@
 <script lang="ts">
 // Figure: an index is built in batches while the reader updates rows and cuts the power.
-import Figure from '../../../kit/ui/Figure.svelte';
+
 import { actInPlace } from '../../../kit/play/act-in-place.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import Backfill from './Backfill.svelte';
 import { indexBuild, update } from './build.ts';
@@ -40,45 +41,47 @@ const STATES = [
           data-kind={kind}
           disabled={unavailable !== undefined}
           title={unavailable}
-          onclick={() => actInPlace(player, action)}>{resumes ? 'Resume building' : indexBuild.label(action)}</button
+          onclick={() => actInPlace(player, action)}
         >
+          {resumes ? 'Resume building' : indexBuild.label(action)}
+        </button>
       {/each}
     </div>
   {/snippet}
 </Figure>
 
 <style>
-  ol {
-    display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    gap: var(--space-1);
-    margin: var(--space-3) 0 0;
-    padding: 0;
-    list-style: none;
-  }
+ol {
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+  gap: var(--space-1);
+  margin: var(--space-3) 0 0;
+  padding: 0;
+  list-style: none;
+}
 
-  li {
-    display: grid;
-    align-content: start;
-    padding-block-start: var(--space-1);
-    border-block-start: 4px solid var(--line);
-    color: var(--ink-soft);
-    font-size: var(--text-label);
-  }
+li {
+  display: grid;
+  align-content: start;
+  padding-block-start: var(--space-1);
+  border-block-start: 4px solid var(--line);
+  color: var(--ink-soft);
+  font-size: var(--text-label);
+}
 
-  li[aria-current] {
-    border-color: var(--c-current);
-    color: var(--ink);
-  }
+li[aria-current] {
+  border-color: var(--c-current);
+  color: var(--ink);
+}
 
-  li[aria-current] b {
-    color: var(--accent);
-  }
+li[aria-current] b {
+  color: var(--accent);
+}
 
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin-block-start: var(--space-3);
-  }
+.actions {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  margin-block-start: var(--space-3);
+}
 </style>

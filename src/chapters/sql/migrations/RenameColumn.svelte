@@ -22,7 +22,8 @@ const COLUMNS = ['total', 'amount'] as const;
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Add the column, make both servers write it, backfill, read it, and then stop writing the old column.',
+    message:
+      'Add the column, make both servers write it, backfill, read it, and then stop writing the old column.',
   }}
   question="Does every read return the latest value?"
   stageLabel="Table"
@@ -42,10 +43,13 @@ const COLUMNS = ['total', 'amount'] as const;
       {/each}
     </div>
     {#each COLUMNS as column (column)}
-      {@const stale = last.orders.filter((order) => typeof order[column] === 'number' && order[column] !== order.expected)}
+      {@const stale = last.orders.filter(
+        (order) => typeof order[column] === 'number' && order[column] !== order.expected,
+      )}
       <p class="name">
         <span><b>{column}</b> of orders 1 to 12</span>
-        {#if last.orders[0]?.[column] === undefined}no such column{:else if stale.length > 0}{stale.length} out of date{/if}
+        {#if last.orders[0]?.[column] === undefined}no such column{:else if stale.length > 0}{stale.length}
+          out of date{/if}
       </p>
       <div class="cells">
         {#each last.orders as order (order.id)}
@@ -54,8 +58,10 @@ const COLUMNS = ['total', 'amount'] as const;
             class:absent={value === undefined}
             class:filled={typeof value === 'number'}
             class:stale={stale.includes(order)}
-            class:current={order.id === written?.id}>{value === null ? '–' : value}</span
+            class:current={order.id === written?.id}
           >
+            {value === null ? '–' : value}
+          </span>
         {/each}
       </div>
     {/each}
@@ -63,59 +69,59 @@ const COLUMNS = ['total', 'amount'] as const;
 </FigureExercise>
 
 <style>
-  .servers {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: var(--space-3);
-  }
+.servers {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  gap: var(--space-3);
+}
 
-  .servers p {
-    display: grid;
-    align-content: start;
-    margin: 0;
-    padding: var(--space-2);
-    border-radius: var(--radius);
-    font-size: var(--text-label);
-  }
+.servers p {
+  display: grid;
+  align-content: start;
+  margin: 0;
+  padding: var(--space-2);
+  border-radius: var(--radius);
+  font-size: var(--text-label);
+}
 
-  .name {
-    display: flex;
-    justify-content: space-between;
-    margin: var(--space-3) 0 var(--space-1);
-    font-size: var(--text-label);
-  }
+.name {
+  display: flex;
+  justify-content: space-between;
+  margin: var(--space-3) 0 var(--space-1);
+  font-size: var(--text-label);
+}
 
-  .cells {
-    display: flex;
-    gap: 2px;
-    height: 2.25rem;
-  }
+.cells {
+  display: flex;
+  gap: 2px;
+  height: 2.25rem;
+}
 
-  .cells span {
-    display: grid;
-    flex: 1 1 0;
-    place-content: center;
-    min-width: 0;
-    background: var(--band);
-    font: var(--text-label) var(--font-mono);
-  }
+.cells span {
+  display: grid;
+  flex: 1 1 0;
+  place-content: center;
+  min-width: 0;
+  background: var(--band);
+  font: var(--text-label) var(--font-mono);
+}
 
-  .cells .absent {
-    background: none;
-    border: 1px dotted var(--line-strong);
-  }
+.cells .absent {
+  background: none;
+  border: 1px dotted var(--line-strong);
+}
 
-  .cells .filled {
-    background: var(--c-durable-wash);
-  }
+.cells .filled {
+  background: var(--c-durable-wash);
+}
 
-  .cells .stale {
-    background: var(--wrong);
-    color: var(--on-solid);
-    text-decoration: line-through;
-  }
+.cells .stale {
+  background: var(--wrong);
+  color: var(--on-solid);
+  text-decoration: line-through;
+}
 
-  .current {
-    outline: 2px solid var(--c-current);
-  }
+.current {
+  outline: 2px solid var(--c-current);
+}
 </style>

@@ -1,14 +1,18 @@
 // The world of the index build figure: one CREATE INDEX statement that is paused between its
 // transactions and before each batch commits, a writer, and a disk that can lose power.
 
-import { Committer, FaultyFiles, hex, Random, Store } from '../../../kit/engine.ts';
 import { DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
 import { SqlConflict } from '../../../../engine/sql/drivers/common.ts';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import type { Entry, Outcome, SqlRequest } from '../../../../engine/sql/requests.ts';
 import { schemaKey } from '../../../../engine/sql/storage/keys.ts';
 import { findIndex, type IndexState } from '../../../../engine/sql/storage/schema.ts';
-import { openDatabase, storedKeys, storedTable } from '../../../kit/worlds/sql/recorded-connection.ts';
+import { Committer, FaultyFiles, hex, Random, Store } from '../../../kit/engine.ts';
+import {
+  openDatabase,
+  storedKeys,
+  storedTable,
+} from '../../../kit/worlds/sql/recorded-connection.ts';
 import { showKey } from '../../../kit/worlds/sql/request-events.ts';
 import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
 

@@ -2,8 +2,8 @@
 // its column `total` is replaced by `amount`. After every step of the migration, each server updates
 // an order that has not been updated before, and then the application reads all orders.
 
-import { Committer, FerrisError } from '../../../kit/engine.ts';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
+import { Committer, FerrisError } from '../../../kit/engine.ts';
 import { openDatabase } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { orderRows, shopStatements } from '../../../kit/worlds/sql/shop.ts';
 

@@ -48,78 +48,78 @@ function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefin
 </div>
 
 <style>
+.lane {
+  display: grid;
+  grid-template-columns: 4rem minmax(0, 1fr);
+  gap: var(--space-2);
+  align-items: center;
+}
+
+.keys,
+ol {
+  grid-column: 2;
+}
+
+ol {
+  display: grid;
+  grid-template-columns: repeat(var(--pages), minmax(0, 1fr));
+  gap: var(--space-1);
+  height: 2.4rem;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+
+li {
+  display: grid;
+  place-content: center;
+  border: 1px solid var(--line-strong);
+  border-radius: var(--radius);
+  line-height: 1.25;
+  text-align: center;
+}
+
+.number {
+  color: var(--ink-soft);
+  font-size: var(--text-min);
+}
+
+.ids {
+  display: flex;
+  gap: 0.6em;
+  justify-content: center;
+  font: var(--text-label) / 1.25 var(--font-mono);
+}
+
+.repeats {
+  border-color: var(--wrong);
+}
+
+.repeats .number {
+  color: var(--wrong);
+  font-weight: 600;
+}
+
+.repeated {
+  background: var(--wrong);
+  box-shadow: 0 0 0 1px var(--wrong);
+  color: var(--on-solid);
+}
+
+@container figure (width < 40rem) {
   .lane {
-    display: grid;
-    grid-template-columns: 4rem minmax(0, 1fr);
-    gap: var(--space-2);
-    align-items: center;
+    grid-template-columns: 3.4rem minmax(0, 1fr);
+    gap: 6px var(--space-1);
   }
 
   .keys,
   ol {
-    grid-column: 2;
-  }
-
-  ol {
-    display: grid;
-    grid-template-columns: repeat(var(--pages), minmax(0, 1fr));
-    gap: var(--space-1);
-    height: 2.4rem;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-
-  li {
-    display: grid;
-    place-content: center;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius);
-    line-height: 1.25;
-    text-align: center;
-  }
-
-  .number {
-    color: var(--ink-soft);
-    font-size: var(--text-min);
+    grid-column: 1 / -1;
   }
 
   .ids {
-    display: flex;
-    gap: 0.6em;
-    justify-content: center;
-    font: var(--text-label) / 1.25 var(--font-mono);
+    gap: 0.35em;
+    font: var(--text-min) / 1.25 var(--font-ui);
   }
-
-  .repeats {
-    border-color: var(--wrong);
-  }
-
-  .repeats .number {
-    color: var(--wrong);
-    font-weight: 600;
-  }
-
-  .repeated {
-    background: var(--wrong);
-    box-shadow: 0 0 0 1px var(--wrong);
-    color: var(--on-solid);
-  }
-
-  @container figure (width < 40rem) {
-    .lane {
-      grid-template-columns: 3.4rem minmax(0, 1fr);
-      gap: 6px var(--space-1);
-    }
-
-    .keys,
-    ol {
-      grid-column: 1 / -1;
-    }
-
-    .ids {
-      gap: 0.35em;
-      font: var(--text-min) / 1.25 var(--font-ui);
-    }
-  }
+}
 </style>

@@ -1,7 +1,8 @@
 <script lang="ts">
 // Figure: the keys that OFFSET and a cursor read for the same page.
+
+import Actions from '../../../kit/ui/Actions.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
-import StageActions from '../../../kit/ui/StageActions.svelte';
 import Lane from './Lane.svelte';
 import { pagination } from './scenario.ts';
 import { METHODS, PAGES_MAX } from './world.ts';
@@ -20,7 +21,7 @@ import { METHODS, PAGES_MAX } from './world.ts';
     <div class="lanes">
       {#each METHODS as method (method)}<Lane {method} state={player.state} />{/each}
     </div>
-    <StageActions
+    <Actions
       {player}
       buttons={player.buttons.map((button) =>
         isLast && button.action.do === 'next' ? { ...button, label: 'First page' } : button,
@@ -30,9 +31,9 @@ import { METHODS, PAGES_MAX } from './world.ts';
 </Figure>
 
 <style>
-  .lanes {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
+.lanes {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-4);
+}
 </style>

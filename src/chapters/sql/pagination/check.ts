@@ -6,7 +6,12 @@ import { plural } from '../../../kit/ui/format.ts';
 import { keysRead } from '../../../kit/worlds/sql/events.ts';
 import { planOf } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { insertStatements, orderRows, shopStatements } from '../../../kit/worlds/sql/shop.ts';
-import { type AnswerStatement, statementsOf, Trial, WrongAnswer } from '../../../kit/worlds/sql/trial.ts';
+import {
+  type AnswerStatement,
+  statementsOf,
+  Trial,
+  WrongAnswer,
+} from '../../../kit/worlds/sql/trial.ts';
 
 export const SIZE = { customers: 20, orders: 400 };
 export const PAGE_ROWS = 20;

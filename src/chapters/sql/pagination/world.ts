@@ -11,7 +11,11 @@ import {
   readsIn,
   type ShownKey,
 } from '../../../kit/worlds/sql/events.ts';
-import { openDatabase, RecordedConnection, storedKeys } from '../../../kit/worlds/sql/recorded-connection.ts';
+import {
+  openDatabase,
+  RecordedConnection,
+  storedKeys,
+} from '../../../kit/worlds/sql/recorded-connection.ts';
 import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/sql/shop.ts';
 
 export const PAGE_ROWS = 3;

@@ -21,7 +21,9 @@ const keys = $derived(
 <div class="column" data-column={column ?? 'rows'}>
   <p class="name">
     <b>{column ? 'Index' : 'Table orders'}</b>
-    <span>{column ?? 'id → other columns'}{#if column}<span class="wide">, id</span>{/if}</span>
+    <span>
+      {column ?? 'id → other columns'}{#if column}<span class="wide">, id</span>{/if}
+    </span>
   </p>
   <ol style:--rows={ORDERS.length}>
     {#each keys as key, position (key.hex)}
@@ -42,65 +44,65 @@ const keys = $derived(
 </div>
 
 <style>
+.column {
+  --pitch: 1.875rem;
+  min-width: 0;
+}
+
+.name {
+  margin: 0 0 var(--space-1);
+  font-size: var(--text-label);
+  line-height: 1.25;
+  white-space: nowrap;
+}
+
+.name > span {
+  display: block;
+  color: var(--ink-soft);
+}
+
+ol {
+  position: relative;
+  height: calc(var(--rows) * var(--pitch));
+  margin: 0;
+  padding: 0;
+  outline: 1px solid var(--line-strong);
+  outline-offset: 1px;
+  list-style: none;
+}
+
+li {
+  position: absolute;
+  inset: 0 0 auto;
+  display: flex;
+  align-items: center;
+  box-sizing: border-box;
+  height: calc(var(--pitch) - 2px);
+  padding-inline: var(--space-2);
+  font: var(--text-ui) / 1 var(--font-mono);
+  white-space: nowrap;
+}
+
+li:not(.shape) {
+  background: var(--band);
+  border: var(--stroke) solid transparent;
+}
+
+@container figure (width < 40rem) {
   .column {
-    --pitch: 1.875rem;
-    min-width: 0;
-  }
-
-  .name {
-    margin: 0 0 var(--space-1);
-    font-size: var(--text-label);
-    line-height: 1.25;
-    white-space: nowrap;
-  }
-
-  .name > span {
-    display: block;
-    color: var(--ink-soft);
-  }
-
-  ol {
-    position: relative;
-    height: calc(var(--rows) * var(--pitch));
-    margin: 0;
-    padding: 0;
-    outline: 1px solid var(--line-strong);
-    outline-offset: 1px;
-    list-style: none;
+    --pitch: 1.4375rem;
   }
 
   li {
-    position: absolute;
-    inset: 0 0 auto;
-    display: flex;
-    align-items: center;
-    box-sizing: border-box;
-    height: calc(var(--pitch) - 2px);
-    padding-inline: var(--space-2);
-    font: var(--text-ui) / 1 var(--font-mono);
-    white-space: nowrap;
+    padding-inline: 3px;
+    font-size: var(--text-min);
+    word-spacing: -0.3em;
   }
+}
 
-  li:not(.shape) {
-    background: var(--band);
-    border: var(--stroke) solid transparent;
+@container figure (width < 21rem) {
+  .wide {
+    display: none;
   }
-
-  @container figure (width < 40rem) {
-    .column {
-      --pitch: 1.4375rem;
-    }
-
-    li {
-      padding-inline: 3px;
-      font-size: var(--text-min);
-      word-spacing: -0.3em;
-    }
-  }
-
-  @container figure (width < 21rem) {
-    .wide {
-      display: none;
-    }
-  }
+}
 </style>

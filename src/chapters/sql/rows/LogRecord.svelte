@@ -60,73 +60,73 @@ function linkTo(part: RecordPart): string {
 </div>
 
 <style>
-  svg {
-    display: block;
-    width: 100%;
-    height: 2rem;
-  }
+svg {
+  display: block;
+  width: 100%;
+  height: 2rem;
+}
 
-  path {
-    fill: none;
-    stroke: var(--line-strong);
-    stroke-width: var(--stroke);
-    vector-effect: non-scaling-stroke;
-  }
+path {
+  fill: none;
+  stroke: var(--line-strong);
+  stroke-width: var(--stroke);
+  vector-effect: non-scaling-stroke;
+}
 
-  .name {
-    display: flex;
-    gap: var(--space-2);
-    margin: var(--space-1) 0 0;
-    font-size: var(--text-label);
-    line-height: 1.25;
-    white-space: nowrap;
-  }
+.name {
+  display: flex;
+  gap: var(--space-2);
+  margin: var(--space-1) 0 0;
+  font-size: var(--text-label);
+  line-height: 1.25;
+  white-space: nowrap;
+}
 
-  .status {
-    margin-inline-start: auto;
-  }
+.status {
+  margin-inline-start: auto;
+}
 
-  .off {
-    color: var(--wrong);
-  }
+.off {
+  color: var(--wrong);
+}
 
-  .log {
-    display: flex;
-    height: 2.75rem;
-    background: var(--band);
-  }
+.log {
+  display: flex;
+  height: 2.75rem;
+  background: var(--band);
+}
 
-  div.record.shape[data-concept] {
-    position: relative;
-    display: flex;
-    padding: 0;
-  }
+div.record.shape[data-concept] {
+  position: relative;
+  display: flex;
+  padding: 0;
+}
 
-  .part,
-  .missing {
-    display: grid;
-    place-content: center;
-    font-size: var(--text-label);
-    line-height: 1.2;
-    text-align: center;
-  }
+.part,
+.missing {
+  display: grid;
+  place-content: center;
+  font-size: var(--text-label);
+  line-height: 1.2;
+  text-align: center;
+}
 
-  .part {
-    flex-basis: 0;
-    min-width: 0;
-  }
+.part {
+  flex-basis: 0;
+  min-width: 0;
+}
 
-  .part + .part {
-    border-inline-start: 1px solid;
-  }
+.part + .part {
+  border-inline-start: 1px solid;
+}
 
-  .missing {
-    position: absolute;
-    inset-block: 0;
-    right: 0;
-    overflow: hidden;
-    background: var(--surface);
-    border-inline-start: 2px dotted var(--c-corrupt);
-    color: var(--c-corrupt);
-  }
+.missing {
+  position: absolute;
+  inset-block: 0;
+  right: 0;
+  overflow: hidden;
+  background: var(--surface);
+  border-inline-start: 2px dotted var(--c-corrupt);
+  color: var(--c-corrupt);
+}
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
 // Figure: an INSERT becomes keys, and the keys become one log record.
+
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import RowsStage from './RowsStage.svelte';
 import { recordSpans } from './record.ts';
 import { rows } from './scenario.ts';

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The stage of the rows figure, from top to bottom: the statement, its keys and its log record.
+
+import { actInPlace } from '../../../kit/play/act-in-place.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { actInPlace } from '../../../kit/play/act-in-place.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import KeyColumn from './KeyColumn.svelte';

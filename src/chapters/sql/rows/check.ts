@@ -2,7 +2,13 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { type KeyRange, keysRead, rangesIn, readsIn, type ShownKey } from '../../../kit/worlds/sql/events.ts';
+import {
+  type KeyRange,
+  keysRead,
+  rangesIn,
+  readsIn,
+  type ShownKey,
+} from '../../../kit/worlds/sql/events.ts';
 import { storedKeys, storedTable } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { insertStatements, type Order, orderRows } from '../../../kit/worlds/sql/shop.ts';
 import { Trial } from '../../../kit/worlds/sql/trial.ts';

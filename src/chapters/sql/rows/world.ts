@@ -12,7 +12,11 @@ import {
 } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import type { ShownKey, SqlEvent } from '../../../kit/worlds/sql/events.ts';
-import { openDatabase, RecordedConnection, storedEntries } from '../../../kit/worlds/sql/recorded-connection.ts';
+import {
+  openDatabase,
+  RecordedConnection,
+  storedEntries,
+} from '../../../kit/worlds/sql/recorded-connection.ts';
 import { literalsOf, showKey } from '../../../kit/worlds/sql/request-events.ts';
 import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/sql/shop.ts';
 

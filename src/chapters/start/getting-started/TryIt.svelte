@@ -119,16 +119,38 @@ const crash = () =>
   });
 </script>
 
-<section class="try not-content" aria-label="Try it here" data-try-it data-state={ready ? 'ready' : 'loading'}>
-  <form onsubmit={(event) => { event.preventDefault(); put(); }}>
-    <label>key <input bind:value={key} autocomplete="off" autocapitalize="off" spellcheck="false" /></label>
+<section
+  class="try not-content"
+  aria-label="Try it here"
+  data-try-it
+  data-state={ready ? 'ready' : 'loading'}
+>
+  <form
+    onsubmit={(event) => {
+      event.preventDefault();
+      put();
+    }}
+  >
+    <label>
+      key <input bind:value={key} autocomplete="off" autocapitalize="off" spellcheck="false" />
+    </label>
     <label>value <input bind:value autocomplete="off" spellcheck="false" /></label>
     <div class="buttons">
       <button class="action" disabled={!ready || busy}>Put</button>
       <button class="action" type="button" disabled={!ready || busy} onclick={get}>Get</button>
-      <button class="action" type="button" disabled={!ready || busy} onclick={remove}>Delete</button>
+      <button class="action" type="button" disabled={!ready || busy} onclick={remove}>
+        Delete
+      </button>
       <button class="action" type="button" disabled={!ready || busy} onclick={scan}>Scan</button>
-      <button class="action" type="button" data-kind="fault" disabled={!ready || busy} onclick={crash}>Crash</button>
+      <button
+        class="action"
+        type="button"
+        data-kind="fault"
+        disabled={!ready || busy}
+        onclick={crash}
+      >
+        Crash
+      </button>
     </div>
   </form>
   <div class="sides">
@@ -156,130 +178,130 @@ const crash = () =>
 </section>
 
 <style>
-  .try {
-    max-width: var(--figure-full);
-    margin-block: var(--space-8);
-    padding: var(--space-4);
-    background: var(--surface);
-    border-block: 2px solid var(--ink);
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-  }
+.try {
+  max-width: var(--figure-full);
+  margin-block: var(--space-8);
+  padding: var(--space-4);
+  background: var(--surface);
+  border-block: 2px solid var(--ink);
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+}
 
-  form,
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: end;
-    gap: var(--space-2) var(--space-3);
-  }
+form,
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: end;
+  gap: var(--space-2) var(--space-3);
+}
 
-  .buttons {
-    gap: var(--space-2);
-  }
+.buttons {
+  gap: var(--space-2);
+}
 
-  label {
-    display: grid;
-    flex: 1 1 9rem;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+label {
+  display: grid;
+  flex: 1 1 9rem;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  input {
-    min-width: 0;
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: var(--ground);
-    border: 0;
-    border-bottom: var(--stroke) solid var(--ink);
-    border-radius: 0;
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    color: var(--ink);
-  }
+input {
+  min-width: 0;
+  min-height: var(--target);
+  padding: 0 var(--space-3);
+  background: var(--ground);
+  border: 0;
+  border-bottom: var(--stroke) solid var(--ink);
+  border-radius: 0;
+  font-family: var(--font-mono);
+  font-size: 1rem;
+  color: var(--ink);
+}
 
+.sides {
+  display: grid;
+  grid-template-columns: 3fr 2fr;
+  gap: var(--space-6);
+  min-height: 13rem;
+  margin-top: var(--space-4);
+}
+
+.said {
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  line-height: 1.5;
+}
+
+.said p {
+  display: grid;
+  margin: 0;
+  padding: var(--space-1) var(--space-2);
+  overflow-wrap: anywhere;
+}
+
+.said p:nth-child(odd) {
+  background: var(--band);
+}
+
+.said .quiet {
+  font-family: var(--font-ui);
+  font-size: var(--text-ui);
+  color: var(--ink-soft);
+}
+
+.said b {
+  font-weight: 600;
+  color: var(--c-durable);
+}
+
+.said [data-failed='true'] b {
+  color: var(--wrong);
+}
+
+.held {
+  max-height: 20rem;
+  overflow: auto;
+}
+
+table {
+  width: 100%;
+  border-collapse: collapse;
+}
+
+caption {
+  padding-block-end: var(--space-1);
+  font-size: var(--text-label);
+  text-align: start;
+  color: var(--ink-soft);
+}
+
+tr {
+  border-bottom: 1px solid var(--line);
+}
+
+th,
+td {
+  height: 2.25rem;
+  padding: 0 var(--space-1);
+  text-align: start;
+  overflow-wrap: anywhere;
+}
+
+@media (max-width: 45em) {
   .sides {
-    display: grid;
-    grid-template-columns: 3fr 2fr;
-    gap: var(--space-6);
-    min-height: 13rem;
-    margin-top: var(--space-4);
+    grid-template-columns: 1fr;
+    gap: var(--space-3);
   }
 
-  .said {
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    line-height: 1.5;
-  }
-
-  .said p {
-    display: grid;
-    margin: 0;
-    padding: var(--space-1) var(--space-2);
-    overflow-wrap: anywhere;
-  }
-
-  .said p:nth-child(odd) {
-    background: var(--band);
-  }
-
-  .said .quiet {
-    font-family: var(--font-ui);
-    font-size: var(--text-ui);
-    color: var(--ink-soft);
-  }
-
-  .said b {
-    font-weight: 600;
-    color: var(--c-durable);
-  }
-
-  .said [data-failed='true'] b {
-    color: var(--wrong);
-  }
-
-  .held {
-    max-height: 20rem;
-    overflow: auto;
-  }
-
-  table {
+  .buttons {
     width: 100%;
-    border-collapse: collapse;
   }
 
-  caption {
-    padding-block-end: var(--space-1);
-    font-size: var(--text-label);
-    text-align: start;
-    color: var(--ink-soft);
+  .buttons .action {
+    flex: 1 1 auto;
+    justify-content: center;
   }
-
-  tr {
-    border-bottom: 1px solid var(--line);
-  }
-
-  th,
-  td {
-    height: 2.25rem;
-    padding: 0 var(--space-1);
-    text-align: start;
-    overflow-wrap: anywhere;
-  }
-
-  @media (max-width: 45em) {
-    .sides {
-      grid-template-columns: 1fr;
-      gap: var(--space-3);
-    }
-
-    .buttons {
-      width: 100%;
-    }
-
-    .buttons .action {
-      flex: 1 1 auto;
-      justify-content: center;
-    }
-  }
+}
 </style>

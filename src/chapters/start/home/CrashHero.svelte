@@ -57,15 +57,15 @@ function button(name: CrashAction['do']) {
 </Figure>
 
 <style>
-  .scene {
-    display: grid;
-    grid-template-columns: minmax(13rem, 15rem) minmax(0, 1fr) 10.5rem;
-  }
+.scene {
+  display: grid;
+  grid-template-columns: minmax(13rem, 15rem) minmax(0, 1fr) 10.5rem;
+}
 
-  @container figure (width < 52rem) {
-    .scene {
-      grid-template-columns: 1fr;
-      gap: var(--space-4);
-    }
+@container figure (width < 52rem) {
+  .scene {
+    grid-template-columns: 1fr;
+    gap: var(--space-4);
   }
+}
 </style>

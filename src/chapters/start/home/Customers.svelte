@@ -52,120 +52,122 @@ function fate({ inMemory, answer }: OrderState): string {
     type="button"
     disabled={order.unavailable !== undefined}
     title={order.unavailable}
-    onclick={order.press}>Send an order</button
+    onclick={order.press}
   >
+    Send an order
+  </button>
 </section>
 
 <style>
-  .customers {
-    display: grid;
-    grid-template-rows: auto 1fr auto;
-    padding-inline-end: var(--space-6);
-  }
+.customers {
+  display: grid;
+  grid-template-rows: auto 1fr auto;
+  padding-inline-end: var(--space-6);
+}
 
-  .label {
-    margin: 0;
-    line-height: 1.75rem;
+.label {
+  margin: 0;
+  line-height: 1.75rem;
+}
+
+ol {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+
+li {
+  display: grid;
+  grid-template-columns: 1.5rem 6.25rem 1fr;
+  align-items: center;
+  height: 1.875rem;
+  margin: 0;
+  padding-inline: var(--space-1);
+  border-bottom: 1px solid var(--line);
+  white-space: nowrap;
+}
+
+li[data-current] {
+  outline: 2.5px solid var(--c-current);
+  outline-offset: -1px;
+  background: var(--accent-wash);
+}
+
+.who {
+  font-family: var(--font-mono);
+  font-weight: 600;
+}
+
+/* A confirmed order has a filled square, and an unconfirmed order an empty one. */
+.answer::before {
+  display: inline-block;
+  width: 0.62em;
+  height: 0.62em;
+  margin-inline-end: 0.45em;
+  border: 1.5px solid var(--ink-soft);
+  border-radius: 50%;
+  content: '';
+}
+
+[data-answer='confirmed'] .answer {
+  font-weight: 600;
+}
+
+[data-answer='confirmed'] .answer::before {
+  background: var(--ink);
+  border-color: var(--ink);
+  border-radius: 0;
+}
+
+[data-answer='none'] .answer,
+[data-answer='waiting'] .answer {
+  color: var(--ink-soft);
+}
+
+[data-answer='waiting'] .answer::before {
+  border-style: dotted;
+}
+
+.fate {
+  color: var(--c-lost);
+}
+
+.fate[data-kept='true'] {
+  font-weight: 600;
+  color: var(--c-durable);
+}
+
+.action {
+  justify-self: start;
+  margin-top: var(--space-3);
+}
+
+@container figure (width < 52rem) {
+  .customers {
+    padding: 0;
   }
 
   ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
+    display: grid;
+    grid-template: repeat(4, auto) / 1fr 1fr;
+    grid-auto-flow: column;
+    column-gap: var(--space-4);
   }
 
   li {
-    display: grid;
-    grid-template-columns: 1.5rem 6.25rem 1fr;
-    align-items: center;
-    height: 1.875rem;
-    margin: 0;
-    padding-inline: var(--space-1);
-    border-bottom: 1px solid var(--line);
-    white-space: nowrap;
+    grid-template-columns: 1rem 5.25rem 1fr;
+    height: 1.75rem;
+    padding: 0;
+    font-size: var(--text-label);
   }
 
   li[data-current] {
-    outline: 2.5px solid var(--c-current);
-    outline-offset: -1px;
-    background: var(--accent-wash);
-  }
-
-  .who {
-    font-family: var(--font-mono);
-    font-weight: 600;
-  }
-
-  /* A confirmed order has a filled square, and an unconfirmed order an empty one. */
-  .answer::before {
-    display: inline-block;
-    width: 0.62em;
-    height: 0.62em;
-    margin-inline-end: 0.45em;
-    border: 1.5px solid var(--ink-soft);
-    border-radius: 50%;
-    content: '';
-  }
-
-  [data-answer='confirmed'] .answer {
-    font-weight: 600;
-  }
-
-  [data-answer='confirmed'] .answer::before {
-    background: var(--ink);
-    border-color: var(--ink);
-    border-radius: 0;
-  }
-
-  [data-answer='none'] .answer,
-  [data-answer='waiting'] .answer {
-    color: var(--ink-soft);
-  }
-
-  [data-answer='waiting'] .answer::before {
-    border-style: dotted;
-  }
-
-  .fate {
-    color: var(--c-lost);
-  }
-
-  .fate[data-kept='true'] {
-    font-weight: 600;
-    color: var(--c-durable);
+    outline-offset: 2px;
   }
 
   .action {
-    justify-self: start;
-    margin-top: var(--space-3);
+    width: 100%;
+    justify-content: center;
   }
-
-  @container figure (width < 52rem) {
-    .customers {
-      padding: 0;
-    }
-
-    ol {
-      display: grid;
-      grid-template: repeat(4, auto) / 1fr 1fr;
-      grid-auto-flow: column;
-      column-gap: var(--space-4);
-    }
-
-    li {
-      grid-template-columns: 1rem 5.25rem 1fr;
-      height: 1.75rem;
-      padding: 0;
-      font-size: var(--text-label);
-    }
-
-    li[data-current] {
-      outline-offset: 2px;
-    }
-
-    .action {
-      width: 100%;
-      justify-content: center;
-    }
-  }
+}
 </style>

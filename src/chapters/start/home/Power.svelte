@@ -25,9 +25,9 @@ const off = $derived(state.phase === 'off');
     </g>
   </svg>
   {#if off}
-    <button class="action big" type="button" onclick={restart.press}
-      ><Icon name="restart" size={22} />Turn it on again</button
-    >
+    <button class="action big" type="button" onclick={restart.press}>
+      <Icon name="restart" size={22} />Turn it on again
+    </button>
   {:else}
     <button
       class="action big"
@@ -35,73 +35,75 @@ const off = $derived(state.phase === 'off');
       type="button"
       disabled={cut.unavailable !== undefined}
       title={cut.unavailable}
-      onclick={cut.press}><Icon name="crash" size={22} />Cut the power</button
+      onclick={cut.press}
     >
+      <Icon name="crash" size={22} />Cut the power
+    </button>
   {/if}
 </section>
 
 <style>
+.power {
+  display: grid;
+  align-content: start;
+  gap: var(--space-4);
+}
+
+svg {
+  width: 100%;
+  overflow: visible;
+}
+
+.plate {
+  fill: var(--surface);
+  stroke: var(--ink);
+  stroke-width: 2;
+}
+
+.hole {
+  stroke: var(--ink);
+  stroke-width: 5;
+}
+
+.cord {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 4;
+}
+
+.pin {
+  stroke: var(--ink);
+  stroke-width: 4;
+}
+
+.body {
+  fill: var(--ink);
+}
+
+[data-off] .plug {
+  transform: translate(-32px, 66px) rotate(-24deg);
+}
+
+svg:not([data-off]) [data-end='out'],
+[data-off] [data-end='in'] {
+  opacity: 0;
+}
+
+.big {
+  justify-content: center;
+  min-height: 4rem;
+  margin-inline-start: var(--space-4);
+  padding-inline-end: var(--space-3);
+  font-size: 1.0625rem;
+  line-height: 1.2;
+  text-align: start;
+}
+
+@container figure (width < 52rem) {
   .power {
-    display: grid;
-    align-content: start;
-    gap: var(--space-4);
+    grid-template-columns: 6rem 1fr;
+    align-items: center;
+    gap: 0;
   }
-
-  svg {
-    width: 100%;
-    overflow: visible;
-  }
-
-  .plate {
-    fill: var(--surface);
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-
-  .hole {
-    stroke: var(--ink);
-    stroke-width: 5;
-  }
-
-  .cord {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 4;
-  }
-
-  .pin {
-    stroke: var(--ink);
-    stroke-width: 4;
-  }
-
-  .body {
-    fill: var(--ink);
-  }
-
-  [data-off] .plug {
-    transform: translate(-32px, 66px) rotate(-24deg);
-  }
-
-  svg:not([data-off]) [data-end='out'],
-  [data-off] [data-end='in'] {
-    opacity: 0;
-  }
-
-  .big {
-    justify-content: center;
-    min-height: 4rem;
-    margin-inline-start: var(--space-4);
-    padding-inline-end: var(--space-3);
-    font-size: 1.0625rem;
-    line-height: 1.2;
-    text-align: start;
-  }
-
-  @container figure (width < 52rem) {
-    .power {
-      grid-template-columns: 6rem 1fr;
-      align-items: center;
-      gap: 0;
-    }
-  }
+}
 </style>

@@ -6,7 +6,7 @@
 // cover the creation of the log and the manifest. Every visible event is a possible crash point.
 
 import { FileHeader, Random, type Recorded } from '../../../kit/engine.ts';
-import type { Context, Cut, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Context, Cut, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import {
   applyStoreAction,
   createStoreWorld,

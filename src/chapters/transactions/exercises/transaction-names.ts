@@ -25,7 +25,8 @@ export const TRANSACTION_NAMES: readonly KnownName[] = [
     of: 'Tx',
     name: 'scan',
     signature: 'scan(range: KeyRange): Scan',
-    message: 'Reads a range, given as { gte, gt, lt, lte } or { prefix }. Use await tx.scan(range).all() to get an array.',
+    message:
+      'Reads a range, given as { gte, gt, lt, lte } or { prefix }. Use await tx.scan(range).all() to get an array.',
   },
   {
     of: 'Tx',
@@ -49,7 +50,8 @@ export const TRANSACTION_NAMES: readonly KnownName[] = [
     of: 'Tx',
     name: 'addReadConflict',
     signature: 'addReadConflict(range: KeyRange): void',
-    message: 'Aborts this transaction, at any isolation level, if another one writes to the range after the snapshot.',
+    message:
+      'Aborts this transaction, at any isolation level, if another one writes to the range after the snapshot.',
   },
   {
     of: 'Tx',

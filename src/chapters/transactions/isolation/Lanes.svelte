@@ -97,19 +97,31 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
     <span class="sheet">
       <span class="text">{textOf(client, step)}</span>
       <span class="said">{state.said[place] ?? ' '}</span>
-      <span class="sr-only">, step {place + 1} of {places.length}; press Up or Down to move it, and Left or Right to select another step</span>
+      <span class="sr-only">
+        , step {place + 1} of {places.length}; press Up or Down to move it, and Left or Right to
+        select another step
+      </span>
     </span>
-    <svg class="grip" viewBox="0 0 16 24" aria-hidden="true"
-      ><path d="M4 9l4-4 4 4M4 15l4 4 4-4" /></svg
-    >
+    <svg class="grip" viewBox="0 0 16 24" aria-hidden="true">
+      <path d="M4 9l4-4 4 4M4 15l4 4 4-4" />
+    </svg>
     <span class="handle"></span>
-    {#if hasHint && client === 1 && step === 0}<span class="hint" aria-hidden="true">Drag me up</span>{/if}
+    {#if hasHint && client === 1 && step === 0}<span class="hint" aria-hidden="true">
+        Drag me up
+      </span>{/if}
   </button>
 {/snippet}
 
-<div class="lanes" class:isNarrow={clients.length > 2} style:--lanes={clients.length} style:--rows={places.length}>
+<div
+  class="lanes"
+  class:isNarrow={clients.length > 2}
+  style:--lanes={clients.length}
+  style:--rows={places.length}
+>
   {#each clients as client, i (client.name)}
-    <p id="lane-{player.scenario.id}-{i}">{displayName(client.name)}{clients.length > 2 ? '' : '’s transaction'}</p>
+    <p id="lane-{player.scenario.id}-{i}">
+      {displayName(client.name)}{clients.length > 2 ? '' : '’s transaction'}
+    </p>
   {/each}
   <div class="rows" bind:this={lanes}>
     {#each programs as steps, client (client)}
@@ -123,167 +135,167 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
 </div>
 
 <style>
+.lanes {
+  --row: 3.25rem;
+  display: grid;
+  grid-template-columns: repeat(var(--lanes), minmax(0, 1fr));
+  column-gap: var(--space-2);
+}
+
+p {
+  margin: 0;
+  padding-inline: var(--space-2);
+  font-weight: 600;
+}
+
+.rows {
+  display: grid;
+  grid-column: 1 / -1;
+  grid-template-columns: subgrid;
+  height: calc(var(--rows) * var(--row));
+  background: repeating-linear-gradient(
+    transparent 0 calc(var(--row) - 1px),
+    var(--line) calc(var(--row) - 1px) var(--row)
+  );
+}
+
+.lane {
+  position: relative;
+}
+
+.card {
+  position: absolute;
+  inset: 0 0 auto;
+  display: flex;
+  height: var(--row);
+  padding: 2px 0;
+  background: none;
+  border: 0;
+  text-align: start;
+  cursor: grab;
+}
+
+.card[data-held='true'] {
+  z-index: 1;
+  cursor: grabbing;
+}
+
+.sheet {
+  flex: 1;
+  min-width: 0;
+  padding: 2px var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) dashed var(--line-strong);
+  border-inline-end: 0;
+  border-radius: var(--radius) 0 0 var(--radius);
+  line-height: 1.35;
+}
+
+.text,
+.said {
+  display: block;
+  overflow: hidden;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+
+.said {
+  color: var(--ink-soft);
+}
+
+.grip {
+  flex: none;
+  width: 1.75rem;
+  height: 100%;
+  padding-inline: 0.375rem;
+  background: var(--surface);
+  border: var(--stroke) dashed var(--line-strong);
+  border-inline-start: 0;
+  border-radius: 0 var(--radius) var(--radius) 0;
+  fill: none;
+  stroke: var(--ink-soft);
+  stroke-width: 1.5;
+}
+
+/* The area in which a touch drags the card instead of scrolling the page. */
+.handle {
+  position: absolute;
+  inset: 0 0 0 auto;
+  width: var(--target);
+  touch-action: none;
+}
+
+.hint {
+  position: absolute;
+  right: 0;
+  bottom: calc(100% + 6px);
+  padding: var(--space-1) var(--space-3);
+  background: var(--accent);
+  border-radius: var(--radius);
+  font-weight: 600;
+  color: var(--on-solid);
+  touch-action: none;
+}
+
+.hint::after {
+  position: absolute;
+  top: calc(100% - 1px);
+  right: 6px;
+  border: 8px solid transparent;
+  border-top-color: var(--accent);
+  border-bottom: 0;
+  content: '';
+}
+
+[data-done='true'] > :is(.sheet, .grip) {
+  border-style: solid;
+  border-color: var(--ink);
+}
+
+[data-end='committed'] .said {
+  font-weight: 600;
+  color: var(--s-committed);
+}
+
+[data-end='refused'] .said {
+  font-weight: 600;
+  color: var(--c-corrupt);
+}
+
+[data-current='true'] > :is(.sheet, .grip),
+[data-held='true'] > :is(.sheet, .grip) {
+  border-color: var(--c-current);
+  background: var(--accent-wash);
+}
+
+.card:focus-visible {
+  z-index: 1;
+  outline-offset: -2px;
+}
+
+@container figure (width < 40rem) {
   .lanes {
-    --row: 3.25rem;
-    display: grid;
-    grid-template-columns: repeat(var(--lanes), minmax(0, 1fr));
-    column-gap: var(--space-2);
-  }
-
-  p {
-    margin: 0;
-    padding-inline: var(--space-2);
-    font-weight: 600;
-  }
-
-  .rows {
-    display: grid;
-    grid-column: 1 / -1;
-    grid-template-columns: subgrid;
-    height: calc(var(--rows) * var(--row));
-    background: repeating-linear-gradient(
-      transparent 0 calc(var(--row) - 1px),
-      var(--line) calc(var(--row) - 1px) var(--row)
-    );
-  }
-
-  .lane {
-    position: relative;
-  }
-
-  .card {
-    position: absolute;
-    inset: 0 0 auto;
-    display: flex;
-    height: var(--row);
-    padding: 2px 0;
-    background: none;
-    border: 0;
-    text-align: start;
-    cursor: grab;
-  }
-
-  .card[data-held='true'] {
-    z-index: 1;
-    cursor: grabbing;
+    --row: var(--target);
+    column-gap: var(--space-1);
   }
 
   .sheet {
-    flex: 1;
-    min-width: 0;
-    padding: 2px var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) dashed var(--line-strong);
-    border-inline-end: 0;
-    border-radius: var(--radius) 0 0 var(--radius);
-    line-height: 1.35;
+    padding: 1px var(--space-1);
   }
 
+  /* With three columns, a card has room for only one or two words. */
+  .isNarrow .grip {
+    width: 1.5rem;
+    padding-inline: 0.25rem;
+  }
+}
+
+@container figure (width < 23rem) {
   .text,
   .said {
-    display: block;
-    overflow: hidden;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    font-family: var(--font-ui);
   }
-
-  .said {
-    color: var(--ink-soft);
-  }
-
-  .grip {
-    flex: none;
-    width: 1.75rem;
-    height: 100%;
-    padding-inline: 0.375rem;
-    background: var(--surface);
-    border: var(--stroke) dashed var(--line-strong);
-    border-inline-start: 0;
-    border-radius: 0 var(--radius) var(--radius) 0;
-    fill: none;
-    stroke: var(--ink-soft);
-    stroke-width: 1.5;
-  }
-
-  /* The area in which a touch drags the card instead of scrolling the page. */
-  .handle {
-    position: absolute;
-    inset: 0 0 0 auto;
-    width: var(--target);
-    touch-action: none;
-  }
-
-  .hint {
-    position: absolute;
-    right: 0;
-    bottom: calc(100% + 6px);
-    padding: var(--space-1) var(--space-3);
-    background: var(--accent);
-    border-radius: var(--radius);
-    font-weight: 600;
-    color: var(--on-solid);
-    touch-action: none;
-  }
-
-  .hint::after {
-    position: absolute;
-    top: calc(100% - 1px);
-    right: 6px;
-    border: 8px solid transparent;
-    border-top-color: var(--accent);
-    border-bottom: 0;
-    content: '';
-  }
-
-  [data-done='true'] > :is(.sheet, .grip) {
-    border-style: solid;
-    border-color: var(--ink);
-  }
-
-  [data-end='committed'] .said {
-    font-weight: 600;
-    color: var(--s-committed);
-  }
-
-  [data-end='refused'] .said {
-    font-weight: 600;
-    color: var(--c-corrupt);
-  }
-
-  [data-current='true'] > :is(.sheet, .grip),
-  [data-held='true'] > :is(.sheet, .grip) {
-    border-color: var(--c-current);
-    background: var(--accent-wash);
-  }
-
-  .card:focus-visible {
-    z-index: 1;
-    outline-offset: -2px;
-  }
-
-  @container figure (width < 40rem) {
-    .lanes {
-      --row: var(--target);
-      column-gap: var(--space-1);
-    }
-
-    .sheet {
-      padding: 1px var(--space-1);
-    }
-
-    /* With three columns, a card has room for only one or two words. */
-    .isNarrow .grip {
-      width: 1.5rem;
-      padding-inline: 0.25rem;
-    }
-  }
-
-  @container figure (width < 23rem) {
-    .text,
-    .said {
-      font-family: var(--font-ui);
-    }
-  }
+}
 </style>

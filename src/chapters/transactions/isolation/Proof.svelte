@@ -1,7 +1,8 @@
 <script lang="ts">
 // The serializability checker's verdict, and the dependency cycle that proves an anomaly.
-import type { SerializableVerdict } from '../../../kit/engine.ts';
+
 import Stamp from '../../../kit/draw/Stamp.svelte';
+import type { SerializableVerdict } from '../../../kit/engine.ts';
 import { layOutCycle } from './cycle.ts';
 
 let { verdict }: { verdict: SerializableVerdict | undefined } = $props();
@@ -30,10 +31,20 @@ const uid = $props.id();
   <svg
     viewBox="0 0 {layout.width} {layout.height}"
     role="img"
-    aria-label={layout.arrows.map(({ from, to, kind }) => `${from} before ${to} (${kind})`).join(', ')}
+    aria-label={layout.arrows
+      .map(({ from, to, kind }) => `${from} before ${to} (${kind})`)
+      .join(', ')}
   >
     <defs>
-      <marker id="{uid}-tip" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto">
+      <marker
+        id="{uid}-tip"
+        viewBox="0 0 8 8"
+        refX="7"
+        refY="4"
+        markerWidth="8"
+        markerHeight="8"
+        orient="auto"
+      >
         <path d="M0 0L8 4L0 8Z" fill="var(--c-corrupt)" />
       </marker>
     </defs>
@@ -49,20 +60,20 @@ const uid = $props.id();
 {/if}
 
 <style>
-  svg {
-    width: 100%;
-    max-width: 17rem;
-  }
+svg {
+  width: 100%;
+  max-width: 17rem;
+}
 
-  rect {
-    fill: var(--surface);
-    stroke: var(--ink);
-    stroke-width: 1.5;
-  }
+rect {
+  fill: var(--surface);
+  stroke: var(--ink);
+  stroke-width: 1.5;
+}
 
-  .arrow {
-    fill: none;
-    stroke: var(--c-corrupt);
-    stroke-width: 1.5;
-  }
+.arrow {
+  fill: none;
+  stroke: var(--c-corrupt);
+  stroke-width: 1.5;
+}
 </style>

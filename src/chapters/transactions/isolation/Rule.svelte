@@ -21,40 +21,40 @@ const word = $derived(finding === undefined ? 'pending' : finding.holds ? 'holds
 </div>
 
 <style>
-  .rule {
-    display: grid;
-    grid-template-columns: 1fr auto;
-    gap: 0 var(--space-3);
-    margin: 0 0 var(--space-2);
-    padding: var(--space-1) var(--space-3);
-    border: 2px dashed var(--line-strong);
-  }
+.rule {
+  display: grid;
+  grid-template-columns: 1fr auto;
+  gap: 0 var(--space-3);
+  margin: 0 0 var(--space-2);
+  padding: var(--space-1) var(--space-3);
+  border: 2px dashed var(--line-strong);
+}
 
-  .word {
-    font-family: var(--font-mono);
-    font-weight: 600;
-    color: var(--ink-soft);
-  }
+.word {
+  font-family: var(--font-mono);
+  font-weight: 600;
+  color: var(--ink-soft);
+}
 
-  .found {
-    grid-column: 1 / -1;
-    color: var(--ink-soft);
-  }
+.found {
+  grid-column: 1 / -1;
+  color: var(--ink-soft);
+}
 
-  [data-rule='holds'] {
-    border: 2px solid var(--s-committed);
-  }
+[data-rule='holds'] {
+  border: 2px solid var(--s-committed);
+}
 
-  [data-rule='holds'] .word {
-    color: var(--s-committed);
-  }
+[data-rule='holds'] .word {
+  color: var(--s-committed);
+}
 
-  [data-rule='broken'] {
-    border: 2px solid var(--c-corrupt);
-    background: var(--c-corrupt-wash);
-  }
+[data-rule='broken'] {
+  border: 2px solid var(--c-corrupt);
+  background: var(--c-corrupt-wash);
+}
 
-  [data-rule='broken'] :is(.word, .found) {
-    color: var(--c-corrupt);
-  }
+[data-rule='broken'] :is(.word, .found) {
+  color: var(--c-corrupt);
+}
 </style>

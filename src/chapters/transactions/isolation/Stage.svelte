@@ -42,7 +42,11 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
   {#if isGallery}
     <label>
       Anomaly
-      <select class="control" value={plan.story} onchange={({ currentTarget }) => pick(currentTarget.value as StoryName)}>
+      <select
+        class="control"
+        value={plan.story}
+        onchange={({ currentTarget }) => pick(currentTarget.value as StoryName)}
+      >
         {#each STORY_NAMES as name (name)}<option>{name}</option>{/each}
       </select>
     </label>
@@ -58,7 +62,11 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
     </select>
   </label>
   {#if !isGallery}
-    <button class="action" type="button" onclick={() => change({ order: isSerial ? story.order : serialOrder(story) })}>
+    <button
+      class="action"
+      type="button"
+      onclick={() => change({ order: isSerial ? story.order : serialOrder(story) })}
+    >
       {isSerial ? 'Overlap' : 'Separate'}
     </button>
   {/if}
@@ -72,80 +80,80 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
 </div>
 
 <style>
+.choices {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-6);
+  margin-bottom: var(--space-3);
+}
+
+label {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+}
+
+.stage {
+  display: flex;
+  flex-direction: column;
+}
+
+.result {
+  display: contents;
+}
+
+.proof {
+  order: 1;
+  margin-top: var(--space-3);
+}
+
+@container figure (width < 40rem) {
   .choices {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-6);
-    margin-bottom: var(--space-3);
+    flex-wrap: nowrap;
+    gap: var(--space-2);
+    margin-bottom: var(--space-2);
   }
 
   label {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
+    flex: 1;
+    min-width: 0;
   }
 
-  .stage {
-    display: flex;
+  .action {
+    padding-inline: var(--space-3);
+  }
+
+  .isGallery label {
     flex-direction: column;
+    gap: 0;
+    align-items: stretch;
+  }
+
+  select {
+    width: 100%;
+    min-width: 0;
+  }
+}
+
+@container figure (width >= 40rem) {
+  .stage {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 17rem;
+    gap: var(--space-6);
+  }
+
+  .stage.hasWard {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
 
   .result {
-    display: contents;
-  }
-
-  .proof {
+    display: block;
     order: 1;
-    margin-top: var(--space-3);
+    padding-top: 1.4em;
   }
 
-  @container figure (width < 40rem) {
-    .choices {
-      flex-wrap: nowrap;
-      gap: var(--space-2);
-      margin-bottom: var(--space-2);
-    }
-
-    label {
-      flex: 1;
-      min-width: 0;
-    }
-
-    .action {
-      padding-inline: var(--space-3);
-    }
-
-    .isGallery label {
-      flex-direction: column;
-      gap: 0;
-      align-items: stretch;
-    }
-
-    select {
-      width: 100%;
-      min-width: 0;
-    }
+  .hasWard .result {
+    align-self: center;
   }
-
-  @container figure (width >= 40rem) {
-    .stage {
-      display: grid;
-      grid-template-columns: minmax(0, 1fr) 17rem;
-      gap: var(--space-6);
-    }
-
-    .stage.hasWard {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-
-    .result {
-      display: block;
-      order: 1;
-      padding-top: 1.4em;
-    }
-
-    .hasWard .result {
-      align-self: center;
-    }
-  }
+}
 </style>

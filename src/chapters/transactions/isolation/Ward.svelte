@@ -29,7 +29,12 @@ const description = $derived(
     <path class="building" d="M200 89V27M320 89V27M188 32l72-29l72 29" />
     <path class="building" d="M0 89h340" />
     {#each doctors as { name, isHome, isLeaving }, i (name)}
-      <g class="pending" data-moves style:transform="translateX({HOME_X + i * SPACING}px)" style:opacity={isLeaving ? 1 : 0}>
+      <g
+        class="pending"
+        data-moves
+        style:transform="translateX({HOME_X + i * SPACING}px)"
+        style:opacity={isLeaving ? 1 : 0}
+      >
         {@render person()}
       </g>
       <g
@@ -45,48 +50,50 @@ const description = $derived(
     {/each}
     <text x="88" y="20">On call</text>
     <text x="260" y="29">Home</text>
-    {#if doctors.every(({ isHome }) => isHome)}<text class="empty" x="80" y="63">No doctor!</text>{/if}
+    {#if doctors.every(({ isHome }) => isHome)}<text class="empty" x="80" y="63">
+        No doctor!
+      </text>{/if}
   </svg>
 </div>
 
 <style>
-  .ward {
-    grid-column: 1 / -1;
-    margin-block: var(--space-1);
-  }
+.ward {
+  grid-column: 1 / -1;
+  margin-block: var(--space-1);
+}
 
-  svg {
-    width: 100%;
-  }
+svg {
+  width: 100%;
+}
 
-  .ward svg text {
-    font-size: 16px;
-    font-weight: 600;
-    text-anchor: middle;
-  }
+.ward svg text {
+  font-size: 16px;
+  font-weight: 600;
+  text-anchor: middle;
+}
 
-  .ward svg .empty {
-    font-size: 18px;
-    fill: var(--c-corrupt);
-  }
+.ward svg .empty {
+  font-size: 18px;
+  fill: var(--c-corrupt);
+}
 
-  .building,
-  .pending {
-    fill: none;
-    stroke: var(--ink-soft);
-    stroke-width: var(--stroke);
-  }
+.building,
+.pending {
+  fill: none;
+  stroke: var(--ink-soft);
+  stroke-width: var(--stroke);
+}
 
-  .pending {
-    stroke-dasharray: 3 2;
-  }
+.pending {
+  stroke-dasharray: 3 2;
+}
 
-  .cross {
-    stroke: var(--ink);
-    stroke-width: 4.5;
-  }
+.cross {
+  stroke: var(--ink);
+  stroke-width: 4.5;
+}
 
-  .doctor {
-    fill: var(--tone);
-  }
+.doctor {
+  fill: var(--tone);
+}
 </style>

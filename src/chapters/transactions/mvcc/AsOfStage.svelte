@@ -56,55 +56,55 @@ function pricesAt(sequence: number): string {
 </dl>
 
 <style>
-  /* Centers the slider's knob over the column of the selected version. */
+/* Centers the slider's knob over the column of the selected version. */
+.as-of {
+  --knob: 16px;
+  --column: calc((100% - 3rem) / var(--columns));
+}
+
+label {
+  display: block;
+}
+
+b {
+  font-family: var(--font-mono);
+}
+
+input {
+  display: block;
+  width: calc(var(--column) * max(var(--newest) - 1, 0) + var(--knob));
+  min-height: var(--target);
+  margin: 0 0 0 calc(3rem + var(--column) / 2 - var(--knob) / 2);
+  accent-color: var(--accent);
+}
+
+dl {
+  display: grid;
+  grid-template-columns: auto 1fr;
+  gap: 0 var(--space-3);
+  margin: var(--space-2) 0 0;
+}
+
+dt {
+  color: var(--ink-soft);
+}
+
+dd {
+  margin: 0;
+}
+
+.answer {
+  font-weight: 600;
+  color: var(--x-committed);
+}
+
+@container figure (width < 40rem) {
   .as-of {
-    --knob: 16px;
-    --column: calc((100% - 3rem) / var(--columns));
-  }
-
-  label {
-    display: block;
-  }
-
-  b {
-    font-family: var(--font-mono);
+    --column: calc((100% - 2rem) / var(--columns));
   }
 
   input {
-    display: block;
-    width: calc(var(--column) * max(var(--newest) - 1, 0) + var(--knob));
-    min-height: var(--target);
-    margin: 0 0 0 calc(3rem + var(--column) / 2 - var(--knob) / 2);
-    accent-color: var(--accent);
+    margin-inline-start: calc(2rem + var(--column) / 2 - var(--knob) / 2);
   }
-
-  dl {
-    display: grid;
-    grid-template-columns: auto 1fr;
-    gap: 0 var(--space-3);
-    margin: var(--space-2) 0 0;
-  }
-
-  dt {
-    color: var(--ink-soft);
-  }
-
-  dd {
-    margin: 0;
-  }
-
-  .answer {
-    font-weight: 600;
-    color: var(--x-committed);
-  }
-
-  @container figure (width < 40rem) {
-    .as-of {
-      --column: calc((100% - 2rem) / var(--columns));
-    }
-
-    input {
-      margin-inline-start: calc(2rem + var(--column) / 2 - var(--knob) / 2);
-    }
-  }
+}
 </style>

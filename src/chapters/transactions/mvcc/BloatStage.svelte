@@ -25,7 +25,10 @@ const written = (bytes = 0) => `${bytes.toLocaleString('en')} B`;
       <p class="bytes">{written(last?.bytes[rule])}</p>
       <div class="rounds" aria-hidden="true">
         {#each state.rounds as { bytes, isHeld }, round (round)}
-          <span data-held={isHeld && rule !== 'none' ? '' : undefined} style:height="{(bytes[rule] / highest) * 100}%"></span>
+          <span
+            data-held={isHeld && rule !== 'none' ? '' : undefined}
+            style:height="{(bytes[rule] / highest) * 100}%"
+          ></span>
         {/each}
       </div>
     </div>
@@ -34,70 +37,70 @@ const written = (bytes = 0) => `${bytes.toLocaleString('en')} B`;
 <p class="note">One column per round of writes, hatched while the reader is open.</p>
 
 <style>
-  .stores {
-    display: grid;
-    gap: var(--space-3);
-  }
+.stores {
+  display: grid;
+  gap: var(--space-3);
+}
 
+.store {
+  display: grid;
+  grid-template-columns: 17rem 5.5rem minmax(0, 1fr);
+  gap: 0 var(--space-4);
+  align-items: end;
+}
+
+p {
+  margin: 0;
+  line-height: 1.35;
+}
+
+p span {
+  display: block;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.bytes {
+  font-family: var(--font-mono);
+  text-align: end;
+}
+
+.rounds {
+  display: grid;
+  grid-template-columns: repeat(var(--rounds), minmax(0, 1fr));
+  gap: 3px;
+  align-items: end;
+  height: 4.6rem;
+  border-block-end: 1px solid var(--line-strong);
+}
+
+.rounds span {
+  --tone: var(--x-committed);
+  min-height: 2px;
+  background: var(--tone);
+  border: 1.5px solid var(--tone);
+}
+
+.rounds span[data-held] {
+  background: repeating-linear-gradient(-45deg, var(--tone) 0 2px, transparent 2px 6px)
+    var(--surface);
+}
+
+.note {
+  margin-top: var(--space-2);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+@container figure (width < 40rem) {
   .store {
-    display: grid;
-    grid-template-columns: 17rem 5.5rem minmax(0, 1fr);
-    gap: 0 var(--space-4);
-    align-items: end;
-  }
-
-  p {
-    margin: 0;
-    line-height: 1.35;
-  }
-
-  p span {
-    display: block;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .bytes {
-    font-family: var(--font-mono);
-    text-align: end;
+    grid-template-columns: minmax(0, 1fr) auto;
   }
 
   .rounds {
-    display: grid;
-    grid-template-columns: repeat(var(--rounds), minmax(0, 1fr));
-    gap: 3px;
-    align-items: end;
-    height: 4.6rem;
-    border-block-end: 1px solid var(--line-strong);
+    grid-column: 1 / -1;
+    height: 3.4rem;
+    margin-block-start: var(--space-1);
   }
-
-  .rounds span {
-    --tone: var(--x-committed);
-    min-height: 2px;
-    background: var(--tone);
-    border: 1.5px solid var(--tone);
-  }
-
-  .rounds span[data-held] {
-    background: repeating-linear-gradient(-45deg, var(--tone) 0 2px, transparent 2px 6px)
-      var(--surface);
-  }
-
-  .note {
-    margin-top: var(--space-2);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  @container figure (width < 40rem) {
-    .store {
-      grid-template-columns: minmax(0, 1fr) auto;
-    }
-
-    .rounds {
-      grid-column: 1 / -1;
-      height: 3.4rem;
-      margin-block-start: var(--space-1);
-    }
-  }
+}
 </style>

@@ -23,7 +23,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Drop versions 1, 4 and 8 of crab, because each was overwritten before the next reader started. Closing one of the two readers at 3 frees nothing.',
+    message:
+      'Drop versions 1, 4 and 8 of crab, because each was overwritten before the next reader started. Closing one of the two readers at 3 frees nothing.',
   }}
   question="Which versions are invisible to every reader?"
   stageLabel="Versions"

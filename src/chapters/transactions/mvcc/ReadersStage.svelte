@@ -47,29 +47,29 @@ function compact(): void {
 />
 <div class="compact">
   <p>
-    {#if marked.length > 0}To be dropped: <code>{listed(marked)}</code>{:else}Nothing is marked. Select
-      the versions that can be dropped.{/if}
+    {#if marked.length > 0}To be dropped: <code>{listed(marked)}</code>{:else}Nothing is marked.
+      Select the versions that can be dropped.{/if}
   </p>
-  <button class="action" type="button" disabled={now.versions.length < COLUMNS} onclick={compact}
-    >Compact</button
-  >
+  <button class="action" type="button" disabled={now.versions.length < COLUMNS} onclick={compact}>
+    Compact
+  </button>
 </div>
 
 <style>
-  .compact {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: var(--space-4);
-    min-height: 3.5rem;
-    margin-top: var(--space-3);
-  }
+.compact {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: var(--space-4);
+  min-height: 3.5rem;
+  margin-top: var(--space-3);
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .action {
-    flex: none;
-  }
+.action {
+  flex: none;
+}
 </style>

@@ -58,18 +58,29 @@ function said(version: Version): string {
 }
 </script>
 
-<div class="grid" style:--columns={columns} style:--keys={keys.length} role="group" aria-label="Versions of each key" bind:this={grid}>
+<div
+  class="grid"
+  style:--columns={columns}
+  style:--keys={keys.length}
+  role="group"
+  aria-label="Versions of each key"
+  bind:this={grid}
+>
   {#each columnsShown as { at, label } (at)}
     <span class="column" style:grid-column={at + 1} aria-hidden="true"></span>
-    <span class="column-label" style:grid-column="{at + 1} / span 1"><span class="sr-only">version {at}: </span>{label}</span>
+    <span class="column-label" style:grid-column="{at + 1} / span 1">
+      <span class="sr-only">version {at}: </span>{label}
+    </span>
   {/each}
   {#each { length: columns }, index}
     <span
       class="number"
       style:grid-column={index + 2}
       data-written={index < versions.length ? '' : undefined}
-      aria-hidden="true">{index + 1}</span
+      aria-hidden="true"
     >
+      {index + 1}
+    </span>
   {/each}
   {#each rows as { key, its }, row (key)}
     <span class="key" style:grid-row={row + 3}>{key}</span>
@@ -86,110 +97,116 @@ function said(version: Version): string {
           tabindex={version.sequence === stop ? 0 : -1}
           onfocus={() => (focused = version.sequence)}
           onkeydown={(event) => rove(event, grid, 'row')}
-          onclick={() => onmark(version.sequence)}>{textOf(version)}</button
+          onclick={() => onmark(version.sequence)}
         >
+          {textOf(version)}
+        </button>
       {:else}
         <span
           class="shape bar"
           data-concept={conceptOf(version)}
           title={said(version)}
           style="grid-row: {row + 3}; {placeOf(version)}"
-          >{textOf(version)}</span
         >
+          {textOf(version)}
+        </span>
       {/if}
     {/each}
   {/each}
 </div>
 
 <style>
+.grid {
+  display: grid;
+  grid-template: 1.4rem 1.5rem repeat(var(--keys), minmax(var(--target), auto)) / 3rem repeat(
+      var(--columns),
+      minmax(0, 1fr)
+    );
+  gap: 4px 0;
+  align-items: center;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+}
+
+.column {
+  grid-row: 2 / -1;
+  align-self: stretch;
+  background: var(--accent-wash);
+  border-inline: 1.5px solid var(--accent);
+}
+
+.column-label {
+  grid-row: 1;
+  justify-self: center;
+  font-family: var(--font-ui);
+  font-weight: 600;
+  white-space: nowrap;
+  color: var(--accent);
+}
+
+.number {
+  z-index: 1;
+  grid-row: 2;
+  text-align: center;
+  color: var(--ink-soft);
+}
+
+.number[data-written] {
+  font-weight: 600;
+  color: var(--ink);
+}
+
+.key {
+  grid-column: 1;
+  color: var(--ink-soft);
+}
+
+.bar {
+  z-index: 1;
+  display: flex;
+  align-items: center;
+  min-width: 0;
+  height: 2.1rem;
+  margin: 0 2px;
+  padding: 0 0.3rem;
+  overflow: hidden;
+  font: inherit;
+  white-space: nowrap;
+}
+
+/* Transparent, so that a snapshot's column shows through the bar. */
+.bar[data-concept='aborted'] {
+  background: none;
+}
+
+button.bar {
+  height: var(--target);
+  cursor: pointer;
+}
+
+button.bar[data-marked] {
+  border: 3px dashed var(--accent);
+  text-decoration: line-through;
+}
+
+button.bar:focus-visible {
+  outline: 2.5px solid var(--accent);
+  outline-offset: 1px;
+}
+
+@container figure (width < 40rem) {
   .grid {
-    display: grid;
-    grid-template: 1.4rem 1.5rem repeat(var(--keys), minmax(var(--target), auto)) / 3rem repeat(var(--columns), minmax(0, 1fr));
-    gap: 4px 0;
-    align-items: center;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-  }
-
-  .column {
-    grid-row: 2 / -1;
-    align-self: stretch;
-    background: var(--accent-wash);
-    border-inline: 1.5px solid var(--accent);
-  }
-
-  .column-label {
-    grid-row: 1;
-    justify-self: center;
-    font-family: var(--font-ui);
-    font-weight: 600;
-    white-space: nowrap;
-    color: var(--accent);
-  }
-
-  .number {
-    z-index: 1;
-    grid-row: 2;
-    text-align: center;
-    color: var(--ink-soft);
-  }
-
-  .number[data-written] {
-    font-weight: 600;
-    color: var(--ink);
-  }
-
-  .key {
-    grid-column: 1;
-    color: var(--ink-soft);
+    grid-template-columns: 2rem repeat(var(--columns), minmax(0, 1fr));
   }
 
   .bar {
-    z-index: 1;
-    display: flex;
-    align-items: center;
-    min-width: 0;
-    height: 2.1rem;
-    margin: 0 2px;
-    padding: 0 0.3rem;
-    overflow: hidden;
-    font: inherit;
-    white-space: nowrap;
-  }
-
-  /* Transparent, so that a snapshot's column shows through the bar. */
-  .bar[data-concept='aborted'] {
-    background: none;
+    justify-content: safe center;
+    margin: 0 1px;
+    padding: 0;
   }
 
   button.bar {
-    height: var(--target);
-    cursor: pointer;
+    margin: 0;
   }
-
-  button.bar[data-marked] {
-    border: 3px dashed var(--accent);
-    text-decoration: line-through;
-  }
-
-  button.bar:focus-visible {
-    outline: 2.5px solid var(--accent);
-    outline-offset: 1px;
-  }
-
-  @container figure (width < 40rem) {
-    .grid {
-      grid-template-columns: 2rem repeat(var(--columns), minmax(0, 1fr));
-    }
-
-    .bar {
-      justify-content: safe center;
-      margin: 0 1px;
-      padding: 0;
-    }
-
-    button.bar {
-      margin: 0;
-    }
-  }
+}
 </style>

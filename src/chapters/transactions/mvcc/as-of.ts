@@ -5,7 +5,7 @@
 
 import { Batch, MemoryFiles, type Recorded, Store, text, utf8 } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Context, Scenario } from '../../../kit/play/scenario.ts';
 import { isKey, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 
 export type AsOfAction = { readonly do: 'put' | 'delete'; readonly key: string };

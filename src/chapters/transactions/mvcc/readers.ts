@@ -6,7 +6,7 @@
 
 import type { Recorded, Snapshot } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { OneRunStore } from './one-run-store.ts';
 import { isKey, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 

@@ -9,4 +9,9 @@ let { known }: { known: readonly Values[] } = $props();
 const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
 </script>
 
-<SweepPlot sweep={againstThinking} question="How does think time affect throughput?" {known} {worker} />
+<SweepPlot
+  sweep={againstThinking}
+  question="How does think time affect throughput?"
+  {known}
+  {worker}
+/>

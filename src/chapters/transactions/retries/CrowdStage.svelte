@@ -60,9 +60,18 @@ function change(part: Partial<CrowdSetup>): void {
   </select>
 </div>
 <dl>
-  <div><dt><span class="concept" data-concept="version">committed</span></dt><dd>{now.committed}</dd></div>
-  <div><dt><span class="concept" data-concept="aborted">aborted</span></dt><dd>{now.refused}</dd></div>
-  <div><dt>store busy</dt><dd>{Math.min(busyShare, 100)}%</dd></div>
+  <div>
+    <dt><span class="concept" data-concept="version">committed</span></dt>
+    <dd>{now.committed}</dd>
+  </div>
+  <div>
+    <dt><span class="concept" data-concept="aborted">aborted</span></dt>
+    <dd>{now.refused}</dd>
+  </div>
+  <div>
+    <dt>store busy</dt>
+    <dd>{Math.min(busyShare, 100)}%</dd>
+  </div>
 </dl>
 <p class="share">
   <span class="track"><span style:transform="scaleX({now.committed / attempts})"></span></span>
@@ -83,161 +92,163 @@ function change(part: Partial<CrowdSetup>): void {
   <p class="note">
     <span>{startMs.toFixed(0)} ms</span>
     <span class="key">
-      {now.setup.program === 'add' ? 'Each bar is an attempt. Adds never conflict.' : 'Each commit (line) aborts the attempts (bars) that it crosses.'}
+      {now.setup.program === 'add'
+        ? 'Each bar is an attempt. Adds never conflict.'
+        : 'Each commit (line) aborts the attempts (bars) that it crosses.'}
     </span>
     <span>{Math.min(Math.max(now.nowMs, WINDOW_MS), RUN_MS).toFixed(0)} ms</span>
   </p>
 </div>
 
 <style>
+.knobs {
+  display: grid;
+  grid-template-columns: 11rem minmax(6rem, 1fr) auto auto;
+  gap: var(--space-2) var(--space-4);
+  align-items: center;
+}
+
+b,
+dd {
+  font-family: var(--font-mono);
+}
+
+input {
+  min-height: var(--target);
+  margin: 0;
+  accent-color: var(--accent);
+}
+
+dl {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-8);
+  margin: var(--space-2) 0;
+}
+
+dl div {
+  display: flex;
+  gap: var(--space-2);
+  align-items: baseline;
+}
+
+dt {
+  color: var(--ink-soft);
+}
+
+dd {
+  margin: 0;
+  font-size: 1.25rem;
+  font-weight: 600;
+}
+
+svg {
+  display: block;
+  width: 100%;
+  height: 15rem;
+  border-block: 1px solid var(--line-strong);
+}
+
+.share {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) 11ch;
+  gap: var(--space-3);
+  align-items: center;
+  margin: 0 0 var(--space-2);
+  font-family: var(--font-mono);
+  text-align: end;
+}
+
+.track {
+  height: 0.9rem;
+  background: var(--c-lost-wash);
+  border: 1px solid var(--x-aborted);
+}
+
+.track span {
+  display: block;
+  height: 100%;
+  background: var(--x-committed);
+  transform-origin: left;
+}
+
+.chart {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+}
+
+.clients {
+  margin: 0;
+  font-size: var(--text-label);
+  text-align: center;
+  white-space: nowrap;
+  color: var(--ink-soft);
+  rotate: 180deg;
+  writing-mode: vertical-rl;
+}
+
+.commits {
+  stroke: var(--x-committed);
+  stroke-width: 1px;
+  vector-effect: non-scaling-stroke;
+}
+
+rect {
+  fill: var(--c-lost-wash);
+  stroke: var(--tone);
+  stroke-width: 1px;
+  vector-effect: non-scaling-stroke;
+}
+
+rect[data-concept='version'] {
+  fill: var(--tone);
+}
+
+.note {
+  display: flex;
+  grid-column: 2;
+  justify-content: space-between;
+  gap: var(--space-3);
+  margin: var(--space-1) 0 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.note > :not(.key) {
+  white-space: nowrap;
+}
+
+.key {
+  text-align: center;
+  color: var(--ink);
+}
+
+@container figure (width < 40rem) {
   .knobs {
-    display: grid;
-    grid-template-columns: 11rem minmax(6rem, 1fr) auto auto;
-    gap: var(--space-2) var(--space-4);
-    align-items: center;
+    grid-template-columns: 8.25rem minmax(0, 1fr);
+    gap: 0 var(--space-2);
   }
 
-  b,
-  dd {
-    font-family: var(--font-mono);
-  }
-
-  input {
-    min-height: var(--target);
-    margin: 0;
-    accent-color: var(--accent);
+  select.control {
+    width: 100%;
+    padding: 0 var(--space-1);
   }
 
   dl {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-8);
-    margin: var(--space-2) 0;
+    display: grid;
+    grid-template-columns: repeat(3, auto);
+    gap: var(--space-3);
   }
 
   dl div {
-    display: flex;
-    gap: var(--space-2);
-    align-items: baseline;
-  }
-
-  dt {
-    color: var(--ink-soft);
-  }
-
-  dd {
-    margin: 0;
-    font-size: 1.25rem;
-    font-weight: 600;
+    display: grid;
+    align-content: end;
+    gap: 0;
+    font-size: var(--text-label);
   }
 
   svg {
-    display: block;
-    width: 100%;
-    height: 15rem;
-    border-block: 1px solid var(--line-strong);
+    height: 12.5rem;
   }
-
-  .share {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) 11ch;
-    gap: var(--space-3);
-    align-items: center;
-    margin: 0 0 var(--space-2);
-    font-family: var(--font-mono);
-    text-align: end;
-  }
-
-  .track {
-    height: 0.9rem;
-    background: var(--c-lost-wash);
-    border: 1px solid var(--x-aborted);
-  }
-
-  .track span {
-    display: block;
-    height: 100%;
-    background: var(--x-committed);
-    transform-origin: left;
-  }
-
-  .chart {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-  }
-
-  .clients {
-    margin: 0;
-    font-size: var(--text-label);
-    text-align: center;
-    white-space: nowrap;
-    color: var(--ink-soft);
-    rotate: 180deg;
-    writing-mode: vertical-rl;
-  }
-
-  .commits {
-    stroke: var(--x-committed);
-    stroke-width: 1px;
-    vector-effect: non-scaling-stroke;
-  }
-
-  rect {
-    fill: var(--c-lost-wash);
-    stroke: var(--tone);
-    stroke-width: 1px;
-    vector-effect: non-scaling-stroke;
-  }
-
-  rect[data-concept='version'] {
-    fill: var(--tone);
-  }
-
-  .note {
-    display: flex;
-    grid-column: 2;
-    justify-content: space-between;
-    gap: var(--space-3);
-    margin: var(--space-1) 0 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .note > :not(.key) {
-    white-space: nowrap;
-  }
-
-  .key {
-    text-align: center;
-    color: var(--ink);
-  }
-
-  @container figure (width < 40rem) {
-    .knobs {
-      grid-template-columns: 8.25rem minmax(0, 1fr);
-      gap: 0 var(--space-2);
-    }
-
-    select.control {
-      width: 100%;
-      padding: 0 var(--space-1);
-    }
-
-    dl {
-      display: grid;
-      grid-template-columns: repeat(3, auto);
-      gap: var(--space-3);
-    }
-
-    dl div {
-      display: grid;
-      align-content: end;
-      gap: 0;
-      font-size: var(--text-label);
-    }
-
-    svg {
-      height: 12.5rem;
-    }
-  }
+}
 </style>

@@ -39,9 +39,13 @@ function commit(): void {
     style:grid-row={rowOf(WANTED_HOUR)}
     onclick={commit}
   >
-    <span class="card">{now.result ? RESULTS[now.result] : `Commit Ann’s ${clock(WANTED_HOUR)}`}</span>
+    <span class="card">
+      {now.result ? RESULTS[now.result] : `Commit Ann’s ${clock(WANTED_HOUR)}`}
+    </span>
   </button>
-  <span class="slot earlier" style:grid-row={rowOf(BOOKED_HOUR)}><span class="card">Booked earlier</span></span>
+  <span class="slot earlier" style:grid-row={rowOf(BOOKED_HOUR)}>
+    <span class="card">Booked earlier</span>
+  </span>
   {#each HOURS as hour (hour)}
     <button
       class="slot bob"
@@ -55,147 +59,149 @@ function commit(): void {
       onclick={() => setBooking(player, hour, !isBooked(hour))}
     >
       <span class="card free">+ Book for Bob</span>
-      <span class="card booking" data-moves>{hour === now.conflictHour ? 'Bob: conflict' : 'Bob booked'}</span>
+      <span class="card booking" data-moves>
+        {hour === now.conflictHour ? 'Bob: conflict' : 'Bob booked'}
+      </span>
       <span class="sr-only">at {clock(hour)}{isBooked(hour) ? '; press to remove' : ''}</span>
     </button>
   {/each}
 </div>
 
 <style>
-  .calendar {
-    display: grid;
-    grid-template: repeat(8, var(--target)) / 2.9rem repeat(2, minmax(0, 1fr));
-    margin-top: var(--space-4);
-    background: repeating-linear-gradient(var(--line) 0 1px, transparent 1px var(--target));
-    border-bottom: 1px solid var(--line);
-  }
+.calendar {
+  display: grid;
+  grid-template: repeat(8, var(--target)) / 2.9rem repeat(2, minmax(0, 1fr));
+  margin-top: var(--space-4);
+  background: repeating-linear-gradient(var(--line) 0 1px, transparent 1px var(--target));
+  border-bottom: 1px solid var(--line);
+}
 
-  .hour {
-    grid-column: 1;
-    padding: 2px 0.4rem 0 0;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    text-align: end;
-    color: var(--ink-soft);
-  }
+.hour {
+  grid-column: 1;
+  padding: 2px 0.4rem 0 0;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  text-align: end;
+  color: var(--ink-soft);
+}
 
-  .frame {
-    --edge: var(--ink);
-    position: relative;
-    grid-column: 2 / -1;
-    background: var(--band);
-    border: 2.5px solid var(--edge);
-    border-radius: var(--radius);
-  }
+.frame {
+  --edge: var(--ink);
+  position: relative;
+  grid-column: 2 / -1;
+  background: var(--band);
+  border: 2.5px solid var(--edge);
+  border-radius: var(--radius);
+}
 
-  .frame[data-result='committed'] {
-    --edge: var(--s-committed);
-  }
+.frame[data-result='committed'] {
+  --edge: var(--s-committed);
+}
 
-  .frame[data-result='refused'] {
-    --edge: var(--c-corrupt);
-    background: var(--c-corrupt-wash);
-  }
+.frame[data-result='refused'] {
+  --edge: var(--c-corrupt);
+  background: var(--c-corrupt-wash);
+}
 
-  .frame span {
-    position: absolute;
-    top: -0.85rem;
-    left: -2.5px;
-    padding: 0 var(--space-2);
-    background: var(--edge);
-    border-radius: var(--radius);
-    font-size: var(--text-label);
-    font-weight: 600;
-    line-height: 1.1rem;
-    color: var(--on-solid);
-  }
+.frame span {
+  position: absolute;
+  top: -0.85rem;
+  left: -2.5px;
+  padding: 0 var(--space-2);
+  background: var(--edge);
+  border-radius: var(--radius);
+  font-size: var(--text-label);
+  font-weight: 600;
+  line-height: 1.1rem;
+  color: var(--on-solid);
+}
 
+.slot {
+  position: relative;
+  display: grid;
+  grid-column: 2;
+  padding: 6px 4px;
+  background: none;
+  border: 0;
+  font: inherit;
+  font-size: var(--text-label);
+  color: var(--ink);
+  outline-offset: -3px;
+}
+
+button:not([aria-disabled='true']) {
+  cursor: pointer;
+}
+
+.card {
+  display: grid;
+  grid-area: 1 / 1;
+  place-items: center;
+  border: var(--stroke) solid transparent;
+  border-radius: var(--radius);
+  font-weight: 600;
+  white-space: nowrap;
+}
+
+.ann .card {
+  background: var(--accent);
+  color: var(--on-solid);
+}
+
+.ann[data-result='committed'] .card {
+  background: var(--s-committed);
+}
+
+.ann[data-result='refused'] .card {
+  background: var(--surface);
+  border: var(--stroke) dashed var(--c-corrupt);
+  color: var(--c-corrupt);
+}
+
+.earlier .card {
+  background: var(--c-lost-wash);
+  border-color: var(--line-strong);
+  font-weight: 400;
+}
+
+.bob {
+  grid-column: 3;
+}
+
+.free {
+  border: 1px dashed var(--line-strong);
+  font-weight: 400;
+  color: var(--ink-soft);
+}
+
+.bob:hover .free {
+  border-color: var(--ink);
+  color: var(--ink);
+}
+
+.booking {
+  background: var(--c-durable);
+  color: var(--on-solid);
+}
+
+[data-conflict='true'] .booking {
+  background: var(--c-corrupt);
+}
+
+[data-booked='true'] .free {
+  visibility: hidden;
+}
+
+[data-booked='false'] .booking {
+  visibility: hidden;
+  opacity: 0;
+  transform: translateX(1.5rem);
+}
+
+@container figure (width >= 40rem) {
   .slot {
-    position: relative;
-    display: grid;
-    grid-column: 2;
-    padding: 6px 4px;
-    background: none;
-    border: 0;
-    font: inherit;
-    font-size: var(--text-label);
-    color: var(--ink);
-    outline-offset: -3px;
+    padding-inline: 6px;
+    font-size: var(--text-ui);
   }
-
-  button:not([aria-disabled='true']) {
-    cursor: pointer;
-  }
-
-  .card {
-    display: grid;
-    grid-area: 1 / 1;
-    place-items: center;
-    border: var(--stroke) solid transparent;
-    border-radius: var(--radius);
-    font-weight: 600;
-    white-space: nowrap;
-  }
-
-  .ann .card {
-    background: var(--accent);
-    color: var(--on-solid);
-  }
-
-  .ann[data-result='committed'] .card {
-    background: var(--s-committed);
-  }
-
-  .ann[data-result='refused'] .card {
-    background: var(--surface);
-    border: var(--stroke) dashed var(--c-corrupt);
-    color: var(--c-corrupt);
-  }
-
-  .earlier .card {
-    background: var(--c-lost-wash);
-    border-color: var(--line-strong);
-    font-weight: 400;
-  }
-
-  .bob {
-    grid-column: 3;
-  }
-
-  .free {
-    border: 1px dashed var(--line-strong);
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
-
-  .bob:hover .free {
-    border-color: var(--ink);
-    color: var(--ink);
-  }
-
-  .booking {
-    background: var(--c-durable);
-    color: var(--on-solid);
-  }
-
-  [data-conflict='true'] .booking {
-    background: var(--c-corrupt);
-  }
-
-  [data-booked='true'] .free {
-    visibility: hidden;
-  }
-
-  [data-booked='false'] .booking {
-    visibility: hidden;
-    opacity: 0;
-    transform: translateX(1.5rem);
-  }
-
-  @container figure (width >= 40rem) {
-    .slot {
-      padding-inline: 6px;
-      font-size: var(--text-ui);
-    }
-  }
+}
 </style>

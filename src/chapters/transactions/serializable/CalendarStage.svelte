@@ -37,42 +37,42 @@ const phases = $derived([
 </div>
 
 <style>
+ol {
+  display: none;
+  gap: var(--space-3);
+  margin: var(--space-6) 0 0;
+  padding: 0;
+  list-style: none;
+  counter-reset: phase;
+}
+
+li {
+  padding: var(--space-2) var(--space-3);
+  border-inline-start: 3px solid var(--line);
+  counter-increment: phase;
+}
+
+li[aria-current] {
+  border-color: var(--c-current);
+}
+
+b {
+  display: block;
+}
+
+b::before {
+  content: counter(phase) '. ';
+}
+
+@container figure (width >= 40rem) {
+  .stage {
+    display: grid;
+    grid-template-columns: 18.5rem minmax(0, 1fr);
+    gap: var(--space-6);
+  }
+
   ol {
-    display: none;
-    gap: var(--space-3);
-    margin: var(--space-6) 0 0;
-    padding: 0;
-    list-style: none;
-    counter-reset: phase;
+    display: grid;
   }
-
-  li {
-    padding: var(--space-2) var(--space-3);
-    border-inline-start: 3px solid var(--line);
-    counter-increment: phase;
-  }
-
-  li[aria-current] {
-    border-color: var(--c-current);
-  }
-
-  b {
-    display: block;
-  }
-
-  b::before {
-    content: counter(phase) '. ';
-  }
-
-  @container figure (width >= 40rem) {
-    .stage {
-      display: grid;
-      grid-template-columns: 18.5rem minmax(0, 1fr);
-      gap: var(--space-6);
-    }
-
-    ol {
-      display: grid;
-    }
-  }
+}
 </style>

@@ -18,15 +18,15 @@ let { player }: { player: ValidationPlayer } = $props();
 </label>
 
 <style>
-  label {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    margin-bottom: var(--space-3);
-    white-space: nowrap;
-  }
+label {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  margin-bottom: var(--space-3);
+  white-space: nowrap;
+}
 
-  select {
-    min-width: 0;
-  }
+select {
+  min-width: 0;
+}
 </style>

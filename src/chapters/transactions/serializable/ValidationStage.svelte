@@ -18,7 +18,9 @@ const columnOf = (hour: number) => hour - FIRST_HOUR + 2;
 </script>
 
 <!-- A column fits a word or, on a phone, only its hour. -->
-{#snippet said(word: string, hour: number)}<span class="word">{word}</span><span class="short">{hour}</span>{/snippet}
+{#snippet said(word: string, hour: number)}<span class="word">{word}</span><span class="short">
+    {hour}
+  </span>{/snippet}
 
 <ReadChoice {player} />
 
@@ -35,16 +37,22 @@ const columnOf = (hour: number) => hour - FIRST_HOUR + 2;
       style:grid-row="{FIRST_ROW} / {lastRow + 1}"
     ></div>
   {/each}
-  <span class="version" style:grid-row={FIRST_ROW}>{now.since === undefined ? '' : 'Ann reads'}</span>
-  <span class="mark" style:grid-column={columnOf(BOOKED_HOUR)} style:grid-row={FIRST_ROW}>{@render said('booked', BOOKED_HOUR)}</span>
+  <span class="version" style:grid-row={FIRST_ROW}>
+    {now.since === undefined ? '' : 'Ann reads'}
+  </span>
+  <span class="mark" style:grid-column={columnOf(BOOKED_HOUR)} style:grid-row={FIRST_ROW}>
+    {@render said('booked', BOOKED_HOUR)}
+  </span>
   {#each now.others as { hour, version }, i (version)}
     <span class="version" style:grid-row={FIRST_ROW + 1 + i}>Bob</span>
     <span
       class="mark"
       data-hit={hour === now.conflictHour}
       style:grid-column={columnOf(hour)}
-      style:grid-row={FIRST_ROW + 1 + i}>{@render said('booked', hour)}</span
+      style:grid-row={FIRST_ROW + 1 + i}
     >
+      {@render said('booked', hour)}
+    </span>
   {/each}
   <span class="version" style:grid-row={lastRow}>Ann ends</span>
   {#if now.hasAsked}
@@ -52,8 +60,10 @@ const columnOf = (hour: number) => hour - FIRST_HOUR + 2;
       class="mark own"
       data-result={now.result}
       style:grid-column={columnOf(WANTED_HOUR)}
-      style:grid-row={lastRow}>{@render said('books', WANTED_HOUR)}</span
+      style:grid-row={lastRow}
     >
+      {@render said('books', WANTED_HOUR)}
+    </span>
   {/if}
 </div>
 <div class="plane others" role="group" aria-label="Bob’s bookings">
@@ -63,103 +73,105 @@ const columnOf = (hour: number) => hour - FIRST_HOUR + 2;
       type="button"
       aria-pressed={plan.others.includes(hour)}
       aria-label="Book for Bob at {clock(hour)}"
-      onclick={() => setBooking(player, hour, !plan.others.includes(hour))}>{hour}</button
+      onclick={() => setBooking(player, hour, !plan.others.includes(hour))}
     >
+      {hour}
+    </button>
   {/each}
 </div>
 
 <style>
-  .plane {
-    display: grid;
-    grid-template-rows: 1.5rem repeat(calc(var(--last) - 1), 1.875rem);
-    grid-template-columns: 4.75rem repeat(8, minmax(0, 1fr));
-    align-items: center;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-  }
+.plane {
+  display: grid;
+  grid-template-rows: 1.5rem repeat(calc(var(--last) - 1), 1.875rem);
+  grid-template-columns: 4.75rem repeat(8, minmax(0, 1fr));
+  align-items: center;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+}
 
-  .hour {
-    grid-row: 1;
-    text-align: center;
-    color: var(--ink-soft);
-  }
+.hour {
+  grid-row: 1;
+  text-align: center;
+  color: var(--ink-soft);
+}
 
-  .version {
-    grid-column: 1;
-    color: var(--ink-soft);
-  }
+.version {
+  grid-column: 1;
+  color: var(--ink-soft);
+}
 
-  .span {
-    align-self: stretch;
-    margin-inline: 1px;
-    background: var(--band);
-    border: 2px solid var(--ink);
-  }
+.span {
+  align-self: stretch;
+  margin-inline: 1px;
+  background: var(--band);
+  border: 2px solid var(--ink);
+}
 
-  .span[data-result='refused'] {
-    background: var(--c-corrupt-wash);
-    border-color: var(--c-corrupt);
-  }
+.span[data-result='refused'] {
+  background: var(--c-corrupt-wash);
+  border-color: var(--c-corrupt);
+}
 
-  .mark {
-    z-index: 1;
-    justify-self: center;
-    padding: 0 var(--space-1);
-    background: var(--surface);
-    border: var(--stroke) solid var(--ink);
-  }
+.mark {
+  z-index: 1;
+  justify-self: center;
+  padding: 0 var(--space-1);
+  background: var(--surface);
+  border: var(--stroke) solid var(--ink);
+}
 
-  .mark[data-hit='true'] {
-    border: 2.5px solid var(--c-corrupt);
-    font-weight: 600;
-    color: var(--c-corrupt);
-  }
+.mark[data-hit='true'] {
+  border: 2.5px solid var(--c-corrupt);
+  font-weight: 600;
+  color: var(--c-corrupt);
+}
 
-  .own {
-    border: 2px dashed var(--ink);
-    font-weight: 600;
-  }
+.own {
+  border: 2px dashed var(--ink);
+  font-weight: 600;
+}
 
-  .own[data-result='committed'] {
-    border: 2px solid var(--s-committed);
-    color: var(--s-committed);
-  }
+.own[data-result='committed'] {
+  border: 2px solid var(--s-committed);
+  color: var(--s-committed);
+}
 
-  .own[data-result='refused'] {
-    text-decoration: line-through;
-    color: var(--c-corrupt);
-  }
+.own[data-result='refused'] {
+  text-decoration: line-through;
+  color: var(--c-corrupt);
+}
 
-  .short {
+.short {
+  display: none;
+}
+
+.others {
+  grid-template-rows: auto;
+  margin-top: var(--space-3);
+}
+
+button {
+  min-height: var(--target);
+  margin-inline: 1px;
+  padding: 0;
+  background: var(--surface);
+  border: var(--stroke) dashed var(--line-strong);
+  cursor: pointer;
+}
+
+button[aria-pressed='true'] {
+  border: 2px solid var(--ink);
+  font-weight: 600;
+}
+
+@container figure (width < 40rem) {
+  .word {
     display: none;
   }
 
-  .others {
-    grid-template-rows: auto;
-    margin-top: var(--space-3);
+  .short {
+    display: inline;
   }
-
-  button {
-    min-height: var(--target);
-    margin-inline: 1px;
-    padding: 0;
-    background: var(--surface);
-    border: var(--stroke) dashed var(--line-strong);
-    cursor: pointer;
-  }
-
-  button[aria-pressed='true'] {
-    border: 2px solid var(--ink);
-    font-weight: 600;
-  }
-
-  @container figure (width < 40rem) {
-    .word {
-      display: none;
-    }
-
-    .short {
-      display: inline;
-    }
-  }
+}
 </style>

@@ -3,7 +3,7 @@
 // costs so far.
 import LevelTree from '../../../kit/draw/LevelTree.svelte';
 import type { Player } from '../../../kit/play/player.svelte.ts';
-import StageActions from '../../../kit/ui/StageActions.svelte';
+import Actions from '../../../kit/ui/Actions.svelte';
 import GrowthCharts from './GrowthCharts.svelte';
 import Pages from './Pages.svelte';
 import type { BothState } from './projection.ts';
@@ -41,8 +41,8 @@ function resize(change: Partial<Sizes>): void {
 
 /** Reruns the same operations with `keys` keys per batch. */
 function regroup(keys: number): void {
-  const actions = player.run.history.actions.map(
-    (action): BothAction => (action.do === 'load' ? { ...action, batch: keys } : action),
+  const actions = player.run.history.actions.map((action): BothAction =>
+    action.do === 'load' ? { ...action, batch: keys } : action,
   );
   player.replace({ ...player.run.history, actions }, 'change batch size');
   player.seek(player.length);
@@ -74,7 +74,9 @@ function chosen(event: Event): number {
         value={sizes.memtableBytes}
         onchange={(event) => resize({ memtableBytes: chosen(event) })}
       >
-        {#each offered(MEMTABLE_SIZES, sizes.memtableBytes) as size (size)}<option value={size}>{size / 1024} KiB</option>{/each}
+        {#each offered(MEMTABLE_SIZES, sizes.memtableBytes) as size (size)}<option value={size}>
+            {size / 1024} KiB
+          </option>{/each}
       </select>
     </p>
     <LevelTree
@@ -95,7 +97,9 @@ function chosen(event: Event): number {
         value={sizes.pageBytes}
         onchange={(event) => resize({ pageBytes: chosen(event) })}
       >
-        {#each offered(PAGE_SIZES, sizes.pageBytes) as size (size)}<option value={size}>{size} B</option>{/each}
+        {#each offered(PAGE_SIZES, sizes.pageBytes) as size (size)}<option value={size}>
+            {size} B
+          </option>{/each}
       </select>
     </p>
     <Pages tree={state.tree} current={state.page} />
@@ -108,78 +112,78 @@ function chosen(event: Event): number {
     <GrowthCharts points={state.points} {all} />
   </div>
 </div>
-<StageActions {player} />
+<Actions {player} />
 
 <style>
+.stage {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--space-3) var(--space-6);
+  align-content: start;
+}
+
+.part {
+  min-height: 13.5rem;
+}
+
+.title {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  margin: 0 0 var(--space-2);
+  font-size: var(--text-label);
+  font-weight: 600;
+}
+
+label {
+  margin-inline-start: auto;
+  font-weight: 400;
+  color: var(--ink-soft);
+}
+
+select {
+  min-height: 2.1rem;
+  padding: 0 var(--space-1);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  color: var(--ink);
+}
+
+@media (pointer: coarse) {
+  select {
+    min-height: var(--target);
+  }
+}
+
+.charts,
+.batches {
+  grid-column: 1 / -1;
+}
+
+.batches {
+  margin: 0;
+}
+
+.batches label {
+  margin-inline-start: 0;
+}
+
+p {
+  margin: 0 0 var(--space-2);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+@container figure (width < 44rem) {
   .stage {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--space-3) var(--space-6);
-    align-content: start;
+    grid-template-columns: minmax(0, 1fr);
   }
 
   .part {
-    min-height: 13.5rem;
+    min-height: 0;
   }
-
-  .title {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    margin: 0 0 var(--space-2);
-    font-size: var(--text-label);
-    font-weight: 600;
-  }
-
-  label {
-    margin-inline-start: auto;
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
-
-  select {
-    min-height: 2.1rem;
-    padding: 0 var(--space-1);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    color: var(--ink);
-  }
-
-  @media (pointer: coarse) {
-    select {
-      min-height: var(--target);
-    }
-  }
-
-  .charts,
-  .batches {
-    grid-column: 1 / -1;
-  }
-
-  .batches {
-    margin: 0;
-  }
-
-  .batches label {
-    margin-inline-start: 0;
-  }
-
-  p {
-    margin: 0 0 var(--space-2);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  @container figure (width < 44rem) {
-    .stage {
-      grid-template-columns: minmax(0, 1fr);
-    }
-
-    .part {
-      min-height: 0;
-    }
-  }
+}
 </style>

@@ -73,7 +73,9 @@ function solve(): void {
             }}
           >
             <option value="">choose</option>
-            {#each CHOICES as choice (choice)}<option value={choice}>{textOf(choice)}</option>{/each}
+            {#each CHOICES as choice (choice)}<option value={choice}>
+                {textOf(choice)}
+              </option>{/each}
           </select>
           <dl>
             <div data-over={result && result.writtenBytes > job.writtenMax ? '' : undefined}>
@@ -92,87 +94,87 @@ function solve(): void {
   {/snippet}
   {#snippet solution()}
     <p>
-      Sensors: use the LSM tree with the largest memtable. Most keys are never read, so the small cache
-      costs little. Catalog: use the B-tree with 512-byte pages, whose branches and hot leaves fit in
-      memory. Reports: use the LSM tree with the medium memtable. The largest leaves too little for the
-      block cache, and the smallest causes too many compactions.
+      Sensors: use the LSM tree with the largest memtable. Most keys are never read, so the small
+      cache costs little. Catalog: use the B-tree with 512-byte pages, whose branches and hot leaves
+      fit in memory. Reports: use the LSM tree with the medium memtable. The largest leaves too
+      little for the block cache, and the smallest causes too many compactions.
     </p>
     <button class="action" type="button" onclick={solve}>Use these choices</button>
   {/snippet}
 </Exercise>
 
 <style>
-  .jobs {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
-    gap: var(--space-4);
-    margin-block-end: var(--space-4);
-  }
+.jobs {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
+  gap: var(--space-4);
+  margin-block-end: var(--space-4);
+}
 
-  fieldset {
-    font-family: var(--font-ui);
-    display: grid;
-    gap: var(--space-2);
-    align-content: start;
-    min-width: 0;
-    margin: 0;
-    padding: var(--space-3);
-    border: 1px solid var(--line-strong);
-  }
+fieldset {
+  font-family: var(--font-ui);
+  display: grid;
+  gap: var(--space-2);
+  align-content: start;
+  min-width: 0;
+  margin: 0;
+  padding: var(--space-3);
+  border: 1px solid var(--line-strong);
+}
 
-  legend {
-    padding-inline: var(--space-2);
-    font-weight: 600;
-  }
+legend {
+  padding-inline: var(--space-2);
+  font-weight: 600;
+}
 
-  p {
-    margin: 0;
-    font-size: var(--text-label);
-  }
+p {
+  margin: 0;
+  font-size: var(--text-label);
+}
 
-  label {
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+label {
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  select {
-    width: 100%;
-    font-family: var(--font-ui);
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--ground);
-    border: var(--stroke) solid var(--line-strong);
-    font-size: var(--text-label);
-    color: var(--ink);
-  }
+select {
+  width: 100%;
+  font-family: var(--font-ui);
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--ground);
+  border: var(--stroke) solid var(--line-strong);
+  font-size: var(--text-label);
+  color: var(--ink);
+}
 
-  dl {
-    display: grid;
-    gap: var(--space-1);
-    margin: 0;
-    font-size: var(--text-label);
-  }
+dl {
+  display: grid;
+  gap: var(--space-1);
+  margin: 0;
+  font-size: var(--text-label);
+}
 
-  dl div {
-    display: flex;
-    gap: var(--space-2);
-    justify-content: space-between;
-  }
+dl div {
+  display: flex;
+  gap: var(--space-2);
+  justify-content: space-between;
+}
 
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
-  }
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+}
 
-  [data-over] dd {
-    font-weight: 600;
-    color: var(--wrong);
-    text-decoration: underline;
-    text-decoration-style: wavy;
-  }
+[data-over] dd {
+  font-weight: 600;
+  color: var(--wrong);
+  text-decoration: underline;
+  text-decoration-style: wavy;
+}
 
-  [data-fits='true'] {
-    border-color: var(--right);
-    border-width: 2px;
-  }
+[data-fits='true'] {
+  border-color: var(--right);
+  border-width: 2px;
+}
 </style>

@@ -56,13 +56,17 @@ function pathOf(side: SideName, chart: keyof Counted): string {
       <p class="name">{title}</p>
       <p class="now">
         {#each SIDES as side (side)}
-          <span data-line={side}>{NAMES[side]} <b>{last ? shortBytes(last[side][chart]) : '–'}</b></span>
+          <span data-line={side}>
+            {NAMES[side]} <b>{last ? shortBytes(last[side][chart]) : '–'}</b>
+          </span>
         {/each}
       </p>
       <div class="plot" aria-hidden="true">
         <div class="scale">
           {#each [0, 0.5, 1] as part (part)}
-            <span style:bottom="{part * 100}%">{shortBytes(tops[chart] * part).replace('.0', '')}</span>
+            <span style:bottom="{part * 100}%">
+              {shortBytes(tops[chart] * part).replace('.0', '')}
+            </span>
           {/each}
         </div>
         <svg viewBox="0 0 {width} 1" preserveAspectRatio="none">

@@ -40,19 +40,19 @@ const SIDES = [
 </div>
 
 <style>
-  .scroll {
-    max-height: 14rem;
-    overflow: auto;
-  }
+.scroll {
+  max-height: 14rem;
+  overflow: auto;
+}
 
-  table {
-    font-size: var(--text-min);
-  }
+table {
+  font-size: var(--text-min);
+}
 
-  th,
-  td {
-    padding: 0.15rem var(--space-2);
-    font-family: var(--font-mono);
-    text-align: end;
-  }
+th,
+td {
+  padding: 0.15rem var(--space-2);
+  font-family: var(--font-mono);
+  text-align: end;
+}
 </style>

@@ -38,15 +38,21 @@ function cells(wanted: (page: number) => boolean): string {
 
 <div class="pages">
   {#each rows as { level, pages } (level)}
-    <div class="row" role="img" aria-label="Level {level}: {pages.length} {level === 0 ? 'leaves' : 'branches'}">
+    <div
+      class="row"
+      role="img"
+      aria-label="Level {level}: {pages.length} {level === 0 ? 'leaves' : 'branches'}"
+    >
       {#each pages as { page, entries } (page)}
         <span
           class="shape page"
           data-concept="durable"
           data-current={page === current ? '' : undefined}
           data-fresh={isFresh.has(page) ? '' : undefined}
-          title="page {page}: {entries} {level === 0 ? 'entries' : 'children'}">{pages.length <= LABELS_MAX ? page : ''}</span
+          title="page {page}: {entries} {level === 0 ? 'entries' : 'children'}"
         >
+          {pages.length <= LABELS_MAX ? page : ''}
+        </span>
       {/each}
     </div>
   {:else}
@@ -67,61 +73,61 @@ function cells(wanted: (page: number) => boolean): string {
 </svg>
 
 <style>
-  .pages {
-    display: grid;
-    gap: var(--space-2);
-    align-content: start;
-    min-height: 5.6rem;
-  }
+.pages {
+  display: grid;
+  gap: var(--space-2);
+  align-content: start;
+  min-height: 5.6rem;
+}
 
-  .row {
-    display: flex;
-    gap: 2px;
-    justify-content: center;
-  }
+.row {
+  display: flex;
+  gap: 2px;
+  justify-content: center;
+}
 
-  .page {
-    flex: 0 1 4rem;
-    min-width: 0;
-    height: 1.35rem;
-    overflow: hidden;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    font-weight: 600;
-    line-height: 1.25rem;
-    text-align: center;
-  }
+.page {
+  flex: 0 1 4rem;
+  min-width: 0;
+  height: 1.35rem;
+  overflow: hidden;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  font-weight: 600;
+  line-height: 1.25rem;
+  text-align: center;
+}
 
-  .page[data-fresh] {
-    box-shadow: inset 0 -4px 0 var(--accent);
-  }
+.page[data-fresh] {
+  box-shadow: inset 0 -4px 0 var(--accent);
+}
 
-  p {
-    margin: var(--space-2) 0 var(--space-1);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
+p {
+  margin: var(--space-2) 0 var(--space-1);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
 
-  .file b {
-    color: var(--ink);
-  }
+.file b {
+  color: var(--ink);
+}
 
-  svg {
-    display: block;
-    width: 100%;
-  }
+svg {
+  display: block;
+  width: 100%;
+}
 
-  .live {
-    fill: var(--c-durable);
-  }
+.live {
+  fill: var(--c-durable);
+}
 
-  .dead {
-    fill: none;
-    stroke: var(--c-lost);
-    stroke-width: 0.08;
-  }
+.dead {
+  fill: none;
+  stroke: var(--c-lost);
+  stroke-width: 0.08;
+}
 
-  .now {
-    fill: var(--c-current);
-  }
+.now {
+  fill: var(--c-current);
+}
 </style>

@@ -9,4 +9,9 @@ let { known }: { known: readonly Values[] } = $props();
 const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
 </script>
 
-<SweepPlot sweep={readShare} question="How many bytes does an operation read and write?" {known} {worker} />
+<SweepPlot
+  sweep={readShare}
+  question="How many bytes does an operation read and write?"
+  {known}
+  {worker}
+/>

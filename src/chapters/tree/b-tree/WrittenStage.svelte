@@ -3,9 +3,9 @@
 // above bars of the total bytes written.
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { liveTables } from '../../../kit/worlds/projections/levels.ts';
+import Actions from '../../../kit/ui/Actions.svelte';
 import { plural } from '../../../kit/ui/format.ts';
-import StageActions from '../../../kit/ui/StageActions.svelte';
+import { liveTables } from '../../../kit/worlds/projections/levels.ts';
 import { BATCH, type both, loadOf } from './scenario.ts';
 import type { SideName } from './sides.ts';
 import { pageBoxes, writtenBy } from './written.ts';
@@ -44,7 +44,9 @@ const buttons = $derived(
 
 <div class="sides">
   <div role="group" aria-label="LSM tree">
-    <p><b>LSM tree</b> <span class="batch">appends {plural(now.batchKeys, 'key')} to its log</span></p>
+    <p>
+      <b>LSM tree</b> <span class="batch">appends {plural(now.batchKeys, 'key')} to its log</span>
+    </p>
     <div class="drawing lsm">
       <span>log</span>
       <div class="row" role="img" aria-label={plural(now.logged, 'record')}>
@@ -62,7 +64,12 @@ const buttons = $derived(
     {@render total('lsm')}
   </div>
   <div role="group" aria-label="B-tree">
-    <p><b>B-tree</b> <span class="batch">rewrites {plural(now.tree.fresh.length, 'whole page')} for {plural(now.batchKeys, 'key')}</span></p>
+    <p>
+      <b>B-tree</b>
+      <span class="batch">
+        rewrites {plural(now.tree.fresh.length, 'whole page')} for {plural(now.batchKeys, 'key')}
+      </span>
+    </p>
     <svg class="drawing" role="img" aria-label="A tree of {plural(pages.length, 'page')}">
       {#each pages as { page, x, depth, parentX, isFresh } (page)}
         {#if parentX !== undefined}
@@ -88,116 +95,116 @@ const buttons = $derived(
     {@render total('btree')}
   </div>
 </div>
-<StageActions {player} {buttons} />
+<Actions {player} {buttons} />
 
 <style>
+.sides {
+  --height: 10rem;
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--space-3) var(--space-12);
+}
+
+p {
+  margin: 0;
+}
+
+p > b {
+  margin-inline-end: var(--space-1);
+  font-size: var(--text-prose);
+}
+
+.batch {
+  font-weight: 600;
+  color: var(--accent);
+}
+
+.drawing {
+  width: 100%;
+  height: var(--height);
+  margin-block: var(--space-1);
+  overflow: visible;
+}
+
+.lsm {
+  display: grid;
+  grid-template: 1fr 2fr / 3rem minmax(0, 1fr);
+  gap: var(--space-2) 0;
+  align-items: center;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.row {
+  display: flex;
+  gap: 3px;
+  height: 80%;
+}
+
+i,
+rect {
+  background: var(--c-durable-wash);
+  border: 1px solid var(--c-durable);
+  fill: var(--c-durable-wash);
+  stroke: var(--c-durable);
+}
+
+.record {
+  flex: 0 1 0.8rem;
+}
+
+.table {
+  flex: 0 1 4rem;
+}
+
+line {
+  stroke: var(--line);
+}
+
+[data-fresh] {
+  background: var(--accent);
+  border-color: var(--accent);
+  fill: var(--accent);
+  stroke: var(--accent);
+}
+
+.total {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  justify-content: space-between;
+  font-size: var(--text-label);
+}
+
+.total b {
+  font-size: var(--text-h1);
+  font-variant-numeric: tabular-nums;
+  line-height: 1.25;
+}
+
+.bar {
+  height: 1rem;
+  background: var(--c-durable);
+  transform-origin: left;
+}
+
+@container figure (width < 40rem) {
   .sides {
-    --height: 10rem;
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--space-3) var(--space-12);
-  }
-
-  p {
-    margin: 0;
-  }
-
-  p > b {
-    margin-inline-end: var(--space-1);
-    font-size: var(--text-prose);
-  }
-
-  .batch {
-    font-weight: 600;
-    color: var(--accent);
-  }
-
-  .drawing {
-    width: 100%;
-    height: var(--height);
-    margin-block: var(--space-1);
-    overflow: visible;
+    --height: 5.2rem;
+    grid-template-columns: minmax(0, 1fr);
   }
 
   .lsm {
-    display: grid;
-    grid-template: 1fr 2fr / 3rem minmax(0, 1fr);
-    gap: var(--space-2) 0;
-    align-items: center;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .row {
-    display: flex;
-    gap: 3px;
-    height: 80%;
-  }
-
-  i,
-  rect {
-    background: var(--c-durable-wash);
-    border: 1px solid var(--c-durable);
-    fill: var(--c-durable-wash);
-    stroke: var(--c-durable);
-  }
-
-  .record {
-    flex: 0 1 0.8rem;
-  }
-
-  .table {
-    flex: 0 1 4rem;
-  }
-
-  line {
-    stroke: var(--line);
-  }
-
-  [data-fresh] {
-    background: var(--accent);
-    border-color: var(--accent);
-    fill: var(--accent);
-    stroke: var(--accent);
-  }
-
-  .total {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    justify-content: space-between;
-    font-size: var(--text-label);
+    --height: 3.4rem;
+    gap: 2px 0;
   }
 
   .total b {
-    font-size: var(--text-h1);
-    font-variant-numeric: tabular-nums;
-    line-height: 1.25;
+    font-size: var(--text-h2);
   }
 
   .bar {
-    height: 1rem;
-    background: var(--c-durable);
-    transform-origin: left;
+    height: 0.7rem;
   }
-
-  @container figure (width < 40rem) {
-    .sides {
-      --height: 5.2rem;
-      grid-template-columns: minmax(0, 1fr);
-    }
-
-    .lsm {
-      --height: 3.4rem;
-      gap: 2px 0;
-    }
-
-    .total b {
-      font-size: var(--text-h2);
-    }
-
-    .bar {
-      height: 0.7rem;
-    }
-  }
+}
 </style>

@@ -1,7 +1,7 @@
 // Captions for the events of the figure that compares an LSM tree and a B-tree.
 
-import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
+import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { BothState } from './projection.ts';
 import type { Kind } from './workload.ts';

@@ -10,7 +10,11 @@
 
 import type { EngineEvent, EventOf, Recorded } from '../../../kit/engine.ts';
 import { text } from '../../../kit/engine.ts';
-import { type LevelsState, NO_LEVELS, projectLevels } from '../../../kit/worlds/projections/levels.ts';
+import {
+  type LevelsState,
+  NO_LEVELS,
+  projectLevels,
+} from '../../../kit/worlds/projections/levels.ts';
 import type { Counted } from './counted-files.ts';
 import type { Sizes } from './sides.ts';
 import type { Load } from './workload.ts';

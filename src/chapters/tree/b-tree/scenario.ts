@@ -1,7 +1,7 @@
 // The scenario that compares an LSM tree and a B-tree. The sweep in sweeps.ts also uses it.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfBoth } from './caption.ts';
 import { type BothState, NOTHING, projectBoth } from './projection.ts';
 import type { Sizes } from './sides.ts';

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The Bloom filter figure, which shows the bits that each key sets and each lookup tests.
+
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import ProbeStage from './ProbeStage.svelte';
 import { bloom } from './scenario.ts';
 </script>

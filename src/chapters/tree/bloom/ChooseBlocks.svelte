@@ -20,11 +20,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Use 1,024-byte blocks. At 512 bytes they don’t compress enough, and at 2,048 a get reads too much.',
+    message:
+      'Use 1,024-byte blocks. At 512 bytes they don’t compress enough, and at 2,048 a get reads too much.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <Compression {player} id="choose-blocks" question="Which block size saves space and keeps reads small?" />
+    <Compression
+      {player}
+      id="choose-blocks"
+      question="Which block size saves space and keeps reads small?"
+    />
   {/snippet}
 </HistoryExercise>

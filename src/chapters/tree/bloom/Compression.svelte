@@ -1,7 +1,8 @@
 <script lang="ts">
 // The compression figure, which compares lookups in an uncompressed and a compressed table.
-import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
 import CompressionStage from './CompressionStage.svelte';
 import { blocks } from './tables.ts';
 
@@ -11,7 +12,14 @@ let {
 }: FigureOverrides<PlayerOf<typeof blocks>> = $props();
 </script>
 
-<Figure scenario={blocks} {question} {...brought} stageLabel="Blocks" stageHeight="22rem" actions="none">
+<Figure
+  scenario={blocks}
+  {question}
+  {...brought}
+  stageLabel="Blocks"
+  stageHeight="22rem"
+  actions="none"
+>
   {#snippet stage(player)}
     <CompressionStage {player} />
   {/snippet}

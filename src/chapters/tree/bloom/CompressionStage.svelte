@@ -59,8 +59,8 @@ function bandOf(index: number): string {
 /** Reruns the history with other tables, and stays on the current lookup. */
 function rewrite(change: { values?: ValueKind; blockBytes?: number }): void {
   const { history } = player.run;
-  const actions = history.actions.map(
-    (action): TablesAction => (action.do === 'write' ? { ...action, ...change } : action),
+  const actions = history.actions.map((action): TablesAction =>
+    action.do === 'write' ? { ...action, ...change } : action,
   );
   const current = actionAt(player.run, player.cursor);
   player.replace({ ...history, actions }, 'other tables');
@@ -83,7 +83,11 @@ function rewrite(change: { values?: ValueKind; blockBytes?: number }): void {
       <li
         style:width="{(size / scaleBytes) * 100}%"
         data-read={now.read[row] === index ? '' : undefined}
-        data-size={size * TINY_SHARE < scaleBytes ? 'tiny' : size * SMALL_SHARE < scaleBytes ? 'small' : undefined}
+        data-size={size * TINY_SHARE < scaleBytes
+          ? 'tiny'
+          : size * SMALL_SHARE < scaleBytes
+            ? 'small'
+            : undefined}
         data-raw={isUnchanged ? '' : undefined}
         title="block {index}: {entries} entries, {size} bytes"
       >
@@ -141,128 +145,130 @@ function rewrite(change: { values?: ValueKind; blockBytes?: number }): void {
       tabindex={index === stop ? 0 : -1}
       onfocus={() => (stop = index)}
       onkeydown={(event) => rove(event, keys, 'row')}
-      onclick={() => player.act({ do: 'get', key })}>Get <span>{key === MISSING_KEY ? 'missing key' : key}</span></button
+      onclick={() => player.act({ do: 'get', key })}
     >
+      Get <span>{key === MISSING_KEY ? 'missing key' : key}</span>
+    </button>
   {/each}
 </div>
 
 <style>
+.knobs {
+  display: flex;
+  gap: var(--space-6);
+  margin-bottom: var(--space-3);
+}
+
+label {
+  display: flex;
+  align-items: center;
+  gap: 0 var(--space-2);
+  color: var(--ink-soft);
+}
+
+.name {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-3);
+  justify-content: space-between;
+  margin: var(--space-1) 0;
+}
+
+.read {
+  color: var(--c-current);
+}
+
+ol {
+  display: flex;
+  height: 3.25rem;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+
+li {
+  display: grid;
+  flex: none;
+  place-content: center;
+  box-sizing: border-box;
+  margin: 0;
+  overflow: hidden;
+  background: var(--f-value);
+  border: 1px solid var(--line-strong);
+  font-size: var(--text-label);
+  line-height: 1.1;
+  text-align: center;
+  color: var(--f-value-ink);
+}
+
+li[data-raw] {
+  background: var(--band);
+  color: var(--ink-soft);
+}
+
+li[data-read] {
+  background: var(--c-current);
+  border-color: var(--c-current);
+  font-weight: 700;
+  color: var(--on-solid);
+}
+
+li[data-size='tiny'] span {
+  visibility: hidden;
+}
+
+svg {
+  width: 100%;
+  height: 4.5rem;
+}
+
+polygon {
+  fill: none;
+  stroke: var(--line-strong);
+  vector-effect: non-scaling-stroke;
+}
+
+polygon[data-read] {
+  fill: var(--accent-wash);
+  stroke: var(--c-current);
+}
+
+.keys {
+  display: flex;
+  gap: var(--space-2);
+  margin-top: var(--space-3);
+}
+
+.action {
+  gap: 0 0.25em;
+}
+
+@container figure (width < 40rem) {
   .knobs {
-    display: flex;
-    gap: var(--space-6);
-    margin-bottom: var(--space-3);
+    gap: var(--space-2);
   }
 
   label {
-    display: flex;
-    align-items: center;
-    gap: 0 var(--space-2);
-    color: var(--ink-soft);
+    flex: auto;
+    flex-direction: column;
+    align-items: stretch;
   }
 
-  .name {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-3);
-    justify-content: space-between;
-    margin: var(--space-1) 0;
-  }
-
-  .read {
-    color: var(--c-current);
-  }
-
-  ol {
-    display: flex;
-    height: 3.25rem;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-
-  li {
-    display: grid;
-    flex: none;
-    place-content: center;
-    box-sizing: border-box;
-    margin: 0;
-    overflow: hidden;
-    background: var(--f-value);
-    border: 1px solid var(--line-strong);
-    font-size: var(--text-label);
-    line-height: 1.1;
-    text-align: center;
-    color: var(--f-value-ink);
-  }
-
-  li[data-raw] {
-    background: var(--band);
-    color: var(--ink-soft);
-  }
-
-  li[data-read] {
-    background: var(--c-current);
-    border-color: var(--c-current);
-    font-weight: 700;
-    color: var(--on-solid);
-  }
-
-  li[data-size='tiny'] span {
+  li[data-size='small'] span {
     visibility: hidden;
   }
 
-  svg {
-    width: 100%;
-    height: 4.5rem;
-  }
-
-  polygon {
-    fill: none;
-    stroke: var(--line-strong);
-    vector-effect: non-scaling-stroke;
-  }
-
-  polygon[data-read] {
-    fill: var(--accent-wash);
-    stroke: var(--c-current);
-  }
-
   .keys {
-    display: flex;
-    gap: var(--space-2);
-    margin-top: var(--space-3);
+    gap: var(--space-1);
   }
 
   .action {
-    gap: 0 0.25em;
+    flex: 1;
+    flex-direction: column;
+    justify-content: center;
+    padding: 0;
+    font-size: var(--text-label);
+    line-height: 1.2;
   }
-
-  @container figure (width < 40rem) {
-    .knobs {
-      gap: var(--space-2);
-    }
-
-    label {
-      flex: auto;
-      flex-direction: column;
-      align-items: stretch;
-    }
-
-    li[data-size='small'] span {
-      visibility: hidden;
-    }
-
-    .keys {
-      gap: var(--space-1);
-    }
-
-    .action {
-      flex: 1;
-      flex-direction: column;
-      justify-content: center;
-      padding: 0;
-      font-size: var(--text-label);
-      line-height: 1.2;
-    }
-  }
+}
 </style>

@@ -51,15 +51,21 @@ function findFalsePositive(): void {
 <p class="request">
   {#if shown}<b translate="no">{shown.verdict === 'added' ? 'add' : 'query'} {shown.key}</b>{/if}
 </p>
-<div class="drawing" role="img" aria-label="{setCount(now)} of {now.bitCount} bits are set" style:--fan="{FAN_PERCENT}%">
+<div
+  class="drawing"
+  role="img"
+  aria-label="{setCount(now)} of {now.bitCount} bits are set"
+  style:--fan="{FAN_PERCENT}%"
+>
   <div class="bits" style:--columns={columns}>
     {#each cells as count, cell (cell)}
       <span
         data-set={count * 2 > perCell ? '' : undefined}
         data-probe={probes.includes(cell) ? (cell === zero ? 'zero' : 'one') : undefined}
         style:--share="{(count / perCell) * SET_TINT_PERCENT}%"
-        >{isSmall && perCell === 1 ? count : ''}</span
       >
+        {isSmall && perCell === 1 ? count : ''}
+      </span>
     {/each}
   </div>
   {#key shown}
@@ -76,136 +82,151 @@ function findFalsePositive(): void {
   {/key}
 </div>
 <p class="size">
-  <span>Bloom filter: {canAdd ? `${now.added.length} of ${now.keys}` : now.keys} keys in {now.bitCount} bits</span>
-  {#if now.missingAsked > 0}<span>False positives: {now.falsePositives} of {now.missingAsked}</span>{/if}
+  <span>
+    Bloom filter: {canAdd ? `${now.added.length} of ${now.keys}` : now.keys} keys in {now.bitCount} bits
+  </span>
+  {#if now.missingAsked > 0}<span>
+      False positives: {now.falsePositives} of {now.missingAsked}
+    </span>{/if}
 </p>
 <p class="outcome" data-wrong={isWrong ? '' : undefined}>{outcome}</p>
 <div class="buttons" role="group" aria-label="Actions">
-  <button class="action" type="button" disabled={now.keys === 0} onclick={addOrQuery}>{canAdd ? 'Add the next key' : 'Query a stored key'}</button>
-  <button class="action" type="button" disabled={now.keys === 0} onclick={() => player.act({ do: 'ask-many', there: false, count: 1 })}>Query a missing key</button>
-  <button class="action" type="button" disabled={now.keys === 0} onclick={findFalsePositive}>Find a false positive</button>
+  <button class="action" type="button" disabled={now.keys === 0} onclick={addOrQuery}>
+    {canAdd ? 'Add the next key' : 'Query a stored key'}
+  </button>
+  <button
+    class="action"
+    type="button"
+    disabled={now.keys === 0}
+    onclick={() => player.act({ do: 'ask-many', there: false, count: 1 })}
+  >
+    Query a missing key
+  </button>
+  <button class="action" type="button" disabled={now.keys === 0} onclick={findFalsePositive}>
+    Find a false positive
+  </button>
 </div>
 
 <style>
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .request {
-    display: flex;
-    justify-content: center;
-    min-height: 1.875rem;
-  }
+.request {
+  display: flex;
+  justify-content: center;
+  min-height: 1.875rem;
+}
 
-  .request b {
-    align-content: center;
-    padding-inline: var(--space-3);
-    background: var(--accent-wash);
-    border-bottom: 2px solid var(--c-current);
-    overflow-wrap: anywhere;
-  }
+.request b {
+  align-content: center;
+  padding-inline: var(--space-3);
+  background: var(--accent-wash);
+  border-bottom: 2px solid var(--c-current);
+  overflow-wrap: anywhere;
+}
 
+.drawing {
+  position: relative;
+  height: 15rem;
+}
+
+.bits {
+  position: absolute;
+  inset: var(--fan) 0 0;
+  display: grid;
+  grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+  grid-auto-rows: minmax(0, 1fr);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+}
+
+.bits span {
+  display: grid;
+  place-items: center;
+  margin: 1px;
+  background: color-mix(in oklab, var(--c-durable) var(--share), var(--band));
+  color: var(--ink-soft);
+}
+
+.bits [data-set] {
+  color: var(--ink);
+}
+
+.bits [data-probe] {
+  z-index: 1;
+  background: var(--c-durable);
+  outline: 2.5px solid var(--c-current);
+  font-weight: 700;
+  color: var(--on-solid);
+}
+
+.bits [data-probe='zero'] {
+  background: var(--surface);
+  color: var(--ink);
+}
+
+svg {
+  position: absolute;
+  width: 100%;
+  height: 100%;
+  transform-origin: top;
+  animation: reach var(--motion-quick) var(--motion-ease);
+}
+
+:global([data-scrubbing]) svg {
+  animation: none;
+}
+
+@keyframes reach {
+  from {
+    transform: scale(0.3);
+  }
+}
+
+line {
+  stroke: var(--c-current);
+  stroke-width: 2px;
+  vector-effect: non-scaling-stroke;
+}
+
+.size {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-2);
+  justify-content: space-between;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.outcome {
+  min-height: 1.4em;
+  margin-block: var(--space-2);
+  font-size: 1.0625rem;
+  font-weight: 600;
+  text-align: center;
+}
+
+.outcome[data-wrong] {
+  color: var(--c-corrupt);
+}
+
+.buttons {
+  display: flex;
+  gap: var(--space-2);
+  justify-content: center;
+}
+
+@container figure (width < 40rem) {
   .drawing {
-    position: relative;
-    height: 15rem;
+    height: 13.5rem;
   }
 
-  .bits {
-    position: absolute;
-    inset: var(--fan) 0 0;
-    display: grid;
-    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
-    grid-auto-rows: minmax(0, 1fr);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-  }
-
-  .bits span {
-    display: grid;
-    place-items: center;
-    margin: 1px;
-    background: color-mix(in oklab, var(--c-durable) var(--share), var(--band));
-    color: var(--ink-soft);
-  }
-
-  .bits [data-set] {
-    color: var(--ink);
-  }
-
-  .bits [data-probe] {
-    z-index: 1;
-    background: var(--c-durable);
-    outline: 2.5px solid var(--c-current);
-    font-weight: 700;
-    color: var(--on-solid);
-  }
-
-  .bits [data-probe='zero'] {
-    background: var(--surface);
-    color: var(--ink);
-  }
-
-  svg {
-    position: absolute;
-    width: 100%;
-    height: 100%;
-    transform-origin: top;
-    animation: reach var(--motion-quick) var(--motion-ease);
-  }
-
-  :global([data-scrubbing]) svg {
-    animation: none;
-  }
-
-  @keyframes reach {
-    from {
-      transform: scale(0.3);
-    }
-  }
-
-  line {
-    stroke: var(--c-current);
-    stroke-width: 2px;
-    vector-effect: non-scaling-stroke;
-  }
-
-  .size {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-2);
-    justify-content: space-between;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .outcome {
-    min-height: 1.4em;
-    margin-block: var(--space-2);
-    font-size: 1.0625rem;
-    font-weight: 600;
-    text-align: center;
-  }
-
-  .outcome[data-wrong] {
-    color: var(--c-corrupt);
-  }
-
-  .buttons {
-    display: flex;
-    gap: var(--space-2);
+  .action {
+    flex: 1;
     justify-content: center;
+    padding-inline: var(--space-2);
+    line-height: 1.15;
   }
-
-  @container figure (width < 40rem) {
-    .drawing {
-      height: 13.5rem;
-    }
-
-    .action {
-      flex: 1;
-      justify-content: center;
-      padding-inline: var(--space-2);
-      line-height: 1.15;
-    }
-  }
+}
 </style>

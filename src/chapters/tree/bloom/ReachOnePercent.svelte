@@ -22,12 +22,21 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Use ten bits per key, or 1,250 bytes. Nine give too many false positives, and eleven take too much space.',
+    message:
+      'Use ten bits per key, or 1,250 bytes. Nine give too many false positives, and eleven take too much space.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <Figure scenario={reachOnePercent} {player} question="How many bits per key give a 1% rate?" stageLabel="Bits" stageHeight="28rem" actions="none" source={false}>
+    <Figure
+      scenario={reachOnePercent}
+      {player}
+      question="How many bits per key give a 1% rate?"
+      stageLabel="Bits"
+      stageHeight="28rem"
+      actions="none"
+      source={false}
+    >
       {#snippet stage()}<BloomStage {player} fixedKeys />{/snippet}
     </Figure>
   {/snippet}

@@ -3,7 +3,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { type FilterAction, type FilterEvent, FilterWorld, keyOf } from './filter.ts';
 import { type FilterState, NO_FILTER, projectFilter, setCount } from './projection.ts';
 

@@ -16,7 +16,7 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
 
 /** The kinds of values: repetitive text, random bytes, or a mix of both. */
 export const VALUES = ['orders', 'noise', 'mixed'] as const;

@@ -9,4 +9,9 @@ let { known }: { known: readonly Values[] } = $props();
 const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
 </script>
 
-<SweepPlot sweep={againstRuns} question="How much writing does allowing more runs save?" {known} {worker} />
+<SweepPlot
+  sweep={againstRuns}
+  question="How much writing does allowing more runs save?"
+  {known}
+  {worker}
+/>

@@ -22,7 +22,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Move each table of new keys to level 1 immediately, which is free. Merge four tables of hot keys in one compaction, and merge the overwrite of write 1 only with the original table.',
+    message:
+      'Move each table of new keys to level 1 immediately, which is free. Merge four tables of hot keys in one compaction, and merge the overwrite of write 1 only with the original table.',
   }}
   {children}
 >

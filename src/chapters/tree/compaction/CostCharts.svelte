@@ -94,18 +94,18 @@ function pathOf(policy: Policy, cost: CostName): string {
 </details>
 
 <style>
-  .scroll {
-    max-height: 16rem;
-    overflow: auto;
-  }
+.scroll {
+  max-height: 16rem;
+  overflow: auto;
+}
 
-  table {
-    font-size: var(--text-min);
-  }
+table {
+  font-size: var(--text-min);
+}
 
-  td,
-  tbody th {
-    font-family: var(--font-mono);
-    text-align: end;
-  }
+td,
+tbody th {
+  font-family: var(--font-mono);
+  text-align: end;
+}
 </style>

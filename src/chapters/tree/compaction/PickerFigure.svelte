@@ -1,7 +1,8 @@
 <script lang="ts">
 // The figure of the "Beat the picker" exercise.
-import Figure from '../../../kit/ui/Figure.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import PickerStage from './PickerStage.svelte';
 import { beatThePicker } from './picker-scenario.ts';
 

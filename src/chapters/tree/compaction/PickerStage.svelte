@@ -67,8 +67,10 @@ const sums = $derived([
     class="action"
     type="button"
     disabled={picked.length === 0}
-    onclick={() => (chosen = withOverlapping(now.tree, picked))}>Add overlapping tables</button
+    onclick={() => (chosen = withOverlapping(now.tree, picked))}
   >
+    Add overlapping tables
+  </button>
   <span class="levels" role="group" aria-label="Compact into level">
     <span aria-hidden="true">Compact into level</span>
     {#each LEVELS_OFFERED as level (level)}
@@ -77,36 +79,41 @@ const sums = $derived([
         type="button"
         aria-label="Compact into level {level}"
         disabled={picked.length === 0}
-        onclick={() => compact(level)}>{level}</button
+        onclick={() => compact(level)}
       >
+        {level}
+      </button>
     {/each}
   </span>
 </div>
 <dl class="sums">
   {#each sums as [name, value] (name)}
-    <div><dt>{name}</dt><dd>{value}</dd></div>
+    <div>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
+    </div>
   {/each}
 </dl>
 
 <style>
-  .pick {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    margin-block: var(--space-3);
-  }
+.pick {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  margin-block: var(--space-3);
+}
 
-  .levels {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-  }
+.levels {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+}
 
-  .pick p {
-    flex-basis: 100%;
-    margin: 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.pick p {
+  flex-basis: 100%;
+  margin: 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 </style>

@@ -14,9 +14,10 @@ type Row =
 const rows = $derived.by(() => {
   const entries = state.entries.slice(0, ROWS_MAX).map((entry): Row => ({ kind: 'entry', entry }));
   // Snapshots at the same sequence number see the same data, so they share a line.
-  const lines = [...new Set(state.snapshots)].map(
-    (sequence): Row => ({ kind: 'snapshot', sequence }),
-  );
+  const lines = [...new Set(state.snapshots)].map((sequence): Row => ({
+    kind: 'snapshot',
+    sequence,
+  }));
   // A snapshot sees the entry with its own sequence number, so it is drawn above that entry.
   return [...entries, ...lines].sort((a, b) => heightOf(b) - heightOf(a));
 });
@@ -44,7 +45,9 @@ const conceptOf = ({ fate, level }: RetentionEntry) =>
   <tbody>
     {#each rows as row (row.kind === 'entry' ? row.entry.sequence : `s${row.sequence}`)}
       {#if row.kind === 'snapshot'}
-        <tr class="line"><td colspan={RETENTION_KEYS.length + 3}>{snapshotsAt(row.sequence)} at {row.sequence}</td></tr>
+        <tr class="line">
+          <td colspan={RETENTION_KEYS.length + 3}>{snapshotsAt(row.sequence)} at {row.sequence}</td>
+        </tr>
       {:else}
         {@const { entry } = row}
         {@const why = whyOf(entry)}
@@ -53,14 +56,16 @@ const conceptOf = ({ fate, level }: RetentionEntry) =>
           {#each RETENTION_KEYS as key (key)}
             <td class="key">
               {#if key === entry.key}
-                <span class="shape chip" data-concept={conceptOf(entry)}
-                  ><span>{entry.isDelete ? 'delete' : 'put'}</span></span
-                >
+                <span class="shape chip" data-concept={conceptOf(entry)}>
+                  <span>{entry.isDelete ? 'delete' : 'put'}</span>
+                </span>
               {/if}
             </td>
           {/each}
           <td class="where">{entry.fate === 'dropped' ? 'gone' : placeOf(entry.level)}</td>
-          <td class="why">{#if why}<b>{entry.fate}</b>: {why}{/if}</td>
+          <td class="why">
+            {#if why}<b>{entry.fate}</b>: {why}{/if}
+          </td>
         </tr>
       {/if}
     {:else}
@@ -70,98 +75,98 @@ const conceptOf = ({ fate, level }: RetentionEntry) =>
 </table>
 
 <style>
-  table {
-    display: table;
-    width: 100%;
-    border-collapse: collapse;
-    font-size: var(--text-min);
-  }
+table {
+  display: table;
+  width: 100%;
+  border-collapse: collapse;
+  font-size: var(--text-min);
+}
 
-  th,
-  td {
-    height: 1.9rem;
-    padding: 1px var(--space-2);
-    border: 0;
-    font-weight: 400;
-    text-align: start;
-  }
+th,
+td {
+  height: 1.9rem;
+  padding: 1px var(--space-2);
+  border: 0;
+  font-weight: 400;
+  text-align: start;
+}
 
-  thead th {
-    color: var(--ink-soft);
-    border-block-end: 1px solid var(--line-strong);
-  }
+thead th {
+  color: var(--ink-soft);
+  border-block-end: 1px solid var(--line-strong);
+}
 
-  .number {
-    width: 2.5rem;
-    font-family: var(--font-mono);
-    text-align: end;
-  }
+.number {
+  width: 2.5rem;
+  font-family: var(--font-mono);
+  text-align: end;
+}
 
-  .key {
-    width: 4rem;
-    padding-inline: 2px;
-    font-family: var(--font-mono);
-    text-align: center;
-  }
+.key {
+  width: 4rem;
+  padding-inline: 2px;
+  font-family: var(--font-mono);
+  text-align: center;
+}
 
-  .chip {
+.chip {
+  display: block;
+  padding-inline: 2px;
+  line-height: 1.5rem;
+}
+
+.where {
+  width: 5.5rem;
+  color: var(--ink-soft);
+}
+
+.line td {
+  height: 1.4rem;
+  color: var(--accent);
+  border-block-end: 2px dashed var(--accent);
+}
+
+tr[data-fate='dropped'] .why {
+  color: var(--ink-soft);
+}
+
+@container figure (width < 40rem) {
+  table,
+  tbody,
+  thead {
     display: block;
-    padding-inline: 2px;
-    line-height: 1.5rem;
   }
 
-  .where {
-    width: 5.5rem;
-    color: var(--ink-soft);
+  tr {
+    display: grid;
+    grid-template-columns: 2rem repeat(4, minmax(0, 1fr)) 4.5rem;
+  }
+
+  .line {
+    display: block;
   }
 
   .line td {
-    height: 1.4rem;
-    color: var(--accent);
-    border-block-end: 2px dashed var(--accent);
+    display: block;
   }
 
-  tr[data-fate='dropped'] .why {
-    color: var(--ink-soft);
+  th,
+  td,
+  .number,
+  .key,
+  .where {
+    width: auto;
+    height: auto;
+    min-height: 1.6rem;
   }
 
-  @container figure (width < 40rem) {
-    table,
-    tbody,
-    thead {
-      display: block;
-    }
-
-    tr {
-      display: grid;
-      grid-template-columns: 2rem repeat(4, minmax(0, 1fr)) 4.5rem;
-    }
-
-    .line {
-      display: block;
-    }
-
-    .line td {
-      display: block;
-    }
-
-    th,
-    td,
-    .number,
-    .key,
-    .where {
-      width: auto;
-      height: auto;
-      min-height: 1.6rem;
-    }
-
-    thead th:last-child {
-      display: none;
-    }
-
-    .why {
-      grid-column: 2 / -1;
-      min-height: 0;
-    }
+  thead th:last-child {
+    display: none;
   }
+
+  .why {
+    grid-column: 2 / -1;
+    min-height: 0;
+  }
+}
 </style>

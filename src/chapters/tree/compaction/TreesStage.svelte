@@ -52,7 +52,9 @@ function doing({ tree }: SideState): string {
     {@const side = now[policy]}
     {@const garbage = garbageOf(side)}
     <section aria-label={TITLES[policy]} data-policy={policy}>
-      <p class="title"><b>{TITLES[policy]}</b><span>{now.isOff ? 'no power' : doing(side)}</span></p>
+      <p class="title">
+        <b>{TITLES[policy]}</b><span>{now.isOff ? 'no power' : doing(side)}</span>
+      </p>
       <LevelTree
         state={side.tree}
         {place}
@@ -71,7 +73,10 @@ function doing({ tree }: SideState): string {
       </p>
       <dl>
         {#each COST_NAMES as cost (cost)}
-          <div data-cost={cost}><dt>{COST_TITLES[cost]}</dt><dd>{factor(now.points.at(-1)?.[policy][cost])}</dd></div>
+          <div data-cost={cost}>
+            <dt>{COST_TITLES[cost]}</dt>
+            <dd>{factor(now.points.at(-1)?.[policy][cost])}</dd>
+          </div>
         {/each}
       </dl>
     </section>
@@ -86,78 +91,78 @@ function doing({ tree }: SideState): string {
 </p>
 
 <style>
+.sides {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--space-6);
+  margin-block-start: var(--space-3);
+}
+
+p {
+  margin: 0;
+}
+
+.title {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-3);
+  align-items: baseline;
+  margin-block-end: var(--space-1);
+}
+
+.title span,
+.counts,
+.held {
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.title b::before {
+  display: inline-block;
+  width: 1.6rem;
+  margin-inline-end: 0.5em;
+  vertical-align: middle;
+  content: '';
+  border-top: 2.5px solid var(--c-durable);
+}
+
+[data-policy='tiered'] .title b::before {
+  border-top: 2.5px dashed var(--accent);
+}
+
+.counts {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-4);
+  min-height: 1.5rem;
+  margin-block-start: var(--space-1);
+}
+
+.held {
+  margin-block-start: var(--space-3);
+}
+
+dl {
+  margin: 0;
+  font-size: var(--text-label);
+}
+
+dl div {
+  display: flex;
+  gap: var(--space-3);
+  justify-content: space-between;
+}
+
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+  font-weight: 600;
+}
+
+@container figure (width < 40rem) {
   .sides {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--space-6);
-    margin-block-start: var(--space-3);
-  }
-
-  p {
-    margin: 0;
-  }
-
-  .title {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-3);
-    align-items: baseline;
-    margin-block-end: var(--space-1);
-  }
-
-  .title span,
-  .counts,
-  .held {
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  .title b::before {
-    display: inline-block;
-    width: 1.6rem;
-    margin-inline-end: 0.5em;
-    vertical-align: middle;
-    content: '';
-    border-top: 2.5px solid var(--c-durable);
-  }
-
-  [data-policy='tiered'] .title b::before {
-    border-top: 2.5px dashed var(--accent);
-  }
-
-  .counts {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-4);
-    min-height: 1.5rem;
-    margin-block-start: var(--space-1);
-  }
-
-  .held {
-    margin-block-start: var(--space-3);
-  }
-
-  dl {
-    margin: 0;
-    font-size: var(--text-label);
-  }
-
-  dl div {
-    display: flex;
+    grid-template-columns: minmax(0, 1fr);
     gap: var(--space-3);
-    justify-content: space-between;
   }
-
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
-    font-weight: 600;
-  }
-
-  @container figure (width < 40rem) {
-    .sides {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-3);
-    }
-  }
+}
 </style>

@@ -51,8 +51,14 @@ function narrate(passage: Passage<TreesAction, TreesState, TreesEvent>): StepDra
   if (!begun || !ended) return [{ caption: `Now ${readCost(passage.after)}.`, focus: 'read' }];
   return [
     { caption: 'The client writes, and each full memtable is flushed to a table.', until: begun },
-    { caption: `So ${readCost(passage.stateAfter(begun))}.`, focus: begun.event.inputs.map((n) => `table-${n}`) },
-    { caption: 'Compaction merges them, and keeps only the newest value of each key.', until: passage.end },
+    {
+      caption: `So ${readCost(passage.stateAfter(begun))}.`,
+      focus: begun.event.inputs.map((n) => `table-${n}`),
+    },
+    {
+      caption: 'Compaction merges them, and keeps only the newest value of each key.',
+      until: passage.end,
+    },
     { caption: `Now ${readCost(passage.after)}.`, focus: 'read' },
   ];
 }

@@ -17,7 +17,11 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { type LevelsState, NO_LEVELS, projectLevels } from '../../../kit/worlds/projections/levels.ts';
+import {
+  type LevelsState,
+  NO_LEVELS,
+  projectLevels,
+} from '../../../kit/worlds/projections/levels.ts';
 import { keyOf } from './workload.ts';
 
 export type PickerAction =

@@ -3,7 +3,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import type { Judged, KeyEntry } from './retention-model.ts';
 import { type RetentionAction, type RetentionEvent, RetentionWorld } from './retention-world.ts';
 

@@ -2,7 +2,7 @@
 // store. The sweeps also use it.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfTrees } from './caption.ts';
 import { NO_TREES, projectTrees, type TreesState } from './projection.ts';
 import { WORKLOADS, type Workload } from './workload.ts';

@@ -10,14 +10,7 @@
 //    cut. A batch that was in flight may or may not have survived. It was never acknowledged, so
 //    the client retries it.
 
-import {
-  Batch,
-  type EngineEvent,
-  FaultyFiles,
-  Random,
-  Store,
-  utf8,
-} from '../../../kit/engine.ts';
+import { Batch, type EngineEvent, FaultyFiles, Random, Store, utf8 } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import { batchOf, keyCountOf, keyOf, type Load, type Operation } from './workload.ts';
 

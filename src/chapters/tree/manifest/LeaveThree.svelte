@@ -2,9 +2,9 @@
 // Exercise: find the crash points that leave behind each of three kinds of orphaned file.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { leavesThree, SOLUTION } from './check.ts';
 import ManifestStage from './ManifestStage.svelte';
 import { betweenSteps } from './scenario.ts';
@@ -25,7 +25,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   ]}
   solution={{
     actions: SOLUTION,
-    message: 'Cut the power when the new manifest is durable but no superblock references it, which leaves the manifest and the new table. Restart, compact again, and cut the power when the new superblock is durable, which leaves the inputs.',
+    message:
+      'Cut the power when the new manifest is durable but no superblock references it, which leaves the manifest and the new table. Restart, compact again, and cut the power when the new superblock is durable, which leaves the inputs.',
   }}
   {children}
 >

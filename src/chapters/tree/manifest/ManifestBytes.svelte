@@ -1,7 +1,8 @@
 <script lang="ts">
 // A hex view of any file in the manifest figure, with fields labeled by the engine.
-import { describeFile } from '../../../kit/engine.ts';
+
 import HexGrid from '../../../kit/draw/HexGrid.svelte';
+import { describeFile } from '../../../kit/engine.ts';
 import type { Player } from '../../../kit/play/player.svelte.ts';
 import { bytesOf, conceptAt } from '../../../kit/worlds/projections/files.ts';
 import type { ManifestState } from './projection.ts';
@@ -42,26 +43,33 @@ const lit = $derived(
   </select>
 </p>
 {#if file}
-  <HexGrid {bytes} {spans} label={file.name} conceptAt={(offset) => conceptAt(file, offset)} current={lit} rowsMax={12} />
+  <HexGrid
+    {bytes}
+    {spans}
+    label={file.name}
+    conceptAt={(offset) => conceptAt(file, offset)}
+    current={lit}
+    rowsMax={12}
+  />
 {:else}
   <p>There are no files yet.</p>
 {/if}
 
 <style>
-  p {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    margin: 0 0 var(--space-3);
-  }
+p {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  margin: 0 0 var(--space-3);
+}
 
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    font-family: var(--font-mono);
-    color: var(--ink);
-  }
+select {
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  font-family: var(--font-mono);
+  color: var(--ink);
+}
 </style>

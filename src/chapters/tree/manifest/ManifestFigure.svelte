@@ -1,9 +1,10 @@
 <script lang="ts">
 // The manifest figure, which shows how superblocks and manifest edits determine the files that make
 // up the database.
+
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import ChainStage from './ChainStage.svelte';
 import { manifest } from './scenario.ts';
 </script>

@@ -82,22 +82,38 @@ const isCurrent = (name: string) => (player.state.current.includes(name) ? '' : 
     <div class="manifests">
       {#each view.manifests as manifest (manifest.name)}
         <div class="manifest" data-counts={manifest.counts ? '' : undefined}>
-          <p class="name">{manifest.name}{#if manifest.counts}<span class="flag">current</span>{/if}</p>
-          <div class="chips" role="group" aria-label="Edits of {manifest.name}" bind:this={lists[manifest.name]}>
+          <p class="name">
+            {manifest.name}{#if manifest.counts}<span class="flag">current</span>{/if}
+          </p>
+          <div
+            class="chips"
+            role="group"
+            aria-label="Edits of {manifest.name}"
+            bind:this={lists[manifest.name]}
+          >
             {#each manifest.shown as edit (edit.index)}
-              {@const isChosen = chosen?.manifest.name === manifest.name && chosen.index === edit.index}
+              {@const isChosen =
+                chosen?.manifest.name === manifest.name && chosen.index === edit.index}
               <button
                 type="button"
                 class="shape chip edit"
                 data-concept={edit.concept}
-                data-after={chosen?.manifest.name === manifest.name && edit.index > chosen.index ? '' : undefined}
+                data-after={chosen?.manifest.name === manifest.name && edit.index > chosen.index
+                  ? ''
+                  : undefined}
                 aria-pressed={isChosen}
-                tabindex={isChosen || (chosen?.manifest.name !== manifest.name && edit.index === 0) ? 0 : -1}
+                tabindex={isChosen || (chosen?.manifest.name !== manifest.name && edit.index === 0)
+                  ? 0
+                  : -1}
                 title="{edit.title}, {edit.concept}"
-                onclick={() => pick(manifest.name, edit.index, manifest.counts ? manifest.edits.length : -1)}
-                onfocus={() => pick(manifest.name, edit.index, manifest.counts ? manifest.edits.length : -1)}
-                onkeydown={(event) => rove(event, lists[manifest.name], 'row')}>{edit.label}</button
+                onclick={() =>
+                  pick(manifest.name, edit.index, manifest.counts ? manifest.edits.length : -1)}
+                onfocus={() =>
+                  pick(manifest.name, edit.index, manifest.counts ? manifest.edits.length : -1)}
+                onkeydown={(event) => rove(event, lists[manifest.name], 'row')}
               >
+                {edit.label}
+              </button>
             {:else}
               <p class="none">no complete edits</p>
             {/each}
@@ -110,13 +126,23 @@ const isCurrent = (name: string) => (player.state.current.includes(name) ? '' : 
   </div>
   <div class="row" role="group" aria-label="Version">
     <p class="title">
-      version<span>{chosen ? `after edit ${chosen.index + 1} of ${chosen.manifest.edits.length}` : 'none'}</span>
+      version<span>
+        {chosen ? `after edit ${chosen.index + 1} of ${chosen.manifest.edits.length}` : 'none'}
+      </span>
     </p>
     <div>
-      <LevelTree state={tree} place={placeOfKey} deepest={1} level0Rows={3} current={currentTables} slim />
+      <LevelTree
+        state={tree}
+        place={placeOfKey}
+        deepest={1}
+        level0Rows={3}
+        current={currentTables}
+        slim
+      />
       <p class="gone" role="note">
         {#if gone.length > 0}This version’s {gone.length === 1 ? 'table' : 'tables'}
-          {gone.join(', ')} {gone.length === 1 ? 'is' : 'are'} deleted, because no reader needs the version anymore.
+          {gone.join(', ')}
+          {gone.length === 1 ? 'is' : 'are'} deleted, because no reader needs the version anymore.
         {:else if !isLast && chosen}All of this version’s tables still exist.
         {/if}
       </p>
@@ -144,175 +170,171 @@ const isCurrent = (name: string) => (player.state.current.includes(name) ? '' : 
 </div>
 
 <style>
-  .stage {
-    display: grid;
-    gap: var(--space-3);
-    align-content: start;
-  }
+.stage {
+  display: grid;
+  gap: var(--space-3);
+  align-content: start;
+}
 
+.row {
+  display: grid;
+  grid-template-columns: 6.5rem minmax(0, 1fr);
+  gap: var(--space-2);
+  align-items: start;
+}
+
+.title {
+  margin: 0;
+  padding-block-start: 0.35rem;
+  font-size: var(--text-label);
+  font-weight: 600;
+  line-height: 1.3;
+}
+
+.title span {
+  display: block;
+  font-weight: 400;
+  color: var(--ink-soft);
+}
+
+ul {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+
+.chips {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
+
+.chip {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  min-height: 1.9rem;
+  margin: 0;
+  padding: 0 var(--space-3);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+}
+
+.edit {
+  cursor: pointer;
+}
+
+.edit[data-after] {
+  opacity: 0.55;
+}
+
+.edit[aria-pressed='true'] {
+  outline: 2.5px solid var(--accent);
+  outline-offset: 1px;
+}
+
+@media (pointer: coarse) {
+  .edit {
+    min-height: var(--target);
+    min-width: var(--target);
+  }
+}
+
+.flag {
+  padding: 0 0.4em;
+  background: var(--ink);
+  font-family: var(--font-ui);
+  font-size: var(--text-min);
+  font-weight: 600;
+  color: var(--on-solid);
+}
+
+.manifests {
+  display: grid;
+  gap: var(--space-2);
+  min-height: 3.9rem;
+}
+
+.name {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  margin: 0 0 var(--space-1);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.none,
+.gone {
+  margin: 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.gone {
+  min-height: 1.5em;
+  padding-block-start: var(--space-1);
+}
+
+.files {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(10.5rem, 1fr));
+  gap: var(--space-2);
+  align-content: start;
+  min-height: 8.6rem;
+}
+
+.file {
+  display: grid;
+  justify-items: start;
+  padding: 0.15rem var(--space-2);
+  line-height: 1.3;
+}
+
+/* No strike-through: the label already says that the file is deleted, and space is tight. */
+.file[data-concept='lost'] {
+  background: var(--surface);
+}
+
+.file[data-concept='lost'] .path {
+  text-decoration: line-through;
+}
+
+.path {
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-weight: 600;
+}
+
+.need {
+  font-size: var(--text-min);
+}
+
+/* Unneeded files are hatched instead of filled. */
+.file:not([data-needed]) {
+  background-color: var(--surface);
+  background-image: repeating-linear-gradient(-45deg, transparent 0 7px, var(--wash) 7px 10px);
+  color: var(--ink);
+}
+
+@container figure (width < 40rem) {
   .row {
-    display: grid;
-    grid-template-columns: 6.5rem minmax(0, 1fr);
-    gap: var(--space-2);
-    align-items: start;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
   }
 
   .title {
-    margin: 0;
-    padding-block-start: 0.35rem;
-    font-size: var(--text-label);
-    font-weight: 600;
-    line-height: 1.3;
+    padding: 0;
   }
 
   .title span {
-    display: block;
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
-
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-
-  .chips {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-
-  .chip {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    min-height: 1.9rem;
-    margin: 0;
-    padding: 0 var(--space-3);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-  }
-
-  .edit {
-    cursor: pointer;
-  }
-
-  .edit[data-after] {
-    opacity: 0.55;
-  }
-
-  .edit[aria-pressed='true'] {
-    outline: 2.5px solid var(--accent);
-    outline-offset: 1px;
-  }
-
-  @media (pointer: coarse) {
-    .edit {
-      min-height: var(--target);
-      min-width: var(--target);
-    }
-  }
-
-  .flag {
-    padding: 0 0.4em;
-    background: var(--ink);
-    font-family: var(--font-ui);
-    font-size: var(--text-min);
-    font-weight: 600;
-    color: var(--on-solid);
-  }
-
-  .manifests {
-    display: grid;
-    gap: var(--space-2);
-    min-height: 3.9rem;
-  }
-
-  .name {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    margin: 0 0 var(--space-1);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .none,
-  .gone {
-    margin: 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .gone {
-    min-height: 1.5em;
-    padding-block-start: var(--space-1);
+    display: inline;
+    margin-inline-start: var(--space-2);
   }
 
   .files {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(10.5rem, 1fr));
-    gap: var(--space-2);
-    align-content: start;
-    min-height: 8.6rem;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
-
-  .file {
-    display: grid;
-    justify-items: start;
-    padding: 0.15rem var(--space-2);
-    line-height: 1.3;
-  }
-
-  /* No strike-through: the label already says that the file is deleted, and space is tight. */
-  .file[data-concept='lost'] {
-    background: var(--surface);
-  }
-
-  .file[data-concept='lost'] .path {
-    text-decoration: line-through;
-  }
-
-  .path {
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-weight: 600;
-  }
-
-  .need {
-    font-size: var(--text-min);
-  }
-
-  /* Unneeded files are hatched instead of filled. */
-  .file:not([data-needed]) {
-    background-color: var(--surface);
-    background-image: repeating-linear-gradient(
-      -45deg,
-      transparent 0 7px,
-      var(--wash) 7px 10px
-    );
-    color: var(--ink);
-  }
-
-  @container figure (width < 40rem) {
-    .row {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-1);
-    }
-
-    .title {
-      padding: 0;
-    }
-
-    .title span {
-      display: inline;
-      margin-inline-start: var(--space-2);
-    }
-
-    .files {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-  }
+}
 </style>

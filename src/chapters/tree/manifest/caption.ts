@@ -2,8 +2,8 @@
 
 import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import { bytesOf } from '../../../kit/worlds/projections/files.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { bytesOf } from '../../../kit/worlds/projections/files.ts';
 import { editsIn } from './files.ts';
 import type { ManifestState } from './projection.ts';
 import { editText } from './view.ts';

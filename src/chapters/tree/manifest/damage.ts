@@ -2,7 +2,7 @@
 
 import type { Recorded, RepairedFile, VerifiedFile } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import {
   type DamageAction,
   type DamageEvent,

@@ -1,7 +1,7 @@
 // The scenarios of the manifest figure and of its exercise.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfManifest } from './caption.ts';
 import { type ManifestState, NOTHING_YET, projectManifest } from './projection.ts';
 import { type ManifestAction, type ManifestEvent, ManifestWorld, type Survival } from './world.ts';

@@ -2,7 +2,7 @@
 // The detailed view of the store, with lanes for the memtable, the frozen memtable and level 0.
 // Entries move from left to right, and a lookup checks the lanes in the same order.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import StageActions from '../../../kit/ui/StageActions.svelte';
+import Actions from '../../../kit/ui/Actions.svelte';
 import Place from './Place.svelte';
 import type { Asked, MemoryLane } from './projection.ts';
 import Rows from './Rows.svelte';
@@ -52,11 +52,37 @@ const press = (action: MemtableAction) => player.act(action);
     <select class="control control-mono" id="{uid}-key" bind:value={key}>
       {#each KEYS as name (name)}<option value={name}>{name}</option>{/each}
     </select>
-    <button class="action" type="button" disabled={cannotWrite !== undefined} title={cannotWrite} onclick={() => press({ do: 'put', key })}>Put</button>
-    <button class="action" type="button" disabled={cannotWrite !== undefined} title={cannotWrite} onclick={() => press({ do: 'delete', key })}>Delete</button>
-    <button class="action" type="button" disabled={cannotRead !== undefined} title={cannotRead} onclick={() => press({ do: 'get', key })}>Get</button>
+    <button
+      class="action"
+      type="button"
+      disabled={cannotWrite !== undefined}
+      title={cannotWrite}
+      onclick={() => press({ do: 'put', key })}
+    >
+      Put
+    </button>
+    <button
+      class="action"
+      type="button"
+      disabled={cannotWrite !== undefined}
+      title={cannotWrite}
+      onclick={() => press({ do: 'delete', key })}
+    >
+      Delete
+    </button>
+    <button
+      class="action"
+      type="button"
+      disabled={cannotRead !== undefined}
+      title={cannotRead}
+      onclick={() => press({ do: 'get', key })}
+    >
+      Get
+    </button>
     {#if now.snapshot !== undefined}
-      <button class="action" type="button" onclick={() => press({ do: 'get', key, old: true })}>Get as of #{now.snapshot}</button>
+      <button class="action" type="button" onclick={() => press({ do: 'get', key, old: true })}>
+        Get as of #{now.snapshot}
+      </button>
     {/if}
   </form>
 {/if}
@@ -64,14 +90,24 @@ const press = (action: MemtableAction) => player.act(action);
 <div class="lanes" data-off={now.phase === 'off' ? '' : undefined}>
   <div class="lane" role="group" aria-label="Memtable">
     <p class="title">Accepting writes</p>
-    <Place name="memtable {now.memtable.number}" note="in memory" concept="volatile" {...answerOf(`memtable ${now.memtable.number}`)} />
+    <Place
+      name="memtable {now.memtable.number}"
+      note="in memory"
+      concept="volatile"
+      {...answerOf(`memtable ${now.memtable.number}`)}
+    />
     {@render log(now.memtable)}
     <Rows rows={now.memtable.rows} {now} {current} />
   </div>
   <div class="lane" role="group" aria-label="Frozen memtable">
     <p class="title">Waiting for flush</p>
     {#if now.frozen}
-      <Place name="memtable {now.frozen.number}" note="frozen" concept="volatile" {...answerOf(`memtable ${now.frozen.number}`)} />
+      <Place
+        name="memtable {now.frozen.number}"
+        note="frozen"
+        concept="volatile"
+        {...answerOf(`memtable ${now.frozen.number}`)}
+      />
       {@render log(now.frozen)}
       <Rows rows={now.frozen.rows} {now} upTo={now.writing?.upTo} />
     {:else}
@@ -83,7 +119,14 @@ const press = (action: MemtableAction) => player.act(action);
     <div class="tables">
       {#if now.writing && !now.tables.some(({ number }) => number === now.writing?.table)}
         <div>
-          <Place name="table {now.writing.table}" note="being written" concept="volatile" turn={0} asked={undefined} isCurrent={false} />
+          <Place
+            name="table {now.writing.table}"
+            note="being written"
+            concept="volatile"
+            turn={0}
+            asked={undefined}
+            isCurrent={false}
+          />
         </div>
       {/if}
       {#each now.tables as table (table.number)}
@@ -105,93 +148,95 @@ const press = (action: MemtableAction) => player.act(action);
 <p class="answer" role="status">
   {#if now.refusal}{now.refusal}
   {:else if now.lookup && now.lookup.value !== undefined}
-    <code>{now.lookup.key}</code>{now.lookup.value === null ? ' is not found' : ` is ${now.lookup.value}`}; checked {now.lookup.asked.length}
+    <code>{now.lookup.key}</code>{now.lookup.value === null
+      ? ' is not found'
+      : ` is ${now.lookup.value}`}; checked {now.lookup.asked.length}
     {now.lookup.asked.length === 1 ? 'source' : 'sources'}.
   {:else if now.snapshot !== undefined}A snapshot is open and sees entries up to #{now.snapshot}.
   {:else}Struck-through entries are hidden by newer ones.{/if}
 </p>
-{#if open}<StageActions {player} />{/if}
+{#if open}<Actions {player} />{/if}
 
 <style>
-  .knobs {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    margin-bottom: var(--space-3);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.knobs {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  margin-bottom: var(--space-3);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
+.lanes {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) minmax(0, 2fr);
+  gap: var(--space-4);
+  align-items: start;
+  min-height: 19.5rem;
+}
+
+.lanes[data-off] {
+  opacity: 0.7;
+}
+
+.lane,
+.tables > div {
+  display: grid;
+  gap: var(--space-2);
+  align-content: start;
+  min-width: 0;
+}
+
+.tables {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--space-3);
+}
+
+.tables > div[data-unnamed] {
+  opacity: 0.85;
+}
+
+.title {
+  font-size: var(--text-label);
+  font-weight: 600;
+  color: var(--ink-soft);
+}
+
+p {
+  margin: 0;
+}
+
+.log {
+  display: flex;
+  justify-content: space-between;
+  padding: 0 var(--space-2);
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  line-height: 1.6;
+}
+
+.none,
+.answer {
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.answer {
+  min-height: 1.5em;
+  margin-top: var(--space-3);
+}
+
+@container figure (width < 40rem) {
   .lanes {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) minmax(0, 2fr);
-    gap: var(--space-4);
-    align-items: start;
-    min-height: 19.5rem;
-  }
-
-  .lanes[data-off] {
-    opacity: 0.7;
-  }
-
-  .lane,
-  .tables > div {
-    display: grid;
-    gap: var(--space-2);
-    align-content: start;
-    min-width: 0;
-  }
-
-  .tables {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
     gap: var(--space-3);
+    min-height: 30rem;
   }
 
-  .tables > div[data-unnamed] {
-    opacity: 0.85;
+  .level {
+    grid-column: 1 / -1;
   }
-
-  .title {
-    font-size: var(--text-label);
-    font-weight: 600;
-    color: var(--ink-soft);
-  }
-
-  p {
-    margin: 0;
-  }
-
-  .log {
-    display: flex;
-    justify-content: space-between;
-    padding: 0 var(--space-2);
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    line-height: 1.6;
-  }
-
-  .none,
-  .answer {
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .answer {
-    min-height: 1.5em;
-    margin-top: var(--space-3);
-  }
-
-  @container figure (width < 40rem) {
-    .lanes {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
-      gap: var(--space-3);
-      min-height: 30rem;
-    }
-
-    .level {
-      grid-column: 1 / -1;
-    }
-  }
+}
 </style>

@@ -28,47 +28,47 @@ let { name, note, concept, turn, asked, isCurrent }: Props = $props();
 {/if}
 
 <style>
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .shape {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-2);
-    align-items: baseline;
-    justify-content: space-between;
-    padding: var(--space-1) var(--space-2);
-    font-size: var(--text-label);
-  }
+.shape {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 var(--space-2);
+  align-items: baseline;
+  justify-content: space-between;
+  padding: var(--space-1) var(--space-2);
+  font-size: var(--text-label);
+}
 
-  .shape span {
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-  }
+.shape span {
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+}
 
-  .asked {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.asked {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .asked[data-ends] {
-    font-weight: 600;
-    color: var(--c-current);
-  }
+.asked[data-ends] {
+  font-weight: 600;
+  color: var(--c-current);
+}
 
-  .turn {
-    display: grid;
-    place-items: center;
-    width: 1.4rem;
-    height: 1.4rem;
-    border: 2px solid currentColor;
-    border-radius: 50%;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    font-weight: 700;
-  }
+.turn {
+  display: grid;
+  place-items: center;
+  width: 1.4rem;
+  height: 1.4rem;
+  border: 2px solid currentColor;
+  border-radius: 50%;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  font-weight: 700;
+}
 </style>

@@ -3,8 +3,8 @@
 // engine's lookup.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import Figure from '../../../kit/ui/Figure.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import MemtableStage from './MemtableStage.svelte';
 import {
   allPlaces,
@@ -40,7 +40,11 @@ function show(): void {
 
 {#snippet solution()}
   {#each SOUGHT as key (key)}
-    <p><code>{key}</code>: {askedFor(key).map(({ place }) => place).join(', then ')}.</p>
+    <p>
+      <code>{key}</code>: {askedFor(key)
+        .map(({ place }) => place)
+        .join(', then ')}.
+    </p>
   {/each}
 {/snippet}
 
@@ -58,7 +62,14 @@ function show(): void {
   {children}
 >
   {#snippet arena(judge, changed)}
-    <Figure scenario={probeOrder} {player} question="Which sources does a get check, and in what order?" stageLabel="Lanes" stageHeight="28rem" actions="none">
+    <Figure
+      scenario={probeOrder}
+      {player}
+      question="Which sources does a get check, and in what order?"
+      stageLabel="Lanes"
+      stageHeight="28rem"
+      actions="none"
+    >
       {#snippet stage()}<MemtableStage {player} open={false} />{/snippet}
     </Figure>
     <form
@@ -82,8 +93,9 @@ function show(): void {
                 name(key, place);
                 changed();
               }}
-              ><span class="turn">{turn > 0 ? turn : ''}</span>{place}</button
             >
+              <span class="turn">{turn > 0 ? turn : ''}</span>{place}
+            </button>
           {/each}
         </fieldset>
       {/each}
@@ -93,60 +105,60 @@ function show(): void {
 </Exercise>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-3);
-    justify-items: start;
-    margin-top: var(--space-4);
-  }
+form {
+  display: grid;
+  gap: var(--space-3);
+  justify-items: start;
+  margin-top: var(--space-4);
+}
 
-  fieldset {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin: 0;
-    padding: 0;
-    border: 0;
-  }
+fieldset {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  margin: 0;
+  padding: 0;
+  border: 0;
+}
 
-  legend {
-    padding: 0 0 var(--space-1);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+legend {
+  padding: 0 0 var(--space-1);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .place {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    min-height: var(--target);
-    padding: 0 var(--space-3) 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    color: var(--ink);
-    cursor: pointer;
-  }
+.place {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  min-height: var(--target);
+  padding: 0 var(--space-3) 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  color: var(--ink);
+  cursor: pointer;
+}
 
-  .place[aria-pressed='true'] {
-    border-color: var(--ink);
-    font-weight: 600;
-  }
+.place[aria-pressed='true'] {
+  border-color: var(--ink);
+  font-weight: 600;
+}
 
-  .turn {
-    display: grid;
-    place-items: center;
-    width: 1.4rem;
-    height: 1.4rem;
-    border: 2px dotted var(--line-strong);
-    border-radius: 50%;
-    font-weight: 700;
-  }
+.turn {
+  display: grid;
+  place-items: center;
+  width: 1.4rem;
+  height: 1.4rem;
+  border: 2px dotted var(--line-strong);
+  border-radius: 50%;
+  font-weight: 700;
+}
 
-  .place[aria-pressed='true'] .turn {
-    border: 2px solid var(--c-current);
-    color: var(--c-current);
-  }
+.place[aria-pressed='true'] .turn {
+  border: 2px solid var(--c-current);
+  color: var(--c-current);
+}
 </style>

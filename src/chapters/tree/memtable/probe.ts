@@ -81,7 +81,10 @@ export function firstMistake(orders: Orders): string | undefined {
 export function checkOrders(orders: Orders): Verdict {
   const missing = SOUGHT.find((key) => (orders[key] ?? []).length === 0);
   if (missing !== undefined)
-    return { verdict: 'open', message: ['Select at least one source for ', { code: missing }, '.'] };
+    return {
+      verdict: 'open',
+      message: ['Select at least one source for ', { code: missing }, '.'],
+    };
   const key = firstMistake(orders);
   if (key !== undefined) return { verdict: 'wrong', message: mistakeOf(key, orders[key] ?? []) };
   const counts = SOUGHT.map((sought) => `${askedFor(sought).length} for ${sought}`);

@@ -1,7 +1,7 @@
 // The scenario of the memtable figure: writes, a flush in slices, and a lookup of a deleted key.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { cutPower, type Survival } from '../../../kit/worlds/store/world.ts';
 import { caption, OPENING } from './caption.ts';
 import { type MemtableState, NO_LANES, projectLanes } from './projection.ts';
@@ -148,7 +148,10 @@ function buttons(state: MemtableState): ActionButton<MemtableAction>[] {
   ];
 }
 
-function button(action: MemtableAction, unavailable: string | undefined): ActionButton<MemtableAction> {
+function button(
+  action: MemtableAction,
+  unavailable: string | undefined,
+): ActionButton<MemtableAction> {
   return unavailable === undefined ? { action } : { action, unavailable };
 }
 

@@ -10,14 +10,7 @@
 // 2. The figure reads each finished table back, so the lanes show the real contents of its file.
 // 3. Events about the manifest's files, the directory, filters and block reads are omitted.
 
-import {
-  Batch,
-  type EngineEvent,
-  type Snapshot,
-  Table,
-  text,
-  utf8,
-} from '../../../kit/engine.ts';
+import { Batch, type EngineEvent, type Snapshot, Table, text, utf8 } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import {
   applyStoreAction,

@@ -2,9 +2,9 @@
 // Exercise: predict the block reads of seven requests, which the engine then performs.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import Figure from '../../../kit/ui/Figure.svelte';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import {
   type Counts,
   checkCounts,
@@ -54,7 +54,14 @@ function show(counts: Counts): void {
   {children}
 >
   {#snippet arena(judge, changed)}
-    <Figure scenario={countReads} {player} question="How many blocks are read from files?" stageLabel="Levels" stageHeight="24rem" actions="none">
+    <Figure
+      scenario={countReads}
+      {player}
+      question="How many blocks are read from files?"
+      stageLabel="Levels"
+      stageHeight="24rem"
+      actions="none"
+    >
       {#snippet stage()}<ReadPathStage {player} open={false} />{/snippet}
     </Figure>
     <form
@@ -69,7 +76,13 @@ function show(counts: Counts): void {
       {#each QUESTIONS as { id, ask }, index (id)}
         <label>
           <span>{index + 1}. {ask}</span>
-          <input type="text" inputmode="numeric" maxlength="3" autocomplete="off" bind:value={typed[id]} />
+          <input
+            type="text"
+            inputmode="numeric"
+            maxlength="3"
+            autocomplete="off"
+            bind:value={typed[id]}
+          />
         </label>
       {/each}
       <button class="action" type="submit">Check the counts</button>
@@ -78,34 +91,34 @@ function show(counts: Counts): void {
 </Exercise>
 
 <style>
-  form {
-    display: grid;
-    gap: var(--space-2);
-    justify-items: start;
-    margin-top: var(--space-4);
-  }
+form {
+  display: grid;
+  gap: var(--space-2);
+  justify-items: start;
+  margin-top: var(--space-4);
+}
 
-  label {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) 4rem;
-    gap: var(--space-3);
-    align-items: center;
-    width: 100%;
-    max-width: 36rem;
-    font-size: var(--text-ui);
-  }
+label {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) 4rem;
+  gap: var(--space-3);
+  align-items: center;
+  width: 100%;
+  max-width: 36rem;
+  font-size: var(--text-ui);
+}
 
-  input {
-    box-sizing: border-box;
-    width: 100%;
-    height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    text-align: end;
-    color: var(--ink);
-  }
+input {
+  box-sizing: border-box;
+  width: 100%;
+  height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font-family: var(--font-mono);
+  font-size: 1rem;
+  text-align: end;
+  color: var(--ink);
+}
 </style>

@@ -16,33 +16,38 @@ const GETS = [
 <Levels now={player.state} />
 <div class="gets" role="group" aria-label="Actions">
   {#each GETS as { key, note } (key)}
-    <button class="action" type="button" disabled={player.state.floors.tables.length === 0} onclick={() => player.act({ do: 'get', key })}
-      >Get {key} <small>{note}</small></button
+    <button
+      class="action"
+      type="button"
+      disabled={player.state.floors.tables.length === 0}
+      onclick={() => player.act({ do: 'get', key })}
     >
+      Get {key} <small>{note}</small>
+    </button>
   {/each}
 </div>
 
 <style>
-  .gets {
-    display: flex;
-    gap: var(--space-2);
-    margin-top: var(--space-3);
-  }
+.gets {
+  display: flex;
+  gap: var(--space-2);
+  margin-top: var(--space-3);
+}
 
-  small {
+small {
+  font-size: var(--text-label);
+  font-weight: 400;
+}
+
+@container figure (width < 44rem) {
+  .action {
+    flex: 1;
+    flex-direction: column;
+    gap: 0;
+    justify-content: center;
+    padding: 0;
     font-size: var(--text-label);
-    font-weight: 400;
+    line-height: 1.2;
   }
-
-  @container figure (width < 44rem) {
-    .action {
-      flex: 1;
-      flex-direction: column;
-      gap: 0;
-      justify-content: center;
-      padding: 0;
-      font-size: var(--text-label);
-      line-height: 1.2;
-    }
-  }
+}
 </style>

@@ -59,7 +59,8 @@ function statusOf(row: LevelRow, index: number): string {
             ? `${row.boxes.length} blocks, ${row.boxes.filter(({ key }) => cached.has(key)).length} of them in the cache`
             : `${row.ticks.length} keys in memory`}
         >
-          {#each row.ticks as tick (tick)}<span class="tick" style:left={percent(tick)}></span>{/each}
+          {#each row.ticks as tick (tick)}<span class="tick" style:left={percent(tick)}
+            ></span>{/each}
           {#each row.boxes as box (box.key)}
             <span
               class="block"
@@ -71,7 +72,9 @@ function statusOf(row: LevelRow, index: number): string {
             ></span>
           {/each}
         </span>
-        <span class="status" data-ends={row.asked.some(({ at }) => at.ends) ? '' : undefined}>{statusOf(row, index)}</span>
+        <span class="status" data-ends={row.asked.some(({ at }) => at.ends) ? '' : undefined}>
+          {statusOf(row, index)}
+        </span>
       </li>
     {/each}
   </ol>
@@ -85,157 +88,158 @@ function statusOf(row: LevelRow, index: number): string {
 </div>
 
 <style>
+.levels {
+  --row: 2.625rem;
+  --strip: 1.875rem;
+  --head: 1.5rem;
+  --names: 9rem;
+  --statuses: 11rem;
+  position: relative;
+}
+
+.axis {
+  display: flex;
+  justify-content: space-between;
+  height: var(--head);
+  margin: 0 var(--statuses) 0 var(--names);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+ol {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+
+li {
+  display: grid;
+  grid-template-columns: var(--names) minmax(0, 1fr) var(--statuses);
+  align-content: end;
+  align-items: center;
+  height: var(--row);
+  margin: 0;
+  white-space: nowrap;
+}
+
+/* On a narrow screen, the line passes behind the name. */
+.name {
+  z-index: 1;
+  background: var(--surface);
+  font-weight: 600;
+}
+
+.strip {
+  position: relative;
+  height: var(--strip);
+}
+
+.strip[data-memory] {
+  background: var(--c-volatile-wash);
+  outline: 1px dashed var(--c-volatile);
+  outline-offset: -1px;
+}
+
+.tick {
+  position: absolute;
+  top: 25%;
+  width: 6px;
+  height: 50%;
+  margin-left: -3px;
+  background: var(--c-volatile);
+}
+
+.block {
+  position: absolute;
+  box-sizing: border-box;
+  height: 100%;
+  background: var(--band);
+  border: 1px solid var(--line-strong);
+}
+
+/* A dot marks a cached block. */
+.block[data-cached] {
+  background: radial-gradient(circle, var(--c-volatile) 0 3.2px, transparent 3.8px)
+    var(--c-volatile-wash);
+}
+
+.block[data-from='cache'] {
+  background: var(--c-volatile);
+}
+
+.block[data-from='file'] {
+  background: var(--c-durable);
+}
+
+.status {
+  padding-inline-start: var(--space-3);
+  color: var(--ink-soft);
+}
+
+.status[data-ends] {
+  font-weight: 700;
+  color: var(--c-current);
+}
+
+.path {
+  position: absolute;
+  inset: 0 var(--statuses) 0 var(--names);
+  pointer-events: none;
+}
+
+.path > * {
+  position: absolute;
+  top: calc(var(--head) - var(--strip) / 2);
+  left: calc(var(--x) * 100%);
+}
+
+.line {
+  width: 2px;
+  height: calc(var(--rows) * var(--row));
+  margin-left: -1px;
+  background: var(--c-current);
+  transform-origin: top;
+}
+
+.tip {
+  box-sizing: border-box;
+  width: 14px;
+  height: 14px;
+  margin: -7px;
+  background: var(--c-current);
+  border: 2px solid var(--surface);
+  border-radius: 50%;
+}
+
+.path .key {
+  top: 0;
+  padding-inline: var(--space-2);
+  translate: calc(var(--x) * -100%) 0;
+  background: var(--accent-wash);
+  border-bottom: 2px solid var(--c-current);
+  white-space: nowrap;
+}
+
+@container figure (width < 40rem) {
   .levels {
     --row: 2.625rem;
-    --strip: 1.875rem;
-    --head: 1.5rem;
-    --names: 9rem;
-    --statuses: 11rem;
-    position: relative;
-  }
-
-  .axis {
-    display: flex;
-    justify-content: space-between;
-    height: var(--head);
-    margin: 0 var(--statuses) 0 var(--names);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
+    --strip: 1.25rem;
+    --names: 0rem;
+    --statuses: 0rem;
   }
 
   li {
-    display: grid;
-    grid-template-columns: var(--names) minmax(0, 1fr) var(--statuses);
-    align-content: end;
-    align-items: center;
-    height: var(--row);
-    margin: 0;
-    white-space: nowrap;
-  }
-
-  /* On a narrow screen, the line passes behind the name. */
-  .name {
-    z-index: 1;
-    background: var(--surface);
-    font-weight: 600;
+    grid-template-columns: auto minmax(0, 1fr);
+    font-size: var(--text-label);
+    line-height: 1.25;
   }
 
   .strip {
-    position: relative;
-    height: var(--strip);
-  }
-
-  .strip[data-memory] {
-    background: var(--c-volatile-wash);
-    outline: 1px dashed var(--c-volatile);
-    outline-offset: -1px;
-  }
-
-  .tick {
-    position: absolute;
-    top: 25%;
-    width: 6px;
-    height: 50%;
-    margin-left: -3px;
-    background: var(--c-volatile);
-  }
-
-  .block {
-    position: absolute;
-    box-sizing: border-box;
-    height: 100%;
-    background: var(--band);
-    border: 1px solid var(--line-strong);
-  }
-
-  /* A dot marks a cached block. */
-  .block[data-cached] {
-    background: radial-gradient(circle, var(--c-volatile) 0 3.2px, transparent 3.8px) var(--c-volatile-wash);
-  }
-
-  .block[data-from='cache'] {
-    background: var(--c-volatile);
-  }
-
-  .block[data-from='file'] {
-    background: var(--c-durable);
+    grid-area: 2 / 1 / 3 / -1;
   }
 
   .status {
-    padding-inline-start: var(--space-3);
-    color: var(--ink-soft);
+    text-align: end;
   }
-
-  .status[data-ends] {
-    font-weight: 700;
-    color: var(--c-current);
-  }
-
-  .path {
-    position: absolute;
-    inset: 0 var(--statuses) 0 var(--names);
-    pointer-events: none;
-  }
-
-  .path > * {
-    position: absolute;
-    top: calc(var(--head) - var(--strip) / 2);
-    left: calc(var(--x) * 100%);
-  }
-
-  .line {
-    width: 2px;
-    height: calc(var(--rows) * var(--row));
-    margin-left: -1px;
-    background: var(--c-current);
-    transform-origin: top;
-  }
-
-  .tip {
-    box-sizing: border-box;
-    width: 14px;
-    height: 14px;
-    margin: -7px;
-    background: var(--c-current);
-    border: 2px solid var(--surface);
-    border-radius: 50%;
-  }
-
-  .path .key {
-    top: 0;
-    padding-inline: var(--space-2);
-    translate: calc(var(--x) * -100%) 0;
-    background: var(--accent-wash);
-    border-bottom: 2px solid var(--c-current);
-    white-space: nowrap;
-  }
-
-  @container figure (width < 40rem) {
-    .levels {
-      --row: 2.625rem;
-      --strip: 1.25rem;
-      --names: 0rem;
-      --statuses: 0rem;
-    }
-
-    li {
-      grid-template-columns: auto minmax(0, 1fr);
-      font-size: var(--text-label);
-      line-height: 1.25;
-    }
-
-    .strip {
-      grid-area: 2 / 1 / 3 / -1;
-    }
-
-    .status {
-      text-align: end;
-    }
-  }
+}
 </style>

@@ -54,18 +54,28 @@ const describe = (version: Version) => {
     onkeydown={(event) => event.stopPropagation()}
     oninput={({ currentTarget }) => rescan(Number(currentTarget.value))}
   />
-  <span class="as-of">{now.snapshot === NEWEST ? 'all entries are visible' : `entries after #${now.snapshot} are invisible`}</span>
+  <span class="as-of">
+    {now.snapshot === NEWEST
+      ? 'all entries are visible'
+      : `entries after #${now.snapshot} are invisible`}
+  </span>
 </div>
 
 <table>
-  <caption class="sr-only">Versions of each key by run, newest run first, and the result of the scan</caption>
+  <caption class="sr-only">
+    Versions of each key by run, newest run first, and the result of the scan
+  </caption>
   <thead>
     <tr>
       <th scope="col">key</th>
       {#each RUNS as run, index (run.name)}
-        <th scope="col" data-first={now.current && runOf(now.current) === index ? '' : undefined} data-moved={movedRun === index ? '' : undefined}
-          >{run.name.replace('memtable', 'mem\u00ADtable')}</th
+        <th
+          scope="col"
+          data-first={now.current && runOf(now.current) === index ? '' : undefined}
+          data-moved={movedRun === index ? '' : undefined}
         >
+          {run.name.replace('memtable', 'mem\u00ADtable')}
+        </th>
       {/each}
       <th scope="col" class="out">result</th>
     </tr>
@@ -85,10 +95,15 @@ const describe = (version: Version) => {
                 data-verdict={wasPassed(version) ? verdictOn(version, now.snapshot) : undefined}
                 data-new={version.sequence > now.snapshot ? '' : undefined}
                 title={describe(version)}
-                ><span class="sr-only">{describe(version)}{isAt(index, version) ? ', a cursor is here' : ''}</span><span aria-hidden="true">#{version.sequence}</span></span
               >
+                <span class="sr-only">
+                  {describe(version)}{isAt(index, version) ? ', a cursor is here' : ''}
+                </span><span aria-hidden="true">#{version.sequence}</span>
+              </span>
             {/each}
-            {#if rangeOf(index, key)?.start === key}<span class="range">#{rangeOf(index, key)?.sequence}<span class="word">{' deletes'}</span></span>{/if}
+            {#if rangeOf(index, key)?.start === key}<span class="range">
+                #{rangeOf(index, key)?.sequence}<span class="word">{' deletes'}</span>
+              </span>{/if}
           </td>
         {/each}
         <td class="out">{outcome(key)}</td>
@@ -97,182 +112,195 @@ const describe = (version: Version) => {
   </tbody>
 </table>
 <p class="note">
-  Outlined: a cursor. Highlighted: the next entry. Struck through: hidden. Rounded top: a tombstone. Hatched: a range delete.
+  Outlined: a cursor. Highlighted: the next entry. Struck through: hidden. Rounded top: a tombstone.
+  Hatched: a range delete.
   {#if now.snapshot < NEWEST}Dotted: newer than the snapshot.{/if}
 </p>
 <dl class="sums">
-  <div><dt>seeks</dt><dd>{now.seeks}</dd></div>
-  <div><dt>steps</dt><dd>{now.steps}</dd></div>
-  <div><dt>blocks read</dt><dd>{now.reads}</dd></div>
-  <div><dt>returned</dt><dd>{now.shown.length}</dd></div>
+  <div>
+    <dt>seeks</dt>
+    <dd>{now.seeks}</dd>
+  </div>
+  <div>
+    <dt>steps</dt>
+    <dd>{now.steps}</dd>
+  </div>
+  <div>
+    <dt>blocks read</dt>
+    <dd>{now.reads}</dd>
+  </div>
+  <div>
+    <dt>returned</dt>
+    <dd>{now.shown.length}</dd>
+  </div>
 </dl>
 
 <style>
-  .knobs {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-4);
-    align-items: center;
-    margin-bottom: var(--space-3);
-    font-size: var(--text-label);
-  }
+.knobs {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-4);
+  align-items: center;
+  margin-bottom: var(--space-3);
+  font-size: var(--text-label);
+}
 
-  .knobs b {
-    display: inline-block;
-    min-width: 2.2em;
-    font-family: var(--font-mono);
-  }
+.knobs b {
+  display: inline-block;
+  min-width: 2.2em;
+  font-family: var(--font-mono);
+}
 
-  input {
-    width: 14rem;
-    height: var(--target);
-    accent-color: var(--c-current);
-  }
+input {
+  width: 14rem;
+  height: var(--target);
+  accent-color: var(--c-current);
+}
 
-  .as-of,
-  .note {
-    color: var(--ink-soft);
-  }
+.as-of,
+.note {
+  color: var(--ink-soft);
+}
 
+table {
+  width: 100%;
+  margin: 0;
+  table-layout: fixed;
+  border-collapse: collapse;
+  font-size: var(--text-label);
+}
+
+th,
+td {
+  height: 2.3rem;
+  padding: 0 var(--space-1);
+  border: 0;
+  border-block-end: 1px solid var(--line);
+  text-align: start;
+  vertical-align: middle;
+}
+
+thead th {
+  border-block-end: 2px solid var(--line-strong);
+  font-weight: 600;
+  color: var(--ink-soft);
+}
+
+thead th[data-first] {
+  color: var(--c-current);
+  text-decoration: underline;
+  text-underline-offset: 0.3em;
+}
+
+thead .out {
+  font-family: inherit;
+}
+
+tbody th {
+  font-family: var(--font-mono);
+  font-weight: 600;
+}
+
+tr[data-here] {
+  background: var(--band);
+}
+
+.out {
+  padding-inline-start: var(--space-3);
+  border-inline-start: 2px solid var(--line-strong);
+  font-family: var(--font-mono);
+  font-weight: 600;
+}
+
+td[data-range] {
+  background: repeating-linear-gradient(-45deg, var(--line-strong) 0 1px, transparent 1px 6px);
+}
+
+.range {
+  padding-inline: 0.2em;
+  background: var(--surface);
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.version {
+  display: inline-block;
+  min-width: 2rem;
+  padding: 0.1em 0.3em;
+  background: var(--surface);
+  border: 2px solid transparent;
+  font-family: var(--font-mono);
+  line-height: 1.35;
+  text-align: center;
+}
+
+.version[data-stone] {
+  background: var(--ink);
+  border-radius: 0.7em 0.7em 0 0;
+  color: var(--surface);
+}
+
+.version[data-new] {
+  border: 2px dotted var(--line-strong);
+}
+
+.version[data-verdict]:not([data-verdict='shown'], [data-current]) {
+  text-decoration: line-through;
+}
+
+.version[data-verdict='shown'] {
+  font-weight: 700;
+}
+
+.version[data-cursor] {
+  border: 2px solid var(--c-current);
+}
+
+.version[data-current] {
+  background: var(--c-current);
+  font-weight: 700;
+  color: var(--on-solid);
+}
+
+.note {
+  margin: var(--space-3) 0 0;
+  font-size: var(--text-min);
+}
+
+@container figure (width < 40rem) {
   table {
-    width: 100%;
-    margin: 0;
-    table-layout: fixed;
-    border-collapse: collapse;
-    font-size: var(--text-label);
+    font-size: var(--text-min);
   }
 
   th,
   td {
-    height: 2.3rem;
-    padding: 0 var(--space-1);
-    border: 0;
-    border-block-end: 1px solid var(--line);
-    text-align: start;
-    vertical-align: middle;
+    padding-inline: 1px;
+  }
+
+  th:first-child {
+    width: 3.6rem;
   }
 
   thead th {
-    border-block-end: 2px solid var(--line-strong);
-    font-weight: 600;
-    color: var(--ink-soft);
+    line-height: 1.25;
   }
 
-  thead th[data-first] {
-    color: var(--c-current);
-    text-decoration: underline;
-    text-underline-offset: 0.3em;
-  }
-
-  thead .out {
-    font-family: inherit;
-  }
-
-  tbody th {
-    font-family: var(--font-mono);
-    font-weight: 600;
-  }
-
-  tr[data-here] {
-    background: var(--band);
-  }
-
-  .out {
-    padding-inline-start: var(--space-3);
-    border-inline-start: 2px solid var(--line-strong);
-    font-family: var(--font-mono);
-    font-weight: 600;
-  }
-
-  td[data-range] {
-    background: repeating-linear-gradient(-45deg, var(--line-strong) 0 1px, transparent 1px 6px);
-  }
-
-  .range {
-    padding-inline: 0.2em;
-    background: var(--surface);
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
+  .word {
+    position: absolute;
+    width: 1px;
+    height: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
   }
 
   .version {
-    display: inline-block;
-    min-width: 2rem;
-    padding: 0.1em 0.3em;
-    background: var(--surface);
-    border: 2px solid transparent;
-    font-family: var(--font-mono);
-    line-height: 1.35;
-    text-align: center;
+    min-width: 0;
+    padding-inline: 0.1em;
   }
 
-  .version[data-stone] {
-    background: var(--ink);
-    border-radius: 0.7em 0.7em 0 0;
-    color: var(--surface);
+  .out {
+    padding-inline-start: 3px;
   }
-
-  .version[data-new] {
-    border: 2px dotted var(--line-strong);
-  }
-
-  .version[data-verdict]:not([data-verdict='shown'], [data-current]) {
-    text-decoration: line-through;
-  }
-
-  .version[data-verdict='shown'] {
-    font-weight: 700;
-  }
-
-  .version[data-cursor] {
-    border: 2px solid var(--c-current);
-  }
-
-  .version[data-current] {
-    background: var(--c-current);
-    font-weight: 700;
-    color: var(--on-solid);
-  }
-
-  .note {
-    margin: var(--space-3) 0 0;
-    font-size: var(--text-min);
-  }
-
-  @container figure (width < 40rem) {
-    table {
-      font-size: var(--text-min);
-    }
-
-    th,
-    td {
-      padding-inline: 1px;
-    }
-
-    th:first-child {
-      width: 3.6rem;
-    }
-
-    thead th {
-      line-height: 1.25;
-    }
-
-    .word {
-      position: absolute;
-      width: 1px;
-      height: 1px;
-      overflow: hidden;
-      clip-path: inset(50%);
-    }
-
-    .version {
-      min-width: 0;
-      padding-inline: 0.1em;
-    }
-
-    .out {
-      padding-inline-start: 3px;
-    }
-  }
+}
 </style>

@@ -2,7 +2,7 @@
 // The detailed view of the read path: the levels with a read's statistics, the store's options, and
 // the cache's queues.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import StageActions from '../../../kit/ui/StageActions.svelte';
+import Actions from '../../../kit/ui/Actions.svelte';
 import CacheStage from './CacheStage.svelte';
 import Levels from './Levels.svelte';
 import { sumsOf } from './layout.ts';
@@ -33,8 +33,8 @@ function ask(event: SubmitEvent): void {
 /** Reruns the same reads with different store options. */
 function reopen(change: { cacheBlocks?: number; bitsPerKey?: number }): void {
   const { history } = player.run;
-  const actions = history.actions.map(
-    (action): ReadAction => (action.do === 'open' ? { ...action, ...change } : action),
+  const actions = history.actions.map((action): ReadAction =>
+    action.do === 'open' ? { ...action, ...change } : action,
   );
   player.replace({ ...history, actions }, 'another store');
   player.seek(player.length);
@@ -45,19 +45,42 @@ function reopen(change: { cacheBlocks?: number; bitsPerKey?: number }): void {
   <div class="knobs">
     <label>
       <span>Cache, blocks</span>
-      <select class="control control-mono" value={now.setup.cacheBlocks} onchange={({ currentTarget }) => reopen({ cacheBlocks: Number(currentTarget.value) })}>
-        {#each withCurrent(CACHES, now.setup.cacheBlocks) as value (value)}<option {value}>{value}</option>{/each}
+      <select
+        class="control control-mono"
+        value={now.setup.cacheBlocks}
+        onchange={({ currentTarget }) => reopen({ cacheBlocks: Number(currentTarget.value) })}
+      >
+        {#each withCurrent(CACHES, now.setup.cacheBlocks) as value (value)}<option {value}>
+            {value}
+          </option>{/each}
       </select>
     </label>
     <label>
       <span>Filter bits</span>
-      <select class="control control-mono" value={now.setup.bitsPerKey} onchange={({ currentTarget }) => reopen({ bitsPerKey: Number(currentTarget.value) })}>
-        {#each withCurrent(BITS, now.setup.bitsPerKey) as value (value)}<option {value}>{value}</option>{/each}
+      <select
+        class="control control-mono"
+        value={now.setup.bitsPerKey}
+        onchange={({ currentTarget }) => reopen({ bitsPerKey: Number(currentTarget.value) })}
+      >
+        {#each withCurrent(BITS, now.setup.bitsPerKey) as value (value)}<option {value}>
+            {value}
+          </option>{/each}
       </select>
     </label>
     <form onsubmit={ask}>
       <label for="{uid}-key">Any key</label>
-      <input class="control control-mono" id="{uid}-key" type="text" maxlength="24" pattern="[ -~]+" placeholder="order 017" autocomplete="off" spellcheck="false" autocapitalize="off" bind:value={typed} />
+      <input
+        class="control control-mono"
+        id="{uid}-key"
+        type="text"
+        maxlength="24"
+        pattern="[ -~]+"
+        placeholder="order 017"
+        autocomplete="off"
+        spellcheck="false"
+        autocapitalize="off"
+        bind:value={typed}
+      />
       <button class="action" type="submit" disabled={now.floors.tables.length === 0}>Get</button>
     </form>
   </div>
@@ -67,55 +90,58 @@ function reopen(change: { cacheBlocks?: number; bitsPerKey?: number }): void {
 <p class="note">Each box is a block. A dot marks a block in the cache.</p>
 <dl class="sums">
   {#each sumsOf(now) as [name, value] (name)}
-    <div><dt>{name}</dt><dd>{value}</dd></div>
+    <div>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
+    </div>
   {/each}
 </dl>
 {#if open}
-  <StageActions {player} />
+  <Actions {player} />
   <div class="cache"><CacheStage {player} hasActions={false} /></div>
 {/if}
 
 <style>
-  .knobs {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-6);
-    margin-bottom: var(--space-3);
-  }
+.knobs {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-6);
+  margin-bottom: var(--space-3);
+}
 
-  .knobs label,
+.knobs label,
+form {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+input {
+  width: 9rem;
+  min-width: 0;
+}
+
+.note {
+  margin: var(--space-3) 0 0;
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.cache {
+  margin-top: var(--space-4);
+  padding-top: var(--space-3);
+  border-top: 1px solid var(--line);
+}
+
+@container figure (width < 40rem) {
   form {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
+    width: 100%;
   }
 
   input {
-    width: 9rem;
-    min-width: 0;
+    flex: 1;
   }
-
-  .note {
-    margin: var(--space-3) 0 0;
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  .cache {
-    margin-top: var(--space-4);
-    padding-top: var(--space-3);
-    border-top: 1px solid var(--line);
-  }
-
-  @container figure (width < 40rem) {
-    form {
-      width: 100%;
-    }
-
-    input {
-      flex: 1;
-    }
-  }
+}
 </style>

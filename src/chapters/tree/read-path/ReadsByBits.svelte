@@ -9,4 +9,9 @@ let { known }: { known: readonly Values[] } = $props();
 const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
 </script>
 
-<SweepPlot sweep={readsByBits} question="How many blocks does a get read for a missing key?" {known} {worker} />
+<SweepPlot
+  sweep={readsByBits}
+  question="How many blocks does a get read for a missing key?"
+  {known}
+  {worker}
+/>

@@ -33,7 +33,11 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
 
 <div class="stage">
   <div>
-    <p><b>On disk: {onDisk.length} blocks</b>{#if hot.size > 0}<span>{hot.size} are hot (read often)</span>{/if}</p>
+    <p>
+      <b>On disk: {onDisk.length} blocks</b>{#if hot.size > 0}<span>
+          {hot.size} are hot (read often)
+        </span>{/if}
+    </p>
     <div class="disk" aria-hidden="true">
       {#each onDisk as { id } (id)}
         <span
@@ -65,70 +69,77 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
   />
   <div class="buttons" role="group" aria-label="Actions">
     {#each [SCAN, GET_HOT] as action (action.do)}
-      <button class="action" type="button" disabled={onDisk.length === 0} onclick={() => player.act(action)}>{player.scenario.label(action)}</button>
+      <button
+        class="action"
+        type="button"
+        disabled={onDisk.length === 0}
+        onclick={() => player.act(action)}
+      >
+        {player.scenario.label(action)}
+      </button>
     {/each}
   </div>
 </div>
 
 <style>
+.stage {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-4);
+}
+
+p {
+  display: flex;
+  justify-content: space-between;
+  margin: 0;
+}
+
+p span {
+  font-weight: 600;
+  color: var(--c-volatile);
+}
+
+.disk {
+  display: flex;
+  gap: 2px;
+  height: 1.5rem;
+  margin-block: 2px 6px;
+}
+
+.disk span {
+  flex: 1;
+  background: var(--band);
+  border: 1px solid var(--line-strong);
+}
+
+.disk [data-hot] {
+  background: var(--c-volatile);
+  border-color: var(--c-volatile);
+}
+
+/* The underline is the scan's progress. */
+.disk [data-read] {
+  box-shadow: 0 5px 0 var(--c-current);
+}
+
+.disk [data-current] {
+  outline: 2.5px solid var(--c-current);
+}
+
+.buttons {
+  display: flex;
+  gap: var(--space-2);
+}
+
+@container figure (width < 40rem) {
   .stage {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
+    gap: var(--space-3);
   }
 
-  p {
-    display: flex;
-    justify-content: space-between;
-    margin: 0;
+  .action {
+    flex: auto;
+    justify-content: center;
+    padding-inline: var(--space-2);
   }
-
-  p span {
-    font-weight: 600;
-    color: var(--c-volatile);
-  }
-
-  .disk {
-    display: flex;
-    gap: 2px;
-    height: 1.5rem;
-    margin-block: 2px 6px;
-  }
-
-  .disk span {
-    flex: 1;
-    background: var(--band);
-    border: 1px solid var(--line-strong);
-  }
-
-  .disk [data-hot] {
-    background: var(--c-volatile);
-    border-color: var(--c-volatile);
-  }
-
-  /* The underline is the scan's progress. */
-  .disk [data-read] {
-    box-shadow: 0 5px 0 var(--c-current);
-  }
-
-  .disk [data-current] {
-    outline: 2.5px solid var(--c-current);
-  }
-
-  .buttons {
-    display: flex;
-    gap: var(--space-2);
-  }
-
-  @container figure (width < 40rem) {
-    .stage {
-      gap: var(--space-3);
-    }
-
-    .action {
-      flex: auto;
-      justify-content: center;
-      padding-inline: var(--space-2);
-    }
-  }
+}
 </style>

@@ -2,8 +2,8 @@
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
-import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
 import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
+import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
 import { mergeScan } from './merge-scenario.ts';
 import { type MergeAction, NEWEST } from './merge-world.ts';
 import { costOf, type ReadState } from './projection.ts';

@@ -1,7 +1,7 @@
 // The scenarios of the read path figure, which follows single gets, and of the block cache figure.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { cacheCaption } from './cache-caption.ts';
 import { blocks, caption } from './caption.ts';
 import { costOf, NOTHING_READ, projectReads, type ReadState } from './projection.ts';

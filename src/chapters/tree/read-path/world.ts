@@ -22,7 +22,11 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { type LevelsState, NO_LEVELS, projectLevels } from '../../../kit/worlds/projections/levels.ts';
+import {
+  type LevelsState,
+  NO_LEVELS,
+  projectLevels,
+} from '../../../kit/worlds/projections/levels.ts';
 
 /** The exclusive upper bound of order numbers. Not every number is present. */
 export const ORDERS = 120;

@@ -50,7 +50,9 @@ const links = $derived(
         columns={TOWERS}
         {links}
         levels={LEVELS}
-        label="Skip list: {TOWERS.map(({ name, height }) => `${name} has height ${height}`).join(', ')}"
+        label="Skip list: {TOWERS.map(({ name, height }) => `${name} has height ${height}`).join(
+          ', ',
+        )}"
       />
       <form
         onchange={changed}
@@ -74,7 +76,9 @@ const links = $derived(
               <option value={HEAD}>{HEAD}</option>
               {#each onLevel(level) as name (name)}<option value={name}>{name}</option>{/each}
             </select>
-            <span>{from === NOTHING ? 'changes' : `points to ${COMING.name}, which points to`}</span>
+            <span>
+              {from === NOTHING ? 'changes' : `points to ${COMING.name}, which points to`}
+            </span>
             {#if from !== NOTHING}
               <select
                 class="control control-mono"
@@ -96,32 +100,32 @@ const links = $derived(
 </Exercise>
 
 <style>
-  .arena {
-    container: figure / inline-size;
-  }
+.arena {
+  container: figure / inline-size;
+}
 
-  form {
-    display: grid;
-    gap: var(--space-2);
-    justify-items: start;
-    margin-top: var(--space-4);
-  }
+form {
+  display: grid;
+  gap: var(--space-2);
+  justify-items: start;
+  margin-top: var(--space-4);
+}
 
-  fieldset {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    margin: 0;
-    padding: 0;
-    border: 0;
-    font-size: var(--text-ui);
-  }
+fieldset {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  margin: 0;
+  padding: 0;
+  border: 0;
+  font-size: var(--text-ui);
+}
 
-  legend {
-    float: left;
-    min-width: 4.2rem;
-    padding: 0;
-    color: var(--ink-soft);
-  }
+legend {
+  float: left;
+  min-width: 4.2rem;
+  padding: 0;
+  color: var(--ink-soft);
+}
 </style>

@@ -26,29 +26,46 @@ function insert(): void {
 
 <form onsubmit={search}>
   <label for="{uid}-key">A letter</label>
-  <input class="control control-mono" id="{uid}-key" maxlength="1" autocomplete="off" autocapitalize="off" spellcheck="false" bind:value={typed} />
+  <input
+    class="control control-mono"
+    id="{uid}-key"
+    maxlength="1"
+    autocomplete="off"
+    autocapitalize="off"
+    spellcheck="false"
+    bind:value={typed}
+  />
   <button class="action" type="submit" disabled={!isKey(typed)}>Search</button>
-  <button class="action" type="button" disabled={!isKey(typed) || player.state.nodes.length >= NODES_MAX} onclick={insert}>Insert</button>
-  <button class="action" type="button" onclick={() => setHeights(player, flipCoins(++throws))}>Flip all coins</button>
+  <button
+    class="action"
+    type="button"
+    disabled={!isKey(typed) || player.state.nodes.length >= NODES_MAX}
+    onclick={insert}
+  >
+    Insert
+  </button>
+  <button class="action" type="button" onclick={() => setHeights(player, flipCoins(++throws))}>
+    Flip all coins
+  </button>
 </form>
 <Towers {player} />
 
 <style>
-  form {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-  }
+form {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+}
 
-  label {
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+label {
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  input {
-    width: 2.75rem;
-    font-size: 1rem;
-    text-align: center;
-  }
+input {
+  width: 2.75rem;
+  font-size: 1rem;
+  text-align: center;
+}
 </style>

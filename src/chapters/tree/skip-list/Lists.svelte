@@ -62,24 +62,37 @@ const depths = $derived(
 );
 </script>
 
-<div class="lists" data-roomy={roomy ? '' : undefined} role="img" aria-label={label} style:--columns={columns.length + 2}>
+<div
+  class="lists"
+  data-roomy={roomy ? '' : undefined}
+  role="img"
+  aria-label={label}
+  style:--columns={columns.length + 2}
+>
   {#each links as link, i (`${link.level} ${link.from} ${link.to}`)}
     <span
       class="link"
       data-tone={link.tone}
       data-low={depths[i] ? '' : undefined}
-      style="{lineOf(link)};--depth:{depths[i]}">{at(link.to) - at(link.from) >= NOTE_COLUMNS_MIN ? link.note : ''}</span>
+      style="{lineOf(link)};--depth:{depths[i]}"
+    >
+      {at(link.to) - at(link.from) >= NOTE_COLUMNS_MIN ? link.note : ''}
+    </span>
   {/each}
   {#each rows as level (level)}
-    <span class="cell end-of" style="grid-row:{levels - level};grid-column:1" title="level {level}">{level}</span>
+    <span class="cell end-of" style="grid-row:{levels - level};grid-column:1" title="level {level}">
+      {level}
+    </span>
     {#each columns as { name, height, tone }, index (name)}
       {#if height > level}
         <span
           class="cell"
           data-tone={tone}
           data-top={height === level + 1 ? '' : undefined}
-          style="grid-row:{levels - level};grid-column:{index + 2}">{name}</span
+          style="grid-row:{levels - level};grid-column:{index + 2}"
         >
+          {name}
+        </span>
       {/if}
     {/each}
     <span class="nothing" style="grid-row:{levels - level};grid-column:{columns.length + 2}"></span>
@@ -95,137 +108,137 @@ const depths = $derived(
 {/if}
 
 <style>
-  .lists,
-  .feet {
-    display: grid;
-    grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
-  }
+.lists,
+.feet {
+  display: grid;
+  grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
+}
 
-  .lists {
-    grid-auto-rows: 2.75rem;
-  }
+.lists {
+  grid-auto-rows: 2.75rem;
+}
 
-  .lists[data-roomy] {
-    grid-auto-rows: 3.9rem;
-  }
+.lists[data-roomy] {
+  grid-auto-rows: 3.9rem;
+}
 
-  .link {
-    height: 50%;
-    border-bottom: var(--stroke) solid var(--line-strong);
-    font-size: var(--text-label);
-    text-align: center;
-    color: var(--c-current);
-  }
+.link {
+  height: 50%;
+  border-bottom: var(--stroke) solid var(--line-strong);
+  font-size: var(--text-label);
+  text-align: center;
+  color: var(--c-current);
+}
 
-  .link[data-low] {
-    align-self: start;
-    box-sizing: border-box;
-    height: calc(0.1rem + var(--depth) * 0.32rem);
-    margin-top: 3.05rem;
-    border: solid var(--line-strong);
-    border-width: 0 var(--stroke) var(--stroke);
-  }
+.link[data-low] {
+  align-self: start;
+  box-sizing: border-box;
+  height: calc(0.1rem + var(--depth) * 0.32rem);
+  margin-top: 3.05rem;
+  border: solid var(--line-strong);
+  border-width: 0 var(--stroke) var(--stroke);
+}
 
-  .link[data-tone='lit'] {
-    border-color: var(--c-current);
-    border-bottom-width: 3.5px;
-  }
+.link[data-tone='lit'] {
+  border-color: var(--c-current);
+  border-bottom-width: 3.5px;
+}
 
-  .link[data-tone='refused'] {
-    border-bottom: 3px dotted var(--c-current);
-  }
+.link[data-tone='refused'] {
+  border-bottom: 3px dotted var(--c-current);
+}
 
-  .link[data-tone='unlinked'] {
-    border-color: var(--c-volatile);
-    border-style: dashed;
-    border-bottom-width: 2px;
-  }
+.link[data-tone='unlinked'] {
+  border-color: var(--c-volatile);
+  border-style: dashed;
+  border-bottom-width: 2px;
+}
 
-  .link[data-tone='unlinked']:not([data-low]) {
-    border-width: 0 0 2px;
-  }
+.link[data-tone='unlinked']:not([data-low]) {
+  border-width: 0 0 2px;
+}
 
-  .cell {
-    z-index: 1;
-    display: grid;
-    place-items: center;
-    place-self: center;
-    box-sizing: border-box;
-    width: min(78%, 2.6rem);
-    height: 2.1rem;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    color: var(--ink);
-    background: var(--surface);
-    border: var(--stroke) solid var(--ink);
-  }
+.cell {
+  z-index: 1;
+  display: grid;
+  place-items: center;
+  place-self: center;
+  box-sizing: border-box;
+  width: min(78%, 2.6rem);
+  height: 2.1rem;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  color: var(--ink);
+  background: var(--surface);
+  border: var(--stroke) solid var(--ink);
+}
 
-  .end-of {
-    color: var(--ink-soft);
-    background: var(--band);
-    border-color: var(--line-strong);
-  }
+.end-of {
+  color: var(--ink-soft);
+  background: var(--band);
+  border-color: var(--line-strong);
+}
 
-  .cell[data-tone='passed'] {
-    background: var(--accent-wash);
-    border: 2.5px solid var(--c-current);
-  }
+.cell[data-tone='passed'] {
+  background: var(--accent-wash);
+  border: 2.5px solid var(--c-current);
+}
 
-  .cell[data-tone='too-far'] {
-    border: 2.5px dashed var(--c-current);
-  }
+.cell[data-tone='too-far'] {
+  border: 2.5px dashed var(--c-current);
+}
 
-  .cell[data-tone='at'] {
-    font-weight: 700;
-    color: var(--on-solid);
-    background: var(--c-current);
-    border-color: var(--c-current);
-  }
+.cell[data-tone='at'] {
+  font-weight: 700;
+  color: var(--on-solid);
+  background: var(--c-current);
+  border-color: var(--c-current);
+}
 
-  .cell[data-tone='fresh'] {
-    font-weight: 700;
-    background: var(--c-volatile-wash);
-    border: 2.5px solid var(--c-volatile);
-  }
+.cell[data-tone='fresh'] {
+  font-weight: 700;
+  background: var(--c-volatile-wash);
+  border: 2.5px solid var(--c-volatile);
+}
 
-  .cell[data-tone='unlinked'] {
-    background: var(--surface);
-    border: 2px dashed var(--c-volatile);
-  }
+.cell[data-tone='unlinked'] {
+  background: var(--surface);
+  border: 2px dashed var(--c-volatile);
+}
 
-  .cell[data-tone='lost'] {
-    text-decoration: line-through;
-    color: var(--c-lost);
-    background: var(--surface);
-    border: 2px dashed var(--c-lost);
-  }
+.cell[data-tone='lost'] {
+  text-decoration: line-through;
+  color: var(--c-lost);
+  background: var(--surface);
+  border: 2px dashed var(--c-lost);
+}
 
-  .nothing {
-    place-self: center;
-    width: 3px;
-    height: 1.4rem;
-    background: var(--line-strong);
-  }
+.nothing {
+  place-self: center;
+  width: 3px;
+  height: 1.4rem;
+  background: var(--line-strong);
+}
 
-  .feet {
-    align-items: start;
-    margin-top: var(--space-2);
-  }
+.feet {
+  align-items: start;
+  margin-top: var(--space-2);
+}
 
-  .feet > span {
-    display: grid;
-    justify-items: center;
-  }
+.feet > span {
+  display: grid;
+  justify-items: center;
+}
 
+.foot-label {
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+/* On narrow screens the label does not fit in its column. */
+@container figure (width < 40rem) {
   .foot-label {
-    font-size: var(--text-min);
-    color: var(--ink-soft);
+    writing-mode: vertical-rl;
   }
-
-  /* On narrow screens the label does not fit in its column. */
-  @container figure (width < 40rem) {
-    .foot-label {
-      writing-mode: vertical-rl;
-    }
-  }
+}
 </style>

@@ -1,7 +1,8 @@
 <script lang="ts">
 // A hex view of one skip list node in memory. It defaults to the node that was examined last.
-import Lazy from '../../../kit/ui/Lazy.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Lazy from '../../../kit/ui/Lazy.svelte';
 import { spansOf } from './bytes.ts';
 import type { skipList } from './scenario.ts';
 
@@ -44,21 +45,21 @@ const node = $derived(now.nodes.find(({ key }) => key === (picked ?? looked)));
 {/if}
 
 <style>
-  p {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-3);
-    align-items: center;
-    margin: 0 0 var(--space-3);
-  }
+p {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-3);
+  align-items: center;
+  margin: 0 0 var(--space-3);
+}
 
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
-  }
+select {
+  min-height: var(--target);
+  padding: 0 var(--space-3);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font-family: var(--font-mono);
+  color: var(--ink);
+}
 </style>

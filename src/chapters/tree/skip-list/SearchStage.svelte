@@ -24,7 +24,11 @@ const sought = $derived(actions.findLast((action) => action.do === 'search')?.ke
 <Towers {player}>
   <label>
     Search for
-    <select class="control control-mono" value={sought} onchange={({ currentTarget }) => player.act({ do: 'search', key: currentTarget.value })}>
+    <select
+      class="control control-mono"
+      value={sought}
+      onchange={({ currentTarget }) => player.act({ do: 'search', key: currentTarget.value })}
+    >
       {#each LETTERS as letter (letter)}<option value={letter}>{letter}</option>{/each}
     </select>
   </label>
@@ -32,43 +36,48 @@ const sought = $derived(actions.findLast((action) => action.do === 'search')?.ke
 <div class="presets" role="radiogroup" aria-label="Tower heights">
   {#each PRESETS as { name, heights } (name)}
     <label class="action">
-      <input type="radio" name="{uid}-heights" checked={heights.join() === built} onchange={() => setHeights(player, heights)} />
+      <input
+        type="radio"
+        name="{uid}-heights"
+        checked={heights.join() === built}
+        onchange={() => setHeights(player, heights)}
+      />
       {name}
     </label>
   {/each}
 </div>
 
 <style>
-  label {
-    display: flex;
-    flex: none;
-    gap: var(--space-2);
-    align-items: center;
-    font-weight: 600;
-  }
+label {
+  display: flex;
+  flex: none;
+  gap: var(--space-2);
+  align-items: center;
+  font-weight: 600;
+}
 
+.presets {
+  display: flex;
+  gap: var(--space-2);
+  margin-top: var(--space-2);
+}
+
+input {
+  margin: 0;
+  accent-color: var(--c-current);
+}
+
+@container figure (width < 40rem) {
   .presets {
-    display: flex;
-    gap: var(--space-2);
-    margin-top: var(--space-2);
+    gap: var(--space-1);
   }
 
-  input {
-    margin: 0;
-    accent-color: var(--c-current);
+  .action {
+    flex: auto;
+    gap: var(--space-1);
+    justify-content: center;
+    padding-inline: var(--space-1);
+    line-height: 1.1;
   }
-
-  @container figure (width < 40rem) {
-    .presets {
-      gap: var(--space-1);
-    }
-
-    .action {
-      flex: auto;
-      gap: var(--space-1);
-      justify-content: center;
-      padding-inline: var(--space-1);
-      line-height: 1.1;
-    }
-  }
+}
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The skip list figure, which shows how node heights affect the comparisons in a search.
+
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import SearchStage from './SearchStage.svelte';
 import { skipList } from './scenario.ts';
 </script>

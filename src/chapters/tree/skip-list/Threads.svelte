@@ -1,8 +1,9 @@
 <script lang="ts">
 // The concurrent insert figure: the list in memory, each thread's next operation, and a switch that
 // replaces compare-and-swap with a plain store.
-import Figure from '../../../kit/ui/Figure.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import Lists from './Lists.svelte';
 import { COMING, type NodeSeen, THERE, THREAD_LEVELS, THREADS } from './threads.ts';
 import { nextText, type ThreadsState, threads } from './threads-scenario.ts';
@@ -57,8 +58,22 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
   {#snippet stage(player)}
     {@const now = player.state}
     <div class="switch" role="group" aria-label="How links are changed">
-      <button class="action" type="button" aria-pressed={now.swap === 'compare'} onclick={() => setSwap(player, 'compare')}>Compare-and-swap</button>
-      <button class="action" type="button" aria-pressed={now.swap === 'store'} onclick={() => setSwap(player, 'store')}>Plain store: break it</button>
+      <button
+        class="action"
+        type="button"
+        aria-pressed={now.swap === 'compare'}
+        onclick={() => setSwap(player, 'compare')}
+      >
+        Compare-and-swap
+      </button>
+      <button
+        class="action"
+        type="button"
+        aria-pressed={now.swap === 'store'}
+        onclick={() => setSwap(player, 'store')}
+      >
+        Plain store: break it
+      </button>
     </div>
     <div class="memory">
       <Lists
@@ -66,7 +81,12 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
         links={linksOf(now)}
         levels={THREAD_LEVELS}
         roomy
-        label="List in memory: {now.nodes.map(({ name, links }) => `${name} points to ${links.map((to) => to ?? 'nothing yet').join(', ')}`).join('; ')}"
+        label="List in memory: {now.nodes
+          .map(
+            ({ name, links }) =>
+              `${name} points to ${links.map((to) => to ?? 'nothing yet').join(', ')}`,
+          )
+          .join('; ')}"
       />
     </div>
     <div class="threads">
@@ -88,74 +108,74 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
 </Figure>
 
 <style>
-  .switch,
+.switch,
+.threads {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
+
+.switch .action[aria-pressed='true'] {
+  border-color: var(--ink);
+  border-width: 2.5px;
+  font-weight: 600;
+}
+
+.memory {
+  max-width: 34rem;
+  margin-block: var(--space-3);
+}
+
+.threads {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--space-4);
+}
+
+section {
+  min-height: 5.4rem;
+  padding: var(--space-2) var(--space-3);
+  border: var(--stroke) solid var(--line-strong);
+}
+
+section[data-done] {
+  color: var(--ink-soft);
+  border-style: dotted;
+}
+
+p {
+  margin: 0;
+  font-size: var(--text-label);
+}
+
+.who {
+  font-size: var(--text-ui);
+  font-weight: 600;
+}
+
+section span {
+  color: var(--ink-soft);
+}
+
+.outcome {
+  min-height: 1.6rem;
+  margin-top: var(--space-2);
+  font-size: var(--text-ui);
+}
+
+.outcome[data-lost] {
+  font-weight: 600;
+  color: var(--c-corrupt);
+}
+
+@container figure (width < 34rem) {
   .threads {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--space-2);
   }
 
-  .switch .action[aria-pressed='true'] {
-    border-color: var(--ink);
-    border-width: 2.5px;
-    font-weight: 600;
-  }
-
-  .memory {
-    max-width: 34rem;
-    margin-block: var(--space-3);
-  }
-
-  .threads {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--space-4);
-  }
-
   section {
-    min-height: 5.4rem;
-    padding: var(--space-2) var(--space-3);
-    border: var(--stroke) solid var(--line-strong);
+    min-height: 9rem;
+    padding: var(--space-2);
   }
-
-  section[data-done] {
-    color: var(--ink-soft);
-    border-style: dotted;
-  }
-
-  p {
-    margin: 0;
-    font-size: var(--text-label);
-  }
-
-  .who {
-    font-size: var(--text-ui);
-    font-weight: 600;
-  }
-
-  section span {
-    color: var(--ink-soft);
-  }
-
-  .outcome {
-    min-height: 1.6rem;
-    margin-top: var(--space-2);
-    font-size: var(--text-ui);
-  }
-
-  .outcome[data-lost] {
-    font-weight: 600;
-    color: var(--c-corrupt);
-  }
-
-  @container figure (width < 34rem) {
-    .threads {
-      gap: var(--space-2);
-    }
-
-    section {
-      min-height: 9rem;
-      padding: var(--space-2);
-    }
-  }
+}
 </style>

@@ -64,8 +64,16 @@ const searched = $derived(
   <p class="count">
     {#if now.target !== undefined}
       <strong>{comparisons(now)}</strong>
-      {comparisons(now) === 1 ? 'comparison' : 'comparisons'}{now.found === undefined ? ' so far' : now.found ? ', found' : ', not found'}
-      <span translate="no">{comparisons(now) > 0 ? 'with ' : ''}{now.steps.flatMap(({ to, order }) => (order === 'end' ? [] : to)).join(' ')}</span>
+      {comparisons(now) === 1 ? 'comparison' : 'comparisons'}{now.found === undefined
+        ? ' so far'
+        : now.found
+          ? ', found'
+          : ', not found'}
+      <span translate="no">
+        {comparisons(now) > 0 ? 'with ' : ''}{now.steps
+          .flatMap(({ to, order }) => (order === 'end' ? [] : to))
+          .join(' ')}
+      </span>
     {/if}
   </p>
 </div>
@@ -78,15 +86,21 @@ const searched = $derived(
     tabindex={index === Math.min(stop, towers.length - 1) ? 0 : -1}
     onclick={() => raise(player, name)}
     onfocus={() => (stop = index)}
-    onkeydown={(event) => rove(event, event.currentTarget.closest<HTMLElement>('.feet') ?? undefined, 'row')}
-    ><span class="sr-only">{name}: height</span><span class="height">{height}</span><span class="sr-only"
-      >one higher</span
-    >{#each { length: Math.min(height, LEVELS - 1) }, coin (coin)}<span
+    onkeydown={(event) =>
+      rove(event, event.currentTarget.closest<HTMLElement>('.feet') ?? undefined, 'row')}
+  >
+    <span class="sr-only">{name}: height</span><span class="height">{height}</span><span
+      class="sr-only"
+    >
+      one higher
+    </span>{#each { length: Math.min(height, LEVELS - 1) }, coin (coin)}<span
         class="coin"
         aria-hidden="true"
-        data-heads={coin < height - 1 ? '' : undefined}>{coin < height - 1 ? 'H' : 'T'}</span
-      >{/each}</button
-  >
+        data-heads={coin < height - 1 ? '' : undefined}
+      >
+        {coin < height - 1 ? 'H' : 'T'}
+      </span>{/each}
+  </button>
 {/snippet}
 
 <Lists
@@ -99,66 +113,66 @@ const searched = $derived(
 />
 
 <style>
-  .head {
-    display: flex;
-    gap: var(--space-3);
-    align-items: center;
-    justify-content: space-between;
-    min-height: 2.875rem;
-  }
+.head {
+  display: flex;
+  gap: var(--space-3);
+  align-items: center;
+  justify-content: space-between;
+  min-height: 2.875rem;
+}
 
-  .coins {
-    display: grid;
-    gap: 2px;
-    align-content: start;
-    justify-items: center;
-    width: min(96%, 2.75rem);
-    min-height: 6.1rem;
-    padding: 0.3rem 0;
-    background: none;
-    border: var(--stroke) solid var(--line);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink);
-    cursor: pointer;
-  }
+.coins {
+  display: grid;
+  gap: 2px;
+  align-content: start;
+  justify-items: center;
+  width: min(96%, 2.75rem);
+  min-height: 6.1rem;
+  padding: 0.3rem 0;
+  background: none;
+  border: var(--stroke) solid var(--line);
+  border-radius: var(--radius);
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink);
+  cursor: pointer;
+}
 
-  .coins:hover {
-    border-color: var(--accent);
-  }
+.coins:hover {
+  border-color: var(--accent);
+}
 
-  .height {
-    font-size: var(--text-label);
-    font-weight: 700;
-  }
+.height {
+  font-size: var(--text-label);
+  font-weight: 700;
+}
 
-  .coin {
-    display: grid;
-    place-items: center;
-    width: 1.15rem;
-    height: 1.15rem;
-    line-height: 1;
-    border: 1px dashed var(--line-strong);
-    border-radius: 50%;
-    color: var(--ink-soft);
-  }
+.coin {
+  display: grid;
+  place-items: center;
+  width: 1.15rem;
+  height: 1.15rem;
+  line-height: 1;
+  border: 1px dashed var(--line-strong);
+  border-radius: 50%;
+  color: var(--ink-soft);
+}
 
-  .coin[data-heads] {
-    border: 1px solid var(--ink);
-    background: var(--band);
-    color: var(--ink);
-  }
+.coin[data-heads] {
+  border: 1px solid var(--ink);
+  background: var(--band);
+  color: var(--ink);
+}
 
-  .count {
-    margin: 0 0 0 auto;
-    text-align: end;
-  }
+.count {
+  margin: 0 0 0 auto;
+  text-align: end;
+}
 
-  .count span {
-    display: block;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.count span {
+  display: block;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 </style>

@@ -33,7 +33,7 @@ interface Run {
 /** Splits a byte range into one piece per row. */
 function runsOf(from: number, to: number): Run[] {
   const runs: Run[] = [];
-  for (let at = from; at < to; ) {
+  for (let at = from; at < to;) {
     const row = Math.floor(at / COLUMNS);
     const end = Math.min(to, (row + 1) * COLUMNS);
     runs.push({ row, column: at - row * COLUMNS, count: end - at });
@@ -93,59 +93,68 @@ const labelAt = (row: number) => labels.find((label) => label.row === row)?.id;
   onpointerleave={() => onpoint(undefined)}
 >
   {#each tinted as { row, column, count, tint } (`${row}:${column}`)}
-    <rect class="bytes" data-field={tint} x={column * CELL} y={row * rowPx} width={count * CELL - 1} height={rowPx - 1} />
+    <rect
+      class="bytes"
+      data-field={tint}
+      x={column * CELL}
+      y={row * rowPx}
+      width={count * CELL - 1}
+      height={rowPx - 1}
+    />
   {/each}
   {@render outlines(runsOfIds(read), 'read')}
   {@render outlines(lit ? runsOfIds([lit]) : [], 'lit')}
   {@render outlines(runsOfIds(current), 'current')}
   {#each labels as { id, name, row } (id)}
-    <text x={COLUMNS * CELL + 8} y={row * rowPx + 12} data-lit={id === lit ? '' : undefined}>{name}</text>
+    <text x={COLUMNS * CELL + 8} y={row * rowPx + 12} data-lit={id === lit ? '' : undefined}>
+      {name}
+    </text>
   {/each}
 </svg>
 
 <style>
-  svg {
-    width: 100%;
-    max-width: 26rem; /* keeps the labels the same size as the surrounding text */
-    cursor: crosshair;
-  }
+svg {
+  width: 100%;
+  max-width: 26rem; /* keeps the labels the same size as the surrounding text */
+  cursor: crosshair;
+}
 
-  .bytes {
-    fill: var(--tint);
-    stroke: var(--tint-ink);
-    stroke-width: 0.6;
-  }
+.bytes {
+  fill: var(--tint);
+  stroke: var(--tint-ink);
+  stroke-width: 0.6;
+}
 
-  .read {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 1.6;
-  }
+.read {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 1.6;
+}
 
-  .lit {
-    fill: var(--ink);
-    fill-opacity: 0.28;
-    stroke: var(--ink);
-    stroke-width: 1;
-  }
+.lit {
+  fill: var(--ink);
+  fill-opacity: 0.28;
+  stroke: var(--ink);
+  stroke-width: 1;
+}
 
-  .current {
-    fill: var(--c-current);
-    fill-opacity: 0.3;
-    stroke: var(--c-current);
-    stroke-width: 2;
-  }
+.current {
+  fill: var(--c-current);
+  fill-opacity: 0.3;
+  stroke: var(--c-current);
+  stroke-width: 2;
+}
 
-  text {
-    font-family: var(--font-mono) !important;
-    font-size: 12px !important;
-  }
+text {
+  font-family: var(--font-mono) !important;
+  font-size: 12px !important;
+}
 
-  [data-narrow] text {
-    font-size: 14px !important;
-  }
+[data-narrow] text {
+  font-size: 14px !important;
+}
 
-  text[data-lit] {
-    font-weight: 700;
-  }
+text[data-lit] {
+  font-weight: 700;
+}
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The table lookup figure, which shows the parts of a table file that are read to find one key.
+
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import BlocksStage from './BlocksStage.svelte';
 import { tableLookup } from './scenario.ts';
 </script>

@@ -2,7 +2,7 @@
 // The Bytes tab of the table lookup figure: a byte map and a tree of one file. Pointing at either
 // highlights the matching part of the other, and a lookup highlights both.
 import type { Player } from '../../../kit/play/player.svelte.ts';
-import StageActions from '../../../kit/ui/StageActions.svelte';
+import Actions from '../../../kit/ui/Actions.svelte';
 import ByteMap from './ByteMap.svelte';
 import { docOf } from './doc-of.ts';
 import type { TableState } from './projection.ts';
@@ -44,12 +44,28 @@ const TINTS = ['key', 'value', 'length', 'sequence', 'type', 'checksum', 'header
 
 <div class="stage" bind:clientWidth={widthPx}>
   <div class="sides">
-    <ByteMap {shape} {lit} {current} {read} narrow={widthPx < NARROW_PX} onpoint={(id) => (lit = id)} />
-    <Tree {shape} {lit} {current} seen={moment.seen} block={moment.block} onpoint={(id) => (lit = id)} />
+    <ByteMap
+      {shape}
+      {lit}
+      {current}
+      {read}
+      narrow={widthPx < NARROW_PX}
+      onpoint={(id) => (lit = id)}
+    />
+    <Tree
+      {shape}
+      {lit}
+      {current}
+      seen={moment.seen}
+      block={moment.block}
+      onpoint={(id) => (lit = id)}
+    />
   </div>
   <p class="doc" role="note">
-    {#if lit}<b>{docOf(shape, lit).name}</b>: {docOf(shape, lit).doc}{:else}Point at a byte
-      to see what it is:{#each TINTS as tint (tint)}{' '}<span class="field" data-field={tint}>{tint}</span>{/each}{/if}
+    {#if lit}<b>{docOf(shape, lit).name}</b>: {docOf(shape, lit).doc}{:else}Point at a byte to see
+      what it is:{#each TINTS as tint (tint)}{' '}<span class="field" data-field={tint}>
+          {tint}
+        </span>{/each}{/if}
   </p>
   <dl>
     <div>
@@ -86,93 +102,93 @@ const TINTS = ['key', 'value', 'length', 'sequence', 'type', 'checksum', 'header
     <button class="action" disabled={!typed || !moment.isOpen}>Look it up</button>
   </form>
 </div>
-<StageActions {player} />
+<Actions {player} />
 
 <style>
-  .stage {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
+.stage {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-3);
+}
 
+.sides {
+  display: grid;
+  grid-template-columns: minmax(0, 26rem) minmax(0, 1fr);
+  gap: var(--space-4);
+  align-items: start;
+}
+
+.doc {
+  min-height: 1.4em;
+  margin: 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+.doc b {
+  font-family: var(--font-mono);
+  font-weight: 600;
+  color: var(--ink);
+}
+
+dl {
+  display: grid;
+  grid-template-columns: repeat(4, minmax(0, 1fr));
+  gap: var(--space-2) var(--space-4);
+  margin: 0;
+}
+
+dl div {
+  padding-inline-start: var(--space-2);
+  border-inline-start: 3px solid var(--line);
+}
+
+dt {
+  font-size: var(--text-label);
+  font-weight: 400;
+  color: var(--ink-soft);
+}
+
+dd {
+  margin: 0;
+  font-family: var(--font-mono);
+  font-weight: 600;
+}
+
+form {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+}
+
+label {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
+
+input {
+  box-sizing: border-box;
+  width: 16ch;
+  height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font-family: var(--font-mono);
+  font-size: 1rem;
+  color: var(--ink);
+}
+
+@container figure (width < 52rem) {
   .sides {
-    display: grid;
-    grid-template-columns: minmax(0, 26rem) minmax(0, 1fr);
-    gap: var(--space-4);
-    align-items: start;
+    grid-template-columns: minmax(0, 1fr);
   }
-
-  .doc {
-    min-height: 1.4em;
-    margin: 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  .doc b {
-    font-family: var(--font-mono);
-    font-weight: 600;
-    color: var(--ink);
-  }
-
   dl {
-    display: grid;
-    grid-template-columns: repeat(4, minmax(0, 1fr));
-    gap: var(--space-2) var(--space-4);
-    margin: 0;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
-
-  dl div {
-    padding-inline-start: var(--space-2);
-    border-inline-start: 3px solid var(--line);
-  }
-
-  dt {
-    font-size: var(--text-label);
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
-
-  dd {
-    margin: 0;
-    font-family: var(--font-mono);
-    font-weight: 600;
-  }
-
-  form {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-  }
-
-  label {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
-
-  input {
-    box-sizing: border-box;
-    width: 16ch;
-    height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    color: var(--ink);
-  }
-
-  @container figure (width < 52rem) {
-    .sides {
-      grid-template-columns: minmax(0, 1fr);
-    }
-    dl {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-  }
+}
 </style>

@@ -68,12 +68,22 @@ function groupsOf(shown: BlockShape) {
     onpointerenter={() => onpoint(id)}
     onpointerleave={() => onpoint(undefined)}
     onclick={() => onfocus(id)}
-    >{@render content()}{#if order}<span class="order" title={order.word} aria-hidden="true">{order.sign}</span><span class="sr-only">{order.word}</span>{/if}</button
   >
+    {@render content()}{#if order}<span class="order" title={order.word} aria-hidden="true">
+        {order.sign}
+      </span><span class="sr-only">{order.word}</span>{/if}
+  </button>
 {/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<div class="tree" role="group" aria-label="The table as a tree" translate="no" bind:this={root} {onkeydown}>
+<div
+  class="tree"
+  role="group"
+  aria-label="The table as a tree"
+  translate="no"
+  bind:this={root}
+  {onkeydown}
+>
   <div class="level">
     {#snippet footer()}footer <small>{sizeOf('footer')?.size} B, read on open</small>{/snippet}
     {@render node('footer', footer)}
@@ -98,9 +108,9 @@ function groupsOf(shown: BlockShape) {
             {#snippet point()}<small>restart {restart}</small>{/snippet}
             {@render node(`restart:${at}:${restart}`, point, 'restart')}
             {#each entries as { entry, isFirst } (entry.id)}
-              {#snippet row()}<span class="key" data-whole={isFirst ? '' : undefined}
-                  ><span class="shared">{entry.key.slice(0, entry.shared)}</span>{entry.tail}</span
-                ><span class="value">{entry.value}</span>{/snippet}
+              {#snippet row()}<span class="key" data-whole={isFirst ? '' : undefined}>
+                  <span class="shared">{entry.key.slice(0, entry.shared)}</span>{entry.tail}
+                </span><span class="value">{entry.value}</span>{/snippet}
               {@render node(entry.id, row, 'entry')}
             {/each}
           </div>
@@ -111,130 +121,130 @@ function groupsOf(shown: BlockShape) {
 </div>
 
 <style>
-  .tree {
-    display: grid;
-    gap: var(--space-2);
-    align-content: start;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-  }
+.tree {
+  display: grid;
+  gap: var(--space-2);
+  align-content: start;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+}
 
-  .level {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1);
-  }
+.level {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1);
+}
 
-  .level[data-depth] {
-    padding-inline-start: var(--space-4);
-    border-inline-start: 1px solid var(--line-strong);
-    margin-inline-start: var(--space-3);
-  }
+.level[data-depth] {
+  padding-inline-start: var(--space-4);
+  border-inline-start: 1px solid var(--line-strong);
+  margin-inline-start: var(--space-3);
+}
 
-  .blocks {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(9.1rem, 1fr));
-    gap: var(--space-2);
-  }
+.blocks {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(9.1rem, 1fr));
+  gap: var(--space-2);
+}
 
-  .block {
-    display: grid;
-    min-width: 0;
-    align-content: start;
-    border-block-start: 2px solid var(--line-strong);
-  }
+.block {
+  display: grid;
+  min-width: 0;
+  align-content: start;
+  border-block-start: 2px solid var(--line-strong);
+}
 
-  .block[data-open] {
-    border-color: var(--c-current);
-  }
+.block[data-open] {
+  border-color: var(--c-current);
+}
 
-  .group {
-    display: grid;
-    padding-inline-start: var(--space-2);
-    border-inline-start: 1px solid var(--line);
-  }
+.group {
+  display: grid;
+  padding-inline-start: var(--space-2);
+  border-inline-start: 1px solid var(--line);
+}
 
+.node-button {
+  display: flex;
+  gap: var(--space-1);
+  align-items: baseline;
+  min-height: 1.375rem;
+  margin: 0;
+  padding: 0 var(--space-1);
+  background: none;
+  border: 1px solid transparent;
+  font: inherit;
+  text-align: start;
+  color: var(--ink);
+  cursor: pointer;
+}
+
+.level .node-button {
+  border-color: var(--line);
+}
+
+.node-button[data-seen] {
+  background: var(--band);
+}
+
+.node-button[data-lit],
+.node-button:hover {
+  background: var(--accent-wash);
+}
+
+.node-button[aria-current] {
+  outline: 2px solid var(--c-current);
+  outline-offset: -1px;
+  background: var(--accent-wash);
+}
+
+small,
+.order {
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
+
+.order {
+  margin-inline-start: auto;
+  font-weight: 700;
+  color: var(--ink);
+}
+
+.key {
+  white-space: pre;
+}
+
+.key[data-whole] {
+  font-weight: 600;
+}
+
+/* The prefix shared with the previous key, which is not stored. */
+.shared {
+  color: var(--ink-soft);
+  text-decoration: underline;
+  text-decoration-style: dotted;
+  text-decoration-thickness: 1px;
+  text-underline-offset: 3px;
+}
+
+.value {
+  margin-inline-start: auto;
+  color: var(--f-value-ink);
+}
+
+.value + .order {
+  margin-inline-start: var(--space-1);
+}
+
+@container figure (width < 40rem) {
+  .block:not([data-open]) .group {
+    display: none;
+  }
+}
+
+@media (pointer: coarse) {
   .node-button {
-    display: flex;
-    gap: var(--space-1);
-    align-items: baseline;
-    min-height: 1.375rem;
-    margin: 0;
-    padding: 0 var(--space-1);
-    background: none;
-    border: 1px solid transparent;
-    font: inherit;
-    text-align: start;
-    color: var(--ink);
-    cursor: pointer;
+    min-height: 1.75rem;
   }
-
-  .level .node-button {
-    border-color: var(--line);
-  }
-
-  .node-button[data-seen] {
-    background: var(--band);
-  }
-
-  .node-button[data-lit],
-  .node-button:hover {
-    background: var(--accent-wash);
-  }
-
-  .node-button[aria-current] {
-    outline: 2px solid var(--c-current);
-    outline-offset: -1px;
-    background: var(--accent-wash);
-  }
-
-  small,
-  .order {
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
-
-  .order {
-    margin-inline-start: auto;
-    font-weight: 700;
-    color: var(--ink);
-  }
-
-  .key {
-    white-space: pre;
-  }
-
-  .key[data-whole] {
-    font-weight: 600;
-  }
-
-  /* The prefix shared with the previous key, which is not stored. */
-  .shared {
-    color: var(--ink-soft);
-    text-decoration: underline;
-    text-decoration-style: dotted;
-    text-decoration-thickness: 1px;
-    text-underline-offset: 3px;
-  }
-
-  .value {
-    margin-inline-start: auto;
-    color: var(--f-value-ink);
-  }
-
-  .value + .order {
-    margin-inline-start: var(--space-1);
-  }
-
-  @container figure (width < 40rem) {
-    .block:not([data-open]) .group {
-      display: none;
-    }
-  }
-
-  @media (pointer: coarse) {
-    .node-button {
-      min-height: 1.75rem;
-    }
-  }
+}
 </style>

@@ -2,7 +2,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Mark, ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { NOT_OPEN, projectTable, type TableState } from './projection.ts';
 import type { Order } from './search.ts';
 import {

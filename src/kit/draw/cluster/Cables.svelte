@@ -53,8 +53,15 @@ const cables = $derived(
       <path d={path} />
       {#if oncable && (isBusy || isCut)}
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the machine menu has the same actions) -->
-        <path class="grip" d={path} data-cable={between.join('-')} onclick={() => oncable(between, !isCut)}>
-          <title>{isCut ? 'Reconnect' : 'Cut'} the cable from {between.map(nameOf).join(' to ')}</title>
+        <path
+          class="grip"
+          d={path}
+          data-cable={between.join('-')}
+          onclick={() => oncable(between, !isCut)}
+        >
+          <title>
+            {isCut ? 'Reconnect' : 'Cut'} the cable from {between.map(nameOf).join(' to ')}
+          </title>
         </path>
       {/if}
     </g>
@@ -65,65 +72,65 @@ const cables = $derived(
 {/each}
 
 <style>
-  svg {
-    position: absolute;
-    top: 0;
-    left: 0;
-    width: 100%;
-    height: var(--storage-top);
-    overflow: visible;
-  }
+svg {
+  position: absolute;
+  top: 0;
+  left: 0;
+  width: 100%;
+  height: var(--storage-top);
+  overflow: visible;
+}
 
-  path {
-    fill: none;
-    stroke: var(--line);
-    stroke-width: 1;
-    stroke-opacity: 0.7;
-    vector-effect: non-scaling-stroke;
-    pointer-events: none;
-  }
+path {
+  fill: none;
+  stroke: var(--line);
+  stroke-width: 1;
+  stroke-opacity: 0.7;
+  vector-effect: non-scaling-stroke;
+  pointer-events: none;
+}
 
-  .busy path {
-    stroke: var(--line-strong);
-    stroke-width: 2.5;
-    stroke-opacity: 1;
-  }
+.busy path {
+  stroke: var(--line-strong);
+  stroke-width: 2.5;
+  stroke-opacity: 1;
+}
 
-  .cut path {
-    stroke: var(--wrong);
-    stroke-width: 1.5;
-    stroke-dasharray: 3 5;
-    stroke-opacity: 1;
-  }
+.cut path {
+  stroke: var(--wrong);
+  stroke-width: 1.5;
+  stroke-dasharray: 3 5;
+  stroke-opacity: 1;
+}
 
-  g path.grip {
-    stroke: transparent;
-    stroke-width: 26;
-    stroke-dasharray: none;
-    cursor: pointer;
-    pointer-events: stroke;
-  }
+g path.grip {
+  stroke: transparent;
+  stroke-width: 26;
+  stroke-dasharray: none;
+  cursor: pointer;
+  pointer-events: stroke;
+}
 
-  @media (hover: hover) {
-    g:hover path:not(.grip) {
-      stroke: var(--c-current);
-      stroke-width: 4;
-    }
+@media (hover: hover) {
+  g:hover path:not(.grip) {
+    stroke: var(--c-current);
+    stroke-width: 4;
   }
+}
 
-  .break {
-    position: absolute;
-    top: 0;
-    left: 0;
-    z-index: 2;
-    padding-inline: 5px;
-    background: var(--wrong);
-    border-radius: 1rem;
-    font-size: var(--text-label);
-    font-weight: 700;
-    line-height: 1.3;
-    white-space: nowrap;
-    color: var(--on-solid);
-    pointer-events: none;
-  }
+.break {
+  position: absolute;
+  top: 0;
+  left: 0;
+  z-index: 2;
+  padding-inline: 5px;
+  background: var(--wrong);
+  border-radius: 1rem;
+  font-size: var(--text-label);
+  font-weight: 700;
+  line-height: 1.3;
+  white-space: nowrap;
+  color: var(--on-solid);
+  pointer-events: none;
+}
 </style>

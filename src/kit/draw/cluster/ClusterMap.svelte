@@ -3,11 +3,13 @@
 // transfers that travel between them. It has no controls unless callbacks are passed; all controls
 // then share one tab stop.
 import type { Snippet } from 'svelte';
+import { rovingStop } from '../../ui/roving-stop.ts';
 import type { DatabaseState, TransactionName } from '../../worlds/database/state.ts';
+import type { Transfer } from '../../worlds/database/transfers.ts';
 import { leadersOf, nodeOf } from '../../worlds/projections/cluster.ts';
 import type { MessageView } from '../../worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../worlds/projections/cluster-node.ts';
-import type { Transfer } from '../../worlds/database/transfers.ts';
+import Machine from '../Server.svelte';
 import { accountRanges } from './balances.ts';
 import Cables from './Cables.svelte';
 import Client from './Client.svelte';
@@ -15,10 +17,8 @@ import CoordinatorLog from './CoordinatorLog.svelte';
 import { type Cargo, cargoOf } from './cargo.ts';
 import Flights from './Flights.svelte';
 import { COORDINATOR_WIDTH, type Place, placesOf, ROWS } from './layout.ts';
-import Machine from '../Server.svelte';
 import { machineName } from './names.ts';
 import Replicas, { type ReplicaName } from './Replicas.svelte';
-import { rovingStop } from '../../ui/roving-stop.ts';
 
 interface Props {
   state: DatabaseState;
@@ -124,7 +124,9 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     {warning}
     isLeader={!isDown && node.role === 'leader'}
     isSelected={menu && id === selected}
-    description="{isCoordinator ? 'Coordinator' : 'Storage server'} {machineName(id)}, {status}{warning ? `, ${warning}` : ''}"
+    description="{isCoordinator ? 'Coordinator' : 'Storage server'} {machineName(
+      id,
+    )}, {status}{warning ? `, ${warning}` : ''}"
     onselect={onselect && (() => onselect(id))}
   >
     {#if isCoordinator && insideCoordinator}
@@ -135,7 +137,17 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
       {@render inside(id)}
     {:else}
       {@const applied = database.storage.find((one) => one.node === id)?.applied ?? 0}
-      <Replicas node={id} {applied} {isDown} {ranges} {log} {accounts} {picked} {onpick} onplace={(to) => onplace?.(to)} />
+      <Replicas
+        node={id}
+        {applied}
+        {isDown}
+        {ranges}
+        {log}
+        {accounts}
+        {picked}
+        {onpick}
+        onplace={(to) => onplace?.(to)}
+      />
     {/if}
   </Machine>
 {/snippet}
@@ -153,15 +165,33 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     {@attach rovingStop}
   >
     <Cables {places} {leader} severed={cuts} {oncable} />
-    <Flights {messages} {places} {nowTicks} cargoOf={shownCargo} {isStill} {reusesElements} {onfollow} />
+    <Flights
+      {messages}
+      {places}
+      {nowTicks}
+      cargoOf={shownCargo}
+      {isStill}
+      {reusesElements}
+      {onfollow}
+    />
     <div class="clients">
       {#each clients as node (node)}
-        <div><Client {node} state={database} transfer={transfers.find(({ client }) => client === node)} /></div>
+        <div>
+          <Client
+            {node}
+            state={database}
+            transfer={transfers.find(({ client }) => client === node)}
+          />
+        </div>
       {/each}
     </div>
     <p class="tier" style:--top={ROWS.coordinators.top}>Coordinators</p>
     {#each coordinators.toSorted((a, b) => (places.get(a)?.x ?? 0) - (places.get(b)?.x ?? 0)) as id (id)}
-      <div class="coordinator" style:left="{(places.get(id)?.x ?? 0) - COORDINATOR_WIDTH / 2}%" style:width="{COORDINATOR_WIDTH}%">
+      <div
+        class="coordinator"
+        style:left="{(places.get(id)?.x ?? 0) - COORDINATOR_WIDTH / 2}%"
+        style:width="{COORDINATOR_WIDTH}%"
+      >
         {@render server(id, true)}
       </div>
     {/each}
@@ -176,72 +206,76 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 </div>
 
 <style>
-  .rows {
-    position: relative;
-    padding-top: var(--storage-top);
-  }
+.rows {
+  position: relative;
+  padding-top: var(--storage-top);
+}
 
-  .clients,
-  .storage {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
-    justify-items: center;
-  }
+.clients,
+.storage {
+  display: grid;
+  grid-auto-columns: minmax(0, 1fr);
+  grid-auto-flow: column;
+  justify-items: center;
+}
 
-  .clients {
-    position: absolute;
-    inset: 0 0 auto;
-    height: calc(var(--client-height) * var(--unit));
-  }
+.clients {
+  position: absolute;
+  inset: 0 0 auto;
+  height: calc(var(--client-height) * var(--unit));
+}
 
-  .clients > div {
-    width: min(100% - 4px, 9.5rem);
-  }
+.clients > div {
+  width: min(100% - 4px, 9.5rem);
+}
 
-  .coordinator {
-    position: absolute;
-    top: calc(var(--coordinator-top) * var(--unit));
-    height: calc(var(--coordinator-height) * var(--unit));
-  }
+.coordinator {
+  position: absolute;
+  top: calc(var(--coordinator-top) * var(--unit));
+  height: calc(var(--coordinator-height) * var(--unit));
+}
 
-  /* With fixed layers, the browser does not regroup the machines whenever a message passes one. */
-  .clients,
-  .coordinator,
-  .storage {
-    will-change: transform;
-  }
+/* With fixed layers, the browser does not regroup the machines whenever a message passes one. */
+.clients,
+.coordinator,
+.storage {
+  will-change: transform;
+}
 
-  .storage > div {
-    width: min(94%, 8.25rem);
-  }
+.storage > div {
+  width: min(94%, 8.25rem);
+}
 
-  .storage :global(.contents) {
-    container: machine / inline-size;
-  }
+.storage :global(.contents) {
+  container: machine / inline-size;
+}
 
-  /* The replicas are buttons too, so only its panel selects a storage server. */
-  .movable .storage {
-    --button-height: var(--target);
-    --panel-height: 2.5rem;
-  }
+/* The replicas are buttons too, so only its panel selects a storage server. */
+.movable .storage {
+  --button-height: var(--target);
+  --panel-height: 2.5rem;
+}
 
-  .tier,
-  .legend {
-    margin: 0;
-    font-size: var(--text-label);
-    line-height: 1.2;
-    color: var(--ink-soft);
-  }
+.tier,
+.legend {
+  margin: 0;
+  font-size: var(--text-label);
+  line-height: 1.2;
+  color: var(--ink-soft);
+}
 
-  .tier {
-    position: absolute;
-    top: calc(var(--top) * var(--unit) - 2rem);
-    text-shadow: 0 0 2px var(--surface), 0 0 2px var(--surface), 0 0 3px var(--surface), 0 0 3px var(--surface);
-    pointer-events: none;
-  }
+.tier {
+  position: absolute;
+  top: calc(var(--top) * var(--unit) - 2rem);
+  text-shadow:
+    0 0 2px var(--surface),
+    0 0 2px var(--surface),
+    0 0 3px var(--surface),
+    0 0 3px var(--surface);
+  pointer-events: none;
+}
 
-  .legend {
-    padding-top: 6px;
-  }
+.legend {
+  padding-top: 6px;
+}
 </style>

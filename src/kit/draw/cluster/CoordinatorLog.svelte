@@ -36,57 +36,57 @@ const timeLeft = $derived.by(() => {
 </div>
 
 <style>
-  .inside {
-    display: grid;
-    align-content: space-evenly;
-    height: 100%;
-    padding-inline: 0.45em;
-    contain: strict;
-    text-align: center;
-  }
+.inside {
+  display: grid;
+  align-content: space-evenly;
+  height: 100%;
+  padding-inline: 0.45em;
+  contain: strict;
+  text-align: center;
+}
 
-  [data-role='leader'] {
-    font-weight: 700;
-  }
+[data-role='leader'] {
+  font-weight: 700;
+}
 
-  [data-role='candidate'] {
-    font-weight: 700;
-    color: var(--r-candidate);
-  }
+[data-role='candidate'] {
+  font-weight: 700;
+  color: var(--r-candidate);
+}
 
-  .log {
-    display: grid;
-    grid-template-columns: repeat(6, 1fr);
-    gap: 2px;
-    height: 0.75em;
-  }
+.log {
+  display: grid;
+  grid-template-columns: repeat(6, 1fr);
+  gap: 2px;
+  height: 0.75em;
+}
 
-  .timer {
-    height: 0.75em;
-    overflow: hidden;
-    border: 1px solid var(--r-candidate);
-    border-radius: 1em;
-  }
+.timer {
+  height: 0.75em;
+  overflow: hidden;
+  border: 1px solid var(--r-candidate);
+  border-radius: 1em;
+}
 
-  .timer div {
-    height: 100%;
-    background: var(--r-candidate);
-    transform-origin: left;
-    will-change: transform;
-  }
+.timer div {
+  height: 100%;
+  background: var(--r-candidate);
+  transform-origin: left;
+  will-change: transform;
+}
 
-  i {
-    background: var(--f-value);
-    border: 1px dashed var(--x-intent);
-    border-radius: 2px;
-  }
+i {
+  background: var(--f-value);
+  border: 1px dashed var(--x-intent);
+  border-radius: 2px;
+}
 
-  .committed {
-    background: var(--x-committed);
-    border: 0;
-  }
+.committed {
+  background: var(--x-committed);
+  border: 0;
+}
 
-  [data-role='down'] + .log {
-    opacity: 0.3;
-  }
+[data-role='down'] + .log {
+  opacity: 0.3;
+}
 </style>

@@ -115,97 +115,101 @@ function follow(flight: Flight | undefined): void {
       data-cargo={model.cargo.kind}
       aria-hidden="true"
       style:transform={reusesElements ? undefined : transformAt(positionOf(model))}
-      onclick={() => follow(sprites[place]?.flight)}>{model.cargo.label}</span
+      onclick={() => follow(sprites[place]?.flight)}
     >
+      {model.cargo.label}
+    </span>
   {/each}
 {/snippet}
 
-<div class="layer" bind:contentRect={box} {@attach moves(() => behind)}>{@render marks(behind)}</div>
+<div class="layer" bind:contentRect={box} {@attach moves(() => behind)}>
+  {@render marks(behind)}
+</div>
 <div class="layer front" {@attach moves(() => inFront)}>{@render marks(inFront)}</div>
 
 <style>
-  /* Containment keeps a new message from restyling or laying out the machines. */
-  .layer {
-    position: absolute;
-    inset: 0 0 auto;
-    height: var(--storage-top);
-    contain: size layout style;
-    pointer-events: none;
-    will-change: transform;
-  }
+/* Containment keeps a new message from restyling or laying out the machines. */
+.layer {
+  position: absolute;
+  inset: 0 0 auto;
+  height: var(--storage-top);
+  contain: size layout style;
+  pointer-events: none;
+  will-change: transform;
+}
 
-  .front {
-    z-index: 3;
-  }
+.front {
+  z-index: 3;
+}
 
-  .flight {
-    position: absolute;
-    top: 0;
-    left: 0;
-    box-sizing: border-box;
-    min-width: 1.75rem;
-    padding-inline: 3px;
-    border: 2px solid transparent;
-    border-radius: 1rem;
-    font-size: var(--text-label);
-    font-weight: 700;
-    line-height: 1.5rem;
-    text-align: center;
-    white-space: nowrap;
-    pointer-events: none;
-    will-change: transform;
-  }
+.flight {
+  position: absolute;
+  top: 0;
+  left: 0;
+  box-sizing: border-box;
+  min-width: 1.75rem;
+  padding-inline: 3px;
+  border: 2px solid transparent;
+  border-radius: 1rem;
+  font-size: var(--text-label);
+  font-weight: 700;
+  line-height: 1.5rem;
+  text-align: center;
+  white-space: nowrap;
+  pointer-events: none;
+  will-change: transform;
+}
 
-  .followable {
-    cursor: zoom-in;
-    pointer-events: auto;
-  }
+.followable {
+  cursor: zoom-in;
+  pointer-events: auto;
+}
 
-  [data-cargo='pending'] {
-    background: var(--f-value);
-    border-color: var(--x-intent);
-    color: var(--f-value-ink);
-  }
+[data-cargo='pending'] {
+  background: var(--f-value);
+  border-color: var(--x-intent);
+  color: var(--f-value-ink);
+}
 
-  [data-cargo='committed'] {
-    background: var(--x-committed);
-    color: var(--on-solid);
-  }
+[data-cargo='committed'] {
+  background: var(--x-committed);
+  color: var(--on-solid);
+}
 
-  [data-cargo='aborted'] {
-    background: var(--surface);
-    border-color: var(--wrong);
-    color: var(--wrong);
-  }
+[data-cargo='aborted'] {
+  background: var(--surface);
+  border-color: var(--wrong);
+  color: var(--wrong);
+}
 
-  [data-cargo='vote'] {
-    background: var(--r-candidate);
-    border-radius: var(--radius);
-    line-height: 1.1rem;
-    color: var(--on-solid);
-  }
+[data-cargo='vote'] {
+  background: var(--r-candidate);
+  border-radius: var(--radius);
+  line-height: 1.1rem;
+  color: var(--on-solid);
+}
 
-  [data-cargo='copy'] {
-    background: var(--c-volatile);
-    border-radius: var(--radius);
-    line-height: 1.1rem;
-    color: var(--on-solid);
-  }
+[data-cargo='copy'] {
+  background: var(--c-volatile);
+  border-radius: var(--radius);
+  line-height: 1.1rem;
+  color: var(--on-solid);
+}
 
-  .flight:empty {
-    width: 10px;
-    min-width: 0;
-    height: 10px;
-    padding: 0;
-  }
+.flight:empty {
+  width: 10px;
+  min-width: 0;
+  height: 10px;
+  padding: 0;
+}
 
-  [data-cargo='read'] {
-    background: var(--surface);
-    border-color: var(--s-replicated);
-  }
+[data-cargo='read'] {
+  background: var(--surface);
+  border-color: var(--s-replicated);
+}
 
-  [data-cargo='housekeeping'] {
-    background: var(--ink-soft);
-    background-clip: padding-box;
-  }
+[data-cargo='housekeeping'] {
+  background: var(--ink-soft);
+  background-clip: padding-box;
+}
 </style>

@@ -63,7 +63,10 @@ const marks = $derived.by(() => {
       <path d="M{rateLine}" />
     {/if}
   </svg>
-  <p class="latency"><span>Latency</span> <b>{rate >= 0.5 && latencyMs ? `${latencyMs.toFixed(0)} ms` : 'no commits'}</b></p>
+  <p class="latency">
+    <span>Latency</span>
+    <b>{rate >= 0.5 && latencyMs ? `${latencyMs.toFixed(0)} ms` : 'no commits'}</b>
+  </p>
   <svg class="latency" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true">
     <path d={latencyBars} />
   </svg>
@@ -76,120 +79,120 @@ const marks = $derived.by(() => {
 </div>
 
 <style>
+.chart {
+  display: grid;
+  grid-template: 1.1rem 1fr 1fr / 6rem minmax(0, 1fr);
+  gap: 2px var(--space-2);
+  height: 6rem;
+  contain: strict;
+  font-size: var(--text-label);
+  line-height: 1.2;
+}
+
+.rate {
+  grid-row: 2;
+  color: var(--x-committed);
+}
+
+.latency {
+  grid-row: 3;
+  color: var(--s-replicated);
+}
+
+p {
+  display: grid;
+  grid-column: 1;
+  align-self: end;
+  margin: 0;
+  white-space: nowrap;
+}
+
+p span {
+  color: var(--ink-soft);
+}
+
+svg {
+  grid-column: 2;
+  width: 100%;
+  height: 100%;
+  min-height: 0;
+  overflow: visible;
+  border-bottom: 1px solid var(--line-strong);
+}
+
+path {
+  fill: none;
+  stroke: currentColor;
+  stroke-width: 2;
+  stroke-linejoin: round;
+  vector-effect: non-scaling-stroke;
+}
+
+.area {
+  fill: currentColor;
+  fill-opacity: 0.16;
+  stroke: none;
+}
+
+.marks {
+  position: relative;
+  grid-area: 1 / 2 / -1;
+}
+
+.mark,
+.cursor {
+  position: absolute;
+  inset-block: 0;
+}
+
+.mark {
+  padding-right: 4px;
+  border-right: var(--stroke) dashed var(--wrong);
+  font-size: var(--text-min);
+  font-weight: 600;
+  white-space: nowrap;
+  color: var(--wrong);
+}
+
+.mark:empty {
+  top: 1.1rem;
+}
+
+.cursor {
+  border-left: 2px solid var(--c-current);
+}
+
+/* In the side panel, each label is above its plot. */
+@container figure (width >= 48rem) {
   .chart {
-    display: grid;
-    grid-template: 1.1rem 1fr 1fr / 6rem minmax(0, 1fr);
-    gap: 2px var(--space-2);
-    height: 6rem;
-    contain: strict;
-    font-size: var(--text-label);
-    line-height: 1.2;
-  }
-
-  .rate {
-    grid-row: 2;
-    color: var(--x-committed);
-  }
-
-  .latency {
-    grid-row: 3;
-    color: var(--s-replicated);
+    grid-template: 1.1rem auto 1fr auto 1fr / minmax(0, 1fr);
+    height: 100%;
+    min-height: 12rem;
   }
 
   p {
-    display: grid;
-    grid-column: 1;
-    align-self: end;
-    margin: 0;
-    white-space: nowrap;
+    z-index: 1;
+    display: block;
+    justify-self: start;
+    padding-top: 2px;
+    background: var(--surface);
   }
 
-  p span {
-    color: var(--ink-soft);
-  }
-
-  svg {
-    grid-column: 2;
-    width: 100%;
-    height: 100%;
-    min-height: 0;
-    overflow: visible;
-    border-bottom: 1px solid var(--line-strong);
-  }
-
-  path {
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 2;
-    stroke-linejoin: round;
-    vector-effect: non-scaling-stroke;
-  }
-
-  .area {
-    fill: currentColor;
-    fill-opacity: 0.16;
-    stroke: none;
-  }
-
+  svg,
   .marks {
-    position: relative;
-    grid-area: 1 / 2 / -1;
+    grid-column: 1;
   }
 
-  .mark,
-  .cursor {
-    position: absolute;
-    inset-block: 0;
+  svg.rate {
+    grid-row: 3;
   }
 
-  .mark {
-    padding-right: 4px;
-    border-right: var(--stroke) dashed var(--wrong);
-    font-size: var(--text-min);
-    font-weight: 600;
-    white-space: nowrap;
-    color: var(--wrong);
+  p.latency {
+    grid-row: 4;
   }
 
-  .mark:empty {
-    top: 1.1rem;
+  svg.latency {
+    grid-row: 5;
   }
-
-  .cursor {
-    border-left: 2px solid var(--c-current);
-  }
-
-  /* In the side panel, each label is above its plot. */
-  @container figure (width >= 48rem) {
-    .chart {
-      grid-template: 1.1rem auto 1fr auto 1fr / minmax(0, 1fr);
-      height: 100%;
-      min-height: 12rem;
-    }
-
-    p {
-      z-index: 1;
-      display: block;
-      justify-self: start;
-      padding-top: 2px;
-      background: var(--surface);
-    }
-
-    svg,
-    .marks {
-      grid-column: 1;
-    }
-
-    svg.rate {
-      grid-row: 3;
-    }
-
-    p.latency {
-      grid-row: 4;
-    }
-
-    svg.latency {
-      grid-row: 5;
-    }
-  }
+}
 </style>

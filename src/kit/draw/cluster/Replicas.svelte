@@ -7,66 +7,70 @@ export interface ReplicaName {
 </script>
 
 <script lang="ts">
-  // The inside of a storage server: a slot for each range, with the balances of the ranges that it
-  // holds. A replica can be dragged to an empty slot, or selected and then placed there.
-  import type { DatabaseState } from '../../worlds/database/state.ts';
-  import { type AccountRange, balanceAt, lastWritten } from './balances.ts';
-  import { accountName, machineName } from './names.ts';
+// The inside of a storage server: a slot for each range, with the balances of the ranges that it
+// holds. A replica can be dragged to an empty slot, or selected and then placed there.
+import type { DatabaseState } from '../../worlds/database/state.ts';
+import { type AccountRange, balanceAt, lastWritten } from './balances.ts';
+import { accountName, machineName } from './names.ts';
 
-  interface Props {
-    node: number;
-    /** The newest version that this server has applied. */
-    applied: number;
-    isDown: boolean;
-    ranges: readonly AccountRange[];
-    log: DatabaseState['log'];
-    accounts: DatabaseState['accounts'];
-    picked: ReplicaName | undefined;
-    onpick?: ((replica: ReplicaName | undefined) => void) | undefined;
-    /** Moves the picked replica to this server. */
-    onplace: (node: number) => void;
-  }
-  let { node, applied, isDown, ranges, log, accounts, picked, onpick, onplace }: Props = $props();
+interface Props {
+  node: number;
+  /** The newest version that this server has applied. */
+  applied: number;
+  isDown: boolean;
+  ranges: readonly AccountRange[];
+  log: DatabaseState['log'];
+  accounts: DatabaseState['accounts'];
+  picked: ReplicaName | undefined;
+  onpick?: ((replica: ReplicaName | undefined) => void) | undefined;
+  /** Moves the picked replica to this server. */
+  onplace: (node: number) => void;
+}
+let { node, applied, isDown, ranges, log, accounts, picked, onpick, onplace }: Props = $props();
 
-  /** With more accounts than this, each range shows only its first two. */
-  const ACCOUNTS_MAX = 12;
-  const DRAG_MIN_PX = 8;
+/** With more accounts than this, each range shows only its first two. */
+const ACCOUNTS_MAX = 12;
+const DRAG_MIN_PX = 8;
 
-  const fresh = $derived(isDown ? [] : lastWritten(log, applied));
-  const isCrowded = $derived(Object.keys(accounts).length > ACCOUNTS_MAX);
+const fresh = $derived(isDown ? [] : lastWritten(log, applied));
+const isCrowded = $derived(Object.keys(accounts).length > ACCOUNTS_MAX);
 
-  let drag: { start: string; fromPx: number; byPx: number } | undefined = $state();
-  /** Suppresses the click that ends a drag. */
-  let wasDragged = false;
+let drag: { start: string; fromPx: number; byPx: number } | undefined = $state();
+/** Suppresses the click that ends a drag. */
+let wasDragged = false;
 
-  function onpointerdown(event: PointerEvent & { currentTarget: HTMLElement }, start: string): void {
-    event.currentTarget.setPointerCapture(event.pointerId);
-    drag = { start, fromPx: event.clientX, byPx: 0 };
-    wasDragged = false;
-  }
+function onpointerdown(event: PointerEvent & { currentTarget: HTMLElement }, start: string): void {
+  event.currentTarget.setPointerCapture(event.pointerId);
+  drag = { start, fromPx: event.clientX, byPx: 0 };
+  wasDragged = false;
+}
 
-  function onpointermove({ clientX }: PointerEvent): void {
-    if (!drag || (!wasDragged && Math.abs(clientX - drag.fromPx) < DRAG_MIN_PX)) return;
-    if (!wasDragged) onpick?.({ node, start: drag.start });
-    wasDragged = true;
-    drag.byPx = clientX - drag.fromPx;
-  }
+function onpointermove({ clientX }: PointerEvent): void {
+  if (!drag || (!wasDragged && Math.abs(clientX - drag.fromPx) < DRAG_MIN_PX)) return;
+  if (!wasDragged) onpick?.({ node, start: drag.start });
+  wasDragged = true;
+  drag.byPx = clientX - drag.fromPx;
+}
 
-  function onpointerup({ clientX, currentTarget }: PointerEvent & { currentTarget: HTMLElement }): void {
-    drag = undefined;
-    if (!wasDragged) return;
-    const slots = currentTarget.closest('.machine-map')?.querySelectorAll<HTMLElement>('[data-place]') ?? [];
-    const target = [...slots].find((slot) => {
-      const { left, right } = slot.getBoundingClientRect();
-      return left <= clientX && clientX <= right;
-    });
-    if (target) onplace(Number(target.dataset.place));
-    else onpick?.(undefined);
-  }
+function onpointerup({
+  clientX,
+  currentTarget,
+}: PointerEvent & { currentTarget: HTMLElement }): void {
+  drag = undefined;
+  if (!wasDragged) return;
+  const slots =
+    currentTarget.closest('.machine-map')?.querySelectorAll<HTMLElement>('[data-place]') ?? [];
+  const target = [...slots].find((slot) => {
+    const { left, right } = slot.getBoundingClientRect();
+    return left <= clientX && clientX <= right;
+  });
+  if (target) onplace(Number(target.dataset.place));
+  else onpick?.(undefined);
+}
 
-  function onclick({ detail }: MouseEvent, start: string, isPicked: boolean): void {
-    if (!wasDragged || detail === 0) onpick?.(isPicked ? undefined : { node, start });
-  }
+function onclick({ detail }: MouseEvent, start: string, isPicked: boolean): void {
+  if (!wasDragged || detail === 0) onpick?.(isPicked ? undefined : { node, start });
+}
 </script>
 
 <div class="slots" class:down={isDown}>
@@ -111,138 +115,140 @@ export interface ReplicaName {
           tabindex="-1"
           data-place={node}
           aria-label="Move here: {name} to {machineName(node)}"
-          onclick={() => onplace(node)}>Move here</button
+          onclick={() => onplace(node)}
         >
+          Move here
+        </button>
       {/if}
     </div>
   {/each}
 </div>
 
 <style>
-  .slots {
-    display: grid;
-    gap: 2px;
-    padding: 2px;
-  }
+.slots {
+  display: grid;
+  gap: 2px;
+  padding: 2px;
+}
 
-  .slot {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    height: max(1.75rem, var(--lines) * 1.25rem + 4px);
-    border-radius: 4px;
-    outline: 1px dotted var(--line);
-    outline-offset: -1px;
-  }
+.slot {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  height: max(1.75rem, var(--lines) * 1.25rem + 4px);
+  border-radius: 4px;
+  outline: 1px dotted var(--line);
+  outline-offset: -1px;
+}
 
-  .replica {
-    position: relative;
-    z-index: 1;
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    align-content: center;
-    padding-inline: 1px;
-    contain: size layout;
-    background: var(--f-key);
-    border-radius: 4px;
-    color: var(--f-key-ink);
-  }
+.replica {
+  position: relative;
+  z-index: 1;
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  align-content: center;
+  padding-inline: 1px;
+  contain: size layout;
+  background: var(--f-key);
+  border-radius: 4px;
+  color: var(--f-key-ink);
+}
 
-  [data-tint='1'] {
-    background: var(--f-sequence);
-    color: var(--f-sequence-ink);
-  }
+[data-tint='1'] {
+  background: var(--f-sequence);
+  color: var(--f-sequence-ink);
+}
 
-  [data-tint='2'] {
-    background: var(--f-checksum);
-    color: var(--f-checksum-ink);
-  }
+[data-tint='2'] {
+  background: var(--f-checksum);
+  color: var(--f-checksum-ink);
+}
 
-  [data-tint='3'] {
-    background: var(--f-header);
-    color: var(--f-header-ink);
-  }
+[data-tint='3'] {
+  background: var(--f-header);
+  color: var(--f-header-ink);
+}
 
-  .down .replica {
-    background: none;
-    color: var(--ink-soft);
-  }
+.down .replica {
+  background: none;
+  color: var(--ink-soft);
+}
 
-  .picked {
-    z-index: 3;
-    outline: 3px solid var(--c-current);
-  }
+.picked {
+  z-index: 3;
+  outline: 3px solid var(--c-current);
+}
 
+p {
+  display: flex;
+  justify-content: space-between;
+  margin: 0;
+  padding-inline: 6%;
+  border-radius: 3px;
+  line-height: 1.25rem;
+  white-space: nowrap;
+}
+
+b {
+  font-weight: 600;
+  font-variant-numeric: tabular-nums;
+}
+
+@container machine (width > 4.5rem) {
+  b::before {
+    content: '$';
+  }
+}
+
+@container machine (width < 3.5rem) {
   p {
-    display: flex;
-    justify-content: space-between;
-    margin: 0;
-    padding-inline: 6%;
-    border-radius: 3px;
-    line-height: 1.25rem;
-    white-space: nowrap;
-  }
-
-  b {
-    font-weight: 600;
-    font-variant-numeric: tabular-nums;
-  }
-
-  @container machine (width > 4.5rem) {
-    b::before {
-      content: '$';
-    }
-  }
-
-  @container machine (width < 3.5rem) {
-    p {
-      padding-inline: 0;
-      font-size: var(--text-min);
-      letter-spacing: -0.04em;
-    }
-  }
-
-  .fresh {
-    background: var(--x-committed);
-    color: var(--on-solid);
-  }
-
-  .replica button {
-    position: absolute;
-    inset: 0;
-    padding: 0;
-    background: none;
-    border: 0;
-    border-radius: 4px;
-    cursor: grab;
-    touch-action: pan-y;
-  }
-
-  .replica button:hover {
-    outline: 2px solid var(--c-current);
-  }
-
-  .copying,
-  .target {
-    display: grid;
-    place-content: center;
-    padding: 0;
-    border-radius: 4px;
+    padding-inline: 0;
     font-size: var(--text-min);
-    line-height: 1.1;
+    letter-spacing: -0.04em;
   }
+}
 
-  .copying {
-    background: var(--c-volatile-wash);
-    border: var(--stroke) dashed var(--c-volatile);
-    color: var(--c-volatile);
-  }
+.fresh {
+  background: var(--x-committed);
+  color: var(--on-solid);
+}
 
-  .target {
-    position: relative;
-    z-index: 2;
-    background: var(--accent-wash);
-    border: 2px dashed var(--c-current);
-    font-weight: 600;
-    cursor: pointer;
-  }
+.replica button {
+  position: absolute;
+  inset: 0;
+  padding: 0;
+  background: none;
+  border: 0;
+  border-radius: 4px;
+  cursor: grab;
+  touch-action: pan-y;
+}
+
+.replica button:hover {
+  outline: 2px solid var(--c-current);
+}
+
+.copying,
+.target {
+  display: grid;
+  place-content: center;
+  padding: 0;
+  border-radius: 4px;
+  font-size: var(--text-min);
+  line-height: 1.1;
+}
+
+.copying {
+  background: var(--c-volatile-wash);
+  border: var(--stroke) dashed var(--c-volatile);
+  color: var(--c-volatile);
+}
+
+.target {
+  position: relative;
+  z-index: 2;
+  background: var(--accent-wash);
+  border: 2px dashed var(--c-current);
+  font-weight: 600;
+  cursor: pointer;
+}
 </style>

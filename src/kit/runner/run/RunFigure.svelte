@@ -2,12 +2,12 @@
 // A figure that steps through a failed run of the reader's program, showing each disk operation and
 // console message with the line of code that caused it.
 import { onMount } from 'svelte';
-import type { EngineEvent, Recorded } from '../../engine.ts';
 import FileLanes from '../../draw/FileLanes.svelte';
 import { currentBytes, currentSegment } from '../../draw/file-lanes.ts';
+import type { EngineEvent, Recorded } from '../../engine.ts';
+import { Player, type PlayerOf } from '../../play/player.svelte.ts';
 import Figure from '../../ui/Figure.svelte';
 import Lazy from '../../ui/Lazy.svelte';
-import { Player, type PlayerOf } from '../../play/player.svelte.ts';
 import { bytesOf, conceptAt } from '../../worlds/projections/files.ts';
 import type { RecordedRun } from '../recorded-run.ts';
 import RunOutput from './RunOutput.svelte';
@@ -65,7 +65,9 @@ onMount(() => {
       <p class="source">
         {#if line !== undefined}
           <span>line {line}</span>
-          <code data-now={player.entry?.event.line === undefined ? undefined : ''}>{lines[line - 1]?.trim()}</code>
+          <code data-now={player.entry?.event.line === undefined ? undefined : ''}>
+            {lines[line - 1]?.trim()}
+          </code>
         {/if}
       </p>
       <FileLanes
@@ -101,42 +103,42 @@ onMount(() => {
 {/snippet}
 
 <style>
-  .run :global(.figure) {
-    margin-block: var(--space-3) 0;
-  }
+.run :global(.figure) {
+  margin-block: var(--space-3) 0;
+}
 
-  .source {
-    display: grid;
-    grid-template-columns: min(5.5rem, 20%) minmax(0, 1fr);
-    align-items: center;
-    min-height: 3.25rem; /* two lines, so that the files rarely move when a line wraps */
-    margin: 0 0 var(--space-4);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.source {
+  display: grid;
+  grid-template-columns: min(5.5rem, 20%) minmax(0, 1fr);
+  align-items: center;
+  min-height: 3.25rem; /* two lines, so that the files rarely move when a line wraps */
+  margin: 0 0 var(--space-4);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .source code {
-    padding: var(--space-1) var(--space-2);
-    background: none;
-    border: 0;
-    border-inline-start: 3px solid var(--line);
-    font-family: var(--font-mono);
-    font-size: 0.875rem;
-    color: var(--ink-soft);
-    overflow-wrap: anywhere;
-    white-space: pre-wrap;
-  }
+.source code {
+  padding: var(--space-1) var(--space-2);
+  background: none;
+  border: 0;
+  border-inline-start: 3px solid var(--line);
+  font-family: var(--font-mono);
+  font-size: 0.875rem;
+  color: var(--ink-soft);
+  overflow-wrap: anywhere;
+  white-space: pre-wrap;
+}
 
-  .source code[data-now] {
-    background: var(--accent-wash);
-    border-color: var(--c-current);
-    color: var(--ink);
-  }
+.source code[data-now] {
+  background: var(--accent-wash);
+  border-color: var(--c-current);
+  color: var(--ink);
+}
 
-  .name {
-    margin: 0 0 var(--space-2);
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-weight: 600;
-  }
+.name {
+  margin: 0 0 var(--space-2);
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-weight: 600;
+}
 </style>

@@ -46,45 +46,45 @@ $effect(() => {
 {/if}
 
 <style>
-  .title {
-    margin: var(--space-3) 0 var(--space-1);
-    font-size: var(--text-label);
-    font-weight: 600;
-  }
+.title {
+  margin: var(--space-3) 0 var(--space-1);
+  font-size: var(--text-label);
+  font-weight: 600;
+}
 
-  ol {
-    position: relative;
-    max-height: 12rem;
-    padding: 0;
-    margin: 0;
-    overflow-y: auto;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-    list-style: none;
-  }
+ol {
+  position: relative;
+  max-height: 12rem;
+  padding: 0;
+  margin: 0;
+  overflow-y: auto;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+  list-style: none;
+}
 
-  li {
-    display: grid;
-    grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
-    gap: var(--space-2);
-    padding: var(--space-1) var(--space-2);
-    margin: 0;
-    border-inline-start: 3px solid transparent;
-    overflow-wrap: anywhere;
-  }
+li {
+  display: grid;
+  grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+  gap: var(--space-2);
+  padding: var(--space-1) var(--space-2);
+  margin: 0;
+  border-inline-start: 3px solid transparent;
+  overflow-wrap: anywhere;
+}
 
-  li[data-played] {
-    border-color: var(--line);
-    color: var(--ink);
-  }
+li[data-played] {
+  border-color: var(--line);
+  color: var(--ink);
+}
 
-  li[aria-current] {
-    background: var(--accent-wash);
-    border-color: var(--c-current);
-  }
+li[aria-current] {
+  background: var(--accent-wash);
+  border-color: var(--c-current);
+}
 
-  samp {
-    font-family: var(--font-mono);
-    white-space: pre-wrap;
-  }
+samp {
+  font-family: var(--font-mono);
+  white-space: pre-wrap;
+}
 </style>

@@ -71,8 +71,10 @@ const SAID = { none: 'no replica', serves: 'has a replica', joins: 'is being cop
         type="button"
         style:grid-column={index + 2}
         aria-label="Split the range before {nameOf(key)}"
-        onclick={() => oncut(key)}>{nameOf(key)}</button
+        onclick={() => oncut(key)}
       >
+        {nameOf(key)}
+      </button>
     {:else}
       <span class="key" style:grid-column={index + 2}>{nameOf(key)}</span>
     {/if}
@@ -119,93 +121,94 @@ const SAID = { none: 'no replica', serves: 'has a replica', joins: 'is being cop
 </div>
 
 <style>
-  .line {
-    display: grid;
-    grid-template-rows: minmax(1.6rem, auto) repeat(var(--servers), 1.6rem);
-    grid-template-columns: var(--names, max-content) repeat(var(--columns), minmax(0, 1fr));
-    align-items: center;
-    font-size: var(--text-label);
-  }
+.line {
+  display: grid;
+  grid-template-rows: minmax(1.6rem, auto) repeat(var(--servers), 1.6rem);
+  grid-template-columns: var(--names, max-content) repeat(var(--columns), minmax(0, 1fr));
+  align-items: center;
+  font-size: var(--text-label);
+}
 
-  .line:has(button.copy) {
-    grid-template-rows: minmax(var(--target), auto) repeat(var(--servers), var(--target));
-  }
+.line:has(button.copy) {
+  grid-template-rows: minmax(var(--target), auto) repeat(var(--servers), var(--target));
+}
 
-  .key {
-    grid-row: 1;
-    align-self: end;
-    min-width: 0;
-    padding: 0 0 var(--space-1);
-    overflow: hidden;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    text-align: center;
-    text-overflow: ellipsis;
-    color: var(--ink-soft);
-  }
+.key {
+  grid-row: 1;
+  align-self: end;
+  min-width: 0;
+  padding: 0 0 var(--space-1);
+  overflow: hidden;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  text-align: center;
+  text-overflow: ellipsis;
+  color: var(--ink-soft);
+}
 
-  button.key {
-    align-self: stretch;
-    background: none;
-    border: 0;
-    border-block-end: 2px dotted var(--line-strong);
-    cursor: pointer;
-    color: var(--ink);
-  }
+button.key {
+  align-self: stretch;
+  background: none;
+  border: 0;
+  border-block-end: 2px dotted var(--line-strong);
+  cursor: pointer;
+  color: var(--ink);
+}
 
-  .server {
-    grid-column: 1;
-    padding-inline-end: var(--space-3);
-    white-space: nowrap;
-  }
+.server {
+  grid-column: 1;
+  padding-inline-end: var(--space-3);
+  white-space: nowrap;
+}
 
-  .server[data-down] {
-    text-decoration: line-through;
-    color: var(--ink-soft);
-  }
+.server[data-down] {
+  text-decoration: line-through;
+  color: var(--ink-soft);
+}
 
-  .cut {
-    grid-row: 1 / -1;
-    align-self: stretch;
-    justify-self: start;
-    border-inline-start: 2px solid var(--ink);
-  }
+.cut {
+  grid-row: 1 / -1;
+  align-self: stretch;
+  justify-self: start;
+  border-inline-start: 2px solid var(--ink);
+}
 
-  .copy {
-    --tone: var(--s-replicated);
-    z-index: 1;
-    align-self: stretch;
-    min-width: 0;
-    margin: 3px 3px 3px 5px;
-    padding: 0;
-    background: none;
-    border: 0;
-  }
+.copy {
+  --tone: var(--s-replicated);
+  z-index: 1;
+  align-self: stretch;
+  min-width: 0;
+  margin: 3px 3px 3px 5px;
+  padding: 0;
+  background: none;
+  border: 0;
+}
 
-  .copy:is([data-state='serves'], [data-state='joins']) {
-    background: linear-gradient(var(--tone), var(--tone)) 0 / calc(var(--part) * 100%) 100% no-repeat border-box;
-    border: 2px solid var(--tone);
-  }
+.copy:is([data-state='serves'], [data-state='joins']) {
+  background: linear-gradient(var(--tone), var(--tone)) 0 / calc(var(--part) * 100%) 100% no-repeat
+    border-box;
+  border: 2px solid var(--tone);
+}
 
-  .copy[data-state='joins'] {
-    border-style: dashed;
-  }
+.copy[data-state='joins'] {
+  border-style: dashed;
+}
 
-  .copy[data-down] {
-    --tone: var(--c-lost);
-    opacity: 0.5;
-  }
+.copy[data-down] {
+  --tone: var(--c-lost);
+  opacity: 0.5;
+}
 
-  button.copy {
-    cursor: pointer;
-  }
+button.copy {
+  cursor: pointer;
+}
 
-  button.copy[data-state='none']:hover {
-    border: 2px dotted var(--line-strong);
-  }
+button.copy[data-state='none']:hover {
+  border: 2px dotted var(--line-strong);
+}
 
-  .copy[aria-pressed='true'] {
-    outline: 2.5px solid var(--c-current);
-    outline-offset: 1px;
-  }
+.copy[aria-pressed='true'] {
+  outline: 2.5px solid var(--c-current);
+  outline-offset: 1px;
+}
 </style>

@@ -46,9 +46,12 @@ const ago = (version: number) => Math.max(0, newest - version);
 </script>
 
 {#snippet wordsOf({ readVersion, end }: TapeTransaction)}
-  <span class="read">{readVersion === 0 ? 'read nothing' : `read as of ${readVersion}`}</span>{#if end && end.outcome !== 'read'}<span
-      class="read">,&nbsp;</span
-    >{end.outcome === 'refused' ? 'aborted' : end.outcome} at {end.version}{/if}
+  <span class="read">
+    {readVersion === 0 ? 'read nothing' : `read as of ${readVersion}`}
+  </span>{#if end && end.outcome !== 'read'}<span class="read">,&nbsp;</span>{end.outcome ===
+    'refused'
+      ? 'aborted'
+      : end.outcome} at {end.version}{/if}
 {/snippet}
 
 <div class="tape">
@@ -98,180 +101,180 @@ const ago = (version: number) => Math.max(0, newest - version);
 </div>
 
 <style>
-  .tape {
-    --cell: 4rem;
+.tape {
+  --cell: 4rem;
 
-    position: relative;
-    overflow: hidden;
-    font-size: var(--text-label);
+  position: relative;
+  overflow: hidden;
+  font-size: var(--text-label);
+}
+
+ul,
+ol {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+
+li {
+  margin: 0;
+}
+
+.entries {
+  position: relative;
+  height: 3.25rem;
+  background: var(--band);
+  border-block: 1px solid var(--line-strong);
+}
+
+.entries li {
+  position: absolute;
+  inset-block: 0.25rem;
+  right: 0;
+  width: var(--cell);
+  padding-inline: 2px;
+  transform: translateX(calc(var(--ago) * var(--cell) * -1));
+}
+
+.box {
+  display: grid;
+  align-content: center;
+  height: 100%;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  line-height: 1.3;
+  text-align: center;
+}
+
+.box:not([data-concept]) {
+  border-color: var(--line-strong);
+  color: var(--ink-soft);
+}
+
+.version {
+  font-weight: 700;
+}
+
+.label {
+  overflow: hidden;
+  font-family: var(--font-ui);
+  white-space: nowrap;
+}
+
+.box[data-concept='aborted'] .label {
+  text-decoration: line-through;
+}
+
+.transactions li {
+  position: relative;
+  height: 1.6rem;
+}
+
+/* Runs from the end of the read version to the middle of the deciding entry. */
+.span {
+  position: absolute;
+  inset-block: 0.75rem 0;
+  right: calc((var(--until) + 0.5) * var(--cell));
+  width: calc((var(--since) - var(--until) - 0.5) * var(--cell));
+  border: 2px solid var(--x-committed);
+  border-block-end: 0;
+}
+
+li[data-outcome='open'] .span {
+  right: 0;
+  width: calc(var(--since) * var(--cell));
+  border-color: var(--ink-soft);
+  border-inline-end: 0;
+  border-block-start-style: dashed;
+}
+
+li[data-outcome='refused'] .span {
+  border-color: var(--c-corrupt);
+  border-block-start-style: dotted;
+}
+
+/* A read-only transaction is a single point. */
+li[data-outcome='read'] .span {
+  right: calc(var(--since) * var(--cell));
+  width: 2px;
+  border-block: 0;
+  border-inline-end: 0;
+}
+
+.words {
+  position: absolute;
+  right: calc(var(--since) * var(--cell) + 0.4rem);
+  z-index: 1;
+  line-height: 1.6rem;
+  white-space: nowrap;
+}
+
+li[data-words='after'] .words {
+  right: auto;
+  --from: calc(100% - (var(--until) + 0.4) * var(--cell));
+
+  /* Move the label out of view together with its line, so that it is never clipped. */
+  left: min(var(--from), var(--from) * 1000);
+}
+
+li[data-words='inside'] .words {
+  right: calc((var(--until) + 0.8) * var(--cell));
+  padding-inline: 0.3rem;
+  background: var(--surface);
+}
+
+/* Narrow figures omit the read version, because the start of the line also shows it. */
+@container figure (width < 40rem) {
+  li:is([data-outcome='committed'], [data-outcome='refused']) .read {
+    display: none;
   }
+}
 
-  ul,
-  ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+.hands {
+  padding-block-start: 0.3rem;
+}
 
-  li {
-    margin: 0;
-  }
+.hands li {
+  position: relative;
+  height: 1.6rem;
+}
 
-  .entries {
-    position: relative;
-    height: 3.25rem;
-    background: var(--band);
-    border-block: 1px solid var(--line-strong);
-  }
+/* The pointer ends below the middle of its version, but stays visible if it lags far behind. */
+.followed {
+  position: absolute;
+  inset-block: 0;
+  left: 0;
+  right: min(calc((var(--ago) + 0.5) * var(--cell) - 0.75em), calc(100% - 6rem));
+  display: flex;
+  align-items: center;
+  justify-content: flex-end;
+}
 
-  .entries li {
-    position: absolute;
-    inset-block: 0.25rem;
-    right: 0;
-    width: var(--cell);
-    padding-inline: 2px;
-    transform: translateX(calc(var(--ago) * var(--cell) * -1));
-  }
+.followed::before {
+  flex: 1;
+  height: 3px;
+  content: '';
+  background: var(--line-strong);
+}
 
-  .box {
-    display: grid;
-    align-content: center;
-    height: 100%;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    line-height: 1.3;
-    text-align: center;
-  }
+.hands .node {
+  flex: none;
+}
 
-  .box:not([data-concept]) {
-    border-color: var(--line-strong);
-    color: var(--ink-soft);
-  }
+.at {
+  padding-inline: 0.3rem;
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  white-space: nowrap;
+}
 
-  .version {
-    font-weight: 700;
-  }
+li[data-down] .node {
+  background: var(--surface);
+  border: 2px dashed var(--c-lost);
+  color: var(--c-lost);
+}
 
-  .label {
-    overflow: hidden;
-    font-family: var(--font-ui);
-    white-space: nowrap;
-  }
-
-  .box[data-concept='aborted'] .label {
-    text-decoration: line-through;
-  }
-
-  .transactions li {
-    position: relative;
-    height: 1.6rem;
-  }
-
-  /* Runs from the end of the read version to the middle of the deciding entry. */
-  .span {
-    position: absolute;
-    inset-block: 0.75rem 0;
-    right: calc((var(--until) + 0.5) * var(--cell));
-    width: calc((var(--since) - var(--until) - 0.5) * var(--cell));
-    border: 2px solid var(--x-committed);
-    border-block-end: 0;
-  }
-
-  li[data-outcome='open'] .span {
-    right: 0;
-    width: calc(var(--since) * var(--cell));
-    border-color: var(--ink-soft);
-    border-inline-end: 0;
-    border-block-start-style: dashed;
-  }
-
-  li[data-outcome='refused'] .span {
-    border-color: var(--c-corrupt);
-    border-block-start-style: dotted;
-  }
-
-  /* A read-only transaction is a single point. */
-  li[data-outcome='read'] .span {
-    right: calc(var(--since) * var(--cell));
-    width: 2px;
-    border-block: 0;
-    border-inline-end: 0;
-  }
-
-  .words {
-    position: absolute;
-    right: calc(var(--since) * var(--cell) + 0.4rem);
-    z-index: 1;
-    line-height: 1.6rem;
-    white-space: nowrap;
-  }
-
-  li[data-words='after'] .words {
-    right: auto;
-    --from: calc(100% - (var(--until) + 0.4) * var(--cell));
-
-    /* Move the label out of view together with its line, so that it is never clipped. */
-    left: min(var(--from), var(--from) * 1000);
-  }
-
-  li[data-words='inside'] .words {
-    right: calc((var(--until) + 0.8) * var(--cell));
-    padding-inline: 0.3rem;
-    background: var(--surface);
-  }
-
-  /* Narrow figures omit the read version, because the start of the line also shows it. */
-  @container figure (width < 40rem) {
-    li:is([data-outcome='committed'], [data-outcome='refused']) .read {
-      display: none;
-    }
-  }
-
-  .hands {
-    padding-block-start: 0.3rem;
-  }
-
-  .hands li {
-    position: relative;
-    height: 1.6rem;
-  }
-
-  /* The pointer ends below the middle of its version, but stays visible if it lags far behind. */
-  .followed {
-    position: absolute;
-    inset-block: 0;
-    left: 0;
-    right: min(calc((var(--ago) + 0.5) * var(--cell) - 0.75em), calc(100% - 6rem));
-    display: flex;
-    align-items: center;
-    justify-content: flex-end;
-  }
-
-  .followed::before {
-    flex: 1;
-    height: 3px;
-    content: '';
-    background: var(--line-strong);
-  }
-
-  .hands .node {
-    flex: none;
-  }
-
-  .at {
-    padding-inline: 0.3rem;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    white-space: nowrap;
-  }
-
-  li[data-down] .node {
-    background: var(--surface);
-    border: 2px dashed var(--c-lost);
-    color: var(--c-lost);
-  }
-
-  li[data-down] .followed::before {
-    background: repeating-linear-gradient(90deg, var(--c-lost) 0 4px, transparent 4px 7px);
-  }
+li[data-down] .followed::before {
+  background: repeating-linear-gradient(90deg, var(--c-lost) 0 4px, transparent 4px 7px);
+}
 </style>

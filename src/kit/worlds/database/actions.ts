@@ -8,13 +8,8 @@
 //
 // `forTicks` and `events` are as in ../cluster/actions.ts.
 
-import {
-  type AdminCall,
-  type InspectCall,
-  isLinkWord,
-  type ProgramCall,
-} from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
+import { type AdminCall, type InspectCall, isLinkWord, type ProgramCall } from '../../engine.ts';
 import {
   type ClusterAction,
   clusterLabel,

@@ -1,8 +1,8 @@
 // Captions for database events, which say what happened and why it matters. Each is built from the
 // event and the state after it.
 
-import { type Recorded, show, type WorldEvent } from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
+import { type Recorded, show, type WorldEvent } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import { clusterCaption } from '../raft/captions.ts';
 import type { DatabaseWorldEvent, KeysView, LookEvent } from './machine.ts';

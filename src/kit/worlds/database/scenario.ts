@@ -17,6 +17,7 @@
 // Coordinators are 1, 2, 3 (A, B, C), storage servers 11, 12, ... (S1, S2), clients 100, ... (k, m).
 // Test the scenario with `checkRewind(readAsOf)`.
 
+import { letterOf } from '../../draw/nodes.ts';
 import {
   DATABASE_BEHAVIOR_VERSION,
   databaseNodes,
@@ -25,9 +26,8 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../engine.ts';
-import { letterOf } from '../../draw/nodes.ts';
 import type { Caption } from '../../play/caption.ts';
-import type { Mark, ActionButton, Scenario } from '../../play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../play/scenario.ts';
 import { VIOLATED } from '../raft/actions.ts';
 import { clusterMark } from '../raft/world.ts';
 import {

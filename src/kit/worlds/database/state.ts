@@ -10,6 +10,7 @@
 //
 // Most components use `coordinatorsIn`, `storageIn`, `rangesIn` and `moneyIn`.
 
+import { letterOf } from '../../draw/nodes.ts';
 import {
   type DatabaseMetrics,
   KIND_DELETE,
@@ -21,7 +22,6 @@ import {
   text,
   type WorldEvent,
 } from '../../engine.ts';
-import { letterOf } from '../../draw/nodes.ts';
 import { type ClusterState, clusterProjection, nodeOf } from '../projections/cluster.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
 import type { DatabaseWorldEvent, LookEvent, RangeView, StoredCopyView } from './machine.ts';

@@ -2,11 +2,11 @@
 // Figure: which bytes of a file survive a power failure.
 import FileLanes from '../../draw/FileLanes.svelte';
 import { currentBytes, currentSegment } from '../../draw/file-lanes.ts';
+import { Player, type PlayerOf } from '../../play/player.svelte.ts';
+import Actions from '../../ui/Actions.svelte';
 import Figure from '../../ui/Figure.svelte';
 import Lazy from '../../ui/Lazy.svelte';
-import { Player, type PlayerOf } from '../../play/player.svelte.ts';
 import { bytesOf, conceptAt } from '../projections/files.ts';
-import StageActions from '../../ui/StageActions.svelte';
 import { briefOffers, disk, FILE_BYTES_MAX, FILE_NAME, letterOf } from './scenario.ts';
 
 interface Props {
@@ -40,7 +40,7 @@ let {
 >
   {#snippet stage(player)}
     {@render lanes(player)}
-    {#if isBrief}<StageActions {player} buttons={briefOffers(player.state)} />{/if}
+    {#if isBrief}<Actions {player} buttons={briefOffers(player.state)} />{/if}
   {/snippet}
 </Figure>
 
@@ -55,7 +55,7 @@ let {
 
 {#snippet allActions(player: PlayerOf<typeof disk>)}
   {@render lanes(player)}
-  <StageActions {player} />
+  <Actions {player} />
 {/snippet}
 
 {#snippet bytes(player: PlayerOf<typeof disk>)}
@@ -74,5 +74,5 @@ let {
   {:else}
     <p>There is no such file.</p>
   {/if}
-  {#if isBrief}<StageActions {player} />{/if}
+  {#if isBrief}<Actions {player} />{/if}
 {/snippet}

@@ -13,7 +13,7 @@ import {
   utf8,
 } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
-import type { Context, Cut, Mark, ActionButton, Scenario } from '../../play/scenario.ts';
+import type { ActionButton, Context, Cut, Mark, Scenario } from '../../play/scenario.ts';
 import { type FilesState, NO_FILES, projectFiles } from '../projections/files.ts';
 
 export const FILE_NAME = 'orders';

@@ -91,7 +91,9 @@ const server = $derived(selected?.kind === 'node' ? selected.id : (pick ?? 1));
 /** The message kinds to show. Snapshots are included only if the run compacts a log. */
 const kinds = $derived([
   ...(['election', 'entries', 'heartbeat'] as const),
-  ...(player.entries.some(({ event }) => event.type === 'raft.compact') ? (['snapshot'] as const) : []),
+  ...(player.entries.some(({ event }) => event.type === 'raft.compact')
+    ? (['snapshot'] as const)
+    : []),
   'client' as const,
 ]);
 
@@ -116,7 +118,9 @@ function actionOf(key: string): ClusterAction | undefined {
 }
 
 function onkeydown(event: KeyboardEvent): void {
-  const isTyped = (event.target as HTMLElement).closest('input:not([type="range"]), textarea, select');
+  const isTyped = (event.target as HTMLElement).closest(
+    'input:not([type="range"]), textarea, select',
+  );
   if (event.ctrlKey || event.altKey || event.metaKey || isTyped) return;
   const action = actionOf(event.key);
   if (!action) return;
@@ -149,7 +153,7 @@ const tabs = $derived(
     stageLabel={opening ? openingLabel : LABELS[stage]}
     stage={opening ?? bodies[stage]}
     actions={opening ? 'none' : 'row'}
-    tabs={tabs}
+    {tabs}
     source={false}
   />
 </div>
@@ -166,7 +170,11 @@ const tabs = $derived(
       />
       <div class="beside">
         {@render violation(player)}
-        {#if beside}{@render beside(player)}{:else}<TermTape terms={player.state.terms} nodes={player.state.nodes} shown={4} />{/if}
+        {#if beside}{@render beside(player)}{:else}<TermTape
+            terms={player.state.terms}
+            nodes={player.state.nodes}
+            shown={4}
+          />{/if}
         <Picked state={player.state} {selected} {forTicks} {act} canCut />
         <RingKey {kinds} />
       </div>
@@ -219,37 +227,37 @@ const tabs = $derived(
 {/snippet}
 
 <style>
+.ring-and-words {
+  display: grid;
+  grid-template-columns: minmax(0, 30rem) minmax(0, 1fr);
+  gap: var(--space-6);
+  align-items: start;
+}
+
+.beside {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-4);
+  isolation: isolate; /* painted once and reused while the ring animates */
+}
+
+.gap {
+  height: var(--space-4);
+}
+
+.small {
+  height: var(--space-2);
+}
+
+@container figure (width < 46rem) {
   .ring-and-words {
-    display: grid;
-    grid-template-columns: minmax(0, 30rem) minmax(0, 1fr);
-    gap: var(--space-6);
-    align-items: start;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3);
   }
 
   .beside {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-    isolation: isolate; /* painted once and reused while the ring animates */
+    display: flex;
+    flex-direction: column-reverse;
   }
-
-  .gap {
-    height: var(--space-4);
-  }
-
-  .small {
-    height: var(--space-2);
-  }
-
-  @container figure (width < 46rem) {
-    .ring-and-words {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-3);
-    }
-
-    .beside {
-      display: flex;
-      flex-direction: column-reverse;
-    }
-  }
+}
 </style>

@@ -3,7 +3,7 @@
 // switches the caption to one sentence per event.
 import { onMount, type Snippet } from 'svelte';
 import type { AnyPlayer } from '../../play/player.svelte.ts';
-import ButtonRow from './ButtonRow.svelte';
+import Actions from '../../ui/Actions.svelte';
 import { NarratedPlayer } from './narrated-player.svelte.ts';
 
 interface Props {
@@ -24,8 +24,11 @@ onMount(() => {
 
 {@render children()}
 {#if hasActions}
-  <ButtonRow
+  <Actions
     {player}
-    buttons={player.buttons.map((button) => ({ ...button, label: player.scenario.label(button.action) }))}
+    buttons={player.buttons.map((button) => ({
+      ...button,
+      label: player.scenario.label(button.action),
+    }))}
   />
 {/if}

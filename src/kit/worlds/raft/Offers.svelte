@@ -25,24 +25,26 @@ let { buttons, act }: Props = $props();
         disabled={unavailable !== undefined}
         title={unavailable}
         aria-keyshortcuts={key}
-        onclick={() => act(action)}>{label}</button
+        onclick={() => act(action)}
       >
+        {label}
+      </button>
     {/each}
   </div>
 {/if}
 
 <style>
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
 
-  .action {
-    padding-inline: var(--space-3);
-  }
+.action {
+  padding-inline: var(--space-3);
+}
 
-  .action[data-kind='fault'] {
-    padding-inline-start: 1.4rem;
-  }
+.action[data-kind='fault'] {
+  padding-inline-start: 1.4rem;
+}
 </style>

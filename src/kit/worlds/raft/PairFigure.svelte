@@ -6,8 +6,8 @@
 import type { Snippet } from 'svelte';
 import Ring from '../../draw/Ring.svelte';
 import TermTape from '../../draw/TermTape.svelte';
-import Figure from '../../ui/Figure.svelte';
 import { Player, type PlayerOf } from '../../play/player.svelte.ts';
+import Figure from '../../ui/Figure.svelte';
 import type { ClusterState } from '../projections/cluster.ts';
 import type { PairScenario, Side } from './pair.ts';
 import Violation from './Violation.svelte';
@@ -41,14 +41,7 @@ const termOf = (player: PairPlayer, side: number) =>
   Math.max(0, ...(player.state.sides[side]?.nodes ?? []).map(({ term }) => term));
 </script>
 
-<Figure
-  {scenario}
-  {player}
-  {question}
-  stageLabel="Side by side"
-  {stageHeight}
-  source={false}
->
+<Figure {scenario} {player} {question} stageLabel="Side by side" {stageHeight} source={false}>
   {#snippet stage(player)}
     <div class="pair">
       {#each SIDES as side (side)}
@@ -75,47 +68,47 @@ const termOf = (player: PairPlayer, side: number) =>
 {/snippet}
 
 <style>
+.pair {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: var(--space-6);
+}
+
+section {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
+  align-content: start;
+  min-width: 0;
+}
+
+.name {
+  display: flex;
+  justify-content: space-between;
+  gap: var(--space-2);
+  margin: 0;
+  font-size: var(--text-body);
+}
+
+.ring {
+  width: 100%;
+  max-width: var(--ring, none);
+  margin-inline: auto;
+}
+
+.broken {
+  min-height: 4.8rem;
+}
+
+.name span {
+  font-variant-numeric: tabular-nums;
+  color: var(--ink-soft);
+}
+
+@container figure (width < 40rem) {
   .pair {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--space-6);
-  }
-
-  section {
-    display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-    align-content: start;
-    min-width: 0;
+    gap: var(--space-4);
   }
-
-  .name {
-    display: flex;
-    justify-content: space-between;
-    gap: var(--space-2);
-    margin: 0;
-    font-size: var(--text-body);
-  }
-
-  .ring {
-    width: 100%;
-    max-width: var(--ring, none);
-    margin-inline: auto;
-  }
-
-  .broken {
-    min-height: 4.8rem;
-  }
-
-  .name span {
-    font-variant-numeric: tabular-nums;
-    color: var(--ink-soft);
-  }
-
-  @container figure (width < 40rem) {
-    .pair {
-      grid-template-columns: minmax(0, 1fr);
-      gap: var(--space-4);
-    }
-  }
+}
 </style>

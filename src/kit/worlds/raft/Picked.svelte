@@ -44,7 +44,8 @@ const fate = $derived(
   {:else if message}
     <p>
       <b>{message.name}</b>
-      {letterOf(message.from)} to {letterOf(message.to)}{message.note ? `: ${message.note}` : ''}. Sent at
+      {letterOf(message.from)} to {letterOf(message.to)}{message.note ? `: ${message.note}` : ''}.
+      Sent at
       {msText(message.sentAtTicks)}, {fate}.
     </p>
   {:else}
@@ -57,18 +58,18 @@ const fate = $derived(
 </div>
 
 <style>
-  .picked {
-    min-height: 6.5rem;
-    padding-block-start: var(--space-2);
-    border-block-start: 1px solid var(--line);
-    font-size: var(--text-ui);
-  }
+.picked {
+  min-height: 6.5rem;
+  padding-block-start: var(--space-2);
+  border-block-start: 1px solid var(--line);
+  font-size: var(--text-ui);
+}
 
-  p {
-    margin: 0 0 var(--space-2);
-  }
+p {
+  margin: 0 0 var(--space-2);
+}
 
-  .advice {
-    color: var(--ink-soft);
-  }
+.advice {
+  color: var(--ink-soft);
+}
 </style>

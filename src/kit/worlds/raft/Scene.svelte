@@ -57,69 +57,71 @@ function transformOf(message: MessageView): string {
         class="message packet"
         class:dot={label === ''}
         data-kind={message.kind}
-        style:transform={transformOf(message)}>{label}</span
+        style:transform={transformOf(message)}
       >
+        {label}
+      </span>
     {/each}
   </div>
 </div>
 
 <style>
+.scene {
+  position: relative;
+  height: var(--scene-height, 19rem);
+  container-type: size;
+  font-size: var(--text-label);
+  line-height: 1.25;
+  user-select: none;
+}
+
+svg {
+  position: absolute;
+  width: 100%;
+  height: 100%;
+  overflow: visible;
+}
+
+.link {
+  fill: none;
+  stroke: var(--link, var(--line-strong));
+  vector-effect: non-scaling-stroke;
+}
+
+.cut {
+  stroke: var(--c-corrupt);
+  stroke-width: 1.5;
+  stroke-dasharray: 2 7;
+}
+
+.packet {
+  position: absolute;
+  inset: 0 auto auto 0;
+  translate: -50% -50%;
+  padding: 1px 6px;
+  background: var(--surface);
+  border: 2px solid var(--m);
+  border-radius: 1em;
+  font-size: var(--text-min);
+  font-weight: 600;
+  white-space: nowrap;
+  will-change: transform;
+}
+
+.dot {
+  padding: 3px;
+  background: var(--line-strong);
+  border-color: var(--line-strong);
+}
+
+@container figure (width >= 40rem) {
   .scene {
-    position: relative;
-    height: var(--scene-height, 19rem);
-    container-type: size;
-    font-size: var(--text-label);
-    line-height: 1.25;
-    user-select: none;
-  }
-
-  svg {
-    position: absolute;
-    width: 100%;
-    height: 100%;
-    overflow: visible;
-  }
-
-  .link {
-    fill: none;
-    stroke: var(--link, var(--line-strong));
-    vector-effect: non-scaling-stroke;
-  }
-
-  .cut {
-    stroke: var(--c-corrupt);
-    stroke-width: 1.5;
-    stroke-dasharray: 2 7;
+    height: 22rem;
+    font-size: var(--text-ui);
   }
 
   .packet {
-    position: absolute;
-    inset: 0 auto auto 0;
-    translate: -50% -50%;
-    padding: 1px 6px;
-    background: var(--surface);
-    border: 2px solid var(--m);
-    border-radius: 1em;
-    font-size: var(--text-min);
-    font-weight: 600;
-    white-space: nowrap;
-    will-change: transform;
+    font-size: var(--text-label);
   }
-
-  .dot {
-    padding: 3px;
-    background: var(--line-strong);
-    border-color: var(--line-strong);
-  }
-
-  @container figure (width >= 40rem) {
-    .scene {
-      height: 22rem;
-      font-size: var(--text-ui);
-    }
-
-    .packet {
-      font-size: var(--text-label);
-    }
-  }
+}
 </style>

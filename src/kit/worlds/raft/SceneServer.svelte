@@ -28,7 +28,12 @@ let { node, spot = [0, 0], side = 'below', timerLeft, children }: Props = $props
   <svg viewBox="-32 -32 64 64" aria-hidden="true">
     {#if timerLeft !== undefined}
       <circle class="track" r="27" />
-      <circle r="27" pathLength="1" stroke-dasharray="{timerLeft.toFixed(2)} 2" transform="rotate(-90)" />
+      <circle
+        r="27"
+        pathLength="1"
+        stroke-dasharray="{timerLeft.toFixed(2)} 2"
+        transform="rotate(-90)"
+      />
     {/if}
     {#if node.role === 'leader'}
       <path d="M-16-10L-17-33L-8-25L0-36L8-25L17-33L16-10Z" />
@@ -39,87 +44,87 @@ let { node, spot = [0, 0], side = 'below', timerLeft, children }: Props = $props
 </div>
 
 <style>
-  .server {
-    position: absolute;
-    width: 42px;
-    height: 42px;
-    translate: -50% -50%;
-  }
+.server {
+  position: absolute;
+  width: 42px;
+  height: 42px;
+  translate: -50% -50%;
+}
 
-  .server svg {
-    position: absolute;
-    inset: -11px;
-    width: 64px;
-    max-width: none;
-    overflow: visible;
-  }
+.server svg {
+  position: absolute;
+  inset: -11px;
+  width: 64px;
+  max-width: none;
+  overflow: visible;
+}
 
-  circle {
-    fill: none;
-    stroke: var(--tone);
-    stroke-width: 4;
-  }
+circle {
+  fill: none;
+  stroke: var(--tone);
+  stroke-width: 4;
+}
 
-  .track {
-    fill: var(--surface);
-    stroke: var(--line);
-  }
+.track {
+  fill: var(--surface);
+  stroke: var(--line);
+}
 
-  path {
-    fill: var(--r-leader);
-  }
+path {
+  fill: var(--r-leader);
+}
 
-  .disc {
-    position: absolute;
-    inset: 0;
-    display: grid;
-    place-items: center;
-    background: var(--tone);
-    border-radius: 50%;
-    color: var(--on-solid);
-    font-family: var(--font-mono);
-    font-size: 1.2rem;
-  }
+.disc {
+  position: absolute;
+  inset: 0;
+  display: grid;
+  place-items: center;
+  background: var(--tone);
+  border-radius: 50%;
+  color: var(--on-solid);
+  font-family: var(--font-mono);
+  font-size: 1.2rem;
+}
 
-  :is([data-machine='down'], [data-machine='off']) .disc {
-    background: var(--surface);
-    border: 2px dashed var(--c-lost);
-    color: var(--ink-soft);
-  }
+:is([data-machine='down'], [data-machine='off']) .disc {
+  background: var(--surface);
+  border: 2px dashed var(--c-lost);
+  color: var(--ink-soft);
+}
 
-  [data-machine='paused'] .disc {
-    background: color-mix(in srgb, var(--tone) 25%, var(--surface));
-    border: 2px solid var(--tone);
-    color: var(--ink);
-  }
+[data-machine='paused'] .disc {
+  background: color-mix(in srgb, var(--tone) 25%, var(--surface));
+  border: 2px solid var(--tone);
+  color: var(--ink);
+}
 
-  .label {
-    --away: calc(100% + var(--label-gap, 6px));
+.label {
+  --away: calc(100% + var(--label-gap, 6px));
 
-    position: absolute;
-    text-align: center;
-    white-space: nowrap;
-  }
+  position: absolute;
+  text-align: center;
+  white-space: nowrap;
+}
 
-  [data-side='below'] {
-    inset: var(--away) auto auto 50%;
-    translate: -50%;
-  }
+[data-side='below'] {
+  inset: var(--away) auto auto 50%;
+  translate: -50%;
+}
 
-  [data-side='above'] {
-    inset: auto auto var(--away) 50%;
-    translate: -50%;
-  }
+[data-side='above'] {
+  inset: auto auto var(--away) 50%;
+  translate: -50%;
+}
 
-  [data-side='right'] {
-    inset: 50% auto auto var(--away);
-    translate: 0 -50%;
-    text-align: start;
-  }
+[data-side='right'] {
+  inset: 50% auto auto var(--away);
+  translate: 0 -50%;
+  text-align: start;
+}
 
-  [data-side='left'] {
-    inset: 50% var(--away) auto auto;
-    translate: 0 -50%;
-    text-align: end;
-  }
+[data-side='left'] {
+  inset: 50% var(--away) auto auto;
+  translate: 0 -50%;
+  text-align: end;
+}
 </style>

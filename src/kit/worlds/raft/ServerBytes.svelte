@@ -2,11 +2,11 @@
 // A hex view of one server's files, on disk and in the page cache, annotated by the engine. It
 // works only for servers whose file events are traced.
 import { untrack } from 'svelte';
-import { describeServerFile, type Span } from '../../engine.ts';
 import FileLanes from '../../draw/FileLanes.svelte';
 import HexGrid from '../../draw/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../draw/hex-grid.ts';
 import { letterOf } from '../../draw/nodes.ts';
+import { describeServerFile, type Span } from '../../engine.ts';
 import { bytesOf, conceptAt } from '../projections/files.ts';
 import { type BytesProps, bytesNow, filesOn } from './server-bytes.ts';
 
@@ -56,16 +56,18 @@ function spansOf(name: string | undefined, all: Uint8Array | undefined): readonl
         class="action"
         type="button"
         aria-pressed={id === server}
-        onclick={() => onserver(id)}>Disk of {letterOf(id)}</button
+        onclick={() => onserver(id)}
       >
+        Disk of {letterOf(id)}
+      </button>
     {/each}
     {#if files.length > 1}
-      <label
-        >file
+      <label>
+        file
         <select value={file?.name} onchange={(event) => (chosen = event.currentTarget.value)}>
           {#each files.toReversed() as { name, id } (id)}<option value={name}>{name}</option>{/each}
-        </select></label
-      >
+        </select>
+      </label>
     {/if}
     {#if node}
       <p>
@@ -91,71 +93,73 @@ function spansOf(name: string | undefined, all: Uint8Array | undefined): readonl
       {#if field}<b>{field.path}</b>: {field.span.doc}{/if}
     </p>
   {:else}
-    <p class="doc" data-empty role="note">{letterOf(server)} has not written anything yet, or its data was lost.</p>
+    <p class="doc" data-empty role="note">
+      {letterOf(server)} has not written anything yet, or its data was lost.
+    </p>
   {/if}
 </div>
 
 <style>
-  .server-bytes {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-    align-content: start;
-  }
+.server-bytes {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-3);
+  align-content: start;
+}
 
-  .server-bytes :global(.lanes) {
-    --lane: 1.75rem;
-    --gap: 0.4rem;
-  }
+.server-bytes :global(.lanes) {
+  --lane: 1.75rem;
+  --gap: 0.4rem;
+}
 
-  .servers {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    align-items: center;
-    font-size: var(--text-ui);
-  }
+.servers {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  align-items: center;
+  font-size: var(--text-ui);
+}
 
-  .servers [aria-pressed='true'] {
-    background: var(--ink);
-    color: var(--surface);
-  }
+.servers [aria-pressed='true'] {
+  background: var(--ink);
+  color: var(--surface);
+}
 
-  .servers p {
-    margin: 0 0 0 auto;
-  }
+.servers p {
+  margin: 0 0 0 auto;
+}
 
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
-  }
+select {
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font-family: var(--font-mono);
+  color: var(--ink);
+}
 
-  .doc {
-    min-height: 2.8em;
-    margin: 0;
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.doc {
+  min-height: 2.8em;
+  margin: 0;
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  /* Reserves the height of the hex view. */
+/* Reserves the height of the hex view. */
+.doc[data-empty] {
+  min-height: 21.25rem;
+}
+
+@container figure (width < 40rem) {
   .doc[data-empty] {
-    min-height: 21.25rem;
+    min-height: 38rem;
   }
+}
 
-  @container figure (width < 40rem) {
-    .doc[data-empty] {
-      min-height: 38rem;
-    }
-  }
-
-  .doc b {
-    font-family: var(--font-mono);
-    font-weight: 600;
-    color: var(--ink);
-  }
+.doc b {
+  font-family: var(--font-mono);
+  font-weight: 600;
+  color: var(--ink);
+}
 </style>

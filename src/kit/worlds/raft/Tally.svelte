@@ -22,58 +22,58 @@ const missing = $derived(Math.max(0, needed - counted.length));
 </p>
 
 <style>
+.tally {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+  box-sizing: border-box;
+  max-width: 28rem;
+  height: 1.875rem;
+  margin: 0 auto;
+  padding-inline: var(--space-2);
+  background: var(--band);
+  border-inline-start: 4px solid var(--tally, transparent);
+  font-size: var(--text-label);
+  white-space: nowrap;
+}
+
+.slots {
+  display: flex;
+  gap: 2px;
+}
+
+.node,
+.slot {
+  box-sizing: border-box;
+  width: 1.6em;
+  height: 1.6em;
+  font-size: 1em;
+}
+
+.slot {
+  border: 1.5px dashed var(--ink-soft);
+  border-radius: 50%;
+}
+
+.count {
+  margin-inline-start: auto;
+}
+
+[data-reached] .count {
+  font-weight: 700;
+}
+
+@container figure (width < 21.5rem) {
   .tally {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    box-sizing: border-box;
-    max-width: 28rem;
-    height: 1.875rem;
-    margin: 0 auto;
-    padding-inline: var(--space-2);
-    background: var(--band);
-    border-inline-start: 4px solid var(--tally, transparent);
-    font-size: var(--text-label);
-    white-space: nowrap;
+    gap: var(--space-1);
+    padding-inline: var(--space-1);
   }
+}
 
-  .slots {
-    display: flex;
-    gap: 2px;
+@container figure (width >= 40rem) {
+  .tally {
+    height: 2.5rem;
+    font-size: var(--text-ui);
   }
-
-  .node,
-  .slot {
-    box-sizing: border-box;
-    width: 1.6em;
-    height: 1.6em;
-    font-size: 1em;
-  }
-
-  .slot {
-    border: 1.5px dashed var(--ink-soft);
-    border-radius: 50%;
-  }
-
-  .count {
-    margin-inline-start: auto;
-  }
-
-  [data-reached] .count {
-    font-weight: 700;
-  }
-
-  @container figure (width < 21.5rem) {
-    .tally {
-      gap: var(--space-1);
-      padding-inline: var(--space-1);
-    }
-  }
-
-  @container figure (width >= 40rem) {
-    .tally {
-      height: 2.5rem;
-      font-size: var(--text-ui);
-    }
-  }
+}
 </style>

@@ -16,31 +16,31 @@ let { violation, onshow }: Props = $props();
   {#if violation.entries.length > 0}
     <div class="events">
       {#each violation.entries as entry, i (entry)}
-        <button class="action" type="button" onclick={() => onshow(entry)}
-          >Event {i + 1} of {violation.entries.length}</button
-        >
+        <button class="action" type="button" onclick={() => onshow(entry)}>
+          Event {i + 1} of {violation.entries.length}
+        </button>
       {/each}
     </div>
   {/if}
 </div>
 
 <style>
-  .violation {
-    margin-block-end: var(--space-2);
-    padding: var(--space-3);
-    border: 1px solid var(--c-corrupt);
-    border-inline-start-width: 4px;
-    font-size: var(--text-ui);
-  }
+.violation {
+  margin-block-end: var(--space-2);
+  padding: var(--space-3);
+  border: 1px solid var(--c-corrupt);
+  border-inline-start-width: 4px;
+  font-size: var(--text-ui);
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .events {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-    margin-block-start: var(--space-2);
-  }
+.events {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+  margin-block-start: var(--space-2);
+}
 </style>

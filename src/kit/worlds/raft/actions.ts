@@ -5,13 +5,8 @@
 //    its effect. It still counts as one action, one branch and one entry in a share link.
 // 2. Any action can be cut short (`events`), which is how a history is forked in the middle.
 
-import {
-  isLinkWord,
-  type LatencyTable,
-  parseWorldAction,
-  type WorldAction,
-} from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
+import { isLinkWord, type LatencyTable, parseWorldAction, type WorldAction } from '../../engine.ts';
 
 export type ClientCall =
   | { readonly do: 'put'; readonly client: number; readonly key: string; readonly value: string }

@@ -1,5 +1,6 @@
 // One-sentence captions for cluster events, built from the event and the state after it.
 
+import { letterOf, msText, nameOf } from '../../draw/nodes.ts';
 import type {
   EngineEvent,
   RaftEvent,
@@ -8,10 +9,9 @@ import type {
   SimEvent,
   WorldEvent,
 } from '../../engine.ts';
-import { letterOf, msText, nameOf } from '../../draw/nodes.ts';
 import type { Caption } from '../../play/caption.ts';
-import type { ClusterState } from '../projections/cluster.ts';
 import { plural } from '../../ui/format.ts';
+import type { ClusterState } from '../projections/cluster.ts';
 import { fileCaption } from './file-captions.ts';
 import { withLetters } from './violation-text.ts';
 

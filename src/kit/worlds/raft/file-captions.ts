@@ -1,7 +1,7 @@
 // One-sentence captions for a server's file events.
 
-import type { EngineEvent } from '../../engine.ts';
 import { letterOf } from '../../draw/nodes.ts';
+import type { EngineEvent } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 
 export function fileCaption(event: EngineEvent, node: number): Caption {

@@ -88,7 +88,9 @@ export function buttonsFor(
   forTicks: number,
 ): NamedOffer[] {
   const buttons = allOffersFor(state, selected, forTicks);
-  return state.violation ? buttons.map((button) => ({ ...button, unavailable: VIOLATED })) : buttons;
+  return state.violation
+    ? buttons.map((button) => ({ ...button, unavailable: VIOLATED }))
+    : buttons;
 }
 
 function allOffersFor(

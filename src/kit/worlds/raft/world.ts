@@ -28,6 +28,7 @@
 // 4. Custom buttons are actions (`offers: [{ do: 'crash', node: 1, forTicks: 300_000 }]`).
 //    `forTicks` is the virtual time that runs afterward, so that the effect is visible.
 
+import { letterOf } from '../../draw/nodes.ts';
 import {
   BEHAVIOR_VERSION,
   clientsOf,
@@ -37,10 +38,9 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../engine.ts';
-import { letterOf } from '../../draw/nodes.ts';
 import type { Caption } from '../../play/caption.ts';
 import { run } from '../../play/history.ts';
-import type { Mark, ActionButton, Scenario } from '../../play/scenario.ts';
+import type { ActionButton, Mark, Scenario } from '../../play/scenario.ts';
 import { type ClusterState, clusterProjection } from '../projections/cluster.ts';
 import {
   type ClusterAction,

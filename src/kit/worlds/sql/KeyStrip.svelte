@@ -57,12 +57,16 @@ const width = ({ first, end }: Stretch) => percent(end - first);
     role="img"
     aria-label="{keys.length} keys, of which {coveredCount} are in a range that was read"
   >
-    <div class="cells" class:bar={keys.length > CELLS_MAX} class:dense={keys.length > CELLS_MAX / 3}>
+    <div
+      class="cells"
+      class:bar={keys.length > CELLS_MAX}
+      class:dense={keys.length > CELLS_MAX / 3}
+    >
       {#if keys.length <= CELLS_MAX}
         {#each keys as key, index (key.hex)}
-          <span class="cell" class:read={isRead(index)} data-state={stateOf?.(key)}
-            >{cellLabel?.(key) ?? ''}</span
-          >
+          <span class="cell" class:read={isRead(index)} data-state={stateOf?.(key)}>
+            {cellLabel?.(key) ?? ''}
+          </span>
         {/each}
       {/if}
       {#each stretches as stretch (stretch.first)}
@@ -84,124 +88,124 @@ const width = ({ first, end }: Stretch) => percent(end - first);
 </div>
 
 <style>
-  .key-strip {
-    font-family: var(--font-ui);
-  }
+.key-strip {
+  font-family: var(--font-ui);
+}
 
-  .head {
-    display: flex;
-    gap: var(--space-2);
-    justify-content: space-between;
-    margin-block-end: 3px;
-    font-size: var(--text-label);
-    line-height: 1.3;
-  }
+.head {
+  display: flex;
+  gap: var(--space-2);
+  justify-content: space-between;
+  margin-block-end: 3px;
+  font-size: var(--text-label);
+  line-height: 1.3;
+}
 
-  .label {
-    font-weight: 600;
-  }
+.label {
+  font-weight: 600;
+}
 
-  .note {
-    color: var(--ink-soft);
-    font-variant-numeric: tabular-nums;
-    white-space: nowrap;
-  }
+.note {
+  color: var(--ink-soft);
+  font-variant-numeric: tabular-nums;
+  white-space: nowrap;
+}
 
-  .note.active {
-    color: var(--accent);
-    font-weight: 600;
-  }
+.note.active {
+  color: var(--accent);
+  font-weight: 600;
+}
 
-  .reversed {
-    direction: rtl;
-  }
+.reversed {
+  direction: rtl;
+}
 
+.cells {
+  position: relative;
+  display: flex;
+  height: var(--strip-height, 2.25rem);
+}
+
+.bar {
+  background: repeating-linear-gradient(to right, var(--line) 0 1px, var(--band) 1px 3px);
+}
+
+.cell {
+  display: grid;
+  flex: 1 1 0;
+  place-content: center;
+  min-width: 0;
+  background: var(--band);
+  box-shadow: inset 0 0 0 1px var(--surface);
+  color: var(--ink-soft);
+  font: var(--text-label) / 1 var(--font-mono);
+}
+
+.dense .cell {
+  box-shadow: inset -1px 0 0 var(--surface);
+}
+
+.cell.read {
+  background: var(--accent-wash);
+  color: var(--ink);
+}
+
+.cell[data-state] {
+  background: var(--tone);
+  color: var(--on-solid);
+  font-weight: 700;
+}
+
+.cell[data-state='match'] {
+  --tone: var(--right);
+}
+
+.cell[data-state='written'] {
+  --tone: var(--c-durable);
+  border-radius: 0.6rem 0.6rem 0 0;
+}
+
+.cell[data-state='conflict'] {
+  --tone: var(--wrong);
+  border-radius: 0.6rem;
+}
+
+.range {
+  position: absolute;
+  inset-block: 0;
+  min-width: 1px;
+  outline: 2px solid var(--c-current);
+  outline-offset: -1px;
+}
+
+.bar .range {
+  background: color-mix(in srgb, var(--c-current) 35%, transparent);
+}
+
+.groups {
+  display: flex;
+  margin-block-start: 4px;
+}
+
+.groups span {
+  overflow: hidden;
+  background: linear-gradient(var(--line-strong), var(--line-strong)) top / calc(100% - 6px) 1.5px
+    no-repeat;
+  color: var(--ink-soft);
+  font-size: var(--text-label);
+  line-height: 1.4;
+  text-align: center;
+  white-space: nowrap;
+}
+
+@container figure (width < 40rem) {
   .cells {
-    position: relative;
-    display: flex;
-    height: var(--strip-height, 2.25rem);
-  }
-
-  .bar {
-    background: repeating-linear-gradient(to right, var(--line) 0 1px, var(--band) 1px 3px);
+    height: var(--strip-height, 1.625rem);
   }
 
   .cell {
-    display: grid;
-    flex: 1 1 0;
-    place-content: center;
-    min-width: 0;
-    background: var(--band);
-    box-shadow: inset 0 0 0 1px var(--surface);
-    color: var(--ink-soft);
-    font: var(--text-label) / 1 var(--font-mono);
+    font-size: var(--text-min);
+    letter-spacing: -0.06em;
   }
-
-  .dense .cell {
-    box-shadow: inset -1px 0 0 var(--surface);
-  }
-
-  .cell.read {
-    background: var(--accent-wash);
-    color: var(--ink);
-  }
-
-  .cell[data-state] {
-    background: var(--tone);
-    color: var(--on-solid);
-    font-weight: 700;
-  }
-
-  .cell[data-state='match'] {
-    --tone: var(--right);
-  }
-
-  .cell[data-state='written'] {
-    --tone: var(--c-durable);
-    border-radius: 0.6rem 0.6rem 0 0;
-  }
-
-  .cell[data-state='conflict'] {
-    --tone: var(--wrong);
-    border-radius: 0.6rem;
-  }
-
-  .range {
-    position: absolute;
-    inset-block: 0;
-    min-width: 1px;
-    outline: 2px solid var(--c-current);
-    outline-offset: -1px;
-  }
-
-  .bar .range {
-    background: color-mix(in srgb, var(--c-current) 35%, transparent);
-  }
-
-  .groups {
-    display: flex;
-    margin-block-start: 4px;
-  }
-
-  .groups span {
-    overflow: hidden;
-    background: linear-gradient(var(--line-strong), var(--line-strong)) top / calc(100% - 6px) 1.5px
-      no-repeat;
-    color: var(--ink-soft);
-    font-size: var(--text-label);
-    line-height: 1.4;
-    text-align: center;
-    white-space: nowrap;
-  }
-
-  @container figure (width < 40rem) {
-    .cells {
-      height: var(--strip-height, 1.625rem);
-    }
-
-    .cell {
-      font-size: var(--text-min);
-      letter-spacing: -0.06em;
-    }
-  }
+}
 </style>

@@ -33,51 +33,51 @@ let { plan, showsActual = true }: Props = $props();
 <ul class="plan" aria-label="Query plan">{@render branch(plan)}</ul>
 
 <style>
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+ul {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
 
-  .plan {
-    font-family: var(--font-ui);
-    font-size: var(--text-label);
-    line-height: 1.35;
-  }
+.plan {
+  font-family: var(--font-ui);
+  font-size: var(--text-label);
+  line-height: 1.35;
+}
 
-  li li {
-    position: relative;
-    padding-inline-start: var(--space-4);
-  }
+li li {
+  position: relative;
+  padding-inline-start: var(--space-4);
+}
 
-  li li::before {
-    position: absolute;
-    top: 0;
-    left: 0.25rem;
-    width: 0.5rem;
-    height: 0.75em;
-    content: '';
-    border: solid var(--line-strong);
-    border-width: 0 0 var(--stroke) var(--stroke);
-  }
+li li::before {
+  position: absolute;
+  top: 0;
+  left: 0.25rem;
+  width: 0.5rem;
+  height: 0.75em;
+  content: '';
+  border: solid var(--line-strong);
+  border-width: 0 0 var(--stroke) var(--stroke);
+}
 
-  .operator {
-    display: flex;
-    gap: var(--space-3);
-    justify-content: space-between;
-    padding-block: 1px;
-  }
+.operator {
+  display: flex;
+  gap: var(--space-3);
+  justify-content: space-between;
+  padding-block: 1px;
+}
 
-  .detail {
-    color: var(--ink-soft);
-    font: var(--text-min) var(--font-mono);
-    font-variant-ligatures: none;
-    overflow-wrap: anywhere;
-  }
+.detail {
+  color: var(--ink-soft);
+  font: var(--text-min) var(--font-mono);
+  font-variant-ligatures: none;
+  overflow-wrap: anywhere;
+}
 
-  .actual {
-    color: var(--ink-soft);
-    font-variant-numeric: tabular-nums;
-    white-space: nowrap;
-  }
+.actual {
+  color: var(--ink-soft);
+  font-variant-numeric: tabular-nums;
+  white-space: nowrap;
+}
 </style>

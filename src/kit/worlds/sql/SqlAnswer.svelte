@@ -53,34 +53,35 @@ function onkeydown(event: KeyboardEvent): void {
   bind:this={area}
   oninput={onedit}
   onchange={() => draft.save()}
-  {onkeydown}
-></textarea>
+  {onkeydown}></textarea>
 <DraftNotice {draft} {onchoose} />
 <div class="buttons">
   <button class="action" type="button" onclick={run}>Run</button>
-  <button class="action" type="button" disabled={draft.text === start} onclick={reset}>Reset</button>
+  <button class="action" type="button" disabled={draft.text === start} onclick={reset}>
+    Reset
+  </button>
 </div>
 
 <style>
-  textarea {
-    display: block;
-    box-sizing: border-box;
-    width: 100%;
-    padding: var(--space-2) var(--space-3);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    color: var(--ink);
-    /* Safari on iOS zooms in on a field whose text is smaller. */
-    font: 1rem / 1.45 var(--font-mono);
-    font-variant-ligatures: none;
-    field-sizing: content;
-    resize: vertical;
-  }
+textarea {
+  display: block;
+  box-sizing: border-box;
+  width: 100%;
+  padding: var(--space-2) var(--space-3);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  color: var(--ink);
+  /* Safari on iOS zooms in on a field whose text is smaller. */
+  font: 1rem / 1.45 var(--font-mono);
+  font-variant-ligatures: none;
+  field-sizing: content;
+  resize: vertical;
+}
 
-  .buttons {
-    display: flex;
-    gap: var(--space-2);
-    margin-block: var(--space-2) var(--space-3);
-  }
+.buttons {
+  display: flex;
+  gap: var(--space-2);
+  margin-block: var(--space-2) var(--space-3);
+}
 </style>

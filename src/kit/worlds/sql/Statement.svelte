@@ -16,51 +16,53 @@ let { text, highlight, who, lines = 1 }: Props = $props();
 
 <div class="statement" style:--lines={lines}>
   {#if who}<span class="who">{who}</span>{/if}
-  <span class="text"
-    >{#each statementParts(text, highlight) as part, index (index)}<span
+  <span class="text">
+    {#each statementParts(text, highlight) as part, index (index)}<span
         class:keyword={part.isKeyword}
-        class:highlighted={part.isHighlighted}>{part.text}</span
-      >{/each}</span
-  >
+        class:highlighted={part.isHighlighted}
+      >
+        {part.text}
+      </span>{/each}
+  </span>
 </div>
 
 <style>
-  .statement {
-    display: flex;
-    gap: var(--space-2);
-    align-items: baseline;
-    padding: var(--space-1) var(--space-2);
-    background: var(--band);
-    border-inline-start: 3px solid var(--line-strong);
-  }
+.statement {
+  display: flex;
+  gap: var(--space-2);
+  align-items: baseline;
+  padding: var(--space-1) var(--space-2);
+  background: var(--band);
+  border-inline-start: 3px solid var(--line-strong);
+}
 
-  .who {
-    font-family: var(--font-ui);
-    font-size: var(--text-label);
-    font-weight: 600;
-  }
+.who {
+  font-family: var(--font-ui);
+  font-size: var(--text-label);
+  font-weight: 600;
+}
 
+.text {
+  min-width: 0;
+  min-height: calc(var(--lines) * 1.45em);
+  font: var(--text-ui) / 1.45 var(--font-mono);
+  font-variant-ligatures: none;
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+
+.keyword {
+  font-weight: 700;
+}
+
+.highlighted {
+  background: var(--f-key);
+  color: var(--f-key-ink);
+}
+
+@container figure (width < 40rem) {
   .text {
-    min-width: 0;
-    min-height: calc(var(--lines) * 1.45em);
-    font: var(--text-ui) / 1.45 var(--font-mono);
-    font-variant-ligatures: none;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
+    font-size: var(--text-min);
   }
-
-  .keyword {
-    font-weight: 700;
-  }
-
-  .highlighted {
-    background: var(--f-key);
-    color: var(--f-key-ink);
-  }
-
-  @container figure (width < 40rem) {
-    .text {
-      font-size: var(--text-min);
-    }
-  }
+}
 </style>

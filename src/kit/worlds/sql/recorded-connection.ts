@@ -5,7 +5,6 @@
 //     ann.run('SELECT * FROM orders');    // sql.statement, sql.read, ..., sql.result
 //     storedKeys(store, 'orders');        // the keys for a KeyStrip
 
-import { Committer, FerrisError, MemoryFiles, Store } from '../../engine.ts';
 import { createContext } from '../../../../engine/sql/context.ts';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
@@ -14,6 +13,7 @@ import { decodeDescriptor } from '../../../../engine/sql/storage/descriptor.ts';
 import { prefixRange, schemaKey } from '../../../../engine/sql/storage/keys.ts';
 import { findIndex, foldName, type Table } from '../../../../engine/sql/storage/schema.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
+import { Committer, FerrisError, MemoryFiles, Store } from '../../engine.ts';
 import type { ErrorEvent, ResultEvent, ShownKey, SqlEvent } from './events.ts';
 import { LISTED_MAX, requestEvent, showKey } from './request-events.ts';
 

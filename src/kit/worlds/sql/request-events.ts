@@ -1,10 +1,10 @@
 // Converts the SQL executor's requests, and a driver's responses, into figure events.
 
-import { hex } from '../../engine.ts';
 import { createContext } from '../../../../engine/sql/context.ts';
 import type { Entry, Source, SqlRequest, SqlWrite } from '../../../../engine/sql/requests.ts';
 import { ValueReader } from '../../../../engine/sql/storage/codec.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
+import { hex } from '../../engine.ts';
 import type { ReadEvent, ShownKey, ShownWrite, SqlEvent } from './events.ts';
 
 /** The number of keys or rows that one event lists. Its counts and ranges are always complete. */

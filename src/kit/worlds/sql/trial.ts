@@ -1,8 +1,8 @@
 // A fresh database on which an exercise tries the reader's SQL.
 
-import { FerrisError, type Store } from '../../engine.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
+import { FerrisError, type Store } from '../../engine.ts';
 import type { Verdict } from '../../exercise/check.ts';
 import { plural } from '../../ui/format.ts';
 import type { ReadEvent, ResultEvent, ShownWrite, SqlEvent } from './events.ts';

@@ -11,18 +11,18 @@ const isResolved = $derived(driverOf(run.machine).report?.resolved !== undefined
 <p class:resolved={isResolved}><b>{isResolved ? 'Resolved' : 'Alert'}</b> {text}</p>
 
 <style>
-  p {
-    margin: 0;
-    padding: var(--space-2) var(--space-3);
-    background: var(--band);
-    border-left: 4px solid var(--wrong);
-  }
+p {
+  margin: 0;
+  padding: var(--space-2) var(--space-3);
+  background: var(--band);
+  border-left: 4px solid var(--wrong);
+}
 
-  b {
-    margin-right: var(--space-1);
-  }
+b {
+  margin-right: var(--space-1);
+}
 
-  .resolved {
-    border-color: var(--right);
-  }
+.resolved {
+  border-color: var(--right);
+}
 </style>

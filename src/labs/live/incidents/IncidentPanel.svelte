@@ -60,14 +60,20 @@ function onHint({ currentTarget }: Event, count: number): void {
           class:applied={isApplied}
           type="button"
           aria-disabled={isSpent}
-          onclick={() => isSpent || run.act({ do: 'stage', stage })}>{label}</button
+          onclick={() => isSpent || run.act({ do: 'stage', stage })}
         >
+          {label}
+        </button>
       {/each}
     </div>
-    <p class="verdict" data-verdict={isResolved ? 'right' : 'open'} role="status">{verdictOf(report)}</p>
+    <p class="verdict" data-verdict={isResolved ? 'right' : 'open'} role="status">
+      {verdictOf(report)}
+    </p>
   {/if}
   <div class="help">
-    {#if kept.solved !== undefined && !hasActed}<p><em>You have solved this incident before.</em></p>{/if}
+    {#if kept.solved !== undefined && !hasActed}<p>
+        <em>You have solved this incident before.</em>
+      </p>{/if}
     {#if isResolved}
       {#each incident.explanation as paragraph (paragraph)}<p>{paragraph}</p>{/each}
       <p>Read more in <a href="{base}{incident.chapter.path}">{incident.chapter.title}</a>.</p>
@@ -83,93 +89,93 @@ function onHint({ currentTarget }: Event, count: number): void {
 </section>
 
 <style>
+.incident {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
+}
+
+p {
+  margin: 0;
+}
+
+.remedies {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: 6px;
+}
+
+.remedies p {
+  grid-column: 1 / -1;
+  font-size: var(--text-label);
+  line-height: 1.2;
+  color: var(--ink-soft);
+}
+
+.action {
+  justify-content: center;
+  padding: 2px 6px;
+  font-size: var(--text-label);
+  line-height: 1.2;
+}
+
+/* An applied remedy stays filled, so the reader can see what has been tried. */
+.action.applied {
+  background: var(--band);
+  box-shadow: inset 5px 0 var(--accent);
+  color: var(--ink);
+}
+
+.action[aria-disabled='true'] {
+  border-color: var(--line);
+  color: var(--ink-soft);
+  cursor: not-allowed;
+}
+
+.verdict {
+  padding-block: 0;
+  border: 0;
+}
+
+.help p {
+  max-width: var(--measure);
+  margin-bottom: var(--space-3);
+}
+
+.help a {
+  font-weight: 600;
+  color: var(--accent);
+}
+
+@container figure (width >= 44rem) {
   .incident {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
+    grid-template:
+      'servers targets' auto
+      'servers remedies' auto
+      'servers verdict' 1fr
+      'help help' auto
+      / minmax(0, 1fr) minmax(0, 1fr);
+    gap: var(--space-2) var(--space-6);
   }
 
-  p {
-    margin: 0;
+  .servers {
+    grid-area: servers;
+  }
+
+  .targets {
+    grid-area: targets;
   }
 
   .remedies {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: 6px;
-  }
-
-  .remedies p {
-    grid-column: 1 / -1;
-    font-size: var(--text-label);
-    line-height: 1.2;
-    color: var(--ink-soft);
-  }
-
-  .action {
-    justify-content: center;
-    padding: 2px 6px;
-    font-size: var(--text-label);
-    line-height: 1.2;
-  }
-
-  /* An applied remedy stays filled, so the reader can see what has been tried. */
-  .action.applied {
-    background: var(--band);
-    box-shadow: inset 5px 0 var(--accent);
-    color: var(--ink);
-  }
-
-  .action[aria-disabled='true'] {
-    border-color: var(--line);
-    color: var(--ink-soft);
-    cursor: not-allowed;
+    grid-area: remedies;
   }
 
   .verdict {
-    padding-block: 0;
-    border: 0;
+    grid-area: verdict;
   }
 
-  .help p {
-    max-width: var(--measure);
-    margin-bottom: var(--space-3);
+  .help {
+    grid-area: help;
   }
-
-  .help a {
-    font-weight: 600;
-    color: var(--accent);
-  }
-
-  @container figure (width >= 44rem) {
-    .incident {
-      grid-template:
-        'servers targets' auto
-        'servers remedies' auto
-        'servers verdict' 1fr
-        'help help' auto
-        / minmax(0, 1fr) minmax(0, 1fr);
-      gap: var(--space-2) var(--space-6);
-    }
-
-    .servers {
-      grid-area: servers;
-    }
-
-    .targets {
-      grid-area: targets;
-    }
-
-    .remedies {
-      grid-area: remedies;
-    }
-
-    .verdict {
-      grid-area: verdict;
-    }
-
-    .help {
-      grid-area: help;
-    }
-  }
+}
 </style>

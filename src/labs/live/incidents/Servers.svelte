@@ -32,8 +32,12 @@ const percent = (fraction: number): string => `${Math.round(100 * fraction)}%`;
           {#if isDown}
             <td colspan="5">off</td>
           {:else}
-            <td class="cpu" class:high={cpu >= HIGH.cpu}><i style:scale="{cpu} 1"></i>{percent(cpu)}</td>
-            <td class:high={(fsyncMs ?? 0) >= HIGH.fsyncMs}>{fsyncMs === undefined ? '–' : `${Math.round(fsyncMs)} ms`}</td>
+            <td class="cpu" class:high={cpu >= HIGH.cpu}>
+              <i style:scale="{cpu} 1"></i>{percent(cpu)}
+            </td>
+            <td class:high={(fsyncMs ?? 0) >= HIGH.fsyncMs}>
+              {fsyncMs === undefined ? '–' : `${Math.round(fsyncMs)} ms`}
+            </td>
             <td>{requestsPerSecond}</td>
             <td class:high={lag >= HIGH.lag}>{lag}</td>
             <td class:high={loss > 0}>{percent(loss)}</td>
@@ -43,74 +47,75 @@ const percent = (fraction: number): string => `${Math.round(100 * fraction)}%`;
     </tbody>
   </table>
   <p>
-    Users send <b>{report.demandPerSecond}</b> requests/s. The application attempts <b>{report.service.attemptsPerSecond}</b>
+    Users send <b>{report.demandPerSecond}</b> requests/s. The application attempts
+    <b>{report.service.attemptsPerSecond}</b>
     transactions/s, using <b>{report.connectionsInUse}</b> of {report.connections} connections.
   </p>
 </div>
 
 <style>
-  /* The numbers change several times per second, which must not trigger a page layout. */
-  .dashboard {
-    height: calc(var(--rows) * 1.25rem + 2.5rem);
-    contain: strict;
-    font-size: var(--text-min);
-    font-variant-numeric: tabular-nums;
-    line-height: 1.25;
-  }
+/* The numbers change several times per second, which must not trigger a page layout. */
+.dashboard {
+  height: calc(var(--rows) * 1.25rem + 2.5rem);
+  contain: strict;
+  font-size: var(--text-min);
+  font-variant-numeric: tabular-nums;
+  line-height: 1.25;
+}
 
-  table {
-    width: 100%;
-    table-layout: fixed;
-    border-collapse: collapse;
-  }
+table {
+  width: 100%;
+  table-layout: fixed;
+  border-collapse: collapse;
+}
 
-  th,
-  td {
-    height: 1.25rem;
-    padding: 0;
-    border-bottom: 1px solid var(--line);
-    text-align: end;
-    white-space: nowrap;
-  }
+th,
+td {
+  height: 1.25rem;
+  padding: 0;
+  border-bottom: 1px solid var(--line);
+  text-align: end;
+  white-space: nowrap;
+}
 
-  th:first-child {
-    width: 3.5rem;
-    text-align: start;
-  }
+th:first-child {
+  width: 3.5rem;
+  text-align: start;
+}
 
-  thead th,
-  th span {
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
+thead th,
+th span {
+  font-weight: 400;
+  color: var(--ink-soft);
+}
 
-  .cpu {
-    position: relative;
-    width: 27%;
-  }
+.cpu {
+  position: relative;
+  width: 27%;
+}
 
-  i {
-    position: absolute;
-    inset: 5px 2.4rem 5px 0;
-    background: var(--line-strong);
-    transform-origin: left;
-  }
+i {
+  position: absolute;
+  inset: 5px 2.4rem 5px 0;
+  background: var(--line-strong);
+  transform-origin: left;
+}
 
-  .high {
-    font-weight: 700;
-    color: var(--wrong);
-  }
+.high {
+  font-weight: 700;
+  color: var(--wrong);
+}
 
-  .high i {
-    background: var(--wrong);
-  }
+.high i {
+  background: var(--wrong);
+}
 
-  p {
-    margin: 6px 0 0;
-    color: var(--ink-soft);
-  }
+p {
+  margin: 6px 0 0;
+  color: var(--ink-soft);
+}
 
-  b {
-    color: var(--ink);
-  }
+b {
+  color: var(--ink);
+}
 </style>

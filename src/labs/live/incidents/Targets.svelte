@@ -42,42 +42,42 @@ const tiles = $derived.by(() => {
 </dl>
 
 <style>
-  dl {
-    display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    gap: 6px;
-    margin: 0;
-  }
+dl {
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+  gap: 6px;
+  margin: 0;
+}
 
-  div {
-    height: 4rem;
-    padding-top: var(--space-1);
-    contain: strict;
-    border: 2px solid var(--right);
-    border-radius: var(--radius);
-    font-size: var(--text-min);
-    line-height: 1.25;
-    text-align: center;
-    white-space: nowrap;
-    color: var(--ink-soft);
-  }
+div {
+  height: 4rem;
+  padding-top: var(--space-1);
+  contain: strict;
+  border: 2px solid var(--right);
+  border-radius: var(--radius);
+  font-size: var(--text-min);
+  line-height: 1.25;
+  text-align: center;
+  white-space: nowrap;
+  color: var(--ink-soft);
+}
 
-  dd {
-    margin: 0;
-  }
+dd {
+  margin: 0;
+}
 
-  .value {
-    font-size: 1.125rem;
-    font-weight: 700;
-    font-variant-numeric: tabular-nums;
-    color: var(--right);
-  }
+.value {
+  font-size: 1.125rem;
+  font-weight: 700;
+  font-variant-numeric: tabular-nums;
+  color: var(--right);
+}
 
-  .missed {
-    border: 2px dashed var(--wrong);
-  }
+.missed {
+  border: 2px dashed var(--wrong);
+}
 
-  .missed .value {
-    color: var(--wrong);
-  }
+.missed .value {
+  color: var(--wrong);
+}
 </style>

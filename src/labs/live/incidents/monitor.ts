@@ -1,6 +1,7 @@
 // The monitoring system of an incident. It counts what the application and the servers do in short
 // intervals, and summarizes the most recent ones.
 
+import { isClient } from '../../../kit/draw/nodes.ts';
 import {
   type CoordinatorView,
   type NodeUsage,
@@ -9,7 +10,6 @@ import {
   type WorldEvent,
 } from '../../../kit/engine.ts';
 import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
-import { isClient } from '../../../kit/draw/nodes.ts';
 import type { Outcomes } from './application.ts';
 
 export const INTERVAL_TICKS = 100 * TICKS_PER_MS;

@@ -4,12 +4,9 @@
 //     [{ do: 'run', ticks: 4_500_000 }, { do: 'crash', node: 1 }, { do: 'run', ticks: 200_000 }]
 
 import { DATABASE_BEHAVIOR_VERSION } from '../../../kit/engine.ts';
-import {
-  type DatabaseAction,
-  parseDatabaseAction,
-} from '../../../kit/worlds/database/actions.ts';
-import type { DatabaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import { decodeLink, encodeLink } from '../../../kit/play/link.ts';
+import { type DatabaseAction, parseDatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import type { LiveHistory, TimedAction } from './live-run.ts';
 import type { LiveSetup } from './setup.ts';
 

@@ -5,9 +5,9 @@
 // 2. After a rewind, playback repeats the later actions. A new action starts a branch instead.
 
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { Sample } from '../../../kit/worlds/database/meter.ts';
 import type { LiveMoment } from './live-link.ts';
 import type { Frame } from './live-run.ts';
-import type { Sample } from '../../../kit/worlds/database/meter.ts';
 import { ReactiveRun } from './reactive-run.svelte.ts';
 import { replay } from './replay.ts';
 import type { LiveSetup } from './setup.ts';

@@ -12,14 +12,15 @@
 
 import { databaseNodes, Random, type Recorded } from '../../../kit/engine.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import {
-  DatabaseMachine,
-  type DatabaseWorldEvent,
-} from '../../../kit/worlds/database/machine.ts';
-import { type DatabaseState, databaseProjection } from '../../../kit/worlds/database/state.ts';
+import { DatabaseMachine, type DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import { Meter, type Sample } from '../../../kit/worlds/database/meter.ts';
+import { type DatabaseState, databaseProjection } from '../../../kit/worlds/database/state.ts';
+import {
+  projectTransfers,
+  type Transfer,
+  withOrder,
+} from '../../../kit/worlds/database/transfers.ts';
 import type { LiveSetup } from './setup.ts';
-import { projectTransfers, type Transfer, withOrder } from '../../../kit/worlds/database/transfers.ts';
 
 export interface TimedAction {
   readonly atTicks: number;

@@ -20,17 +20,32 @@ const isBroken = $derived(repairs(database, setup).length > 0);
 
 <!-- An unavailable button is not `disabled`, because it would lose the focus when it is pressed. -->
 <div class="live-buttons" role="group" aria-label="Actions">
-  <button class="action kill" type="button" aria-disabled={leader === undefined} onclick={() => leader && act(kill(leader))}
-    >Kill the leader</button
+  <button
+    class="action kill"
+    type="button"
+    aria-disabled={leader === undefined}
+    onclick={() => leader && act(kill(leader))}
   >
+    Kill the leader
+  </button>
   {#if setup.spares?.length}
-    <button class="action" type="button" aria-disabled={spare === undefined} onclick={() => spare && act({ do: 'restart', node: spare })}
-      >Add a server</button
+    <button
+      class="action"
+      type="button"
+      aria-disabled={spare === undefined}
+      onclick={() => spare && act({ do: 'restart', node: spare })}
     >
+      Add a server
+    </button>
   {/if}
   {#if !setup.hidesFaults}
-    <button class="action" type="button" aria-disabled={!isBroken} onclick={() => isBroken && act(...repairs(database, setup))}
-      >Repair all</button
+    <button
+      class="action"
+      type="button"
+      aria-disabled={!isBroken}
+      onclick={() => isBroken && act(...repairs(database, setup))}
     >
+      Repair all
+    </button>
   {/if}
 </div>

@@ -1,17 +1,18 @@
 <script lang="ts">
 // The cluster map with direct manipulation: a menu for each server, cables that can be cut, and
 // replicas that can be moved or split.
+
+import { accountRanges } from '../../../kit/draw/cluster/balances.ts';
+import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
+import { accountName, machineName } from '../../../kit/draw/cluster/names.ts';
+import type { ReplicaName } from '../../../kit/draw/cluster/Replicas.svelte';
+import Menu from '../../../kit/ui/Menu.svelte';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseState, TransactionName } from '../../../kit/worlds/database/state.ts';
 import type { Frame } from '../run/live-run.ts';
 import type { LiveSetup } from '../run/setup.ts';
-import { accountRanges } from '../../../kit/draw/cluster/balances.ts';
-import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
 import { unusedSpares } from './faults.ts';
 import MachineActions from './MachineActions.svelte';
-import Menu from '../../../kit/ui/Menu.svelte';
-import { accountName, machineName } from '../../../kit/draw/cluster/names.ts';
-import type { ReplicaName } from '../../../kit/draw/cluster/Replicas.svelte';
 
 interface Props {
   frame: Frame;
@@ -123,14 +124,30 @@ function onpointerdown({ target }: PointerEvent): void {
       {#if selected !== undefined}
         {@const node = selected}
         {#key node}
-          <Menu title="{place.tier === 'storage' ? 'Storage server' : 'Coordinator'} {machineName(node)}" {place} takesFocus onclose={close}>
+          <Menu
+            title="{place.tier === 'storage' ? 'Storage server' : 'Coordinator'} {machineName(
+              node,
+            )}"
+            {place}
+            takesFocus
+            onclose={close}
+          >
             <MachineActions {node} state={database} act={actAndClose} onzoom={() => onzoom(node)} />
           </Menu>
         {/key}
       {:else if pickedRange}
-        <Menu title="Move {pickedRange.name} to an empty slot{pickedRange.keys.length > 1 ? ', or split the range' : ''}" {place} takesFocus={false} onclose={close}>
+        <Menu
+          title="Move {pickedRange.name} to an empty slot{pickedRange.keys.length > 1
+            ? ', or split the range'
+            : ''}"
+          {place}
+          takesFocus={false}
+          onclose={close}
+        >
           {#each pickedRange.keys.slice(1, SPLITS_MAX + 1) as at (at)}
-            <button class="action" type="button" onclick={() => administer({ admin: 'split', at })}>Split before {accountName(at)}</button>
+            <button class="action" type="button" onclick={() => administer({ admin: 'split', at })}>
+              Split before {accountName(at)}
+            </button>
           {/each}
         </Menu>
       {/if}

@@ -1,11 +1,12 @@
 <script lang="ts">
 // The buttons of a server's menu: its power, its disk, its cables, and a look inside.
+
+import { machineName } from '../../../kit/draw/cluster/names.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
 import { leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import { hasSlowDisk, slowDisk } from './faults.ts';
-import { machineName } from '../../../kit/draw/cluster/names.ts';
 
 interface Props {
   node: number;
@@ -44,8 +45,10 @@ function chooseCable(): void {
     type="button"
     data-kind={isFault ? 'fault' : undefined}
     {onclick}
-    {@attach (element) => void (takesFocus && element.focus({ preventScroll: true }))}>{label}</button
+    {@attach (element) => void (takesFocus && element.focus({ preventScroll: true }))}
   >
+    {label}
+  </button>
 {/snippet}
 
 {#if isChoosingCable}
@@ -57,10 +60,16 @@ function chooseCable(): void {
 {:else}
   {@const isDown = view.machine === 'down'}
   {@const isSlow = hasSlowDisk(view)}
-  {@render button(isDown ? 'Start it' : 'Pull the plug', !isDown, () => act({ do: isDown ? 'restart' : 'crash', node }))}
+  {@render button(isDown ? 'Start it' : 'Pull the plug', !isDown, () =>
+    act({ do: isDown ? 'restart' : 'crash', node }),
+  )}
   {@render button(isSlow ? 'Repair the disk' : 'Slow the disk', !isSlow, () =>
     act(isSlow ? { do: 'disk', node, fault: 'well' } : slowDisk(node)),
   )}
-  {@render button(severed.some((link) => link.includes(node)) ? 'Cables…' : 'Cut a cable…', true, chooseCable)}
+  {@render button(
+    severed.some((link) => link.includes(node)) ? 'Cables…' : 'Cut a cable…',
+    true,
+    chooseCable,
+  )}
   {@render button('Look inside', false, onzoom)}
 {/if}

@@ -1,12 +1,12 @@
 // The faults that the reader can inject and repair, and their short names.
 
+import { machineName } from '../../../kit/draw/cluster/names.ts';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { type DatabaseAction, databaseLabel } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
 import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { LiveSetup } from '../run/setup.ts';
-import { machineName } from '../../../kit/draw/cluster/names.ts';
 
 const SLOW_SYNC_TICKS = 150 * TICKS_PER_MS;
 

@@ -1,17 +1,17 @@
 // The caption of the live cluster. It explains the most serious current condition and its effect on
 // transfers, so it changes only when that condition does.
 
+import { type AccountRange, accountRanges } from '../../../kit/draw/cluster/balances.ts';
+import { machineName } from '../../../kit/draw/cluster/names.ts';
+import { isClient } from '../../../kit/draw/nodes.ts';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import { type DatabaseState, moneyIn } from '../../../kit/worlds/database/state.ts';
-import { isClient } from '../../../kit/draw/nodes.ts';
 import { leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { Frame, TimedAction } from '../run/live-run.ts';
 import type { LiveSetup } from '../run/setup.ts';
-import { type AccountRange, accountRanges } from '../../../kit/draw/cluster/balances.ts';
 import { hasSlowDisk, unusedSpares } from './faults.ts';
-import { machineName } from '../../../kit/draw/cluster/names.ts';
 
 interface Situation {
   readonly state: DatabaseState;

@@ -42,20 +42,43 @@ const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
 {#if part}
   {@const isDurable = end <= part.durableBytes}
   <p class="zoom-summary">
-    {letterOf(node)}’s <ChapterLink chapter={kind.chapter} text={kind.name} /> has {shortBytes(part.fileBytes)}.
-    {part.span.name === 'record' ? 'This' : 'Its'} {part.span.name}, of {part.span.size} bytes, is
-    <span class="concept" data-concept={isDurable ? 'durable' : 'volatile'}>{isDurable ? 'synced' : 'not synced yet'}</span>.
+    {letterOf(node)}’s <ChapterLink chapter={kind.chapter} text={kind.name} /> has {shortBytes(
+      part.fileBytes,
+    )}.
+    {part.span.name === 'record' ? 'This' : 'Its'}
+    {part.span.name}, of {part.span.size} bytes, is
+    <span class="concept" data-concept={isDurable ? 'durable' : 'volatile'}>
+      {isDurable ? 'synced' : 'not synced yet'}
+    </span>.
   </p>
   <div class="position">
-    <button class="action" type="button" aria-disabled={start === 0} onclick={() => start > 0 && move(start - 1)}>Previous</button>
+    <button
+      class="action"
+      type="button"
+      aria-disabled={start === 0}
+      onclick={() => start > 0 && move(start - 1)}
+    >
+      Previous
+    </button>
     <div class="file" role="img" aria-label="Bytes {start} to {end - 1} of {part.fileBytes}">
       <span class="shape" data-concept="durable" style:width={percent(part.durableBytes)}></span>
-      {#if part.durableBytes < part.fileBytes}<span class="shape rest" data-concept="volatile"></span>{/if}
-      <span class="part" data-followed style:left={percent(start)} style:width={percent(end - start)}></span>
+      {#if part.durableBytes < part.fileBytes}<span class="shape rest" data-concept="volatile"
+        ></span>{/if}
+      <span
+        class="part"
+        data-followed
+        style:left={percent(start)}
+        style:width={percent(end - start)}
+      ></span>
     </div>
-    <button class="action" type="button" aria-disabled={end >= part.fileBytes} onclick={() => end < part.fileBytes && move(end)}
-      >Next</button
+    <button
+      class="action"
+      type="button"
+      aria-disabled={end >= part.fileBytes}
+      onclick={() => end < part.fileBytes && move(end)}
     >
+      Next
+    </button>
   </div>
   <div bind:clientWidth={widthPx}>
     <HexGrid
@@ -67,51 +90,55 @@ const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
       bind:selected={() => selected, (offset) => move(start + offset)}
     />
   </div>
-  <p class="zoom-note field-doc">{#if field}<b>{field.name.split(' / ').at(-1)}</b>{valueText}: {field.doc}.{/if}</p>
+  <p class="zoom-note field-doc">
+    {#if field}<b>{field.name.split(' / ').at(-1)}</b>{valueText}: {field.doc}.{/if}
+  </p>
 {:else}
   <p class="zoom-summary">
-    This {kind.name} does not exist at this instant. {kind.end} replaces such a file, and {letterOf(node)} then deletes it.
+    This {kind.name} does not exist at this instant. {kind.end} replaces such a file, and {letterOf(
+      node,
+    )} then deletes it.
   </p>
 {/if}
 
 <style>
-  .position {
-    display: flex;
-    align-items: center;
-    gap: var(--space-3);
-  }
+.position {
+  display: flex;
+  align-items: center;
+  gap: var(--space-3);
+}
 
-  .action {
-    padding-inline: var(--space-2);
-    font-size: var(--text-label);
-  }
+.action {
+  padding-inline: var(--space-2);
+  font-size: var(--text-label);
+}
 
-  .action[aria-disabled='true'] {
-    background: none;
-    border-color: var(--line);
-    color: var(--ink-soft);
-    cursor: default;
-  }
+.action[aria-disabled='true'] {
+  background: none;
+  border-color: var(--line);
+  color: var(--ink-soft);
+  cursor: default;
+}
 
-  .file {
-    position: relative;
-    display: flex;
-    flex: 1;
-    height: 1.25rem;
-  }
+.file {
+  position: relative;
+  display: flex;
+  flex: 1;
+  height: 1.25rem;
+}
 
-  .rest {
-    flex: 1;
-  }
+.rest {
+  flex: 1;
+}
 
-  .part {
-    position: absolute;
-    inset-block: 0;
-    background: var(--accent-wash);
-  }
+.part {
+  position: absolute;
+  inset-block: 0;
+  background: var(--accent-wash);
+}
 
-  .field-doc {
-    min-height: 2.7em;
-    overflow-wrap: anywhere;
-  }
+.field-doc {
+  min-height: 2.7em;
+  overflow-wrap: anywhere;
+}
 </style>

@@ -1,7 +1,8 @@
 <script lang="ts">
 // One transaction's steps through the layers. Each server that took part opens its own level.
-import type { TransactionName, TransactionView } from '../../../kit/worlds/database/state.ts';
+
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { TransactionName, TransactionView } from '../../../kit/worlds/database/state.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
 import { headlineOf, journeyOf } from './journey.ts';
@@ -39,8 +40,10 @@ const later = $derived(at < 0 ? recent.at(-1) : recent[at + 1]);
     type="button"
     aria-label="{label} transaction"
     aria-disabled={!transaction}
-    onclick={() => transaction && onopen({ transaction })}>{label}</button
+    onclick={() => transaction && onopen({ transaction })}
   >
+    {label}
+  </button>
 {/snippet}
 
 <div class="head">
@@ -55,14 +58,18 @@ const later = $derived(at < 0 ? recent.at(-1) : recent[at + 1]);
   <ol aria-label="Steps of the transaction">
     {#each journeyOf(trail, instant.state) as { title, chapter, status, text, links } (title)}
       <li data-status={status}>
-        <p><ChapterLink {chapter} text={title} /> <span class="sr-only">{SPOKEN[status]}</span>{text}</p>
+        <p>
+          <ChapterLink {chapter} text={title} /> <span class="sr-only">{SPOKEN[status]}</span>{text}
+        </p>
         {#if links.length > 0}
           <div class="links">
             {#each links as { node, label, concept, place }, index (index)}
               <button type="button" onclick={() => onopen({ transaction: followed, node, place })}>
                 <b>{letterOf(node)}</b>
                 <span class="shape" data-concept={concept ?? 'aborted'}>{label}</span>
-                {#if concept === 'volatile' && label !== 'not synced'}<span class="sr-only">not synced</span>{/if}
+                {#if concept === 'volatile' && label !== 'not synced'}<span class="sr-only">
+                    not synced
+                  </span>{/if}
               </button>
             {/each}
           </div>
@@ -75,132 +82,145 @@ const later = $derived(at < 0 ? recent.at(-1) : recent[at + 1]);
 {/if}
 
 <style>
-  .head {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-  }
+.head {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+}
 
-  .headline {
-    display: grid;
-    flex: 1;
-    font-size: var(--text-prose);
-    line-height: 1.2;
-  }
+.headline {
+  display: grid;
+  flex: 1;
+  font-size: var(--text-prose);
+  line-height: 1.2;
+}
 
-  .action {
-    padding-inline: var(--space-2);
-    font-size: var(--text-label);
-  }
+.action {
+  padding-inline: var(--space-2);
+  font-size: var(--text-label);
+}
 
-  .action[aria-disabled='true'] {
-    background: none;
-    border-color: var(--line);
-    color: var(--ink-soft);
-    cursor: default;
-  }
+.action[aria-disabled='true'] {
+  background: none;
+  border-color: var(--line);
+  color: var(--ink-soft);
+  cursor: default;
+}
 
-  ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+ol {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
 
-  /* The steps hang on a line, which is solid as far as the transaction has come. */
+/* The steps hang on a line, which is solid as far as the transaction has come. */
+li {
+  position: relative;
+  margin: 0 0 0 6px;
+  padding: 0 0 var(--space-2) var(--space-4);
+  border-inline-start: 2px solid var(--s-committed);
+  font-size: var(--text-label);
+}
+
+li:has(+ [data-status='pending']) {
+  border-inline-start: 2px dashed var(--line-strong);
+}
+
+li:last-child {
+  border-color: transparent;
+}
+
+li::before {
+  position: absolute;
+  inset: 0 auto auto -8px;
+  box-sizing: border-box;
+  width: 14px;
+  height: 14px;
+  background: var(--s-committed);
+  border-radius: 50%;
+  content: '';
+}
+
+li p {
+  translate: 0 -3px;
+}
+
+li :global(a) {
+  margin-inline-end: var(--space-1);
+}
+
+li[data-status='pending'] {
+  color: var(--ink-soft);
+}
+
+li[data-status='pending']::before {
+  background: var(--surface);
+  border: 2px solid var(--line-strong);
+}
+
+li[data-status='aborted']::before {
+  background: var(--wrong);
+  border-radius: 0;
+  clip-path: polygon(
+    20% 0,
+    50% 30%,
+    80% 0,
+    100% 20%,
+    70% 50%,
+    100% 80%,
+    80% 100%,
+    50% 70%,
+    20% 100%,
+    0 80%,
+    30% 50%,
+    0 20%
+  );
+}
+
+.links {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1);
+}
+
+.links button {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+  min-height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font: inherit;
+  color: var(--ink);
+  cursor: pointer;
+}
+
+.links button:hover {
+  background: var(--accent-wash);
+  border-color: var(--accent);
+}
+
+.links b {
+  font-family: var(--font-mono);
+}
+
+.links .shape {
+  padding: 0.1em 0.4em;
+  font-weight: 600;
+}
+
+@container figure (width >= 40rem) {
   li {
-    position: relative;
-    margin: 0 0 0 6px;
-    padding: 0 0 var(--space-2) var(--space-4);
-    border-inline-start: 2px solid var(--s-committed);
-    font-size: var(--text-label);
-  }
-
-  li:has(+ [data-status='pending']) {
-    border-inline-start: 2px dashed var(--line-strong);
-  }
-
-  li:last-child {
-    border-color: transparent;
-  }
-
-  li::before {
-    position: absolute;
-    inset: 0 auto auto -8px;
-    box-sizing: border-box;
-    width: 14px;
-    height: 14px;
-    background: var(--s-committed);
-    border-radius: 50%;
-    content: '';
-  }
-
-  li p {
-    translate: 0 -3px;
-  }
-
-  li :global(a) {
-    margin-inline-end: var(--space-1);
-  }
-
-  li[data-status='pending'] {
-    color: var(--ink-soft);
-  }
-
-  li[data-status='pending']::before {
-    background: var(--surface);
-    border: 2px solid var(--line-strong);
-  }
-
-  li[data-status='aborted']::before {
-    background: var(--wrong);
-    border-radius: 0;
-    clip-path: polygon(20% 0, 50% 30%, 80% 0, 100% 20%, 70% 50%, 100% 80%, 80% 100%, 50% 70%, 20% 100%, 0 80%, 30% 50%, 0 20%);
+    display: grid;
+    grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+    gap: var(--space-4);
+    font-size: var(--text-ui);
   }
 
   .links {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1);
+    font-size: var(--text-label);
   }
-
-  .links button {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font: inherit;
-    color: var(--ink);
-    cursor: pointer;
-  }
-
-  .links button:hover {
-    background: var(--accent-wash);
-    border-color: var(--accent);
-  }
-
-  .links b {
-    font-family: var(--font-mono);
-  }
-
-  .links .shape {
-    padding: 0.1em 0.4em;
-    font-weight: 600;
-  }
-
-  @container figure (width >= 40rem) {
-    li {
-      display: grid;
-      grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
-      gap: var(--space-4);
-      font-size: var(--text-ui);
-    }
-
-    .links {
-      font-size: var(--text-label);
-    }
-  }
+}
 </style>

@@ -90,7 +90,12 @@ function onkeydown(event: KeyboardEvent): void {
     </ol>
   </nav>
   {#if path.node !== undefined && path.place}
-    <BytesLevel {instant} node={path.node} place={path.place} onmove={(place) => open({ ...path, place })} />
+    <BytesLevel
+      {instant}
+      node={path.node}
+      place={path.place}
+      onmove={(place) => open({ ...path, place })}
+    />
   {:else if path.node !== undefined && instant.machine.nodes.coordinators.includes(path.node)}
     <RaftLevel {instant} node={path.node} followed={path.transaction} onopen={open} />
   {:else if path.node !== undefined}
@@ -101,87 +106,87 @@ function onkeydown(event: KeyboardEvent): void {
 </section>
 
 <style>
-  .zoom {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-    outline: none;
-    font-size: var(--text-ui);
-    line-height: 1.35;
-  }
+.zoom {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
+  outline: none;
+  font-size: var(--text-ui);
+  line-height: 1.35;
+}
 
-  .zoom :global(p) {
-    margin: 0;
-  }
+.zoom :global(p) {
+  margin: 0;
+}
 
-  /* The sentence that summarizes a level. */
-  .zoom :global(.zoom-summary) {
-    font-size: var(--text-ui);
-  }
+/* The sentence that summarizes a level. */
+.zoom :global(.zoom-summary) {
+  font-size: var(--text-ui);
+}
 
-  /* The label of one part of a level: a link to its chapter, and a note. */
-  .zoom :global(.zoom-label) {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    gap: 0 var(--space-2);
-    margin-block-end: var(--space-1);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+/* The label of one part of a level: a link to its chapter, and a note. */
+.zoom :global(.zoom-label) {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: 0 var(--space-2);
+  margin-block-end: var(--space-1);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  .zoom :global(.zoom-note) {
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+.zoom :global(.zoom-note) {
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  /* Marks the data of the transaction that the reader follows. */
-  .zoom :global([data-followed]) {
-    outline: 2.5px solid var(--c-current);
-    outline-offset: 1px;
-  }
+/* Marks the data of the transaction that the reader follows. */
+.zoom :global([data-followed]) {
+  outline: 2.5px solid var(--c-current);
+  outline-offset: 1px;
+}
 
-  ol {
-    display: flex;
-    flex-wrap: wrap;
-    margin: calc(-1 * var(--space-2)) 0 calc(-1 * var(--space-2)) -0.4em;
-    padding: 0;
-    list-style: none;
-  }
+ol {
+  display: flex;
+  flex-wrap: wrap;
+  margin: calc(-1 * var(--space-2)) 0 calc(-1 * var(--space-2)) -0.4em;
+  padding: 0;
+  list-style: none;
+}
 
-  li {
-    display: flex;
-    align-items: center;
-    min-height: var(--target);
-    margin: 0;
-  }
+li {
+  display: flex;
+  align-items: center;
+  min-height: var(--target);
+  margin: 0;
+}
 
-  li + li::before {
-    width: 0.4em;
-    height: 0.4em;
-    margin-inline-end: 0.2em;
-    border: solid var(--ink-soft);
-    border-width: 1.5px 1.5px 0 0;
-    rotate: 45deg;
-    content: '';
-  }
+li + li::before {
+  width: 0.4em;
+  height: 0.4em;
+  margin-inline-end: 0.2em;
+  border: solid var(--ink-soft);
+  border-width: 1.5px 1.5px 0 0;
+  rotate: 45deg;
+  content: '';
+}
 
-  b {
-    padding-inline: 0.4em;
-    outline-offset: -1px;
-  }
+b {
+  padding-inline: 0.4em;
+  outline-offset: -1px;
+}
 
-  button {
-    min-width: var(--target);
-    min-height: var(--target);
-    padding: 0 0.4em;
-    background: none;
-    border: 0;
-    font: inherit;
-    font-weight: 600;
-    text-decoration: underline;
-    text-underline-offset: 0.2em;
-    color: var(--accent);
-    cursor: pointer;
-  }
+button {
+  min-width: var(--target);
+  min-height: var(--target);
+  padding: 0 0.4em;
+  background: none;
+  border: 0;
+  font: inherit;
+  font-weight: 600;
+  text-decoration: underline;
+  text-underline-offset: 0.2em;
+  color: var(--accent);
+  cursor: pointer;
+}
 </style>

@@ -36,57 +36,61 @@ const isFollowed = ({ transaction }: Write) => isSameTransaction(transaction, fo
           <span
             class={index === 0 ? 'field' : 'older'}
             data-field={index === 0 ? 'value' : undefined}
-            data-followed={isFollowed(write) ? '' : undefined}>{write.value}</span
+            data-followed={isFollowed(write) ? '' : undefined}
           >
+            {write.value}
+          </span>
         {/each}
         {#if shown.length < versions.length}<span class="older">…</span>{/if}
       </li>
     {:else}
       <li class="zoom-note">No keys since the last flush.</li>
     {/each}
-    {#if rows.length < keys.length}<li class="zoom-note">and {keys.length - rows.length} more</li>{/if}
+    {#if rows.length < keys.length}<li class="zoom-note">
+        and {keys.length - rows.length} more
+      </li>{/if}
   </ul>
 </div>
 
 <style>
-  .fill {
-    height: 6px;
-    background: var(--surface);
-  }
+.fill {
+  height: 6px;
+  background: var(--surface);
+}
 
-  .fill span {
-    display: block;
-    height: 100%;
-    background: var(--c-volatile);
-    transform-origin: left;
-  }
+.fill span {
+  display: block;
+  height: 100%;
+  background: var(--c-volatile);
+  transform-origin: left;
+}
 
-  ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(8.5rem, 1fr));
-    align-content: start;
-    gap: var(--space-1) var(--space-2);
-    min-height: 5.5rem;
-    margin: 0;
-    padding: var(--space-2);
-    list-style: none;
-  }
+ul {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(8.5rem, 1fr));
+  align-content: start;
+  gap: var(--space-1) var(--space-2);
+  min-height: 5.5rem;
+  margin: 0;
+  padding: var(--space-2);
+  list-style: none;
+}
 
-  li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    gap: var(--space-1);
-    margin: 0;
-  }
+li {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  gap: var(--space-1);
+  margin: 0;
+}
 
-  .field {
-    font-size: var(--text-label);
-  }
+.field {
+  font-size: var(--text-label);
+}
 
-  .older {
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
+.older {
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
 </style>

@@ -1,9 +1,10 @@
 <script lang="ts">
 // One coordinator's Raft log: how it compares with the other logs, and what its entries contain.
-import { recordNote } from '../../../kit/engine.ts';
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+
 import LogMatrix from '../../../kit/draw/LogMatrix.svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { recordNote } from '../../../kit/engine.ts';
+import type { TransactionName } from '../../../kit/worlds/database/state.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
 import { type RaftEntry, raftLogOf } from './raft-log.ts';
@@ -61,7 +62,8 @@ function statusOf({ index, isDurable }: RaftEntry): string {
 
 <p class="zoom-summary">
   {#if status}
-    Coordinator {letterOf(node)} is {status.role === 'leader' ? 'the' : 'a'} <b>{status.role}</b> in term {status.term}.
+    Coordinator {letterOf(node)} is {status.role === 'leader' ? 'the' : 'a'} <b>{status.role}</b> in
+    term {status.term}.
     {#if lastIndex}Its log ends at entry {lastIndex}, and its commit index is {status.commitIndex}.{/if}
   {:else}
     Coordinator {letterOf(node)} is <b>not running</b>.
@@ -70,13 +72,15 @@ function statusOf({ index, isDurable }: RaftEntry): string {
 </p>
 <div class="matrix">
   <p class="zoom-label">
-    <ChapterLink chapter="distribution/replication" text="Raft logs" /> <span>show terms; a full bar means committed</span>
+    <ChapterLink chapter="distribution/replication" text="Raft logs" />
+    <span>show terms; a full bar means committed</span>
   </p>
   <LogMatrix state={cluster} columnsMax={12} />
 </div>
 <div>
   <p class="zoom-label">
-    <ChapterLink chapter="distribution/real-log" text="{letterOf(node)}’s log file" /> transactions only, without housekeeping
+    <ChapterLink chapter="distribution/real-log" text="{letterOf(node)}’s log file" /> transactions only,
+    without housekeeping
   </p>
   <ol aria-label="Entries of {letterOf(node)}">
     {#each rows as entry (entry.index)}
@@ -86,15 +90,24 @@ function statusOf({ index, isDurable }: RaftEntry): string {
         <span class="shape index" data-concept={isDurable ? 'durable' : 'volatile'}>{index}</span>
         <span class="content">{contentOf(entry)} <small>{statusOf(entry)}</small></span>
         {#if transaction}
-          <button class="action" type="button" aria-label="Follow entry {index}" onclick={() => onopen({ transaction })}>Follow</button>
+          <button
+            class="action"
+            type="button"
+            aria-label="Follow entry {index}"
+            onclick={() => onopen({ transaction })}
+          >
+            Follow
+          </button>
         {/if}
         <button
           class="action"
           type="button"
           aria-label="Bytes of entry {index}"
           disabled={!place}
-          onclick={() => onopen({ transaction: followed, node, place })}>Bytes</button
+          onclick={() => onopen({ transaction: followed, node, place })}
         >
+          Bytes
+        </button>
       </li>
     {:else}
       <li class="zoom-note">The log has no entries after its snapshot.</li>
@@ -103,58 +116,58 @@ function statusOf({ index, isDurable }: RaftEntry): string {
 </div>
 
 <style>
-  .matrix :global(tbody td) {
-    height: auto;
-    padding-block-end: var(--space-1);
-  }
+.matrix :global(tbody td) {
+  height: auto;
+  padding-block-end: var(--space-1);
+}
 
-  .matrix :global(.places) {
-    display: none;
-  }
+.matrix :global(.places) {
+  display: none;
+}
 
-  ol {
-    display: grid;
-    gap: var(--space-1);
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+ol {
+  display: grid;
+  gap: var(--space-1);
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
 
-  li {
-    display: flex;
-    align-items: center;
-    gap: var(--space-2);
-    margin: 0;
-    background: var(--band);
-  }
+li {
+  display: flex;
+  align-items: center;
+  gap: var(--space-2);
+  margin: 0;
+  background: var(--band);
+}
 
-  .index {
-    display: grid;
-    flex: none;
-    place-items: center;
-    align-self: stretch;
-    min-width: 2.75rem;
-    font-family: var(--font-mono);
-    font-size: var(--text-label);
-    font-weight: 600;
-  }
+.index {
+  display: grid;
+  flex: none;
+  place-items: center;
+  align-self: stretch;
+  min-width: 2.75rem;
+  font-family: var(--font-mono);
+  font-size: var(--text-label);
+  font-weight: 600;
+}
 
-  .content {
-    flex: 1;
-    min-width: 0;
-    font-size: var(--text-label);
-    font-weight: 600;
-  }
+.content {
+  flex: 1;
+  min-width: 0;
+  font-size: var(--text-label);
+  font-weight: 600;
+}
 
-  small {
-    display: block;
-    font-size: var(--text-min);
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
+small {
+  display: block;
+  font-size: var(--text-min);
+  font-weight: 400;
+  color: var(--ink-soft);
+}
 
-  .action {
-    padding-inline: var(--space-2);
-    font-size: var(--text-label);
-  }
+.action {
+  padding-inline: var(--space-2);
+  font-size: var(--text-label);
+}
 </style>

@@ -1,11 +1,12 @@
 <script lang="ts">
 // One storage server's LSM tree, in the order that a write passes through it: the write-ahead log,
 // the memtable and the SSTables.
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+
 import LevelTree from '../../../kit/draw/LevelTree.svelte';
 import LogRow from '../../../kit/draw/LogRow.svelte';
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { TransactionName } from '../../../kit/worlds/database/state.ts';
 import { NO_LEVELS } from '../../../kit/worlds/projections/levels.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { FilePlace, Instant, ZoomPath } from './instant.ts';
@@ -84,10 +85,18 @@ function openTable(number: number): void {
   <li class="wal">
     <p class="zoom-label">
       <ChapterLink chapter="durability/log-bytes" text="Write-ahead log" />
-      <span><span class="concept" data-concept="durable">synced</span> or <span class="concept" data-concept="volatile">not yet</span></span>
+      <span>
+        <span class="concept" data-concept="durable">synced</span> or
+        <span class="concept" data-concept="volatile">not yet</span>
+      </span>
     </p>
     {#if records.length > 0}
-      <LogRow {records} label={walFile ?? 'the log'} current={own && keyOf(own)} onselect={({ key }) => openRecord(key)} />
+      <LogRow
+        {records}
+        label={walFile ?? 'the log'}
+        current={own && keyOf(own)}
+        onselect={({ key }) => openRecord(key)}
+      />
     {:else}
       <p class="zoom-note empty">No writes since the last flush.</p>
     {/if}
@@ -96,18 +105,24 @@ function openTable(number: number): void {
     <p class="zoom-label">
       <ChapterLink chapter="tree/memtable" text="Memtable" />
       {#if memtable?.isFlushing}flushing to an SSTable
-      {:else if memtable}{shortBytes(memtable.bytes)}; flushed at {shortBytes(memtable.bytesMax)}{/if}
+      {:else if memtable}{shortBytes(memtable.bytes)}; flushed at {shortBytes(
+          memtable.bytesMax,
+        )}{/if}
     </p>
     {#if memtable}
       <MemtableKeys {memtable} {followed} />
     {:else}
-      <p class="shape empty" data-concept="lost"><span>Lost. A restart rebuilds it from the log.</span></p>
+      <p class="shape empty" data-concept="lost">
+        <span>Lost. A restart rebuilds it from the log.</span>
+      </p>
     {/if}
   </li>
   <li class="tables">
     <p class="zoom-label">
       <ChapterLink chapter="tree/table" text="SSTables" />
-      <span>flushed to level 0, <ChapterLink chapter="tree/compaction" text="compacted" /> into level 1</span>
+      <span>
+        flushed to level 0, <ChapterLink chapter="tree/compaction" text="compacted" /> into level 1
+      </span>
     </p>
     <LevelTree
       state={levels}
@@ -123,76 +138,76 @@ function openTable(number: number): void {
 </ol>
 
 <style>
-  ol {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3) var(--space-6);
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+ol {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-3) var(--space-6);
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
 
-  li {
-    margin: 0;
-  }
+li {
+  margin: 0;
+}
 
-  .empty {
-    display: grid;
-    place-items: center;
-    min-height: 4rem;
-  }
+.empty {
+  display: grid;
+  place-items: center;
+  min-height: 4rem;
+}
 
-  .wal :global(.log) {
-    flex-wrap: nowrap;
-  }
+.wal :global(.log) {
+  flex-wrap: nowrap;
+}
 
-  .wal :global(.log > li:not(.empty)) {
-    flex: 0 1 calc((100% - 2 * var(--space-1)) / 3);
-    min-width: 0;
-  }
+.wal :global(.log > li:not(.empty)) {
+  flex: 0 1 calc((100% - 2 * var(--space-1)) / 3);
+  min-width: 0;
+}
 
-  .wal :global(.offset::before) {
-    content: 'byte ';
-  }
+.wal :global(.offset::before) {
+  content: 'byte ';
+}
 
-  .wal :global(.box) {
-    font-size: var(--text-min);
-    white-space: pre;
-  }
+.wal :global(.box) {
+  font-size: var(--text-min);
+  white-space: pre;
+}
 
+.tables :global(.levels[data-slim]) {
+  --box: 1.75rem;
+}
+
+/* The second row of a sorted level is for unfinished tables, which the manifest does not list. */
+.tables :global(.level + .level .strip) {
+  height: calc(var(--box) + 2px);
+}
+
+@container table (width > 12ch) {
+  .tables :global(.number::before) {
+    content: 'SSTable ';
+  }
+}
+
+.tables .zoom-label span :global(a) {
+  font: inherit;
+  color: inherit;
+}
+
+@media (pointer: coarse) {
   .tables :global(.levels[data-slim]) {
-    --box: 1.75rem;
+    --box: var(--target);
+  }
+}
+
+@container figure (width >= 40rem) {
+  ol {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
 
-  /* The second row of a sorted level is for unfinished tables, which the manifest does not list. */
-  .tables :global(.level + .level .strip) {
-    height: calc(var(--box) + 2px);
+  .tables {
+    grid-column: 1 / -1;
   }
-
-  @container table (width > 12ch) {
-    .tables :global(.number::before) {
-      content: 'SSTable ';
-    }
-  }
-
-  .tables .zoom-label span :global(a) {
-    font: inherit;
-    color: inherit;
-  }
-
-  @media (pointer: coarse) {
-    .tables :global(.levels[data-slim]) {
-      --box: var(--target);
-    }
-  }
-
-  @container figure (width >= 40rem) {
-    ol {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-
-    .tables {
-      grid-column: 1 / -1;
-    }
-  }
+}
 </style>

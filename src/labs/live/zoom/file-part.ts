@@ -1,7 +1,7 @@
 // Describes the record or block of a file that contains a given byte, for the view of the bytes.
 
-import { describeDatabaseFile, type Span } from '../../../kit/engine.ts';
 import { leavesOf } from '../../../kit/draw/hex-grid.ts';
+import { describeDatabaseFile, type Span } from '../../../kit/engine.ts';
 import type { FilePlace, Instant } from './instant.ts';
 import { keyName, writeOf } from './writes.ts';
 

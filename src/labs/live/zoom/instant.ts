@@ -5,10 +5,7 @@
 // file, because that would fill caches, count calls and trigger injected faults.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type {
-  DatabaseMachine,
-  DatabaseWorldEvent,
-} from '../../../kit/worlds/database/machine.ts';
+import type { DatabaseMachine, DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import type { DatabaseState, TransactionName } from '../../../kit/worlds/database/state.ts';
 
 /** A run whose machine is stopped at the displayed instant. */

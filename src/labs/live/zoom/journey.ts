@@ -1,9 +1,9 @@
 // Describes a transaction's trail as steps, from the client down to the bytes on a disk. Each step
 // has a sentence, and links to the servers that took part in it.
 
-import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
-import type { Concept } from '../../../kit/play/caption.ts';
 import { machineName } from '../../../kit/draw/cluster/names.ts';
+import type { Concept } from '../../../kit/play/caption.ts';
+import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
 import type { FilePlace } from './instant.ts';
 import type { RaftEntry } from './raft-log.ts';
 import type { StoredTrail, Trail } from './trail.ts';

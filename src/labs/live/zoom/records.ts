@@ -1,11 +1,6 @@
 // Lists the records of a log file. Write-ahead logs and Raft logs use the same frames.
 
-import {
-  type FaultyFiles,
-  FileHeader,
-  isFerrisError,
-  RecordFrame,
-} from '../../../kit/engine.ts';
+import { type FaultyFiles, FileHeader, isFerrisError, RecordFrame } from '../../../kit/engine.ts';
 import type { FilePlace } from './instant.ts';
 
 export interface FileRecord extends FilePlace {

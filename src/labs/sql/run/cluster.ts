@@ -4,12 +4,6 @@
 // 2. At most one server is down, so every commit has a known outcome.
 // 3. The opening loads only the customers. The orders load before the first action.
 
-import {
-  Deployment,
-  FerrisError,
-  FIRST_CLIENT,
-  type WorldEvent,
-} from '../../../kit/engine.ts';
 import { SqlError } from '../../../../engine/sql/errors.ts';
 import { type SqlResultEvent, sqlLayer } from '../../../../engine/sql/sim/client.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
@@ -17,6 +11,7 @@ import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
 import { formatLiteral } from '../../../../engine/sql/values/format.ts';
 import type { SqlValue } from '../../../../engine/sql/values/value.ts';
+import { Deployment, FerrisError, FIRST_CLIENT, type WorldEvent } from '../../../kit/engine.ts';
 import {
   CREATE_CUSTOMERS,
   CREATE_ORDERS,

@@ -1,8 +1,8 @@
 // Converts the text of a CSV file into the statements that import it.
 
 import Papa from 'papaparse';
-import { FerrisError } from '../../../kit/engine.ts';
 import { type ImportPlan, planImport } from '../../../../engine/sql/transfer/import-plan.ts';
+import { FerrisError } from '../../../kit/engine.ts';
 import { CSV_ROWS_MAX } from '../actions.ts';
 
 /** The first row names the columns. @throws FERRIS_INVALID_ARGUMENT, FERRIS_TOO_LARGE */

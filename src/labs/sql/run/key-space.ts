@@ -1,13 +1,13 @@
 // A copy of the cluster's committed keys, without their values. It gives each key a position and a
 // name for the drawing; no statement reads from it.
 
-import { hex } from '../../../kit/engine.ts';
 import { DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
 import type { KeyRange, Source, SqlWrite } from '../../../../engine/sql/requests.ts';
 import { describeKey } from '../../../../engine/sql/storage/describe.ts';
 import { decodeDescriptor } from '../../../../engine/sql/storage/descriptor.ts';
 import { prefixRange, schemaKey } from '../../../../engine/sql/storage/keys.ts';
 import type { Index, Table } from '../../../../engine/sql/storage/schema.ts';
+import { hex } from '../../../kit/engine.ts';
 import { mergeStretches, type Stretch, type Strip } from '../events.ts';
 
 const DESCRIPTOR_PREFIX = hex(schemaKey(DEFAULT_PREFIX, 'table'));

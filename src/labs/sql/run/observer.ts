@@ -1,6 +1,7 @@
 // Summarizes the simulator's trace as lab events. The lab runs one statement at a time, so every
 // request and commit belongs to the latest statement.
 
+import type { KeyRange, SqlRequest, SqlWrite } from '../../../../engine/sql/requests.ts';
 import {
   compareBytes,
   DATABASE_CODEC,
@@ -9,7 +10,6 @@ import {
   nameDatabaseMessage,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import type { KeyRange, SqlRequest, SqlWrite } from '../../../../engine/sql/requests.ts';
 import { SERVERS } from '../actions.ts';
 import { type LabEvent, type LabStep, mergeReads, type Read } from '../events.ts';
 import { KeySpace, stripName } from './key-space.ts';

@@ -51,8 +51,7 @@ function onchange(): void {
     autocapitalize="off"
     autocomplete="off"
     bind:value={text}
-    {onkeydown}
-  ></textarea>
+    {onkeydown}></textarea>
   <div class="controls">
     <button class="action" type="button" disabled={isTooLong} onclick={onrun}>Run</button>
     <RadioRow
@@ -76,59 +75,59 @@ function onchange(): void {
 </div>
 
 <style>
-  textarea {
-    display: block;
-    box-sizing: border-box;
-    width: 100%;
-    padding: var(--space-1) var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    color: var(--ink);
-    /* Safari on iOS zooms in on a field whose text is smaller. */
-    font: 1rem / 1.35 var(--font-mono);
-    font-variant-ligatures: none;
-    resize: vertical;
+textarea {
+  display: block;
+  box-sizing: border-box;
+  width: 100%;
+  padding: var(--space-1) var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  color: var(--ink);
+  /* Safari on iOS zooms in on a field whose text is smaller. */
+  font: 1rem / 1.35 var(--font-mono);
+  font-variant-ligatures: none;
+  resize: vertical;
+}
+
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-1) var(--space-3);
+  align-items: center;
+  margin-block-start: var(--space-2);
+}
+
+.status {
+  font-size: var(--text-ui);
+  font-variant-numeric: tabular-nums;
+  font-weight: 600;
+}
+
+.busy {
+  color: var(--accent);
+}
+
+.last {
+  margin-inline-start: auto;
+}
+
+@container figure (width < 40rem) {
+  .controls {
+    column-gap: var(--space-2);
   }
 
-  .controls {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-3);
-    align-items: center;
-    margin-block-start: var(--space-2);
+  .action {
+    padding-inline: var(--space-2);
+    font-size: var(--text-label);
   }
 
   .status {
-    font-size: var(--text-ui);
-    font-variant-numeric: tabular-nums;
-    font-weight: 600;
+    flex: 1 0 100%;
+    order: 1;
+    min-height: 1.35em;
+    font-size: var(--text-label);
+    line-height: 1.35;
   }
-
-  .busy {
-    color: var(--accent);
-  }
-
-  .last {
-    margin-inline-start: auto;
-  }
-
-  @container figure (width < 40rem) {
-    .controls {
-      column-gap: var(--space-2);
-    }
-
-    .action {
-      padding-inline: var(--space-2);
-      font-size: var(--text-label);
-    }
-
-    .status {
-      flex: 1 0 100%;
-      order: 1;
-      min-height: 1.35em;
-      font-size: var(--text-label);
-      line-height: 1.35;
-    }
-  }
+}
 </style>

@@ -39,52 +39,52 @@ const taken = $derived(stepsTaken(guide, statements));
 </div>
 
 <style>
+.guides {
+  display: grid;
+  gap: var(--space-2);
+}
+
+.examples {
+  display: grid;
+  grid-auto-columns: minmax(0, 1fr);
+  grid-auto-flow: column;
+  gap: var(--space-2);
+}
+
+.action {
+  justify-content: center;
+  padding: var(--space-1) var(--space-2);
+  line-height: 1.2;
+}
+
+.action[aria-current] {
+  background: var(--accent);
+  border-color: var(--accent);
+  color: var(--on-solid);
+}
+
+.number {
+  display: grid;
+  flex: none;
+  place-content: center;
+  width: 1.5em;
+  height: 1.5em;
+  border: 1px solid;
+  border-radius: 50%;
+}
+
+@container figure (width >= 54rem) {
   .guides {
-    display: grid;
-    gap: var(--space-2);
+    grid-template-columns: auto minmax(0, 1fr);
+    column-gap: var(--space-6);
   }
+}
 
-  .examples {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
-    gap: var(--space-2);
-  }
-
+@container figure (width < 40rem) {
   .action {
-    justify-content: center;
-    padding: var(--space-1) var(--space-2);
-    line-height: 1.2;
+    gap: var(--space-1);
+    padding-inline: var(--space-1);
+    font-size: var(--text-min);
   }
-
-  .action[aria-current] {
-    background: var(--accent);
-    border-color: var(--accent);
-    color: var(--on-solid);
-  }
-
-  .number {
-    display: grid;
-    flex: none;
-    place-content: center;
-    width: 1.5em;
-    height: 1.5em;
-    border: 1px solid;
-    border-radius: 50%;
-  }
-
-  @container figure (width >= 54rem) {
-    .guides {
-      grid-template-columns: auto minmax(0, 1fr);
-      column-gap: var(--space-6);
-    }
-  }
-
-  @container figure (width < 40rem) {
-    .action {
-      gap: var(--space-1);
-      padding-inline: var(--space-1);
-      font-size: var(--text-min);
-    }
-  }
+}
 </style>

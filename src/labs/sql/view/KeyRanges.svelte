@@ -53,53 +53,53 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
 {/each}
 
 <style>
-  .strip + .strip {
-    margin-block-start: var(--space-1);
-  }
+.strip + .strip {
+  margin-block-start: var(--space-1);
+}
 
-  .head {
-    display: flex;
-    gap: var(--space-2);
-    justify-content: space-between;
-  }
+.head {
+  display: flex;
+  gap: var(--space-2);
+  justify-content: space-between;
+}
 
-  .name,
-  .detail {
-    overflow-wrap: anywhere;
-  }
+.name,
+.detail {
+  overflow-wrap: anywhere;
+}
 
-  .note {
-    color: var(--ink-soft);
-    font-variant-numeric: tabular-nums;
-    white-space: nowrap;
-  }
+.note {
+  color: var(--ink-soft);
+  font-variant-numeric: tabular-nums;
+  white-space: nowrap;
+}
 
-  .active {
-    color: var(--accent);
-    font-weight: 600;
-  }
+.active {
+  color: var(--accent);
+  font-weight: 600;
+}
 
-  .bar {
-    position: relative;
-    height: 0.875rem;
-    background: repeating-linear-gradient(to right, var(--line) 0 1px, var(--band) 1px 3px);
-  }
+.bar {
+  position: relative;
+  height: 0.875rem;
+  background: repeating-linear-gradient(to right, var(--line) 0 1px, var(--band) 1px 3px);
+}
 
-  .empty {
-    background: none;
-    outline: 1px dashed var(--line-strong);
-    outline-offset: -1px;
-  }
+.empty {
+  background: none;
+  outline: 1px dashed var(--line-strong);
+  outline-offset: -1px;
+}
 
-  .bar span {
-    position: absolute;
-    inset-block: 0;
-    min-width: 3px;
-    background: var(--c-current);
-  }
+.bar span {
+  position: absolute;
+  inset-block: 0;
+  min-width: 3px;
+  background: var(--c-current);
+}
 
-  .detail {
-    color: var(--ink-soft);
-    font: var(--text-min) / 1.4 var(--font-mono);
-  }
+.detail {
+  color: var(--ink-soft);
+  font: var(--text-min) / 1.4 var(--font-mono);
+}
 </style>

@@ -16,33 +16,35 @@ const last = $derived(records.at(-1));
   </div>
   {#if records.length > 1}{records.length} commit records. The last has{:else}One commit record with{/if}
   {counted(last.writeCount, 'write')}{last.isConflict ? ', not applied because of a conflict' : ''}:
-  <span class="writes">{last.writes.join(', ')}{last.writeCount > last.writes.length ? ', …' : ''}</span>
+  <span class="writes">
+    {last.writes.join(', ')}{last.writeCount > last.writes.length ? ', …' : ''}
+  </span>
 {:else}
   Nothing logged.
 {/if}
 
 <style>
-  .records {
-    display: flex;
-    gap: 2px;
-    height: 0.875rem;
-    margin-block-end: var(--space-1);
-    overflow: hidden;
-  }
+.records {
+  display: flex;
+  gap: 2px;
+  height: 0.875rem;
+  margin-block-end: var(--space-1);
+  overflow: hidden;
+}
 
-  .records span {
-    min-width: 3px;
-    background: var(--c-durable);
-  }
+.records span {
+  min-width: 3px;
+  background: var(--c-durable);
+}
 
-  .records .aborted {
-    background: none;
-    border: var(--stroke) dashed var(--wrong);
-  }
+.records .aborted {
+  background: none;
+  border: var(--stroke) dashed var(--wrong);
+}
 
-  .writes {
-    color: var(--ink-soft);
-    font: var(--text-min) var(--font-mono);
-    overflow-wrap: anywhere;
-  }
+.writes {
+  color: var(--ink-soft);
+  font: var(--text-min) var(--font-mono);
+  overflow-wrap: anywhere;
+}
 </style>

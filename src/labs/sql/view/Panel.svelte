@@ -16,21 +16,21 @@ let { title, note = '', children }: Props = $props();
 </div>
 
 <style>
-  .panel {
-    font-size: var(--text-label);
-    line-height: 1.35;
-  }
+.panel {
+  font-size: var(--text-label);
+  line-height: 1.35;
+}
 
-  .head {
-    display: flex;
-    justify-content: space-between;
-    margin-block-end: var(--space-2);
-    border-block-end: 1px solid var(--line);
-    font-size: var(--text-ui);
-    font-weight: 700;
-  }
+.head {
+  display: flex;
+  justify-content: space-between;
+  margin-block-end: var(--space-2);
+  border-block-end: 1px solid var(--line);
+  font-size: var(--text-ui);
+  font-weight: 700;
+}
 
-  .note {
-    font-variant-numeric: tabular-nums;
-  }
+.note {
+  font-variant-numeric: tabular-nums;
+}
 </style>

@@ -18,7 +18,9 @@ let { outcome }: { outcome: Outcome | undefined } = $props();
   <div class="rows" role="group" aria-label="Result rows" tabindex="0">
     <table>
       <thead>
-        <tr>{#each outcome.columns as name, index (index)}<th>{name}</th>{/each}</tr>
+        <tr>
+          {#each outcome.columns as name, index (index)}<th>{name}</th>{/each}
+        </tr>
       </thead>
       <tbody>
         {#each outcome.rows as row, index (index)}
@@ -35,26 +37,26 @@ let { outcome }: { outcome: Outcome | undefined } = $props();
 {/if}
 
 <style>
-  .rows {
-    max-height: 8.5rem;
-    overflow: auto;
-  }
+.rows {
+  max-height: 8.5rem;
+  overflow: auto;
+}
 
-  table {
-    min-width: 100%;
-    border-collapse: collapse;
-    font: var(--text-min) / 1.5 var(--font-mono);
-  }
+table {
+  min-width: 100%;
+  border-collapse: collapse;
+  font: var(--text-min) / 1.5 var(--font-mono);
+}
 
-  th,
-  td {
-    padding: 0 var(--space-3) 0 0;
-    text-align: start;
-    white-space: pre;
-  }
+th,
+td {
+  padding: 0 var(--space-3) 0 0;
+  text-align: start;
+  white-space: pre;
+}
 
-  .null {
-    color: var(--ink-soft);
-    font-style: italic;
-  }
+.null {
+  color: var(--ink-soft);
+  font-style: italic;
+}
 </style>

@@ -19,9 +19,9 @@ let { lab, requests, onact }: Props = $props();
     {@const count = requests[server - 1] ?? 0}
     <div class="server" class:down={isDown} class:contacted={count > 0} data-server={server}>
       <b>Server {server}</b>
-      <span class="role" class:leader={lab.leader === server}
-        >{isDown ? 'crashed' : lab.leader === server ? 'leader' : 'follower'}</span
-      >
+      <span class="role" class:leader={lab.leader === server}>
+        {isDown ? 'crashed' : lab.leader === server ? 'leader' : 'follower'}
+      </span>
       <span>{counted(count, 'request')}</span>
       <button
         class="action"
@@ -31,60 +31,61 @@ let { lab, requests, onact }: Props = $props();
         disabled={!isDown && lab.down !== undefined}
         title={isDown || lab.down === undefined ? undefined : `Restart server ${lab.down} first.`}
         onclick={() => onact({ do: isDown ? 'restart' : 'crash', server })}
-        >{isDown ? 'Restart' : 'Crash'}</button
       >
+        {isDown ? 'Restart' : 'Crash'}
+      </button>
     </div>
   {/each}
 </div>
 
 <style>
-  .servers {
-    display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    gap: var(--space-2);
-  }
+.servers {
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+  gap: var(--space-2);
+}
 
-  .server {
-    display: grid;
-    padding: var(--space-1);
-    background: var(--band);
-    border: var(--stroke) solid var(--line);
-    border-radius: var(--radius);
-    font-variant-numeric: tabular-nums;
-    text-align: center;
-  }
+.server {
+  display: grid;
+  padding: var(--space-1);
+  background: var(--band);
+  border: var(--stroke) solid var(--line);
+  border-radius: var(--radius);
+  font-variant-numeric: tabular-nums;
+  text-align: center;
+}
 
-  .contacted {
-    border-color: var(--c-current);
-  }
+.contacted {
+  border-color: var(--c-current);
+}
 
-  .down {
-    background: none;
-    border: var(--stroke) dashed var(--wrong);
-  }
+.down {
+  background: none;
+  border: var(--stroke) dashed var(--wrong);
+}
 
-  .down b {
-    text-decoration: line-through;
-  }
+.down b {
+  text-decoration: line-through;
+}
 
-  .role {
-    color: var(--ink-soft);
-  }
+.role {
+  color: var(--ink-soft);
+}
 
-  .role.leader {
-    color: var(--ink);
-    font-weight: 600;
-  }
+.role.leader {
+  color: var(--ink);
+  font-weight: 600;
+}
 
-  .down .role {
-    color: var(--wrong);
-    font-weight: 700;
-  }
+.down .role {
+  color: var(--wrong);
+  font-weight: 700;
+}
 
-  .action {
-    justify-content: center;
-    margin-block-start: var(--space-1);
-    padding-inline: var(--space-3) var(--space-1);
-    font-size: var(--text-label);
-  }
+.action {
+  justify-content: center;
+  margin-block-start: var(--space-1);
+  padding-inline: var(--space-3) var(--space-1);
+  font-size: var(--text-label);
+}
 </style>

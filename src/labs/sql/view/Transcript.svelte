@@ -41,69 +41,69 @@ function summaryOf({ outcome, keysRead }: StatementState): string {
 </div>
 
 <style>
-  .transcript {
-    background: var(--band);
-    font-size: var(--text-label);
-    line-height: 1.4;
-  }
+.transcript {
+  background: var(--band);
+  font-size: var(--text-label);
+  line-height: 1.4;
+}
 
-  ol {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
+ol {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
 
-  li {
-    display: flex;
-    gap: var(--space-2);
-    align-items: baseline;
-    padding: 2px var(--space-2);
-    border-inline-start: 3px solid transparent;
-  }
+li {
+  display: flex;
+  gap: var(--space-2);
+  align-items: baseline;
+  padding: 2px var(--space-2);
+  border-inline-start: 3px solid transparent;
+}
 
-  .text {
-    flex: 1;
-    min-width: 0;
-    overflow: hidden;
-    font-family: var(--font-mono);
-    font-variant-ligatures: none;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
+.text {
+  flex: 1;
+  min-width: 0;
+  overflow: hidden;
+  font-family: var(--font-mono);
+  font-variant-ligatures: none;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
 
-  .summary {
-    font-variant-numeric: tabular-nums;
-    font-weight: 600;
-    white-space: nowrap;
-  }
+.summary {
+  font-variant-numeric: tabular-nums;
+  font-weight: 600;
+  white-space: nowrap;
+}
 
-  .latest {
-    padding-block: var(--space-1);
-    background: var(--accent-wash);
-    border-color: var(--c-current);
-  }
+.latest {
+  padding-block: var(--space-1);
+  background: var(--accent-wash);
+  border-color: var(--c-current);
+}
 
-  .latest .text {
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
+.latest .text {
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
 
-  .failed .summary,
-  .failure b {
-    color: var(--wrong);
-  }
+.failed .summary,
+.failure b {
+  color: var(--wrong);
+}
 
-  mark {
-    background: var(--wrong);
-    color: var(--on-solid);
-    text-decoration-line: underline;
-    text-decoration-style: wavy;
-  }
+mark {
+  background: var(--wrong);
+  color: var(--on-solid);
+  text-decoration-line: underline;
+  text-decoration-style: wavy;
+}
 
-  .failure {
-    margin: 0;
-    padding: var(--space-1) var(--space-2);
-    border-inline-start: 3px solid var(--wrong);
-    overflow-wrap: anywhere;
-  }
+.failure {
+  margin: 0;
+  padding: var(--space-1) var(--space-2);
+  border-inline-start: 3px solid var(--wrong);
+  overflow-wrap: anywhere;
+}
 </style>

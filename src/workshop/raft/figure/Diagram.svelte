@@ -66,16 +66,33 @@ function onclick({ target }: MouseEvent): void {
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (it scrolls by keys, and the playback controls seek) -->
-<div class="diagram" role="group" aria-label="Sequence diagram" tabindex="0" bind:this={scroller} bind:clientHeight={heightPx} {onclick} onscroll={({ currentTarget }) => (isScrolled = currentTarget.scrollTop > 0)}>
+<div
+  class="diagram"
+  role="group"
+  aria-label="Sequence diagram"
+  tabindex="0"
+  bind:this={scroller}
+  bind:clientHeight={heightPx}
+  {onclick}
+  onscroll={({ currentTarget }) => (isScrolled = currentTarget.scrollTop > 0)}
+>
   <div class="names" class:scrolled={isScrolled}>
     {#each lanes as id (id)}<span><NodeBadge {id} {servers} /></span>{/each}
   </div>
   <div class="rows" style:--lanes={lanes.length}>
     {#each lanes as id (id)}
-      <div class="lane" data-node={id} style:grid-area="1 / {lineOf(id)} / {topOf(rows.length)}"></div>
+      <div
+        class="lane"
+        data-node={id}
+        style:grid-area="1 / {lineOf(id)} / {topOf(rows.length)}"
+      ></div>
     {/each}
     {#each outages as { event, node, from, to } (event)}
-      <div class="outage" class:future={event >= cursor} style:grid-area="{topOf(from + 1)} / {lineOf(node)} / {topOf(to)}"></div>
+      <div
+        class="outage"
+        class:future={event >= cursor}
+        style:grid-area="{topOf(from + 1)} / {lineOf(node)} / {topOf(to)}"
+      ></div>
     {/each}
     {#each rows as row, index (index)}
       {#if row.kind === 'message'}
@@ -103,7 +120,11 @@ function onclick({ target }: MouseEvent): void {
           class:lit={isCurrent}
           class:lost={row.remark === 'lost' && row.event < cursor}
           style:grid-area="{topOf(index)} / {left} / auto / {right}"
-          style:--part={row.event >= cursor ? 0.2 : row.event === cursor - 1 ? 0.2 + 0.8 * progress : 1}
+          style:--part={row.event >= cursor
+            ? 0.2
+            : row.event === cursor - 1
+              ? 0.2 + 0.8 * progress
+              : 1}
         ></div>
         <div
           class="row message"
@@ -115,9 +136,12 @@ function onclick({ target }: MouseEvent): void {
             class="label"
             data-event={row.event}
             data-current={isCurrent && !isHidden ? '' : undefined}
-            ><span class="sr-only">{nodeName(from)} to {nodeName(to)}: </span>{#if row.remark && row.event < cursor}<i>{row.remark}</i>{' '}{/if}<b>{label}</b>
-            {details}</span
           >
+            <span class="sr-only">
+              {nodeName(from)} to {nodeName(to)}:
+            </span>{#if row.remark && row.event < cursor}<i>{row.remark}</i>{' '}{/if}<b>{label}</b>
+            {details}
+          </span>
         </div>
       {:else if row.kind === 'chip'}
         <div class="row" style:grid-row={topOf(index)} style:--at={placeOf(row.node)}>
@@ -128,8 +152,11 @@ function onclick({ target }: MouseEvent): void {
             data-node={row.node}
             data-type={row.type}
             data-event={row.event}
-            data-current={row.event === focus ? '' : undefined}><b>{nodeName(row.node)}</b> {row.text}</span
+            data-current={row.event === focus ? '' : undefined}
           >
+            <b>{nodeName(row.node)}</b>
+            {row.text}
+          </span>
         </div>
       {:else if row.kind === 'note'}
         <p
@@ -147,234 +174,247 @@ function onclick({ target }: MouseEvent): void {
 </div>
 
 <style>
-  .diagram {
-    position: relative;
-    /* Takes the height that the window has left after the figure's other parts. */
-    max-height: clamp(16rem, 100svh - 4rem - var(--other-parts-height, 0px), 44rem);
-    overflow: hidden auto;
-    border-bottom: 1px solid var(--line);
-  }
+.diagram {
+  position: relative;
+  /* Takes the height that the window has left after the figure's other parts. */
+  max-height: clamp(16rem, 100svh - 4rem - var(--other-parts-height, 0px), 44rem);
+  overflow: hidden auto;
+  border-bottom: 1px solid var(--line);
+}
 
-  .names {
-    position: sticky;
-    z-index: 2;
-    top: 0;
-    display: flex;
-    align-items: center;
-    padding-block: 0.55rem 0.2rem;
-    background: var(--surface);
-  }
+.names {
+  position: sticky;
+  z-index: 2;
+  top: 0;
+  display: flex;
+  align-items: center;
+  padding-block: 0.55rem 0.2rem;
+  background: var(--surface);
+}
 
-  .names.scrolled {
-    box-shadow: 0 5px 6px -3px var(--line-strong);
-  }
+.names.scrolled {
+  box-shadow: 0 5px 6px -3px var(--line-strong);
+}
 
-  .names > span {
-    display: grid;
-    flex: 1 1 0;
-    justify-content: center;
-    min-width: 0;
-  }
+.names > span {
+  display: grid;
+  flex: 1 1 0;
+  justify-content: center;
+  min-width: 0;
+}
 
-  .rows {
-    display: grid;
-    grid-template-columns: repeat(calc(2 * var(--lanes)), minmax(0, 1fr));
-    grid-template-rows: var(--space-1);
-    padding-bottom: var(--space-1);
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    font-variant-ligatures: none;
-    line-height: 1.35;
-  }
+.rows {
+  display: grid;
+  grid-template-columns: repeat(calc(2 * var(--lanes)), minmax(0, 1fr));
+  grid-template-rows: var(--space-1);
+  padding-bottom: var(--space-1);
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  font-variant-ligatures: none;
+  line-height: 1.35;
+}
 
-  .future {
-    visibility: hidden;
-  }
+.future {
+  visibility: hidden;
+}
 
-  [data-event] {
-    cursor: pointer;
-  }
+[data-event] {
+  cursor: pointer;
+}
 
-  .lane {
-    width: 2px;
-    margin-inline-start: -1px;
-    background: var(--tone, var(--line-strong));
-    opacity: 0.45;
-  }
+.lane {
+  width: 2px;
+  margin-inline-start: -1px;
+  background: var(--tone, var(--line-strong));
+  opacity: 0.45;
+}
 
-  .outage {
-    z-index: 0;
-    width: 4px;
-    margin-inline-start: -2px;
-    background: var(--surface);
-  }
+.outage {
+  z-index: 0;
+  width: 4px;
+  margin-inline-start: -2px;
+  background: var(--surface);
+}
 
-  /* Two spacers shrink by equal amounts, which centers the content on --at as far as it fits. */
-  .row {
-    z-index: 1;
-    display: flex;
-    grid-column: 1 / -1;
-    padding-block: 2px;
-  }
+/* Two spacers shrink by equal amounts, which centers the content on --at as far as it fits. */
+.row {
+  z-index: 1;
+  display: flex;
+  grid-column: 1 / -1;
+  padding-block: 2px;
+}
 
-  .row::before,
-  .row::after {
-    content: '';
-    flex: 0 calc(1 / var(--at)) calc(var(--at) * 100%);
-  }
+.row::before,
+.row::after {
+  content: '';
+  flex: 0 calc(1 / var(--at)) calc(var(--at) * 100%);
+}
 
-  .row::after {
-    flex: 0 calc(1 / (1 - var(--at))) calc((1 - var(--at)) * 100%);
-  }
+.row::after {
+  flex: 0 calc(1 / (1 - var(--at))) calc((1 - var(--at)) * 100%);
+}
 
-  .row > span {
-    flex: none;
-    max-width: 100%;
-  }
+.row > span {
+  flex: none;
+  max-width: 100%;
+}
 
-  .row.message {
-    padding-block: 2px 12px;
-  }
+.row.message {
+  padding-block: 2px 12px;
+}
 
-  .label {
-    padding-inline: 3px;
-    overflow: hidden;
-    background: var(--surface);
-    color: var(--ink-soft);
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
+.label {
+  padding-inline: 3px;
+  overflow: hidden;
+  background: var(--surface);
+  color: var(--ink-soft);
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
 
-  .label b {
-    color: var(--ink);
-  }
+.label b {
+  color: var(--ink);
+}
 
-  .label i {
-    color: var(--wrong);
-    font-style: normal;
-    font-weight: 700;
-  }
+.label i {
+  color: var(--wrong);
+  font-style: normal;
+  font-weight: 700;
+}
 
-  .label[data-current] {
-    background: var(--accent-wash);
-    color: var(--ink);
-  }
+.label[data-current] {
+  background: var(--accent-wash);
+  color: var(--ink);
+}
 
-  .arrow,
-  .flight {
-    --stroke-color: var(--ink);
-    position: relative;
-  }
+.arrow,
+.flight {
+  --stroke-color: var(--ink);
+  position: relative;
+}
 
-  .lit {
-    --stroke-color: var(--c-current);
-  }
+.lit {
+  --stroke-color: var(--c-current);
+}
 
-  .arrow {
-    align-self: end;
-    width: calc(var(--part) * 100%);
-    margin-bottom: 6px;
-    border-top: 2px solid var(--stroke-color);
-  }
+.arrow {
+  align-self: end;
+  width: calc(var(--part) * 100%);
+  margin-bottom: 6px;
+  border-top: 2px solid var(--stroke-color);
+}
 
-  .arrow.leftward {
-    justify-self: end;
-    scale: -1 1;
-  }
+.arrow.leftward {
+  justify-self: end;
+  scale: -1 1;
+}
 
-  .arrow::after {
-    position: absolute;
-    top: -6px;
-    right: -1px;
-    width: 10px;
-    height: 10px;
-    content: '';
-    background: var(--stroke-color);
-    clip-path: polygon(0 0, 100% 50%, 0 100%);
-  }
+.arrow::after {
+  position: absolute;
+  top: -6px;
+  right: -1px;
+  width: 10px;
+  height: 10px;
+  content: '';
+  background: var(--stroke-color);
+  clip-path: polygon(0 0, 100% 50%, 0 100%);
+}
 
-  .arrow.lost {
-    width: calc(var(--part) * 60%);
-    border-top-style: dashed;
-  }
+.arrow.lost {
+  width: calc(var(--part) * 60%);
+  border-top-style: dashed;
+}
 
-  .arrow.lost::after {
-    top: -7px;
-    width: 12px;
-    height: 12px;
-    background: var(--wrong);
-    clip-path: polygon(15% 0, 50% 35%, 85% 0, 100% 15%, 65% 50%, 100% 85%, 85% 100%, 50% 65%, 15% 100%, 0 85%, 35% 50%, 0 15%);
-  }
+.arrow.lost::after {
+  top: -7px;
+  width: 12px;
+  height: 12px;
+  background: var(--wrong);
+  clip-path: polygon(
+    15% 0,
+    50% 35%,
+    85% 0,
+    100% 15%,
+    65% 50%,
+    100% 85%,
+    85% 100%,
+    50% 65%,
+    15% 100%,
+    0 85%,
+    35% 50%,
+    0 15%
+  );
+}
 
-  /* A message in flight waits beside its sender's lane until the row in which it arrives. */
-  .flight {
-    width: 9px;
-    margin-block: 1px 7px;
-    border: dotted var(--stroke-color);
-    border-width: 2px 2px 0 0;
-    border-start-end-radius: 9px;
-    transform-origin: left;
-  }
+/* A message in flight waits beside its sender's lane until the row in which it arrives. */
+.flight {
+  width: 9px;
+  margin-block: 1px 7px;
+  border: dotted var(--stroke-color);
+  border-width: 2px 2px 0 0;
+  border-start-end-radius: 9px;
+  transform-origin: left;
+}
 
-  .flight.leftward {
-    scale: -1 1;
-  }
+.flight.leftward {
+  scale: -1 1;
+}
 
-  .chip {
-    padding: 0 5px;
-    background: var(--surface);
-    border: 1px solid var(--tone, var(--ink));
-    border-radius: var(--radius);
-    overflow-wrap: anywhere;
-  }
+.chip {
+  padding: 0 5px;
+  background: var(--surface);
+  border: 1px solid var(--tone, var(--ink));
+  border-radius: var(--radius);
+  overflow-wrap: anywhere;
+}
 
-  .chip[data-type='save'] {
-    background: var(--c-durable-wash);
-  }
+.chip[data-type='save'] {
+  background: var(--c-durable-wash);
+}
 
-  .chip[data-type='leads'] {
-    background: var(--tone);
-    color: var(--on-solid);
-    font-weight: 700;
-  }
+.chip[data-type='leads'] {
+  background: var(--tone);
+  color: var(--on-solid);
+  font-weight: 700;
+}
 
-  .chip:is([data-type='crash'], [data-type='start']) {
-    background: var(--c-lost-wash);
-    border-style: dashed;
-    font-weight: 700;
-  }
+.chip:is([data-type='crash'], [data-type='start']) {
+  background: var(--c-lost-wash);
+  border-style: dashed;
+  font-weight: 700;
+}
 
-  .chip[data-type='log'] {
-    border-color: var(--line);
-    color: var(--ink-soft);
-  }
+.chip[data-type='log'] {
+  border-color: var(--line);
+  color: var(--ink-soft);
+}
 
-  .chip[data-current] {
-    outline: 2px solid var(--c-current);
-  }
+.chip[data-current] {
+  outline: 2px solid var(--c-current);
+}
 
-  .chip.wrong {
-    background: var(--c-corrupt-wash);
-    outline: 2px solid var(--wrong);
-    color: var(--ink);
-    font-weight: 700;
-  }
+.chip.wrong {
+  background: var(--c-corrupt-wash);
+  outline: 2px solid var(--wrong);
+  color: var(--ink);
+  font-weight: 700;
+}
 
-  .note {
-    z-index: 1;
-    grid-column: 1 / -1;
-    margin: 2px 0 4px;
-    padding: 2px var(--space-2);
-    background: var(--band);
-    border-inline-start: 3px solid var(--line-strong);
-    font-family: var(--font-ui);
-    font-size: 0.875rem;
-    overflow-wrap: anywhere;
-  }
+.note {
+  z-index: 1;
+  grid-column: 1 / -1;
+  margin: 2px 0 4px;
+  padding: 2px var(--space-2);
+  background: var(--band);
+  border-inline-start: 3px solid var(--line-strong);
+  font-family: var(--font-ui);
+  font-size: 0.875rem;
+  overflow-wrap: anywhere;
+}
 
-  .note.divergence {
-    background: var(--c-corrupt-wash);
-    border-color: var(--wrong);
-    font-weight: 600;
-  }
+.note.divergence {
+  background: var(--c-corrupt-wash);
+  border-color: var(--wrong);
+  font-weight: 600;
+}
 </style>

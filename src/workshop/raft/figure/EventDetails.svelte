@@ -45,39 +45,39 @@ function contentOf(event: ClusterEvent): [name: string, text: string] | undefine
 </div>
 
 <style>
-  /* The height is fixed, so that the playback controls stay under the pointer. */
-  .details {
-    display: grid;
-    grid-template: 2.3rem 2.3rem / 4.25rem minmax(0, 1fr);
-    gap: 2px 0;
-    margin-block: var(--space-2) var(--space-1);
-    font-size: var(--text-min);
-    line-height: 1.15rem;
-    color: var(--ink-soft);
-  }
+/* The height is fixed, so that the playback controls stay under the pointer. */
+.details {
+  display: grid;
+  grid-template: 2.3rem 2.3rem / 4.25rem minmax(0, 1fr);
+  gap: 2px 0;
+  margin-block: var(--space-2) var(--space-1);
+  font-size: var(--text-min);
+  line-height: 1.15rem;
+  color: var(--ink-soft);
+}
 
-  .details code {
-    padding: 0 var(--space-2);
-    overflow: auto;
-    overflow-wrap: anywhere;
-    background: none;
-    border: 0;
-    border-inline-start: 3px solid var(--line);
-    border-radius: 0;
-    font-family: var(--font-mono);
-    font-size: inherit;
-    font-variant-ligatures: none;
-    color: var(--ink);
-  }
+.details code {
+  padding: 0 var(--space-2);
+  overflow: auto;
+  overflow-wrap: anywhere;
+  background: none;
+  border: 0;
+  border-inline-start: 3px solid var(--line);
+  border-radius: 0;
+  font-family: var(--font-mono);
+  font-size: inherit;
+  font-variant-ligatures: none;
+  color: var(--ink);
+}
 
-  .details .source {
-    align-self: start;
-    max-height: 100%;
-    background: var(--accent-wash);
-    border-color: var(--c-current);
-  }
+.details .source {
+  align-self: start;
+  max-height: 100%;
+  background: var(--accent-wash);
+  border-color: var(--c-current);
+}
 
-  .details .content {
-    grid-row: 2;
-  }
+.details .content {
+  grid-row: 2;
+}
 </style>

@@ -10,42 +10,47 @@ const server = $derived(servers[id - 1]);
 </script>
 
 {#if server}
-  <span class="node" class:leader={isLeader(servers, server)} class:down={!server.isUp} data-node={id}
-    >{nodeName(id)}</span
+  <span
+    class="node"
+    class:leader={isLeader(servers, server)}
+    class:down={!server.isUp}
+    data-node={id}
   >
+    {nodeName(id)}
+  </span>
 {:else}
   <span class="client">{nodeName(id)}</span>
 {/if}
 
 <style>
-  .node {
-    position: relative;
-    width: 1.6rem;
-    height: 1.6rem;
-    font-size: var(--text-min);
-  }
+.node {
+  position: relative;
+  width: 1.6rem;
+  height: 1.6rem;
+  font-size: var(--text-min);
+}
 
-  .leader::before {
-    position: absolute;
-    inset: -0.5rem 0.25rem auto;
-    height: 0.55rem;
-    content: '';
-    background: var(--r-leader);
-    clip-path: polygon(0 0, 26% 45%, 50% 0, 74% 45%, 100% 0, 100% 100%, 0 100%);
-  }
+.leader::before {
+  position: absolute;
+  inset: -0.5rem 0.25rem auto;
+  height: 0.55rem;
+  content: '';
+  background: var(--r-leader);
+  clip-path: polygon(0 0, 26% 45%, 50% 0, 74% 45%, 100% 0, 100% 100%, 0 100%);
+}
 
-  .down {
-    background: var(--surface);
-    border: 2px dashed var(--c-lost);
-    color: var(--ink-soft);
-  }
+.down {
+  background: var(--surface);
+  border: 2px dashed var(--c-lost);
+  color: var(--ink-soft);
+}
 
-  .client {
-    padding: 0.2rem 0.15rem;
-    border: var(--stroke) solid var(--ink);
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    font-weight: 700;
-    line-height: 1.2;
-  }
+.client {
+  padding: 0.2rem 0.15rem;
+  border: var(--stroke) solid var(--ink);
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  font-weight: 700;
+  line-height: 1.2;
+}
 </style>

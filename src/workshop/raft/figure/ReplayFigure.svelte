@@ -2,8 +2,8 @@
 // A figure that steps through a failed run of the reader's cluster. It opens at the end, where the
 // whole run is drawn and the line at which the servers diverged is marked.
 import { onMount, tick } from 'svelte';
-import Figure from '../../../kit/ui/Figure.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
 import type { Replay } from '../judge/replay.ts';
 import Diagram from './Diagram.svelte';
 import EventDetails from './EventDetails.svelte';
@@ -87,7 +87,7 @@ onMount(() => {
 </div>
 
 <style>
-  .replay :global(.figure) {
-    margin-block: var(--space-3) 0;
-  }
+.replay :global(.figure) {
+  margin-block: var(--space-3) 0;
+}
 </style>

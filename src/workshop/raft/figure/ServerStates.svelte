@@ -47,7 +47,9 @@ function sizeOf(server: ServerView): number {
     {/each}
   {/if}
   {#if volatileText(server)}
-    <span class="concept volatile" data-concept={server.isUp ? 'volatile' : 'lost'}>{volatileText(server)}</span>
+    <span class="concept volatile" data-concept={server.isUp ? 'volatile' : 'lost'}>
+      {volatileText(server)}
+    </span>
   {/if}
 {/snippet}
 
@@ -56,59 +58,64 @@ function sizeOf(server: ServerView): number {
     {#each servers as server, index (server.id)}
       <li>
         <NodeBadge id={server.id} servers={servers.map((one) => ({ ...one, term: undefined }))} />
-        <span class="state">{#if !server.isUp}<span class="sr-only">down,</span>{/if} {@render text(server)}</span>
-        <span class="state reserved" aria-hidden="true">{@render text(longest[index] ?? server)}</span>
+        <span class="state">
+          {#if !server.isUp}<span class="sr-only">down,</span>{/if}
+          {@render text(server)}
+        </span>
+        <span class="state reserved" aria-hidden="true">
+          {@render text(longest[index] ?? server)}
+        </span>
       </li>
     {/each}
   </ul>
 {/if}
 
 <style>
-  ul {
-    display: grid;
-    gap: 2px;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-  }
+ul {
+  display: grid;
+  gap: 2px;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+  font-size: var(--text-min);
+  color: var(--ink-soft);
+}
 
-  li {
-    display: grid;
-    grid-template-columns: 2.1rem minmax(0, 1fr);
-    align-items: center;
-  }
+li {
+  display: grid;
+  grid-template-columns: 2.1rem minmax(0, 1fr);
+  align-items: center;
+}
 
-  .state {
-    grid-area: 1 / 2;
-    overflow-wrap: anywhere;
-  }
+.state {
+  grid-area: 1 / 2;
+  overflow-wrap: anywhere;
+}
 
-  .reserved {
-    visibility: hidden;
-  }
+.reserved {
+  visibility: hidden;
+}
 
-  .state code {
-    margin-inline-start: var(--space-2);
-    padding: 0;
-    background: none;
-    border: 0;
-    font-family: var(--font-mono);
-    font-size: inherit;
-    color: var(--ink);
-  }
+.state code {
+  margin-inline-start: var(--space-2);
+  padding: 0;
+  background: none;
+  border: 0;
+  font-family: var(--font-mono);
+  font-size: inherit;
+  color: var(--ink);
+}
 
-  .state .changed {
-    background: var(--accent-wash);
-    outline: 1px solid var(--c-current);
-  }
+.state .changed {
+  background: var(--accent-wash);
+  outline: 1px solid var(--c-current);
+}
 
-  .volatile {
-    margin-inline-start: var(--space-2);
-  }
+.volatile {
+  margin-inline-start: var(--space-2);
+}
 
-  .volatile[data-concept='lost'] {
-    text-decoration: line-through;
-  }
+.volatile[data-concept='lost'] {
+  text-decoration: line-through;
+}
 </style>

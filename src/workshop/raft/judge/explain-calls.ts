@@ -214,9 +214,15 @@ function repeatedWrite(
   return {
     message: rule,
     notes: [
-      { event: first, message: `${nodeName(first.node)} receives ${write.text} for the first time.` },
+      {
+        event: first,
+        message: `${nodeName(first.node)} receives ${write.text} for the first time.`,
+      },
       ...story.restartNotes({ node: second.node, after: first, before: second }),
-      { event: second, message: `${write.text} arrives again. It must not take effect a second time.` },
+      {
+        event: second,
+        message: `${write.text} arrives again. It must not take effect a second time.`,
+      },
     ],
     divergence: response ?? again ?? reply,
   };

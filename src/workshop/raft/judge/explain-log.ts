@@ -80,7 +80,9 @@ function tooFewCopies({ story, first, entry }: Conflict): Cause | undefined {
   const count = `${holders.length} of ${story.servers} servers`;
   return {
     message: `When it was applied, ${entry.text} had reached only ${count}.`,
-    notes: [{ event: first, message: `But it has reached only ${namesText(holders)}, or ${count}.` }],
+    notes: [
+      { event: first, message: `But it has reached only ${namesText(holders)}, or ${count}.` },
+    ],
     divergence: first,
   };
 }
@@ -198,7 +200,10 @@ function earlierTerm({ story, first, second, entry }: Conflict): Cause | undefin
     message: `${leader} committed ${old}, but ${other}, the leader of term ${rival.term}, could still be reelected.`,
     notes: [
       origin.note,
-      { event: rival, message: `${other}’s new entries will have a later term than ${entry.text}.` },
+      {
+        event: rival,
+        message: `${other}’s new entries will have a later term than ${entry.text}.`,
+      },
       {
         event: first,
         message: `But ${leader} now leads term ${current.term}, and the entry is from term ${origin.term}, so counting its replicas is not enough.`,

@@ -38,7 +38,11 @@ export function failureOf(
 function unrepeatable({ property, evidence: [event] }: Violation): Violation {
   const what = event?.type === 'error' ? event.text : `The run violated ${property}.`;
   const why = 'Check that your code keeps no state on globalThis or on built-in objects.';
-  return { property, evidence: [], message: `${what} Repeating the run gave another result. ${why}` };
+  return {
+    property,
+    evidence: [],
+    message: `${what} Repeating the run gave another result. ${why}`,
+  };
 }
 
 function safetyFailure(program: Program, run: Run): ReplayedFailure | undefined {
@@ -127,7 +131,9 @@ function assemble(
     evidence: evidence.map((event) => events.indexOf(event)).filter((index) => index >= 0),
     notes: events.flatMap((event, index) => {
       const own = notes.filter((note) => note.event === event);
-      return own.length > 0 ? { event: index, message: own.map((note) => note.message).join(' ') } : [];
+      return own.length > 0
+        ? { event: index, message: own.map((note) => note.message).join(' ') }
+        : [];
     }),
     ...(divergence && events.includes(divergence) && { divergence: events.indexOf(divergence) }),
   };

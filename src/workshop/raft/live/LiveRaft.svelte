@@ -3,11 +3,11 @@
 // and its layout with labs/live, but the run is in a worker, because the code is the reader's.
 import { onMount } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
+import LiveChart from '../../../kit/draw/cluster/LiveChart.svelte';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import Icon from '../../../kit/ui/Icon.svelte';
-import LiveChart from '../../../kit/draw/cluster/LiveChart.svelte';
-import LiveTransport from '../../../kit/ui/LiveTransport.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
+import LiveTransport from '../../../kit/ui/LiveTransport.svelte';
 import type { Replay } from '../judge/replay.ts';
 import { savedRaftCode } from '../saved-code.ts';
 import { type CodeChoice, choicesOf, SOLUTIONS } from './code-choices.ts';
@@ -101,7 +101,14 @@ function toggleReplay(): void {
 const act = (action: Action): void => player.act(action);
 </script>
 
-<figure class="figure not-content live" data-live="raft" data-width="full" data-state={ready ? 'ready' : 'loading'} aria-labelledby="{uid}-question" bind:this={root}>
+<figure
+  class="figure not-content live"
+  data-live="raft"
+  data-width="full"
+  data-state={ready ? 'ready' : 'loading'}
+  aria-labelledby="{uid}-question"
+  bind:this={root}
+>
   <header class="figure-head">
     <p class="figure-question" id="{uid}-question">Can you break your Raft?</p>
     <select
@@ -120,7 +127,9 @@ const act = (action: Action): void => player.act(action);
     <p class="live-total">
       <span>Completed calls</span>
       <b>{view.callCount}</b>
-      {#if player.ending?.violated}<strong>check failed</strong>{:else}<span>no violation</span>{/if}
+      {#if player.ending?.violated}<strong>check failed</strong>{:else}<span>
+          no violation
+        </span>{/if}
     </p>
     <!-- An unavailable button is not `disabled`, because it would lose the focus when it is pressed. -->
     <div class="live-actions live-buttons" role="group" aria-label="Actions">
@@ -130,13 +139,24 @@ const act = (action: Action): void => player.act(action);
     <div class="cluster">
       <div class="live-map">
         {#key poster}
-          <RaftMap {view} {atTicks} {labelsAll} {act} isPlaying={player.playing} isStill={reducedMotion.current} />
+          <RaftMap
+            {view}
+            {atTicks}
+            {labelsAll}
+            {act}
+            isPlaying={player.playing}
+            isStill={reducedMotion.current}
+          />
         {/key}
         <p class="live-hint">Select a server or cut a cable.</p>
         {#if player.phase === 'poster'}
-          <button class="action live-start" type="button" onclick={() => player.play()}><Icon name="play" size={18} />Start</button>
+          <button class="action live-start" type="button" onclick={() => player.play()}>
+            <Icon name="play" size={18} />Start
+          </button>
         {:else if player.phase !== 'ready'}
-          <p class="live-overlay" role="status">{player.phase === 'starting' ? 'Starting' : 'Replaying'}…</p>
+          <p class="live-overlay" role="status">
+            {player.phase === 'starting' ? 'Starting' : 'Replaying'}…
+          </p>
         {/if}
       </div>
       <div class="details">{@render details()}</div>
@@ -144,9 +164,14 @@ const act = (action: Action): void => player.act(action);
     <div class="figure-caption" aria-live="polite">
       {#if player.ending}<EndingPanel ending={player.ending} {code} />{:else}{caption}{/if}
       {#if replay}
-        <button class="action replay" type="button" aria-expanded={replay === shownReplay} onclick={toggleReplay}
-          >{replay === shownReplay ? 'Hide' : 'Show'} the replay</button
+        <button
+          class="action replay"
+          type="button"
+          aria-expanded={replay === shownReplay}
+          onclick={toggleReplay}
         >
+          {replay === shownReplay ? 'Hide' : 'Show'} the replay
+        </button>
       {/if}
     </div>
     <div class="live-chart">
@@ -161,18 +186,29 @@ const act = (action: Action): void => player.act(action);
           player.reset(poster);
         }}
       >
-        {#each posters as { view: { servers } } (servers.length)}<option>{servers.length} servers</option>{/each}
+        {#each posters as { view: { servers } } (servers.length)}<option>
+            {servers.length} servers
+          </option>{/each}
       </select>
       <label><input type="checkbox" bind:checked={labelsAll} />All labels</label>
     </div>
   </div>
   <div class="figure-controls">
-    <LiveTransport {player} {index} sampleTicks={SAMPLE_TICKS} actions={player.marks} onreset={startOver} />
+    <LiveTransport
+      {player}
+      {index}
+      sampleTicks={SAMPLE_TICKS}
+      actions={player.marks}
+      onreset={startOver}
+    />
   </div>
   <div class="details">{@render details()}</div>
 </figure>
 {#if replay && replay === shownReplay}
-  <Lazy load={() => import('../figure/ReplayFigure.svelte')} props={{ replay, code, online: () => {} }} />
+  <Lazy
+    load={() => import('../figure/ReplayFigure.svelte')}
+    props={{ replay, code, online: () => {} }}
+  />
 {/if}
 
 {#snippet details()}
@@ -182,49 +218,55 @@ const act = (action: Action): void => player.act(action);
 
 {#snippet button(label: string, action: Action, isAvailable: boolean)}
   {@const isEnabled = isAvailable && !player.ending}
-  <button class="action" class:kill={action.do === 'kill'} type="button" aria-disabled={!isEnabled} onclick={() => isEnabled && act(action)}
-    >{label}</button
+  <button
+    class="action"
+    class:kill={action.do === 'kill'}
+    type="button"
+    aria-disabled={!isEnabled}
+    onclick={() => isEnabled && act(action)}
   >
+    {label}
+  </button>
 {/snippet}
 
 <style>
-  strong {
-    color: var(--wrong);
-  }
+strong {
+  color: var(--wrong);
+}
 
-  .replay {
-    margin-block: var(--space-2) var(--space-1);
+.replay {
+  margin-block: var(--space-2) var(--space-1);
+}
+
+.details {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
+}
+
+/* On a phone the details are last, so that the playback controls stay close to the map. */
+@container figure (width < 48rem) {
+  .cluster > .details {
+    display: none;
   }
 
   .details {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
+    padding: var(--space-2) var(--space-3) var(--space-3);
+    border-top: 1px solid var(--line);
+  }
+}
+
+@container figure (width >= 48rem) {
+  .cluster {
+    grid-area: map;
   }
 
-  /* On a phone the details are last, so that the playback controls stay close to the map. */
-  @container figure (width < 48rem) {
-    .cluster > .details {
-      display: none;
-    }
-
-    .details {
-      padding: var(--space-2) var(--space-3) var(--space-3);
-      border-top: 1px solid var(--line);
-    }
+  .details {
+    margin-top: var(--space-2);
   }
 
-  @container figure (width >= 48rem) {
-    .cluster {
-      grid-area: map;
-    }
-
-    .details {
-      margin-top: var(--space-2);
-    }
-
-    figure > .details {
-      display: none;
-    }
+  figure > .details {
+    display: none;
   }
+}
 </style>

@@ -11,7 +11,10 @@ import {
   type TwoPhaseAction,
 } from '../../../../src/chapters/distribution/commit/two-phase/actions.ts';
 import { COORDINATORS } from '../../../../src/chapters/distribution/commit/two-phase/machine.ts';
-import { BLOCKED, twoPhase } from '../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
+import {
+  BLOCKED,
+  twoPhase,
+} from '../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
 import type { DatabaseAction } from '../../../../src/kit/worlds/database/actions.ts';
 import { answers, byRun } from './table.ts';
 

@@ -10,7 +10,10 @@ import {
   RUNS_MAX,
   withOverlapping,
 } from '../../../../src/chapters/tree/compaction/picker-scenario.ts';
-import { type PickerAction, WRITES } from '../../../../src/chapters/tree/compaction/picker-world.ts';
+import {
+  type PickerAction,
+  WRITES,
+} from '../../../../src/chapters/tree/compaction/picker-world.ts';
 import { SOLUTION as CUTS, leavesThree } from '../../../../src/chapters/tree/manifest/check.ts';
 import { betweenSteps } from '../../../../src/chapters/tree/manifest/scenario.ts';
 import type { ManifestAction } from '../../../../src/chapters/tree/manifest/world.ts';

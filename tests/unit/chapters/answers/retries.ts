@@ -1,6 +1,9 @@
 // Answers to the exercise about increments over a network that loses responses.
 
-import { SOLUTION, START } from '../../../../src/chapters/transactions/retries/exercises/answers.ts';
+import {
+  SOLUTION,
+  START,
+} from '../../../../src/chapters/transactions/retries/exercises/answers.ts';
 import { harness } from '../../../../src/chapters/transactions/retries/exercises/harness.ts';
 import { answers, byCode } from './table.ts';
 

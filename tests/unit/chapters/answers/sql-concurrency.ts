@@ -4,7 +4,11 @@ import {
   bothCommit,
   SOLUTION as INDEXED,
 } from '../../../../src/chapters/sql/conflicts/both-commit.ts';
-import { type RaceAction, race, shipping } from '../../../../src/chapters/sql/conflicts/scenario.ts';
+import {
+  type RaceAction,
+  race,
+  shipping,
+} from '../../../../src/chapters/sql/conflicts/scenario.ts';
 import { attempt, SOLUTION as JOINED, START } from '../../../../src/chapters/sql/joins/budget.ts';
 import {
   SOLUTION as RENAMED,

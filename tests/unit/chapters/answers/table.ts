@@ -1,10 +1,9 @@
 // Tables of answers to an exercise, with the expected verdicts: correct answers in styles that
 // differ from the author's, and plausible mistakes. Each answer is one table entry.
 
-import type { Verdict } from '../../../../src/kit/exercise/check.ts';
-import { type Check } from '../../../../src/kit/exercise/check.ts';
-import { captionOf } from '../../../../src/kit/play/caption.ts';
+import type { Check, Verdict } from '../../../../src/kit/exercise/check.ts';
 import { type HistoryResult, madeBy } from '../../../../src/kit/exercise/history.ts';
+import { captionOf } from '../../../../src/kit/play/caption.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../../../../src/kit/play/scenario.ts';
 import { codeVerdict } from '../../../../src/kit/runner/code-verdict.ts';
 import type { CaseResult, CodeReport, Harness } from '../../../../src/kit/runner/harness.ts';

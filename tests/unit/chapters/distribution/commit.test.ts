@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   committed,
   firstFollows,
@@ -20,9 +19,10 @@ import {
   transferIn,
   VICTIMS,
 } from '../../../../src/chapters/distribution/commit/transfer.ts';
-import { moneyIn } from '../../../../src/kit/worlds/database/state.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { moneyIn } from '../../../../src/kit/worlds/database/state.ts';
 
 test('the figures rewind', () => {
   checkRewind(transfer);

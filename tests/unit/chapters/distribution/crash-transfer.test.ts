@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   crashTransfer,
   LEADER_CRASHES,
 } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import type { CrashAction } from '../../../../src/chapters/distribution/commit/crash-world.ts';
-import { countedIn, SUM, transferIn } from '../../../../src/chapters/distribution/commit/transfer.ts';
+import {
+  countedIn,
+  SUM,
+  transferIn,
+} from '../../../../src/chapters/distribution/commit/transfer.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { longestRun } from '../../../../src/chapters/distribution/election/check.ts';
 import { FACTS } from '../../../../src/chapters/distribution/election/facts.ts';
 import {
@@ -9,6 +8,7 @@ import {
   preVote,
   threeSplits,
 } from '../../../../src/chapters/distribution/election/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';

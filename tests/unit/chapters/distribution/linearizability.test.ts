@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { checkLinearizable } from '../../../../engine/index.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   answersOf,
   type HistoryName,
@@ -10,8 +9,14 @@ import {
   NAMES,
   rangeOf,
 } from '../../../../src/chapters/distribution/linearizability/calls.ts';
-import { LEADER_THERE, SOLUTION } from '../../../../src/chapters/distribution/linearizability/check.ts';
-import { BOTH_RIGHT, verdictOf } from '../../../../src/chapters/distribution/linearizability/facts.ts';
+import {
+  LEADER_THERE,
+  SOLUTION,
+} from '../../../../src/chapters/distribution/linearizability/check.ts';
+import {
+  BOTH_RIGHT,
+  verdictOf,
+} from '../../../../src/chapters/distribution/linearizability/facts.ts';
 import {
   breakLease,
   LEADER,
@@ -22,6 +27,7 @@ import {
   bench,
 } from '../../../../src/chapters/distribution/linearizability/scenario.ts';
 import { inMs } from '../../../../src/chapters/distribution/linearizability/verdict.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { SOLUTION } from '../../../../src/chapters/distribution/membership/check.ts';
 import { foundersOf, STEPS } from '../../../../src/chapters/distribution/membership/founders.ts';
 import { reportOf, startHunt } from '../../../../src/chapters/distribution/membership/hunt.ts';
@@ -16,10 +15,11 @@ import {
   membership,
   naive,
 } from '../../../../src/chapters/distribution/membership/scenario.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { leadersOf, nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 
 const grown = (...actions: ClusterAction[]) =>
   madeBy(membership, [...membership.script, ...actions]);

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   type MessagesAction,
   parseMessages,
@@ -29,6 +28,7 @@ import {
   detectionTime,
   falseSuspicions,
 } from '../../../../src/chapters/distribution/messages/sweeps.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { measureAt } from '../../../../src/kit/sweep/sweep.ts';

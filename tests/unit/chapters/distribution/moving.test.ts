@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { BALANCED, LIMIT } from '../../../../src/chapters/distribution/moving/balance.ts';
 import {
   busiestWith,
@@ -14,6 +13,7 @@ import {
   moving,
   requestRates,
 } from '../../../../src/chapters/distribution/moving/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';

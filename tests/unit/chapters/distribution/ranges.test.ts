@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   CORRECTED,
   MOVED_BY_MODULO,
@@ -7,7 +6,12 @@ import {
   QUESTIONS,
 } from '../../../../src/chapters/distribution/ranges/facts.ts';
 import { SOLUTION } from '../../../../src/chapters/distribution/ranges/old-value.ts';
-import { holderIn, ranges, unchecked } from '../../../../src/chapters/distribution/ranges/scenario.ts';
+import {
+  holderIn,
+  ranges,
+  unchecked,
+} from '../../../../src/chapters/distribution/ranges/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';

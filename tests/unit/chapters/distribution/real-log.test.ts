@@ -1,6 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
 import { describeServerFile, type EngineEvent } from '../../../../engine/index.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { FACTS } from '../../../../src/chapters/distribution/real-log/facts.ts';
 import {
   A,
@@ -10,14 +9,15 @@ import {
   realLog,
   twoLeaders,
 } from '../../../../src/chapters/distribution/real-log/scenario.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
-import type { ClusterMachine } from '../../../../src/kit/worlds/raft/machine.ts';
-import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
-import { withLetters } from '../../../../src/kit/worlds/raft/violation-text.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import { bytesOf } from '../../../../src/kit/worlds/projections/files.ts';
+import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import type { ClusterMachine } from '../../../../src/kit/worlds/raft/machine.ts';
+import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
+import { withLetters } from '../../../../src/kit/worlds/raft/violation-text.ts';
 
 vi.stubGlobal('requestAnimationFrame', () => 1);
 

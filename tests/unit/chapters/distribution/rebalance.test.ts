@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { LIMIT } from '../../../../src/chapters/distribution/moving/balance.ts';
 import { choicesIn, keyRates } from '../../../../src/chapters/distribution/moving/rebalance.ts';
 import { moving, requestRates } from '../../../../src/chapters/distribution/moving/scenario.ts';
 import type { MovingAction } from '../../../../src/chapters/distribution/moving/world.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 
 test('alternating between the two buttons evens out the load', () => {
   const actions = [...moving.script];

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { ANSWER_MS, STAGE_ENDS } from '../../../../src/chapters/distribution/replication/facts.ts';
 import { lostCommand } from '../../../../src/chapters/distribution/replication/lose-check.ts';
 import {
@@ -8,8 +7,9 @@ import {
   loseOne,
   replication,
 } from '../../../../src/chapters/distribution/replication/scenario.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 
 /** Terms of each server's log, and its commit index, after so many stages of figure 8. */
 function logsAfter(actions: readonly ClusterAction[]) {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { isCaughtUp } from '../../../../src/chapters/distribution/snapshots/check.ts';
 import { FACTS } from '../../../../src/chapters/distribution/snapshots/facts.ts';
 import {
@@ -9,9 +8,10 @@ import {
   LOSE_A_CHUNK,
   snapshots,
 } from '../../../../src/chapters/distribution/snapshots/scenario.ts';
-import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
 
 describe('the figures of the page on snapshots', () => {
   test('rewind', () => {

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   momentActions,
   PAYMENTS,
@@ -10,7 +9,11 @@ import {
 } from '../../../../src/chapters/distribution/commit/two-phase/actions.ts';
 import { COORDINATORS } from '../../../../src/chapters/distribution/commit/two-phase/machine.ts';
 import { moneyOf } from '../../../../src/chapters/distribution/commit/two-phase/projection.ts';
-import { BLOCKED, twoPhase } from '../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
+import {
+  BLOCKED,
+  twoPhase,
+} from '../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { LINK_CHARACTERS_MAX } from '../../../../engine/index.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   latenciesOf,
   NOT_YET,
@@ -23,6 +22,7 @@ import {
   isCrowded,
   windowOf,
 } from '../../../../src/chapters/durability/group-commit/timeline.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../../src/kit/play/link.ts';

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   losesNothing,
   losesTheLastTwo,
@@ -26,6 +25,7 @@ import {
 import { spansOf } from '../../../../src/chapters/durability/log-bytes/spans.ts';
 import { vouchPicture } from '../../../../src/chapters/durability/log-bytes/vouch.ts';
 import type { LogAction } from '../../../../src/chapters/durability/log-bytes/world.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';

@@ -1,7 +1,6 @@
 // Tests that the record close-up and the captions agree with recovery for every byte of the log.
 
 import { expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { caseOf, logOf } from '../../../../src/chapters/durability/log-bytes/projection.ts';
 import {
   characterOf,
@@ -9,6 +8,7 @@ import {
   fieldsOf,
 } from '../../../../src/chapters/durability/log-bytes/record-view.ts';
 import { logBytes, SCRIPT } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 
 const log = logOf(madeBy(logBytes, SCRIPT).state, 'full');

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { layoutPromises } from '../../../../src/chapters/durability/acknowledged-writes/layout.ts';
 import {
   KEPT_UNACKNOWLEDGED,
@@ -11,7 +10,10 @@ import {
   type PromiseState,
   verdictOf,
 } from '../../../../src/chapters/durability/acknowledged-writes/projection.ts';
-import { type Proof, prove } from '../../../../src/chapters/durability/acknowledged-writes/prove.ts';
+import {
+  type Proof,
+  prove,
+} from '../../../../src/chapters/durability/acknowledged-writes/prove.ts';
 import {
   type PromiseAction,
   promise,
@@ -25,6 +27,7 @@ import {
   SAFE,
   UNSYNCED,
 } from '../../../../src/chapters/durability/files-sync-crash/checks.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 

@@ -12,9 +12,15 @@ import {
   promisedCount,
   STEPS,
 } from '../../../../src/chapters/durability/recovery/projection.ts';
-import { crashAnywhere, recoverySteps } from '../../../../src/chapters/durability/recovery/scenario.ts';
+import {
+  crashAnywhere,
+  recoverySteps,
+} from '../../../../src/chapters/durability/recovery/scenario.ts';
 import { stepsOf, verdictOf } from '../../../../src/chapters/durability/recovery/verdict.ts';
-import type { CrashAction, DiskChoice } from '../../../../src/chapters/durability/recovery/world.ts';
+import type {
+  CrashAction,
+  DiskChoice,
+} from '../../../../src/chapters/durability/recovery/world.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';

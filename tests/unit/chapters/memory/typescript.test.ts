@@ -1,13 +1,17 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { UNUSED, USED } from '../../../../src/chapters/memory/typescript/facts.ts';
 import { INPUTS } from '../../../../src/chapters/memory/typescript/inputs.ts';
 import printed from '../../../../src/chapters/memory/typescript/ports/printed.json';
 import { ENGINE, PORTS } from '../../../../src/chapters/memory/typescript/ports.ts';
 import { readingVarint } from '../../../../src/chapters/memory/typescript/scenario.ts';
-import { codeOf, outputOf, type TrapName } from '../../../../src/chapters/memory/typescript/traps.ts';
+import {
+  codeOf,
+  outputOf,
+  type TrapName,
+} from '../../../../src/chapters/memory/typescript/traps.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 
 const RECORD = 'run node scripts/record-ports.ts';

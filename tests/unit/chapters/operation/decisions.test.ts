@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   DECISIONS,
   FERRIS,
@@ -8,6 +7,7 @@ import {
 } from '../../../../src/chapters/operation/where-next/products.ts';
 import { decisions } from '../../../../src/chapters/operation/where-next/scenario.ts';
 import { tryOut } from '../../../../src/chapters/operation/where-next/trials.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 
 describe('seven decisions', () => {

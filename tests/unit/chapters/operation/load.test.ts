@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   ANSWERED,
   measureCurves,
@@ -7,6 +6,7 @@ import {
   TOLD,
 } from '../../../../src/chapters/operation/load/facts.ts';
 import { type LoadAction, load, p99Of } from '../../../../src/chapters/operation/load/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { transfer } from '../../../../src/chapters/distribution/commit/transfer.ts';
 import { messages } from '../../../../src/chapters/distribution/messages/scenario.ts';
 import { replication } from '../../../../src/chapters/distribution/replication/scenario.ts';
@@ -8,15 +7,16 @@ import { groupCommit } from '../../../../src/chapters/durability/group-commit/sc
 import { logBytes } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import { order } from '../../../../src/chapters/memory/order/scenario.ts';
 import { keyedLink } from '../../../../src/chapters/operation/one-put/keyed-link.ts';
-import { LINKS } from '../../../../src/site/one-put-links.ts';
 import { PIECES } from '../../../../src/chapters/operation/one-put/pieces.ts';
 import { onePut } from '../../../../src/chapters/operation/one-put/scenario.ts';
 import { compaction } from '../../../../src/chapters/tree/compaction/scenario.ts';
 import { memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
 import { tableLookup } from '../../../../src/chapters/tree/table/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
+import { LINKS } from '../../../../src/site/one-put-links.ts';
 
 const SCENARIOS: readonly AnyScenario[] = [
   ...[transfer, compaction, groupCommit, logBytes, memtable, messages, order, promise],

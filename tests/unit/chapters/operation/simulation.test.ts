@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { swarmWorld, TICKS_PER_MS } from '../../../../engine/index.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { bugScenario } from '../../../../src/chapters/operation/simulation/bug-scenario.ts';
 import { BUGS } from '../../../../src/chapters/operation/simulation/bugs.ts';
 import { PARTED } from '../../../../src/chapters/operation/simulation/facts.ts';
@@ -11,6 +10,7 @@ import {
   wholeRun,
 } from '../../../../src/chapters/operation/simulation/search.ts';
 import { type TwinsAction, twins } from '../../../../src/chapters/operation/simulation/twins.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';

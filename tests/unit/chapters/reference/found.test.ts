@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { hangingDisk } from '../../../../src/chapters/reference/bugs/hanging-disk.ts';
 import { mistypedMember } from '../../../../src/chapters/reference/bugs/mistyped-member.ts';
-import { editsThatOutlive, PREFIXES, SEALS } from '../../../../src/chapters/reference/bugs/traces.ts';
+import {
+  editsThatOutlive,
+  PREFIXES,
+  SEALS,
+} from '../../../../src/chapters/reference/bugs/traces.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 
 describe('bugs that were found', () => {

@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../engine/index.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { ownOrders, race, shipping } from '../../../../src/chapters/sql/conflicts/scenario.ts';
 import { overlaps } from '../../../../src/chapters/sql/conflicts/state.ts';
 import { costsOf } from '../../../../src/chapters/sql/joins/facts.ts';
@@ -20,6 +19,10 @@ import {
 } from '../../../../src/chapters/sql/migrations/build.ts';
 import type { BuildAction } from '../../../../src/chapters/sql/migrations/build-world.ts';
 import { rename, SOLUTION } from '../../../../src/chapters/sql/migrations/rename.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
 import { keysRead } from '../../../../src/kit/worlds/sql/events.ts';
 import {
   openDatabase,
@@ -28,9 +31,6 @@ import {
   storedTable,
 } from '../../../../src/kit/worlds/sql/recorded-connection.ts';
 import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
-import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
 
 const SCENARIOS: AnyScenario[] = [roundTrips, ownOrders, shipping, indexBuild, rename];
 const SHOP = { customers: 20, orders: 40 };

@@ -1,19 +1,23 @@
 // Tests the figures of the chapters on rows, indexes and pagination, and what their prose claims.
 
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { indexes } from '../../../../src/chapters/sql/indexes/scenario.ts';
-import { CONDITIONS, INDEXES, type QueryAction } from '../../../../src/chapters/sql/indexes/world.ts';
+import {
+  CONDITIONS,
+  INDEXES,
+  type QueryAction,
+} from '../../../../src/chapters/sql/indexes/world.ts';
 import { pagination, repeatedIds } from '../../../../src/chapters/sql/pagination/scenario.ts';
 import type { PaginationAction } from '../../../../src/chapters/sql/pagination/world.ts';
 import { writeCounts } from '../../../../src/chapters/sql/rows/facts.ts';
 import { recordParts } from '../../../../src/chapters/sql/rows/record.ts';
 import { beforeFirstSync, firstInsert, rows } from '../../../../src/chapters/sql/rows/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
+import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { keysRead, rangesIn, readsIn } from '../../../../src/kit/worlds/sql/events.ts';
 import { stretchesOf } from '../../../../src/kit/worlds/sql/key-strip.ts';
 import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
 import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
-import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 
 describe('rows', () => {
   test('rewinds', () => void checkRewind(rows));

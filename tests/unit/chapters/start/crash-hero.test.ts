@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { type CrashState, confirmed } from '../../../../src/chapters/start/home/projection.ts';
-import { type CrashAction, crashHero, ORDERS } from '../../../../src/chapters/start/home/scenario.ts';
+import {
+  type CrashAction,
+  crashHero,
+  ORDERS,
+} from '../../../../src/chapters/start/home/scenario.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { layOutCycle } from '../../../../src/chapters/transactions/isolation/cycle.ts';
 import { doctorsOf } from '../../../../src/chapters/transactions/isolation/doctors.ts';
 import { allBroken } from '../../../../src/chapters/transactions/isolation/facts.ts';
@@ -9,12 +8,17 @@ import {
   isolation,
   LEVELS,
 } from '../../../../src/chapters/transactions/isolation/scenario.ts';
-import { isOrderOf, moved, placed } from '../../../../src/chapters/transactions/isolation/schedule.ts';
+import {
+  isOrderOf,
+  moved,
+  placed,
+} from '../../../../src/chapters/transactions/isolation/schedule.ts';
 import {
   STORIES,
   STORY_NAMES,
   type StoryName,
 } from '../../../../src/chapters/transactions/isolation/stories.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';

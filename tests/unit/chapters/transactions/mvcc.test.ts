@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { type AsOfAction, asOf } from '../../../../src/chapters/transactions/mvcc/as-of.ts';
 import {
   bloat,
@@ -13,6 +12,7 @@ import {
 import { readers } from '../../../../src/chapters/transactions/mvcc/readers.ts';
 import { SOLUTION } from '../../../../src/chapters/transactions/mvcc/readers-check.ts';
 import { endOf, VERSIONS_MAX } from '../../../../src/chapters/transactions/mvcc/versions.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { Agenda } from '../../../../src/chapters/transactions/retries/agenda.ts';
 import { CLIENTS, PROGRAMS } from '../../../../src/chapters/transactions/retries/crowd.ts';
 import {
@@ -13,10 +12,16 @@ import {
   THINK_MS,
 } from '../../../../src/chapters/transactions/retries/scenario.ts';
 import { againstThinking } from '../../../../src/chapters/transactions/retries/sweeps.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { type Coordinates, historyAt, measureAt, placesOf } from '../../../../src/kit/sweep/sweep.ts';
+import {
+  type Coordinates,
+  historyAt,
+  measureAt,
+  placesOf,
+} from '../../../../src/kit/sweep/sweep.ts';
 
 test('the agenda is ordered by time and preserves insertion order on ties', () => {
   const agenda = new Agenda();

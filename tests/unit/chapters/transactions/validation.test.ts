@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { refusals } from '../../../../src/chapters/transactions/serializable/facts.ts';
 import {
   HOURS,
@@ -7,6 +6,7 @@ import {
   type ReadName,
 } from '../../../../src/chapters/transactions/serializable/reads.ts';
 import { validation } from '../../../../src/chapters/transactions/serializable/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   CHOICES,
   type ChoiceName,
@@ -20,6 +19,7 @@ import { BTreeSide, LsmSide } from '../../../../src/chapters/tree/b-tree/sides.t
 import { readShare } from '../../../../src/chapters/tree/b-tree/sweeps.ts';
 import { KINDS, Workload } from '../../../../src/chapters/tree/b-tree/workload.ts';
 import type { BothAction } from '../../../../src/chapters/tree/b-tree/world.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { historyAt, measureAll, placesOf } from '../../../../src/kit/sweep/sweep.ts';

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { reachesOnePercent, SOLUTION } from '../../../../src/chapters/tree/bloom/check.ts';
 import { ONE_PLACE } from '../../../../src/chapters/tree/bloom/facts.ts';
 import type { FilterAction } from '../../../../src/chapters/tree/bloom/filter.ts';
@@ -13,6 +12,7 @@ import {
   falsePositives,
 } from '../../../../src/chapters/tree/bloom/sweeps.ts';
 import { BLOCK_BYTES, blocks, VALUES } from '../../../../src/chapters/tree/bloom/tables.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { historyAt, measureAll, placesOf } from '../../../../src/kit/sweep/sweep.ts';

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../engine/index.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { oneTree } from '../../../../src/chapters/tree/compaction/one-tree.ts';
 import {
   beatsThePicker,
@@ -13,7 +12,10 @@ import {
   RUNS_MAX,
   withOverlapping,
 } from '../../../../src/chapters/tree/compaction/picker-scenario.ts';
-import { type PickerAction, WRITES } from '../../../../src/chapters/tree/compaction/picker-world.ts';
+import {
+  type PickerAction,
+  WRITES,
+} from '../../../../src/chapters/tree/compaction/picker-world.ts';
 import { entriesIn, garbageOf } from '../../../../src/chapters/tree/compaction/projection.ts';
 import { judge } from '../../../../src/chapters/tree/compaction/retention-model.ts';
 import {
@@ -32,11 +34,17 @@ import {
   measureTrees,
 } from '../../../../src/chapters/tree/compaction/sweeps.ts';
 import { POLICIES, type TreesAction } from '../../../../src/chapters/tree/compaction/world.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../../src/kit/play/link.ts';
+import {
+  historyAt,
+  initialSettings,
+  measureAt,
+  placesOf,
+} from '../../../../src/kit/sweep/sweep.ts';
 import { liveTables } from '../../../../src/kit/worlds/projections/levels.ts';
-import { historyAt, initialSettings, measureAt, placesOf } from '../../../../src/kit/sweep/sweep.ts';
 
 const BURST: TreesAction = { do: 'burst', batches: BURST_BATCHES, hurried: false };
 const history = (actions: readonly TreesAction[]) => ({ ...scriptOf(compaction), actions });

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { leavesThree, SOLUTION } from '../../../../src/chapters/tree/manifest/check.ts';
 import { damage } from '../../../../src/chapters/tree/manifest/damage.ts';
 import type { DamageAction } from '../../../../src/chapters/tree/manifest/damage-world.ts';
@@ -8,6 +7,7 @@ import { treeOf, versionAfter } from '../../../../src/chapters/tree/manifest/fil
 import { betweenSteps, manifest } from '../../../../src/chapters/tree/manifest/scenario.ts';
 import { viewOf } from '../../../../src/chapters/tree/manifest/view.ts';
 import type { ManifestAction } from '../../../../src/chapters/tree/manifest/world.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 

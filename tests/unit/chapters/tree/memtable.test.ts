@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   cutEverywhere,
   FLUSHED,
@@ -20,6 +19,7 @@ import { isHidden } from '../../../../src/chapters/tree/memtable/projection.ts';
 import { DELETED_KEY, memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
 import { cardsOf, linksOf } from '../../../../src/chapters/tree/memtable/shelves.ts';
 import { KEYS, type MemtableAction } from '../../../../src/chapters/tree/memtable/world.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';

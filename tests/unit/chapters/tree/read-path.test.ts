@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import {
   checkCounts,
   countReads,
@@ -45,12 +44,13 @@ import {
   type ReadAction,
   THERE,
 } from '../../../../src/chapters/tree/read-path/world.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
-import { cachedKeys } from '../../../../src/kit/worlds/projections/cache.ts';
 import { measureAll } from '../../../../src/kit/sweep/sweep.ts';
+import { cachedKeys } from '../../../../src/kit/worlds/projections/cache.ts';
 
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 8, bitsPerKey: 10 };
 const read = (...actions: ReadAction[]) => madeBy(readPath, [OPEN, ...actions]);

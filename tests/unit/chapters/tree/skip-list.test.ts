@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { spansOf } from '../../../../src/chapters/tree/skip-list/bytes.ts';
 import { cost, withAllOdds } from '../../../../src/chapters/tree/skip-list/cost-scenario.ts';
 import {
@@ -10,12 +9,17 @@ import {
   PROBE,
 } from '../../../../src/chapters/tree/skip-list/facts.ts';
 import { COMING, realAnswers } from '../../../../src/chapters/tree/skip-list/insert.ts';
-import { comparisons, linksOf, towersOf } from '../../../../src/chapters/tree/skip-list/projection.ts';
+import {
+  comparisons,
+  linksOf,
+  towersOf,
+} from '../../../../src/chapters/tree/skip-list/projection.ts';
 import { flipCoins, HEIGHTS, skipList } from '../../../../src/chapters/tree/skip-list/scenario.ts';
 import { costSweep } from '../../../../src/chapters/tree/skip-list/sweep.ts';
 import { THREADS, type ThreadsAction } from '../../../../src/chapters/tree/skip-list/threads.ts';
 import { BROKEN, threads } from '../../../../src/chapters/tree/skip-list/threads-scenario.ts';
 import { KEYS, LEVELS, type ListAction } from '../../../../src/chapters/tree/skip-list/world.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 

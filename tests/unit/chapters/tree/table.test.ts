@@ -8,7 +8,11 @@ import {
 } from '../../../../src/chapters/tree/table/facts.ts';
 import { candidateBlocks } from '../../../../src/chapters/tree/table/projection.ts';
 import { OFFERED, tableLookup } from '../../../../src/chapters/tree/table/scenario.ts';
-import { orderOf, searchIndex, searchRestarts } from '../../../../src/chapters/tree/table/search.ts';
+import {
+  orderOf,
+  searchIndex,
+  searchRestarts,
+} from '../../../../src/chapters/tree/table/search.ts';
 import { bytesOfId, idAt } from '../../../../src/chapters/tree/table/shape.ts';
 import { STOCK, STOCK_SHAPE, type TableAction } from '../../../../src/chapters/tree/table/world.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';

@@ -5,8 +5,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vi
 import { ClusterConsole } from '../../../../engine/console/cluster-console.ts';
 import type { Transaction } from '../../../../engine/index.ts';
 import { FerrisConsole, isFerrisError } from '../../../../engine/index.ts';
-import { worldOf } from '../../../../src/labs/world/scenario.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
+import { worldOf } from '../../../../src/labs/world/scenario.ts';
 
 /** A value, or the sentence of a refusal. */
 type Answer = unknown;

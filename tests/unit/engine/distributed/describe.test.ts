@@ -6,7 +6,11 @@ import { utf8 } from '../../../../engine/base/bytes.ts';
 import type { Span } from '../../../../engine/base/layout.ts';
 import { COORDINATOR_MACHINE } from '../../../../engine/distributed/coordinator/machine.ts';
 import { describeDatabaseFile } from '../../../../engine/distributed/describe-file.ts';
-import { encodeRecord, type LogRecord, stampRecord } from '../../../../engine/distributed/records.ts';
+import {
+  encodeRecord,
+  type LogRecord,
+  stampRecord,
+} from '../../../../engine/distributed/records.ts';
 import { FaultyFiles } from '../../../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../../../engine/lsm/batch.ts';
 import { dumpLines } from '../../../../engine/lsm/dump-file.ts';

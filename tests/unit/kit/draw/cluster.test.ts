@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { clusterScenario } from '../../../../src/kit/worlds/raft/world.ts';
 import { layoutBars, liveHistory } from '../../../../src/kit/draw/client-history.ts';
 import { layoutMatrix, operationText } from '../../../../src/kit/draw/log-matrix.ts';
 import {
@@ -16,6 +15,7 @@ import {
 import { bandsOf, lanePlace, MessageLayout, ticksOf } from '../../../../src/kit/draw/space-time.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { enterTerm, win } from '../../../../src/kit/worlds/projections/cluster-terms.ts';
+import { clusterScenario } from '../../../../src/kit/worlds/raft/world.ts';
 
 const servers = [1, 2, 3, 4, 5];
 const places = placeNodes(servers, [100, 101]);

@@ -1,7 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { actionAt, actionsAt, EVENTS_MAX, run, scriptOf } from '../../../../src/kit/play/history.ts';
+import {
+  actionAt,
+  actionsAt,
+  EVENTS_MAX,
+  run,
+  scriptOf,
+} from '../../../../src/kit/play/history.ts';
 import { type LedgerAction, ledger } from './ledger.ts';
 
 const script = scriptOf(ledger);

@@ -7,9 +7,12 @@ import { codeVerdict } from '../../../../src/kit/runner/code-verdict.ts';
 import { runCode } from '../../../../src/kit/runner/run-code.ts';
 
 const start = () =>
-  new Worker(new URL('../../../../src/chapters/contribute/encode-varint/worker.ts', import.meta.url), {
-    type: 'module',
-  });
+  new Worker(
+    new URL('../../../../src/chapters/contribute/encode-varint/worker.ts', import.meta.url),
+    {
+      type: 'module',
+    },
+  );
 
 const startReplay = () =>
   new Worker(

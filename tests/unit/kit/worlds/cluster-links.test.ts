@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest';
 import { shareLink } from '../../../../engine/console/share-link.ts';
 import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
-import { databaseSwarm } from '../../../../src/labs/database/swarm.ts';
-import { worldOf } from '../../../../src/labs/world/scenario.ts';
 import { run } from '../../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
+import { databaseSwarm } from '../../../../src/labs/database/swarm.ts';
+import { worldOf } from '../../../../src/labs/world/scenario.ts';
 
 /** Three servers; a put, the leader crashes, another put. */
 const CRASH =

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+import { entryAt, lastIndex } from '../../../../src/kit/worlds/projections/cluster-log.ts';
 import {
   type ClusterAction,
   PRESET_STATES,
   parseClusterAction,
 } from '../../../../src/kit/worlds/raft/actions.ts';
 import { clusterScenario } from '../../../../src/kit/worlds/raft/world.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
-import { entryAt, lastIndex } from '../../../../src/kit/worlds/projections/cluster-log.ts';
 
 const put = (key: string, value: string): ClusterAction => ({
   do: 'put',

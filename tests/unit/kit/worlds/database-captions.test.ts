@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { FIRST_CLIENT, FIRST_STORAGE, TICKS_PER_MS } from '../../../../engine/index.ts';
-import type { DatabaseAction } from '../../../../src/kit/worlds/database/actions.ts';
-import { databaseScenario, opened } from '../../../../src/kit/worlds/database/scenario.ts';
 import { partText } from '../../../../src/kit/play/caption.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import type { DatabaseAction } from '../../../../src/kit/worlds/database/actions.ts';
+import { databaseScenario, opened } from '../../../../src/kit/worlds/database/scenario.ts';
 
 const SECOND = 1_000 * TICKS_PER_MS;
 const COORDINATOR = 1;

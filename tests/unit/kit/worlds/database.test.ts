@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { FIRST_CLIENT, FIRST_STORAGE, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import {
   type DatabaseAction,
   parseDatabaseAction,
@@ -11,8 +13,6 @@ import {
   moneyIn,
   storageIn,
 } from '../../../../src/kit/worlds/database/state.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 
 const SECOND = 1_000 * TICKS_PER_MS;
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
-import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { CUT, survivors } from '../../../../src/chapters/durability/files-sync-crash/prediction.ts';
-import { type DiskAction, disk } from '../../../../src/kit/worlds/disk/scenario.ts';
+import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { type DiskAction, disk } from '../../../../src/kit/worlds/disk/scenario.ts';
 
 describe('the figure of one file on one disk', () => {
   test('rewinds', () => checkRewind(disk));

@@ -7,7 +7,13 @@ import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
 import { firstFailure } from './implementations/verdict.ts';
 
-type Mistake = readonly [name: string, step: number, find: string, replace: string, message: RegExp];
+type Mistake = readonly [
+  name: string,
+  step: number,
+  find: string,
+  replace: string,
+  message: RegExp,
+];
 
 async function expectSay([, step, find, replace, message]: Mistake): Promise<void> {
   const solution = raftSolutionOf(step);

@@ -74,7 +74,9 @@ describe('a long run with two leaders', async () => {
     expect(run.moves.length).toBeGreaterThan(1000);
     expect(countOf(replay, 'receive')).toBeLessThanOrEqual(8);
     expect(countOf(replay, 'fire')).toBe(2);
-    expect(replay.message).toMatch(/leaders of term 1\. S\d voted for S\d, restarted, and then voted/);
+    expect(replay.message).toMatch(
+      /leaders of term 1\. S\d voted for S\d, restarted, and then voted/,
+    );
   });
 
   test('shrinks to the same run every time, which fails in a plain cluster', () => {

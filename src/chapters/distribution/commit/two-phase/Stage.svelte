@@ -84,7 +84,11 @@ function actThen(action: TwoPhaseAction): void {
   {/each}
   <p class="sum">
     {#if money.onTheirWay !== 0}
-      <span>{money.onAccounts} {money.onTheirWay > 0 ? '+' : '−'} {Math.abs(money.onTheirWay)} in transit =</span>
+      <span>
+        {money.onAccounts}
+        {money.onTheirWay > 0 ? '+' : '−'}
+        {Math.abs(money.onTheirWay)} in transit =
+      </span>
     {/if}
     sum <b>{money.sum}</b>
   </p>
@@ -105,7 +109,9 @@ function actThen(action: TwoPhaseAction): void {
   {#if message && coordinating}
     <p>
       <b>{message.name}</b>
-      {namedNote(message.note)}, from {letterOf(message.from)} to {letterOf(message.to)}, sent at {msText(message.sentAtTicks)}.
+      {namedNote(message.note)}, from {letterOf(message.from)} to {letterOf(message.to)}, sent at {msText(
+        message.sentAtTicks,
+      )}.
     </p>
     {#each momentActions(message, coordinating) as { label, action, unavailable } (label)}
       <button
@@ -114,13 +120,16 @@ function actThen(action: TwoPhaseAction): void {
         data-kind="fault"
         disabled={unavailable !== undefined}
         title={unavailable}
-        onclick={() => actThen(action)}>{label}</button
+        onclick={() => actThen(action)}
       >
+        {label}
+      </button>
     {/each}
   {:else}
     <p class="hint">
       {#if hasMessages}Select a message to crash the coordinator right after it.
-      {:else}The servers have exchanged no recent messages. Rewind, or start a transfer through a coordinator that is up.{/if}
+      {:else}The servers have exchanged no recent messages. Rewind, or start a transfer through a
+        coordinator that is up.{/if}
     </p>
   {/if}
 </div>
@@ -128,25 +137,34 @@ function actThen(action: TwoPhaseAction): void {
 <div class="foot">
   <div class="buttons">
     {#each PAYMENTS as action (labelTwoPhase(action))}
-      <button class="action" type="button" onclick={() => player.act(action)}>{labelTwoPhase(action)}</button>
+      <button class="action" type="button" onclick={() => player.act(action)}>
+        {labelTwoPhase(action)}
+      </button>
     {/each}
     <button
       class="action"
       type="button"
       data-kind={power.isFault ? 'fault' : undefined}
-      onclick={() => player.act(power.action)}>{power.label}</button
+      onclick={() => player.act(power.action)}
     >
+      {power.label}
+    </button>
     <button
       class="action"
       type="button"
       disabled={isQuiet(now)}
       title={isQuiet(now) ? 'Nothing is in flight.' : undefined}
-      onclick={() => player.act(WAIT)}>{labelTwoPhase(WAIT)}</button>
+      onclick={() => player.act(WAIT)}
+    >
+      {labelTwoPhase(WAIT)}
+    </button>
   </div>
   <ul>
     {#each now.requests as one (`${one.client} ${one.request}`)}
       <li>
-        Through {letterOf(COORDINATORS.find((id) => clientOf(id) === one.client) ?? 0)}, {paymentText(one)}:
+        Through {letterOf(COORDINATORS.find((id) => clientOf(id) === one.client) ?? 0)}, {paymentText(
+          one,
+        )}:
         <b>{one.outcome === 'no answer yet' ? 'no response yet' : one.outcome}</b>
       </li>
     {/each}
@@ -154,129 +172,129 @@ function actThen(action: TwoPhaseAction): void {
 </div>
 
 <style>
-  .bank {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-6);
-    align-items: center;
-    padding-block-end: var(--space-2);
-    border-block-end: 1px solid var(--line);
-  }
+.bank {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-6);
+  align-items: center;
+  padding-block-end: var(--space-2);
+  border-block-end: 1px solid var(--line);
+}
 
+.holder {
+  display: flex;
+  gap: var(--space-2);
+  align-items: center;
+}
+
+.account {
+  display: inline-grid;
+  grid-template-columns: auto auto;
+  gap: 0 var(--space-2);
+  min-width: 5.5rem;
+  padding: var(--space-1) var(--space-2);
+  border: var(--stroke) solid var(--line-strong);
+  font-family: var(--font-mono);
+  line-height: 1.2;
+}
+
+.account[data-concept] {
+  border: 2px dashed var(--tone);
+  padding: calc(var(--space-1) - 1px) calc(var(--space-2) - 1px);
+}
+
+.account b {
+  text-align: end;
+}
+
+.lock {
+  grid-column: 1 / -1;
+  min-height: 1.2em;
+  font-size: var(--text-label);
+}
+
+.sum {
+  margin: 0 0 0 auto;
+  font-family: var(--font-mono);
+}
+
+.sum span {
+  color: var(--ink-soft);
+}
+
+.sum b {
+  font-size: 1.25rem;
+}
+
+.diagram {
+  min-height: 14rem;
+}
+
+.doubt path {
+  fill: none;
+  stroke: var(--tone);
+  stroke-width: 4;
+  stroke-dasharray: 3 3;
+}
+
+.diagram .doubt text {
+  font-size: 12px;
+  fill: var(--ink);
+  paint-order: stroke;
+  stroke: var(--surface);
+  stroke-width: 3px;
+}
+
+.picked {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2) var(--space-4);
+  align-items: center;
+  min-height: 3.25rem;
+  font-size: var(--text-ui);
+}
+
+.picked p {
+  flex: 1 1 16rem;
+  margin: 0;
+}
+
+.hint {
+  color: var(--ink-soft);
+}
+
+.foot {
+  display: grid;
+  gap: var(--space-2);
+}
+
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
+
+ul {
+  display: grid;
+  align-content: start;
+  min-height: 4.2rem;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+  font-size: var(--text-ui);
+}
+
+li {
+  margin: 0;
+}
+
+@container figure (width < 40rem) {
   .holder {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-  }
-
-  .account {
-    display: inline-grid;
-    grid-template-columns: auto auto;
-    gap: 0 var(--space-2);
-    min-width: 5.5rem;
-    padding: var(--space-1) var(--space-2);
-    border: var(--stroke) solid var(--line-strong);
-    font-family: var(--font-mono);
-    line-height: 1.2;
-  }
-
-  .account[data-concept] {
-    border: 2px dashed var(--tone);
-    padding: calc(var(--space-1) - 1px) calc(var(--space-2) - 1px);
-  }
-
-  .account b {
-    text-align: end;
-  }
-
-  .lock {
-    grid-column: 1 / -1;
-    min-height: 1.2em;
-    font-size: var(--text-label);
+    flex-wrap: wrap;
   }
 
   .sum {
-    margin: 0 0 0 auto;
-    font-family: var(--font-mono);
+    margin-inline-start: 0;
   }
-
-  .sum span {
-    color: var(--ink-soft);
-  }
-
-  .sum b {
-    font-size: 1.25rem;
-  }
-
-  .diagram {
-    min-height: 14rem;
-  }
-
-  .doubt path {
-    fill: none;
-    stroke: var(--tone);
-    stroke-width: 4;
-    stroke-dasharray: 3 3;
-  }
-
-  .diagram .doubt text {
-    font-size: 12px;
-    fill: var(--ink);
-    paint-order: stroke;
-    stroke: var(--surface);
-    stroke-width: 3px;
-  }
-
-  .picked {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-4);
-    align-items: center;
-    min-height: 3.25rem;
-    font-size: var(--text-ui);
-  }
-
-  .picked p {
-    flex: 1 1 16rem;
-    margin: 0;
-  }
-
-  .hint {
-    color: var(--ink-soft);
-  }
-
-  .foot {
-    display: grid;
-    gap: var(--space-2);
-  }
-
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2);
-  }
-
-  ul {
-    display: grid;
-    align-content: start;
-    min-height: 4.2rem;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-    font-size: var(--text-ui);
-  }
-
-  li {
-    margin: 0;
-  }
-
-  @container figure (width < 40rem) {
-    .holder {
-      flex-wrap: wrap;
-    }
-
-    .sum {
-      margin-inline-start: 0;
-    }
-  }
+}
 </style>

@@ -1,7 +1,8 @@
 <script lang="ts">
 // Figure: two-phase commit with a coordinator that can crash.
-import Figure, { type FigureOverrides } from '../../../../kit/ui/Figure.svelte';
+
 import type { PlayerOf } from '../../../../kit/play/player.svelte.ts';
+import Figure, { type FigureOverrides } from '../../../../kit/ui/Figure.svelte';
 import Stage from './Stage.svelte';
 import { type TwoPhaseScenario, twoPhase } from './scenario.ts';
 

@@ -1,10 +1,14 @@
 // The actions of the two-phase commit figure: transfers, crashes and lost messages.
 
-import { accountsOf, TICKS_PER_MS, type WorldAction } from '../../../../kit/engine.ts';
 import { letterOf } from '../../../../kit/draw/nodes.ts';
+import { accountsOf, TICKS_PER_MS, type WorldAction } from '../../../../kit/engine.ts';
 import type { MessageView } from '../../../../kit/worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../../../kit/worlds/projections/cluster-node.ts';
-import { clusterLabel, parseClusterAction, shortenCluster } from '../../../../kit/worlds/raft/actions.ts';
+import {
+  clusterLabel,
+  parseClusterAction,
+  shortenCluster,
+} from '../../../../kit/worlds/raft/actions.ts';
 import { COORDINATORS, HOLDERS, SETUP } from './machine.ts';
 
 const VERBS = ['run', 'crash', 'restart', 'drop', 'delay'] as const;

@@ -1,12 +1,7 @@
 // Captions for the two-phase commit figure: the protocol's steps, plus the standard captions.
 
-import type {
-  Recorded,
-  RefusalReason,
-  TwoPhaseEvent,
-  WorldEvent,
-} from '../../../../kit/engine.ts';
 import { letterOf } from '../../../../kit/draw/nodes.ts';
+import type { Recorded, RefusalReason, TwoPhaseEvent, WorldEvent } from '../../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../../kit/play/caption.ts';
 import { clusterCaption } from '../../../../kit/worlds/raft/captions.ts';
 import { accountName, namedNote, paymentText } from './actions.ts';

@@ -12,7 +12,10 @@ import {
   type TwoPhaseEvent,
   type WorldEvent,
 } from '../../../../kit/engine.ts';
-import { type ClusterState, clusterProjection } from '../../../../kit/worlds/projections/cluster.ts';
+import {
+  type ClusterState,
+  clusterProjection,
+} from '../../../../kit/worlds/projections/cluster.ts';
 import type { Payment } from './actions.ts';
 import { COORDINATORS, HOLDERS, SETUP } from './machine.ts';
 

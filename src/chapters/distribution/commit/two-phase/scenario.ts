@@ -1,7 +1,7 @@
 // Scenario: a two-phase commit between two servers, whose coordinator can crash at any message.
 
-import { type Recorded, TICKS_PER_MS, type WorldEvent } from '../../../../kit/engine.ts';
 import { letterOf } from '../../../../kit/draw/nodes.ts';
+import { type Recorded, TICKS_PER_MS, type WorldEvent } from '../../../../kit/engine.ts';
 import type { Mark, Scenario } from '../../../../kit/play/scenario.ts';
 import {
   labelTwoPhase,

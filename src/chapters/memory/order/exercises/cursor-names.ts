@@ -16,12 +16,18 @@ export const CURSOR_NAMES: readonly KnownName[] = [
     message: 'Moves to the last entry before this key.',
   },
   { of: 'Cursor', name: 'next', signature: 'next(): void', message: 'Moves to the next entry.' },
-  { of: 'Cursor', name: 'prev', signature: 'prev(): void', message: 'Moves to the previous entry.' },
+  {
+    of: 'Cursor',
+    name: 'prev',
+    signature: 'prev(): void',
+    message: 'Moves to the previous entry.',
+  },
   {
     of: 'Cursor',
     name: 'valid',
     signature: 'valid: boolean',
-    message: 'Whether the cursor is at an entry. It is false past either end, where only seeks are allowed.',
+    message:
+      'Whether the cursor is at an entry. It is false past either end, where only seeks are allowed.',
   },
   { of: 'Cursor', name: 'key', signature: 'key: string', message: 'The key of the current entry.' },
   {

@@ -1,8 +1,8 @@
 <script lang="ts">
 // Exercise: decode the entry at a restart point, and the following entry, from raw bytes.
 import type { Snippet } from 'svelte';
-import Exercise from '../../../../kit/exercise/Exercise.svelte';
 import HexGrid from '../../../../kit/draw/HexGrid.svelte';
+import Exercise from '../../../../kit/exercise/Exercise.svelte';
 import { checkDecoded, FIELD_NAMES, FIELDS, puzzle, RESTART, type Typed } from './decode.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
@@ -21,8 +21,10 @@ let typed: Record<keyof Typed, string> = $state({
 
 {#snippet solution()}
   <p>
-    Restart point {RESTART} is at byte {answer.at} (hexadecimal {answer.at.toString(16)}). Its entry has {answer.shared} shared key bytes, {answer.unshared} stored key bytes,
-    {answer.valueBytes} value bytes, and the key <code>{answer.key}</code>. The next key is <code>{answer.next}</code>.
+    Restart point {RESTART} is at byte {answer.at} (hexadecimal {answer.at.toString(16)}). Its entry
+    has {answer.shared} shared key bytes, {answer.unshared} stored key bytes,
+    {answer.valueBytes} value bytes, and the key <code>{answer.key}</code>. The next key is
+    <code>{answer.next}</code>.
   </p>
 {/snippet}
 
@@ -66,31 +68,31 @@ let typed: Record<keyof Typed, string> = $state({
 </Exercise>
 
 <style>
-  form {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(9.5rem, 1fr));
-    gap: var(--space-3);
-    align-items: end;
-    margin-top: var(--space-4);
-  }
+form {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(9.5rem, 1fr));
+  gap: var(--space-3);
+  align-items: end;
+  margin-top: var(--space-4);
+}
 
-  label {
-    display: grid;
-    gap: var(--space-1);
-    font-size: var(--text-label);
-    color: var(--ink-soft);
-  }
+label {
+  display: grid;
+  gap: var(--space-1);
+  font-size: var(--text-label);
+  color: var(--ink-soft);
+}
 
-  input {
-    box-sizing: border-box;
-    width: 100%;
-    height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    color: var(--ink);
-  }
+input {
+  box-sizing: border-box;
+  width: 100%;
+  height: var(--target);
+  padding: 0 var(--space-2);
+  background: var(--surface);
+  border: var(--stroke) solid var(--line-strong);
+  border-radius: var(--radius);
+  font-family: var(--font-mono);
+  font-size: 1rem;
+  color: var(--ink);
+}
 </style>

@@ -8,10 +8,10 @@
 // 1. The result does not depend on how time is sliced into calls of `advanceTo`.
 // 2. The run ends at the first violation, or at a limit that bounds its memory.
 
-import { Random, TICKS_PER_MS } from '../../../../kit/engine.ts';
-import type { Sample } from '../../../../kit/worlds/database/meter.ts';
 import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
+import { Random, TICKS_PER_MS } from '../../../../kit/engine.ts';
 import type { Program } from '../../../../kit/runner/harness.ts';
+import type { Sample } from '../../../../kit/worlds/database/meter.ts';
 import type { Violation } from '../../judge/replay.ts';
 import { Safety } from '../../judge/safety.ts';
 import type { ClusterEvent } from '../../sim/events.ts';

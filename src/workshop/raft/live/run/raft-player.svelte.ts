@@ -4,8 +4,8 @@
 // 2. Commands are queued, so a press counts even while the worker is starting or rewinding.
 // 3. While the reader scrubs, the map shows a cached frame. `settle` then moves the run there.
 
-import { TICKS_PER_MS } from '../../../../kit/engine.ts';
 import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
+import { TICKS_PER_MS } from '../../../../kit/engine.ts';
 import type { Property } from '../../judge/replay.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { Connection } from './connection.ts';

@@ -9,24 +9,24 @@ let { lines }: { lines: readonly string[] } = $props();
 {/if}
 
 <style>
-  /* The reversed column stays scrolled to the newest line. */
-  div {
-    display: flex;
-    flex-direction: column-reverse;
-    height: 5.5rem;
-    overflow-y: auto;
-    contain: strict;
-    background: var(--band);
-    border-radius: var(--radius);
-  }
+/* The reversed column stays scrolled to the newest line. */
+div {
+  display: flex;
+  flex-direction: column-reverse;
+  height: 5.5rem;
+  overflow-y: auto;
+  contain: strict;
+  background: var(--band);
+  border-radius: var(--radius);
+}
 
-  pre {
-    margin: 0;
-    padding: var(--space-1) var(--space-2);
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    line-height: 1.35;
-    overflow-wrap: anywhere;
-    white-space: pre-wrap;
-  }
+pre {
+  margin: 0;
+  padding: var(--space-1) var(--space-2);
+  font-family: var(--font-mono);
+  font-size: var(--text-min);
+  line-height: 1.35;
+  overflow-wrap: anywhere;
+  white-space: pre-wrap;
+}
 </style>

@@ -21,22 +21,22 @@ const title = $derived.by(() => {
 {/if}
 
 <style>
-  p {
-    margin: 0;
-    overflow-wrap: anywhere;
-  }
+p {
+  margin: 0;
+  overflow-wrap: anywhere;
+}
 
-  .wrong {
-    color: var(--wrong);
-  }
+.wrong {
+  color: var(--wrong);
+}
 
-  .source {
-    margin-top: var(--space-1);
-    font-family: var(--font-ui);
-    font-size: var(--text-label);
-  }
+.source {
+  margin-top: var(--space-1);
+  font-family: var(--font-ui);
+  font-size: var(--text-label);
+}
 
-  code {
-    font-family: var(--font-mono);
-  }
+code {
+  font-family: var(--font-mono);
+}
 </style>

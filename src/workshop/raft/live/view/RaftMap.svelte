@@ -4,8 +4,8 @@
 import Cables from '../../../../kit/draw/cluster/Cables.svelte';
 import type { Cargo } from '../../../../kit/draw/cluster/cargo.ts';
 import Flights from '../../../../kit/draw/cluster/Flights.svelte';
-import Laptop from '../../../../kit/draw/Laptop.svelte';
 import { COORDINATOR_WIDTH, type Place, ROWS } from '../../../../kit/draw/cluster/layout.ts';
+import Laptop from '../../../../kit/draw/Laptop.svelte';
 import Machine from '../../../../kit/draw/Server.svelte';
 import Menu from '../../../../kit/ui/Menu.svelte';
 import { rovingStop } from '../../../../kit/ui/roving-stop.ts';
@@ -92,7 +92,12 @@ function onpointerdown({ target }: PointerEvent): void {
 <svelte:window {onpointerdown} />
 
 <!-- svelte-ignore a11y_no_static_element_interactions (only hears Escape from the controls inside) -->
-<div class="machine-map" class:has-menu={selected !== undefined} bind:this={root} onkeydown={({ key }) => key === 'Escape' && close()}>
+<div
+  class="machine-map"
+  class:has-menu={selected !== undefined}
+  bind:this={root}
+  onkeydown={({ key }) => key === 'Escape' && close()}
+>
   <div
     class="rows"
     role="group"
@@ -109,17 +114,36 @@ function onpointerdown({ target }: PointerEvent): void {
       isHub={({ tier }) => tier !== 'clients'}
       oncable={(between, isCut) => act({ do: 'link', between, isCut })}
     />
-    <Flights messages={view.messages} {places} nowTicks={atTicks} {cargoOf} {isStill} reusesElements={isPlaying} />
+    <Flights
+      messages={view.messages}
+      {places}
+      nowTicks={atTicks}
+      {cargoOf}
+      {isStill}
+      reusesElements={isPlaying}
+    />
     {#each view.clients as client (client.id)}
-      {@const tone = client.result !== undefined ? 'success' : client.attempts > 1 ? 'trouble' : undefined}
-      <div class="placed laptop" style:--x={placeOf(client.id).x} style:--top="0" style:--height={ROWS.clients.bottom}>
+      {@const tone =
+        client.result !== undefined ? 'success' : client.attempts > 1 ? 'trouble' : undefined}
+      <div
+        class="placed laptop"
+        style:--x={placeOf(client.id).x}
+        style:--top="0"
+        style:--height={ROWS.clients.bottom}
+      >
         <Laptop name={nodeName(client.id)} call={client.call} stage={stageOf(client)} {tone} />
       </div>
     {/each}
     {#each view.servers as server (server.id)}
       {@const { id, isUp, isLeader } = server}
       {@const { x, tier } = placeOf(id)}
-      <div class="placed" style:--x={x} style:--top={ROWS[tier].top} style:--height={SERVER_HEIGHT} style:--width="{COORDINATOR_WIDTH}%">
+      <div
+        class="placed"
+        style:--x={x}
+        style:--top={ROWS[tier].top}
+        style:--height={SERVER_HEIGHT}
+        style:--width="{COORDINATOR_WIDTH}%"
+      >
         <Machine
           node={id}
           name={nodeName(id)}
@@ -145,26 +169,26 @@ function onpointerdown({ target }: PointerEvent): void {
 </div>
 
 <style>
-  /* The menu may extend over the caption. */
-  .has-menu {
-    z-index: 1;
-  }
+/* The menu may extend over the caption. */
+.has-menu {
+  z-index: 1;
+}
 
-  .rows {
-    position: relative;
-  }
+.rows {
+  position: relative;
+}
 
-  /* With fixed layers, the browser does not regroup the machines whenever a message passes one. */
-  .placed {
-    position: absolute;
-    top: calc(var(--top) * var(--unit));
-    left: calc(var(--x) * 1% - var(--width) / 2);
-    width: var(--width);
-    height: calc(var(--height) * var(--unit));
-    will-change: transform;
-  }
+/* With fixed layers, the browser does not regroup the machines whenever a message passes one. */
+.placed {
+  position: absolute;
+  top: calc(var(--top) * var(--unit));
+  left: calc(var(--x) * 1% - var(--width) / 2);
+  width: var(--width);
+  height: calc(var(--height) * var(--unit));
+  will-change: transform;
+}
 
-  .laptop {
-    --width: min(32%, 9.5rem);
-  }
+.laptop {
+  --width: min(32%, 9.5rem);
+}
 </style>

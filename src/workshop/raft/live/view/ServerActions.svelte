@@ -20,7 +20,9 @@ const cutPeers = $derived(view.severed.flatMap(([from, to]) => (from === node ? 
 </script>
 
 {#snippet button(label: string, isFault: boolean, onclick: () => void)}
-  <button class="action" type="button" data-kind={isFault ? 'fault' : undefined} {onclick}>{label}</button>
+  <button class="action" type="button" data-kind={isFault ? 'fault' : undefined} {onclick}>
+    {label}
+  </button>
 {/snippet}
 
 {#if isChoosingCable}
@@ -33,13 +35,19 @@ const cutPeers = $derived(view.severed.flatMap(([from, to]) => (from === node ? 
     {/each}
   </div>
 {:else}
-  {@render button(isUp ? 'Pull the plug' : 'Start it', isUp, () => act({ do: isUp ? 'crash' : 'start', node }))}
-  {@render button(cutPeers.length > 0 ? 'Cables…' : 'Cut a cable…', true, () => (isChoosingCable = true))}
+  {@render button(isUp ? 'Pull the plug' : 'Start it', isUp, () =>
+    act({ do: isUp ? 'crash' : 'start', node }),
+  )}
+  {@render button(
+    cutPeers.length > 0 ? 'Cables…' : 'Cut a cable…',
+    true,
+    () => (isChoosingCable = true),
+  )}
   {@render button('Isolate from the other servers', true, () => act({ do: 'isolate', node }))}
 {/if}
 
 <style>
-  div {
-    display: contents;
-  }
+div {
+  display: contents;
+}
 </style>

@@ -24,51 +24,51 @@ const timeLeft = $derived.by(() => {
 </div>
 
 <style>
-  .inside {
-    display: grid;
-    align-content: space-evenly;
-    height: 100%;
-    padding-inline: 0.3em;
-    contain: strict;
-    text-align: center;
-    white-space: nowrap;
-  }
+.inside {
+  display: grid;
+  align-content: space-evenly;
+  height: 100%;
+  padding-inline: 0.3em;
+  contain: strict;
+  text-align: center;
+  white-space: nowrap;
+}
 
-  p {
-    margin: 0;
-  }
+p {
+  margin: 0;
+}
 
-  .leads {
-    font-weight: 700;
-  }
+.leads {
+  font-weight: 700;
+}
 
-  .log {
-    display: grid;
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
-    gap: 2px;
-    height: 1.2em;
-    font-size: var(--text-min);
-  }
+.log {
+  display: grid;
+  grid-auto-columns: minmax(0, 1fr);
+  grid-auto-flow: column;
+  gap: 2px;
+  height: 1.2em;
+  font-size: var(--text-min);
+}
 
-  i {
-    background: var(--x-committed);
-    border-radius: 2px;
-    font-style: normal;
-    color: var(--on-solid);
-  }
+i {
+  background: var(--x-committed);
+  border-radius: 2px;
+  font-style: normal;
+  color: var(--on-solid);
+}
 
-  .timer {
-    height: 4px;
-    background: var(--r-candidate);
-    transform-origin: left;
-    will-change: transform;
-  }
+.timer {
+  height: 4px;
+  background: var(--r-candidate);
+  transform-origin: left;
+  will-change: transform;
+}
 
-  @container map (width <= 32rem) {
-    span,
-    i:nth-last-child(3) {
-      display: none;
-    }
+@container map (width <= 32rem) {
+  span,
+  i:nth-last-child(3) {
+    display: none;
   }
+}
 </style>

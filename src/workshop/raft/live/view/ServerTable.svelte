@@ -9,7 +9,9 @@ let { servers }: { servers: readonly ServerView[] } = $props();
 
 <table>
   <thead>
-    <tr><th scope="col">Server</th><th scope="col">Last applied</th><th scope="col">Saved state</th></tr>
+    <tr>
+      <th scope="col">Server</th><th scope="col">Last applied</th><th scope="col">Saved state</th>
+    </tr>
   </thead>
   <tbody>
     {#each servers as { id, applied, saved } (id)}
@@ -24,63 +26,63 @@ let { servers }: { servers: readonly ServerView[] } = $props();
 </table>
 
 <style>
+table {
+  width: 100%;
+  table-layout: fixed;
+  border-collapse: collapse;
+  font-size: var(--text-min);
+  line-height: 1.25;
+}
+
+th,
+td {
+  padding: 3px var(--space-2) 3px 0;
+  border-bottom: 1px solid var(--line);
+  text-align: start;
+  vertical-align: top;
+}
+
+thead th {
+  font-weight: 400;
+  color: var(--ink-soft);
+}
+
+thead th:nth-child(1) {
+  width: 2.75rem;
+}
+
+thead th:nth-child(2) {
+  width: 7rem;
+}
+
+/* A fixed height keeps the controls below from moving. */
+div {
+  height: 3lh;
+  contain: strict;
+  overflow-wrap: anywhere;
+  font-variant-numeric: tabular-nums;
+}
+
+@container figure (width >= 22rem) {
+  div {
+    height: 2lh;
+  }
+}
+
+@container figure (width >= 48rem) {
   table {
-    width: 100%;
-    table-layout: fixed;
-    border-collapse: collapse;
-    font-size: var(--text-min);
-    line-height: 1.25;
-  }
-
-  th,
-  td {
-    padding: 3px var(--space-2) 3px 0;
-    border-bottom: 1px solid var(--line);
-    text-align: start;
-    vertical-align: top;
-  }
-
-  thead th {
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
-
-  thead th:nth-child(1) {
-    width: 2.75rem;
+    font-size: var(--text-label);
   }
 
   thead th:nth-child(2) {
-    width: 7rem;
+    width: 9rem;
   }
 
-  /* A fixed height keeps the controls below from moving. */
   div {
-    height: 3lh;
-    contain: strict;
-    overflow-wrap: anywhere;
-    font-variant-numeric: tabular-nums;
+    height: 1lh;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
-
-  @container figure (width >= 22rem) {
-    div {
-      height: 2lh;
-    }
-  }
-
-  @container figure (width >= 48rem) {
-    table {
-      font-size: var(--text-label);
-    }
-
-    thead th:nth-child(2) {
-      width: 9rem;
-    }
-
-    div {
-      height: 1lh;
-      overflow: hidden;
-      text-overflow: ellipsis;
-      white-space: nowrap;
-    }
-  }
+}
 </style>

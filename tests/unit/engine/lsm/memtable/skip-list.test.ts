@@ -2,7 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8 } from '../../../../../engine/base/bytes.ts';
 import { Random } from '../../../../../engine/base/random.ts';
-import { compareEntries, KIND_PUT, LookupResult, SEQUENCE_MAX } from '../../../../../engine/lsm/entry.ts';
+import {
+  compareEntries,
+  KIND_PUT,
+  LookupResult,
+  SEQUENCE_MAX,
+} from '../../../../../engine/lsm/entry.ts';
 import { Memtable } from '../../../../../engine/lsm/memtable/memtable.ts';
 import { headOf, nodesOf, stepsOf } from '../../../../../engine/lsm/memtable/picture.ts';
 import { HEIGHT_MAX } from '../../../../../engine/lsm/memtable/skip-list.ts';

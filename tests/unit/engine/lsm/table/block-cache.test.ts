@@ -4,7 +4,11 @@ import { Random } from '../../../../../engine/base/random.ts';
 import { Block } from '../../../../../engine/lsm/table/block.ts';
 import { BlockCache, type CachedBlocks } from '../../../../../engine/lsm/table/block-cache.ts';
 import type { EngineEvent } from '../../../../../engine/trace/events.ts';
-import { type CachedBlock, EMPTY_CACHE, projectCache } from '../../../../../src/kit/worlds/projections/cache.ts';
+import {
+  type CachedBlock,
+  EMPTY_CACHE,
+  projectCache,
+} from '../../../../../src/kit/worlds/projections/cache.ts';
 
 /** The smallest bytes that pass for a block, in memory of `size`. */
 function blockOf(size: number): Block {

@@ -15,7 +15,12 @@ import { Table } from '../../../../../engine/lsm/table/table.ts';
 import { verifyTable } from '../../../../../engine/lsm/table/verify.ts';
 import { hexdump } from '../../../../../engine/trace/hexdump.ts';
 import { expectGolden } from '../../../../golden.ts';
-import { type Entry, entryAt, randomEntries, sortEntries } from '../../../../model/sorted-entries.ts';
+import {
+  type Entry,
+  entryAt,
+  randomEntries,
+  sortEntries,
+} from '../../../../model/sorted-entries.ts';
 import {
   bytesOf,
   expectTiled,

@@ -6,10 +6,19 @@ import { describe, expect, test } from 'vitest';
 import { equalBytes } from '../../../../../engine/base/bytes.ts';
 import { type Span, viewOf } from '../../../../../engine/base/layout.ts';
 import { Random } from '../../../../../engine/base/random.ts';
-import { compareEntries, KIND_DELETE_RANGE, SEQUENCE_MAX } from '../../../../../engine/lsm/entry.ts';
+import {
+  compareEntries,
+  KIND_DELETE_RANGE,
+  SEQUENCE_MAX,
+} from '../../../../../engine/lsm/entry.ts';
 import { describeTable } from '../../../../../engine/lsm/table/describe.ts';
 import { encodeFooter } from '../../../../../engine/lsm/table/footer.ts';
-import { BlockTrailer, blockCrc, FOOTER_BYTES, Footer } from '../../../../../engine/lsm/table/format.ts';
+import {
+  BlockTrailer,
+  blockCrc,
+  FOOTER_BYTES,
+  Footer,
+} from '../../../../../engine/lsm/table/format.ts';
 import { PropertiesHeader } from '../../../../../engine/lsm/table/properties.ts';
 import type { Table } from '../../../../../engine/lsm/table/table.ts';
 import { verifyTable } from '../../../../../engine/lsm/table/verify.ts';

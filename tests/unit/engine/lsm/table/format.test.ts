@@ -13,7 +13,12 @@ import { readTag, TAG_BYTES_MAX, tagSize, writeTag } from '../../../../../engine
 import { verifyTable } from '../../../../../engine/lsm/table/verify.ts';
 import { hexdump } from '../../../../../engine/trace/hexdump.ts';
 import { expectGolden } from '../../../../golden.ts';
-import { type Entry, entryAt, randomEntries, sortEntries } from '../../../../model/sorted-entries.ts';
+import {
+  type Entry,
+  entryAt,
+  randomEntries,
+  sortEntries,
+} from '../../../../model/sorted-entries.ts';
 import { bytesOf, expectTiled, flipped, lookup, openBytes, tableOf, writeTable } from './tables.ts';
 
 const FIXTURE = join(import.meta.dirname, '../../../../fixtures/table-v1.hex');

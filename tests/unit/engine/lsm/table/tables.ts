@@ -6,7 +6,12 @@ import { isFerrisError } from '../../../../../engine/base/errors.ts';
 import type { Span } from '../../../../../engine/base/layout.ts';
 import type { Random } from '../../../../../engine/base/random.ts';
 import { MemoryFiles } from '../../../../../engine/env/files-memory.ts';
-import { KIND_EXPIRING, KIND_MERGE, KIND_PUT, LookupResult } from '../../../../../engine/lsm/entry.ts';
+import {
+  KIND_EXPIRING,
+  KIND_MERGE,
+  KIND_PUT,
+  LookupResult,
+} from '../../../../../engine/lsm/entry.ts';
 import { tableName } from '../../../../../engine/lsm/file-names.ts';
 import type { RangeDelete } from '../../../../../engine/lsm/range-deletes.ts';
 import type { TableInfo } from '../../../../../engine/lsm/table/format.ts';

@@ -7,7 +7,10 @@ import { MemoryFiles } from '../../../../../engine/env/files-memory.ts';
 import { parseFileName, walName } from '../../../../../engine/lsm/file-names.ts';
 import { WAL_FORMAT } from '../../../../../engine/lsm/wal/format.ts';
 import { recoverLogs } from '../../../../../engine/lsm/wal/recover.ts';
-import type { RecoveryMode, RecoveryReport } from '../../../../../engine/lsm/wal/recovery-report.ts';
+import type {
+  RecoveryMode,
+  RecoveryReport,
+} from '../../../../../engine/lsm/wal/recovery-report.ts';
 import type { RecordVisitor } from '../../../../../engine/lsm/wal/replay.ts';
 import { LogWriter } from '../../../../../engine/lsm/wal/writer.ts';
 import type { Trace } from '../../../../../engine/trace/events.ts';

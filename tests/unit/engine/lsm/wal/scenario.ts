@@ -3,7 +3,10 @@
 import { text } from '../../../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../../../engine/base/errors.ts';
 import type { CrashPolicy } from '../../../../../engine/env/simulated/crash.ts';
-import { FaultyFiles, type FaultyOptions } from '../../../../../engine/env/simulated/files-faulty.ts';
+import {
+  FaultyFiles,
+  type FaultyOptions,
+} from '../../../../../engine/env/simulated/files-faulty.ts';
 import { walName } from '../../../../../engine/lsm/file-names.ts';
 import type { LogReport, RecoveryMode } from '../../../../../engine/lsm/wal/recovery-report.ts';
 import type { RecordVisitor } from '../../../../../engine/lsm/wal/replay.ts';

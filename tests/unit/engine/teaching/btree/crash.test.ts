@@ -8,7 +8,10 @@
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../../../engine/base/errors.ts';
 import { Random } from '../../../../../engine/base/random.ts';
-import { FaultyFiles, type FaultyOptions } from '../../../../../engine/env/simulated/files-faulty.ts';
+import {
+  FaultyFiles,
+  type FaultyOptions,
+} from '../../../../../engine/env/simulated/files-faulty.ts';
 import { BTree } from '../../../../../engine/teaching/btree/tree.ts';
 import {
   applyTo,

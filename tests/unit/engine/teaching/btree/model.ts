@@ -6,7 +6,11 @@ import type { Random } from '../../../../../engine/base/random.ts';
 import type { Files } from '../../../../../engine/env/files.ts';
 import { Branch, type Node } from '../../../../../engine/teaching/btree/node.ts';
 import { Pages, readHeader } from '../../../../../engine/teaching/btree/pages.ts';
-import { type BTree, type TreeOperation, treeName } from '../../../../../engine/teaching/btree/tree.ts';
+import {
+  type BTree,
+  type TreeOperation,
+  treeName,
+} from '../../../../../engine/teaching/btree/tree.ts';
 
 export type Model = Map<string, string>;
 export type Step = readonly [key: string, value: string | undefined];

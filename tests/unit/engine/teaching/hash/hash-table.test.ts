@@ -4,7 +4,10 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { hex, text, utf8 } from '../../../../../engine/base/bytes.ts';
 import { Murmur3 } from '../../../../../engine/base/murmur3.ts';
-import { HashTable, type HashTableOptions } from '../../../../../engine/teaching/hash/hash-table.ts';
+import {
+  HashTable,
+  type HashTableOptions,
+} from '../../../../../engine/teaching/hash/hash-table.ts';
 import type { EngineEvent } from '../../../../../engine/trace/events.ts';
 import { printEvent } from '../../../../../engine/trace/print.ts';
 import { expectGolden } from '../../../../golden.ts';

@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { WorldEvent } from '../../../../../engine/index.ts';
-import { type ClusterState, clusterProjection, nodeOf } from '../../../../../src/kit/worlds/projections/cluster.ts';
+import {
+  type ClusterState,
+  clusterProjection,
+  nodeOf,
+} from '../../../../../src/kit/worlds/projections/cluster.ts';
 import { entryAt, lastIndex } from '../../../../../src/kit/worlds/projections/cluster-log.ts';
 import { ENDED_MAX } from '../../../../../src/kit/worlds/projections/cluster-network.ts';
 

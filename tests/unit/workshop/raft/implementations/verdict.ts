@@ -19,7 +19,8 @@ export async function firstFailure(
   for (const { title, run } of cases) {
     const outcome = await run(program.restart(), program);
     if (typeof outcome === 'string') return { title, message: outcome, replay: undefined };
-    if (outcome) return { title, message: outcome.message, replay: outcome.replay as Replay | undefined };
+    if (outcome)
+      return { title, message: outcome.message, replay: outcome.replay as Replay | undefined };
   }
   return undefined;
 }

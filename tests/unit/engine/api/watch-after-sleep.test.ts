@@ -1,7 +1,7 @@
 // Timers stand still while a machine sleeps, but values expire by the wall clock.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { memoryFiles, open } from '../../package/node.ts';
+import { memoryFiles, open } from '../../../../package/node.ts';
 
 test('a watch notices within seconds that its value expired during a sleep', async () => {
   const db = await open({ files: memoryFiles(), encoding: 'utf8' });
