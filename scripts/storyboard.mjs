@@ -47,7 +47,7 @@ async function record(widthPx, theme) {
   const figure = await startFigure(page.locator(selector).first());
   const images = [];
   const capture = async () => {
-    const text = (await figure.locator('.figure-caption').innerText()).trim();
+    const text = (await figure.locator('.figure-caption').textContent()).trim();
     const heightPx = await figure.evaluate((root) => root.offsetHeight);
     const lit = await figure.locator('[data-focus]').count();
     const seconds = (readingMs([text]) / 1000).toFixed(1);
@@ -60,7 +60,7 @@ async function record(widthPx, theme) {
     const control = name
       ? figure.getByRole('button', { name }).or(figure.getByRole('radio', { name }))
       : figure.locator('[data-primary]');
-    console.log(`  press ${name ?? (await control.first().innerText())}`);
+    console.log(`  press ${name ?? (await control.first().textContent())}`);
     await control.first().click();
     for (let steps = 0; steps < 8; steps++) {
       await page.waitForTimeout(250); // with reduced motion, a step shows its end at once

@@ -109,12 +109,12 @@ export function endOfDraft({ until, at }: StepDraft): number | undefined {
  */
 export function keySteps<S, E extends AnyEvent>(
   passage: Passage<unknown, S, E>,
-  describe: (entry: Recorded<E>) => (StepDraft & { readonly weight?: number }) | undefined,
+  stepAt: (entry: Recorded<E>) => (StepDraft & { readonly weight?: number }) | undefined,
   count = STEPS_MAX - 1,
 ): StepDraft[] {
   return passage.entries
     .flatMap((at) => {
-      const draft = describe(at);
+      const draft = stepAt(at);
       return draft ? [{ weight: 0, ...draft, at }] : [];
     })
     .sort((a, b) => b.weight - a.weight || b.at.index - a.at.index)

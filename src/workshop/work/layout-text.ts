@@ -46,10 +46,10 @@ export function readLayout(text: string): ReadLayout {
     if (name === '') continue;
     const fields = words.map(fieldOf);
     const wrong = fields.indexOf(undefined);
-    const message = (message: string) => ({ line: index + 1, message });
-    if (words.length === 0) return message(`${name} has no fields. List them after its name.`);
+    const problem = (message: string) => ({ line: index + 1, message });
+    if (words.length === 0) return problem(`${name} has no fields. List them after its name.`);
     if (wrong >= 0)
-      return message(
+      return problem(
         `“${words[wrong]}” is not a valid field. Use a form such as length:4, key:text*length or frame*.`,
       );
     layout.set(name, fields as Field[]);

@@ -87,10 +87,9 @@ function isNews(range: BusyRange, column: number): boolean {
 .map {
   display: grid;
   grid-template-rows: repeat(var(--rows), 1.35rem);
-  grid-template-columns: calc(var(--letters) * 1ch + 0.6rem) repeat(
-      var(--seconds),
-      minmax(0, 1fr)
-    ) 4.75rem;
+  grid-template-columns:
+    calc(var(--letters) * 1ch + 0.6rem) repeat(var(--seconds), minmax(0, 1fr))
+    4.75rem;
   border-block: 1px solid var(--line-strong);
   font-family: var(--font-mono);
   font-size: var(--text-min);
@@ -151,10 +150,9 @@ function isNews(range: BusyRange, column: number): boolean {
 
 @container figure (width < 40rem) {
   .map {
-    grid-template-columns: calc(var(--letters) * 1ch + 0.4rem) repeat(
-        var(--seconds),
-        minmax(0, 1fr)
-      ) 4.25rem;
+    grid-template-columns:
+      calc(var(--letters) * 1ch + 0.4rem) repeat(var(--seconds), minmax(0, 1fr))
+      4.25rem;
   }
 }
 </style>

@@ -43,7 +43,7 @@ interface Props {
   /** The tab shown on the stage. The others are tabs. */
   stage?: TabId;
   /** Defaults to all tabs that apply to the scenario. */
-  tabs?: readonly LensId[];
+  tabs?: readonly TabId[];
   stageHeight?: string;
   /** The time span of the space-time diagram. */
   windowTicks?: number;
@@ -135,7 +135,7 @@ const bodies: Readonly<Record<TabId, Snippet<[ClusterPlayer]>>> = {
   clients,
   bytes,
 };
-const tabs = $derived(
+const otherTabs = $derived(
   tabs
     .filter((tab) => opening || tab !== stage)
     .map((tab) => ({ id: tab, label: LABELS[tab], body: bodies[tab] })),
@@ -153,7 +153,7 @@ const tabs = $derived(
     stageLabel={opening ? openingLabel : LABELS[stage]}
     stage={opening ?? bodies[stage]}
     actions={opening ? 'none' : 'row'}
-    {tabs}
+    tabs={otherTabs}
     source={false}
   />
 </div>

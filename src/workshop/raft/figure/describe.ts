@@ -18,8 +18,8 @@ export function describeReplay(replay: Replay, code: string): string {
 }
 
 function lineOf(row: Row): string {
-  if ('message' in row) return row.kind === 'note' ? `      * ${row.message}` : row.message;
   if (row.kind === 'chip') return `  ${nodeName(row.node)} ${row.text}`;
+  if (row.kind !== 'message') return row.kind === 'note' ? `      * ${row.message}` : row.message;
   const { from, to } = row.message;
   const { label, details } = messageText(row.message);
   const remark = row.remark ? ` (${row.remark})` : '';

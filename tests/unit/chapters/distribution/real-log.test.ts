@@ -48,8 +48,8 @@ describe('the figures of the page on the real log', () => {
 
   test('the files of a server can be inspected after its lying disk lost them', () => {
     const player = new Player(realLog);
-    for (const button of ['B’s disk lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
-      const button = player.buttons.find(({ action }) => realLog.label(action) === button);
+    for (const label of ['B’s disk lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
+      const button = player.buttons.find(({ action }) => realLog.label(action) === label);
       player.act(button?.action as ClusterAction);
       player.seek(player.length);
     }

@@ -6,7 +6,7 @@ import type { Replay } from '../../../../../src/workshop/raft/judge/replay.ts';
 
 export interface FailedCase {
   readonly title: string;
-  readonly say: string;
+  readonly message: string;
   readonly replay: Replay | undefined;
 }
 
