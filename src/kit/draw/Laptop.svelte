@@ -4,12 +4,14 @@ interface Props {
   name: string;
   call: string;
   stage: string;
-  tone: 'success' | 'trouble' | undefined;
+  tone?: 'success' | 'trouble' | undefined;
+  /** The name by which a step highlights the client. */
+  part?: string;
 }
-let { name, call, stage, tone }: Props = $props();
+let { name, call, stage, tone, part = 'client' }: Props = $props();
 </script>
 
-<div class="client" data-stage={stage} data-tone={tone}>
+<div class="client" data-part={part} data-stage={stage} data-tone={tone}>
   <div class="screen">
     <b>{call}</b>
     <span>{stage}</span>

@@ -40,6 +40,7 @@ let {
   class:leader={isLeader}
   class:selected={isSelected}
   data-node={node}
+  data-part="node-{node}"
 >
   {#if onselect}
     <button

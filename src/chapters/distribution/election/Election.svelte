@@ -8,11 +8,10 @@ await prepare(election);
 
 <script lang="ts">
 import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
-import { NarratedPlayer } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
+import { Player } from '../../../kit/play/player.svelte.ts';
 import VoteScene from './VoteScene.svelte';
-import { narration } from './story.ts';
 
-const player = new NarratedPlayer(election, narration);
+const player = new Player(election);
 </script>
 
 <ClusterFigure

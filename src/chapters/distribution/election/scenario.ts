@@ -7,6 +7,8 @@ import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
 
+import { narrate } from './story.ts';
+
 const ms = (count: number) => count * TICKS_PER_MS;
 
 /** The leader of the first term with this seed. A test verifies it. */
@@ -22,6 +24,7 @@ export const election = clusterScenario({
   seed: 13,
   clients: 0,
   raft: { preVote: false },
+  narrate,
   script: [
     { do: 'run', ticks: ms(420) },
     { do: 'crash', node: FIRST_LEADER, forTicks: ms(600) },

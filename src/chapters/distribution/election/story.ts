@@ -3,6 +3,7 @@
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { majority, type WorldEvent } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { Narration } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
@@ -31,6 +32,34 @@ export const narration: Narration<ClusterState, WorldEvent> = {
   caption: ({ state }) => situationOf(state),
   isSlow: (state) => hasLabeledMessage(state, labelOf),
 };
+
+export function narrate(passage: Passage<unknown, ClusterState, WorldEvent>): StepDrafts {
+  const crash = passage.find('node.crash');
+  const won = passage.find('raft.role', ({ event }) => event.role === 'leader');
+  const ran = passage
+    .all('raft.role')
+    .findLast(({ event, node }) => event.role === 'candidate' && node === won?.node);
+  const name = letterOf(won?.node ?? 0);
+  return [
+    crash && {
+      caption: `${letterOf(crash.node)} crashes and its heartbeats stop, so the other servers’ timers run down.`,
+      until: ran?.index ?? crash,
+      focus: `node-${crash.node}`,
+    },
+    ran &&
+      won && {
+        caption: `${name} times out first and asks the others for their votes.`,
+        until: won.index,
+        focus: `node-${won.node}`,
+      },
+    won && {
+      caption: `${name} has a majority of the votes, so it becomes the leader.`,
+      at: won,
+      focus: `node-${won.node}`,
+    },
+    { caption: situationOf(passage.after) },
+  ];
+}
 
 function situationOf(state: ClusterState): Caption {
   const { nodes, terms } = state;

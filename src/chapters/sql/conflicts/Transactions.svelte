@@ -34,7 +34,7 @@ function noteOf(who: Who, index?: string): string {
 
 {#each PEOPLE as who (who)}
   {@const { reads, outcome } = now[who]}
-  <div class="side" data-who={who}>
+  <div class="side" data-who={who} data-part={who}>
     <div class="name"><b>{who}</b><Stamp verdict={STAMPS[outcome]} word={outcome} /></div>
     <div class="text"><Statement text={now.race.statements[who].join(';\n')} /></div>
     <div class="strips">

@@ -1,6 +1,5 @@
 // Changes one setting of a conflict figure, which replaces its run and shows the result.
 
-import { scriptOf } from '../../../kit/play/history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { RaceAction, RaceScenario } from './scenario.ts';
 
@@ -11,7 +10,5 @@ export function settingsOf({ run, scenario }: RacePlayer): RaceAction {
 }
 
 export function replay(player: RacePlayer, changed: Partial<RaceAction>): void {
-  const action = { ...settingsOf(player), ...changed };
-  const history = { ...scriptOf(player.scenario), actions: [action] };
-  player.replace(history, player.scenario.label(action), Number.POSITIVE_INFINITY);
+  player.actInstead([{ ...settingsOf(player), ...changed }]);
 }

@@ -4,6 +4,7 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { sqlCaption } from '../../../kit/worlds/sql/captions.ts';
 import type { ReadEvent } from '../../../kit/worlds/sql/events.ts';
@@ -66,6 +67,7 @@ function raceScenario(id: string, ann: string, bobs: Record<string, string[]>): 
     initial: initialState(raceOf(first)),
     project: projectRace,
     opening: ['Ann and Bob are about to change different orders at the same time.'],
+    narrate,
     caption,
     mark: ({ event }) => {
       if (event.type !== 'race.commit') return undefined;
@@ -87,6 +89,21 @@ function raceScenario(id: string, ann: string, bobs: Record<string, string[]>): 
 function isIndex(columns: unknown): columns is string[] {
   if (!Array.isArray(columns) || new Set(columns).size < columns.length) return false;
   return columns.every((column) => COLUMNS.includes(column));
+}
+
+function narrate(passage: Passage<RaceAction, RaceState, RaceEvent>): StepDrafts {
+  const [bobCommits, annCommits] = passage.all('race.commit');
+  const annWrites = passage.all('sql.write').findLast(({ event }) => event.who === 'Ann');
+  const read = passage.find('sql.read', ({ event }) => event.who === 'Ann');
+  return [
+    read && { caption: readCaption(read.event), until: annWrites ?? read, focus: 'Ann' },
+    bobCommits && {
+      caption: `Meanwhile, Bob writes ${ordersText(passage.after.Bob.writes)} and commits.`,
+      until: bobCommits,
+      focus: 'Bob',
+    },
+    annCommits && { caption: caption(annCommits, passage.after), focus: 'Ann' },
+  ];
 }
 
 function caption({ event }: Recorded<RaceEvent>, state: RaceState): Caption {

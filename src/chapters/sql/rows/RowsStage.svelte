@@ -36,60 +36,67 @@ function setIndexCount(count: number): void {
     <LogRecord {state} />
   </div>
   <div class="controls">
-    <RadioRow label="Indexes" options={INDEX_COUNTS} value={state.indexCount} onchoose={setIndexCount} />
-    {#each player.buttons as { action, kind, unavailable = player.ended }, place (place)}
+    <RadioRow
+      label="Indexes"
+      options={INDEX_COUNTS}
+      value={state.indexCount}
+      onchoose={setIndexCount}
+    />
+    {#each player.buttons as { action, kind, unavailable }, place (place)}
       <button
         class="action"
         type="button"
         data-kind={kind}
         disabled={unavailable !== undefined}
         title={unavailable}
-        onclick={() => actInPlace(player, action)}>{scenario.label(action)}</button
+        onclick={() => actInPlace(player, action)}
       >
+        {scenario.label(action)}
+      </button>
     {/each}
   </div>
 </div>
 
 <style>
-  .stage {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
+.stage {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-4);
+}
 
+.columns {
+  display: grid;
+  grid-template-columns: 1.75fr 1fr 1fr;
+  gap: var(--space-6);
+}
+
+.off {
+  filter: grayscale(1);
+}
+
+.controls {
+  display: flex;
+  flex-wrap: wrap;
+  gap: var(--space-2);
+}
+
+.controls > :global(:first-child) {
+  margin-inline-end: auto;
+}
+
+@container figure (width < 40rem) {
+  .stage,
   .columns {
-    display: grid;
-    grid-template-columns: 1.75fr 1fr 1fr;
-    gap: var(--space-6);
-  }
-
-  .off {
-    filter: grayscale(1);
-  }
-
-  .controls {
-    display: flex;
-    flex-wrap: wrap;
     gap: var(--space-2);
   }
 
   .controls > :global(:first-child) {
-    margin-inline-end: auto;
+    width: 100%;
   }
 
-  @container figure (width < 40rem) {
-    .stage,
-    .columns {
-      gap: var(--space-2);
-    }
-
-    .controls > :global(:first-child) {
-      width: 100%;
-    }
-
-    .action {
-      flex: 1;
-      justify-content: center;
-    }
+  .action {
+    flex: 1;
+    justify-content: center;
   }
+}
 </style>

@@ -20,6 +20,7 @@ let { node, spot = [0, 0], side = 'below', timerLeft, children }: Props = $props
 <div
   class="server"
   data-node={node.id}
+  data-part="node-{node.id}"
   data-machine={node.machine}
   data-role={node.role}
   style:left="{spot[0]}%"

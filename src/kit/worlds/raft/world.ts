@@ -76,6 +76,7 @@ export interface ClusterOptions extends ClusterSetup {
   readonly forTicks?: number;
   /** Overrides an event's caption. Returning undefined keeps the standard caption. */
   readonly caption?: (entry: Recorded<WorldEvent>, state: ClusterState) => Caption | undefined;
+  readonly narrate?: ClusterScenario['narrate'];
   readonly mark?: (entry: Recorded<WorldEvent>) => Mark | undefined;
   readonly poster?: ClusterScenario['poster'];
   readonly posed?: ClusterScenario['posed'];
@@ -113,6 +114,7 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     label: clusterLabel,
     buttons: (state) => (options.buttons ?? OFFERS).map((one) => offerOf(one, state, options)),
     parse: parseClusterAction,
+    ...(options.narrate && { narrate: options.narrate }),
     ...(poster ? { poster } : {}),
     ...(posed ? { posed } : {}),
   };
