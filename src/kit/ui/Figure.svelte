@@ -68,7 +68,7 @@ interface Props {
   /** The drawing. `stageLabel` names its tab, if there are others. */
   stage: Snippet<[Player<W, A, S, E>]>;
   stageLabel?: string;
-  tabs?: readonly Lens<W, A, S, E>[];
+  tabs?: readonly Tab<W, A, S, E>[];
   /** The buttons below the caption: the scenario's, none, or a list that depends on the tab. */
   actions?: 'row' | 'none' | ((player: Player<W, A, S, E>, tab: string) => readonly Button<A>[]);
   /** Settings that follow the buttons, such as a RadioRow. */
