@@ -29,6 +29,7 @@ let { name = 'Log', records, part = 'log', children }: Props = $props();
   align-items: center;
   min-height: var(--log-height, 2.5rem);
   padding-block: 3px;
+  background: var(--band);
   border: var(--stroke) solid var(--ink);
   border-inline-end: 0;
   border-inline-start-width: 4px;

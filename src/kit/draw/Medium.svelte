@@ -1,6 +1,6 @@
 <script lang="ts">
 // A disk or a machine's memory, drawn as a labeled frame around its contents. Memory has the dashed
-// outline of volatile data.
+// outline and tint of volatile data, and goes dark without power.
 import type { Snippet } from 'svelte';
 
 interface Props {
@@ -37,23 +37,30 @@ const isLost = $derived(isOff && kind === 'memory');
 .medium {
   min-width: 0;
   padding: var(--space-1) var(--space-2) var(--space-2);
+  background: var(--surface);
   border: var(--stroke) solid var(--ink);
   border-radius: 6px;
   box-shadow: 0 3px 0 var(--line);
 }
 
 [data-medium='memory'] {
+  background: var(--c-volatile-wash);
   border: var(--stroke) dashed var(--c-volatile);
   box-shadow: none;
+  transition: background var(--motion-step) var(--motion-ease);
 }
 
+/* These two colors are the same in both themes. */
 .lost {
-  background: var(--c-lost-wash);
+  --ink-soft: #a8b5ac;
+  background: #080c0a;
   border-color: var(--c-lost);
+  color: var(--ink-soft);
 }
 
 .lost .contents {
   visibility: hidden;
+  opacity: 0;
 }
 
 p {
