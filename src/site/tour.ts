@@ -7,7 +7,7 @@ export interface Stop {
   readonly text: string;
   /** The page whose first figure is shown. */
   readonly page: string;
-  /** The label of the button to press. */
+  /** The label of the figure's suggested press. */
   readonly press: string;
 }
 

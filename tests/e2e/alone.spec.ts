@@ -4,8 +4,9 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, type Page, test } from '@playwright/test';
-import { moment, press, seek, share, startFigure } from './figure.ts';
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { moment, press, seek, share, startFigure, toTheEnd } from './figure.ts';
+import { start } from './pages.ts';
 
 const ID = 'election';
 
@@ -17,14 +18,13 @@ async function shareMidway(page: Page) {
   return figure;
 }
 
-test('an embed on another site shows the same position, and does not scroll it', async ({
-  page,
-}) => {
-  const figure = await shareMidway(page);
-  const shared = await moment(figure);
+async function embedCodeOf(figure: Locator): Promise<string> {
   await figure.getByRole('button', { name: 'Embed' }).click();
-  const code = await figure.getByRole('textbox', { name: 'Embed code' }).inputValue();
+  return figure.getByRole('textbox', { name: 'Embed code' }).inputValue();
+}
 
+/** Opens a page on another origin that contains the code. */
+async function openBlog(page: Page, code: string): Promise<void> {
   const body = `<div style="height: 500px"></div>${code}<div style="height: 2000px"></div>`;
   const blog = createServer((_, response) => {
     response.writeHead(200, { 'content-type': 'text/html', connection: 'close' }).end(body);
@@ -32,6 +32,14 @@ test('an embed on another site shows the same position, and does not scroll it',
   await once(blog.listen(0, '127.0.0.1'), 'listening');
   await page.goto(`http://127.0.0.1:${(blog.address() as AddressInfo).port}/`);
   blog.close();
+}
+
+test('an embed on another site shows the same position, and does not scroll it', async ({
+  page,
+}) => {
+  const figure = await shareMidway(page);
+  const shared = await moment(figure);
+  await openBlog(page, await embedCodeOf(figure));
   const frame = page.frameLocator('iframe');
   const embedded = frame.locator('.figure:visible');
   await expect(embedded).toHaveAttribute('data-state', 'ready');
@@ -41,19 +49,51 @@ test('an embed on another site shows the same position, and does not scroll it',
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
 
-test('full screen shows the same position and can be closed', { tag: '@phone' }, async ({
+test('full screen enlarges the same run, and keeps what happens there', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
+  if (!hasTouch) await page.setViewportSize({ width: 1920, height: 1080 });
   const figure = await shareMidway(page);
-  await press(figure.getByRole('button', { name: 'Full screen' }), hasTouch);
-  const shown = page.frameLocator('dialog iframe').locator('.figure:visible');
-  await expect(shown).toHaveAttribute('data-state', 'ready');
-  expect(await moment(shown)).toEqual(await moment(figure));
-  if (hasTouch) await page.getByRole('button', { name: 'Exit' }).tap();
+  const before = await moment(figure);
+  const widthPx = (await figure.boundingBox())?.width ?? 0;
+  await press(figure.getByRole('button', { name: 'Full screen', exact: true }), hasTouch);
+  const exit = figure.getByRole('button', { name: 'Exit full screen' });
+  await expect(exit).toBeInViewport();
+  await expect(figure).toBeInViewport({ ratio: 0.99 });
+  expect((await figure.boundingBox())?.width).toBeGreaterThanOrEqual(
+    widthPx * (hasTouch ? 1 : 1.3),
+  );
+  expect(await moment(figure)).toEqual(before);
+
+  await press(figure.locator('[data-primary]'), hasTouch);
+  await toTheEnd(figure);
+  const after = await moment(figure);
+  expect(after.hash).not.toBe(before.hash);
+  if (hasTouch) await exit.tap();
   else await page.keyboard.press('Escape');
-  await expect(page.locator('dialog iframe')).toHaveCount(0);
+  await expect(exit).toHaveCount(0);
+  await expect(figure).toBeInViewport();
+  expect(await moment(figure)).toEqual(after);
+  await expect(page.locator('[inert] h1')).toHaveCount(0);
 });
+
+for (const path of ['sql/locks/', 'lab/database/'])
+  test(`the embed of ${path} fits a text column and a phone`, async ({ page }) => {
+    await page.goto(path);
+    const figure = page.locator('main .figure').first();
+    await start(figure);
+    await figure.getByRole('button', { name: 'Share' }).click();
+    await openBlog(page, await embedCodeOf(figure));
+    const frame = page.frameLocator('iframe');
+    await expect(frame.locator('.figure:visible')).toHaveAttribute('data-state', 'ready');
+    for (const width of [716, 390]) {
+      await page.setViewportSize({ width, height: 800 });
+      const clippedPx = () =>
+        frame.locator('html').evaluate((root) => root.scrollHeight - root.clientHeight);
+      await expect.poll(clippedPx).toBeLessThanOrEqual(1);
+    }
+  });
 
 test('Save image downloads a PNG file of the figure', async ({ page }) => {
   const figure = await shareMidway(page);
@@ -74,8 +114,7 @@ test('a figure without a player can be embedded, and its points open their runs'
   await page.goto('tree/compaction/');
   const chart = page.locator('[data-trade-off]');
   await chart.getByRole('button', { name: 'Share' }).click();
-  await chart.getByRole('button', { name: 'Embed' }).click();
-  const code = await chart.getByRole('textbox', { name: 'Embed code' }).inputValue();
+  const code = await embedCodeOf(chart);
 
   await page.goto(/src="(.*?)"/.exec(code)?.[1] ?? '');
   const shown = page.locator('.figure:visible');

@@ -11,6 +11,7 @@ export interface Hook {
   readonly branches: number;
   sentencesAhead(): string[];
   stateHash(): string;
+  pause(): void;
   seek(cursor: number): void;
 }
 export type Hooked = Element & { readonly ferrisFigure: Hook };

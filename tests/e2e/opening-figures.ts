@@ -8,7 +8,9 @@ const CONTROLS_MAX = 3;
 const HEIGHT_PX_MAX = 788;
 const PHONE = { width: 390, height: 844 };
 
-const CHAPTERS = new Set(parts.flatMap(({ chapters }) => chapters.map(({ slug }) => `${slug}/`)));
+export const CHAPTERS = new Set(
+  parts.flatMap(({ chapters }) => chapters.map(({ slug }) => `${slug}/`)),
+);
 
 /** Does nothing unless the page is a chapter. Call it before the figure has been used. */
 export async function checkOpeningFigure(page: Page, path: string): Promise<void> {

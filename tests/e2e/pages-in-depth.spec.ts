@@ -87,12 +87,12 @@ async function isLedByKeys(figure: Locator): Promise<void> {
   await tabTo(scrubber, TABS_MAX);
   await keyboard.press('Home');
   expect(await cursor()).toBe(0);
-  await keyboard.press('ArrowRight');
-  await keyboard.press('ArrowRight');
-  await keyboard.press('ArrowLeft');
-  expect(await cursor()).toBe(1);
   await keyboard.press('Shift+ArrowRight');
-  expect(await cursor()).toBeGreaterThan(1);
+  await keyboard.press('Shift+ArrowRight');
+  await keyboard.press('Shift+ArrowLeft');
+  expect(await cursor()).toBe(1);
+  await keyboard.press('ArrowRight');
+  await expect.poll(cursor).toBeGreaterThan(1);
   await keyboard.press('End');
   expect(await cursor()).toBe((await moment(figure)).length);
   await keyboard.press('ArrowUp');

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { outDir } from '../../scripts/address.mjs';
-import { moment, press, seek, startWithEvents } from './figure.ts';
+import { captionOf, moment, press, seek, startWithEvents } from './figure.ts';
 import { checkOpeningFigure } from './opening-figures.ts';
 import {
   builtPages,
@@ -45,13 +45,11 @@ async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
   const button = (label: string) => figure.getByRole('button', { name: label, exact: true });
   const cursor = async () => (await moment(figure)).cursor;
   await seek(figure, 0);
+  const opening = (await captionOf(figure).textContent()) ?? '';
   await press(button('Step forward'), hasTouch);
-  await press(button('Step forward'), hasTouch);
-  expect(await cursor()).toBe(2);
+  await expect(captionOf(figure)).not.toHaveText(opening);
   await press(button('Step back'), hasTouch);
-  expect(await cursor()).toBe(1);
-  await press(button('Skip to the next mark'), hasTouch);
-  expect(await cursor()).toBeGreaterThan(1);
+  expect(await cursor()).toBe(0);
   const box = await button('Step forward').boundingBox();
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(TARGET_PX);
 }

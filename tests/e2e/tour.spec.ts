@@ -19,7 +19,7 @@ test('the tour leads through every stop', { tag: '@phone' }, async ({ page, hasT
       expect(await overflowPx(page)).toBe(0);
       if (index === 0) expect(await violations(page)).toEqual([]);
 
-      const button = figure.locator('[data-suggested]');
+      const button = figure.locator('[data-primary]:visible');
       await expect(button).toHaveText(stop.press);
       await expect(button).toBeInViewport();
       const caption = figure.locator('.figure-caption');

@@ -53,3 +53,12 @@ describe.each(releasesWith('interface.json'))('release %s', (release) => {
     expect(missing).toEqual([]);
   });
 });
+
+test('ferrisdb/engine does not grow: the site has its own entry, src/kit/engine.ts', async () => {
+  const released: Awaited<ReturnType<typeof publicNames>> = readFixture(
+    '9ec5d873',
+    'interface.json',
+  );
+  const names = Object.keys(await importFrom(ROOT, 'engine/index.ts'));
+  expect(names.filter((name) => !released.exports['engine/index.ts']?.includes(name))).toEqual([]);
+});

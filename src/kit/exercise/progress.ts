@@ -9,9 +9,6 @@
 // 2. Data with a later version number is left untouched.
 // 3. Progress files never carry code: drafts stay in the browser where they were typed.
 
-import { raftSteps } from '../../workshop/raft/steps.ts';
-import { workshopSteps } from '../../workshop/steps.ts';
-
 /** The stored record for one exercise or prediction. */
 export interface ExerciseProgress {
   /** Number of attempts, up to the first correct one. */
@@ -51,36 +48,6 @@ const DAY = /^\d{4}-\d{2}-\d{2}$/;
 /** Reports whether `id` is a valid exercise ID. */
 export function isExerciseId(id: string): boolean {
   return ID.test(id);
-}
-
-/** Pages whose exercise IDs use a shorter name than the page. IDs never change. */
-const PAGES: Readonly<Record<string, string>> = { bloom: 'bloom-and-compression' };
-
-/** The page of each workshop step, by exercise ID. */
-const STEP_PAGES = new Map<string, string>([
-  ...workshopSteps.map(
-    ({ number, slug }) => [`workshop/step-${number}`, `workshop/${slug}`] as const,
-  ),
-  ...raftSteps.map(
-    ({ number, slug }) => [`workshop/raft-step-${number}`, `workshop/raft/${slug}`] as const,
-  ),
-]);
-
-/** Exercises that have moved away from the page named in their ID. */
-const MOVED: Readonly<Record<string, string>> = {
-  'files-sync-crash/lose-unsynced': 'acknowledged-writes',
-  'files-sync-crash/lose-promised': 'acknowledged-writes',
-  'files-sync-crash/prove-safe': 'acknowledged-writes',
-  'read-path/scan': 'block-cache',
-};
-
-/**
- * Returns the last URL segment of an exercise's page. Workshop steps have their full path, as in
- * `workshop/recovery`, because some share a name with a page of the book.
- */
-export function pageOf(id: string): string {
-  const name = id.slice(0, id.indexOf('/'));
-  return MOVED[id] ?? STEP_PAGES.get(id) ?? PAGES[name] ?? name;
 }
 
 export function progressOf(progress: Progress, id: string): ExerciseProgress {

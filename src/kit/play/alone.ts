@@ -1,4 +1,4 @@
-// Shows one figure without the rest of its page, for an embed (`?embed`), full screen and a stop of
+// Shows one figure without the rest of its page, for an embed (`?embed`) or a stop of
 // the tour (`?tour=3`). The figure is the one that the URL's fragment names, or else the first.
 // It stays where it is in the document, so it hydrates and behaves as it does in its chapter.
 
@@ -21,12 +21,32 @@ export function showAlone(): void {
     outer.dataset.around = '';
     if (outer instanceof HTMLDetailsElement) outer.open = true;
   }
-  if (query.has('tour')) showTourStop(figure, Number(query.get('tour')));
+  if (query.has('tour')) showTourStop(Number(query.get('tour')));
   else document.body.append(sourceLink());
   // A point of a sweep links to a run in another figure, which is hidden.
   addEventListener('hashchange', () => linkedFigure() !== figure && location.reload());
   page.dataset.alone = 'ready';
   figure.dispatchEvent(new Event('pointerover', { bubbles: true })); // starts a `client:use` island
+  if (window !== parent) keepInFrame(figure);
+}
+
+/** Below this, the labels of a drawing are too small to read, so the frame scrolls instead. */
+const ZOOM_MIN = 0.75;
+
+/** Shrinks an embed whose frame is too short, because its author chose the height. */
+function keepInFrame(figure: HTMLElement): void {
+  const shrink = () => {
+    const overflows = () => document.body.getBoundingClientRect().height > innerHeight + 1;
+    if ('fullScreen' in figure.dataset) return;
+    let zoom = 1;
+    figure.style.zoom = '';
+    while (overflows() && zoom > ZOOM_MIN) figure.style.zoom = String((zoom -= 0.025));
+  };
+  shrink();
+  addEventListener('resize', shrink);
+  // Fonts and the linked run can both change the height.
+  void document.fonts.ready.then(shrink);
+  new MutationObserver(shrink).observe(figure, { attributeFilter: ['data-state'] });
 }
 
 /** A lab creates the figure for a link on demand, and lists the IDs that it accepts in `data-opens`. */
@@ -51,8 +71,8 @@ function sourceLink(): HTMLElement {
   return link;
 }
 
-/** Inserts the stop's banner (src/site/TourStop.astro), and outlines the button that it names. */
-function showTourStop(figure: HTMLElement, number: number): void {
+/** Inserts the stop's banner (src/site/TourStop.astro). */
+function showTourStop(number: number): void {
   const template = document.querySelector<HTMLTemplateElement>(
     `template[data-tour-stop="${number}"]`,
   );
@@ -61,9 +81,4 @@ function showTourStop(figure: HTMLElement, number: number): void {
     return;
   }
   document.body.prepend(template.content.cloneNode(true));
-  const button = [...figure.querySelectorAll('button')].find(
-    ({ textContent }) => textContent.trim() === template.dataset.press,
-  );
-  button?.setAttribute('data-suggested', '');
-  button?.addEventListener('click', () => button.removeAttribute('data-suggested'), { once: true });
 }

@@ -226,7 +226,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   /** Plays the next step and pauses. If a step is still in motion, it completes first. */
   forward(): void {
     const moving = this.#playback?.step;
-    if (moving && this.#cursor < moving.end) this.#showStep(moving);
+    // During playback, a sentence that has not appeared yet is the next one.
+    const isUnseen = this.#playing && moving !== this.#narrated;
+    if (moving) this.#showStep(moving);
+    if (isUnseen) return;
     const step = this.nextStep;
     this.pause();
     this.#taken = 0;

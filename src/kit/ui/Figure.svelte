@@ -27,6 +27,7 @@ export interface FigureHook {
   /** The sentences from the current position to the end of the run. */
   sentencesAhead(): string[];
   stateHash(): string;
+  pause(): void;
   seek(cursor: number): void;
   /** Seeks to this position in the initial run. */
   show(cursor: number): void;
@@ -173,6 +174,7 @@ function hook(): FigureHook {
     },
     sentencesAhead: () => player.stepsAhead().map(({ caption }) => captionText(caption)),
     stateHash: () => player.stateHash(),
+    pause: () => player.pause(),
     seek: (cursor) => player.seek(cursor),
     show: (cursor) => player.visit(scriptOf(player.scenario), cursor),
   };

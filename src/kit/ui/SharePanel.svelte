@@ -1,8 +1,8 @@
 <script lang="ts">
 // The ways to show a figure outside its page, offered after Share: full screen, embedded in another
 // site, or as an image.
-import { embedCode, embedUrl } from './embed.ts';
-import FullScreen from './FullScreen.svelte';
+import { embedCode } from './embed.ts';
+import { showFullScreen } from './full-screen.ts';
 
 interface Props {
   figure: HTMLElement;
@@ -11,23 +11,13 @@ interface Props {
 }
 let { figure, url }: Props = $props();
 
-/** The embedded page adds a link to the chapter below the figure. */
-const SOURCE_LINK_PX = 40;
-
-let panel: HTMLElement;
 let code = $state('');
 let status = $state('');
-let fullScreenPx = $state(0);
 
 const title = () => figure.querySelector('.figure-question')?.textContent?.trim() ?? 'FerrisDB';
 
-function heightPx(): number {
-  const notes = [panel, ...figure.querySelectorAll<HTMLElement>('.figure-note, .figure-tools')];
-  return notes.reduce((px, note) => px - note.offsetHeight, figure.offsetHeight + SOURCE_LINK_PX);
-}
-
 async function copyCode(): Promise<void> {
-  code = embedCode(url, title(), heightPx());
+  code = embedCode(figure, url, title());
   status = await (navigator.clipboard?.writeText(code) ?? Promise.reject()).then(
     () => 'Embed code copied.',
     () => 'Copy the code below.',
@@ -45,10 +35,8 @@ async function save(): Promise<void> {
 }
 </script>
 
-<div class="share-panel" role="group" aria-label="Show this figure elsewhere" bind:this={panel}>
-  <button class="action" type="button" onclick={() => (fullScreenPx = heightPx())}>
-    Full screen
-  </button>
+<div class="share-panel" role="group" aria-label="Show this figure elsewhere">
+  <button class="action" type="button" onclick={() => showFullScreen(figure)}> Full screen </button>
   <button class="action" type="button" onclick={copyCode}>Embed</button>
   <button class="action" type="button" onclick={save}>Save image</button>
   <span role="status">{status}</span>
@@ -59,14 +47,6 @@ async function save(): Promise<void> {
       aria-label="Embed code"
       value={code}
       onfocus={({ currentTarget }) => currentTarget.select()}
-    />
-  {/if}
-  {#if fullScreenPx > 0}
-    <FullScreen
-      url={embedUrl(url, document.documentElement.dataset.theme)}
-      title={title()}
-      heightPx={fullScreenPx}
-      onclose={() => (fullScreenPx = 0)}
     />
   {/if}
 </div>

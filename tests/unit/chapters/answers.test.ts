@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { pageOf } from '../../../src/kit/exercise/progress.ts';
+import { pageOf } from '../../../src/site/exercise-pages.ts';
 import type { AnswerTable } from './answers/table.ts';
 
 const files = import.meta.glob<Record<string, AnswerTable>>('./answers/*.ts', { eager: true });

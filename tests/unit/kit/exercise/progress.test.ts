@@ -8,7 +8,6 @@ import {
   merged,
   NO_PROGRESS,
   type Progress,
-  pageOf,
   parseProgress,
   parseProgressFile,
   progressFile,
@@ -21,6 +20,7 @@ import {
 } from '../../../../src/kit/exercise/progress.ts';
 import { ProgressStorage, type TextStorage } from '../../../../src/kit/exercise/progress-keeper.ts';
 import { PROGRESS_KEY } from '../../../../src/kit/exercise/progress-key.ts';
+import { pageOf } from '../../../../src/site/exercise-pages.ts';
 
 const ID = 'recovery/replay-twice';
 const SOME = withDraft(

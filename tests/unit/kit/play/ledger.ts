@@ -85,6 +85,7 @@ export const ledger: Scenario<Ledger, LedgerAction, LedgerState, LedgerEvent> = 
     return state;
   },
   opening: ['An empty ledger.'],
+  narrate: ({ action }) => [{ caption: `The action is ${action.do}.` }],
   caption: ({ event }) => [event.type],
   label: (action) => (action.do === 'write' ? `write ${action.count}` : action.do),
   buttons: (state) => [

@@ -3,14 +3,17 @@
 // An exercise ID starts with the last segment of its page's URL, so the stored progress is
 // sufficient. This script runs on every page and loads no exercise code.
 
-import { PROGRESS_EVENT, PROGRESS_KEY } from './progress-key.ts';
+import { PROGRESS_EVENT, PROGRESS_KEY } from '../kit/exercise/progress-key.ts';
 
 /** Counts solved exercises, keyed by the last segment of the page's URL. */
 async function solvedByPage(): Promise<Map<string, number>> {
   const counts = new Map<string, number>();
   const text = localStorage.getItem(PROGRESS_KEY);
   if (text === null) return counts;
-  const { pageOf, parseProgress } = await import('./progress.ts');
+  const [{ parseProgress }, { pageOf }] = await Promise.all([
+    import('../kit/exercise/progress.ts'),
+    import('./exercise-pages.ts'),
+  ]);
   const parsed = parseProgress(text);
   if (parsed.kind !== 'progress') return counts;
   for (const [id, { solved }] of parsed.progress) {

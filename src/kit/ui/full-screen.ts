@@ -1,0 +1,59 @@
+// Enlarges a figure to fill the screen. The figure stays where it is in the document and is only
+// promoted to the browser's top layer, so it keeps its run, its inputs and any imported file.
+
+/** The width at which figures use their widest layout. */
+const WIDTH_PX = 960;
+
+export async function showFullScreen(figure: HTMLElement): Promise<void> {
+  const opener = document.activeElement as HTMLElement | null;
+  const { scrollX, scrollY } = window;
+  // Without this API, as on an iPhone, the figure still fills the window.
+  await document.documentElement.requestFullscreen?.().catch(() => {});
+
+  const exitButton = Object.assign(document.createElement('button'), {
+    type: 'button',
+    className: 'action figure-exit',
+    textContent: 'Exit full screen',
+  });
+  const background = surroundings(figure).filter(({ inert }) => !inert);
+  const listening = new AbortController();
+  const exit = () => {
+    listening.abort();
+    exitButton.remove();
+    for (const element of background) element.inert = false;
+    figure.removeAttribute('popover');
+    delete figure.dataset.fullScreen;
+    figure.style.zoom = '';
+    if (document.fullscreenElement) void document.exitFullscreen();
+    (opener?.isConnected ? opener : figure).focus({ preventScroll: true });
+    scrollTo(scrollX, scrollY);
+  };
+
+  for (const element of background) element.inert = true;
+  figure.append(exitButton);
+  figure.dataset.fullScreen = '';
+  figure.setAttribute('popover', 'manual');
+  figure.showPopover?.(); // without a top layer, the figure is an ordinary fixed element
+  fitToWindow(figure);
+  figure.focus({ preventScroll: true });
+
+  const { signal } = listening;
+  exitButton.addEventListener('click', exit);
+  addEventListener('resize', () => fitToWindow(figure), { signal });
+  addEventListener('keydown', ({ key }) => key === 'Escape' && exit(), { signal });
+  addEventListener('fullscreenchange', () => document.fullscreenElement || exit(), { signal });
+}
+
+function fitToWindow(figure: HTMLElement): void {
+  figure.style.zoom = '';
+  const zoom = Math.min(innerWidth / WIDTH_PX, innerHeight / (figure.scrollHeight + 8));
+  figure.style.zoom = String(Math.max(1, zoom));
+}
+
+/** Returns the elements that together make up the rest of the page. */
+function surroundings(element: Element): HTMLElement[] {
+  const parent = element.parentElement;
+  if (parent === null || element === document.body) return [];
+  const siblings = [...parent.children].filter((child) => child !== element);
+  return [...siblings.filter((one) => one instanceof HTMLElement), ...surroundings(parent)];
+}
