@@ -1,6 +1,7 @@
 <script lang="ts">
 // A summary of the reader's progress, with controls to export, import and erase it.
 import { onMount, tick } from 'svelte';
+import { listText, plural } from '../ui/format.ts';
 import { countOf, parseProgressFile, progressFile } from './progress.ts';
 import { progress } from './progress-store.svelte.ts';
 
@@ -9,8 +10,8 @@ const FILE_BYTES_MAX = 4_000_000;
 
 const uid = $props.id();
 let ready = $state(false);
-let asking = $state(false);
-let said = $state('');
+let isConfirming = $state(false);
+let notice = $state('');
 let picker: HTMLInputElement;
 let root: HTMLElement;
 const count = $derived(countOf(progress.all));
@@ -30,17 +31,17 @@ function save(): void {
   link.download = 'ferrisdb-progress.json';
   link.click();
   URL.revokeObjectURL(url);
-  said = 'Saved as ferrisdb-progress.json.';
+  notice = 'Saved as ferrisdb-progress.json.';
 }
 
 async function load(): Promise<void> {
   const file = picker.files?.[0];
   picker.value = '';
-  if (file) said = await taken(file);
+  if (file) notice = await merge(file);
 }
 
 /** Merges a progress file into the stored progress, and returns a status message. */
-async function taken(file: File): Promise<string> {
+async function merge(file: File): Promise<string> {
   if (file.size > FILE_BYTES_MAX)
     return 'This file is too large to be a progress file. Nothing was changed.';
   const parsed = parseProgressFile(await file.text());
@@ -53,29 +54,24 @@ async function taken(file: File): Promise<string> {
 }
 
 async function setConfirming(open: boolean): Promise<void> {
-  asking = open;
+  isConfirming = open;
   await tick();
   root.querySelector<HTMLElement>(open ? '[data-keep]' : '[data-forget]')?.focus();
 }
 
 function forget(): void {
   progress.forget();
-  said = 'Forgotten.';
+  notice = 'Forgotten.';
   void setConfirming(false);
-}
-
-function countText(exercises: number): string {
-  return exercises === 1 ? '1 exercise' : `${exercises} exercises`;
 }
 
 function summary(): string {
   if (empty) return 'You have not tried an exercise in this browser yet.';
   const { solved, tried, predicted } = count;
-  const parts = [`You have solved ${countText(solved)}`];
+  const parts = [`You have solved ${plural(solved, 'exercise')}`];
   if (tried > 0) parts.push(`tried ${tried} more`);
-  if (predicted > 0) parts.push(`made ${predicted} prediction${predicted === 1 ? '' : 's'}`);
-  const last = parts.pop();
-  return `${parts.length > 0 ? `${parts.join(', ')} and ` : ''}${last}.`;
+  if (predicted > 0) parts.push(`made ${plural(predicted, 'prediction')}`);
+  return `${listText(parts)}.`;
 }
 </script>
 
@@ -95,7 +91,7 @@ function summary(): string {
       and load the file there. The file does not include your code.
     {/if}
   </p>
-  <div class="buttons not-content">
+  <div class="ui-row not-content">
     <button class="action" type="button" disabled={!ready || empty} onclick={save}>
       Save as a file
     </button>
@@ -108,8 +104,8 @@ function summary(): string {
       bind:this={picker}
       onchange={load}
     />
-    {#if asking}
-      <span class="asked" role="group" aria-label="Delete all progress?">
+    {#if isConfirming}
+      <span class="ui-row" role="group" aria-label="Delete all progress?">
         <button class="action" type="button" data-kind="fault" onclick={forget}>
           Delete all progress
         </button>
@@ -129,7 +125,7 @@ function summary(): string {
       </button>
     {/if}
   </div>
-  <p class="said" role="status">{said}</p>
+  <p class="notice" role="status">{notice}</p>
 </section>
 
 <style>
@@ -151,14 +147,7 @@ function summary(): string {
   margin: var(--space-2) 0 var(--space-4);
 }
 
-.buttons,
-.asked {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-}
-
-.said {
+.notice {
   min-height: 1.5em;
   margin: var(--space-2) 0 0;
   font-family: var(--font-ui);

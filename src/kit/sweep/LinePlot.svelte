@@ -46,7 +46,7 @@ function describe(index: number): string {
 }
 </script>
 
-<ul class="legend" aria-hidden="true">
+<ul class="legend ui-row" aria-hidden="true">
   {#each sweep.measures as measure, line (measure.id)}
     <li><ChartKey {line}>{measure.label}</ChartKey></li>
   {/each}
@@ -116,16 +116,8 @@ function describe(index: number): string {
 
 <style>
 .legend {
-  display: flex;
-  flex-wrap: wrap;
   gap: 0 var(--space-6);
-  margin: 0 0 var(--space-2);
-  padding: 0;
-  list-style: none;
-}
-
-.legend li {
-  margin: 0;
+  margin-bottom: var(--space-2);
 }
 
 .plot {
@@ -201,7 +193,6 @@ function describe(index: number): string {
 }
 
 .axis {
-  margin: 0;
   text-align: end;
 }
 

@@ -135,9 +135,9 @@ const marks = $derived({
   </header>
   <div class="figure-stage">
     {#if (sweep.settings ?? []).length > 0 || sweep.y}
-      <div class="choices">
+      <div class="choices ui-row">
         {#each sweep.settings ?? [] as setting (setting.id)}
-          <label>
+          <label class="ui-field">
             <span>{setting.label}</span>
             <select
               class="control"
@@ -151,7 +151,7 @@ const marks = $derived({
           </label>
         {/each}
         {#if sweep.y && sweep.measures.length > 1}
-          <label>
+          <label class="ui-field">
             <span>Shown</span>
             <select class="control" bind:value={shownId}>
               {#each sweep.measures as measure (measure.id)}
@@ -167,9 +167,9 @@ const marks = $derived({
     {:else}
       <LinePlot {sweep} {...marks} {counting} />
     {/if}
-    <div class="readout">
+    <div class="readout ui-row">
       <p class="where">{where}</p>
-      <dl>
+      <dl class="sums">
         {#each readout as { label, text } (label)}
           <div>
             <dt>{label}</dt>
@@ -177,7 +177,7 @@ const marks = $derived({
           </div>
         {/each}
       </dl>
-      <a class="open" href={hrefOf(selected)}>Open this run in the figure</a>
+      <a class="open ui-field" href={hrefOf(selected)}>Open this run in the figure</a>
     </div>
   </div>
   <div class="figure-actions">
@@ -187,82 +187,40 @@ const marks = $derived({
     {:else}
       <button class="action" type="button" onclick={() => run.start()}>Measure it here</button>
     {/if}
-    <p class="status" role="status">{status}</p>
+    <p class="status ui-note" role="status">{status}</p>
   </div>
   <ShareWithoutRun name={sweep.id} />
 </section>
 
 <style>
+.choices,
+.readout {
+  column-gap: var(--space-6);
+}
+
 .choices {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2) var(--space-6);
   margin-bottom: var(--space-4);
 }
 
-.choices label {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
-  color: var(--ink-soft);
-}
-
 .readout {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: baseline;
-  gap: var(--space-1) var(--space-6);
   min-height: 3.5rem;
   margin-top: var(--space-3);
   padding-top: var(--space-2);
+  row-gap: 0;
   border-top: 1px solid var(--line);
 }
 
 .where {
   flex-basis: 100%;
-  margin: 0;
   font-weight: 600;
 }
 
-dl {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-6);
-  margin: 0;
-}
-
-dl div {
-  display: flex;
-  gap: var(--space-2);
-}
-
-dt {
-  color: var(--ink-soft);
-}
-
-dd {
-  margin: 0;
-  font-family: var(--font-mono);
-}
-
 .open {
-  display: inline-flex;
-  align-items: center;
-  min-height: var(--target);
   margin-inline-start: auto;
   color: var(--accent);
 }
 
-.figure-actions {
-  align-items: center;
-}
-
 progress {
   accent-color: var(--accent);
-}
-
-.status {
-  margin: 0;
-  color: var(--ink-soft);
 }
 </style>
