@@ -1,4 +1,5 @@
-// A cancelable background job that runs in its own worker. Sweeps and searches use it.
+// A cancelable background job that runs in its own worker. Sweeps and searches use it. For
+// requests with responses, or a worker that keeps state, use `WorkerClient`.
 
 /** Runs at most one worker at a time, and ignores late events from a worker that was stopped. */
 export class WorkerJob<Request, Message> {

@@ -113,7 +113,6 @@ export interface CaseResult {
 
 /** A message from the worker to the page. */
 export type CodeMessage =
-  | { readonly kind: 'ready'; readonly functionName: string }
   | { readonly kind: 'begin'; readonly title: string }
   /** The completed fraction of the whole run, from 0 to 1. */
   | { readonly kind: 'progress'; readonly fraction: number }

@@ -6,22 +6,31 @@
 // The page sends the reader's code as module source (program-text.ts), and only when the reader
 // presses Run.
 
-import type { CodeMessage, Harness } from './harness.ts';
+import { progressPoster, serveCalls } from '../play/worker-calls.ts';
+import type { CodeMessage, CodeReport, Harness } from './harness.ts';
 import { judgeCode } from './judge-code.ts';
 import { keepDeepStacks, loadInBrowser } from './program.ts';
 
-interface Port {
-  postMessage(message: CodeMessage): void;
-  onmessage: ((event: MessageEvent<string>) => void) | null;
+type Ending = Omit<CodeReport, 'cases'>;
+
+export interface JudgeCalls {
+  functionName(): string;
+  /** Runs all cases against the code, and reports each result as progress. */
+  judge(text: string): Promise<Ending>;
 }
 
-/** Waits for the code, runs all cases against it, and posts each result. */
 export function serve(harness: Harness): void {
   const { functionName } = harness;
-  const port = self as unknown as Port;
-  const post = port.postMessage.bind(port);
+  const post = progressPoster<CodeMessage>();
+  const judge = (text: string) =>
+    new Promise<Ending>((resolve) => {
+      const load = () => loadInBrowser(text, functionName);
+      void judgeCode(harness, load, (message) => {
+        if (message.kind === 'end') resolve({ ...message, kind: 'ended' });
+        else if (message.kind === 'broken') resolve(message);
+        else post(message);
+      });
+    });
   keepDeepStacks();
-  port.onmessage = ({ data }) =>
-    void judgeCode(harness, () => loadInBrowser(data, functionName), post);
-  post({ kind: 'ready', functionName });
+  serveCalls<JudgeCalls>({ functionName: () => functionName, judge });
 }

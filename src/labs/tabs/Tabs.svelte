@@ -46,7 +46,7 @@ const SITUATIONS = {
 };
 const situation = $derived(
   phase !== 'serves'
-    ? tab.said || SITUATIONS[phase]
+    ? tab.status || SITUATIONS[phase]
     : report
       ? situationOf(report)
       : SITUATIONS.starts,

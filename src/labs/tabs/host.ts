@@ -7,7 +7,7 @@
 import { type Database, isFerrisError } from '../../kit/engine.ts';
 import { type Bank, openAccounts, readBank, setMoving, transfer } from './bank.ts';
 import { Departures } from './departures.ts';
-import type { Message, TabStatus } from './protocol.ts';
+import type { Report, TabStatus } from './protocol.ts';
 import type { TabServer } from './server.ts';
 import { takenSlots } from './slots.ts';
 
@@ -25,7 +25,7 @@ interface ReceivedStatus {
 export class Host {
   readonly #slot: number;
   readonly #server: TabServer;
-  readonly #send: (message: Message) => void;
+  readonly #send: (report: Report) => void;
   readonly #channel = new BroadcastChannel('ferrisdb:tabs:news');
   readonly #statuses = new Map<number, ReceivedStatus>();
   readonly #departures = new Departures();
@@ -35,7 +35,7 @@ export class Host {
   /** The reader's requested setting, until a read confirms it. */
   #isMoving: boolean | undefined;
 
-  constructor(slot: number, server: TabServer, send: (message: Message) => void) {
+  constructor(slot: number, server: TabServer, send: (report: Report) => void) {
     this.#slot = slot;
     this.#server = server;
     this.#send = send;
@@ -125,13 +125,11 @@ export class Host {
     }));
     const bank = this.#bank && { ...this.#bank, isMoving: this.#isMoving ?? this.#bank.isMoving };
     this.#send({
-      report: {
-        taken: this.#taken,
-        tabs,
-        bank,
-        usualMs: this.#departures.usualMs,
-        departures: this.#departures.at(nowMs),
-      },
+      taken: this.#taken,
+      tabs,
+      bank,
+      usualMs: this.#departures.usualMs,
+      departures: this.#departures.at(nowMs),
     });
   }
 }

@@ -4,13 +4,6 @@ import type { ErrorCode, RaftRole } from '../../kit/engine.ts';
 import type { Bank } from './bank.ts';
 import type { Departure } from './departures.ts';
 
-/** A message from the page to its worker. The first one assigns the slot. */
-export type WorkerCommand =
-  | { readonly slot: number; readonly isSeen: boolean }
-  | { readonly isMoving: boolean }
-  /** Whether the page is visible. */
-  | { readonly isSeen: boolean };
-
 /** The status that a tab broadcasts to the others several times a second. */
 export interface TabStatus {
   readonly slot: number;
@@ -44,5 +37,3 @@ export interface Failure {
   readonly code: ErrorCode | undefined;
   readonly message: string;
 }
-
-export type Message = { readonly report: Report } | { readonly failed: Failure };

@@ -1,9 +1,11 @@
 // The page's reactive state for the tabs lab: whether this tab is a server, the worker's latest
 // report, and the reader's commands.
 
+import { WorkerClient } from '../../kit/play/worker-client.ts';
 import { deleteFiles, isDeletionInterrupted } from './delete-files.ts';
-import type { Failure, Message, Report, WorkerCommand } from './protocol.ts';
+import type { Failure, Report } from './protocol.ts';
 import { isServer, SERVERS, type Slot, takeSlot } from './slots.ts';
+import type { Calls } from './worker.ts';
 
 /** The tab's lifecycle. `waits` means that all slots are taken. */
 export type Phase = 'out' | 'starts' | 'waits' | 'serves' | 'deletes';
@@ -18,17 +20,24 @@ class Tab {
   slot = $state(0);
   report: Report | undefined = $state.raw();
   /** The latest status message. */
-  said = $state('');
+  status = $state('');
   failed = $state(false);
   /** Incremented on every start and stop, to invalidate asynchronous work from before it. */
   #runs = 0;
   #lock: Slot | undefined;
-  #worker: Worker | undefined;
+  readonly #worker = new WorkerClient<Calls, Report>(
+    () =>
+      new Worker(new URL('./worker.ts', import.meta.url), {
+        type: 'module',
+        name: `tab ${this.slot}`,
+      }),
+    (report) => this.#onReport(report),
+  );
   #channel: BroadcastChannel | undefined;
   /** The time since which a server slot has been free. */
   #freeSinceMs: number | undefined;
 
-  /** Starts this tab's servers, unless they are already running. */
+  /** Starts this tab's servers, unless they are already running. Resolves when they stop. */
   async start(): Promise<void> {
     if (this.phase !== 'out') return;
     const missing = missingHere();
@@ -42,8 +51,9 @@ class Tab {
     try {
       if (isDeletionInterrupted()) await deleteFiles(() => {});
       const lock = await takeSlot(() => (this.phase = 'waits'));
-      if (run === this.#runs) this.#serve(lock);
-      else lock.release();
+      if (run !== this.#runs) return lock.release();
+      const failure = await this.#serve(lock);
+      if (run === this.#runs) this.#end(sentenceOf(failure), true);
     } catch (error) {
       if (run === this.#runs) this.#end(refusalOf(error as Error), true);
     }
@@ -60,11 +70,11 @@ class Tab {
   }
 
   setSeen(isSeen: boolean): void {
-    this.#order({ isSeen });
+    this.#notify('setSeen', isSeen);
   }
 
   setMoving(isMoving: boolean): void {
-    this.#order({ isMoving });
+    this.#notify('setMoving', isMoving);
   }
 
   async deleteFiles(): Promise<void> {
@@ -83,30 +93,20 @@ class Tab {
     }
   }
 
-  #serve(lock: Slot): void {
+  #serve(lock: Slot): Promise<Failure> {
     this.#lock = lock;
     this.slot = lock.number;
     this.phase = 'starts';
     this.#freeSinceMs = undefined;
-    const worker = new Worker(new URL('./worker.ts', import.meta.url), {
-      type: 'module',
-      name: `tab ${lock.number}`,
-    });
-    this.#worker = worker;
-    worker.onmessage = ({ data }: MessageEvent<Message>) => {
-      if (worker !== this.#worker) return;
-      if ('report' in data) this.#onMessage(data.report);
-      else this.#end(sentenceOf(data.failed), true);
-    };
-    worker.onerror = () => this.#end('The server could not be loaded. Reload the page.', true);
-    this.#order({ slot: lock.number, isSeen: !document.hidden });
+    return this.#worker.call('serve', { slot: lock.number, isSeen: !document.hidden });
   }
 
-  #order(order: WorkerCommand): void {
-    this.#worker?.postMessage(order);
+  /** A failure of the worker also rejects `serve`, which reports it. */
+  #notify(name: 'setSeen' | 'setMoving', value: boolean): void {
+    if (this.#lock) this.#worker.call(name, value).catch(() => {});
   }
 
-  #onMessage(report: Report): void {
+  #onReport(report: Report): void {
     this.report = report;
     this.phase = 'serves';
     const isNeeded = !isServer(this.slot) && !SERVERS.every((slot) => report.taken.includes(slot));
@@ -119,8 +119,7 @@ class Tab {
 
   #stop(): void {
     this.#runs++;
-    this.#worker?.terminate();
-    this.#worker = undefined;
+    this.#worker.stop();
     this.#channel?.close();
     this.#channel = undefined;
     this.#lock?.release();
@@ -129,16 +128,16 @@ class Tab {
   }
 
   /** Stops the servers and shows the reason. */
-  #end(said: string, failed = false): void {
+  #end(status: string, failed = false): void {
     this.#stop();
     this.report = undefined;
     this.slot = 0;
     history.replaceState(history.state, '', location.pathname + location.search);
-    this.#setStatus(said, failed);
+    this.#setStatus(status, failed);
   }
 
-  #setStatus(said: string, failed = false): void {
-    this.said = said;
+  #setStatus(status: string, failed = false): void {
+    this.status = status;
     this.failed = failed;
   }
 }

@@ -1,27 +1,31 @@
 // The entry point of a tab's worker.
 
 import { isFerrisError } from '../../kit/engine.ts';
+import { progressPoster, serveCalls } from '../../kit/play/worker-calls.ts';
 import { Host } from './host.ts';
-import type { Message, WorkerCommand } from './protocol.ts';
+import type { Failure } from './protocol.ts';
 import { startServer } from './server.ts';
 
-const send = (message: Message) => self.postMessage(message);
 let host: Host | undefined;
 
-self.onmessage = ({ data }: MessageEvent<WorkerCommand>) => {
-  if ('slot' in data) void serve(data.slot, data.isSeen);
-  else if ('isSeen' in data) host?.setSeen(data.isSeen);
-  else host?.setMoving(data.isMoving);
-};
-
-async function serve(slot: number, isSeen: boolean): Promise<void> {
+/** Runs the servers of a slot, and returns only when they fail. */
+async function serve({ slot, isSeen }: { slot: number; isSeen: boolean }): Promise<Failure> {
   try {
     const server = await startServer(slot);
-    host = new Host(slot, server, send);
+    host = new Host(slot, server, progressPoster());
     host.setSeen(isSeen);
     throw await Promise.race([server.ended, host.run()]);
   } catch (error) {
     const code = isFerrisError(error) ? error.code : undefined;
-    send({ failed: { code, message: error instanceof Error ? error.message : String(error) } });
+    return { code, message: error instanceof Error ? error.message : String(error) };
   }
 }
+
+const calls = {
+  serve,
+  /** Reports whether the page is visible. */
+  setSeen: (isSeen: boolean) => host?.setSeen(isSeen),
+  setMoving: (isMoving: boolean) => host?.setMoving(isMoving),
+};
+export type Calls = typeof calls;
+serveCalls(calls);

@@ -89,7 +89,7 @@ async function remove(): Promise<void> {
       </span>
     </p>
     <p class="said" role="status" data-failed={bench.failed}>
-      {bench.said}{bench.opened?.notice && isOpen ? ` ${bench.opened.notice}` : ''}
+      {bench.status}{bench.opened?.notice && isOpen ? ` ${bench.opened.notice}` : ''}
     </p>
   </div>
 

@@ -1,16 +1,19 @@
 // The page's reactive state for the workbench: its phase, the latest reading, and its commands.
 
 import type { Tuning, TuningOptions, VerifyReport } from '../../kit/engine.ts';
-import { HostLink } from './link.ts';
+import { WorkerClient, type WorkerError } from '../../kit/play/worker-client.ts';
+import type { Host } from './host.ts';
 import { LOAD_DEFAULT, type LoadSettings, validateLoad } from './load.ts';
 import { defaultTuning, START_OPENING, START_TUNING } from './options.ts';
 import { type Point, pointOf, withPoint } from './points.ts';
-import type { CallName, Calls, Opened, OpeningOptions, Reading } from './protocol.ts';
+import type { Message, Opened, OpeningOptions, Reading } from './protocol.ts';
 
 const NAME = 'workbench';
 /** The interval between readings: frequent enough to follow, and cheap to draw. */
 const READING_MS = 250;
 const CALM_READING_MS = 1000;
+
+type Calls = Host['calls'];
 
 export type Phase = 'closed' | 'opening' | 'open';
 
@@ -24,12 +27,15 @@ class Bench {
   tuning: Tuning = $state.raw({ ...defaultTuning(), ...START_TUNING } as Tuning);
   opening: OpeningOptions = $state.raw(START_OPENING);
   /** The latest status message. */
-  said = $state('');
+  status = $state('');
   failed = $state(false);
   /** The operation in progress, for the buttons. */
   doing = $state('');
   loadState: 'none' | 'running' | 'paused' = $state('none');
-  #link: HostLink | undefined;
+  readonly #worker = new WorkerClient<Calls, Message>(
+    () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module', name: NAME }),
+    (message) => this.#receive(message),
+  );
 
   /** Opens the database if necessary, and starts the workload. */
   async start(): Promise<void> {
@@ -44,13 +50,6 @@ class Bench {
     this.phase = 'opening';
     this.#setStatus('Opening …');
     const calm = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    this.#link = new HostLink(
-      (reading) => this.#read(reading),
-      (why) => {
-        this.loadState = 'none';
-        this.#setStatus(`The load has ended. ${why}`, true);
-      },
-    );
     const { opening, tuning } = this;
     const readingMs = calm ? CALM_READING_MS : READING_MS;
     const opened = await this.#try('open', { name: NAME, opening, tuning, readingMs });
@@ -92,7 +91,7 @@ class Bench {
     this.opening = opening;
     if (this.phase !== 'open') return undefined;
     const opened = await this.#try('reopen', opening, 'reopening');
-    if (opened === undefined) return this.said;
+    if (opened === undefined) return this.status;
     this.#isOpen(opened.body, 'Reopened');
     return undefined;
   }
@@ -104,7 +103,7 @@ class Bench {
       return undefined;
     }
     const set = await this.#try('setOptions', options);
-    if (set === undefined) return this.said;
+    if (set === undefined) return this.status;
     this.tuning = set.body;
     return undefined;
   }
@@ -149,12 +148,12 @@ class Bench {
 
   /** Suspends all work while the page is hidden. */
   hide(hidden: boolean): void {
-    if (this.phase === 'open') void this.#link?.call('hide', hidden);
+    if (this.phase === 'open') this.#worker.call('hide', hidden).catch(() => {});
   }
 
   /** Terminates the worker when the page is unloaded. */
   end(): void {
-    this.#link?.end();
+    this.#worker.stop();
   }
 
   #isOpen(opened: Opened, how: string): void {
@@ -166,36 +165,43 @@ class Bench {
     this.#setStatus(`${how} in ${openMs.toFixed(1)} ms.${found}`);
   }
 
-  #gone(said?: string): void {
-    this.#link?.end();
-    this.#link = undefined;
+  #gone(status?: string): void {
+    this.#worker.stop();
     this.phase = 'closed';
     this.loadState = 'none';
-    if (said !== undefined) this.#setStatus(said);
+    if (status !== undefined) this.#setStatus(status);
   }
 
-  #read(reading: Reading): void {
-    this.points = withPoint(this.points, pointOf(reading, this.reading));
-    this.reading = reading;
+  #receive(message: Message): void {
+    if ('reading' in message) {
+      this.points = withPoint(this.points, pointOf(message.reading, this.reading));
+      this.reading = message.reading;
+    } else {
+      this.loadState = 'none';
+      this.#setStatus(`The load has ended. ${message.loadEnded}`, true);
+    }
   }
 
-  #setStatus(said: string, failed = false): void {
-    this.said = said;
+  #setStatus(status: string, failed = false): void {
+    this.status = status;
     this.failed = failed;
   }
 
   /** @returns the response, or undefined after showing the error */
-  async #try<N extends CallName>(
+  async #try<N extends keyof Calls>(
     call: N,
-    body: Calls[N]['request'],
+    body: Parameters<Calls[N]>[0],
     doing = '',
-  ): Promise<{ readonly body: Calls[N]['answer'] } | undefined> {
-    if (this.#link === undefined) return undefined;
+  ): Promise<{ readonly body: Awaited<ReturnType<Calls[N]>> } | undefined> {
+    if (this.phase === 'closed') return undefined;
     this.doing = doing;
     try {
-      return { body: await this.#link.call(call, $state.snapshot(body) as Calls[N]['request']) };
+      return {
+        body: await this.#worker.call(call, $state.snapshot(body) as Parameters<Calls[N]>[0]),
+      };
     } catch (error) {
-      this.#setStatus((error as Error).message, true);
+      const { kind, message } = error as WorkerError;
+      if (kind !== 'stopped') this.#setStatus(message, true);
       return undefined;
     } finally {
       this.doing = '';

@@ -12,18 +12,16 @@ import { LoadGenerator } from './generator.ts';
 import { Held } from './held.ts';
 import type { LoadSettings } from './load.ts';
 import { Meters } from './meters.ts';
-import type { Calls, Crashed, Message, Opened, OpeningOptions, Reading } from './protocol.ts';
+import type { Crashed, Message, Opened, OpeningOptions, OpenRequest, Reading } from './protocol.ts';
 import { blobOf } from './to-blob.ts';
 
 /** The workload pauses when the tables exceed this size, because it uses the reader's disk. */
 const TABLE_BYTES_MAX = 768 << 20;
 
-type Opening = Calls['open']['request'];
-
 export class Host {
   readonly #filesOf: (name: string) => FilesSource;
   readonly #send: (message: Message) => void;
-  #opening: Opening | undefined;
+  #opening: OpenRequest | undefined;
   #db: Database | undefined;
   #held = new Held();
   #generator: LoadGenerator | undefined;
@@ -39,23 +37,23 @@ export class Host {
     this.#send = send;
   }
 
-  readonly calls: {
-    [N in keyof Calls]: (body: Calls[N]['request']) => Promise<Calls[N]['answer']>;
-  } = {
-    open: (opening) => this.#open(opening),
-    close: async () => done(this.#close()),
-    destroy: async () => done(this.#destroy()),
+  readonly calls = {
+    open: (opening: OpenRequest) => this.#open(opening),
+    close: () => this.#close(),
+    /** Closes the database and deletes its files. */
+    destroy: () => this.#destroy(),
     crash: () => this.#crash(),
-    reopen: (options) => this.#reopen(options),
-    startLoad: async (load) => this.#startLoad(load),
-    changeLoad: async (load) => this.#changeLoad(load),
+    reopen: (options: OpeningOptions) => this.#reopen(options),
+    startLoad: async (load: LoadSettings) => this.#startLoad(load),
+    changeLoad: async (load: LoadSettings) => this.#changeLoad(load),
     pauseLoad: async () => this.#pause(true),
     resumeLoad: async () => this.#pause(false),
     endLoad: async () => this.#endLoad(),
-    hide: async (hidden) => this.#hide(hidden),
-    setOptions: (options) => this.#setOptions(options),
-    flush: async () => done(this.#use().flush()),
-    compact: async () => done(this.#use().compact()),
+    /** Suspends the workload and the readings while the page is hidden. */
+    hide: async (hidden: boolean) => this.#hide(hidden),
+    setOptions: (options: TuningOptions) => this.#setOptions(options),
+    flush: async () => this.#use().flush(),
+    compact: async () => this.#use().compact(),
     verify: async () => this.#use().verify(),
     backup: async () => blobOf(this.#use().backup()),
     export: async () => blobOf(this.#use().export()),
@@ -65,7 +63,7 @@ export class Host {
     releaseScans: () => this.#held.releaseScans(),
   };
 
-  async #open(opening: Opening): Promise<Opened> {
+  async #open(opening: OpenRequest): Promise<Opened> {
     this.#opening = opening;
     const { name: asked, opening: options, tuning: knobs } = opening;
     this.#meters = new Meters();
@@ -111,7 +109,7 @@ export class Host {
     const { lastSequence: written } = await db.stats();
     await db.crash();
     this.#held = new Held();
-    const opened = await this.#open(this.#opening as Opening);
+    const opened = await this.#open(this.#opening as OpenRequest);
     const { lastSequence: recovered } = await this.#use().stats();
     if (load !== undefined) this.#startLoad(load);
     return { ...opened, written, recovered, logs: this.#use().report.logs };
@@ -119,7 +117,7 @@ export class Host {
 
   async #reopen(opening: OpeningOptions): Promise<Opened> {
     const load = this.#load;
-    const before = this.#opening as Opening;
+    const before = this.#opening as OpenRequest;
     await this.#close();
     const opened = await this.#open({ ...before, opening });
     if (load !== undefined) this.#startLoad(load);
@@ -128,11 +126,11 @@ export class Host {
 
   async #setOptions(options: TuningOptions) {
     const tuning = await this.#use().setOptions(options);
-    this.#opening = { ...(this.#opening as Opening), tuning };
+    this.#opening = { ...(this.#opening as OpenRequest), tuning };
     return tuning;
   }
 
-  #startLoad(load: LoadSettings): undefined {
+  #startLoad(load: LoadSettings): void {
     this.#generator?.end();
     this.#load = load;
     this.#generator = new LoadGenerator(this.#use(), load, this.#meters, (error) => {
@@ -142,25 +140,25 @@ export class Host {
     this.#holdOrGo();
   }
 
-  #changeLoad(load: LoadSettings): undefined {
+  #changeLoad(load: LoadSettings): void {
     if (this.#load === undefined) return;
     this.#load = load;
     this.#generator?.set(load);
   }
 
-  #endLoad(): undefined {
+  #endLoad(): void {
     this.#generator?.end();
     this.#generator = undefined;
     this.#load = undefined;
     this.#paused = false;
   }
 
-  #pause(paused: boolean): undefined {
+  #pause(paused: boolean): void {
     this.#paused = paused;
     this.#holdOrGo();
   }
 
-  #hide(hidden: boolean): undefined {
+  #hide(hidden: boolean): void {
     this.#hidden = hidden;
     this.#readMs = performance.now();
     this.#holdOrGo();
@@ -174,7 +172,7 @@ export class Host {
   #watch(): void {
     clearInterval(this.#timer);
     this.#readMs = performance.now();
-    const { readingMs } = this.#opening as Opening;
+    const { readingMs } = this.#opening as OpenRequest;
     this.#timer = setInterval(() => void this.#read(), readingMs);
   }
 
@@ -219,10 +217,6 @@ export class Host {
     if (this.#db !== undefined) return this.#db;
     throw new Error('The database is closed. Open it first.');
   }
-}
-
-async function done(work: Promise<void>): Promise<undefined> {
-  await work;
 }
 
 /** Measures the clock's resolution, which browsers coarsen to between 5 and 100,000 us. */

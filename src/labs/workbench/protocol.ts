@@ -1,14 +1,7 @@
-// The messages between the workbench page and its worker. Each request has an ID and gets one
-// response with that ID. The worker also pushes readings several times a second.
+// The data that the workbench's worker sends to its page. `Host.calls` lists the requests.
 
-import type {
-  LogReport,
-  Properties,
-  Tuning,
-  TuningOptions,
-  VerifyReport,
-} from '../../kit/engine.ts';
-import type { LoadSettings, OperationName } from './load.ts';
+import type { LogReport, Properties, Tuning, TuningOptions } from '../../kit/engine.ts';
+import type { OperationName } from './load.ts';
 import type { Interval, MeterReading } from './meters.ts';
 
 /** Options that are read only when a database is opened. */
@@ -56,52 +49,15 @@ export interface Reading {
   readonly heldScans: number;
 }
 
-/** The request and response types of each call. */
-export interface Calls {
-  open: {
-    request: {
-      name: string;
-      opening: OpeningOptions;
-      tuning: TuningOptions;
-      readingMs: number;
-    };
-    answer: Opened;
-  };
-  close: { request: undefined; answer: undefined };
-  /** Closes the database and deletes its files. */
-  destroy: { request: undefined; answer: undefined };
-  crash: { request: undefined; answer: Crashed };
-  reopen: { request: OpeningOptions; answer: Opened };
-  startLoad: { request: LoadSettings; answer: undefined };
-  changeLoad: { request: LoadSettings; answer: undefined };
-  pauseLoad: { request: undefined; answer: undefined };
-  resumeLoad: { request: undefined; answer: undefined };
-  endLoad: { request: undefined; answer: undefined };
-  /** Suspends the workload and the readings while the page is hidden. */
-  hide: { request: boolean; answer: undefined };
-  setOptions: { request: TuningOptions; answer: Tuning };
-  flush: { request: undefined; answer: undefined };
-  compact: { request: undefined; answer: undefined };
-  verify: { request: undefined; answer: VerifyReport };
-  backup: { request: undefined; answer: Blob };
-  export: { request: undefined; answer: Blob };
-  takeSnapshot: { request: undefined; answer: undefined };
-  releaseSnapshots: { request: undefined; answer: undefined };
-  holdScan: { request: undefined; answer: undefined };
-  releaseScans: { request: undefined; answer: undefined };
+export interface OpenRequest {
+  readonly name: string;
+  readonly opening: OpeningOptions;
+  readonly tuning: TuningOptions;
+  readonly readingMs: number;
 }
 
-export type CallName = keyof Calls;
-
-/** A message from the page to the worker. */
-export type Request = {
-  [N in CallName]: { readonly id: number; readonly call: N; readonly body: Calls[N]['request'] };
-}[CallName];
-
-/** A message from the worker to the page. */
+/** A message that the worker sends without a request. */
 export type Message =
-  | { readonly id: number; readonly ok: true; readonly body: unknown }
-  | { readonly id: number; readonly ok: false; readonly error: string }
   | { readonly reading: Reading }
   /** The reason that the workload stopped by itself. */
   | { readonly loadEnded: string };

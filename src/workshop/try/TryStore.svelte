@@ -1,10 +1,11 @@
 <script lang="ts">
 // A console for the reader's store. It runs typed statements, and shows their results and the files.
 import { onMount, tick } from 'svelte';
+import { WorkerClient, type WorkerError } from '../../kit/play/worker-client.ts';
 import LineButton from '../../kit/runner/LineButton.svelte';
-import { Connection } from './connection.ts';
 import { piecesOf, statusOf } from './file-text.ts';
-import type { Action, FileState, Line } from './protocol.ts';
+import type { Action, FileState, Line, Response } from './protocol.ts';
+import type { Session } from './session.ts';
 
 interface Props {
   /** The code in the editor. */
@@ -16,8 +17,12 @@ let { code, online }: Props = $props();
 
 const LINES_MAX = 300;
 const FILES_MAX = 30;
+const COMMAND_MS_MAX = 10_000;
+const TIMED_OUT = `Your code timed out after ${COMMAND_MS_MAX / 1000} seconds. The next call starts with an empty disk.`;
 
-const connection = new Connection();
+const worker = new WorkerClient<Pick<Session, 'run'>>(
+  () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
+);
 const history: string[] = [];
 /** The history entry in the input field, or `history.length` for new input. */
 let recalled = 0;
@@ -29,12 +34,17 @@ let pendingCount = $state(0);
 let lines: readonly Line[] = $state.raw([]);
 let files: readonly FileState[] = $state.raw([]);
 
-onMount(() => () => connection.close());
+onMount(() => () => worker.stop());
 
 async function append(added: readonly Line[]): Promise<void> {
   lines = [...lines, ...added].slice(-LINES_MAX);
   await tick();
   transcript?.scrollTo(0, transcript.scrollHeight);
+}
+
+function failureOf({ kind, message }: WorkerError): Response {
+  worker.stop();
+  return { lines: [{ kind: 'error', text: kind === 'timeout' ? TIMED_OUT : message }], files: [] };
 }
 
 /** Queues the action, so that a press during a slow call is not lost. */
@@ -43,7 +53,7 @@ function send(action: Action): void {
   pendingCount++;
   queue = queue.then(async () => {
     if (action.do === 'evaluate') await append([{ kind: 'input', text: action.input }]);
-    const response = await connection.send(command);
+    const response = await worker.call('run', command, COMMAND_MS_MAX).catch(failureOf);
     files = response.files;
     pendingCount--;
     await append(response.lines);

@@ -30,5 +30,3 @@ export interface Response {
   readonly lines: readonly Line[];
   readonly files: readonly FileState[];
 }
-
-export type WorkerMessage = 'ready' | Response;

@@ -1,12 +1,9 @@
 // The worker of the "Try your store" panel. It sends one response for each command.
 
+import { serveCalls } from '../../kit/play/worker-calls.ts';
 import { keepDeepStacks, loadInBrowser } from '../../kit/runner/program.ts';
 import { programText } from '../../kit/runner/program-text.ts';
-import type { Command, WorkerMessage } from './protocol.ts';
 import { Session } from './session.ts';
-
-const post = (message: WorkerMessage) =>
-  (self as unknown as { postMessage(message: WorkerMessage): void }).postMessage(message);
 
 const session = new Session(async (code, functionName) => {
   const written = programText(code, functionName);
@@ -14,5 +11,6 @@ const session = new Session(async (code, functionName) => {
 });
 
 keepDeepStacks();
-self.onmessage = async ({ data }: MessageEvent<Command>) => post(await session.run(data));
-post('ready');
+// An uncaught error comes from one of the reader's timers, and must not fail the current command.
+addEventListener('error', (event) => event.preventDefault());
+serveCalls<Pick<Session, 'run'>>(session);

@@ -2,21 +2,23 @@
 // A hex viewer for the files of the reader's store, annotated by a layout that the reader writes.
 import { onMount } from 'svelte';
 import FileView from '../../kit/draw/FileView.svelte';
+import type { WorkerError } from '../../kit/play/worker-client.ts';
 import { LAYOUT } from './layout-of-solution.ts';
 import { describeBy, type Layout, readLayout } from './layout-text.ts';
-import { ownProgram, run } from './own-program.ts';
+import { ownProgram, programWorker } from './own-program.ts';
 import type { CreatedFile } from './worker.ts';
 
 const KEPT = 'ferrisdb workshop layout';
+
+const worker = programWorker();
 
 let ready = $state(false);
 let text = $state(LAYOUT);
 let files: readonly CreatedFile[] = $state.raw([]);
 let name = $state('');
-let said = $state(
+let status = $state(
   'The sample workload puts ten keys, flushes if your store supports it, and updates three keys.',
 );
-let stop: () => void = () => {};
 
 const understood = $derived(readLayout(text));
 let layout: Layout = $state.raw(new Map());
@@ -33,7 +35,7 @@ onMount(() => {
     // Storage is blocked, so the layout is kept only in memory.
   }
   ready = true;
-  return () => stop();
+  return () => worker.stop();
 });
 
 function keep(): void {
@@ -45,18 +47,16 @@ function keep(): void {
 }
 
 async function fill(): Promise<void> {
-  said = 'Running your store.';
+  status = 'Running your store.';
   try {
     const { text: program, from } = await ownProgram();
-    stop = run({ do: 'files', text: program }, (update) => {
-      if (update.kind === 'failed') said = `The run failed: ${update.message}`;
-      if (update.kind !== 'files') return;
-      files = update.files;
-      name = files[0]?.name ?? '';
-      said = `These files were written by ${from}.`;
-    });
+    worker.stop();
+    files = await worker.call('sampleFiles', program);
+    name = files[0]?.name ?? '';
+    status = `These files were written by ${from}.`;
   } catch (error) {
-    said = (error as Error).message;
+    if ((error as WorkerError).kind !== 'stopped')
+      status = `The run failed: ${(error as Error).message}`;
   }
 }
 </script>
@@ -94,7 +94,7 @@ async function fill(): Promise<void> {
       </button>
     {/each}
   </div>
-  <p class="said" role="status">{said}</p>
+  <p class="status" role="status">{status}</p>
   {#if file}
     {#key file}
       <FileView name={file.name} original={file.bytes} {describe} />
@@ -156,7 +156,7 @@ textarea {
   border-color: var(--accent);
 }
 
-.said {
+.status {
   margin: var(--space-2) 0;
 }
 </style>

@@ -1,8 +1,9 @@
 <script lang="ts">
 // Benchmarks the reader's store against the engine, with the same calls and storage backend.
 import { onMount } from 'svelte';
+import type { WorkerError } from '../../kit/play/worker-client.ts';
 import RunButton from '../../kit/runner/RunButton.svelte';
-import { ownProgram, run } from './own-program.ts';
+import { ownProgram, programWorker } from './own-program.ts';
 import type { Measured, Work } from './race.ts';
 
 const WORKS: readonly { readonly work: Work; readonly label: string; readonly does: string }[] = [
@@ -19,9 +20,9 @@ const WHO = [
 let ready = $state(false);
 let running = $state(false);
 let on: 'memory' | 'opfs' = $state('memory');
-let said = $state('No results yet.');
+let status = $state('No results yet.');
 let measured: readonly Measured[] = $state.raw([]);
-let stop: () => void = () => {};
+const worker = programWorker((one) => (measured = [...measured, one]));
 
 const most = $derived(
   new Map(WORKS.map(({ work }) => [work, Math.max(...of(work).map((one) => one.perSecond))])),
@@ -29,7 +30,7 @@ const most = $derived(
 
 onMount(() => {
   ready = true;
-  return () => stop();
+  return () => worker.stop();
 });
 
 function of(work: Work): readonly Measured[] {
@@ -39,24 +40,23 @@ function of(work: Work): readonly Measured[] {
 async function start(): Promise<void> {
   running = true;
   measured = [];
-  said = 'Loading your store.';
+  status = 'Loading your store.';
   try {
     const { text, from } = await ownProgram();
-    said = `Measuring ${from}, and then the engine. This takes up to 12 seconds.`;
-    stop = run({ do: 'race', text, on }, (update) => {
-      if (update.kind === 'measured') measured = [...measured, update.measured];
-      if (update.kind === 'failed') end(`The run failed: ${update.message}`);
-      if (update.kind === 'end') end(`Finished measuring ${from} and the engine.`);
-    });
+    if (!running) return;
+    status = `Measuring ${from}, and then the engine. This takes up to 12 seconds.`;
+    await worker.call('raceBoth', { text, on });
+    end(`Finished measuring ${from} and the engine.`);
   } catch (error) {
-    end((error as Error).message);
+    if ((error as WorkerError).kind !== 'stopped')
+      end(`The run failed: ${(error as Error).message}`);
   }
 }
 
 function end(what: string): void {
-  stop();
+  worker.stop();
   running = false;
-  said = what;
+  status = what;
 }
 
 /** Formats a result as a rate (`12,300 ops/s`), or as a duration if the operation is slow. */
@@ -108,7 +108,7 @@ function shown({ perSecond }: Measured): string {
       {/each}
     </tbody>
   </table>
-  <p class="said" role="status">{said}</p>
+  <p class="status" role="status">{status}</p>
 </section>
 
 <style>
@@ -210,7 +210,7 @@ th b {
   white-space: nowrap;
 }
 
-.said {
+.status {
   min-block-size: 1.4em;
   margin: 0;
 }

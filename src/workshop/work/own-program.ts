@@ -1,10 +1,12 @@
 // Loads the reader's store from this browser, or else the final solution, and runs it in a worker.
 
+import { WorkerClient } from '../../kit/play/worker-client.ts';
 import { programText } from '../../kit/runner/program-text.ts';
 import { solutionOf } from '../solutions.ts';
 import { workshopSteps } from '../steps.ts';
 import { furthestOf, Versions } from '../versions.ts';
-import type { Job, WorkerMessage } from './worker.ts';
+import type { Measured } from './race.ts';
+import type { Calls } from './worker.ts';
 
 export interface OwnProgram {
   readonly text: string;
@@ -21,15 +23,9 @@ export async function ownProgram(): Promise<OwnProgram> {
   return { text: written.text, from };
 }
 
-/** Runs the job in a worker. Returns a function that stops it. */
-export function run(job: Job, onMessage: (update: WorkerMessage) => void): () => void {
-  const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
-  const end = () => worker.terminate();
-  worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
-    onMessage(data);
-    if (data.kind === 'end' || data.kind === 'failed') end();
-  };
-  worker.onerror = () => onMessage({ kind: 'failed', message: 'The worker could not be started.' });
-  worker.postMessage(job);
-  return end;
+export function programWorker(onMeasured?: (measured: Measured) => void) {
+  return new WorkerClient<Calls, Measured>(
+    () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
+    onMeasured,
+  );
 }

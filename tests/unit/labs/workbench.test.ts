@@ -283,14 +283,14 @@ test('a workload runs with correct results and appears in the levels and charts'
   expect(panels).toHaveLength(4);
   for (const { lines } of panels) for (const { path } of lines) expect(path).not.toContain('NaN');
   expect(points.reduce((sum, { writesPerSecond }) => sum + writesPerSecond, 0)).toBeGreaterThan(0);
-  await host.calls.close(undefined);
+  await host.calls.close();
 });
 
 test('pause, hide, resume, change and end', async () => {
   const { host, readings } = await bench();
   await host.calls.startLoad(LOAD);
   await until(() => readings.length > 2);
-  await host.calls.pauseLoad(undefined);
+  await host.calls.pauseLoad();
   await pause(50);
   const before = doneIn(readings.at(-1)!);
   await pause(50);
@@ -298,7 +298,7 @@ test('pause, hide, resume, change and end', async () => {
   expect(readings.at(-1)?.state).toBe('paused');
   await host.calls.hide(true);
   const count = readings.length;
-  await host.calls.resumeLoad(undefined);
+  await host.calls.resumeLoad();
   await pause(50);
   expect(readings).toHaveLength(count);
   await host.calls.hide(false);
@@ -309,9 +309,9 @@ test('pause, hide, resume, change and end', async () => {
   const gets = readings.at(-1)!.totals.get.count;
   await until(() => readings.at(-1)!.totals.get.count > gets);
   expect(readings.at(-1)!.totals.put.count).toBe(puts);
-  await host.calls.endLoad(undefined);
+  await host.calls.endLoad();
   await until(() => readings.at(-1)?.state === 'none');
-  await host.calls.close(undefined);
+  await host.calls.close();
 });
 
 test('a target rate is kept', async () => {
@@ -321,14 +321,14 @@ test('a target rate is kept', async () => {
   const done = doneIn(readings.at(-1)!);
   expect(done).toBeGreaterThan(100);
   expect(done).toBeLessThanOrEqual(700);
-  await host.calls.close(undefined);
+  await host.calls.close();
 });
 
 test('a crash under load loses no acknowledged write, and the workload continues', async () => {
   const { host, readings, ended } = await bench();
   await host.calls.startLoad(LOAD);
   await until(() => (readings.at(-1)?.properties.flushes ?? 0) > 0);
-  const { written, recovered, logs } = await host.calls.crash(undefined);
+  const { written, recovered, logs } = await host.calls.crash();
   expect(written).toBeGreaterThan(0);
   expect(recovered).toBe(written);
   expect(logs.length).toBeGreaterThan(0);
@@ -337,33 +337,33 @@ test('a crash under load loses no acknowledged write, and the workload continues
   expect(readings.at(-1)).toMatchObject({ state: 'running', wrongAnswers: 0 });
   expect(doneIn(readings.at(-1)!)).toBeGreaterThan(0);
   expect(ended).toEqual([]);
-  await host.calls.close(undefined);
+  await host.calls.close();
 });
 
 test('the remaining buttons work', async () => {
   const { host, readings } = await bench();
   await host.calls.startLoad({ ...LOAD, rate: 2000 });
   await until(() => (readings.at(-1)?.properties.flushes ?? 0) > 0);
-  await host.calls.takeSnapshot(undefined);
-  await host.calls.holdScan(undefined);
+  await host.calls.takeSnapshot();
+  await host.calls.holdScan();
   await until(
     () => readings.at(-1)?.heldScans === 1 && readings.at(-1)?.properties.snapshots === 1,
   );
-  await host.calls.flush(undefined);
-  await host.calls.compact(undefined);
-  expect((await host.calls.verify(undefined)).sound).toBe(true);
-  expect((await host.calls.backup(undefined)).size).toBeGreaterThan(10_000);
-  expect((await host.calls.export(undefined)).size).toBeGreaterThan(10_000);
-  await host.calls.releaseSnapshots(undefined);
-  await host.calls.releaseScans(undefined);
+  await host.calls.flush();
+  await host.calls.compact();
+  expect((await host.calls.verify()).sound).toBe(true);
+  expect((await host.calls.backup()).size).toBeGreaterThan(10_000);
+  expect((await host.calls.export()).size).toBeGreaterThan(10_000);
+  await host.calls.releaseSnapshots();
+  await host.calls.releaseScans();
   await until(
     () => readings.at(-1)?.heldScans === 0 && readings.at(-1)?.properties.snapshots === 0,
   );
   const opened = await host.calls.reopen({ ...START_OPENING, blockCacheBytes: 12_345_678 });
   expect(opened.tuning).toMatchObject(SMALL);
   await until(() => readings.at(-1)?.properties.blockCache.capacityBytes === 12_345_678);
-  await host.calls.destroy(undefined);
-  await expect(host.calls.flush(undefined)).rejects.toThrow('Open it first');
+  await host.calls.destroy();
+  await expect(host.calls.flush()).rejects.toThrow('Open it first');
 });
 
 test('an option out of range is refused, with its code, and nothing changes', async () => {
@@ -371,7 +371,7 @@ test('an option out of range is refused, with its code, and nothing changes', as
   const before = await host.calls.setOptions({});
   await expect(host.calls.setOptions({ blockBytes: 1 })).rejects.toThrow('FERRIS_INVALID_ARGUMENT');
   expect(await host.calls.setOptions({})).toEqual(before);
-  await host.calls.close(undefined);
+  await host.calls.close();
 });
 
 test('a failing workload reports the reason once and stops', async () => {
@@ -387,5 +387,5 @@ test('a failing workload reports the reason once and stops', async () => {
   await pause(50);
   expect(ended).toHaveLength(1);
   expect(ended[0]).toContain('FERRIS_NO_SPACE');
-  await host.calls.close(undefined).catch(() => {});
+  await host.calls.close().catch(() => {});
 });

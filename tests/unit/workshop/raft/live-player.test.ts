@@ -104,6 +104,9 @@ test('the watchdog terminates a worker that does not respond', async () => {
     'Worker',
     class {
       terminate = terminate;
+      set onmessage(listener: ((event: object) => void) | null) {
+        setTimeout(() => listener?.({ data: { kind: 'ready' } }));
+      }
       postMessage(): void {}
     },
   );

@@ -1,6 +1,7 @@
 // The page's end of the worker. A watchdog terminates the worker if a command takes too long.
 
-import type { Command, Response } from './session.ts';
+import { WorkerClient } from '../../../../kit/play/worker-client.ts';
+import type { Command, Response, Session } from './session.ts';
 
 /** Infinite loops are interrupted much sooner. This limit catches code that is slow in other ways. */
 const RESPONSE_MS_MAX = 20_000;
@@ -13,35 +14,12 @@ export interface Connection {
 }
 
 export function connect(): Connection {
-  const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
-  let watchdog: ReturnType<typeof setTimeout> | undefined;
-  let resolvePending: ((response: Response) => void) | undefined;
-  let failure: Response | undefined;
-
-  function settle(response: Response): void {
-    clearTimeout(watchdog);
-    resolvePending?.(response);
-  }
-
-  function fail(message: string): void {
-    worker.terminate();
-    failure = { kind: 'failed', message };
-    settle(failure);
-  }
-
-  worker.onmessage = ({ data }: MessageEvent<Response>) => settle(data);
-  worker.onerror = ({ message }) => fail(message || 'The worker could not be loaded.');
-
-  function send(command: Command): Promise<Response> {
-    if (failure) return Promise.resolve(failure);
-    const limitMs = command.do === 'explain' ? EXPLANATION_MS_MAX : RESPONSE_MS_MAX;
-    const message = `The code did not respond for ${limitMs / 1_000} seconds, so it was stopped.`;
-    watchdog = setTimeout(() => fail(message), limitMs);
-    worker.postMessage(command);
-    return new Promise((resolve) => {
-      resolvePending = resolve;
-    });
-  }
-
-  return { send, close: () => fail('The run was stopped.') };
+  const worker = new WorkerClient<Pick<Session, 'respond'>>(
+    () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }),
+  );
+  const send = (command: Command): Promise<Response> =>
+    worker
+      .call('respond', command, command.do === 'explain' ? EXPLANATION_MS_MAX : RESPONSE_MS_MAX)
+      .catch(({ message }: Error) => ({ kind: 'failed', message }));
+  return { send, close: () => worker.stop() };
 }

@@ -157,7 +157,8 @@ export class RaftPlayer {
     this.#pendingCount++;
     this.#queue = this.#queue.then(async () => {
       const command = isCurrent() ? await commandOf() : undefined;
-      const response = command && (await connection?.send(command));
+      // Sending on a closed connection would start another worker.
+      const response = command && isCurrent() && (await connection?.send(command));
       this.#pendingCount--;
       if (command && response && isCurrent()) this.#receive(command, response);
     });
