@@ -1,18 +1,31 @@
 <script lang="ts">
 // Figure: a gallery of anomalies, and the isolation levels that prevent them.
+import { playWith, settingsOf } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
+import Proof from './Proof.svelte';
 import Stage from './Stage.svelte';
-import { anomalies } from './scenario.ts';
+import { anomalies, LEVELS } from './scenario.ts';
+import { STORIES, STORY_NAMES } from './stories.ts';
 </script>
 
-<Figure
-  scenario={anomalies}
-  question="Which level prevents which anomaly?"
-  stageLabel="Steps"
-  stageHeight="32rem"
-  actions="none"
->
+<Figure scenario={anomalies} question="Which level prevents which anomaly?" stageHeight="26.5rem">
   {#snippet stage(player)}
-    <Stage {player} isGallery />
+    <Stage {player}><Proof state={player.state} /></Stage>
+  {/snippet}
+  {#snippet controls(player)}
+    {@const plan = settingsOf(player)}
+    <SelectField
+      label="Anomaly"
+      options={STORY_NAMES}
+      value={plan.story}
+      onchoose={(story) => playWith(player, { story, order: STORIES[story].order })}
+    />
+    <SelectField
+      label="Isolation"
+      options={LEVELS}
+      value={plan.isolation}
+      onchoose={(isolation) => playWith(player, { isolation })}
+    />
   {/snippet}
 </Figure>

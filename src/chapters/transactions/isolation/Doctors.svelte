@@ -1,18 +1,45 @@
 <script lang="ts">
 // Figure: write skew between two doctors on call.
+import { Player } from '../../../kit/play/player.svelte.ts';
+import { playWith, settingsOf } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import Stage from './Stage.svelte';
-import { isolation } from './scenario.ts';
+import { isolation, LEVELS } from './scenario.ts';
+import { serialOrder } from './schedule.ts';
+import { storyOf } from './stories.ts';
+import Ward from './Ward.svelte';
+
+const player = new Player(isolation);
+const plan = $derived(settingsOf(player));
+
+/** The one button causes the anomaly, then prevents it, and then restores the serial order. */
+function nextButton() {
+  const story = storyOf(plan.story);
+  const serial = serialOrder(story);
+  if (player.state.finding?.holds === false)
+    return {
+      label: 'Use serializable',
+      action: () => playWith(player, { isolation: 'serializable' }),
+    };
+  return plan.isolation === 'serializable' && plan.order !== serial
+    ? { label: 'Separate', action: () => playWith(player, { order: serial }) }
+    : { label: 'Overlap', action: () => playWith(player, { order: story.order }) };
+}
 </script>
 
-<Figure
-  scenario={isolation}
-  question="Can both doctors go home?"
-  stageLabel="Steps"
-  stageHeight="24rem"
-  actions="none"
->
-  {#snippet stage(player)}
-    <Stage {player} />
+<Figure {player} question="Can both doctors go home?" actions={() => [nextButton()]}>
+  {#snippet stage()}
+    <Stage {player} drawing={plan.story === 'Write skew' ? ward : undefined} />
+  {/snippet}
+  {#snippet controls()}
+    <SelectField
+      label="Isolation"
+      options={LEVELS}
+      value={plan.isolation}
+      onchoose={(level) => playWith(player, { isolation: level })}
+    />
   {/snippet}
 </Figure>
+
+{#snippet ward()}<Ward state={player.state} />{/snippet}

@@ -58,12 +58,7 @@ const description = $derived(
 
 <style>
 .ward {
-  grid-column: 1 / -1;
   margin-block: var(--space-1);
-}
-
-svg {
-  width: 100%;
 }
 
 .ward svg text {

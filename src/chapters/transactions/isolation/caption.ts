@@ -1,10 +1,12 @@
-// One-sentence captions for the events of the isolation figures.
+// The steps of a schedule, and the captions of its events.
 
 import { type Isolation, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { IsolationState } from './scenario.ts';
-import { placed } from './schedule.ts';
-import { displayName, storyOf } from './stories.ts';
+import type { StepDrafts } from '../../../kit/play/steps.ts';
+import { capitalize, listText } from '../../../kit/ui/format.ts';
+import type { IsolationPassage, IsolationState } from './scenario.ts';
+import { partOf } from './schedule.ts';
+import { storyOf } from './stories.ts';
 import type { IsolationEvent } from './world.ts';
 
 /** Explains what each isolation level validated before a successful commit. */
@@ -20,12 +22,39 @@ const IN_THE_WAY: Readonly<Record<Isolation, string>> = {
   serializable: ', which it read, was changed by a concurrent transaction.',
 };
 
+/** Narrates each transaction when it ends, and then the invariant. */
+export function narrateSchedule(passage: IsolationPassage): StepDrafts {
+  const { action, after } = passage;
+  const { clients } = storyOf(action.story);
+  const transactions = passage.all('client.end').map((ended) => {
+    const { at, end } = ended.event;
+    const steps = passage.all('client.step').filter(({ node }) => node === ended.node);
+    const program = clients[at.client]?.program() ?? [];
+    const ran = steps.map(({ event }) => `“${program[event.at.step]?.text}” (${event.said})`);
+    const conflict = passage.find('transaction.conflict', ({ node }) => node === ended.node);
+    const name = capitalize(clients[at.client]?.name ?? '');
+    return {
+      caption: conflict
+        ? isolationCaption(conflict, after)
+        : `${name} runs ${listText(ran)}, and then ${end === 'committed' ? 'commits' : 'rolls back'}.`,
+      at: ended,
+      focus: [...steps, ended].map(({ event }) => partOf(event.at)),
+    };
+  });
+  const anomaly = after.verdict?.anomaly?.name;
+  const outcome = `The rule ${after.finding?.holds ? 'holds' : 'is broken'}: ${after.finding?.found}. `;
+  const caption: Caption = anomaly
+    ? [outcome, 'No serial order explains this ', { concept: 'corrupt', text: anomaly }, '.']
+    : [outcome, 'A serial order gives the same result.'];
+  return [...transactions, { caption, focus: 'rule' }];
+}
+
 export function isolationCaption(
   { event, node }: Recorded<IsolationEvent>,
   { plan, ends }: IsolationState,
 ): Caption {
   const { clients, rule } = storyOf(plan.story);
-  const name = displayName(clients[node - 1]?.name ?? '');
+  const name = capitalize(clients[node - 1]?.name ?? '');
   switch (event.type) {
     case 'schedule.begin':
       return [
@@ -53,8 +82,7 @@ export function isolationCaption(
     case 'check.verdict': {
       const { verdict, anomaly } = event.verdict;
       if (verdict !== 'not serializable') {
-        const committed = placed(plan.order).filter(({ client }) => ends[client] === 'committed');
-        const isOne = new Set(committed.map(({ client }) => client)).size < 2;
+        const isOne = Object.values(ends).filter((end) => end === 'committed').length < 2;
         return [
           { concept: 'committed', text: 'This order is serializable' },
           isOne

@@ -1,9 +1,10 @@
 // The write skew story in the doctors' terms: where each doctor is, and why.
 
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { IsolationState } from './scenario.ts';
-import { placed } from './schedule.ts';
-import { displayName, STORIES } from './stories.ts';
+import type { StepDrafts } from '../../../kit/play/steps.ts';
+import { capitalize } from '../../../kit/ui/format.ts';
+import type { IsolationPassage, IsolationState } from './scenario.ts';
+import { partOf, placed } from './schedule.ts';
+import { STORIES } from './stories.ts';
 
 interface Doctor {
   readonly name: string;
@@ -11,40 +12,79 @@ interface Doctor {
   readonly isLeaving: boolean;
   /** The doctor's departure has been committed. */
   readonly isHome: boolean;
-  readonly isAborted: boolean;
 }
 
-export function doctorsOf({ plan, said, ends }: IsolationState): Doctor[] {
+export function doctorsOf({ plan, results, ends }: IsolationState): Doctor[] {
   const steps = placed(plan.order);
   return STORIES['Write skew'].clients.map(({ name }, client) => {
-    const hasWritten = said.some(
+    const hasWritten = results.some(
       (one, i) => steps[i]?.client === client && one.endsWith('at home'),
     );
     const end = ends[client];
     return {
-      name: displayName(name),
+      name: capitalize(name),
       isLeaving: hasWritten && end === undefined,
       isHome: hasWritten && end === 'committed',
-      isAborted: end === 'refused',
     };
   });
 }
 
-/** Explains the outcome of a finished run. */
-export function doctorsOutcome(state: IsolationState): Caption {
-  const doctors = doctorsOf(state);
-  const gone = doctors.find(({ isHome }) => isHome)?.name;
-  const staying = doctors.find(({ isHome }) => !isHome);
-  if (staying === undefined)
+export function narrateDoctors(passage: IsolationPassage): StepDrafts {
+  const [firstEnd, secondEnd] = passage.all('client.end');
+  const reads = passage.all('client.step').filter(({ event }) => event.at.step === 0);
+  const lastRead = reads.at(-1);
+  if (!firstEnd || !secondEnd || !lastRead) return [];
+  const doctors = doctorsOf(passage.after);
+  const [first, second] = [firstEnd, secondEnd].map(({ event }) => doctors[event.at.client]?.name);
+  const firstCommit = { at: firstEnd, focus: partOf(firstEnd.event.at) };
+  const secondCommit = { at: secondEnd, focus: partOf(secondEnd.event.at) };
+  if (lastRead.index > firstEnd.index)
     return [
-      'Each doctor saw the other on call, so both went home. This anomaly is ',
-      { concept: 'corrupt', text: 'write skew' },
-      '.',
+      { caption: `${first} sees two doctors on call, signs off and commits.`, ...firstCommit },
+      {
+        caption: `${second} checks after ${first} has committed, finds only one doctor on call, and stays.`,
+        focus: [partOf(lastRead.event.at), 'rule'],
+      },
     ];
-  const { name, isAborted } = staying;
-  return isAborted
-    ? [
-        `${name}’s transaction aborts, because ${gone} changed a key that it read. ${name} stays on call.`,
-      ]
-    : [`${name} checks after ${gone} has committed, finds only one doctor on call, and stays.`];
+  const overlap = [
+    {
+      caption: 'Both transactions read before either commits, so each sees two doctors on call.',
+      at: lastRead,
+      focus: reads.map(({ event }) => partOf(event.at)),
+    },
+    {
+      caption: `${first} signs off and commits, so ${second}’s count is out of date.`,
+      ...firstCommit,
+    },
+  ];
+  if (secondEnd.event.end === 'refused')
+    return [
+      ...overlap,
+      {
+        caption: `At commit, the database finds that ${first} changed a key that ${second} read.`,
+        ...secondCommit,
+      },
+      {
+        caption: `Serializable isolation aborts ${second}’s transaction, so ${second} stays on call.`,
+        focus: 'rule',
+      },
+    ];
+  const why =
+    passage.action.isolation === 'snapshot'
+      ? 'They wrote different keys, so snapshot isolation finds no conflict.'
+      : 'Read committed does not check for conflicts.';
+  return [
+    ...overlap,
+    { caption: `${second} signs off and commits too. ${why}`, ...secondCommit },
+    {
+      caption: [
+        'Each saw the other on call, so both went home: this is ',
+        { concept: 'corrupt', text: 'write skew' },
+        '. Try the same order under ',
+        { code: 'serializable' },
+        '.',
+      ],
+      focus: 'rule',
+    },
+  ];
 }

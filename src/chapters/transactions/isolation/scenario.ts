@@ -2,9 +2,11 @@
 // an isolation level. Changing any of these starts a new run.
 
 import type { Isolation, Recorded, SerializableVerdict } from '../../../kit/engine.ts';
+import { actionParser, matching, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
-import { isolationCaption } from './caption.ts';
-import { doctorsOutcome } from './doctors.ts';
+import type { Passage } from '../../../kit/play/steps.ts';
+import { isolationCaption, narrateSchedule } from './caption.ts';
+import { narrateDoctors } from './doctors.ts';
 import { isOrderOf, serialOrder } from './schedule.ts';
 import { type Finding, STORIES, STORY_NAMES } from './stories.ts';
 import { type End, type IsolationAction, type IsolationEvent, IsolationWorld } from './world.ts';
@@ -15,7 +17,7 @@ export const LEVELS: readonly Isolation[] = ['read committed', 'snapshot', 'seri
 export interface IsolationState {
   readonly plan: IsolationAction;
   /** The result of each step, in execution order. */
-  readonly said: readonly string[];
+  readonly results: readonly string[];
   /** Keyed by client index. */
   readonly ends: Readonly<Record<number, End>>;
   readonly finding: Finding | undefined;
@@ -28,6 +30,8 @@ export type IsolationScenario = Scenario<
   IsolationState,
   IsolationEvent
 >;
+
+export type IsolationPassage = Passage<IsolationAction, IsolationState, IsolationEvent>;
 
 const endLabel = (end: End) => (end === 'refused' ? 'aborted' : end);
 
@@ -42,13 +46,14 @@ function isolationScenario(id: string, plan: IsolationAction): IsolationScenario
     initial: begun(plan),
     project,
     opening: ['Each column is a program in a transaction. The steps run from top to bottom.'],
+    narrate: narrateSchedule,
     caption: isolationCaption,
     mark: ({ event }) =>
       event.type === 'client.end'
         ? { kind: event.end === 'committed' ? 'sync' : 'error', label: endLabel(event.end) }
         : undefined,
     label: ({ story, isolation, order }) => `${story}, ${isolation}, ${order}`,
-    // The controls are on the stage, because they replace the run instead of extending it.
+    // The figure's controls replace the run instead of extending it.
     buttons: () => [],
     parse,
   };
@@ -64,11 +69,11 @@ const doctors: IsolationAction = {
 /** Starts with the two doctors in serial order. The reader interleaves their steps. */
 export const isolation: IsolationScenario = {
   ...isolationScenario('isolation', doctors),
-  caption: (entry, state) =>
-    entry.event.type === 'check.verdict' && state.plan.story === doctors.story
-      ? doctorsOutcome(state)
-      : isolationCaption(entry, state),
-  posed: () => ['Bob checks after Ann has committed, so he stays. What if he checks earlier?'],
+  narrate: (passage) =>
+    passage.action.story === doctors.story ? narrateDoctors(passage) : narrateSchedule(passage),
+  posed: () => [
+    'Bob checks after Ann has committed, so he stays. Press Overlap to have both check before either commits.',
+  ],
 };
 
 /** The interleaving in which both doctors leave. */
@@ -82,7 +87,7 @@ export const anomalies = isolationScenario('anomalies', {
 });
 
 function begun(plan: IsolationAction): IsolationState {
-  return { plan, said: [], ends: {}, finding: undefined, verdict: undefined };
+  return { plan, results: [], ends: {}, finding: undefined, verdict: undefined };
 }
 
 function project(state: IsolationState, { event }: Recorded<IsolationEvent>): IsolationState {
@@ -90,10 +95,10 @@ function project(state: IsolationState, { event }: Recorded<IsolationEvent>): Is
     case 'schedule.begin':
       return begun(event.plan);
     case 'client.step':
-      return { ...state, said: [...state.said, event.said] };
+      return { ...state, results: [...state.results, event.said] };
     case 'client.end': {
       const ends = { ...state.ends, [event.at.client]: event.end };
-      return { ...state, said: [...state.said, endLabel(event.end)], ends };
+      return { ...state, results: [...state.results, endLabel(event.end)], ends };
     }
     case 'rule.check':
       return { ...state, finding: { holds: event.holds, found: event.found } };
@@ -104,11 +109,11 @@ function project(state: IsolationState, { event }: Recorded<IsolationEvent>): Is
   }
 }
 
+const parseFields = actionParser<IsolationAction>({
+  run: { story: oneOf(STORY_NAMES), isolation: oneOf(LEVELS), order: matching(/^[a-c]{1,9}$/) },
+});
+
 function parse(given: unknown): IsolationAction | undefined {
-  if (typeof given !== 'object' || given === null) return undefined;
-  const { do: verb, story, isolation: level, order } = given as Record<string, unknown>;
-  const name = STORY_NAMES.find((one) => one === story);
-  const known = LEVELS.find((one) => one === level);
-  if (verb !== 'run' || !name || !known || !isOrderOf(STORIES[name], order)) return undefined;
-  return { do: verb, story: name, isolation: known, order };
+  const plan = parseFields(given);
+  return plan && isOrderOf(STORIES[plan.story], plan.order) ? plan : undefined;
 }

@@ -15,7 +15,10 @@ export interface PlacedStep {
   readonly step: number;
 }
 
-export const letterOf = (client: number): string => String.fromCharCode(97 + client);
+/** Returns the name by which a narration step highlights the card of a step. */
+export const partOf = ({ client, step }: PlacedStep): string => `step-${client}-${step}`;
+
+const letterOf = (client: number): string => String.fromCharCode(97 + client);
 
 /** Returns the client and step at each position of a schedule. */
 export function placed(order: string): PlacedStep[] {

@@ -46,9 +46,6 @@ export interface Story {
   readonly order: string;
 }
 
-/** Capitalizes a client's name for use in a sentence or label. */
-export const displayName = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
-
 const DOCTORS = ['ann', 'bob'] as const;
 
 function doctor(name: string): Client {

@@ -50,8 +50,8 @@ export type End = 'committed' | 'refused' | 'rolled back';
 interface Running {
   readonly client: Client;
   readonly steps: readonly ProgramStep[];
-  session: Session | undefined;
-  record: TransactionRecord | undefined;
+  session?: Session;
+  record?: TransactionRecord;
 }
 
 export class IsolationWorld {
@@ -71,14 +71,7 @@ export class IsolationWorld {
     const store = Store.open({ files: new MemoryFiles() });
     const committer = new Committer(store, (event) => this.#onEvent(event));
     const before = prepare(store, story);
-    const running = story.clients.map(
-      (client): Running => ({
-        client,
-        steps: client.program(),
-        session: undefined,
-        record: undefined,
-      }),
-    );
+    const running = story.clients.map((client): Running => ({ client, steps: client.program() }));
     for (const [place, at] of placed(plan.order).entries()) {
       this.#stamp(at.client + 1, place + 1);
       const one = running[at.client] as Running;

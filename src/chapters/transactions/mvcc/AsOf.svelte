@@ -8,7 +8,6 @@ import { asOf } from './as-of.ts';
 <Figure
   scenario={asOf}
   question="What does a reader see if it started before the latest writes?"
-  stageLabel="Versions"
   stageHeight="22rem"
   source={false}
 >

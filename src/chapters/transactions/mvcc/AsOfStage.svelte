@@ -26,7 +26,7 @@ function pricesAt(sequence: number): string {
 }
 </script>
 
-<div class="as-of" style:--columns={VERSIONS_MAX} style:--newest={newest}>
+<div style:--columns={VERSIONS_MAX} style:--newest={newest}>
   <label for="{uid}-as-of">Drag the reader. It started after write <b>{at}</b>.</label>
   <input
     id="{uid}-as-of"
@@ -48,63 +48,35 @@ function pricesAt(sequence: number): string {
   isSolid={isFound}
   currency="$"
 />
-<dl>
-  <dt>This reader sees</dt>
-  <dd class="answer"><output for="{uid}-as-of">{pricesAt(at)}</output></dd>
-  <dt>A new reader sees</dt>
-  <dd>{pricesAt(newest)}</dd>
-</dl>
+<div class="results" data-part="results">
+  <p>
+    <span class="ui-note">This reader sees</span> <output for="{uid}-as-of">{pricesAt(at)}</output>
+  </p>
+  <p><span class="ui-note">A new reader sees</span> {pricesAt(newest)}</p>
+</div>
 
 <style>
 /* Centers the slider's knob over the column of the selected version. */
-.as-of {
-  --knob: 16px;
-  --column: calc((100% - 3rem) / var(--columns));
-}
-
-label {
-  display: block;
-}
-
-b {
-  font-family: var(--font-mono);
-}
-
 input {
+  --knob: 16px;
+  --step: calc((100% - 2.25rem) / var(--columns));
   display: block;
-  width: calc(var(--column) * max(var(--newest) - 1, 0) + var(--knob));
+  width: calc(var(--step) * max(var(--newest) - 1, 0) + var(--knob));
   min-height: var(--target);
-  margin: 0 0 0 calc(3rem + var(--column) / 2 - var(--knob) / 2);
-  accent-color: var(--accent);
+  margin: 0 0 0 calc(2.25rem + var(--step) / 2 - var(--knob) / 2);
 }
 
-dl {
-  display: grid;
-  grid-template-columns: auto 1fr;
-  gap: 0 var(--space-3);
-  margin: var(--space-2) 0 0;
+.results {
+  margin-top: var(--space-2);
 }
 
-dt {
-  color: var(--ink-soft);
+span {
+  display: inline-block;
+  width: 7.25rem;
 }
 
-dd {
-  margin: 0;
-}
-
-.answer {
+output {
   font-weight: 600;
   color: var(--x-committed);
-}
-
-@container figure (width < 40rem) {
-  .as-of {
-    --column: calc((100% - 2rem) / var(--columns));
-  }
-
-  input {
-    margin-inline-start: calc(2rem + var(--column) / 2 - var(--knob) / 2);
-  }
 }
 </style>

@@ -14,7 +14,6 @@ import BloatStage from './BloatStage.svelte';
 <Figure
   scenario={bloat}
   question="How much space does a forgotten reader cost?"
-  stageLabel="Bytes"
   stageHeight="20rem"
   source={false}
 >

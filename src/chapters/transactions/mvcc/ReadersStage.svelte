@@ -1,7 +1,8 @@
 <script lang="ts">
 // The stage on which the reader marks versions and submits the marks with a compaction.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { listed, type readers } from './readers.ts';
+import { listText, plural } from '../../../kit/ui/format.ts';
+import type { readers } from './readers.ts';
 import VersionGrid from './VersionGrid.svelte';
 
 let { player }: { player: PlayerOf<typeof readers> } = $props();
@@ -18,7 +19,7 @@ const marked = $derived(
 const columnsShown = $derived(
   [...new Set(now.held)].map((at) => {
     const { length } = now.held.filter((version) => version === at);
-    return { at, label: length === 1 ? '1 reader' : `${length} readers` };
+    return { at, label: plural(length, 'reader') };
   }),
 );
 
@@ -40,36 +41,17 @@ function compact(): void {
   keys={WRITTEN}
   columns={COLUMNS}
   {columnsShown}
-  isSolid={() => false}
   dropped={now.dropped}
   {marked}
   onmark={toggle}
 />
-<div class="compact">
-  <p>
-    {#if marked.length > 0}To be dropped: <code>{listed(marked)}</code>{:else}Nothing is marked.
-      Select the versions that can be dropped.{/if}
-  </p>
+<div class="figure-actions">
   <button class="action" type="button" disabled={now.versions.length < COLUMNS} onclick={compact}>
     Compact
   </button>
+  <p class="ui-note">
+    {marked.length > 0
+      ? `To be dropped: ${listText(marked)}`
+      : 'Select the versions that can be dropped.'}
+  </p>
 </div>
-
-<style>
-.compact {
-  display: flex;
-  align-items: center;
-  justify-content: space-between;
-  gap: var(--space-4);
-  min-height: 3.5rem;
-  margin-top: var(--space-3);
-}
-
-p {
-  margin: 0;
-}
-
-.action {
-  flex: none;
-}
-</style>

@@ -13,7 +13,7 @@ interface Props {
   /** The highlighted columns and their headings. */
   columnsShown: readonly { readonly at: number; readonly label: string }[];
   /** Reports whether a version is drawn filled. */
-  isSolid: (version: Version) => boolean;
+  isSolid?: (version: Version) => boolean;
   /** A prefix for values, which tells prices from sequence numbers. */
   currency?: string;
   dropped?: readonly number[];
@@ -26,7 +26,7 @@ let {
   keys,
   columns,
   columnsShown,
-  isSolid,
+  isSolid = () => false,
   currency = '',
   dropped = [],
   marked = [],
@@ -50,7 +50,7 @@ const conceptOf = (version: Version) =>
 const placeOf = (version: Version) =>
   `grid-column: ${version.sequence + 1} / ${(endOf(versions, version) ?? columns + 1) + 1}`;
 const textOf = ({ value }: Version) => (value === null ? 'deleted' : currency + value);
-function said(version: Version): string {
+function describe(version: Version): string {
   const { key, sequence } = version;
   const end = endOf(versions, version);
   const until = end === undefined ? 'the newest' : `until ${end}`;
@@ -59,7 +59,7 @@ function said(version: Version): string {
 </script>
 
 <div
-  class="grid"
+  class="ui-mono grid"
   style:--columns={columns}
   style:--keys={keys.length}
   role="group"
@@ -67,7 +67,8 @@ function said(version: Version): string {
   bind:this={grid}
 >
   {#each columnsShown as { at, label } (at)}
-    <span class="column" style:grid-column={at + 1} aria-hidden="true"></span>
+    <span class="column" data-part="reader-{at}" style:grid-column={at + 1} aria-hidden="true"
+    ></span>
     <span class="column-label" style:grid-column="{at + 1} / span 1">
       <span class="sr-only">version {at}: </span>{label}
     </span>
@@ -75,24 +76,24 @@ function said(version: Version): string {
   {#each { length: columns }, index}
     <span
       class="number"
+      class:ui-note={index >= versions.length}
       style:grid-column={index + 2}
-      data-written={index < versions.length ? '' : undefined}
       aria-hidden="true"
     >
       {index + 1}
     </span>
   {/each}
   {#each rows as { key, its }, row (key)}
-    <span class="key" style:grid-row={row + 3}>{key}</span>
+    <span class="ui-note" style:grid-area="{row + 3} / 1">{key}</span>
     {#each its as version (version.sequence)}
       {#if onmark && !isDropped(version)}
         <button
           class="shape bar"
           type="button"
           data-concept={conceptOf(version)}
-          data-marked={marked.includes(version.sequence) ? '' : undefined}
+          data-part="version-{version.sequence}"
           aria-pressed={marked.includes(version.sequence)}
-          aria-label={said(version)}
+          aria-label={describe(version)}
           style="grid-row: {row + 3}; {placeOf(version)}"
           tabindex={version.sequence === stop ? 0 : -1}
           onfocus={() => (focused = version.sequence)}
@@ -105,7 +106,8 @@ function said(version: Version): string {
         <span
           class="shape bar"
           data-concept={conceptOf(version)}
-          title={said(version)}
+          data-part="version-{version.sequence}"
+          title={describe(version)}
           style="grid-row: {row + 3}; {placeOf(version)}"
         >
           {textOf(version)}
@@ -118,13 +120,10 @@ function said(version: Version): string {
 <style>
 .grid {
   display: grid;
-  grid-template: 1.4rem 1.5rem repeat(var(--keys), minmax(var(--target), auto)) / 3rem repeat(
-      var(--columns),
-      minmax(0, 1fr)
-    );
+  grid-template-rows: 1.4rem 1.5rem repeat(var(--keys), var(--target));
+  grid-template-columns: 2.25rem repeat(var(--columns), minmax(0, 1fr));
   gap: 4px 0;
   align-items: center;
-  font-family: var(--font-mono);
   font-size: var(--text-min);
 }
 
@@ -138,75 +137,34 @@ function said(version: Version): string {
 .column-label {
   grid-row: 1;
   justify-self: center;
-  font-family: var(--font-ui);
   font-weight: 600;
   white-space: nowrap;
   color: var(--accent);
 }
 
 .number {
-  z-index: 1;
   grid-row: 2;
   text-align: center;
-  color: var(--ink-soft);
-}
-
-.number[data-written] {
-  font-weight: 600;
-  color: var(--ink);
-}
-
-.key {
-  grid-column: 1;
-  color: var(--ink-soft);
 }
 
 .bar {
-  z-index: 1;
-  display: flex;
-  align-items: center;
-  min-width: 0;
+  display: grid;
+  place-items: center safe center;
   height: 2.1rem;
-  margin: 0 2px;
-  padding: 0 0.3rem;
+  margin-inline: 1px;
+  padding: 0;
   overflow: hidden;
-  font: inherit;
   white-space: nowrap;
-}
-
-/* Transparent, so that a snapshot's column shows through the bar. */
-.bar[data-concept='aborted'] {
-  background: none;
 }
 
 button.bar {
   height: var(--target);
+  margin: 0;
   cursor: pointer;
 }
 
-button.bar[data-marked] {
+button.bar[aria-pressed='true'] {
   border: 3px dashed var(--accent);
   text-decoration: line-through;
-}
-
-button.bar:focus-visible {
-  outline: 2.5px solid var(--accent);
-  outline-offset: 1px;
-}
-
-@container figure (width < 40rem) {
-  .grid {
-    grid-template-columns: 2rem repeat(var(--columns), minmax(0, 1fr));
-  }
-
-  .bar {
-    justify-content: safe center;
-    margin: 0 1px;
-    padding: 0;
-  }
-
-  button.bar {
-    margin: 0;
-  }
 }
 </style>

@@ -4,9 +4,11 @@
 // shows actual engine results, and demonstrates that old snapshots do not change.
 
 import { Batch, MemoryFiles, type Recorded, Store, text, utf8 } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Context, Scenario } from '../../../kit/play/scenario.ts';
-import { isKey, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { KEYS, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 
 export type AsOfAction = { readonly do: 'put' | 'delete'; readonly key: string };
 
@@ -86,29 +88,43 @@ export const asOf: Scenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent> = {
     found: event.found,
   }),
   opening: ['The price list starts empty. Each write gets the next sequence number.'],
+  narrate,
   caption,
   posed: () => [
     'The reader sees only the ',
     { concept: 'version', text: 'versions' },
-    ' in its column. Can a later write change what it sees?',
+    ' in its column. Raise the price of crab: does the reader’s result change?',
   ],
   mark: ({ event: { version } }) =>
     version.value === null ? { kind: 'write', label: `${version.key} is deleted` } : undefined,
   label: ({ do: what, key }) => (what === 'put' ? `Raise the price of ${key}` : `Delete ${key}`),
   buttons,
-  parse,
+  parse: actionParser<AsOfAction>({ put: { key: oneOf(KEYS) }, delete: { key: oneOf(KEYS) } }),
 };
 
-function caption({ event: { version } }: Recorded<AsOfEvent>, { versions }: AsOfState): Caption {
-  const { key, sequence, value } = version;
-  const older = versions.findLast((one) => one.key === key && one.sequence < sequence);
-  const before = older?.value ? `still see $${older.value}` : 'still don’t see it';
-  const what: Caption =
-    value === null
-      ? [`Write ${sequence} deletes `, { code: key }]
-      : [`Write ${sequence} sets `, { code: key }, ` to $${value}`];
-  const readers = sequence === 1 ? '.' : `. Readers that started just before it ${before}.`;
-  return [...what, ' by adding a ', { concept: 'version' }, readers];
+function narrate(passage: Passage<AsOfAction, AsOfState, AsOfEvent>): StepDrafts {
+  const write = passage.find('client.version');
+  if (!write) return [];
+  const { key, sequence, value } = write.event.version;
+  const isUpdate = passage.before.versions.some((version) => version.key === key);
+  const seen = value === null ? `no ${key}` : `${key} at $${value}`;
+  return [
+    { caption: caption(write), at: write, focus: `version-${sequence}` },
+    isUpdate && {
+      caption: `A new reader sees ${seen}. A reader that started earlier ignores write ${sequence}, so its result does not change.`,
+      focus: 'results',
+    },
+  ];
+}
+
+function caption({ event }: Recorded<AsOfEvent>): Caption {
+  const { key, sequence, value } = event.version;
+  const effect = value === null ? `marks ${key} as deleted` : `sets ${key} to $${value}`;
+  return [
+    `Write ${sequence} adds a `,
+    { concept: 'version' },
+    ` that ${effect}. It overwrites nothing.`,
+  ];
 }
 
 function buttons({ versions }: AsOfState): ActionButton<AsOfAction>[] {
@@ -123,9 +139,4 @@ function buttons({ versions }: AsOfState): ActionButton<AsOfAction>[] {
       ...(isFull ? { unavailable: full } : !newest?.value && { unavailable: gone }),
     },
   ];
-}
-
-function parse(given: unknown): AsOfAction | undefined {
-  const { do: what, key } = given as Record<string, unknown>;
-  return (what === 'put' || what === 'delete') && isKey(key) ? { do: what, key } : undefined;
 }

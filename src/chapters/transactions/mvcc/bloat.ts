@@ -9,6 +9,7 @@
 // every write since the reader opened, so the sizes are not PostgreSQL's.
 
 import type { Recorded, Snapshot } from '../../../kit/engine.ts';
+import { actionParser } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { OneRunStore } from './one-run-store.ts';
@@ -126,11 +127,16 @@ export const bloat: Scenario<BloatWorld, BloatAction, BloatState, BloatEvent> = 
   initial: { rounds: [], isHeld: false },
   project,
   opening: ['Three stores start empty and receive the same writes.'],
+  narrate: ({ entries: [entry], after }) => [
+    entry
+      ? { caption: caption(entry, after), focus: after.isHeld ? ['exact', 'oldest'] : RULES }
+      : { caption: `The reader is already ${after.isHeld ? 'open' : 'closed'}.` },
+  ],
   caption,
   mark,
   label: ({ do: what }) => LABELS[what],
   buttons,
-  parse,
+  parse: actionParser<BloatAction>({ round: {}, open: {}, close: {} }),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'reader.close'),
 };
 
@@ -157,13 +163,13 @@ function caption({ event }: Recorded<BloatEvent>, { rounds }: BloatState): Capti
         ];
   }
   const { none, exact, oldest } = event.versions;
-  const writes = KEYS_WRITTEN * WRITES_PER_KEY;
-  return [
-    `Round ${rounds.length}: ${writes} writes to ${KEYS_WRITTEN} keys, then a compaction, which leaves `,
-    exact === none && oldest === none
-      ? `${none} versions in each store.`
-      : `${none}, ${exact} and ${oldest} versions.`,
-  ];
+  const round = `After round ${rounds.length} and its compaction, `;
+  return exact === none && oldest === none
+    ? [round, `each store keeps only the newest version of its ${none} keys.`]
+    : [
+        round,
+        `the open reader makes one store keep ${exact} versions instead of ${none}. PostgreSQL’s rule keeps ${oldest}.`,
+      ];
 }
 
 function mark({ event }: Recorded<BloatEvent>): Mark | undefined {
@@ -180,9 +186,4 @@ function buttons({ rounds, isHeld }: BloatState): ActionButton<BloatAction>[] {
     { action: ROUND, ...(isFull && { unavailable: 'The figure has no room for more.' }) },
     { action: { do: isHeld ? 'close' : 'open' } },
   ];
-}
-
-function parse(given: unknown): BloatAction | undefined {
-  const { do: what } = given as Record<string, unknown>;
-  return what === 'round' || what === 'open' || what === 'close' ? { do: what } : undefined;
 }

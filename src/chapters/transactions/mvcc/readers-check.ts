@@ -3,9 +3,9 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { listText } from '../../../kit/ui/format.ts';
 import {
   type Compacted,
-  listed,
   type ReadersAction,
   type ReadersEvent,
   type ReadersState,
@@ -25,7 +25,7 @@ export function knowsWhatMayGo({
   if (last === undefined) return { verdict: 'open', message: 'Mark versions, then press Compact.' };
   const readersOf = (at: readonly number[]) => at.filter((version) => version === TWICE).length;
   const right =
-    last.dropped.length === 0 ? 'Correct: nothing.' : `Correct: ${listed(last.dropped)}.`;
+    last.dropped.length === 0 ? 'Correct: nothing.' : `Correct: ${listText(last.dropped)}.`;
   if (compactions.some((one) => readersOf(one.held) === 1)) {
     const why =
       readersOf(last.held) === 1
@@ -53,10 +53,10 @@ function mistakeIn({ marked, dropped, held }: Compacted): string | undefined {
     const [version = 0] = kept;
     const reader = held.find((one) => one >= version);
     const who = reader === undefined ? 'a new reader' : `a reader at ${reader}`;
-    return `The compaction kept ${listed(kept)}: ${who} sees version ${version}.`;
+    return `The compaction kept ${listText(kept)}: ${who} sees version ${version}.`;
   }
   if (missed.length === 0) return undefined;
-  return `The compaction also dropped ${listed(missed)}, which no reader can see.`;
+  return `The compaction also dropped ${listText(missed)}, which no reader can see.`;
 }
 
 export const SOLUTION: readonly ReadersAction[] = [

@@ -5,10 +5,13 @@
 // comparing the tables before and after.
 
 import type { Recorded, Snapshot } from '../../../kit/engine.ts';
+import { actionParser, integer, listOf, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { ActionButton, Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { listText } from '../../../kit/ui/format.ts';
 import { OneRunStore } from './one-run-store.ts';
-import { isKey, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
+import { KEYS, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 
 export type ReadersAction =
   | { readonly do: 'put'; readonly key: string }
@@ -110,11 +113,18 @@ export const readers: Scenario<ReadersWorld, ReadersAction, ReadersState, Reader
   initial: { versions: [], held: [], dropped: [], compactions: [] },
   project,
   opening: ['The price list starts empty. Readers will open between the writes.'],
+  narrate,
   caption,
   mark,
   label,
-  buttons,
-  parse,
+  buttons: ({ held }) =>
+    [...new Set(held)].map((version) => ({ action: { do: 'close', version } })),
+  parse: actionParser<ReadersAction>({
+    put: { key: oneOf(KEYS) },
+    open: {},
+    close: { version: integer() },
+    compact: { marked: listOf(integer(), VERSIONS_MAX) },
+  }),
   posed: () => [
     'Two readers hold version 3, and one holds version 7. New readers see the newest versions.',
   ],
@@ -141,6 +151,23 @@ function project(state: ReadersState, { event }: Recorded<ReadersEvent>): Reader
   }
 }
 
+function narrate({
+  entries: [entry],
+  after,
+}: Passage<ReadersAction, ReadersState, ReadersEvent>): StepDrafts {
+  return [
+    entry
+      ? { caption: caption(entry, after), focus: partsOf(entry.event) }
+      : { caption: 'Nothing changes.' },
+  ];
+}
+
+function partsOf(event: ReadersEvent): string | string[] {
+  if (event.type === 'client.put') return `version-${event.version.sequence}`;
+  if (event.type !== 'client.compact') return `reader-${event.version}`;
+  return event.dropped.map((sequence) => `version-${sequence}`);
+}
+
 function caption({ event }: Recorded<ReadersEvent>, { held }: ReadersState): Caption {
   switch (event.type) {
     case 'client.put': {
@@ -156,14 +183,13 @@ function caption({ event }: Recorded<ReadersEvent>, { held }: ReadersState): Cap
     }
     case 'client.compact':
       return event.dropped.length === 0
-        ? ['The compaction dropped nothing.']
-        : ['The compaction ', { concept: 'lost', text: 'dropped' }, ` ${listed(event.dropped)}.`];
+        ? ['The compaction dropped nothing, because a reader can see every remaining version.']
+        : [
+            'The compaction ',
+            { concept: 'lost', text: 'dropped' },
+            ` ${listText(event.dropped)}, which no reader can see.`,
+          ];
   }
-}
-
-/** Formats a list as "1, 4 and 8". */
-export function listed(numbers: readonly number[]): string {
-  return numbers.join(', ').replace(/, (\d+)$/, ' and $1');
 }
 
 function mark({ event }: Recorded<ReadersEvent>): Mark | undefined {
@@ -183,30 +209,4 @@ function label(action: ReadersAction): string {
     case 'compact':
       return 'Compact';
   }
-}
-
-function buttons({ held }: ReadersState): ActionButton<ReadersAction>[] {
-  return [...new Set(held)].map((version) => ({ action: { do: 'close', version } }));
-}
-
-function parse(given: unknown): ReadersAction | undefined {
-  const { do: what, key, version, marked } = given as Record<string, unknown>;
-  switch (what) {
-    case 'put':
-      return isKey(key) ? { do: what, key } : undefined;
-    case 'open':
-      return { do: what };
-    case 'close':
-      return isNumber(version) ? { do: what, version } : undefined;
-    case 'compact':
-      return Array.isArray(marked) && marked.length <= VERSIONS_MAX && marked.every(isNumber)
-        ? { do: what, marked: [...marked] }
-        : undefined;
-    default:
-      return undefined;
-  }
-}
-
-function isNumber(given: unknown): given is number {
-  return Number.isInteger(given) && (given as number) >= 0;
 }

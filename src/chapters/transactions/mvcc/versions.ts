@@ -32,7 +32,3 @@ export function nextPrice(versions: readonly Version[], key: string): string {
   const first = 10 * (KEYS.indexOf(key) + 1);
   return String(first + versions.filter((version) => version.key === key).length);
 }
-
-export function isKey(given: unknown): given is string {
-  return typeof given === 'string' && KEYS.includes(given);
-}

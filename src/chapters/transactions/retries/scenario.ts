@@ -1,8 +1,10 @@
 // Scenario: twenty clients contend for one counter for a second, with an event per attempt.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import {
   Crowd,
   type CrowdEvent,
@@ -36,7 +38,9 @@ export interface CrowdState {
   readonly counter: number | undefined;
 }
 
-const SCRIPT: CrowdAction = { do: 'run', thinkMs: 10, program: 'pauses' };
+const SCRIPT: CrowdAction = { do: 'run', thinkMs: 0, program: 'pauses' };
+/** The suggested run, in which most attempts abort. */
+export const CONTENDED: CrowdAction = { ...SCRIPT, thinkMs: 10 };
 
 export const crowd: Scenario<Context<CrowdEvent>, CrowdAction, CrowdState, CrowdEvent> = {
   id: 'crowd',
@@ -48,10 +52,21 @@ export const crowd: Scenario<Context<CrowdEvent>, CrowdAction, CrowdState, Crowd
   initial: begun(SCRIPT),
   project,
   opening: ['Twenty clients are about to increment the same counter repeatedly.'],
+  posed: ({ committed }) => [
+    `With no think time, the clients count ${committed} clicks per second. Make each one think for ${CONTENDED.thinkMs} ms between its read and its write.`,
+  ],
+  narrate,
   caption,
   label: ({ thinkMs, program }) => `${thinkMs} ms, ${PROGRAM_NAMES[program]}`,
   buttons: () => [],
-  parse,
+  parse: actionParser<CrowdAction>({
+    run: {
+      thinkMs: oneOf(THINK_MS),
+      program: oneOf(PROGRAMS),
+      longMs: optional(oneOf(LONG_MS)),
+      requestMs: optional(oneOf(REQUEST_MS)),
+    },
+  }),
 };
 
 export const PROGRAM_NAMES: Readonly<Record<Program, string>> = {
@@ -60,15 +75,12 @@ export const PROGRAM_NAMES: Readonly<Record<Program, string>> = {
   add: 'add, without reading',
 };
 
-function begun({ thinkMs, program, longMs, requestMs }: CrowdSetup): CrowdState {
-  const setup = {
-    thinkMs,
-    program,
-    ...(longMs !== undefined && { longMs }),
-    ...(requestMs !== undefined && { requestMs }),
-  };
-  const counts = { committed: 0, refused: 0, busyMs: 0, counter: undefined };
-  return { setup, nowMs: 0, recent: [], ...counts };
+export function wastedPercent({ committed, refused }: CrowdState): number {
+  return Math.round((100 * refused) / (committed + refused || 1));
+}
+
+function begun(setup: CrowdSetup): CrowdState {
+  return { setup, nowMs: 0, recent: [], committed: 0, refused: 0, busyMs: 0, counter: undefined };
 }
 
 function project(state: CrowdState, { event }: Recorded<CrowdEvent>): CrowdState {
@@ -88,18 +100,46 @@ function project(state: CrowdState, { event }: Recorded<CrowdEvent>): CrowdState
   };
 }
 
+function narrate(passage: Passage<CrowdAction, CrowdState, CrowdEvent>): StepDrafts {
+  const { thinkMs, program } = passage.action;
+  const shown = passage.all('client.try').findLast(({ event }) => event.endedMs <= WINDOW_MS);
+  const end = passage.find('crowd.end');
+  if (!shown || !end) return [];
+  const { committed, refused } = passage.stateAfter(shown);
+  const wait = program === 'at-once' ? 'retries at once' : 'backs off and retries';
+  return [
+    {
+      caption:
+        program === 'add'
+          ? 'Each client sends an atomic add, which increments the counter without reading it.'
+          : `Each client reads the counter, thinks for ${thinkMs} ms, and then tries to commit the new value.`,
+      until: shown,
+      motionMs: 3000,
+      focus: 'attempts',
+    },
+    refused > 0 && {
+      caption: `Each commit aborts the attempts that its line crosses. So far, ${committed} committed and ${refused} aborted.`,
+      focus: 'totals',
+    },
+    refused > 0 && {
+      caption: `After each abort the client ${wait}, and the others keep committing.`,
+      until: end.index,
+      focus: 'attempts',
+    },
+    { caption: caption(end, passage.after), focus: 'totals' },
+  ];
+}
+
 function caption({ event }: Recorded<CrowdEvent>, state: CrowdState): Caption {
   if (event.type === 'crowd.begin')
     return [`The clients start. Each thinks for ${event.thinkMs} ms between reading and writing.`];
   if (event.type === 'crowd.end') {
     const total = `After one second, the counter is ${event.counter}. `;
-    const { committed, refused } = state;
-    if (refused === 0) return [total, 'No attempt conflicted, so no work was wasted.'];
-    const percent = Math.round((100 * refused) / (committed + refused));
+    if (state.refused === 0) return [total, 'No attempt conflicted, so no work was wasted.'];
     return [
-      `${total}Of all attempts, ${percent}% `,
+      `${total}Of all attempts, ${wastedPercent(state)}% `,
       { concept: 'aborted' },
-      ', because another client committed between their read and their write.',
+      ', because another client committed after their read.',
     ];
   }
   const { client, beganMs, endedMs, isCommitted, number } = event;
@@ -111,23 +151,4 @@ function caption({ event }: Recorded<CrowdEvent>, state: CrowdState): Caption {
         { concept: 'aborted', text: 'aborted' },
         ', because the counter changed after the read.',
       ];
-}
-
-function parse(given: unknown): CrowdAction | undefined {
-  const { do: what, thinkMs, program, longMs, requestMs } = given as Record<string, unknown>;
-  if (what !== 'run' || !isOneOf(THINK_MS, thinkMs) || !isOneOf(PROGRAMS, program))
-    return undefined;
-  if (longMs !== undefined && !isOneOf(LONG_MS, longMs)) return undefined;
-  if (requestMs !== undefined && !isOneOf(REQUEST_MS, requestMs)) return undefined;
-  return {
-    do: what,
-    thinkMs,
-    program,
-    ...(longMs !== undefined && { longMs }),
-    ...(requestMs !== undefined && { requestMs }),
-  };
-}
-
-function isOneOf<T>(known: readonly T[], given: unknown): given is T {
-  return known.includes(given as T);
 }

@@ -1,9 +1,12 @@
 <script lang="ts">
 // Figure: validating a transaction's read set against concurrent commits.
+import { settingsOf } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import CalendarStage from './CalendarStage.svelte';
-import type { ValidationPlayer } from './replan.ts';
+import SelectField from '../../../kit/ui/SelectField.svelte';
+import Calendar from './Calendar.svelte';
+import { READ_NAMES } from './reads.ts';
+import { commitWith, type ValidationPlayer } from './replan.ts';
 import { validation } from './scenario.ts';
 </script>
 
@@ -11,15 +14,21 @@ import { validation } from './scenario.ts';
   scenario={validation}
   question="Can Ann still book the room?"
   stageLabel="Room"
-  stageHeight="25rem"
-  actions="none"
+  stageHeight="24.5rem"
+  actions={(player) => [{ label: 'Commit Ann’s booking', action: () => commitWith(player, {}) }]}
   tabs={[{ id: 'timeline', label: 'Timeline', body: timeline }]}
 >
-  {#snippet stage(player)}
-    <CalendarStage {player} />
+  {#snippet stage(player)}<Calendar {player} />{/snippet}
+  {#snippet controls(player)}
+    <SelectField
+      label="Ann reads"
+      options={READ_NAMES}
+      value={settingsOf(player).read}
+      onchoose={(read) => commitWith(player, { read })}
+    />
   {/snippet}
 </Figure>
 
 {#snippet timeline(player: ValidationPlayer)}
-  <Lazy load={() => import('./ValidationStage.svelte')} props={{ player }} />
+  <Lazy load={() => import('./Timeline.svelte')} props={{ player }} />
 {/snippet}

@@ -2,8 +2,11 @@
 // commits inside or outside them.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, listOf, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { listText, plural } from '../../../kit/ui/format.ts';
 import {
   clock,
   HOURS,
@@ -47,6 +50,7 @@ export const validation: ValidationScenario = {
   initial: planned(SCRIPT),
   project,
   opening: ['Ann is about to check a room’s calendar and book 10:00.'],
+  narrate,
   caption,
   mark: ({ event }) =>
     event.type === 'client.other'
@@ -55,14 +59,21 @@ export const validation: ValidationScenario = {
         ? { kind: 'error', label: 'aborted' }
         : undefined,
   label: ({ read, others }) => `${read}; others: ${others.map(clock).join(', ') || 'none'}`,
-  // The controls are on the stage, because they replace the whole run.
+  // The figure's controls replace the run instead of extending it.
   buttons: () => [],
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.ask') + 1,
   posed: () => [
-    'Ann found the morning free, but Bob has since booked two hours. Can her transaction commit?',
+    'Ann found the morning free, but Bob has since booked two hours. Press Commit to see whether her booking succeeds.',
   ],
 };
+
+/** Returns the text and the style of Ann's booking. */
+export function annsBooking({ result }: ValidationState) {
+  if (result === 'committed') return { status: 'committed', concept: 'version' };
+  if (result === 'refused') return { status: 'aborted', concept: 'lost' };
+  return { status: 'not committed', concept: 'volatile' };
+}
 
 function planned(plan: ValidationAction): ValidationState {
   return {
@@ -97,6 +108,31 @@ function project(state: ValidationState, { event }: Recorded<ValidationEvent>): 
   }
 }
 
+function narrate(passage: Passage<ValidationAction, ValidationState, ValidationEvent>): StepDrafts {
+  const { after } = passage;
+  const { others } = passage.action;
+  const read = passage.find('client.read');
+  const ask = passage.find('client.ask');
+  const check = passage.all('transaction.check').at(-1);
+  const decision = passage.entries.at(-1);
+  const conflict = after.conflictHour;
+  return [
+    read && { caption: caption(read, after), at: read, focus: 'read-set' },
+    others.length > 0 && {
+      caption: `Bob books ${others.length > 3 ? plural(others.length, 'hour') : listText(others.map(clock))} and commits. He does not wait for Ann, because she holds no locks.`,
+      at: passage.all('client.other').at(-1),
+      focus: others.map((hour) => `bob-${hour}`),
+    },
+    ask && { caption: caption(ask, after), at: ask, focus: 'ann' },
+    check && {
+      caption: `The database checks the hours that Ann read for newer writes, and finds ${conflict === undefined ? 'none' : `Bob’s booking at ${clock(conflict)}`}.`,
+      at: check,
+      focus: conflict === undefined ? 'read-set' : `bob-${conflict}`,
+    },
+    decision && { caption: caption(decision, after), focus: 'ann' },
+  ];
+}
+
 function caption({ event }: Recorded<ValidationEvent>, state: ValidationState): Caption {
   switch (event.type) {
     case 'client.begin':
@@ -105,7 +141,7 @@ function caption({ event }: Recorded<ValidationEvent>, state: ValidationState): 
       ];
     case 'client.read': {
       if (event.spans.length === 0) return ['Ann reads nothing before she writes.'];
-      const found = event.found === 1 ? '1 booking' : `${event.found || 'no'} bookings`;
+      const found = event.found === 0 ? 'no bookings' : plural(event.found, 'booking');
       const what = event.spans.map(spanText).join(' and ');
       return [`Ann finds ${found}. Her read set now covers ${what}, including free hours.`];
     }
@@ -127,8 +163,9 @@ function caption({ event }: Recorded<ValidationEvent>, state: ValidationState): 
       return ['Ann’s booking is ', { concept: 'committed' }, whyCommitted(state)];
     case 'transaction.conflict':
       return [
-        { concept: 'corrupt', text: 'Aborted' },
-        `: Bob booked ${clock(hourAt(event.key))} after Ann read it, so her decision was based on stale data. She must retry.`,
+        'Ann’s transaction is ',
+        { concept: 'aborted' },
+        `, because Bob booked ${clock(hourAt(event.key))} after she read it. Bob’s booking stays, and Ann must retry.`,
       ];
   }
 }
@@ -141,12 +178,11 @@ function whyCommitted({ spans, others }: ValidationState): string {
     : ', because none of the hours that she read has changed.';
 }
 
+const parseFields = actionParser<ValidationAction>({
+  run: { read: oneOf(READ_NAMES), others: listOf(oneOf(HOURS), HOURS.length) },
+});
+
 function parse(given: unknown): ValidationAction | undefined {
-  if (typeof given !== 'object' || given === null) return undefined;
-  const { do: verb, read, others } = given as Record<string, unknown>;
-  const name = READ_NAMES.find((one) => one === read);
-  if (verb !== 'run' || !name || !Array.isArray(others)) return undefined;
-  const isKnown =
-    others.every((hour) => HOURS.includes(hour)) && new Set(others).size === others.length;
-  return isKnown ? { do: verb, read: name, others: [...others] } : undefined;
+  const plan = parseFields(given);
+  return plan && new Set(plan.others).size === plan.others.length ? plan : undefined;
 }

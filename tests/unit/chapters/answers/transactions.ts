@@ -1,11 +1,13 @@
 import {
-  BOOK_ROOM_SOLUTION,
-  BOOK_ROOM_START,
   KEEP_ONE_SOLUTION,
   KEEP_ONE_START,
-} from '../../../../src/chapters/transactions/exercises/answers.ts';
-import { harness as bookRoomHarness } from '../../../../src/chapters/transactions/exercises/book-room-harness.ts';
-import { harness as keepOneHarness } from '../../../../src/chapters/transactions/exercises/keep-one-harness.ts';
+} from '../../../../src/chapters/transactions/isolation/exercises/answers.ts';
+import { harness as keepOneHarness } from '../../../../src/chapters/transactions/isolation/exercises/harness.ts';
+import {
+  BOOK_ROOM_SOLUTION,
+  BOOK_ROOM_START,
+} from '../../../../src/chapters/transactions/serializable/exercises/answers.ts';
+import { harness as bookRoomHarness } from '../../../../src/chapters/transactions/serializable/exercises/harness.ts';
 import { answers, byCode } from './table.ts';
 
 /** The program as it is found, with more to do when somebody leaves. */

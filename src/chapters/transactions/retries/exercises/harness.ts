@@ -9,7 +9,12 @@ import {
   thrownText,
 } from '../../../../kit/runner/harness.ts';
 import { lineOf } from '../../../../kit/runner/program.ts';
-import { type Db, firstFailure, sequencesOf, withDatabase } from '../../exercises/trial.ts';
+import {
+  type Db,
+  firstFailure,
+  sequencesOf,
+  withDatabase,
+} from '../../../../kit/worlds/transactions/trial.ts';
 import { type Call, type Fate, LossyNetwork } from './network.ts';
 
 const COUNTER = 'clicks';

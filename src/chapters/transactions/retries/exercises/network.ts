@@ -10,8 +10,8 @@
 
 import { ProgramError, thrownText } from '../../../../kit/runner/harness.ts';
 import type { VirtualTime } from '../../../../kit/runner/virtual-time.ts';
-import type { Db } from '../../exercises/trial.ts';
-import type { Tx } from '../../exercises/watched-transaction.ts';
+import type { Db } from '../../../../kit/worlds/transactions/trial.ts';
+import type { Tx } from '../../../../kit/worlds/transactions/watched-transaction.ts';
 
 /** What the network does to one call. Outside a transaction, the first two losses are the same. */
 export type Fate = 'delivered' | 'begin lost' | 'commit lost' | 'response lost';

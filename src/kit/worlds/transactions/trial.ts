@@ -1,7 +1,7 @@
 // Runs the trials of a test case. Each trial gets an empty database, so no key that the reader's
 // code wrote in one trial can affect the next.
 
-import { type Database, memoryFiles, open } from '../../../kit/engine.ts';
+import { type Database, memoryFiles, open } from '../../engine.ts';
 
 export type Db = Database<'utf8'>;
 

@@ -1,26 +1,17 @@
-<script lang="ts">
-// Prediction: what happens if both doctors check before either leaves? An engine run supplies the
-// answer.
+// The chapter's prediction. An engine run supplies the answer.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
-import Prediction from '../../../kit/exercise/Prediction.svelte';
-import { showRun } from '../../../kit/play/show-run.ts';
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
 import { BOTH_LEAVE, isolation } from './scenario.ts';
 
-const made = madeBy(isolation, [BOTH_LEAVE]);
+const { state, history } = madeBy(isolation, [BOTH_LEAVE]);
+const hasAbort = Object.values(state.ends).includes('refused');
 
-function answer(): string {
-  if (made.state.finding?.holds === false) return 'broken';
-  return Object.values(made.state.ends).includes('refused') ? 'refused' : 'waits';
-}
-
-const see = () => showRun(isolation.id, made.history);
-</script>
-
-<Prediction
-  id="isolation/both-look-first"
-  question="Both transactions read before either commits. What happens under snapshot isolation?"
-  choices={[
+export const bothLookFirst: PredictionDeclaration = {
+  id: 'isolation/both-look-first',
+  question: 'Both transactions read before either commits. What happens under snapshot isolation?',
+  choices: [
     {
       id: 'waits',
       text: 'Bob’s transaction waits until Ann’s has ended.',
@@ -36,7 +27,7 @@ const see = () => showRun(isolation.id, made.history);
       text: 'Both commit, and no doctor is on call.',
       why: 'Each transaction saw two doctors on call. They wrote different keys, so there was no conflict.',
     },
-  ]}
-  {answer}
-  onsee={see}
-/>
+  ],
+  answer: state.finding?.holds === false ? 'broken' : hasAbort ? 'refused' : 'waits',
+  see: linkToRun(isolation.id, history),
+};

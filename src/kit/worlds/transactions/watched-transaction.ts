@@ -1,6 +1,6 @@
 // Records what the reader's function does with a transaction, so that a verdict can describe it.
 
-import { type Transaction, text } from '../../../kit/engine.ts';
+import { type Transaction, text } from '../../engine.ts';
 
 export type Tx = Transaction<'utf8'>;
 

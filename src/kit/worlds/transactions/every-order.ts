@@ -9,8 +9,8 @@
 // 2. The real `db.transact` is used, so an aborted transaction is retried and takes two more turns.
 // 3. Each order starts with a new database, and each client with a new instance of the program.
 
-import type { Isolation } from '../../../kit/engine.ts';
-import type { Program } from '../../../kit/runner/harness.ts';
+import type { Isolation } from '../../engine.ts';
+import type { Program } from '../../runner/harness.ts';
 import { type Db, withDatabase } from './trial.ts';
 import { type Calls, noCalls, watched } from './watched-transaction.ts';
 

@@ -1,21 +1,15 @@
-<script lang="ts">
-// Prediction: what is lost when two clients update a counter from the same snapshot? An engine run
-// supplies the answer.
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+// The chapter's prediction. An engine run supplies the answer.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { BEFORE, withoutTransactions } from './lost-update.ts';
 
 const both = BEFORE + 2;
 const one = BEFORE + 1;
 
-function answer(): string {
-  return withoutTransactions() === both ? 'both' : 'one';
-}
-</script>
-
-<Prediction
-  id="mvcc/lost-update"
-  question="A counter is {BEFORE}. Two clients each read it from a snapshot, add one, and write the result. What is the final value?"
-  choices={[
+export const lostUpdate: PredictionDeclaration = {
+  id: 'mvcc/lost-update',
+  question: `A counter is ${BEFORE}. Two clients each read it from a snapshot, add one, and write the result. What is the final value?`,
+  choices: [
     {
       id: 'both',
       text: `${both}: each write adds its own version.`,
@@ -31,7 +25,7 @@ function answer(): string {
       text: `${one}, and the second client gets an error.`,
       why: `The counter is ${one}, but there is no error. Outside a transaction, the database doesn’t know which reads a write depends on.`,
     },
-  ]}
-  {answer}
-  see={{ figure: 'as-of', cursor: 4 }}
-/>
+  ],
+  answer: withoutTransactions() === both ? 'both' : 'one',
+  see: { figure: 'as-of', cursor: 4 },
+};

@@ -1,14 +1,13 @@
 <script lang="ts">
 // Exercise: prevent a phantom by reading the right key range.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
+import { TRANSACTION_NAMES } from '../../../../kit/worlds/transactions/transaction-names.ts';
 import { BOOK_ROOM_SOLUTION, BOOK_ROOM_START } from './answers.ts';
-import { TRANSACTION_NAMES } from './transaction-names.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
-const worker = () =>
-  new Worker(new URL('./book-room-worker.ts', import.meta.url), { type: 'module' });
+const worker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
 const hints = [
   'A meeting at 10:00 overlaps any meeting that starts at 9:30, 10:00 or 10:30. The program reads only one of these keys.',
   'tx.scan({ gt, lt }) reads the keys between two exclusive bounds and adds the range to the read set, even if it is empty. Call all() to get an array.',

@@ -1,24 +1,4 @@
-// Starter code and solutions for the transaction exercises. The tests run all of them.
-
-export const KEEP_ONE_START = `// Runs in db.transact, with isolation: 'snapshot'.
-// tx: get(key), put(key, value), delete(key), scan(range), add(key, number) ...
-// me: 'ann' or 'bob'
-async function leave(tx, me) {
-  const other = me === 'ann' ? 'bob' : 'ann';
-  if ((await tx.get(other)) === 'on call') {
-    tx.put(me, 'at home');
-  }
-}
-`;
-
-export const KEEP_ONE_SOLUTION = `async function leave(tx, me) {
-  const other = me === 'ann' ? 'bob' : 'ann';
-  if ((await tx.get(other)) === 'on call') {
-    tx.put(me, 'at home');
-    tx.put('last to leave', me); // both write this key, so only one of them commits
-  }
-}
-`;
+// Starter code and solution for the booking exercise. The tests run both.
 
 export const BOOK_ROOM_START = `// start: the meeting's start time, in minutes since midnight (600 is 10:00).
 // A meeting lasts an hour and can start on any half hour.

@@ -1,6 +1,6 @@
 // The transaction API as the exercise editor's completions list it.
 
-import type { KnownName } from '../../../kit/runner/known-names.ts';
+import type { KnownName } from '../../runner/known-names.ts';
 
 export const TRANSACTION_NAMES: readonly KnownName[] = [
   {

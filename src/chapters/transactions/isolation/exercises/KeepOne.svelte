@@ -1,14 +1,13 @@
 <script lang="ts">
 // Exercise: prevent write skew under snapshot isolation.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
+import { TRANSACTION_NAMES } from '../../../../kit/worlds/transactions/transaction-names.ts';
 import { KEEP_ONE_SOLUTION, KEEP_ONE_START } from './answers.ts';
-import { TRANSACTION_NAMES } from './transaction-names.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
-const worker = () =>
-  new Worker(new URL('./keep-one-worker.ts', import.meta.url), { type: 'module' });
+const worker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
 const hints = [
   'Run the program unchanged. The second case shows an order of snapshots and commits that leaves no doctor on call.',
   'Snapshot isolation aborts a transaction only if a concurrent transaction wrote the same key. Ann and Bob write different keys.',

@@ -1,20 +1,17 @@
-<script lang="ts">
-// Prediction: does a key inserted into a scanned range cause a conflict? An engine run supplies the
-// answer.
+// The chapter's prediction. An engine run supplies the answer.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
-import Prediction from '../../../kit/exercise/Prediction.svelte';
-import { showRun } from '../../../kit/play/show-run.ts';
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
 import { validation } from './scenario.ts';
 
-const made = madeBy(validation, validation.script);
-const answer = () => (made.state.result === 'refused' ? 'refused' : 'commits');
-</script>
+const { state, history } = madeBy(validation, validation.script);
 
-<Prediction
-  id="serializable/a-key-that-was-not-there"
-  question="Ann finds no bookings between 9:00 and 12:00. Bob then books 11:00. Can Ann still book 10:00 and commit?"
-  choices={[
+export const insertIntoGap: PredictionDeclaration = {
+  id: 'serializable/a-key-that-was-not-there',
+  question:
+    'Ann finds no bookings between 9:00 and 12:00. Bob then books 11:00. Can Ann still book 10:00 and commit?',
+  choices: [
     {
       id: 'commits',
       text: 'Yes: her scan returned no keys, so none of them changed.',
@@ -30,7 +27,7 @@ const answer = () => (made.state.result === 'refused' ? 'refused' : 'commits');
       text: 'No: 11:00 is in the range that she read.',
       why: 'The read set covers the whole range, including the gaps, and the new key falls in a gap.',
     },
-  ]}
-  {answer}
-  onsee={() => showRun(validation.id, made.history)}
-/>
+  ],
+  answer: state.result === 'refused' ? 'refused' : 'commits',
+  see: linkToRun(validation.id, history),
+};

@@ -1,6 +1,0 @@
-// The worker that runs the reader's code for the room-booking exercise.
-
-import { serve } from '../../../kit/runner/serve.ts';
-import { harness } from './book-room-harness.ts';
-
-serve(harness);

@@ -1,6 +1,0 @@
-// The worker that runs the reader's code for the write skew exercise.
-
-import { serve } from '../../../kit/runner/serve.ts';
-import { harness } from './keep-one-harness.ts';
-
-serve(harness);
