@@ -1,20 +1,27 @@
-<script lang="ts" generics="T extends string">
-// A labeled drop-down list, for a setting whose options do not fit in a RadioRow.
+<script lang="ts" generics="T extends string | number">
+// A labeled menu, for a setting with too many values for a RadioRow.
 interface Props {
   label: string;
   options: readonly T[];
+  /** A value that is not among the options, as from a share link, is added to them. */
   value: T;
   /** Returns the text of an option. Defaults to the option itself. */
   textOf?: (option: T) => string;
   onchoose: (value: T) => void;
 }
 let { label, options, value, textOf = String, onchoose }: Props = $props();
+
+const shown = $derived(options.includes(value) ? options : [...options, value]);
 </script>
 
 <label class="ui-field">
   {label}
-  <select class="control" {value} onchange={(event) => onchoose(event.currentTarget.value as T)}>
-    {#each options as option (option)}<option value={option}>{textOf(option)}</option>{/each}
+  <select
+    class="control"
+    {value}
+    onchange={({ currentTarget }) => onchoose(shown[currentTarget.selectedIndex] as T)}
+  >
+    {#each shown as option (option)}<option value={option}>{textOf(option)}</option>{/each}
   </select>
 </label>
 

@@ -1,0 +1,49 @@
+<script lang="ts">
+// Horizontal bars on one scale, which compare the cost of the same work done in different ways.
+import { cssPercent, grouped } from '../ui/format.ts';
+
+interface Props {
+  /** A bar without a count is empty. A step highlights a bar by its `part`. */
+  bars: readonly { name: string; count: number | undefined; part: string }[];
+  unit: string;
+  /** The count that fills a bar. */
+  max: number;
+}
+let { bars, unit, max }: Props = $props();
+</script>
+
+<p class="ui-note">{unit}</p>
+<dl>
+  {#each bars as { name, count, part } (part)}
+    <dt>{name}</dt>
+    <dd data-part={part}>
+      <b class="ui-mono">{count === undefined ? '' : grouped(count)}</b>
+      <span><i style:width={count ? `max(2px, ${cssPercent(count, max)})` : 0}></i></span>
+    </dd>
+  {/each}
+</dl>
+
+<style>
+dl {
+  display: grid;
+  grid-template-columns: auto 1fr;
+  gap: var(--space-1) var(--space-2);
+  font-size: var(--text-label);
+}
+
+dd {
+  display: grid;
+  grid-template-columns: 3.25rem 1fr;
+  gap: var(--space-2);
+  text-align: end;
+}
+
+span {
+  display: flex;
+  background: var(--band);
+}
+
+i {
+  background: var(--ink-soft);
+}
+</style>

@@ -1,0 +1,19 @@
+// A template tag for captions that mix text with code, concepts or byte fields:
+//
+//     sentence`The get of ${code(key)} reads ${count} blocks.`
+
+import type { Caption, CaptionPart } from './caption.ts';
+
+export function sentence(
+  texts: TemplateStringsArray,
+  ...values: readonly (number | CaptionPart | Caption)[]
+): Caption {
+  return texts
+    .flatMap((text, index) => [text, values[index] ?? ''].flat())
+    .map((part) => (typeof part === 'number' ? String(part) : part))
+    .filter((part) => part !== '');
+}
+
+export function code(text: string): CaptionPart {
+  return { code: text };
+}

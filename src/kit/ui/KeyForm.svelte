@@ -1,0 +1,37 @@
+<script lang="ts">
+// A field for a key of printable ASCII characters, with a button that submits it.
+interface Props {
+  /** The button's label. */
+  verb: string;
+  maxlength: number;
+  placeholder: string;
+  disabled?: boolean;
+  onkey: (key: string) => void;
+}
+let { verb, maxlength, placeholder, disabled = false, onkey }: Props = $props();
+
+let typed = $state('');
+
+function onsubmit(event: SubmitEvent): void {
+  event.preventDefault();
+  if (typed !== '') onkey(typed);
+}
+</script>
+
+<form class="ui-row" {onsubmit}>
+  <label class="ui-field">
+    Any key
+    <input
+      class="control control-mono"
+      size="13"
+      pattern="[ -~]+"
+      autocomplete="off"
+      autocapitalize="off"
+      spellcheck="false"
+      {maxlength}
+      {placeholder}
+      bind:value={typed}
+    />
+  </label>
+  <button class="action" {disabled}>{verb}</button>
+</form>
