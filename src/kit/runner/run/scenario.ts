@@ -6,6 +6,7 @@ import type { Mark, Scenario } from '../../play/scenario.ts';
 import { type FilesState, NO_FILES, projectFiles } from '../../worlds/projections/files.ts';
 import type { ProgramEvent, RecordedRun } from '../recorded-run.ts';
 import { caption } from './captions.ts';
+import { narrate } from './story.ts';
 
 /** An event, and the line of the reader's code that caused it. */
 export type RunEvent = (EngineEvent | ProgramEvent) & { readonly line?: number };
@@ -52,6 +53,7 @@ export function scenarioOf(run: RecordedRun): Scenario<Trace, Replay, RunState, 
     },
     project,
     opening: ['An empty disk, and your program.'],
+    narrate,
     caption,
     mark,
     label: () => 'Replay',

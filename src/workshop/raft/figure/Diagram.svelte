@@ -55,7 +55,9 @@ $effect(() => {
   }
   const belowPx = isEnd ? BELOW_PART_AT_END * heightPx : BELOW_PX;
   const { top } = current.getBoundingClientRect();
-  scroller.scrollTop += top + belowPx - scroller.getBoundingClientRect().bottom;
+  // Rectangles are in pixels of the viewport, and `scrollTop` is in those of the zoomed figure.
+  const aboveBottomPx = scroller.getBoundingClientRect().bottom - top;
+  scroller.scrollTop += belowPx - aboveBottomPx / (scroller.currentCSSZoom ?? 1);
 });
 
 /** Moves the cursor to a clicked event. The playback controls do the same by keyboard. */

@@ -4,10 +4,21 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { keySteps, type Passage, type StepDrafts } from '../../../kit/play/steps.ts';
 import type { Replay } from '../judge/replay.ts';
 import type { ClusterEvent } from '../sim/events.ts';
 import { captionOf } from './captions.ts';
 import { initialServers, type Servers, serversAfter } from './frames.ts';
+
+/** The events that a summary prefers, if the judge has too few remarks. */
+const WEIGHTS: Partial<Record<ClusterEvent['type'], number>> = {
+  crash: 2,
+  leads: 2,
+  return: 1,
+  call: 1,
+};
+const EVIDENCE_WEIGHT = 3;
+const NOTE_WEIGHT = 4;
 
 type ReplayEvent = ClusterEvent | { readonly type: 'verdict' };
 type Play = { readonly do: 'replay' };
@@ -20,6 +31,19 @@ export function scenarioOf(replay: Replay): Scenario<Trace, Play, Servers, Repla
     if (event.type === 'verdict') return [replay.message];
     const note = notes.get(index);
     return [...captionOf(event, servers), ...(note ? [` ${note}`] : [])];
+  }
+
+  /** The judge's remarks tell the story, and the one on the divergence is always among them. */
+  function narrate(passage: Passage<Play, Servers, ReplayEvent>): StepDrafts {
+    const steps = keySteps(passage, (entry) => {
+      const { event, index } = entry;
+      if (event.type === 'verdict') return undefined;
+      const note = notes.get(index);
+      if (note) return { caption: note, weight: NOTE_WEIGHT + Number(index === replay.divergence) };
+      const weight = replay.evidence.includes(index) ? EVIDENCE_WEIGHT : WEIGHTS[event.type];
+      return weight ? { caption: captionOf(event, passage.stateAfter(entry)), weight } : undefined;
+    });
+    return [...steps, { caption: replay.message }];
   }
 
   function mark({ event, index }: Recorded<ReplayEvent>): Mark | undefined {
@@ -48,6 +72,7 @@ export function scenarioOf(replay: Replay): Scenario<Trace, Play, Servers, Repla
         ? 'Every message that arrives is shown. Most of the lost messages are not.'
         : 'Messages that only repeat earlier ones are not shown.',
     ],
+    narrate,
     caption,
     mark,
     label: () => 'Replay',

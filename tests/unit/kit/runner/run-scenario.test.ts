@@ -39,6 +39,17 @@ test('a store that never syncs: the figure opens at the power cut and ends with 
   ]);
 });
 
+test('the run is summarized as the write, the fault, the damage and the verdict', async () => {
+  const player = await playerOf(4, 'solutions/03-checksums');
+  player.seek(0);
+  expect(player.stepsAhead().map(({ caption }) => captionText(caption))).toEqual([
+    'put("bo", "2000") appends 22 bytes to log. They are volatile.',
+    'The power fails. The directory was not synced, so log may be lost.',
+    'The file log is lost because its name was not synced.',
+    expect.stringContaining('After the power cut, get("bo") returns undefined.'),
+  ]);
+});
+
 test('a store that reads incorrectly: the figure opens at the line of the last read', async () => {
   const player = await playerOf(1, 'start');
   expect(player.cursor).toBe(player.length - 1);

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import { describeReplay } from '../../../../src/workshop/raft/figure/describe.ts';
 import { lanesOf, outagesOf, rowsOf } from '../../../../src/workshop/raft/figure/diagram.ts';
 import { isLeader } from '../../../../src/workshop/raft/figure/frames.ts';
@@ -84,4 +85,16 @@ test('a restart keeps only the saved state, and the last step is the verdict', (
   expect(steps[2]?.caption).toBe('S1 sends ping to S2. A note.');
   expect(steps.at(-1)?.caption).toBe('It fails.');
   expect(focusOf(REPLAY, steps.length)).toBe(REPLAY.divergence);
+});
+
+test('the replay is summarized by its remarks and key events, and ends on the verdict', () => {
+  const player = new Player(scenarioOf(REPLAY));
+  player.seek(0);
+  const sentences = player.stepsAhead().map(({ caption }) => captionText(caption));
+  expect(sentences).toEqual([
+    'S1 becomes the leader of term 1.',
+    'A note.',
+    'S1 crashes. Its variables and timers are lost.',
+    'It fails.',
+  ]);
 });
