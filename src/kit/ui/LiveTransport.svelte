@@ -3,38 +3,24 @@
 // covers a moving window of time instead of a fixed list of events.
 
 import type { Mark } from '../draw/cluster/chart.ts';
-import Icon from './Icon.svelte';
-
-interface Playback {
-  readonly playing: boolean;
-  readonly speed: number;
-  readonly frame: { readonly atTicks: number };
-  readonly timeline: { readonly frames: readonly { readonly atTicks: number }[] };
-  play(): void;
-  pause(): void;
-  changeSpeed(): void;
-  /** Shows a frame of the timeline. */
-  scrub(index: number): void;
-  /** Moves the run to the displayed frame. */
-  settle(): unknown;
-}
+import type { LivePlayback } from '../play/live-playback.svelte.ts';
+import Icon, { type IconName } from './Icon.svelte';
 
 interface Props {
-  player: Playback;
+  player: LivePlayback;
   /** The time between two frames of the timeline. */
   sampleTicks: number;
   actions: readonly Mark[];
-  /** The index of the displayed frame in the player's timeline. */
-  index: number;
   onreset: () => void;
   onshare?: () => void;
 }
-let { player, sampleTicks, actions, index, onreset, onshare }: Props = $props();
+let { player, sampleTicks, actions, onreset, onshare }: Props = $props();
 
 /** Waiting lets repeated arrow keys share one replay. */
 const SETTLE_MS = 250;
 const SECOND_TICKS = 1_000_000;
 
+const index = $derived(player.index);
 const frames = $derived(player.timeline.frames);
 const last = $derived(Math.max(frames.length - 1, 1));
 /** During playback the counter follows the samples, so that it stays readable. */
@@ -66,24 +52,23 @@ function rewind(): void {
 }
 </script>
 
+{#snippet button(text: string, icon: IconName, onclick: () => void, attributes = {})}
+  <button class="transport-button" type="button" {onclick} {...attributes}>
+    <Icon name={icon} size={18} />{text}
+  </button>
+{/snippet}
+
 <div class="transport" role="group" aria-label="Playback">
-  <div class="transport-keys">
-    <button class="transport-button" type="button" onclick={rewind}>
-      <Icon name="back" size={20} />Rewind
-    </button>
-    <button
-      class="transport-button"
-      type="button"
-      data-primary
-      data-control="play"
-      onclick={() => (player.playing ? player.pause() : player.play())}
-    >
-      <Icon name={player.playing ? 'pause' : 'play'} size={20} />{player.playing ? 'Pause' : 'Play'}
-    </button>
-    <button class="transport-button" type="button" onclick={() => player.changeSpeed()}>
-      <b>{player.speed === 0.5 ? '½' : player.speed}×</b>Speed
-    </button>
-  </div>
+  {@render button('Rewind', 'back', rewind)}
+  {@render button(
+    player.playing ? 'Pause' : 'Play',
+    player.playing ? 'pause' : 'play',
+    () => (player.playing ? player.pause() : player.play()),
+    { 'data-control': 'play' },
+  )}
+  <button class="transport-button" type="button" onclick={() => player.changeSpeed()}>
+    <b>{player.speed === 0.5 ? '½' : player.speed}×</b>Speed
+  </button>
   <div class="scrubber">
     <span class="scrubber-past" style:width="{(100 * index) / last}%"></span>
     {#each marks as { at, name }, place (place)}
@@ -103,21 +88,10 @@ function rewind(): void {
     />
   </div>
   <span class="transport-count" style:--digits="6ch"><b>{seconds}</b> s</span>
-  <div class="transport-tools">
-    <button class="transport-button" type="button" onclick={onreset}>
-      <Icon name="restart" size={20} />Start over
-    </button>
-    {#if onshare}
-      <button
-        class="transport-button"
-        type="button"
-        aria-label="Share a link to this moment"
-        onclick={onshare}
-      >
-        <Icon name="share" size={20} />Share
-      </button>
-    {/if}
-  </div>
+  {@render button('Start over', 'restart', onreset)}
+  {#if onshare}
+    {@render button('Share', 'share', onshare, { 'aria-label': 'Share a link to this moment' })}
+  {/if}
 </div>
 
 <style>
@@ -126,20 +100,24 @@ function rewind(): void {
 }
 
 .transport-button b {
-  font-family: var(--font-mono);
-  font-size: var(--text-ui);
-  font-weight: 400;
-  line-height: 20px;
+  font: var(--text-ui) / 18px var(--font-mono);
 }
 
-/* These five buttons fit in one row even on a small phone. */
+/* On a phone, the scrubber and the time have a row of their own. */
 @container figure (width < 40rem) {
-  .transport-keys {
-    grid-area: 2 / 1;
+  .transport {
+    flex-wrap: wrap;
+    justify-content: space-around;
   }
 
-  .transport-tools {
-    grid-area: 2 / 2;
+  .scrubber {
+    flex-basis: calc(100% - 7rem);
+    order: -1;
+  }
+
+  .transport-count {
+    order: -1;
+    padding-inline-end: var(--space-3);
   }
 }
 </style>

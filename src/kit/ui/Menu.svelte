@@ -1,24 +1,88 @@
+<script lang="ts" module>
+export interface MenuItem {
+  readonly label: string;
+  readonly isFault?: boolean;
+  /** An action, which also closes the menu, or the items of a submenu. */
+  readonly choice: (() => void) | readonly MenuItem[];
+}
+
+export function powerItem(isUp: boolean, toggle: () => void): MenuItem {
+  return { label: isUp ? 'Pull the plug' : 'Start it', isFault: isUp, choice: toggle };
+}
+
+/** Returns a submenu with an item for the cable to each peer. */
+export function cablesItem(
+  cables: readonly { name: string; isCut: boolean; toggle: () => void }[],
+): MenuItem {
+  return {
+    label: cables.some(({ isCut }) => isCut) ? 'Cables…' : 'Cut a cable…',
+    isFault: true,
+    choice: cables.map(({ name, isCut, toggle }) => ({
+      label: `${isCut ? 'Reconnect' : 'Cut from'} ${name}`,
+      isFault: !isCut,
+      choice: toggle,
+    })),
+  };
+}
+</script>
+
 <script lang="ts">
-// A small panel of actions, drawn over the cluster map next to a machine.
-import type { Snippet } from 'svelte';
+// A small panel of actions, drawn inside a `.machine-map` next to a machine. Escape or a press
+// elsewhere closes it.
+import { on } from 'svelte/events';
 import { type Place, ROWS } from '../draw/cluster/layout.ts';
 
 interface Props {
   title: string;
+  /** The machine that the menu belongs to. */
+  node: number;
   place: Place;
+  items: readonly MenuItem[];
   /** Set if the focus should move into the panel. */
-  takesFocus: boolean;
+  takesFocus?: boolean;
   onclose: () => void;
-  children: Snippet;
 }
-let { title, place, takesFocus, onclose, children }: Props = $props();
+let { title, node, place, items, takesFocus = true, onclose }: Props = $props();
+
+let panel: HTMLElement;
+let submenu: readonly MenuItem[] | undefined = $state.raw();
 
 const isAbove = $derived(place.tier === 'storage');
+const map = () => panel.closest('.machine-map') as HTMLElement;
 
-function focusFirst(panel: HTMLElement): void {
+$effect(() => {
+  void submenu;
   if (takesFocus) panel.querySelector<HTMLElement>('.action')?.focus({ preventScroll: true });
+});
+
+$effect(() =>
+  on(map(), 'keydown', (event) => {
+    if (event.key !== 'Escape') return;
+    event.preventDefault();
+    close();
+  }),
+);
+
+/** Closes the menu, and returns the focus to its machine. */
+export function close(): void {
+  if (map().contains(document.activeElement))
+    map().querySelector<HTMLElement>(`[data-machine="${node}"]`)?.focus({ preventScroll: true });
+  onclose();
+}
+
+function choose({ choice }: MenuItem): void {
+  if (typeof choice === 'function') {
+    choice();
+    close();
+  } else submenu = choice;
+}
+
+function onpointerdown({ target }: PointerEvent): void {
+  if (!(target as Element).closest?.('.menu, .machine')) onclose();
 }
 </script>
+
+<svelte:window {onpointerdown} />
 
 <div
   class="menu"
@@ -27,11 +91,22 @@ function focusFirst(panel: HTMLElement): void {
   aria-label={title}
   style:--x="{place.x}cqw"
   style:--y={isAbove ? ROWS.storage.top - 18 : ROWS[place.tier].bottom + 10}
-  {@attach focusFirst}
+  bind:this={panel}
 >
-  <p>{title}</p>
-  <div class="actions">{@render children()}</div>
-  <button class="close" type="button" aria-label="Close" onclick={onclose}>×</button>
+  <p class="ui-row">{title}</p>
+  <div class="ui-row">
+    {#each submenu ?? items as item, index (index)}
+      <button
+        class="action"
+        type="button"
+        data-kind={item.isFault ? 'fault' : undefined}
+        onclick={() => choose(item)}
+      >
+        {item.label}
+      </button>
+    {/each}
+  </div>
+  <button class="close" type="button" aria-label="Close" onclick={close}>×</button>
 </div>
 
 <style>
@@ -41,7 +116,6 @@ function focusFirst(panel: HTMLElement): void {
   top: calc(var(--y) * var(--unit));
   left: clamp(0px, var(--x) - var(--width) / 2, 100cqw - var(--width));
   z-index: 4;
-  box-sizing: border-box;
   width: var(--width);
   padding: 0 var(--space-2) var(--space-2);
   background: var(--surface);
@@ -55,27 +129,19 @@ function focusFirst(panel: HTMLElement): void {
 }
 
 p {
-  display: flex;
-  align-items: center;
   min-height: var(--target);
-  margin: 0 var(--target) 0 0;
+  margin-inline-end: var(--target);
   font-weight: 600;
   line-height: 1.2;
 }
 
-.actions {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 6px;
-}
-
-.actions :global(.action) {
+.action {
   flex: 1 0 40%;
   justify-content: center;
   padding-inline: var(--space-1);
 }
 
-.actions :global(.action[data-kind='fault']) {
+.action[data-kind='fault'] {
   padding-inline-start: var(--space-4);
 }
 

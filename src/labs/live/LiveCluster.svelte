@@ -24,6 +24,7 @@ import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import { moneyIn, type TransactionName } from '../../kit/worlds/database/state.ts';
 import Icon from '../../kit/ui/Icon.svelte';
 import Lazy from '../../kit/ui/Lazy.svelte';
+import { CaptionPacer } from '../../kit/play/caption-pacer.ts';
 import { figureOfLink, reveal } from '../../kit/play/link-figure.ts';
 import IncidentAlert from './incidents/IncidentAlert.svelte';
 import { INCIDENTS } from './incidents/incidents.ts';
@@ -43,6 +44,7 @@ const SETUPS: readonly LiveSetup[] = [SANDBOX, ...INCIDENTS.map(({ setup }) => s
 
 const uid = $props.id();
 const player = new LivePlayer(takeOpening());
+const pacer = new CaptionPacer();
 const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
 /** A press on Play before hydration is replayed afterward, and must not pause the cluster. */
 const isPlayQueued =
@@ -68,19 +70,16 @@ const isSampled = $derived(
 const database = $derived(isSampled ? run.sampledState : frame.state);
 const commits = $derived(database.ended.committed);
 const samples = $derived(player.timeline.samples);
-const index = $derived(
-  Math.max(
-    samples.findLastIndex(({ atTicks }) => atTicks <= frame.atTicks),
-    0,
-  ),
-);
 const actions = $derived(run.history.actions);
 const marks = $derived(
   actions.map(({ atTicks, action }) => ({ atTicks, name: actionName(action) })),
 );
-/** The caption follows the state, so frames without an event do not recompute it. */
+/** The condition follows the state, so frames without an event or a sample do not recompute it. */
+const condition = $derived(
+  narrate({ state: database, atTicks: untrack(() => frame.atTicks) }, setup, actions, samples),
+);
 const caption = $derived(
-  narrate({ state: database, atTicks: untrack(() => frame.atTicks) }, setup, actions),
+  pacer.pace(condition, frame.atTicks / setup.ticksPerMs, player.playing, actions),
 );
 
 $effect(() => {
@@ -91,20 +90,12 @@ $effect(() => {
 });
 
 onMount(() => {
-  const seen = new IntersectionObserver((all) =>
-    player.setVisible(all.at(-1)?.isIntersecting ?? true),
-  );
-  seen.observe(root);
-  Object.assign(root, { ferrisLive: player });
   void openLink().then((isLinked) => {
     ready = true;
     const startsItself = !isLinked || document.documentElement.hasAttribute('data-alone');
     if (startsItself && !isPlayQueued && !reducedMotion.current) player.play();
   });
-  return () => {
-    seen.disconnect();
-    player.destroy();
-  };
+  return player.mount(root);
 });
 
 /** Shows the moment that the URL names. Returns false if the URL is not a link to this figure. */
@@ -218,7 +209,7 @@ function branchName({ history }: LiveMoment): string {
     </div>
   {/if}
   <!-- An incident's panel stays mounted during a close-up, because it tracks the reader's attempt. -->
-  <div class="live-body" class:has-incident={incident} hidden={closeup !== undefined}>
+  <div class="live-body" hidden={closeup !== undefined}>
     {#if !closeup}
       {#if incident}<div class="live-alert"><IncidentAlert {run} text={incident.alert} /></div>{/if}
       <p class="live-total">
@@ -226,7 +217,7 @@ function branchName({ history }: LiveMoment): string {
         <b>${moneyIn(database) ?? 0}</b>
         <span>after {commits.toLocaleString('en')} commits</span>
       </p>
-      <div class="live-actions"><LiveActions state={database} {setup} {act} /></div>
+      <LiveActions state={database} {setup} {act} />
       <div class="live-map">
         {#key setup}
           <LiveMap
@@ -243,7 +234,7 @@ function branchName({ history }: LiveMoment): string {
         {/key}
         <p class="live-hint">Select a server<span>, cut a cable</span> or drag a range.</p>
         {#if player.progress !== undefined}
-          <p class="live-overlay" role="status">
+          <p class="live-overlay ui-row ui-panel" role="status">
             Replaying <progress value={player.progress} aria-label="Replay"></progress>
           </p>
         {:else if !hasStarted && !sharedUrl}
@@ -263,9 +254,9 @@ function branchName({ history }: LiveMoment): string {
     {/if}
     {#if !closeup}
       <div class="live-chart">
-        <LiveChart {samples} {index} sampleTicks={setup.sampleTicks} actions={marks} />
+        <LiveChart {samples} index={player.index} sampleTicks={setup.sampleTicks} actions={marks} />
       </div>
-      <div class="live-tools">
+      <div class="live-tools ui-spread">
         <button
           class="action"
           type="button"
@@ -274,14 +265,15 @@ function branchName({ history }: LiveMoment): string {
         >
           Follow a transfer
         </button>
-        <label><input type="checkbox" bind:checked={showsHousekeeping} />Heartbeats</label>
+        <label class="ui-field">
+          <input type="checkbox" bind:checked={showsHousekeeping} />Heartbeats
+        </label>
       </div>
     {/if}
   </div>
   <div class="figure-controls">
     <LiveTransport
       {player}
-      {index}
       sampleTicks={setup.sampleTicks}
       actions={marks}
       onreset={() => startOver(setup)}

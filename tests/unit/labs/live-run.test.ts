@@ -4,6 +4,8 @@ import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { DATABASE_BEHAVIOR_VERSION, shareLink } from '../../../engine/index.ts';
 import { balanceAt } from '../../../src/kit/draw/cluster/balances.ts';
 import { cargoOf } from '../../../src/kit/draw/cluster/cargo.ts';
+import { throughputOf } from '../../../src/kit/draw/cluster/chart.ts';
+import { readingMs } from '../../../src/kit/play/pace.ts';
 import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
 import { moneyIn } from '../../../src/kit/worlds/database/state.ts';
 import { LINK_TICKS_MAX, liveLink, openLiveLink } from '../../../src/labs/live/run/live-link.ts';
@@ -30,8 +32,8 @@ const summary = ({ nowTicks, state, samples, entries }: LiveRun) => ({
   last: entries.at(-1),
 });
 
-const captionOf = ({ nowTicks, state, history }: LiveRun): string =>
-  narrate({ atTicks: nowTicks, state }, SANDBOX, history.actions);
+const captionOf = ({ nowTicks, state, history, samples }: LiveRun): string =>
+  narrate({ atTicks: nowTicks, state }, SANDBOX, history.actions, samples);
 
 /** Runs for a second, and returns the number of commits and their median latency. */
 function measure(run: LiveRun) {
@@ -157,16 +159,21 @@ describe('the player', () => {
 describe('the caption matches the run', () => {
   test('through a failover', () => {
     const run = started(kill(1));
-    const captions = new Set<string>();
-    for (let i = 0; i < 100; i++) {
-      captions.add(captionOf(run));
-      run.advance(10 * MS);
-    }
-    expect([...captions]).toEqual(
-      ['There is no leader', 'asks for votes', 'has won the election', 'is still $800'].map(
-        (text) => expect.stringContaining(text),
-      ),
+    const [outage, killedTicks] = [captionOf(run), run.nowTicks];
+    expect(outage).toBe(
+      'Leader A has crashed, so throughput falls to zero until the coordinators elect a new leader and the clients find it.',
     );
+    const rate = () => throughputOf(run.samples, SANDBOX.sampleTicks).at(-1) ?? 0;
+    const rates: number[] = [];
+    for (; captionOf(run) === outage; run.advance(5 * MS)) rates.push(rate());
+    expect(rates.at(-1)).toBe(0);
+    expect((run.nowTicks - killedTicks) / SANDBOX.ticksPerMs).toBeGreaterThan(readingMs([outage]));
+
+    const recovery = captionOf(run);
+    expect(recovery).toMatch(/^Transfers commit again under the new leader, [BC].* still \$800/);
+    expect(rate()).toBeGreaterThan(1);
+    run.advance(readingMs([recovery]) * SANDBOX.ticksPerMs);
+    expect(captionOf(run)).toBe(recovery);
   });
 
   test('without a majority, until everything is repaired', () => {

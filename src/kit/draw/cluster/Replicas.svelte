@@ -45,11 +45,15 @@ function onpointerdown(event: PointerEvent & { currentTarget: HTMLElement }, sta
   wasDragged = false;
 }
 
-function onpointermove({ clientX }: PointerEvent): void {
+function onpointermove({
+  clientX,
+  currentTarget,
+}: PointerEvent & { currentTarget: Element }): void {
   if (!drag || (!wasDragged && Math.abs(clientX - drag.fromPx) < DRAG_MIN_PX)) return;
   if (!wasDragged) onpick?.({ node, start: drag.start });
   wasDragged = true;
-  drag.byPx = clientX - drag.fromPx;
+  // Full screen zooms the figure, so a CSS pixel can be larger than a pixel of the viewport.
+  drag.byPx = (clientX - drag.fromPx) / (currentTarget.currentCSSZoom ?? 1);
 }
 
 function onpointerup({
@@ -181,7 +185,6 @@ function onclick({ detail }: MouseEvent, start: string, isPicked: boolean): void
 p {
   display: flex;
   justify-content: space-between;
-  margin: 0;
   padding-inline: 6%;
   border-radius: 3px;
   line-height: 1.25rem;

@@ -4,6 +4,7 @@
 //    instant: forward by running it, and backward by replaying the history in a new run.
 // 2. After a rewind, playback repeats the later actions. A new action starts a branch instead.
 
+import { LivePlayback } from '../../../kit/play/live-playback.svelte.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { Sample } from '../../../kit/worlds/database/meter.ts';
 import type { LiveMoment } from './live-link.ts';
@@ -18,15 +19,10 @@ export interface Timeline {
   readonly frames: readonly Frame[];
 }
 
-const SPEEDS = [1, 2, 4, 0.5];
 const BRANCHES_MAX = 4;
-/** A longer gap between frames slows playback down, so that a slow device can keep up. */
-const FRAME_MS_MAX = 50;
 
-export class LivePlayer {
+export class LivePlayer extends LivePlayback {
   run: ReactiveRun;
-  playing = $state(false);
-  speed = $state(1);
   /** The fraction of a replay that is done, while one is running. */
   progress: number | undefined = $state();
   /** The ends of the branches that the reader has left, newest first. */
@@ -34,18 +30,15 @@ export class LivePlayer {
   #preview: Frame | undefined = $state.raw();
   /** The timeline as it was before a rewind, until playback catches up with it. */
   #ahead: (Timeline & { readonly endTicks: number }) | undefined = $state.raw();
-  #isVisible = true;
-  #frameRequest: number | undefined;
-  #lastFrameMs: number | undefined;
   /** The replay in progress. A replay that is no longer the current one cancels itself. */
   #replay: { readonly toTicks: number; done?: Promise<void> } | undefined;
 
   constructor(run: ReactiveRun) {
+    super();
     this.run = $state.raw(run);
     this.#adopt(run);
   }
 
-  /** The instant to draw. */
   get frame(): Frame {
     const { run } = this;
     return this.#preview ?? { atTicks: run.nowTicks, state: run.state, transfers: run.transfers };
@@ -60,26 +53,6 @@ export class LivePlayer {
     return this.#ahead !== undefined;
   }
 
-  play(): void {
-    this.playing = true;
-    void this.settle().then(() => this.#schedule());
-  }
-
-  pause(): void {
-    this.playing = false;
-  }
-
-  changeSpeed(): void {
-    this.speed = SPEEDS[(SPEEDS.indexOf(this.speed) + 1) % SPEEDS.length] ?? 1;
-  }
-
-  /** Playback is suspended while the figure is off screen. */
-  setVisible(isVisible: boolean): void {
-    this.#isVisible = isVisible;
-    this.#schedule();
-  }
-
-  /** Shows a frame of the timeline without moving the machine. */
   scrub(index: number): void {
     const { timeline } = this;
     const frame = timeline.frames[index];
@@ -91,7 +64,6 @@ export class LivePlayer {
     this.#preview = frame;
   }
 
-  /** Resolves when the machine is at the displayed instant. */
   async settle(): Promise<void> {
     const toTicks = this.#preview?.atTicks;
     if (this.#replay === undefined && toTicks !== undefined) {
@@ -134,7 +106,6 @@ export class LivePlayer {
     this.#ahead = undefined;
     this.#moveTo(run, Math.max(moment?.atTicks ?? run.openTicks, run.startTicks));
     await this.settle();
-    this.#schedule();
   }
 
   #keepBranch(): void {
@@ -165,24 +136,12 @@ export class LivePlayer {
     this.run = run;
   }
 
-  #schedule(): void {
-    if (this.playing && this.#isVisible && this.#replay === undefined)
-      this.#frameRequest ??= requestAnimationFrame((nowMs) => this.#onFrame(nowMs));
-    else this.#lastFrameMs = undefined;
-  }
-
-  #onFrame(nowMs: number): void {
-    this.#frameRequest = undefined;
+  protected advance(elapsedMs: number): void {
     const { run } = this;
-    const elapsedMs = Math.min(nowMs - (this.#lastFrameMs ?? nowMs), FRAME_MS_MAX);
-    this.#lastFrameMs = nowMs;
-    if (this.playing && this.#replay === undefined) {
-      run.advance(elapsedMs * this.speed * run.setup.ticksPerMs);
-      run.publish();
-      if (this.#ahead !== undefined && run.nowTicks >= this.#ahead.endTicks)
-        this.#ahead = undefined;
-      if (run.isHalted) this.pause();
-    }
-    this.#schedule();
+    if (this.#replay !== undefined) return;
+    run.advance(elapsedMs * run.setup.ticksPerMs);
+    run.publish();
+    if (this.#ahead !== undefined && run.nowTicks >= this.#ahead.endTicks) this.#ahead = undefined;
+    if (run.isHalted) this.pause();
   }
 }

@@ -4,12 +4,11 @@
 // Network latencies are those of servers in different cities. They are long relative to the
 // election timeout, so one playback speed shows both a single message and a whole failover.
 
-import { FIRST_CLIENT, FIRST_STORAGE, type Random, TICKS_PER_MS } from '../../../kit/engine.ts';
+import { FIRST_CLIENT, FIRST_STORAGE, type Random } from '../../../kit/engine.ts';
 import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 import type { Transfer, TransferOrder } from '../../../kit/worlds/database/transfers.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import type { LiveSetup } from './setup.ts';
-
-const ms = (count: number): number => count * TICKS_PER_MS;
 
 const ACCOUNTS = 8;
 const RANGES = 4;

@@ -1,5 +1,6 @@
 <script lang="ts">
 // The actions that apply to the whole cluster.
+import LiveButton from '../../../kit/ui/LiveButton.svelte';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
@@ -18,34 +19,26 @@ const spare = $derived(unusedSpares(database, setup)[0]);
 const isBroken = $derived(repairs(database, setup).length > 0);
 </script>
 
-<!-- An unavailable button is not `disabled`, because it would lose the focus when it is pressed. -->
-<div class="live-buttons" role="group" aria-label="Actions">
-  <button
-    class="action kill"
-    type="button"
-    aria-disabled={leader === undefined}
-    onclick={() => leader && act(kill(leader))}
+<div class="live-actions" role="group" aria-label="Actions">
+  <!-- In an incident, killing the leader is only one of the possible remedies. -->
+  <LiveButton
+    data-primary={setup.hidesFaults ? undefined : ''}
+    isAvailable={leader !== undefined}
+    onpress={() => leader && act(kill(leader))}
   >
     Kill the leader
-  </button>
+  </LiveButton>
   {#if setup.spares?.length}
-    <button
-      class="action"
-      type="button"
-      aria-disabled={spare === undefined}
-      onclick={() => spare && act({ do: 'restart', node: spare })}
+    <LiveButton
+      isAvailable={spare !== undefined}
+      onpress={() => spare && act({ do: 'restart', node: spare })}
     >
       Add a server
-    </button>
+    </LiveButton>
   {/if}
   {#if !setup.hidesFaults}
-    <button
-      class="action"
-      type="button"
-      aria-disabled={!isBroken}
-      onclick={() => isBroken && act(...repairs(database, setup))}
-    >
+    <LiveButton isAvailable={isBroken} onpress={() => act(...repairs(database, setup))}>
       Repair all
-    </button>
+    </LiveButton>
   {/if}
 </div>

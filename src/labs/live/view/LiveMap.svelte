@@ -6,13 +6,14 @@ import { accountRanges } from '../../../kit/draw/cluster/balances.ts';
 import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
 import { accountName, machineName } from '../../../kit/draw/cluster/names.ts';
 import type { ReplicaName } from '../../../kit/draw/cluster/Replicas.svelte';
-import Menu from '../../../kit/ui/Menu.svelte';
+import Menu, { cablesItem, type MenuItem, powerItem } from '../../../kit/ui/Menu.svelte';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseState, TransactionName } from '../../../kit/worlds/database/state.ts';
+import { leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { Frame } from '../run/live-run.ts';
 import type { LiveSetup } from '../run/setup.ts';
-import { unusedSpares } from './faults.ts';
-import MachineActions from './MachineActions.svelte';
+import { hasSlowDisk, slowDisk, unusedSpares } from './faults.ts';
 
 interface Props {
   frame: Frame;
@@ -40,7 +41,7 @@ let {
 
 const SPLITS_MAX = 6;
 
-let root: HTMLElement;
+let openMenu: ReturnType<typeof Menu> | undefined = $state();
 let selected: number | undefined = $state();
 let picked: ReplicaName | undefined = $state.raw();
 
@@ -55,25 +56,49 @@ const pickedRange = $derived(
     ),
 );
 
-/** Closes the menu, and returns the focus to the machine that it belongs to. */
-function close(): void {
-  const node = selected ?? picked?.node;
-  if (root.contains(document.activeElement))
-    root.querySelector<HTMLElement>(`[data-machine="${node}"]`)?.focus({ preventScroll: true });
-  selected = undefined;
-  picked = undefined;
+const splits = $derived(
+  (pickedRange?.keys.slice(1, SPLITS_MAX + 1) ?? []).map((at) => ({
+    label: `Split before ${accountName(at)}`,
+    choice: () => administer({ admin: 'split', at }),
+  })),
+);
+
+function itemsOf(node: number): MenuItem[] {
+  const view = nodeOf(database.cluster, node) as NodeView;
+  const [isUp, isSlow] = [view.machine !== 'down', hasSlowDisk(view)];
+  const cables = peersOf(node).map((peer) => {
+    const isCut = database.cluster.network.severed.some(
+      (link) => link.includes(node) && link.includes(peer),
+    );
+    const toggle = () => act({ do: 'link', between: [node, peer], isCut: !isCut });
+    return { name: machineName(peer), isCut, toggle };
+  });
+  return [
+    powerItem(isUp, () => act({ do: isUp ? 'crash' : 'restart', node })),
+    {
+      label: isSlow ? 'Repair the disk' : 'Slow the disk',
+      isFault: !isSlow,
+      choice: () => act(isSlow ? { do: 'disk', node, fault: 'well' } : slowDisk(node)),
+    },
+    cablesItem(cables),
+    { label: 'Look inside', choice: () => onzoom(node) },
+  ];
 }
 
-function actAndClose(...actions: DatabaseAction[]): void {
-  act(...actions);
-  close();
+/** A storage server's cable to the leader comes first, because it is the one in use. */
+function peersOf(node: number): number[] {
+  const coordinators = database.coordinators.map((one) => one.node);
+  if (coordinators.includes(node))
+    return [...coordinators.filter((id) => id !== node), ...database.cluster.clients];
+  const leader = leadersOf(database.cluster)[0]?.id;
+  return coordinators.sort((a, b) => Number(b === leader) - Number(a === leader));
 }
 
 /** The request comes from a client that can reach every server, if there is one. */
 function administer(command: Extract<DatabaseAction, { do: 'command' }>['command']): void {
   const { clients, network } = database.cluster;
   const connected = clients.find((id) => !network.severed.some((link) => link.includes(id)));
-  actAndClose({ do: 'command', node: connected ?? clients[0] ?? 0, command });
+  act({ do: 'command', node: connected ?? clients[0] ?? 0, command });
 }
 
 function onselect(node: number): void {
@@ -89,68 +114,53 @@ function onpick(replica: ReplicaName | undefined): void {
 function onplace(to: number): void {
   if (picked)
     administer({ admin: 'move', key: pickedRange?.keys[0] ?? picked.start, from: picked.node, to });
-}
-
-function onpointerdown({ target }: PointerEvent): void {
-  if ((target as Element).closest?.('.menu, .machine')) return;
-  selected = undefined;
-  picked = undefined;
+  openMenu?.close();
 }
 </script>
 
-<svelte:window {onpointerdown} />
-
-<!-- svelte-ignore a11y_no_static_element_interactions (only hears Escape from the controls inside) -->
-<div bind:this={root} onkeydown={({ key }) => key === 'Escape' && close()}>
-  <ClusterMap
-    state={database}
-    traffic={frame.state}
-    nowTicks={frame.atTicks}
-    transfers={frame.transfers}
-    hidesFaults={setup.hidesFaults ?? false}
-    oncable={(between, isCut) => act({ do: 'link', between, isCut })}
-    reusesElements={isPlaying}
-    {storage}
-    {showsHousekeeping}
-    {isStill}
-    {selected}
-    {picked}
-    {onselect}
-    {onpick}
-    {onplace}
-    {onfollow}
-  >
-    {#snippet menu(place)}
-      {#if selected !== undefined}
-        {@const node = selected}
-        {#key node}
-          <Menu
-            title="{place.tier === 'storage' ? 'Storage server' : 'Coordinator'} {machineName(
-              node,
-            )}"
-            {place}
-            takesFocus
-            onclose={close}
-          >
-            <MachineActions {node} state={database} act={actAndClose} onzoom={() => onzoom(node)} />
-          </Menu>
-        {/key}
-      {:else if pickedRange}
+<ClusterMap
+  state={database}
+  traffic={frame.state}
+  nowTicks={frame.atTicks}
+  transfers={frame.transfers}
+  hidesFaults={setup.hidesFaults ?? false}
+  oncable={(between, isCut) => act({ do: 'link', between, isCut })}
+  reusesElements={isPlaying}
+  {storage}
+  {showsHousekeeping}
+  {isStill}
+  {selected}
+  {picked}
+  {onselect}
+  {onpick}
+  {onplace}
+  {onfollow}
+>
+  {#snippet menu(place)}
+    {@const onclose = () => onpick(undefined)}
+    {#if selected !== undefined}
+      {@const kind = place.tier === 'storage' ? 'Storage server' : 'Coordinator'}
+      {#key selected}
         <Menu
-          title="Move {pickedRange.name} to an empty slot{pickedRange.keys.length > 1
-            ? ', or split the range'
-            : ''}"
+          title="{kind} {machineName(selected)}"
+          node={selected}
           {place}
-          takesFocus={false}
-          onclose={close}
-        >
-          {#each pickedRange.keys.slice(1, SPLITS_MAX + 1) as at (at)}
-            <button class="action" type="button" onclick={() => administer({ admin: 'split', at })}>
-              Split before {accountName(at)}
-            </button>
-          {/each}
-        </Menu>
-      {/if}
-    {/snippet}
-  </ClusterMap>
-</div>
+          items={itemsOf(selected)}
+          {onclose}
+        />
+      {/key}
+    {:else if picked && pickedRange}
+      <Menu
+        title="Move {pickedRange.name} to an empty slot{splits.length > 0
+          ? ', or split the range'
+          : ''}"
+        node={picked.node}
+        {place}
+        items={splits}
+        takesFocus={false}
+        {onclose}
+        bind:this={openMenu}
+      />
+    {/if}
+  {/snippet}
+</ClusterMap>

@@ -4,11 +4,13 @@
 import { type AccountRange, accountRanges } from '../../../kit/draw/cluster/balances.ts';
 import { machineName } from '../../../kit/draw/cluster/names.ts';
 import { isClient } from '../../../kit/draw/nodes.ts';
-import { TICKS_PER_MS } from '../../../kit/engine.ts';
+import { listText } from '../../../kit/ui/format.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { Sample } from '../../../kit/worlds/database/meter.ts';
 import { type DatabaseState, moneyIn } from '../../../kit/worlds/database/state.ts';
 import { leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import type { Frame, TimedAction } from '../run/live-run.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { hasSlowDisk, unusedSpares } from './faults.ts';
@@ -16,6 +18,7 @@ import { hasSlowDisk, unusedSpares } from './faults.ts';
 interface Situation {
   readonly state: DatabaseState;
   readonly nowTicks: number;
+  readonly samples: readonly Sample[];
   readonly coordinators: readonly NodeView[];
   readonly storage: readonly NodeView[];
   readonly leader: NodeView | undefined;
@@ -28,17 +31,17 @@ interface Situation {
 type Rule = (situation: Situation) => string | undefined;
 
 /** How long an action or an election remains the subject of the caption. */
-const RECENT_TICKS = 700 * TICKS_PER_MS;
+const RECENT_TICKS = ms(700);
 
 const isDown = ({ machine }: NodeView): boolean => machine === 'down';
-const LIST = new Intl.ListFormat('en');
 const names = (nodes: readonly NodeView[]): string =>
-  LIST.format(nodes.map(({ id }) => machineName(id)));
+  listText(nodes.map(({ id }) => machineName(id)));
 
 export function narrate(
   frame: Omit<Frame, 'transfers'>,
   setup: LiveSetup,
   actions: readonly TimedAction[],
+  samples: readonly Sample[],
 ): string {
   const { state, atTicks: nowTicks } = frame;
   const { cluster } = state;
@@ -50,6 +53,7 @@ export function narrate(
   const situation: Situation = {
     state,
     nowTicks,
+    samples,
     coordinators: state.coordinators.map(viewOf),
     storage: state.storage.map(viewOf).filter(({ id }) => !unused.includes(id)),
     leader: leadersOf(cluster)[0],
@@ -76,16 +80,20 @@ const noMajority: Rule = ({ coordinators, state }) => {
   return `${names(down)} are off, so there is no majority and nothing can commit. The bank stops instead of risking its $${moneyIn(state)}. Select a coordinator to start it again.`;
 };
 
-const noLeader: Rule = ({ coordinators, leader, isCut }) => {
+const noLeader: Rule = ({ state, coordinators, leader, isCut }) => {
   if (leader !== undefined) return undefined;
   const up = coordinators.filter((node) => !isDown(node));
   if (up.length > 1 && up.every((a) => up.every((b) => a === b || isCut(a.id, b.id))))
     return 'No two coordinators can reach each other, so none can win a majority of the votes. Transfers wait until you reconnect a cable.';
-  const candidate = up.find(({ role }) => role !== 'follower');
-  if (candidate !== undefined)
-    return `${machineName(candidate.id)} has timed out and asks for votes. It needs a majority, and a coordinator votes only for a log that is at least as current as its own.`;
-  return `There is no leader, so transfers wait. The election timers of ${names(up)} are running down, and the first to expire starts an election.`;
+  return failover(coordinators, state.cluster.terms.findLast((term) => term.leader !== 0)?.leader);
 };
+
+/** One sentence covers the whole outage, because each phase of an election is too short to read. */
+function failover(coordinators: readonly NodeView[], former: number | undefined): string {
+  const crashed = coordinators.find((node) => node.id === former && isDown(node));
+  const cause = crashed ? `Leader ${machineName(crashed.id)} has crashed` : 'The leader was lost';
+  return `${cause}, so throughput falls to zero until the coordinators elect a new leader and the clients find it.`;
+}
 
 const cutOff: Rule = ({ coordinators, leader, isCut }) => {
   if (leader === undefined) return undefined;
@@ -115,18 +123,17 @@ const copying: Rule = ({ ranges, storage }) => {
   return undefined;
 };
 
-const newLeader: Rule = ({ state, leader, nowTicks, recent }) => {
-  const term = state.cluster.terms.findLast((one) => one.leader !== 0);
+const newLeader: Rule = ({ state, coordinators, leader, nowTicks, samples, recent }) => {
+  const [term, previous] = state.cluster.terms.filter((one) => one.leader !== 0).reverse();
   const sinceTicks = term?.leaderFromTicks ?? 0;
-  if (leader === undefined || term === state.cluster.terms.find((one) => one.leader !== 0))
-    return undefined;
+  if (leader === undefined || previous === undefined) return undefined;
   if (nowTicks > sinceTicks + 2 * RECENT_TICKS || recent?.do === 'restart') return undefined;
-  const name = machineName(leader.id);
-  const hasCommitted = state.log.some((one) => one.atTicks > sinceTicks && one.writes.length > 0);
-  if (!hasCommitted)
-    return `${name} has won the election, and its log has every committed transfer. Clients and storage servers must now find it, by a closed connection or a timeout.`;
+  // The chart counts a commit only when the client has its response and the sample has ended.
+  const isCharted = ({ atTicks, committed }: Sample): boolean =>
+    committed > 0 && sinceTicks < atTicks && atTicks <= nowTicks;
+  if (!samples.some(isCharted)) return failover(coordinators, previous.leader);
   if (recent !== undefined && recent.do !== 'crash') return undefined;
-  return `Transfers commit again under the new leader, ${name}. The chart shows the outage, but the total is still $${moneyIn(state)}: no transfer was lost or applied twice.`;
+  return `Transfers commit again under the new leader, ${machineName(leader.id)}, and the total is still $${moneyIn(state)}: no transfer was lost or applied twice.`;
 };
 
 const changed: Rule = ({ recent, storage, ranges }) => {

@@ -5,15 +5,17 @@ import { onMount } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
 import LiveChart from '../../../kit/draw/cluster/LiveChart.svelte';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
+import { CaptionPacer } from '../../../kit/play/caption-pacer.ts';
 import Icon from '../../../kit/ui/Icon.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
+import LiveButton from '../../../kit/ui/LiveButton.svelte';
 import LiveTransport from '../../../kit/ui/LiveTransport.svelte';
 import type { Replay } from '../judge/replay.ts';
 import { savedRaftCode } from '../saved-code.ts';
 import { type CodeChoice, choicesOf, SOLUTIONS } from './code-choices.ts';
 import { connect } from './run/connection.ts';
 import type { Poster } from './run/poster.ts';
-import { RaftPlayer } from './run/raft-player.svelte.ts';
+import { RaftPlayer, SLOWDOWN } from './run/raft-player.svelte.ts';
 import { type Action, SAMPLE_MS } from './run/setup.ts';
 import ConsoleOutput from './view/ConsoleOutput.svelte';
 import EndingPanel from './view/EndingPanel.svelte';
@@ -31,6 +33,7 @@ const SAMPLE_TICKS = SAMPLE_MS * TICKS_PER_MS;
 const POSTER_CHOICE = SOLUTIONS[0] as CodeChoice;
 
 const uid = $props.id();
+const pacer = new CaptionPacer();
 const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
 
 let root = $state() as HTMLElement;
@@ -51,35 +54,24 @@ const player = new RaftPlayer(poster, chosenCode, connect);
 const atTicks = $derived(player.frame.atTicks);
 const view = $derived(player.frame.view);
 const samples = $derived(player.timeline.frames);
-const index = $derived(
-  Math.max(
-    samples.findLastIndex((sample) => sample.atTicks <= atTicks),
-    0,
-  ),
-);
 const replay = $derived(player.ending?.replay);
 const isBroken = $derived(view.severed.length > 0 || view.servers.some(({ isUp }) => !isUp));
-const caption = $derived.by(() => {
+const condition = $derived.by(() => {
   if (player.phase !== 'poster') return narrate(view);
   const next = choice === POSTER_CHOICE ? 'it' : choice.name;
   return `The map shows ${POSTER_CHOICE.name}. Press Start to run ${next} on ${view.servers.length} servers, or begin by killing the leader.`;
 });
 
+const nowMs = $derived((SLOWDOWN * atTicks) / TICKS_PER_MS);
+const caption = $derived(pacer.pace(condition, nowMs, player.playing, player.marks));
+
 onMount(() => {
-  const seen = new IntersectionObserver((all) =>
-    player.setVisible(all.at(-1)?.isIntersecting ?? true),
-  );
-  seen.observe(root);
-  Object.assign(root, { ferrisLive: player });
   choicesLoaded = savedRaftCode().then((saved) => {
     choices = choicesOf(saved);
     if (choice === POSTER_CHOICE) choice = choices[0] ?? choice;
     ready = true;
   });
-  return () => {
-    seen.disconnect();
-    player.destroy();
-  };
+  return player.mount(root);
 });
 
 async function chosenCode(): Promise<string> {
@@ -127,14 +119,21 @@ const act = (action: Action): void => player.act(action);
     <p class="live-total">
       <span>Completed calls</span>
       <b>{view.callCount}</b>
-      {#if player.ending?.violated}<strong>check failed</strong>{:else}<span>
+      {#if player.ending?.violated}<strong class="ui-bad">check failed</strong>{:else}<span>
           no violation
         </span>{/if}
     </p>
-    <!-- An unavailable button is not `disabled`, because it would lose the focus when it is pressed. -->
-    <div class="live-actions live-buttons" role="group" aria-label="Actions">
-      {@render button('Kill the leader', { do: 'kill' }, view.leader !== undefined)}
-      {@render button('Repair all', { do: 'repair' }, isBroken)}
+    <div class="live-actions" role="group" aria-label="Actions">
+      <LiveButton
+        data-primary
+        isAvailable={view.leader !== undefined && !player.ending}
+        onpress={() => act({ do: 'kill' })}
+      >
+        Kill the leader
+      </LiveButton>
+      <LiveButton isAvailable={isBroken && !player.ending} onpress={() => act({ do: 'repair' })}>
+        Repair all
+      </LiveButton>
     </div>
     <div class="cluster">
       <div class="live-map">
@@ -154,12 +153,12 @@ const act = (action: Action): void => player.act(action);
             <Icon name="play" size={18} />Start
           </button>
         {:else if player.phase !== 'ready'}
-          <p class="live-overlay" role="status">
+          <p class="live-overlay ui-row ui-panel" role="status">
             {player.phase === 'starting' ? 'Starting' : 'Replaying'}…
           </p>
         {/if}
       </div>
-      <div class="details">{@render details()}</div>
+      <div class="details ui-stack">{@render details()}</div>
     </div>
     <div class="figure-caption" aria-live="polite">
       {#if player.ending}<EndingPanel ending={player.ending} {code} />{:else}{caption}{/if}
@@ -175,9 +174,9 @@ const act = (action: Action): void => player.act(action);
       {/if}
     </div>
     <div class="live-chart">
-      <LiveChart {samples} {index} sampleTicks={SAMPLE_TICKS} actions={player.marks} />
+      <LiveChart {samples} index={player.index} sampleTicks={SAMPLE_TICKS} actions={player.marks} />
     </div>
-    <div class="live-tools">
+    <div class="live-tools ui-spread">
       <select
         class="control"
         aria-label="Cluster size"
@@ -190,19 +189,13 @@ const act = (action: Action): void => player.act(action);
             {servers.length} servers
           </option>{/each}
       </select>
-      <label><input type="checkbox" bind:checked={labelsAll} />All labels</label>
+      <label class="ui-field"><input type="checkbox" bind:checked={labelsAll} />All labels</label>
     </div>
   </div>
   <div class="figure-controls">
-    <LiveTransport
-      {player}
-      {index}
-      sampleTicks={SAMPLE_TICKS}
-      actions={player.marks}
-      onreset={startOver}
-    />
+    <LiveTransport {player} sampleTicks={SAMPLE_TICKS} actions={player.marks} onreset={startOver} />
   </div>
-  <div class="details">{@render details()}</div>
+  <div class="details ui-stack">{@render details()}</div>
 </figure>
 {#if replay && replay === shownReplay}
   <Lazy
@@ -216,32 +209,9 @@ const act = (action: Action): void => player.act(action);
   <ConsoleOutput lines={view.output} />
 {/snippet}
 
-{#snippet button(label: string, action: Action, isAvailable: boolean)}
-  {@const isEnabled = isAvailable && !player.ending}
-  <button
-    class="action"
-    class:kill={action.do === 'kill'}
-    type="button"
-    aria-disabled={!isEnabled}
-    onclick={() => isEnabled && act(action)}
-  >
-    {label}
-  </button>
-{/snippet}
-
 <style>
-strong {
-  color: var(--wrong);
-}
-
 .replay {
   margin-block: var(--space-2) var(--space-1);
-}
-
-.details {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-2);
 }
 
 /* On a phone the details are last, so that the playback controls stay close to the map. */

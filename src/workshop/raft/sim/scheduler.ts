@@ -13,7 +13,7 @@
 
 import { Random } from '../../../kit/engine.ts';
 import type { Program } from '../../../kit/runner/harness.ts';
-import { Agenda } from './agenda.ts';
+import { Agenda } from '../../../kit/worlds/agenda.ts';
 import { Clients } from './clients.ts';
 import { Cluster } from './cluster.ts';
 import type { ClusterEvent, Message } from './events.ts';

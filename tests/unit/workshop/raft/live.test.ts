@@ -28,7 +28,7 @@ describe('a live run', () => {
       const { leader, callCount } = run.view;
       run.act({ do: 'kill' });
       expect(run.marks.at(-1)?.name).toContain(`${leader} killed`);
-      expect(narrate(run.view)).toContain('There is no leader');
+      expect(narrate(run.view)).toContain('Without a leader, calls wait');
       wait(run, 1_500);
       expect(run.view.leader).toBeDefined();
       expect(run.view.callCount).toBeGreaterThan(callCount + 3);

@@ -6,6 +6,7 @@
 
 import type { Mark } from '../../../../kit/draw/cluster/chart.ts';
 import { TICKS_PER_MS } from '../../../../kit/engine.ts';
+import { LivePlayback } from '../../../../kit/play/live-playback.svelte.ts';
 import type { Property } from '../../judge/replay.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { Connection } from './connection.ts';
@@ -25,17 +26,11 @@ export interface Ending {
 }
 
 /** Simulated time passes this many times slower than real time. */
-const SLOWDOWN = 20;
-const SPEEDS = [1, 2, 4, 0.5];
-/** A longer gap between frames slows playback down, so that a slow device can keep up. */
-const FRAME_MS_MAX = 50;
+export const SLOWDOWN = 20;
 /** The displayed time runs at most this far ahead of a busy worker. */
 const LEAD_MS_MAX = 10;
 
-export class RaftPlayer {
-  playing = $state(false);
-  speed = $state(1);
-  /** The displayed instant. */
+export class RaftPlayer extends LivePlayback {
   frame: { readonly atTicks: number; readonly view: ClusterView };
   timeline: { readonly frames: readonly Frame[] };
   marks: readonly Mark[] = $state.raw([]);
@@ -50,11 +45,9 @@ export class RaftPlayer {
   /** The time and the view of the run in the worker. */
   #run: { readonly nowMs: number; readonly view: ClusterView };
   #isScrubbing = false;
-  #isVisible = true;
-  #frameRequest: number | undefined;
-  #lastFrameMs: number | undefined;
 
   constructor(poster: Poster, codeOf: () => Promise<string>, connect: () => Connection) {
+    super();
     this.#codeOf = codeOf;
     this.#connect = connect;
     this.frame = $state.raw(poster);
@@ -73,27 +66,11 @@ export class RaftPlayer {
     this.#isScrubbing = false;
   }
 
-  play(): void {
-    void this.settle();
-    this.playing = this.ending === undefined;
-    this.#schedule();
+  override play(): void {
+    super.play();
+    if (this.ending) this.pause();
   }
 
-  pause(): void {
-    this.playing = false;
-  }
-
-  changeSpeed(): void {
-    this.speed = SPEEDS[(SPEEDS.indexOf(this.speed) + 1) % SPEEDS.length] ?? 1;
-  }
-
-  /** Playback is suspended while the figure is off screen. */
-  setVisible(isVisible: boolean): void {
-    this.#isVisible = isVisible;
-    this.#schedule();
-  }
-
-  /** Shows a frame of the timeline without moving the run. */
   scrub(index: number): void {
     const frame = this.timeline.frames[index];
     if (frame === undefined) return;
@@ -205,24 +182,13 @@ export class RaftPlayer {
     this.ending = { ...this.ending, message, line };
   }
 
-  #schedule(): void {
-    if (this.playing && this.#isVisible)
-      this.#frameRequest ??= requestAnimationFrame((nowMs) => this.#onFrame(nowMs));
-    else this.#lastFrameMs = undefined;
-  }
-
-  #onFrame(realMs: number): void {
-    this.#frameRequest = undefined;
-    const elapsedMs = Math.min(realMs - (this.#lastFrameMs ?? realMs), FRAME_MS_MAX);
-    this.#lastFrameMs = realMs;
-    if (this.playing && this.phase === 'ready') {
-      const { nowMs, view } = this.#run;
-      const wantedMs = this.frame.atTicks / TICKS_PER_MS + (elapsedMs * this.speed) / SLOWDOWN;
-      const atMs = Math.min(wantedMs, nowMs + LEAD_MS_MAX);
-      this.frame = { atTicks: atMs * TICKS_PER_MS, view };
-      if (this.#pendingCount === 0 && atMs >= nowMs + 1) this.seek(Math.floor(atMs));
-    }
-    this.#schedule();
+  protected advance(elapsedMs: number): void {
+    if (this.phase !== 'ready') return;
+    const { nowMs, view } = this.#run;
+    const wantedMs = this.frame.atTicks / TICKS_PER_MS + elapsedMs / SLOWDOWN;
+    const atMs = Math.min(wantedMs, nowMs + LEAD_MS_MAX);
+    this.frame = { atTicks: atMs * TICKS_PER_MS, view };
+    if (this.#pendingCount === 0 && atMs >= nowMs + 1) this.seek(Math.floor(atMs));
   }
 }
 

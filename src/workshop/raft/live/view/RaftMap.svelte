@@ -7,12 +7,11 @@ import Flights from '../../../../kit/draw/cluster/Flights.svelte';
 import { COORDINATOR_WIDTH, type Place, ROWS } from '../../../../kit/draw/cluster/layout.ts';
 import Laptop from '../../../../kit/draw/Laptop.svelte';
 import Machine from '../../../../kit/draw/Server.svelte';
-import Menu from '../../../../kit/ui/Menu.svelte';
+import Menu, { cablesItem, type MenuItem, powerItem } from '../../../../kit/ui/Menu.svelte';
 import { rovingStop } from '../../../../kit/ui/roving-stop.ts';
 import { nodeName } from '../../judge/explain-text.ts';
 import type { ClientView, ClusterView, FlightView, ServerView } from '../run/cluster-view.ts';
 import { type Action, CLIENTS } from '../run/setup.ts';
-import ServerActions from './ServerActions.svelte';
 import ServerContents from './ServerContents.svelte';
 
 interface Props {
@@ -37,7 +36,6 @@ const SERVER_PLACES: readonly Place[] = [
 const SERVER_HEIGHT = ROWS.coordinators.bottom - ROWS.coordinators.top;
 const DOT: Cargo = { kind: 'housekeeping', label: '' };
 
-let root: HTMLElement;
 let selected: number | undefined = $state();
 
 const serverCount = $derived(view.servers.length);
@@ -72,32 +70,24 @@ function descriptionOf({ id, isUp, isLeader, term }: ServerView): string {
   return `Server ${id}, ${!isUp ? 'off' : isLeader ? `leader of term ${term}` : 'running'}`;
 }
 
-/** Closes the menu, and returns the focus to the machine that it belongs to. */
-function close(): void {
-  if (root.contains(document.activeElement))
-    root.querySelector<HTMLElement>(`[data-machine="${selected}"]`)?.focus({ preventScroll: true });
-  selected = undefined;
-}
-
-function actAndClose(action: Action): void {
-  act(action);
-  close();
-}
-
-function onpointerdown({ target }: PointerEvent): void {
-  if (!(target as Element).closest?.('.menu, .machine')) selected = undefined;
+function itemsOf(node: number): MenuItem[] {
+  const isUp = view.servers[node - 1]?.isUp ?? false;
+  const peers = [...view.servers, ...view.clients].filter(({ id }) => id !== node);
+  const cables = peers.map(({ id }) => {
+    const isCut = severed.some(([from, to]) => from === node && to === id);
+    const toggle = () => act({ do: 'link', between: [node, id], isCut: !isCut });
+    return { name: nodeName(id), isCut, toggle };
+  });
+  const isolate = () => act({ do: 'isolate', node });
+  return [
+    powerItem(isUp, () => act({ do: isUp ? 'crash' : 'start', node })),
+    cablesItem(cables),
+    { label: 'Isolate from the other servers', isFault: true, choice: isolate },
+  ];
 }
 </script>
 
-<svelte:window {onpointerdown} />
-
-<!-- svelte-ignore a11y_no_static_element_interactions (only hears Escape from the controls inside) -->
-<div
-  class="machine-map"
-  class:has-menu={selected !== undefined}
-  bind:this={root}
-  onkeydown={({ key }) => key === 'Escape' && close()}
->
+<div class="machine-map" class:has-menu={selected !== undefined}>
   <div
     class="rows"
     role="group"
@@ -159,11 +149,14 @@ function onpointerdown({ target }: PointerEvent): void {
     {/each}
   </div>
   {#if selected !== undefined}
-    {@const node = selected}
-    {#key node}
-      <Menu title="Server {node}" place={placeOf(node)} takesFocus onclose={close}>
-        <ServerActions {node} {view} act={actAndClose} />
-      </Menu>
+    {#key selected}
+      <Menu
+        title="Server {selected}"
+        node={selected}
+        place={placeOf(selected)}
+        items={itemsOf(selected)}
+        onclose={() => (selected = undefined)}
+      />
     {/key}
   {/if}
 </div>

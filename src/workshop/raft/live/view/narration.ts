@@ -1,12 +1,12 @@
 // The caption of the live Raft cluster. It describes the most serious current condition, and claims
 // nothing about the reader's code that the simulator hasn't observed.
 
+import { listText } from '../../../../kit/ui/format.ts';
 import { nodeName } from '../../judge/explain-text.ts';
 import type { ClusterView, ServerView } from '../run/cluster-view.ts';
 
-const LIST = new Intl.ListFormat('en');
 const names = (servers: readonly ServerView[]): string =>
-  LIST.format(servers.map(({ id }) => nodeName(id)));
+  listText(servers.map(({ id }) => nodeName(id)));
 const are = (servers: readonly ServerView[]): string =>
   `${names(servers)} ${servers.length === 1 ? 'is' : 'are'}`;
 
@@ -24,8 +24,9 @@ export function narrate({ servers, severed, leader: leaderId }: ClusterView): st
   if (!running.some(({ id }) => isMajority(reachableFrom(id))))
     return 'No server can reach a majority, so no election may succeed and nothing may commit. Reconnect a cable.';
   if (leader === undefined) {
-    const bars = running.some(({ timer }) => timer) ? ' The bars show the time that is left.' : '';
-    return `There is no leader, so the clients retry. The first server whose election timeout expires should request votes.${bars}`;
+    // The sentence stays true if the election ends before it has been read.
+    const bar = running.some(({ timer }) => timer) ? ' (the bar)' : '';
+    return `Without a leader, calls wait until a server’s timer${bar} expires and that server wins an election.`;
   }
   const name = nodeName(leader.id);
   if (deposed.length > 0)

@@ -2,7 +2,7 @@
 
 interface Task {
   readonly atMs: number;
-  readonly act: () => void;
+  readonly act: (nowMs: number) => void;
 }
 
 export class Agenda {
@@ -14,7 +14,7 @@ export class Agenda {
     return this.#tasks[this.#tasks.length - 1]?.atMs ?? Number.POSITIVE_INFINITY;
   }
 
-  add(atMs: number, act: () => void): void {
+  add(atMs: number, act: (nowMs: number) => void): void {
     const tasks = this.#tasks;
     let place = tasks.length;
     for (; place > 0 && (tasks[place - 1] as Task).atMs <= atMs; place--)
@@ -27,6 +27,12 @@ export class Agenda {
   }
 
   runNext(): void {
-    this.#tasks.pop()?.act();
+    const task = this.#tasks.pop();
+    task?.act(task.atMs);
+  }
+
+  /** Runs all tasks before `endMs`, including those that are added along the way. */
+  runUntil(endMs: number): void {
+    while (this.nextMs < endMs) this.runNext();
   }
 }

@@ -1,0 +1,22 @@
+<script lang="ts">
+// A button for a secondary command, styled as a link.
+import type { HTMLButtonAttributes } from 'svelte/elements';
+
+let { children, ...attributes }: HTMLButtonAttributes = $props();
+</script>
+
+<button type="button" {...attributes}>{@render children?.()}</button>
+
+<style>
+button {
+  min-height: var(--target);
+  padding: 0;
+  background: none;
+  border: 0;
+  font: inherit;
+  color: var(--accent);
+  text-decoration: underline;
+  text-underline-offset: 0.2em;
+  cursor: pointer;
+}
+</style>
