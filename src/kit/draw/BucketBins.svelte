@@ -35,14 +35,16 @@ const entries = $derived(
 
 <div
   class="bins"
+  data-part="buckets"
   style:--wide-columns={count}
   style:--narrow-columns={narrowColumns}
   style:--depth={depth}
 >
   {#each table.buckets as _, bucket (bucket)}
     <div
-      class="bin"
+      class="ui-mono ui-note bin"
       aria-hidden="true"
+      data-part="bucket-{bucket}"
       data-here={table.at?.bucket === bucket ? '' : undefined}
       data-visited={visited?.has(bucket) ? '' : undefined}
     >
@@ -80,10 +82,7 @@ const entries = $derived(
   border: var(--stroke) solid var(--line-strong);
   border-top: 0;
   border-radius: 0 0 6px 6px;
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
   text-align: center;
-  color: var(--ink-soft);
 }
 
 .bin[data-visited] {

@@ -1,24 +1,68 @@
-// Captions for the events of the hash table figure.
+// The steps of a call on the hash table, and the captions of its events.
 
 import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import { bitsOf, bitText, hashCount } from '../../../kit/worlds/projections/hash.ts';
-import type { HashFigureEvent, HashFigureState } from './scenario.ts';
-
-export const OPENING: Caption = [
-  'The table is empty and has four buckets. Press Play, or put a key.',
-];
+import type { HashAction, HashFigureEvent, HashFigureState } from './scenario.ts';
 
 const keyPart = (key: Uint8Array): CaptionPart => ({ field: 'key', text: text(key) });
+
+const entries = (count: number) => plural(count, 'entry', 'entries');
+
+/** A restart may interrupt a call after any event, so every step depends on its own event. */
+export function narrate(
+  passage: Passage<HashAction, HashFigureState, HashFigureEvent>,
+): StepDrafts {
+  const { action } = passage;
+  const stepAt = (at: Recorded<HashFigureEvent>, ...focus: string[]) => ({
+    caption: caption(at, passage.stateAfter(at)),
+    at,
+    focus,
+  });
+  const last = passage.entries.at(-1);
+  if (!last) return [];
+  if (!('key' in action)) return [stepAt(last, 'buckets')];
+  const pick = passage.find('hash.pick');
+  if (!pick || pick === last) return [stepAt(last, 'client')];
+  const { bucket, buckets, key } = pick.event;
+  const probe = passage.all('hash.probe').at(-1);
+  const grow = passage.find('hash.grow');
+  const move = passage.all('hash.move').at(-1);
+  return [
+    stepAt(pick, 'hash', `bucket-${bucket}`),
+    action.do !== 'put' &&
+      probe && {
+        caption: [
+          'The table compares ',
+          keyPart(key),
+          ` with the keys in that bucket, and skips the other ${buckets - 1} buckets.`,
+        ],
+        until: probe,
+        focus: `bucket-${bucket}`,
+      },
+    grow && grow !== last && stepAt(grow, 'buckets'),
+    move && {
+      caption:
+        'The table uses one more bit of each hash. An entry whose new bit is 1 moves to a new bucket.',
+      until: move,
+      focus: 'buckets',
+    },
+    stepAt(last, 'client', `key-${action.key}`),
+  ];
+}
 
 export function caption({ event }: Recorded<HashFigureEvent>, state: HashFigureState): Caption {
   switch (event.type) {
     case 'client.call':
       return ['You call ', { code: event.call }, '.'];
     case 'client.list':
-      return listed(event.keys);
+      return [
+        `The table lists ${plural(event.keys.length, 'key')} in bucket order. This order is arbitrary.`,
+      ];
     case 'page.reload':
-      return reloaded(state);
+      return restarted(state);
     case 'hash.pick':
       return picked(event);
     case 'hash.probe':
@@ -44,14 +88,14 @@ export function caption({ event }: Recorded<HashFigureEvent>, state: HashFigureS
   }
 }
 
-function picked({ key, hash, bucket, buckets }: EventOf<'hash.pick'>): Caption {
+function picked({ key, hash, buckets }: EventOf<'hash.pick'>): Caption {
   const bits = bitsOf(buckets);
   return [
     'The hash of ',
     keyPart(key),
     ` ends in `,
     { code: bitText(hash, bits) },
-    `. With ${buckets} buckets, these ${bits} bits select bucket ${bucket}.`,
+    `. These ${bits} bits select one of the ${buckets} buckets.`,
   ];
 }
 
@@ -61,12 +105,12 @@ function probed({ key, bucket, position, found }: EventOf<'hash.probe'>): Captio
   return [where, keyPart(key), found ? ', which matches.' : ', which doesn’t match.'];
 }
 
-function put({ key, value, bucket, isNew }: EventOf<'hash.put'>): Caption {
+function put({ key, value, isNew }: EventOf<'hash.put'>): Caption {
   const shown: CaptionPart = { field: 'value', text: text(value) };
   if (!isNew) return [keyPart(key), ' already exists, so its value is replaced with ', shown, '.'];
   return [
     keyPart(key),
-    ` is appended to bucket ${bucket}. It is `,
+    ' is added to its bucket. It is ',
     { concept: 'volatile' },
     ', because it exists only in memory.',
   ];
@@ -78,7 +122,7 @@ function got({ key, value }: EventOf<'hash.get'>, { table }: HashFigureState): C
   if (value === undefined && hashCount(table) === 0)
     return ['The table is empty, so ', keyPart(key), ' is not found.'];
   if (value === undefined)
-    return ['The chain ends without a match, so ', keyPart(key), ` isn’t in the table. ${cost}`];
+    return ['The bucket has no match, so ', keyPart(key), ` isn’t in the table. ${cost}`];
   return [
     'The value of ',
     keyPart(key),
@@ -104,33 +148,15 @@ function moved({ key, from, to }: EventOf<'hash.move'>, { table }: HashFigureSta
       ];
 }
 
-function listed(keys: readonly string[]): Caption {
-  if (keys.length === 0) return ['There are no keys.'];
-  return [
-    'The keys are listed in bucket order: ',
-    { field: 'key', text: keys.join(' ') },
-    '. This order is arbitrary.',
-  ];
-}
-
-function reloaded({ table }: HashFigureState): Caption {
+function restarted({ table }: HashFigureState): Caption {
   const count = hashCount(table);
+  if (count === 0) return ['The program restarts. Its table was already empty.'];
+  const [was, is] = count === 1 ? ['was', 'is'] : ['were', 'are'];
   return [
-    'The page is reloaded and starts with empty memory. ',
-    count === 0
-      ? 'The table was already empty.'
-      : `The table’s ${entries(count)} ${count === 1 ? 'was' : 'were'} `,
-    ...(count === 0
-      ? []
-      : ([
-          { concept: 'volatile' },
-          ` and ${count === 1 ? 'is' : 'are'} now `,
-          { concept: 'lost' },
-          '.',
-        ] as const)),
+    `The program restarts with empty memory. The table’s ${entries(count)} ${was} `,
+    { concept: 'volatile' },
+    ` and ${is} now `,
+    { concept: 'lost' },
+    '.',
   ];
-}
-
-function entries(count: number): string {
-  return count === 1 ? '1 entry' : `${count} entries`;
 }

@@ -3,6 +3,7 @@
 
 import { HashTable, utf8 } from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
+import { grouped } from '../../../kit/ui/format.ts';
 import { type HashFigureEvent, hashTable } from './scenario.ts';
 
 const { entries } = run(hashTable, scriptOf(hashTable));
@@ -27,14 +28,12 @@ class Counted {
   probes = 0;
   moves = 0;
   movesMax = 0;
-  visits = 0;
   longest = 0;
   readonly table: HashTable;
   #movesOfGrowth = 0;
 
-  constructor(buckets?: number) {
+  constructor() {
     this.table = new HashTable({
-      ...(buckets !== undefined && { buckets }),
       trace: (event) => {
         if (event.type === 'hash.probe') this.probes++;
         if (event.type === 'hash.grow') this.#movesOfGrowth = 0;
@@ -42,10 +41,7 @@ class Counted {
           this.moves++;
           this.movesMax = Math.max(this.movesMax, ++this.#movesOfGrowth);
         }
-        if (event.type === 'hash.visit') {
-          this.visits++;
-          this.longest = Math.max(this.longest, event.entries);
-        }
+        if (event.type === 'hash.visit') this.longest = Math.max(this.longest, event.entries);
       },
     });
   }
@@ -62,7 +58,6 @@ class Counted {
   }
 }
 
-const number = (value: number) => value.toLocaleString('en-US');
 const users = (count: number) => Array.from({ length: count }, (_, i) => utf8(`user-${i}`));
 
 /** The cost of lookups and resizing, with one row per table size. */
@@ -73,12 +68,12 @@ export const COSTS = [10, 1_000, 100_000].map((count) => {
   const probes = counted.probesOfGets(keys);
   for (const _ of counted.table.entries());
   return {
-    entries: number(count),
-    buckets: number(counted.table.bucketCount),
+    entries: grouped(count),
+    buckets: grouped(counted.table.bucketCount),
     probes: probes.toFixed(2),
     longest: counted.longest,
     movesPerPut: (counted.moves / count).toFixed(2),
-    movesMax: number(counted.movesMax),
+    movesMax: grouped(counted.movesMax),
   };
 });
 
@@ -95,8 +90,8 @@ export const FLOOD = (() => {
   const any = new Counted();
   any.fill(users(1000));
   return {
-    keys: number(keys.length),
-    probes: number(chosen.probesOfGets(keys)),
+    keys: grouped(keys.length),
+    probes: grouped(chosen.probesOfGets(keys)),
     probesOfAny: any.probesOfGets(users(1000)).toFixed(1),
   };
 })();

@@ -4,20 +4,19 @@
 //     client ──call──> HashTable ──events──> buckets, chains, results
 //
 // The table starts with only four buckets and has a maximum load factor of 1, so it grows after
-// four keys. A simulated page reload discards all of its contents.
+// four keys. A simulated restart of the program discards all of its contents.
 
 import { type EngineEvent, HashTable, type Recorded, text, utf8 } from '../../../kit/engine.ts';
+import { actionParser, CUT, matching } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Context, Cut, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import {
-  bitsOf,
-  bitText,
   emptyHash,
   type HashState,
   hashCount,
   isHashEvent,
   projectHash,
 } from '../../../kit/worlds/projections/hash.ts';
-import { caption, OPENING } from './caption.ts';
+import { caption, narrate } from './caption.ts';
 
 export const BUCKETS = 4;
 /** The maximum number of keys that fit in the figure. */
@@ -26,12 +25,18 @@ export const KEY_CHARACTERS_MAX = 12;
 export const VALUE_CHARACTERS_MAX = 8;
 /** The number of recent calls that the console shows. */
 const CALLS_MAX = 5;
+/** The keys that the buttons offer in turn. `zoe` is never in the table. */
+const LOOKUPS = ['cy', 'eve', 'zoe', 'ann', 'bob', 'dee'];
+const NEW_KEYS = 'gus hal ida jon kim lou max ned pam ray sam tim uma val wes ann'.split(' ');
+
+const isKey = matching(new RegExp(`^.{0,${KEY_CHARACTERS_MAX}}$`, 's'));
+const isValue = matching(new RegExp(`^.{0,${VALUE_CHARACTERS_MAX}}$`, 's'));
 
 export type HashAction =
   | { readonly do: 'put'; readonly key: string; readonly value: string }
   | { readonly do: 'get' | 'delete'; readonly key: string }
   | { readonly do: 'list' }
-  /** Simulates a page reload. */
+  /** Simulates a restart of the program. */
   | Cut;
 
 export type HashFigureEvent =
@@ -53,9 +58,10 @@ export interface HashFigureState {
   readonly table: HashState;
   /** Recent calls, oldest first. */
   readonly calls: readonly Call[];
-  /** True right after a reload, when `table` holds the contents that were lost. */
+  /** True right after a restart, when `table` holds the contents that were lost. */
   readonly gone: boolean;
-  readonly reloads: number;
+  /** The index in `LOOKUPS` of the key that the Get button offers. */
+  readonly lookup: number;
 }
 
 /** A simulated page, whose table is lost on reload. */
@@ -87,7 +93,7 @@ export class PageWorld {
   }
 }
 
-const NOTHING: HashFigureState = { table: emptyHash(BUCKETS), calls: [], gone: false, reloads: 0 };
+const NOTHING: HashFigureState = { table: emptyHash(BUCKETS), calls: [], gone: false, lookup: 0 };
 
 export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFigureEvent> = {
   id: 'hash-table',
@@ -102,7 +108,7 @@ export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFig
     { do: 'put', key: 'flo', value: '60' },
     { do: 'put', key: 'ann', value: '5' },
     { do: 'delete', key: 'flo' },
-    { do: 'get', key: 'eve' },
+    { do: 'get', key: 'cy' },
     { do: 'cut' },
     { do: 'get', key: 'eve' },
   ],
@@ -113,19 +119,22 @@ export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFig
 
   initial: NOTHING,
   project,
-  opening: OPENING,
+  opening: [`The table starts empty, with ${BUCKETS} buckets.`],
+  narrate,
   caption,
   mark,
-  label: (action) => (action.do === 'cut' ? 'Reload the page' : callText(action)),
+  label: (action) => (action.do === 'cut' ? 'Restart the program' : callText(action)),
   buttons,
-  parse,
-  poster: lastPickBeforeReload,
-  posed: ({ table: { look, buckets } }) => [
-    'The hash of ',
-    { field: 'key', text: look?.key ?? '' },
-    ' ends in ',
-    { code: bitText(look?.hash ?? 0, bitsOf(buckets.length)) },
-    `, so the table searches that bucket and skips the other ${buckets.length - 1}. Choose a key to get.`,
+  parse: actionParser<HashAction>({
+    put: { key: isKey, value: isValue },
+    get: { key: isKey },
+    delete: { key: isKey },
+    list: {},
+    cut: CUT,
+  }),
+  poster: lastCallBeforeRestart,
+  posed: ({ table }) => [
+    `The table holds ${hashCount(table)} keys. Press Get cy to see how it finds one of them without searching the rest.`,
   ],
 };
 
@@ -147,13 +156,17 @@ function project(state: HashFigureState, entry: Recorded<HashFigureEvent>): Hash
   const { event, index } = entry;
   if (event.type === 'client.call') return called(state, event.call, index);
   if (event.type === 'client.list') return answered(state, `[${event.keys.join(', ')}]`);
-  if (event.type === 'page.reload')
-    return { ...state, calls: [], gone: true, reloads: state.reloads + 1 };
+  if (event.type === 'page.reload') return { ...state, calls: [], gone: true };
   if (!isHashEvent(event)) return state;
   const next = { ...state, table: projectHash(state.table, event) };
   if (event.type === 'hash.put') return answered(next, event.isNew ? 'new' : 'replaced');
-  if (event.type === 'hash.get')
-    return answered(next, event.value ? JSON.stringify(text(event.value)) : 'undefined');
+  if (event.type === 'hash.get') {
+    const lookup = (LOOKUPS.indexOf(text(event.key)) + 1) % LOOKUPS.length;
+    return answered(
+      { ...next, lookup },
+      event.value ? JSON.stringify(text(event.value)) : 'undefined',
+    );
+  }
   if (event.type === 'hash.delete') return answered(next, String(event.found));
   return next;
 }
@@ -177,47 +190,28 @@ function mark({ event }: Recorded<HashFigureEvent>): Mark | undefined {
   if (event.type === 'hash.delete')
     return { kind: 'write', label: `${text(event.key)} is deleted` };
   if (event.type === 'hash.grow') return { kind: 'fork', label: 'the table grows' };
-  if (event.type === 'page.reload') return { kind: 'crash', label: 'the page is reloaded' };
+  if (event.type === 'page.reload') return { kind: 'crash', label: 'the program restarts' };
   return undefined;
 }
 
-function buttons({ table, gone }: HashFigureState): ActionButton<HashAction>[] {
-  const isFull = !gone && hashCount(table) >= KEYS_MAX;
-  const full = isFull ? { unavailable: 'The figure can’t hold more keys.' } : {};
+/** Returns the reason that no key can be put, if there is one. */
+export function whyFull({ table, gone }: HashFigureState): string | undefined {
+  return !gone && hashCount(table) >= KEYS_MAX ? 'The figure can’t hold more keys.' : undefined;
+}
+
+function buttons(state: HashFigureState): ActionButton<HashAction>[] {
+  const present = state.gone ? [] : state.table.buckets.flat().map(({ key }) => key);
+  const index = NEW_KEYS.findIndex((key) => !present.includes(key));
+  const put = { do: 'put', key: NEW_KEYS[index] ?? 'gus', value: String(70 + index) } as const;
+  const key = LOOKUPS[state.lookup] ?? '';
   return [
-    { action: { do: 'put', key: 'gus', value: '70' }, ...full },
-    { action: { do: 'get', key: 'dee' } },
-    { action: { do: 'delete', key: 'bob' } },
-    { action: { do: 'list' } },
+    { action: { do: 'get', key }, label: `Get ${key}` },
+    { action: put, label: 'Put a new key', unavailable: whyFull(state) },
     { action: { do: 'cut' }, kind: 'fault' },
   ];
 }
 
-function parse(given: unknown): HashAction | undefined {
-  const { do: name, key, value, after } = given as Record<string, unknown>;
-  switch (name) {
-    case 'put':
-      return isText(key, KEY_CHARACTERS_MAX) && isText(value, VALUE_CHARACTERS_MAX)
-        ? { do: name, key, value }
-        : undefined;
-    case 'get':
-    case 'delete':
-      return isText(key, KEY_CHARACTERS_MAX) ? { do: name, key } : undefined;
-    case 'list':
-      return { do: name };
-    case 'cut':
-      return typeof after === 'number' ? { do: name, after } : { do: name };
-    default:
-      return undefined;
-  }
-}
-
-function isText(given: unknown, charactersMax: number): given is string {
-  return typeof given === 'string' && given.length <= charactersMax;
-}
-
-function lastPickBeforeReload(entries: readonly Recorded<HashFigureEvent>[]): number {
-  const reload = entries.findIndex(({ event }) => event.type === 'page.reload');
-  const before = entries.slice(0, reload);
-  return before.findLastIndex(({ event }) => event.type === 'hash.pick') + 1;
+function lastCallBeforeRestart(entries: readonly Recorded<HashFigureEvent>[]): number {
+  const restart = entries.findIndex(({ event }) => event.type === 'page.reload');
+  return entries.slice(0, restart).findLastIndex(({ event }) => event.type === 'client.call') + 1;
 }

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The cost of the current call in one of the two structures, counted from events.
+import type { Side } from './keys.ts';
 import type { Effort } from './projection.ts';
-import type { Side } from './world.ts';
 
 let { effort, side }: { effort: Effort; side: Side } = $props();
 
@@ -19,7 +19,7 @@ const rows = $derived(
 );
 </script>
 
-<dl>
+<dl class="sums">
   {#each rows as [what, count] (what)}
     <div>
       <dt>{what}</dt>
@@ -33,39 +33,7 @@ const rows = $derived(
 </dl>
 
 <style>
-dl {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-4);
-  margin: 0;
-  font-size: var(--text-label);
-}
-
-div {
-  display: flex;
-  gap: var(--space-1);
-  align-items: baseline;
-}
-
 .answer {
-  flex: 1 0 100%;
-  min-height: 1.4rem;
-}
-
-@container figure (width < 34rem) {
-  .answer {
-    min-height: 2.8rem;
-  }
-}
-
-dt {
-  font-weight: 400;
-  color: var(--ink-soft);
-}
-
-dd {
-  margin: 0;
-  font-family: var(--font-mono);
-  font-weight: 600;
+  flex-basis: 100%;
 }
 </style>

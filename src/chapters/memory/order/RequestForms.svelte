@@ -1,7 +1,9 @@
 <script lang="ts">
 // The forms that send the reader's requests to both the hash table and the sorted list.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { type order, RANGE } from './scenario.ts';
+import TextField from '../../../kit/ui/TextField.svelte';
+import { RANGE } from './keys.ts';
+import type { order } from './scenario.ts';
 import { KEY_CHARACTERS_MAX, KEYS_MAX } from './world.ts';
 
 let { player }: { player: PlayerOf<typeof order> } = $props();
@@ -23,92 +25,22 @@ function scan(event: SubmitEvent): void {
 }
 </script>
 
-<div class="asking">
-  <form onsubmit={put}>
-    <label>
-      key<input
-        bind:value={key}
-        maxlength={KEY_CHARACTERS_MAX}
-        autocomplete="off"
-        autocapitalize="off"
-        spellcheck="false"
-      />
-    </label>
-    <button
-      class="action"
-      disabled={isFull}
-      title={isFull ? 'The figure can’t hold more keys.' : undefined}
-    >
-      Put
-    </button>
-    <button class="action" type="button" onclick={() => player.act({ do: 'get', key })}>Get</button>
-  </form>
-  <form onsubmit={scan}>
-    <label>
-      from<input
-        bind:value={from}
-        maxlength={KEY_CHARACTERS_MAX}
-        autocomplete="off"
-        autocapitalize="off"
-        spellcheck="false"
-      />
-    </label>
-    <label>
-      up to<input
-        bind:value={to}
-        maxlength={KEY_CHARACTERS_MAX}
-        autocomplete="off"
-        autocapitalize="off"
-        spellcheck="false"
-      />
-    </label>
-    <button class="action">Scan</button>
-    <button class="action" type="button" onclick={() => player.act({ do: 'back', from, to })}>
-      Reverse scan
-    </button>
-  </form>
-</div>
-
-<style>
-.asking,
-form {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: end;
-}
-
-.asking {
-  justify-content: space-between;
-  gap: var(--space-2) var(--space-6);
-}
-
-label {
-  display: grid;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-input {
-  width: 5.5rem;
-  min-height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--ground);
-  border: 0;
-  border-bottom: var(--stroke) solid var(--ink);
-  border-radius: 0;
-  font-family: var(--font-mono);
-  font-size: 1rem;
-  color: var(--ink);
-}
-
-.action {
-  padding-inline: var(--space-3);
-}
-
-@container figure (width < 34rem) {
-  input {
-    width: 4.25rem;
-  }
-}
-</style>
+<form class="ui-row" onsubmit={put}>
+  <TextField label="key" bind:value={key} maxlength={KEY_CHARACTERS_MAX} />
+  <button
+    class="action"
+    disabled={isFull}
+    title={isFull ? 'The figure can’t hold more keys.' : undefined}
+  >
+    Put
+  </button>
+  <button class="action" type="button" onclick={() => player.act({ do: 'get', key })}>Get</button>
+</form>
+<form class="ui-row" onsubmit={scan}>
+  <TextField label="from" bind:value={from} maxlength={KEY_CHARACTERS_MAX} />
+  <TextField label="up to" bind:value={to} maxlength={KEY_CHARACTERS_MAX} />
+  <button class="action">Scan</button>
+  <button class="action" type="button" onclick={() => player.act({ do: 'back', from, to })}>
+    Reverse scan
+  </button>
+</form>

@@ -1,28 +1,30 @@
 <script lang="ts">
-// The opening view of the order figure. The keys of the requested range are highlighted in both
-// structures, and every entry that a structure has to check gets a mark.
-
+// The two structures of the order figure. The keys of the requested range are filled, and every
+// entry that a structure has to check gets a mark.
+import type { Snippet } from 'svelte';
 import BucketBins from '../../../kit/draw/BucketBins.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { type order, RANGE } from './scenario.ts';
-import { isInRange, type OrderAction, type Side } from './world.ts';
+import Medium from '../../../kit/draw/Medium.svelte';
+import { grouped } from '../../../kit/ui/format.ts';
+import { isInRange, type Side } from './keys.ts';
+import LargeStrip from './LargeStrip.svelte';
+import { checkedIn, type OrderState } from './projection.ts';
 
-let { player }: { player: PlayerOf<typeof order> } = $props();
+interface Props {
+  state: OrderState;
+  /** Shown below each structure. */
+  details?: Snippet<[Side]>;
+}
+let { state, details }: Props = $props();
 
-const REQUESTS: readonly (readonly [label: string, action: OrderAction])[] = [
-  [`Scan ${RANGE.from} to ${RANGE.to}`, { do: 'scan', ...RANGE }],
-  ['Scan a to c', { do: 'scan', from: 'a', to: 'c' }],
-  ['Get gus', { do: 'get', key: 'gus' }],
-];
-
-const { hash, sorted, efforts, range, at } = $derived(player.state);
+const { hash, sorted, efforts, range, at, large } = $derived(state);
 </script>
 
 {#snippet name(side: Side, key: string, isCurrent: boolean)}
   {@const tone = efforts[side].tones.get(key)}
-  {@const isWanted = range ? isInRange(key, range) : tone === 'taken'}
+  {@const isWanted = range ? isInRange(key, range) : efforts[side].answer?.includes(key)}
   <span
-    class="shape name"
+    class="ui-cell shape name"
+    data-part="key-{key}"
     data-wanted={isWanted ? '' : undefined}
     data-checked={tone ? '' : undefined}
     data-current={isCurrent ? '' : undefined}
@@ -31,80 +33,77 @@ const { hash, sorted, efforts, range, at } = $derived(player.state);
   </span>
 {/snippet}
 
-{#snippet heading(side: Side, title: string, note: string)}
-  <p class="heading">
-    <span><b>{title}</b> <span class="note">{range ? note : ''}</span></span>
-    <span class="checked">checked <b>{efforts[side].tones.size}</b> of {sorted.length}</span>
-  </p>
+{#snippet structure(side: Side, title: string, keys: Snippet)}
+  <div class="structure">
+    <Medium kind="memory" name={title} part={side}>
+      <div class="keys">
+        <div class:hidden={large}>{@render keys()}</div>
+        {#if large}<LargeStrip scan={large} {side} checked={checkedIn(state, side)} />{/if}
+      </div>
+      {@render details?.(side)}
+    </Medium>
+    <p class="ui-note checked" data-part="{side}-count">
+      checked <b>{grouped(checkedIn(state, side))}</b> of {grouped(large?.size ?? sorted.length)}
+    </p>
+  </div>
 {/snippet}
 
-<div class="stage">
-  {@render heading('hash', 'Hash table', 'the range is scattered')}
+{#snippet buckets()}
   <BucketBins table={hash} depthMin={3} visited={efforts.hash.buckets}>
     {#snippet entry({ key }, isCurrent)}{@render name('hash', key, isCurrent)}{/snippet}
   </BucketBins>
-  {@render heading('sorted', 'Sorted list', 'the range is contiguous')}
-  <div class="list" style:--count={Math.max(sorted.length, 12)}>
+{/snippet}
+
+{#snippet list()}
+  <div class="list">
     {#each sorted as key (key)}{@render name('sorted', key, at === key)}{/each}
   </div>
-  <div class="requests full-rows">
-    {#each REQUESTS as [label, action] (label)}
-      <button class="action" type="button" onclick={() => player.act(action)}>{label}</button>
-    {/each}
-  </div>
+{/snippet}
+
+<div class="ui-stack stage">
+  {@render structure('hash', 'Hash table', buckets)}
+  {@render structure('sorted', 'Sorted list', list)}
 </div>
 
 <style>
 .stage {
-  --slot: 2.25rem;
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-1);
+  --slot: 2rem;
+  --gap: var(--space-3);
 }
 
-.heading {
-  display: flex;
-  gap: var(--space-2);
-  align-items: baseline;
-  justify-content: space-between;
-  margin: 0;
+.structure,
+.keys,
+.name {
+  position: relative;
 }
 
-.heading:not(:first-child) {
-  margin-top: var(--space-3);
-}
-
-.note,
-.checked {
-  font-size: var(--text-label);
-  color: var(--ink-soft);
+/* The small structure keeps its place under a large one, so the height does not change. */
+.hidden {
+  visibility: hidden;
 }
 
 .checked {
-  white-space: nowrap;
+  position: absolute;
+  inset: var(--space-1) var(--space-2) auto auto;
+  padding-inline: var(--space-1);
 }
 
 .checked b {
-  font-family: var(--font-mono);
-  font-size: 1.25rem;
+  font-size: 1.125rem;
   line-height: 1;
   color: var(--c-current);
 }
 
 .name {
   --tone: var(--line-strong);
-  position: relative;
-  display: grid;
-  place-items: center;
   min-width: 0;
-  border-radius: var(--radius);
-  font-family: var(--font-mono);
-  line-height: 1;
+  min-height: 0;
+  padding: 0;
+  white-space: normal;
   overflow-wrap: anywhere;
 }
 
 .name[data-wanted] {
-  --tone: var(--ink);
   background: var(--ink);
   font-weight: 700;
   color: var(--ground);
@@ -113,43 +112,26 @@ const { hash, sorted, efforts, range, at } = $derived(player.state);
 /* The dot has the color of the "checked" count. */
 .name[data-checked]::after {
   position: absolute;
-  top: -4px;
-  right: -3px;
+  inset: -4px -3px auto auto;
   width: 8px;
   height: 8px;
   content: '';
   background: var(--c-current);
-  border: 1px solid var(--surface);
   border-radius: 50%;
 }
 
 .list {
   display: grid;
-  grid-template-columns: repeat(var(--count), minmax(0, 1fr));
-  grid-auto-rows: 2.25rem;
+  grid-template: repeat(var(--rows, 1), var(--slot)) / repeat(var(--columns, 16), minmax(0, 1fr));
   gap: var(--space-1);
-  min-height: 2.25rem;
-}
-
-.requests {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  margin-top: var(--space-3);
+  padding-block: var(--space-2) 0;
 }
 
 @container figure (width < 44rem) {
   .stage {
-    --slot: 1.625rem;
-  }
-
-  .name {
-    font-size: var(--text-label);
-  }
-
-  .list {
-    grid-template-columns: repeat(8, minmax(0, 1fr));
-    grid-auto-rows: 1.75rem;
+    --slot: 1.5rem;
+    --rows: 2;
+    --columns: 8;
   }
 }
 </style>

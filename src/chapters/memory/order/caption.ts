@@ -1,17 +1,88 @@
-// Captions for the events of the order figure.
+// The steps of a request to both structures, and the captions of its events.
 
 import { type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, plural } from '../../../kit/ui/format.ts';
 import { hashCount } from '../../../kit/worlds/projections/hash.ts';
-import type { OrderState } from './projection.ts';
-import type { OrderEvent, Side } from './world.ts';
-
-export const OPENING: Caption = ['Both structures start empty and receive the same requests.'];
+import { RANGE } from './keys.ts';
+import { checkedIn, type OrderState } from './projection.ts';
+import type { OrderAction, OrderEvent } from './world.ts';
 
 const HASH = 'Hash table: ';
 const SORTED = 'Sorted list: ';
 const name = (key: string): CaptionPart => ({ field: 'key', text: key });
 const keyOf = (key: Uint8Array) => name(text(key));
+const entries = (count: number) => `${grouped(count)} ${count === 1 ? 'entry' : 'entries'}`;
+
+export function narrate(passage: Passage<OrderAction, OrderState, OrderEvent>): StepDrafts {
+  const { action, after, end } = passage;
+  const [inHash, inSorted] = [checkedIn(after, 'hash'), checkedIn(after, 'sorted')];
+  const hashDone =
+    passage.find('client.answer') ??
+    passage.all('scale.progress').findLast(({ event }) => event.side === 'hash');
+  const counts = ['hash-count', 'sorted-count'];
+  if ('key' in action) {
+    const key = name(action.key);
+    if (action.do === 'put')
+      return [
+        {
+          caption: [
+            'The hash table stores ',
+            key,
+            ' by its hash, and the sorted list between its neighbors.',
+          ],
+          focus: `key-${action.key}`,
+        },
+      ];
+    return [
+      {
+        caption: [
+          'The hash of ',
+          key,
+          ` selects one bucket, in which the table checks ${entries(inHash)}.`,
+        ],
+        at: hashDone,
+        focus: 'hash',
+      },
+      {
+        caption: ['The sorted list has to search for ', key, `, and checks ${entries(inSorted)}.`],
+        focus: 'sorted',
+      },
+    ];
+  }
+  const { from, to } = action.do === 'scale' ? RANGE : action;
+  const found = after.large?.matches.hash.length ?? after.efforts.hash.answer?.length ?? 0;
+  const begin = passage.find('scale.begin');
+  const outlook = begin
+    ? `The hash table did ${Math.round(inHash / inSorted)} times the work.`
+    : 'Add more keys to see the difference grow.';
+  return [
+    begin && {
+      caption: `Each structure holds ${grouped(begin.event.scan.size)} keys, and only the same ${found} are in the range.`,
+      at: begin,
+      focus: ['hash', 'sorted'],
+    },
+    {
+      caption: 'A hash table scatters adjacent keys, so the scan has to check every bucket.',
+      until: hashDone,
+      focus: 'hash',
+    },
+    {
+      caption: [
+        'The sorted list searches for ',
+        name(action.do === 'back' ? to : from),
+        ', and then reads adjacent keys until it leaves the range.',
+      ],
+      until: end,
+      focus: 'sorted',
+    },
+    {
+      caption: `To find ${plural(found, 'key')}, the list checked ${entries(inSorted)} and the hash table all ${grouped(inHash)}. ${outlook}`,
+      focus: counts,
+    },
+  ];
+}
 
 export function caption({ event }: Recorded<OrderEvent>, state: OrderState): Caption {
   switch (event.type) {
@@ -65,7 +136,11 @@ export function caption({ event }: Recorded<OrderEvent>, state: OrderState): Cap
         `all ${hashCount(state.hash)} entries were checked. The client now sorts the matches (${event.keys.length}).`,
       ];
     case 'client.answer':
-      return [...answered(event), ...compareCosts(event.side, state)];
+      return answered(event);
+    case 'scale.begin':
+      return [`Each structure holds ${grouped(event.scan.size)} keys.`];
+    case 'scale.progress':
+      return [event.side === 'hash' ? HASH : SORTED, `${entries(event.checked)} checked so far.`];
     default:
       return [event.type];
   }
@@ -94,18 +169,4 @@ function answered({ side, keys }: { side: string; keys: readonly string[] }): Ca
   const who = side === 'hash' ? HASH : SORTED;
   if (keys.length === 0) return [who, 'no keys match.'];
   return [who, 'the result is ', name(keys.join(' ')), '.'];
-}
-
-/** Compares the two structures once the second of them has returned. */
-function compareCosts(side: Side, { efforts }: OrderState): Caption {
-  if (side === 'hash') return [];
-  const { hash, sorted } = efforts;
-  return [
-    ` It checked ${entries(sorted.tones.size)}, and the hash table checked ${hash.tones.size}.`,
-  ];
-}
-
-function entries(count: number): string {
-  if (count === 0) return 'no entries';
-  return count === 1 ? '1 entry' : `${count} entries`;
 }

@@ -1,35 +1,27 @@
 // Numbers and link targets for the order page, computed at build time by running both structures.
 
 import { HashTable, KIND_PUT, Memtable, pathOf, SEQUENCE_MAX, utf8 } from '../../../kit/engine.ts';
-import { run, scriptOf } from '../../../kit/play/history.ts';
-import { projectOrder } from './projection.ts';
-import { NAMES, order, RANGE } from './scenario.ts';
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { grouped } from '../../../kit/ui/format.ts';
+import { RANGE } from './keys.ts';
+import { order } from './scenario.ts';
 import type { OrderAction } from './world.ts';
 
-const whole = run(order, scriptOf(order));
+const whole = madeBy(order, order.script);
+const { hash, sorted } = whole.state.efforts;
 
 /** The cursor at the end of the script, where both structures have returned their results. */
 export const END = whole.entries.length;
 /** The cost of the figure's range scan in each structure. */
-export const COST = costOf({ do: 'scan', ...RANGE });
+export const COST = {
+  buckets: hash.buckets.size,
+  lookedInHash: hash.looked,
+  compared: sorted.compared,
+  looked: sorted.looked,
+  found: sorted.answer?.length ?? 0,
+};
 /** The script followed by a reverse scan of the same range. */
 export const BACK: readonly OrderAction[] = [...order.script, { do: 'back', ...RANGE }];
-
-function costOf(action: OrderAction) {
-  const puts = NAMES.map((key): OrderAction => ({ do: 'put', key }));
-  const { entries } = run(order, { ...scriptOf(order), actions: [...puts, action] });
-  const { efforts } = entries.reduce(projectOrder, order.initial);
-  const { hash, sorted } = efforts;
-  return {
-    buckets: hash.buckets.size,
-    lookedInHash: hash.looked,
-    compared: sorted.compared,
-    looked: sorted.looked,
-    found: sorted.answer?.length ?? 0,
-  };
-}
-
-const number = (value: number) => value.toLocaleString('en-US');
 
 /** Measures the cost of a get and of a ten-key scan in both structures, with `count` keys. */
 function pricesOf(count: number) {
@@ -50,10 +42,10 @@ function pricesOf(count: number) {
   for (const key of some) table.get(key);
   const compared = some.map((key) => pathOf(memtable, key, SEQUENCE_MAX).length);
   return {
-    keys: number(count),
+    keys: grouped(count),
     probes: (probes / some.length).toFixed(1),
     compared: mean(compared),
-    rangeHash: number([...table.entries()].length),
+    rangeHash: grouped([...table.entries()].length),
     rangeSorted: mean(some.map((key) => touchedBy(memtable, key)).filter((each) => each > 0)),
   };
 }

@@ -7,7 +7,9 @@ import {
   isHashEvent,
   projectHash,
 } from '../../../kit/worlds/projections/hash.ts';
-import { BUCKETS, compareKeys, type OrderEvent, type Range, type Side } from './world.ts';
+import { compareKeys, type Range, type Side } from './keys.ts';
+import type { LargeScan } from './scale.ts';
+import { BUCKETS, type OrderEvent } from './world.ts';
 
 /** The highlight of an entry in the current call: part of the result, or only examined. */
 export type Tone = 'taken' | 'touched';
@@ -22,7 +24,6 @@ export interface Effort {
   readonly compared: number;
   /** The number of entries that the client examined. */
   readonly looked: number;
-  readonly sorted: boolean;
   /** The result, once the call has returned. */
   readonly answer: readonly string[] | undefined;
 }
@@ -31,7 +32,8 @@ export interface OrderState {
   readonly hash: HashState;
   /** The keys of the sorted list, in order. */
   readonly sorted: readonly string[];
-  readonly call: string | undefined;
+  /** Set while the figure shows a scan of large structures instead of its own. */
+  readonly large: LargeScan | undefined;
   readonly range: Range | undefined;
   readonly efforts: Readonly<Record<Side, Effort>>;
   /** The key in the sorted list that the current event refers to. */
@@ -44,14 +46,13 @@ const NO_EFFORT: Effort = {
   buckets: new Set(),
   compared: 0,
   looked: 0,
-  sorted: false,
   answer: undefined,
 };
 
 export const NO_ORDER: OrderState = {
   hash: emptyHash(BUCKETS),
   sorted: [],
-  call: undefined,
+  large: undefined,
   range: undefined,
   efforts: { hash: NO_EFFORT, sorted: NO_EFFORT },
   at: undefined,
@@ -65,7 +66,6 @@ export function projectOrder(state: OrderState, { event }: Recorded<OrderEvent>)
         ...NO_ORDER,
         hash: { ...state.hash, look: undefined, at: undefined },
         sorted: state.sorted,
-        call: event.call,
         range: event.range,
       };
     case 'memtable.insert':
@@ -74,8 +74,10 @@ export function projectOrder(state: OrderState, { event }: Recorded<OrderEvent>)
       return { ...compared(state, 'sorted', event.key), at: event.key };
     case 'client.look':
       return looked(state, event);
-    case 'client.sort':
-      return spent(state, 'hash', { sorted: true });
+    case 'scale.begin':
+      return { ...state, large: event.scan };
+    case 'scale.progress':
+      return spent(state, event.side, { looked: event.checked });
     case 'client.answer': {
       const answered = spent(state, event.side, { answer: event.keys });
       return event.side === 'hash'
@@ -85,6 +87,11 @@ export function projectOrder(state: OrderState, { event }: Recorded<OrderEvent>)
     default:
       return state;
   }
+}
+
+/** Returns the number of entries that the current call has checked in one structure. */
+export function checkedIn({ efforts, large }: OrderState, side: Side): number {
+  return large ? efforts[side].looked : efforts[side].tones.size;
 }
 
 function spent(state: OrderState, side: Side, more: Partial<Effort>): OrderState {

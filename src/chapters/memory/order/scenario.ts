@@ -2,26 +2,28 @@
 // both a hash table and a sorted list.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { caption, OPENING } from './caption.ts';
+import { actionParser, matching, oneOf } from '../../../kit/play/action-schema.ts';
+import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { caption, narrate } from './caption.ts';
+import { NAMES, RANGE, SEED } from './keys.ts';
 import { NO_ORDER, type OrderState, projectOrder } from './projection.ts';
+import { SIZES } from './scale.ts';
 import {
   callText,
   KEY_CHARACTERS_MAX,
-  KEYS_MAX,
   type OrderAction,
   type OrderEvent,
   OrderWorld,
 } from './world.ts';
 
-/** The keys, in insertion order. */
-export const NAMES = 'hal cy kim ann gus lou dee jon bob flo ida eve'.split(' ');
-export const RANGE = { from: 'd', to: 'h' } as const;
+export { NAMES };
+
+const isKey = matching(new RegExp(`^.{0,${KEY_CHARACTERS_MAX}}$`, 's'));
 
 export const order: Scenario<OrderWorld, OrderAction, OrderState, OrderEvent> = {
   id: 'order',
   version: 1,
-  seed: 5,
+  seed: SEED,
   script: [
     ...NAMES.map((key): OrderAction => ({ do: 'put', key })),
     { do: 'get', key: 'jon' },
@@ -33,15 +35,27 @@ export const order: Scenario<OrderWorld, OrderAction, OrderState, OrderEvent> = 
 
   initial: NO_ORDER,
   project: projectOrder,
-  opening: OPENING,
+  opening: ['Both structures start empty and receive the same requests.'],
+  narrate,
   caption,
   mark,
   label: callText,
-  buttons,
-  parse,
+  buttons: ({ large }) => [
+    {
+      action: large ? { do: 'scale', size: large.size } : { do: 'scan', ...RANGE },
+      label: `Scan ${RANGE.from} to ${RANGE.to}`,
+    },
+  ],
+  parse: actionParser<OrderAction>({
+    put: { key: isKey },
+    get: { key: isKey },
+    scan: { from: isKey, to: isKey },
+    back: { from: isKey, to: isKey },
+    scale: { size: oneOf(SIZES) },
+  }),
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'client.call') + 1,
   posed: () => [
-    `The client wants every key from ${RANGE.from} up to ${RANGE.to}, highlighted in both structures. Scan the range to see how many entries each one checks.`,
+    `The client wants every key from ${RANGE.from} up to ${RANGE.to}, shown filled. Press Scan to see how many entries each structure checks.`,
   ],
 };
 
@@ -55,35 +69,4 @@ function mark({ event }: Recorded<OrderEvent>): Mark | undefined {
       label: event.side === 'hash' ? 'the hash table returns' : 'the sorted list returns',
     };
   return undefined;
-}
-
-function buttons({ sorted }: OrderState): ActionButton<OrderAction>[] {
-  const full = sorted.length >= KEYS_MAX;
-  return [
-    {
-      action: { do: 'put', key: 'fay' },
-      ...(full && { unavailable: 'The figure can’t hold more keys.' }),
-    },
-    { action: { do: 'get', key: 'gus' } },
-    { action: { do: 'scan', ...RANGE } },
-    { action: { do: 'back', ...RANGE } },
-  ];
-}
-
-function parse(given: unknown): OrderAction | undefined {
-  const { do: name, key, from, to } = given as Record<string, unknown>;
-  switch (name) {
-    case 'put':
-    case 'get':
-      return isKey(key) ? { do: name, key } : undefined;
-    case 'scan':
-    case 'back':
-      return isKey(from) && isKey(to) ? { do: name, from, to } : undefined;
-    default:
-      return undefined;
-  }
-}
-
-function isKey(given: unknown): given is string {
-  return typeof given === 'string' && given.length <= KEY_CHARACTERS_MAX;
 }

@@ -18,21 +18,23 @@ import {
   text,
   utf8,
 } from '../../../kit/engine.ts';
-import type { AnyAction, Context } from '../../../kit/play/scenario.ts';
+import type { Context } from '../../../kit/play/scenario.ts';
+import { compareKeys, isInRange, RANGE, type Range, type Side } from './keys.ts';
+import { type LargeScan, largeScan, type Size } from './scale.ts';
 
 export const BUCKETS = 16;
 /** The maximum number of keys that fit without resizing the hash table. */
 export const KEYS_MAX = 16;
 export const KEY_CHARACTERS_MAX = 8;
+/** A large scan reports its progress through the hash table this many times. */
+const PROGRESS_EVENTS = 10;
 
-export type Side = 'hash' | 'sorted';
-
-export type OrderAction = AnyAction &
-  (
-    | { readonly do: 'put' | 'get'; readonly key: string }
-    /** Scans the half-open range [`from`, `to`), forward or backward. */
-    | { readonly do: 'scan' | 'back'; readonly from: string; readonly to: string }
-  );
+export type OrderAction =
+  | { readonly do: 'put' | 'get'; readonly key: string }
+  /** Scans the half-open range [`from`, `to`), forward or backward. */
+  | { readonly do: 'scan' | 'back'; readonly from: string; readonly to: string }
+  /** Scans the figure's range in separate structures of this size. */
+  | { readonly do: 'scale'; readonly size: Size };
 
 export type OrderEvent =
   | EngineEvent
@@ -48,14 +50,11 @@ export type OrderEvent =
     }
   | { readonly type: 'client.answer'; readonly side: Side; readonly keys: readonly string[] }
   /** The client sorted the keys that it collected from the hash table. */
-  | { readonly type: 'client.sort'; readonly keys: readonly string[] };
+  | { readonly type: 'client.sort'; readonly keys: readonly string[] }
+  | { readonly type: 'scale.begin'; readonly scan: LargeScan }
+  | { readonly type: 'scale.progress'; readonly side: Side; readonly checked: number };
 
 export type Order = 'before' | 'at' | 'after';
-
-export interface Range {
-  readonly from: string;
-  readonly to: string;
-}
 
 export class OrderWorld {
   readonly #trace: Context<OrderEvent>['trace'];
@@ -75,6 +74,17 @@ export class OrderWorld {
     if (action.do === 'put') this.#put(utf8(action.key));
     if (action.do === 'get') this.#get(utf8(action.key));
     if ('from' in action) this.#scan(action, action.do === 'back');
+    if (action.do === 'scale') this.#summarize(largeScan(action.size));
+  }
+
+  #summarize(scan: LargeScan): void {
+    this.#trace({ type: 'scale.begin', scan });
+    for (let part = 1; part <= PROGRESS_EVENTS; part++) {
+      const checked = (scan.checkedInHash * part) / PROGRESS_EVENTS;
+      this.#trace({ type: 'scale.progress', side: 'hash', checked });
+    }
+    for (let checked = 1; checked <= scan.checkedInSorted.length; checked++)
+      this.#trace({ type: 'scale.progress', side: 'sorted', checked });
   }
 
   #put(key: Uint8Array): void {
@@ -96,7 +106,7 @@ export class OrderWorld {
 
   #scan({ from, to }: Range, isBack: boolean): void {
     const taken = this.#scanHash({ from, to });
-    const sorted = taken.toSorted((a, b) => compareKeys(a, b));
+    const sorted = taken.toSorted(compareKeys);
     if (isBack) sorted.reverse();
     this.#trace({ type: 'client.sort', keys: sorted });
     this.#trace({ type: 'client.answer', side: 'hash', keys: sorted });
@@ -167,18 +177,10 @@ function skipVersions(
   while (cursor.valid && compareBytes(cursor.key, done) === 0);
 }
 
-export function compareKeys(a: string, b: string): number {
-  return compareBytes(utf8(a), utf8(b));
-}
-
-export function isInRange(key: string, { from, to }: Range): boolean {
-  return compareKeys(key, from) >= 0 && compareKeys(key, to) < 0;
-}
-
 /** Formats an action as a JavaScript call. */
 export function callText(action: OrderAction): string {
   if ('key' in action) return `${action.do}(${JSON.stringify(action.key)})`;
-  const { from, to } = action;
+  const { from, to } = action.do === 'scale' ? RANGE : action;
   const name = action.do === 'back' ? 'scanBack' : 'scan';
   return `${name}(${JSON.stringify(from)}, ${JSON.stringify(to)})`;
 }

@@ -7,13 +7,13 @@ let { name, because }: { name: TrapName; because: string } = $props();
 let output: string | undefined = $state();
 </script>
 
-<div class="trap not-content" data-trap={name}>
-  <pre translate="no"><code>{codeOf(name)}</code></pre>
-  <div class="run">
+<div class="ui-stack trap not-content" data-trap={name}>
+  <pre class="ui-mono" translate="no">{codeOf(name)}</pre>
+  <div class="ui-row">
     <button class="action" type="button" onclick={() => (output = outputOf(name))}>Run</button>
-    <output translate="no">{output ?? 'What does it print?'}</output>
+    <output class="ui-mono" translate="no">{output ?? 'What does it print?'}</output>
   </div>
-  <p class="because" hidden={output === undefined}>{because}</p>
+  <p hidden={output === undefined}>{because}</p>
 </div>
 
 <style>
@@ -28,31 +28,10 @@ let output: string | undefined = $state();
 }
 
 pre {
-  margin: 0;
   overflow-x: auto;
-}
-
-code,
-output {
-  font-family: var(--font-mono);
-  font-size: 0.8125rem;
-  font-variant-ligatures: none;
-  line-height: 1.5;
-}
-
-.run {
-  display: flex;
-  align-items: center;
-  gap: var(--space-4);
-  min-height: 3rem;
-  margin-top: var(--space-2);
 }
 
 output {
   white-space: pre-wrap;
-}
-
-.because {
-  margin: var(--space-2) 0 0;
 }
 </style>

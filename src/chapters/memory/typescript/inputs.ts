@@ -1,5 +1,9 @@
-// The varints, in hexadecimal, that all five implementations of `readVarint` were run on.
+// The inputs that the engine's functions and their ports were run on.
 
+/** The arguments of `compareBytes`, written as `a:b`. */
+export const PAIRS = ['crab:crow', 'crab:crabs'] as const;
+
+/** An argument of `readVarint`. */
 export interface Input {
   readonly hex: string;
   /** The text of the input's button. */

@@ -2,10 +2,13 @@
 // traces each byte access, so every step of the figure reflects the function's real execution.
 
 import { hex, isFerrisError, type Recorded, readVarint } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { INPUTS } from './inputs.ts';
 import { ENGINE } from './ports.ts';
+import { watchReads } from './watch-reads.ts';
 
 export interface ReadAction {
   readonly do: 'read';
@@ -30,19 +33,15 @@ export interface ReadState {
 export const bytesOf = (digits: string) =>
   Uint8Array.from(digits.match(/../g) ?? [], (two) => Number.parseInt(two, 16));
 
+/** Returns the amount that the byte at an index adds to the value. */
+export const shareOf = (byte: number, at: number): number => (byte % 128) * 128 ** at;
+
 function read(digits: string, trace: Context<ReadEvent>['trace']): void {
   trace({ type: 'varint.given', hex: digits });
   const bytes = bytesOf(digits);
-  const told = new Proxy(bytes, {
-    get(_, name) {
-      const at = Number(name);
-      const value = bytes[at];
-      if (value !== undefined) trace({ type: 'varint.byte', at, value });
-      return value;
-    },
-  });
+  const watched = watchReads(bytes, (at, value) => trace({ type: 'varint.byte', at, value }));
   try {
-    trace({ type: 'varint.value', value: readVarint(told, 0), size: bytes.length });
+    trace({ type: 'varint.value', value: readVarint(watched, 0), size: bytes.length });
   } catch (error) {
     if (!isFerrisError(error)) throw error;
     trace({ type: 'varint.refused', message: error.message });
@@ -98,10 +97,7 @@ export const readingVarint: Scenario<
     return { ...state, line, result };
   },
   opening: ['The engine’s function appears next to its equivalent in another language.'],
-  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'varint.given') + 2,
-  posed: () => [
-    'The engine decodes the number 300 from two bytes, and these lines read the first byte. Choose your language, then step forward.',
-  ],
+  narrate,
   caption,
   mark: ({ event }) => {
     if (event.type === 'varint.value') return { kind: 'sync', label: `it returns ${event.value}` };
@@ -109,12 +105,20 @@ export const readingVarint: Scenario<
   },
   label: ({ hex: digits }) => `Read ${INPUTS.find((one) => one.hex === digits)?.label}`,
   buttons: () => INPUTS.map(({ hex: digits }) => ({ action: { do: 'read', hex: digits } })),
-  parse(given) {
-    const { do: verb, hex: digits } = given as Record<string, unknown>;
-    const known = INPUTS.find((one) => one.hex === digits);
-    return verb === 'read' && known ? { do: 'read', hex: known.hex } : undefined;
-  },
+  parse: actionParser<ReadAction>({ read: { hex: oneOf(INPUTS.map((input) => input.hex)) } }),
 };
+
+/** Narrates the first byte, the last byte and the result. */
+function narrate(passage: Passage<ReadAction, ReadState, ReadEvent>): StepDrafts {
+  const bytes = passage.all('varint.byte');
+  const last = passage.entries.at(-1);
+  return [
+    ...bytes
+      .filter((_, index) => index === 0 || index === bytes.length - 1)
+      .map((at) => ({ caption: caption(at), at, focus: ['code', `byte-${at.event.at}`] })),
+    last && { caption: caption(last), focus: ['code', 'result'] },
+  ];
+}
 
 function caption({ event }: Recorded<ReadEvent>): Caption {
   switch (event.type) {
@@ -122,7 +126,7 @@ function caption({ event }: Recorded<ReadEvent>): Caption {
       return ['The input is ', { code: event.hex.replace(/..(?=.)/g, '$& ') }, '.'];
     case 'varint.byte': {
       const digits = hex(Uint8Array.of(event.value));
-      const share = (event.value % 128) * 128 ** event.at;
+      const share = shareOf(event.value, event.at);
       const more =
         event.value < 128 ? 'It is the last byte' : 'Its high bit means that another byte follows';
       return [
@@ -132,7 +136,7 @@ function caption({ event }: Recorded<ReadEvent>): Caption {
       ];
     }
     case 'varint.value':
-      return [`The engine returns ${event.value}.`];
+      return [`The engine returns ${event.value}, the sum of the bytes’ contributions.`];
     case 'varint.refused':
       return [`The engine throws an error: ${event.message}.`];
   }

@@ -2,7 +2,7 @@
 // The stage of the contention figure: a timeline with a row per client and a bar per attempt, from
 // its read to its commit or abort. The totals are below it.
 import { CLIENTS, type Try } from './crowd.ts';
-import { type CrowdState, WINDOW_MS, wastedPercent } from './scenario.ts';
+import { type CrowdState, partOf, WINDOW_MS, wastedPercent } from './scenario.ts';
 
 let { state: now }: { state: CrowdState } = $props();
 
@@ -28,12 +28,12 @@ const placeOf = ({ client, beganMs, endedMs }: Try) => ({
     ? ''
     : ` (top row: ${now.setup.longMs} ms)`}
 </p>
-<div data-part="attempts">
+<div class="chart" data-part="attempts">
   <svg viewBox="0 0 {WINDOW_MS} {CLIENTS}" preserveAspectRatio="none" aria-hidden="true">
     <g transform="translate({-startMs})">
       {#each now.recent as one (`${one.client} ${one.beganMs}`)}
         <rect
-          class="shape"
+          data-part={partOf(one)}
           data-concept={one.isCommitted ? 'version' : 'aborted'}
           {...placeOf(one)}
         />
@@ -70,21 +70,31 @@ const placeOf = ({ client, beganMs, endedMs }: Try) => ({
 svg {
   width: 100%;
   height: 14rem;
+  margin-block: 6px;
   border-block: 1px solid var(--line-strong);
 }
 
 path {
+  opacity: 0.5;
   stroke: var(--x-committed);
+  vector-effect: non-scaling-stroke;
 }
 
-path,
 rect {
-  stroke-width: 1px;
+  fill: var(--tone);
+  stroke: var(--surface);
   vector-effect: non-scaling-stroke;
 }
 
 rect[data-concept='aborted'] {
-  fill: var(--c-lost-wash);
+  fill-opacity: 0.35;
+}
+
+/* An outline would be stretched with the drawing, so a highlighted bar gets a stroke instead. */
+.chart svg rect:global([data-focus]) {
+  outline: none;
+  stroke: var(--c-current);
+  stroke-width: 2px;
 }
 
 .sums div {

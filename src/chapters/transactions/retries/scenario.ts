@@ -5,6 +5,7 @@ import { actionParser, oneOf, optional } from '../../../kit/play/action-schema.t
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import {
   Crowd,
   type CrowdEvent,
@@ -100,12 +101,27 @@ function project(state: CrowdState, { event }: Recorded<CrowdEvent>): CrowdState
   };
 }
 
+/** Returns the name by which a step highlights the bar of an attempt. */
+export const partOf = ({ client, beganMs }: Try): string => `attempt-${client}-${beganMs}`;
+
+/** Returns the commit that invalidated the most attempts, followed by those attempts. */
+function costliestCommit(attempts: readonly Try[]): Try[] {
+  const invalidatedBy = ({ endedMs }: Try) =>
+    attempts.filter((one) => !one.isCommitted && one.beganMs < endedMs && endedMs < one.endedMs);
+  const [group = []] = attempts
+    .filter(({ isCommitted }) => isCommitted)
+    .map((commit) => [commit, ...invalidatedBy(commit)])
+    .sort((a, b) => b.length - a.length);
+  return group.length > 1 ? group : [];
+}
+
 function narrate(passage: Passage<CrowdAction, CrowdState, CrowdEvent>): StepDrafts {
   const { thinkMs, program } = passage.action;
   const shown = passage.all('client.try').findLast(({ event }) => event.endedMs <= WINDOW_MS);
   const end = passage.find('crowd.end');
   if (!shown || !end) return [];
-  const { committed, refused } = passage.stateAfter(shown);
+  const { recent, refused } = passage.stateAfter(shown);
+  const [winner, ...losers] = costliestCommit(recent);
   const wait = program === 'at-once' ? 'retries at once' : 'backs off and retries';
   return [
     {
@@ -117,9 +133,9 @@ function narrate(passage: Passage<CrowdAction, CrowdState, CrowdEvent>): StepDra
       motionMs: 3000,
       focus: 'attempts',
     },
-    refused > 0 && {
-      caption: `Each commit aborts the attempts that its line crosses. So far, ${committed} committed and ${refused} aborted.`,
-      focus: 'totals',
+    winner && {
+      caption: `When client ${winner.client + 1} commits, ${plural(losers.length, 'other client')} ${losers.length === 1 ? 'has' : 'have'} already read the old value, and must abort.`,
+      focus: [winner, ...losers].map(partOf),
     },
     refused > 0 && {
       caption: `After each abort the client ${wait}, and the others keep committing.`,

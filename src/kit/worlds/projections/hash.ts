@@ -6,18 +6,9 @@
 //
 // During a resize, entries that have not been rehashed yet are `waiting`.
 
-import { type EventOf, text } from '../../engine.ts';
+import { type EngineEvent, type EventOf, text } from '../../engine.ts';
 
-export type HashEvent = EventOf<
-  | 'hash.pick'
-  | 'hash.probe'
-  | 'hash.put'
-  | 'hash.get'
-  | 'hash.delete'
-  | 'hash.grow'
-  | 'hash.move'
-  | 'hash.visit'
->;
+export type HashEvent = Extract<EngineEvent, { readonly type: `hash.${string}` }>;
 
 export interface HashEntryState {
   readonly key: string;
@@ -33,9 +24,6 @@ export interface HashLook {
   readonly bucket: number;
   /** Number of chain entries examined so far. */
   readonly probes: number;
-  readonly found: boolean;
-  /** Set once the operation has finished. */
-  readonly over: boolean;
 }
 
 export interface HashState {
@@ -95,9 +83,9 @@ export function projectHash(state: HashState, event: HashEvent): HashState {
     case 'hash.put':
       return put(state, event);
     case 'hash.get':
-      return over(state);
+      return state;
     case 'hash.delete':
-      return over(event.found ? remove(state, event.bucket, text(event.key)) : state);
+      return event.found ? remove(state, event.bucket, text(event.key)) : state;
     case 'hash.grow':
       return grow(state, event);
     case 'hash.move':
@@ -108,13 +96,13 @@ export function projectHash(state: HashState, event: HashEvent): HashState {
 }
 
 function pick(state: HashState, { key, hash, bucket }: EventOf<'hash.pick'>): HashState {
-  const look = { key: text(key), hash, bucket, probes: 0, found: false, over: false };
+  const look = { key: text(key), hash, bucket, probes: 0 };
   return { ...state, look, at: { bucket }, picks: state.picks + 1 };
 }
 
 function probe(state: HashState, event: EventOf<'hash.probe'>): HashState {
-  const { bucket, position, found } = event;
-  const look = state.look && { ...state.look, probes: position + 1, found };
+  const { bucket, position } = event;
+  const look = state.look && { ...state.look, probes: position + 1 };
   return { ...state, look, at: { bucket, position }, probes: state.probes + 1 };
 }
 
@@ -123,28 +111,13 @@ function put(state: HashState, { bucket, key, value }: EventOf<'hash.put'>): Has
   const chain = state.buckets[bucket] ?? [];
   const known = chain.findIndex((other) => other.key === entry.key);
   const position = known < 0 ? chain.length : known;
-  const changed = withChain(state, bucket, [
-    ...chain.slice(0, position),
-    entry,
-    ...chain.slice(position + 1),
-  ]);
-  return { ...over(changed), at: { bucket, position } };
-}
-
-function over(state: HashState): HashState {
-  return { ...state, look: state.look && { ...state.look, over: true } };
+  const changed = withChain(state, bucket, chain.toSpliced(position, 1, entry));
+  return { ...changed, at: { bucket, position } };
 }
 
 function remove(state: HashState, bucket: number, key: string): HashState {
-  const chain = state.buckets[bucket] ?? [];
-  return {
-    ...withChain(
-      state,
-      bucket,
-      chain.filter((entry) => entry.key !== key),
-    ),
-    at: { bucket },
-  };
+  const chain = state.buckets[bucket]?.filter((entry) => entry.key !== key) ?? [];
+  return { ...withChain(state, bucket, chain), at: { bucket } };
 }
 
 function grow(state: HashState, { from, to }: EventOf<'hash.grow'>): HashState {

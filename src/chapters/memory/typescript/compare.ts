@@ -1,0 +1,122 @@
+// The scenario that runs the engine's `compareBytes`. The second key is wrapped in a proxy that
+// traces each byte access, so the figure follows the function's real execution.
+
+import { compareBytes, type Recorded, utf8 } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { PAIRS } from './inputs.ts';
+import { watchReads } from './watch-reads.ts';
+
+export interface CompareAction {
+  readonly do: 'compare';
+  readonly pair: (typeof PAIRS)[number];
+}
+
+type CompareEvent =
+  | { readonly type: 'compare.call'; readonly pair: string }
+  | { readonly type: 'compare.bytes'; readonly at: number }
+  | { readonly type: 'compare.return'; readonly result: number };
+
+interface CompareState {
+  readonly pair: string;
+  /** The index of the last pair of bytes that was compared. */
+  readonly at?: number;
+  readonly result?: number;
+}
+
+type Trace = Context<CompareEvent>['trace'];
+
+export const keysOf = (pair: string) => pair.split(':') as [a: string, b: string];
+
+export const comparingKeys: Scenario<Trace, CompareAction, CompareState, CompareEvent> = {
+  id: 'compare-keys',
+  version: 1,
+  seed: 1,
+  script: [{ do: 'compare', pair: PAIRS[0] }],
+  create: ({ trace }) => trace,
+  apply(trace, { pair }) {
+    const [a, b] = keysOf(pair);
+    trace({ type: 'compare.call', pair });
+    const watched = watchReads(utf8(b), (at) => trace({ type: 'compare.bytes', at }));
+    trace({ type: 'compare.return', result: compareBytes(utf8(a), watched) });
+  },
+  initial: { pair: PAIRS[0] },
+  project(state, { event }) {
+    if (event.type === 'compare.call') return { pair: event.pair };
+    return event.type === 'compare.bytes'
+      ? { ...state, at: event.at }
+      : { ...state, result: event.result };
+  },
+  opening: [
+    'This engine function decides which of two keys sorts first. Choose your language, and then press Compare.',
+  ],
+  poster: () => 0,
+  narrate,
+  caption,
+  label: ({ pair }) => `Compare with ${keysOf(pair)[1]}`,
+  buttons: () => PAIRS.map((pair) => ({ action: { do: 'compare', pair } })),
+  parse: actionParser<CompareAction>({ compare: { pair: oneOf(PAIRS) } }),
+};
+
+/** Returns the current zero-based lines of the engine's listing. */
+export function linesOf(state: CompareState): number[] {
+  if (state.result !== undefined) return [bytesDiffer(state) ? 4 : 6];
+  return state.at === undefined ? [0] : [2, 3];
+}
+
+function bytesDiffer({ pair, at = 0 }: CompareState): boolean {
+  const [a, b] = keysOf(pair);
+  return a[at] !== b[at];
+}
+
+function narrate(passage: Passage<CompareAction, CompareState, CompareEvent>): StepDrafts {
+  const { after } = passage;
+  const { at = 0, result = 0 } = after;
+  const [a, b] = keysOf(after.pair);
+  return [
+    {
+      caption: [
+        'A type follows its name: both keys are byte arrays, or ',
+        { code: 'Uint8Array' },
+        ', and the result is a ',
+        { code: 'number' },
+        '.',
+      ],
+      at: passage.entries[0],
+      focus: 'code',
+    },
+    {
+      caption: [
+        'The loop subtracts each pair of bytes. ',
+        { code: 'as number' },
+        ' is only for the type checker, and converts nothing.',
+      ],
+      until: passage.all('compare.bytes').at(-1),
+      focus: 'code',
+    },
+    {
+      caption: bytesDiffer(after)
+        ? [
+            `The letters ${a[at]} and ${b[at]} differ. `,
+            { code: '!==' },
+            ' means “not equal”, so the function returns their difference.',
+          ]
+        : `All ${at + 1} pairs are equal, so the function returns the difference of the lengths.`,
+      at: passage.end,
+      focus: ['code', `byte-${at}`],
+    },
+    {
+      caption: `The result is ${result}, so ${a} sorts ${result < 0 ? 'before' : 'after'} ${b}. Apart from the syntax, the two functions work the same way.`,
+      focus: 'result',
+    },
+  ];
+}
+
+function caption({ event }: Recorded<CompareEvent>, { pair }: CompareState): Caption {
+  const [a, b] = keysOf(pair);
+  if (event.type === 'compare.call') return [`The engine compares ${a} with ${b}.`];
+  if (event.type === 'compare.return') return [`The function returns ${event.result}.`];
+  return [`Byte ${event.at} is ${a[event.at]} in one key and ${b[event.at]} in the other.`];
+}

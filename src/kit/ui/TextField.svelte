@@ -1,0 +1,31 @@
+<script lang="ts">
+// A labeled input for a key or a value, which the browser neither completes nor corrects.
+interface Props {
+  label: string;
+  value: string;
+  maxlength: number;
+  /** The width of the input. */
+  characters?: number;
+}
+let { label, value = $bindable(), maxlength, characters = 6 }: Props = $props();
+</script>
+
+<label class="ui-field">
+  {label}<input
+    class="control control-mono"
+    style:width="{characters + 2}ch"
+    bind:value
+    {maxlength}
+    autocomplete="off"
+    autocapitalize="off"
+    spellcheck="false"
+  />
+</label>
+
+<style>
+/* A smaller font makes iOS zoom in when the input has the focus. */
+input.control {
+  min-width: 0;
+  font-size: 1rem;
+}
+</style>
