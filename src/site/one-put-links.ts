@@ -1,6 +1,6 @@
-// The link target of each phase: a figure on another page, at the point that explains the phase.
-// Figures that accept any key get the reader's key. This module imports all of those figures, so it
-// is used only at build time.
+// What the one-put figure takes from other pages: a benchmark result, and the link target of each
+// phase, which is a figure at the point that explains the phase. Figures that accept any key get the
+// reader's key. This module imports all of those figures, so it is used only at build time.
 
 import { committed } from '../chapters/distribution/commit/facts.ts';
 import { transfer } from '../chapters/distribution/commit/transfer.ts';
@@ -18,6 +18,7 @@ import { tableLookup } from '../chapters/tree/table/scenario.ts';
 import { FIRST_CLIENT, TICKS_PER_MS } from '../kit/engine.ts';
 import { EVENTS_MAX, run, scriptOf } from '../kit/play/history.ts';
 import type { AnyAction, AnyScenario } from '../kit/play/scenario.ts';
+import { results } from '../labs/benchmarks/data.ts';
 
 interface Moment {
   /** The complete history. Defaults to the figure's script. */
@@ -67,3 +68,9 @@ export const LINKS: Readonly<Record<PieceId, PieceLink>> = {
   table: link('tree/table/', tableLookup, END),
   merge: link('tree/compaction/', compaction),
 };
+
+const inserts = results.micro.find(({ name }) => name.startsWith('sorted inserts'));
+const thousandPerSecond = inserts?.rows.find(({ name }) => name.startsWith('memtable'))?.value ?? 0;
+
+/** Microseconds per memtable insert. */
+export const INSERT_US = 1_000 / thousandPerSecond;

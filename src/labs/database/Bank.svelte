@@ -11,8 +11,8 @@ const counted = $derived(
 const { committed, conflict, unknown, failed } = $derived(database.ended);
 </script>
 
-<dl>
-  <div class="sum">
+<dl class="sums">
+  <div data-part="total">
     <dt>Total balance</dt>
     <dd>{money ?? '–'}</dd>
   </div>
@@ -33,34 +33,3 @@ const { committed, conflict, unknown, failed } = $derived(database.ended);
     <dd>{failed + unknown}</dd>
   </div>
 </dl>
-
-<style>
-dl {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-1) var(--space-6);
-  align-items: baseline;
-  margin: 0;
-  font-size: var(--text-ui);
-}
-
-div {
-  display: flex;
-  gap: var(--space-2);
-  align-items: baseline;
-}
-
-dt {
-  color: var(--ink-soft);
-}
-
-dd {
-  margin: 0;
-  font-family: var(--font-mono);
-  font-weight: 600;
-}
-
-.sum dd {
-  font-size: 1.25rem;
-}
-</style>

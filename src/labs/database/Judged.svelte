@@ -34,7 +34,6 @@ const word = $derived(judged ? (judged.lie ? 'incorrect result' : judged.verdict
 <style>
 p {
   min-height: 3em;
-  margin: var(--space-2) 0 0;
-  font-size: var(--text-ui);
+  margin-block-start: var(--space-2);
 }
 </style>

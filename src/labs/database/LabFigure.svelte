@@ -14,20 +14,18 @@ import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import Violation from '../../kit/worlds/raft/Violation.svelte';
 import Picked from './Picked.svelte';
-import { buttonsOf, messageSentence } from './picked.ts';
+import { buttonsOf, clusterButtons, FOR_TICKS, messageSentence } from './picked.ts';
 import Stage from './Stage.svelte';
 
 type LabPlayer = PlayerOf<DatabaseScenario>;
 
 let { scenario }: { scenario: DatabaseScenario } = $props();
 
-const FOR_TICKS = 300_000;
 const WINDOW_TICKS = 40_000;
 const LOADS = [0, 20, 50, 100, 200] as const;
 
 // svelte-ignore state_referenced_locally (a new scenario is a new figure)
 const player = new Player(scenario);
-const uid = $props.id();
 let selected: Selection | undefined = $state.raw();
 
 const message = $derived(
@@ -53,7 +51,7 @@ function onkeydown(event: KeyboardEvent): void {
     'input:not([type="range"]), textarea, select',
   );
   if (event.ctrlKey || event.altKey || event.metaKey || isTyped) return;
-  const button = buttonsOf(player.state, selected, FOR_TICKS).find(({ key }) => key === event.key);
+  const button = buttonsOf(player.state, selected).find(({ key }) => key === event.key);
   if (!button || button.unavailable !== undefined) return;
   event.preventDefault();
   act(button.action);
@@ -63,10 +61,9 @@ function onkeydown(event: KeyboardEvent): void {
 <!-- svelte-ignore a11y_no_static_element_interactions (only hears keys that nothing inside has used) -->
 <div {onkeydown}>
   <Figure
-    {scenario}
     {player}
     question="Can you make it lose a single coin?"
-    stageHeight="40rem"
+    stageHeight="36rem"
     stageLabel="Database"
     {stage}
     tabs={[
@@ -75,38 +72,30 @@ function onkeydown(event: KeyboardEvent): void {
       { id: 'clients', label: 'Clients', body: clients },
       { id: 'metrics', label: 'Metrics', body: metrics },
     ]}
-    actions="none"
+    actions={({ state }) => clusterButtons(state)}
+    {controls}
     source={false}
   />
 </div>
 
 {#snippet controls(player: LabPlayer)}
-  <div class="controls">
-    <label for="{uid}-load">Transactions per second</label>
+  <label class="ui-field">
+    Transactions per second
     <select
-      id="{uid}-load"
+      class="control"
       value={player.state.perSecond}
       onchange={({ currentTarget }) =>
         act({ do: 'load', perSecond: Number(currentTarget.value), forTicks: FOR_TICKS })}
     >
       {#each LOADS as perSecond (perSecond)}<option value={perSecond}>{perSecond}</option>{/each}
     </select>
-    <button class="action" type="button" onclick={() => act({ do: 'run', ticks: FOR_TICKS })}>
-      Run {FOR_TICKS / 1000} ms
-    </button>
-  </div>
-{/snippet}
-
-{#snippet violation(player: LabPlayer)}
-  {@const { violation } = player.state.cluster}
-  {#if violation}<Violation {violation} onshow={(entry) => player.seek(entry + 1)} />{/if}
+  </label>
 {/snippet}
 
 {#snippet stage(player: LabPlayer)}
-  {@render violation(player)}
-  <Stage {player} {selected} {onselect} forTicks={FOR_TICKS} {act}>
-    {@render controls(player)}
-  </Stage>
+  {@const { violation } = player.state.cluster}
+  {#if violation}<Violation {violation} onshow={(entry) => player.seek(entry + 1)} />{/if}
+  <Stage {player} {selected} {onselect} {act} />
 {/snippet}
 
 {#snippet spaceTime(player: LabPlayer)}
@@ -121,7 +110,7 @@ function onkeydown(event: KeyboardEvent): void {
       onselect,
     }}
   />
-  <Picked state={player.state} {selected} forTicks={FOR_TICKS} {act}>
+  <Picked {player} {selected} {act}>
     {#if !selected}Select a message or a lane to act on it.{/if}
   </Picked>
 {/snippet}
@@ -154,23 +143,3 @@ function onkeydown(event: KeyboardEvent): void {
 {#snippet metrics(player: LabPlayer)}
   <Lazy load={() => import('./Metrics.svelte')} props={{ state: player.state }} />
 {/snippet}
-
-<style>
-p {
-  margin: 0 0 var(--space-3);
-}
-
-.controls {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2) var(--space-3);
-  align-items: center;
-}
-
-select {
-  min-height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-}
-</style>

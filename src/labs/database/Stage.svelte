@@ -1,10 +1,12 @@
 <script lang="ts">
 // The stage of the database lab. From top to bottom, it shows the total balance, the coordinators,
 // their log and its followers, and the range map. Everything selectable is a button.
-import type { Snippet } from 'svelte';
 import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import { letterOf } from '../../kit/draw/nodes.ts';
+import Server from '../../kit/draw/Server.svelte';
+import ServerRow from '../../kit/draw/ServerRow.svelte';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
+import { rovingStop } from '../../kit/ui/roving-stop.ts';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import KeyLine from '../../kit/worlds/database/KeyLine.svelte';
 import type { KeyRange } from '../../kit/worlds/database/key-line.ts';
@@ -14,17 +16,15 @@ import Tape from '../../kit/worlds/database/Tape.svelte';
 import { tapeOf } from '../../kit/worlds/database/tape.ts';
 import Bank from './Bank.svelte';
 import Picked from './Picked.svelte';
+import { FOR_TICKS } from './picked.ts';
 
 interface Props {
   player: PlayerOf<DatabaseScenario>;
   selected: Selection | undefined;
   onselect: (selection: Selection | undefined) => void;
-  forTicks: number;
   act: (action: DatabaseAction) => void;
-  /** Controls that apply to the whole database. */
-  children: Snippet;
 }
-let { player, selected, onselect, forTicks, act, children }: Props = $props();
+let { player, selected, onselect, act }: Props = $props();
 
 const now = $derived(player.state);
 const coordinators = $derived(coordinatorsIn(now));
@@ -53,33 +53,32 @@ function press({ start, copies }: KeyRange, node: number): void {
 }
 
 function ask(command: Extract<DatabaseAction, { do: 'command' }>['command']): void {
-  act({ do: 'command', node: now.cluster.clients[0] ?? 0, command, forTicks });
+  act({ do: 'command', node: now.cluster.clients[0] ?? 0, command, forTicks: FOR_TICKS });
 }
 </script>
 
-<Bank state={now} />
-
-<div class="coordinators" role="group" aria-label="Coordinators">
-  {#each coordinators as { id, machine, role, term, applied } (id)}
-    <button
-      class="coordinator"
-      type="button"
-      data-leads={role === 'leader' && machine !== 'down' ? '' : undefined}
-      data-down={machine === 'down' ? '' : undefined}
-      aria-pressed={selected?.kind === 'node' && selected.id === id}
-      onclick={() => onselect({ kind: 'node', id })}
-    >
-      <span class="node" data-node={id}>{letterOf(id)}</span>
-      <span>{machine === 'down' ? 'down' : machine === 'paused' ? 'paused' : role}</span>
-      <span class="term">term {term}, committed to {applied}</span>
-    </button>
-  {/each}
-</div>
-
-<Tape {...tape} />
-
-<div class="below">
-  <div class="keys">
+<div class="ui-stack">
+  <Bank state={now} />
+  <div {@attach rovingStop}>
+    <ServerRow label="Coordinators">
+      {#each coordinators as { id, machine, role, term, applied } (id)}
+        {@const status = machine === 'down' || machine === 'paused' ? machine : role}
+        <Server
+          node={id}
+          label={status}
+          isDown={machine === 'down'}
+          isLeader={role === 'leader' && machine !== 'down'}
+          isSelected={selected?.kind === 'node' && selected.id === id}
+          description="Coordinator {letterOf(id)}, {status}"
+          onselect={() => onselect({ kind: 'node', id })}
+        >
+          term {term}<br />committed to {applied}
+        </Server>
+      {/each}
+    </ServerRow>
+  </div>
+  <Tape {...tape} />
+  <div class="ui-columns" style:--column="22rem">
     <KeyLine
       ranges={rangesIn(now)}
       {servers}
@@ -89,10 +88,7 @@ function ask(command: Extract<DatabaseAction, { do: 'command' }>['command']): vo
       onpress={press}
       oncut={(at) => ask({ admin: 'split', at })}
     />
-  </div>
-  <div class="hands-on">
-    {@render children()}
-    <Picked state={now} {selected} {forTicks} {act}>
+    <Picked {player} {selected} {act}>
       {#if chosen}
         Select an empty slot next to this replica to move it there.
       {:else if !selected}
@@ -102,72 +98,3 @@ function ask(command: Extract<DatabaseAction, { do: 'command' }>['command']): vo
     </Picked>
   </div>
 </div>
-
-<style>
-.coordinators {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  margin-block: var(--space-3);
-}
-
-.coordinator {
-  display: inline-flex;
-  gap: var(--space-2);
-  align-items: center;
-  min-height: var(--target);
-  padding: 0 var(--space-3);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  cursor: pointer;
-}
-
-.coordinator[data-leads] {
-  border: 2px solid var(--r-leader);
-  font-weight: 600;
-}
-
-.coordinator[data-down] {
-  border-style: dashed;
-  color: var(--ink-soft);
-}
-
-.coordinator[aria-pressed='true'] {
-  outline: 2.5px solid var(--c-current);
-  outline-offset: 1px;
-}
-
-.term {
-  font-size: var(--text-label);
-  font-weight: 400;
-  color: var(--ink-soft);
-}
-
-.below {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) minmax(0, 26.5rem);
-  gap: var(--space-6);
-  margin-block-start: var(--space-3);
-}
-
-.hands-on {
-  display: grid;
-  gap: var(--space-3);
-  align-content: start;
-}
-
-@container figure (width < 46rem) {
-  .below {
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
-
-  .coordinator {
-    padding-inline: var(--space-2);
-  }
-
-  .term {
-    display: none;
-  }
-}
-</style>

@@ -11,37 +11,46 @@ import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
 import { VIOLATED } from '../../kit/worlds/raft/actions.ts';
 import { buttonsFor } from '../../kit/worlds/raft/picked.ts';
 
-export interface PickedOffer extends ActionButton<DatabaseAction> {
+export interface PickedButton extends ActionButton<DatabaseAction> {
   readonly label: string;
   /** The keyboard shortcut. */
   readonly key: string;
 }
 
+/** The virtual time that runs after each action. */
+export const FOR_TICKS = 300_000;
+const forTicks = FOR_TICKS;
 const SLOW_TICKS = 60_000;
 const FAULT = { kind: 'fault' } as const;
 
+/** Lists the actions that need no selection. */
+export function clusterButtons({ cluster }: DatabaseState): ActionButton<DatabaseAction>[] {
+  return [
+    { action: { do: 'run', ticks: FOR_TICKS } },
+    {
+      action: { do: 'heal', forTicks },
+      unavailable: cluster.network.severed.length === 0 ? 'No link is cut.' : undefined,
+    },
+  ];
+}
+
 /** Lists the actions for the selection. There are none once a violation has stopped the world. */
-export function buttonsOf(
-  state: DatabaseState,
-  selected: Selection | undefined,
-  forTicks: number,
-): PickedOffer[] {
+export function buttonsOf(state: DatabaseState, selected: Selection | undefined): PickedButton[] {
   if (selected?.kind === 'message')
-    return buttonsFor(state.cluster, selected, forTicks) as PickedOffer[];
+    return buttonsFor(state.cluster, selected, forTicks) as PickedButton[];
   const node = selected && nodeOf(state.cluster, selected.id);
-  const buttons = node ? nodeOffers(node, state, forTicks) : [];
+  const buttons = node ? nodeButtons(node, state) : [];
   if (!state.cluster.violation) return buttons;
   return buttons.map((button) => ({ ...button, unavailable: VIOLATED }));
 }
 
-function nodeOffers(
+function nodeButtons(
   { id: node, machine, diskSlowTicks }: NodeView,
   { storage, drained }: DatabaseState,
-  forTicks: number,
-): PickedOffer[] {
+): PickedButton[] {
   const isUp = machine === 'up' || machine === 'paused';
   const down = isUp ? {} : { unavailable: 'It is down.' };
-  const buttons: PickedOffer[] = [
+  const buttons: PickedButton[] = [
     isUp
       ? { key: 'c', label: 'Crash', action: { do: 'crash', node, forTicks }, ...FAULT }
       : { key: 'c', label: 'Restart', action: { do: 'restart', node, forTicks } },
@@ -87,6 +96,6 @@ export function messageSentence(message: MessageView): string {
     delivered: `arrived at ${msText(endedAtTicks)}`,
     dropped: `lost: ${reason}`,
   };
-  const said = note ? `: ${note}` : '';
-  return `${letterOf(from)} to ${letterOf(to)}${said}. Sent at ${msText(sentAtTicks)}, ${became[fate]}.`;
+  const suffix = note ? `: ${note}` : '';
+  return `${letterOf(from)} to ${letterOf(to)}${suffix}. Sent at ${msText(sentAtTicks)}, ${became[fate]}.`;
 }

@@ -1,6 +1,6 @@
 // Free-play scenarios of the distributed database, for the database lab and for console links.
 
-import { DATABASE_CONSOLE_SETUP, FIRST_CLIENT, TICKS_PER_MS } from '../../kit/engine.ts';
+import { DATABASE_CONSOLE_SETUP, FIRST_CLIENT } from '../../kit/engine.ts';
 import type { DatabaseMachine } from '../../kit/worlds/database/machine.ts';
 import {
   type DatabaseScenario,
@@ -8,6 +8,7 @@ import {
   databaseScenario,
   opened,
 } from '../../kit/worlds/database/scenario.ts';
+import { ms } from '../../kit/worlds/time.ts';
 
 /** The selectable numbers of storage servers. */
 export const SIZES = [3, 5, 8] as const;
@@ -15,7 +16,7 @@ export const CONSOLE_SIZES = [3, 4, 5, 6, 7, 8] as const;
 const ACCOUNTS = 8;
 const RANGES = 4;
 const COPIES = 3;
-export const METRICS_TICKS = 50 * TICKS_PER_MS;
+export const METRICS_TICKS = ms(50);
 
 export function labOf(storage: number): DatabaseScenario {
   return databaseScenario({
@@ -26,18 +27,18 @@ export function labOf(storage: number): DatabaseScenario {
     metricsTicks: METRICS_TICKS,
     coordinator: {
       balances: false, // automatic balancing would merge the reader's splits
-      silentTicks: 600 * TICKS_PER_MS,
-      dutyTicks: 150 * TICKS_PER_MS,
-      windowTicks: 1_000 * TICKS_PER_MS,
+      silentTicks: ms(600),
+      dutyTicks: ms(150),
+      windowTicks: ms(1_000),
     },
-    server: { windowTicks: 1_000 * TICKS_PER_MS, syncTicks: 20 * TICKS_PER_MS },
+    server: { windowTicks: ms(1_000), syncTicks: ms(20) },
     stages: { spread },
     // A workload produces too many transactions to mark on the timeline.
     mark: (entry) => (entry.event.type === 'transaction.end' ? undefined : databaseMark(entry)),
     script: [
       ...opened(ACCOUNTS),
       { do: 'stage', stage: 'spread' },
-      { do: 'load', perSecond: 50, forTicks: 300 * TICKS_PER_MS },
+      { do: 'load', perSecond: 50, forTicks: ms(300) },
     ],
     opening: [
       'Coordinators, storage servers and clients are running. Select a server to inject a fault.',
@@ -53,7 +54,7 @@ export function consoleOf(storage: number): DatabaseScenario {
     seed: 1,
     storage,
     metricsTicks: METRICS_TICKS,
-    script: [{ do: 'run', ticks: 500 * TICKS_PER_MS }],
+    script: [{ do: 'run', ticks: ms(500) }],
     opening: ['This database was created in the console.'],
   });
 }
@@ -61,9 +62,9 @@ export function consoleOf(storage: number): DatabaseScenario {
 /** Creates four ranges, each on three consecutive servers. */
 function spread(machine: DatabaseMachine): void {
   const { storage } = machine.nodes;
-  const ask = (command: object, ticks: number) => {
+  const ask = (command: object, forMs: number) => {
     machine.act({ do: 'command', node: FIRST_CLIENT, command });
-    machine.run(ticks * TICKS_PER_MS);
+    machine.run(ms(forMs));
   };
   const keyOf = (range: number) =>
     `account/${String((range * ACCOUNTS) / RANGES).padStart(4, '0')}`;
@@ -76,5 +77,5 @@ function spread(machine: DatabaseMachine): void {
     for (const to of wanted.filter((node) => !has.includes(node as number)))
       ask({ admin: 'move', key: keyOf(range), from: leaving.shift(), to }, 10);
   }
-  machine.run(100 * TICKS_PER_MS);
+  machine.run(ms(100));
 }

@@ -1,105 +1,51 @@
 <script lang="ts">
-// The state of the bank: the coordinators, the balances on each storage server, and the total
-// according to the log.
-import { letterOf } from '../../../kit/draw/nodes.ts';
+// The state of the bank: the coordinators, their log, the balance on each storage server, and the
+// total according to the log.
+import Server from '../../../kit/draw/Server.svelte';
+import ServerRow from '../../../kit/draw/ServerRow.svelte';
 import { coordinatorsIn, type DatabaseState, moneyIn } from '../../../kit/worlds/database/state.ts';
-import { ACCOUNTS, balancesOf } from './transfer.ts';
+import Tape from '../../../kit/worlds/database/Tape.svelte';
+import { tapeOf } from '../../../kit/worlds/database/tape.ts';
+import { ACCOUNTS, balancesOf, countedIn, transferIn } from './transfer.ts';
 
 let { state }: { state: DatabaseState } = $props();
 
-const money = $derived(moneyIn(state));
+/** The number of recent transactions shown above the tape. */
+const TRANSACTIONS = 2;
+
+const version = $derived(transferIn(state));
 </script>
 
-<div class="bank">
-  <div class="account">
-    <span>Log</span>
+<div class="ui-stack">
+  <ServerRow label="Coordinators">
     {#each coordinatorsIn(state) as { id, machine, role } (id)}
-      <span class="copy coordinator" data-down={machine === 'down' ? '' : undefined}>
-        <span class="node" data-node={id}>{letterOf(id)}</span>
-        {#if machine === 'down'}<s>down</s>{:else if role === 'leader'}leader{/if}
-      </span>
+      {@const isDown = machine === 'down'}
+      <Server node={id} {isDown} isLeader={!isDown && role === 'leader'}>
+        {isDown ? 'crashed' : role}
+      </Server>
     {/each}
-  </div>
-  {#each ACCOUNTS as { name, key } (key)}
-    <div class="account">
-      <span>{name}</span>
+  </ServerRow>
+  <Tape {...tapeOf(state, TRANSACTIONS)} />
+  <p class="ui-note">The log, and each storage server’s position in it</p>
+  <ServerRow label="Storage servers">
+    {#each ACCOUNTS as { name, key } (key)}
       {#each balancesOf(state, key) as { node, isDown, balance } (node)}
-        <span class="copy" data-down={isDown ? '' : undefined}>
-          <span class="node" data-node={node}>{letterOf(node)}</span>
-          <b>{balance ?? '–'}</b>
-        </span>
+        <Server {node} {isDown}>{name} <b>{balance ?? '–'}</b></Server>
       {/each}
+    {/each}
+  </ServerRow>
+  <dl class="sums" data-part="total">
+    <div>
+      <dt>Total in the log</dt>
+      <dd>{moneyIn(state) ?? '–'}</dd>
     </div>
-  {/each}
-  <p class="sum">in the log <b>{money ?? '–'}</b></p>
+    <div>
+      <dt>read by client m</dt>
+      <dd data-counted>{countedIn(state) ?? '–'}</dd>
+    </div>
+    <div>
+      <dt>transfer</dt>
+      <dd>{version ? `version ${version}` : 'not in the log'}</dd>
+    </div>
+  </dl>
 </div>
-
-<style>
-.bank {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2) var(--space-4);
-  align-items: center;
-  margin-block: var(--space-3);
-  padding-block: var(--space-2);
-  border-block: 1px solid var(--line);
-}
-
-/* As the first child, it needs no border in addition to the figure's. */
-.bank:first-child {
-  margin-block-start: 0;
-  padding-block-start: 0;
-  border-block-start: 0;
-}
-
-.account,
-.copy {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-}
-
-.copy {
-  min-width: 4.5rem;
-  min-height: 1.9rem;
-  padding: 0 var(--space-2);
-  border: var(--stroke) solid var(--line-strong);
-  font-family: var(--font-mono);
-}
-
-.coordinator {
-  gap: var(--space-1);
-  min-width: 4.9rem;
-  padding: 0 var(--space-1);
-  font-size: var(--text-label);
-}
-
-.copy b {
-  margin-inline-start: auto;
-}
-
-.copy[data-down] {
-  border-style: dashed;
-  text-decoration: line-through;
-  color: var(--ink-soft);
-}
-
-.sum {
-  margin: 0 0 0 auto;
-  font-family: var(--font-mono);
-}
-
-.sum b {
-  font-size: 1.25rem;
-}
-
-@container figure (width < 40rem) {
-  .coordinator {
-    min-width: 4.5rem;
-  }
-
-  .sum {
-    margin-inline-start: 0;
-  }
-}
-</style>

@@ -1,15 +1,15 @@
 <script lang="ts">
 // Exercise: crash one server so that the others can neither commit nor abort.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { blocksTwoPhase } from './stuck.ts';
+import Stage from './two-phase/Stage.svelte';
 import { BLOCKED, twoPhase } from './two-phase/scenario.ts';
-import TwoPhase from './two-phase/TwoPhase.svelte';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="commit/block-two-phase"
   {label}
   title="Block two-phase commit"
@@ -24,9 +24,9 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'Crash the coordinator after both participants have voted, but before either learns the decision.',
   }}
+  question="What can the participants do if the coordinator crashes?"
+  stageHeight="28rem"
   {children}
 >
-  {#snippet arena(player)}
-    <TwoPhase {player} />
-  {/snippet}
-</HistoryExercise>
+  {#snippet stage(player)}<Stage {player} />{/snippet}
+</FigureExercise>

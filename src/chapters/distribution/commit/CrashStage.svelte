@@ -4,21 +4,17 @@
 import { untrack } from 'svelte';
 import { prefersReducedMotion, Tween } from 'svelte/motion';
 import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
-import { actionsAt, scriptOf } from '../../../kit/play/history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { isDown } from '../../../kit/worlds/database/outage.ts';
 import { moneyIn } from '../../../kit/worlds/database/state.ts';
 import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { type crashTransfer, LEADER_CRASHES } from './crash-scenario.ts';
+import type { crashTransfer } from './crash-scenario.ts';
+import { HOP_MS } from './crash-story.ts';
 import { drawnState, HOP_TICKS, shownTransfer } from './crash-view.ts';
-import type { CrashAction } from './crash-world.ts';
 import { hasEntry, replicasOf } from './steps.ts';
 import { ACCOUNTS, AMOUNT, balancesOf, EACH, PAYER, transferIn } from './transfer.ts';
 
 let { player }: { player: PlayerOf<typeof crashTransfer> } = $props();
-
-/** The duration of a hop at speed 1, which is slightly less than the player's time per step. */
-const HOP_MS = 640;
 
 const now = $derived(player.state);
 const database = $derived(drawnState(now, player.stateAt(Math.max(player.cursor - 1, 0))));
@@ -41,16 +37,8 @@ $effect(() => {
   });
 });
 
-/** Replaces the run instead of forking it, so that experiments don't pile up as branches. */
-function playFrom(cursor: number, actions: readonly CrashAction[]): void {
-  player.visit({ ...scriptOf(player.scenario), actions }, cursor);
-  player.play();
-}
-
 function toggle(node: number): void {
-  const cursor = Math.max(player.cursor, 1);
-  const action = { do: isDown(now.database, node) ? 'restart' : 'crash', node } as const;
-  playFrom(cursor, actionsAt(player.run, cursor, action, player.scenario.shorten));
+  player.act({ do: isDown(now.database, node) ? 'restart' : 'crash', node });
 }
 </script>
 
@@ -66,17 +54,19 @@ function toggle(node: number): void {
     {#snippet insideCoordinator(node)}
       <div class="log">
         {#if isDown(database, node)}
-          <span class="role">crashed</span>
+          crashed
         {:else if hasEntry(database, node, now.entry)}
-          <span class="entry" class:committed={isCommitted}>${AMOUNT} to Bob</span>
-          <span>{isCommitted ? 'committed' : 'in its log'}</span>
+          <span class="entry" class:committed={isCommitted} data-part="entry">
+            Ann ${EACH - AMOUNT}<br />Bob ${EACH + AMOUNT}
+            <span class="sr-only">{isCommitted ? 'committed' : 'not committed'}</span>
+          </span>
         {:else}
-          <span class="role">{nodeOf(database.cluster, node)?.role}</span>
+          {nodeOf(database.cluster, node)?.role}
         {/if}
       </div>
     {/snippet}
     {#snippet inside(node)}
-      <div class="accounts">
+      <div class="accounts" data-part="accounts">
         {#each ACCOUNTS.filter( ({ key }) => replicasOf(database, key).includes(node) ) as { name, key } (key)}
           {@const balance = balancesOf(database, key).find((one) => one.node === node)?.balance}
           <p data-account={name} class:changed={balance !== EACH}>{name} <b>${balance}</b></p>
@@ -84,22 +74,7 @@ function toggle(node: number): void {
       </div>
     {/snippet}
   </ClusterMap>
-  <p class="total">Ann + Bob = <b>${moneyIn(database) ?? 0}</b></p>
-</div>
-
-<div class="controls">
-  <button
-    class="action"
-    type="button"
-    data-kind="fault"
-    onclick={() => playFrom(1, LEADER_CRASHES)}
-  >
-    Crash the leader midway
-  </button>
-  <button class="action" type="button" onclick={() => playFrom(1, player.scenario.script)}>
-    Send ${AMOUNT}
-  </button>
-  <p>Or press any server to crash it.</p>
+  <p class="total" data-part="total">Ann + Bob = <b>${moneyIn(database) ?? 0}</b></p>
 </div>
 
 <style>
@@ -107,10 +82,6 @@ function toggle(node: number): void {
   position: relative;
   max-width: 44rem;
   margin-inline: auto;
-}
-
-p {
-  margin: 0;
 }
 
 /* The transfer is the only cargo here, so its coins can be larger than in the live cluster. */
@@ -123,21 +94,15 @@ p {
   display: grid;
   place-content: center;
   height: 100%;
-  font-size: var(--text-min);
   text-align: center;
   white-space: nowrap;
 }
 
-.role {
-  font-size: var(--text-ui);
-}
-
 .entry {
-  padding-inline: 3px;
+  padding-inline: var(--space-2);
   background: var(--f-value);
   border: var(--stroke) dashed var(--x-intent);
-  border-radius: 1rem;
-  font-size: var(--machine-text, var(--text-label));
+  border-radius: 6px;
   font-weight: 700;
   color: var(--f-value-ink);
 }
@@ -174,20 +139,5 @@ p {
 
 .total b {
   font-size: var(--text-h3);
-}
-
-.controls {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-1) var(--space-2);
-  align-items: center;
-  justify-content: center;
-  margin-block-start: var(--space-4);
-}
-
-.controls p {
-  font-size: var(--text-label);
-  line-height: 1.2;
-  color: var(--ink-soft);
 }
 </style>

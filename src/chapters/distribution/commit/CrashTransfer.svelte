@@ -8,24 +8,25 @@ await prepare(crashTransfer);
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import { Player } from '../../../kit/play/player.svelte.ts';
 import CrashStage from './CrashStage.svelte';
 
-// There are only a few steps, and each has a caption to read, so playback starts at half speed.
-const player = new Player(crashTransfer);
-while (player.speed >= 1) player.changeSpeed();
+const STARTS = [
+  { action: { do: 'interrupt' }, kind: 'fault' },
+  { action: { do: 'transfer' }, kind: undefined },
+] as const;
 </script>
 
 <Figure
   scenario={crashTransfer}
-  {player}
   question="Can a crash during a transfer lose money?"
-  stageLabel="Cluster"
-  stageHeight="26rem"
-  actions="none"
+  stageHeight="23rem"
+  actions={(player) =>
+    STARTS.map(({ action, kind }) => ({
+      label: crashTransfer.label(action),
+      kind,
+      action: () => player.actInstead([action]),
+    }))}
   source={false}
 >
-  {#snippet stage()}
-    <CrashStage {player} />
-  {/snippet}
+  {#snippet stage(player)}<CrashStage {player} />{/snippet}
 </Figure>

@@ -2,16 +2,14 @@
 // Exercise: find how many crashes it takes to block a transfer that commits through a replicated
 // log.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import Figure from '../../../kit/ui/Figure.svelte';
+import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import Bank from './Bank.svelte';
-import LogTape from './LogTape.svelte';
 import { STOPPED, stopsLog, stopTheLog } from './stuck.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="commit/stop-the-log"
   {label}
   title="Block the replicated log"
@@ -26,21 +24,9 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'With A and B down, C is the only one of the three coordinators left. It can’t win an election, so no entry can commit.',
   }}
+  question="How many servers must crash to block a transfer?"
+  stageHeight="27rem"
   {children}
 >
-  {#snippet arena(own)}
-    <Figure
-      scenario={stopTheLog}
-      player={own}
-      question="How many servers must crash to block a transfer?"
-      stageLabel="Money"
-      stageHeight="17rem"
-      source={false}
-    >
-      {#snippet stage(player)}
-        <Bank state={player.state} />
-        <LogTape state={player.state} />
-      {/snippet}
-    </Figure>
-  {/snippet}
-</HistoryExercise>
+  {#snippet stage(player)}<Bank state={player.state} />{/snippet}
+</FigureExercise>

@@ -2,13 +2,14 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import { actionParser, integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { crashCaption, isDown } from '../../../kit/worlds/database/outage.ts';
+import { capitalize } from '../../../kit/ui/format.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
+import { caption, narrate } from './crash-story.ts';
 import { type CrashAction, CrashWorld } from './crash-world.ts';
-import { type Coin, hasEntry, type Step } from './steps.ts';
-import { AMOUNT, blockedBy, countedIn, SERVERS, transfer, transferIn } from './transfer.ts';
+import type { Coin, Step } from './steps.ts';
+import { AMOUNT, SERVERS, transfer } from './transfer.ts';
 
 export interface CrashState extends Pick<Step, 'coins' | 'entry'> {
   readonly database: DatabaseState;
@@ -17,14 +18,8 @@ export interface CrashState extends Pick<Step, 'coins' | 'entry'> {
   readonly requests: number;
 }
 
-const LEADER = 1;
-const STEPS_MAX = 1_000;
-
-/** The leader crashes while the entry is on its way to the followers. */
-export const LEADER_CRASHES: readonly CrashAction[] = [
-  { do: 'transfer', steps: 2 },
-  { do: 'crash', node: LEADER },
-];
+const steps = optional(integer(0, 1_000));
+const node = oneOf(SERVERS);
 
 export const crashTransfer: Scenario<CrashWorld, CrashAction, CrashState, Step> = {
   id: 'crash-transfer',
@@ -34,20 +29,24 @@ export const crashTransfer: Scenario<CrashWorld, CrashAction, CrashState, Step> 
   create: (context) => new CrashWorld(context),
   apply: (world, action) => world.apply(action),
   shorten: (action, steps) => ({ ...action, steps }),
+  atOnce: () => true,
   initial: { database: transfer.initial, step: undefined, coins: [], entry: 0, requests: 0 },
   project,
   opening: ['The cluster has three coordinators and four storage servers.'],
+  narrate,
   caption,
   mark,
-  label: (action) =>
-    action.do === 'transfer'
-      ? `Send $${AMOUNT}`
-      : `${action.do === 'crash' ? 'Crash' : 'Restart'} ${letterOf(action.node)}`,
-  buttons: () => [], // the stage has its own controls
-  parse,
+  label,
+  buttons: () => [], // each of the figure's buttons starts a new run
+  parse: actionParser<CrashAction>({
+    transfer: { steps },
+    interrupt: { steps },
+    crash: { node, steps },
+    restart: { node, steps },
+  }),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'transfer.request') + 1,
   posed: () => [
-    `Ann’s $${AMOUNT} is on its way to Bob, whose account is on other servers. Can a crash make the money disappear?`,
+    `Ann’s $${AMOUNT} is on its way to Bob, whose account is on other servers. Crash the leader midway, or press any server.`,
   ],
 };
 
@@ -62,70 +61,6 @@ function project(state: CrashState, { event }: Recorded<Step>): CrashState {
   return { database, step: type, coins, entry, requests };
 }
 
-function caption({ event }: Recorded<Step>, state: CrashState): Caption {
-  const { database } = state;
-  const who = letterOf(event.node);
-  switch (event.type) {
-    case 'transfer.ready':
-      return ['Ann’s account is on S1 and S2, and Bob’s is on S3 and S4. No server has both.'];
-    case 'transfer.request':
-      return [requestText(state, who)];
-    case 'transfer.replicate':
-      return [`${who} writes the whole transfer as one log entry, and sends it to the followers.`];
-    case 'transfer.stored':
-      return [storedText(state)];
-    case 'transfer.commit':
-      return [
-        'A majority has the entry, so the transfer is ',
-        { concept: 'committed' },
-        '. No crash can undo it now, although no balance has changed yet.',
-      ];
-    case 'transfer.respond':
-      return [`${who} tells the client that the transfer has committed.`];
-    case 'transfer.deliver':
-      return ['Each storage server that is behind gets its half of the transfer from the log.'];
-    case 'transfer.applied':
-      return ['Every storage server that is up has applied the transfer.'];
-    case 'transfer.counted':
-      return [countedText(database)];
-    case 'transfer.crash':
-      return crashCaption(event.node, database);
-    case 'transfer.restart':
-      return [`${who} restarts from its disk, and will get anything that it missed from the log.`];
-    case 'transfer.elected':
-      return [`${who} wins an election and takes over as `, { concept: 'leader' }, '.'];
-    case 'transfer.blocked':
-      return [
-        `Clients have to wait, because ${blockedBy(database) ?? 'the cluster is still recovering'}. No money is lost. Press a server that is off to restart it.`,
-      ];
-  }
-}
-
-function requestText({ requests, database }: CrashState, leader: string): string {
-  if (requests === 1)
-    return `The client sends both new balances to the leader, ${leader}, in a single request.`;
-  return transferIn(database) === undefined
-    ? `The client got no response, so it sends the same request again, to ${leader}.`
-    : `The client got no response, so it retries. ${leader} will recognize the request, so Ann won’t pay twice.`;
-}
-
-function storedText({ database, entry }: CrashState): string {
-  const holders = database.coordinators
-    .filter(({ node }) => hasEntry(database, node, entry) && !isDown(database, node))
-    .map(({ node }) => letterOf(node));
-  return holders.length === 1
-    ? `Of the coordinators that are up, only ${holders[0]} has the entry, which is not a majority.`
-    : `The entry is now in the logs of ${holders.slice(0, -1).join(', ')} and ${holders.at(-1)}, so it doesn’t depend on a single server.`;
-}
-
-function countedText(database: DatabaseState): string {
-  const result =
-    transferIn(database) === undefined ? 'Neither account changed' : 'Both accounts changed';
-  const down = SERVERS.filter((node) => isDown(database, node)).map(letterOf);
-  const despite = down.length > 0 ? `, even with ${down.join(' and ')} off` : '';
-  return `No money was lost: another client reads a total of $${countedIn(database)}. ${result}${despite}.`;
-}
-
 function mark({ event }: Recorded<Step>): Mark | undefined {
   if (event.type === 'transfer.commit') return { kind: 'sync', label: 'committed' };
   if (event.type === 'transfer.crash')
@@ -133,13 +68,8 @@ function mark({ event }: Recorded<Step>): Mark | undefined {
   return undefined;
 }
 
-function parse(given: unknown): CrashAction | undefined {
-  const { do: verb, node: wanted, steps } = given as Record<string, unknown>;
-  const isCount = typeof steps === 'number' && Number.isInteger(steps);
-  if (steps !== undefined && !(isCount && steps >= 0 && steps <= STEPS_MAX)) return undefined;
-  const limit = isCount ? { steps } : {};
-  if (verb === 'transfer') return { do: verb, ...limit };
-  const node = SERVERS.find((one) => one === wanted);
-  if (node === undefined || (verb !== 'crash' && verb !== 'restart')) return undefined;
-  return { do: verb, node, ...limit };
+function label(action: CrashAction): string {
+  if (action.do === 'transfer') return `Send $${AMOUNT}`;
+  if (action.do === 'interrupt') return 'Crash the leader midway';
+  return `${capitalize(action.do)} ${letterOf(action.node)}`;
 }

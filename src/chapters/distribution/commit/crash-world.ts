@@ -1,14 +1,16 @@
 // The world of the opening commit figure: one transfer, during which any server can crash or restart.
 // Every action runs until a second client has added up the balances, or until the cluster is blocked.
 
-import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import { type Step, StepRecorder } from './steps.ts';
 import { COUNT, PAY, SETUP, transfer } from './transfer.ts';
 
 export type CrashAction = (
   | { readonly do: 'transfer' }
+  /** Runs the transfer, and crashes the leader while the entry is on its way to the followers. */
+  | { readonly do: 'interrupt' }
   | { readonly do: 'crash' | 'restart'; readonly node: number }
 ) & {
   /** Stops the action after this many steps. */
@@ -16,7 +18,10 @@ export type CrashAction = (
 };
 
 /** Enough time for an election, and for every node to find the new leader. */
-const TIMEOUT_TICKS = 2_500 * TICKS_PER_MS;
+const TIMEOUT_TICKS = ms(2_500);
+const LEADER = 1;
+/** The request and its replication. */
+const STEPS_BEFORE_CRASH = 2;
 
 export class CrashWorld {
   readonly #machine: DatabaseMachine;
@@ -42,6 +47,12 @@ export class CrashWorld {
   }
 
   *apply({ steps = Number.POSITIVE_INFINITY, ...action }: CrashAction): Generator<void> {
+    if (action.do === 'interrupt') {
+      yield* this.apply({ do: 'transfer', steps: Math.min(steps, STEPS_BEFORE_CRASH) });
+      if (steps > STEPS_BEFORE_CRASH)
+        yield* this.apply({ do: 'crash', node: LEADER, steps: steps - STEPS_BEFORE_CRASH });
+      return;
+    }
     const recorder = this.#recorder;
     this.#stepsLeft = steps;
     if (action.do !== 'transfer') {

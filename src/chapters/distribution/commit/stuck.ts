@@ -2,28 +2,22 @@
 // with a replicated log.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import { TICKS_PER_MS, type WorldEvent } from '../../../kit/engine.ts';
+import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Check } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { listText } from '../../../kit/ui/format.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import { isDown } from '../../../kit/worlds/database/outage.ts';
 import type { DatabaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import type { DatabaseState, TransactionView } from '../../../kit/worlds/database/state.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import { AMOUNT, ANN, blockedBy, PAY, SERVERS, SETUP, transfer, transfersIn } from './transfer.ts';
 import type { TwoPhaseAction } from './two-phase/actions.ts';
 import { HOLDERS } from './two-phase/machine.ts';
-import type { TwoPhaseState } from './two-phase/projection.ts';
+import { inDoubt, type TwoPhaseState } from './two-phase/projection.ts';
 
-const ms = (count: number) => count * TICKS_PER_MS;
-
-/** Formats nodes as `A, B and C`. */
-function list(nodes: readonly number[]): string {
-  const letters = nodes.map(letterOf);
-  const last = letters.pop();
-  return letters.length === 0 ? `${last}` : `${letters.join(', ')} and ${last}`;
-}
-
+const list = (nodes: readonly number[]) => listText(nodes.map(letterOf));
 const areDown = (nodes: readonly number[]) =>
   `${list(nodes)} ${nodes.length === 1 ? 'is' : 'are'} down`;
 
@@ -31,12 +25,10 @@ const areDown = (nodes: readonly number[]) =>
 export const blocksTwoPhase: Check<HistoryResult<TwoPhaseAction, TwoPhaseState, WorldEvent>> = ({
   state,
 }) => {
-  const { cluster, doubts } = state;
+  const { cluster } = state;
   const down = cluster.nodes.filter(({ machine }) => machine === 'down').map(({ id }) => id);
   const holdersDown = HOLDERS.filter((id) => down.includes(id));
-  const waiting = HOLDERS.filter((id) =>
-    doubts.some(({ node, toTicks }) => node === id && toTicks === undefined),
-  );
+  const waiting = inDoubt(state);
   if (down.length === 0)
     return { verdict: 'wrong', message: `Every server is up. ${outcomeOf(state)}` };
   if (holdersDown.length > 0)
@@ -94,7 +86,7 @@ export const stopTheLog: DatabaseScenario = {
         ? { action: restart(node) }
         : { action: crash(node), kind: 'fault' as const },
     ),
-    { action: TRY },
+    { action: TRY, isSuggested: true },
   ],
   label: (action) =>
     action.do === 'command' ? `Transfer ${AMOUNT} from Ann to Bob` : transfer.label(action),

@@ -7,14 +7,17 @@
 // A moment is a simulation step that sends messages. All messages of a step leave together.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import { FIRST_CLIENT, type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
+import { FIRST_CLIENT, type Recorded } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
+import type { StepDrafts } from '../../../kit/play/steps.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import { hasMajority, isServed } from '../../../kit/worlds/database/outage.ts';
 import { databaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import { type DatabaseState, storageIn } from '../../../kit/worlds/database/state.ts';
+import { type DatabasePassage, narrateDatabase } from '../../../kit/worlds/database/story.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 
 export const ANN = 'account/0000';
 export const BOB = 'account/0001';
@@ -33,8 +36,6 @@ const STORAGE = [11, 12, 13, 14];
 export const SERVERS: readonly number[] = [...COORDINATORS, ...STORAGE];
 /** The nodes that can crash, starting with the paying client. The counting client never crashes. */
 export const VICTIMS: readonly number[] = [PAYER, ...SERVERS];
-
-const ms = (count: number) => count * TICKS_PER_MS;
 
 function ask(
   node: number,
@@ -123,11 +124,46 @@ export const transfer = databaseScenario({
   opening: [
     `Ann and Bob have ${EACH} each, on different servers. ${letterOf(PAYER)} transfers ${AMOUNT}.`,
   ],
+  narrate,
   poster: whenCounted,
   posed: (state) => [
     `${letterOf(leader)} crashed during the transfer. Afterward, another client adds up the balances: ${countedIn(state)}.`,
   ],
 });
+
+function narrate(passage: DatabasePassage): StepDrafts {
+  const { action, before, after } = passage;
+  const setup = SETUP.findIndex((one) => JSON.stringify(one) === JSON.stringify(action));
+  if (setup === SETUP.length - 1)
+    return [{ caption: 'Ann’s account is on S1 and S2, and Bob’s is on S3 and S4.' }];
+  if (setup >= 0) return [];
+  const steps = narrateDatabase(passage).slice(0, -1);
+  if (action.do !== 'command') return [...steps, { caption: statusOf(after), focus: 'total' }];
+  if (action.node === PAYER) {
+    const caption = `Client ${letterOf(PAYER)} starts to transfer ${AMOUNT} from Ann to Bob.`;
+    const begun = { caption, at: passage.first + 1, focus: 'log' };
+    return [begun, ...steps.slice(1), { caption: statusOf(after), focus: 'total' }];
+  }
+  const counted = countedIn(after);
+  if (counted === undefined || countedIn(before) !== undefined) return narrateDatabase(passage);
+  const changed = transferIn(after) === undefined ? 'neither account' : 'both accounts';
+  const caption = `Another client reads a total of ${counted}, because the transfer changed ${changed}.`;
+  return [{ caption, focus: 'total' }];
+}
+
+/** Describes the latest transfer. */
+function statusOf(state: DatabaseState): string {
+  const latest = transfersIn(state).at(-1);
+  const entry = state.log.find(({ transaction }) => latest && transaction?.id === latest.id);
+  const cause = blockedBy(state);
+  if (cause) return `Transfers have to wait, because ${cause}.`;
+  if (entry)
+    return `The latest transfer has committed: both new balances are in log entry ${entry.version}.`;
+  if (latest === undefined) return 'Enough servers are up to commit a transfer.';
+  return latest.outcome === 'committed'
+    ? 'Ann has too little left, so the latest transfer changed nothing.'
+    : 'The latest transfer is not in the committed log, so it has changed neither account.';
+}
 
 /** Returns the number of events up to the end of the last transaction, which is the sum. */
 export function whenCounted(entries: readonly Recorded<DatabaseWorldEvent>[]): number {

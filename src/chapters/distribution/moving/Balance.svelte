@@ -12,8 +12,11 @@ import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { balances, LIMIT, SOLUTION } from './balance.ts';
 import MovingStage from './MovingStage.svelte';
+import { buttonsAt } from './rebalance.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+let chosen = $state('eel');
 </script>
 
 <FigureExercise
@@ -25,7 +28,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   hints={[
     'Three servers share 40 requests per second, so each should get about 14.',
     'A split alone doesn’t change a server’s load, but it lets you move half of the range.',
-    'The line below the controls shows where the server itself would split the selected range.',
+    'The note next to the key list shows where the server itself would split the selected range.',
   ]}
   solution={{
     actions: SOLUTION,
@@ -33,11 +36,17 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       'Split before eel, dab and fly. Move dab’s range to one idle server and fly’s range to the other. Then switch to new orders, and split their range twice.',
   }}
   question="Can three servers share the load, with at most {LIMIT} requests per second each?"
-  stageLabel="Heat map"
-  stageHeight="34rem"
+  stageHeight="32rem"
+  actions={(player) => [...buttonsAt(player.state, chosen), ...player.buttons]}
   {children}
 >
   {#snippet stage(player)}
-    <MovingStage {player} keys={ROW_KEYS} limit={LIMIT} />
+    <MovingStage
+      state={player.state}
+      keys={ROW_KEYS}
+      limit={LIMIT}
+      {chosen}
+      onchoose={(key) => (chosen = key)}
+    />
   {/snippet}
 </FigureExercise>

@@ -30,7 +30,7 @@ const rowsOf = ({ start, end }: BusyRange) => {
   return `${from + 1} / ${(to < 0 ? keys.length : to) + 1}`;
 };
 /** Reports whether a server starts serving the range in this column, which is then labeled. */
-function isNews(range: BusyRange, column: number): boolean {
+function isHandover(range: BusyRange, column: number): boolean {
   const before = shown[column - 1];
   return before === undefined || rangeAt(before, range.start)?.node !== range.node;
 }
@@ -38,6 +38,7 @@ function isNews(range: BusyRange, column: number): boolean {
 
 <div
   class="map"
+  data-part="heat"
   style:--rows={keys.length}
   style:--seconds={SECONDS_SHOWN}
   style:--letters={letters}
@@ -64,13 +65,14 @@ function isNews(range: BusyRange, column: number): boolean {
         style:grid-column={column + 2}
         style:grid-row={rowsOf(range)}
       >
-        {#if isNews(range, column)}<b>{letterOf(range.node)}</b>{/if}
+        {#if isHandover(range, column)}<b>{letterOf(range.node)}</b>{/if}
       </span>
     {/each}
   {/each}
   {#each last as range (range.start)}
     <span
       class="now"
+      data-part="range-{range.start}"
       data-split={range.start === '' ? undefined : ''}
       style:grid-row={rowsOf(range)}
     >
@@ -79,7 +81,7 @@ function isNews(range: BusyRange, column: number): boolean {
     </span>
   {/each}
 </div>
-<p class="legend" aria-hidden="true">
+<p class="ui-note" aria-hidden="true">
   One column per second. A stronger color means more requests.
 </p>
 
@@ -88,18 +90,12 @@ function isNews(range: BusyRange, column: number): boolean {
   display: grid;
   grid-template-rows: repeat(var(--rows), 1.35rem);
   grid-template-columns:
-    calc(var(--letters) * 1ch + 0.6rem) repeat(var(--seconds), minmax(0, 1fr))
-    4.75rem;
+    calc(var(--letters) * 1ch + 0.5rem) repeat(var(--seconds), minmax(0, 1fr))
+    4.25rem;
   border-block: 1px solid var(--line-strong);
   font-family: var(--font-mono);
   font-size: var(--text-min);
   line-height: 1.35rem;
-}
-
-.legend {
-  margin: 0;
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 
 .key {
@@ -146,13 +142,5 @@ function isNews(range: BusyRange, column: number): boolean {
   grid-column: -2;
   padding-inline-start: var(--space-2);
   white-space: nowrap;
-}
-
-@container figure (width < 40rem) {
-  .map {
-    grid-template-columns:
-      calc(var(--letters) * 1ch + 0.4rem) repeat(var(--seconds), minmax(0, 1fr))
-      4.25rem;
-  }
 }
 </style>

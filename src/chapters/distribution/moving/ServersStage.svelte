@@ -1,146 +1,91 @@
 <script lang="ts">
-// The stage of the opening rebalancing figure: the machines of the live cluster, each with its load
-// and its ranges. Every key has a bar for its share of the requests.
-import Machine from '../../../kit/draw/Server.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Actions from '../../../kit/ui/Actions.svelte';
+// The stage of the opening rebalancing figure: the servers with their ranges. Every key has a bar
+// for its share of the requests.
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import Table from '../../../kit/draw/Table.svelte';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
-import { PER_SECOND, PRODUCT_KEYS } from './load.ts';
-import { choicesIn, keyRates, keysIn } from './rebalance.ts';
-import { lastReport, type MovingScenario, requestRates } from './scenario.ts';
+import Loads from './Loads.svelte';
+import { PRODUCT_KEYS } from './load.ts';
+import { keyRates, keysIn, nameOf } from './rebalance.ts';
+import type { MovingState } from './scenario.ts';
 
-let { player }: { player: PlayerOf<MovingScenario> } = $props();
+let { state }: { state: MovingState } = $props();
 
-/** A server with more than this share of the requests is drawn as hot. */
-const HOT_SHARE = 0.6;
+/** Heights in rem: a key's row, and the frame of a range with the gap after it. */
+const KEY_REM = 1.15;
+const FRAME_REM = 2.5;
+/** The number of ranges on one server whose height is reserved. */
+const RANGES_RESERVED = 3;
 
-const now = $derived(player.state);
-const rates = $derived(requestRates({ seconds: [lastReport(now)] }));
-const heat = $derived(keyRates(now.load));
+const heat = $derived(keyRates(state.load));
 const hottest = $derived(Math.max(...heat, 1));
-// A press during playback takes effect after the current action, so it must fit the final state.
-const buttons = $derived(choicesIn(player.playing ? player.stateAt(player.length) : now));
+
+/** Stacks each server's ranges in key order. */
+const { placed, heightRem } = $derived.by(() => {
+  const bottoms = new Map<number, number>();
+  const shown = state.ranges.filter((range) => keysIn(range).length > 0);
+  const placed = shown.map((range) => {
+    const topRem = bottoms.get(range.node) ?? 0;
+    bottoms.set(range.node, topRem + FRAME_REM + keysIn(range).length * KEY_REM);
+    return { ...range, topRem };
+  });
+  const reservedRem = RANGES_RESERVED * FRAME_REM + PRODUCT_KEYS.length * KEY_REM;
+  return { placed, heightRem: Math.max(reservedRem, ...bottoms.values()) };
+});
 </script>
 
-<div class="servers" style:--keys={PRODUCT_KEYS.length}>
-  {#each STORAGE as node, i (node)}
-    {@const rate = rates[i] ?? 0}
-    {@const isHot = rate > HOT_SHARE * PER_SECOND}
-    <div class="server">
-      <Machine {node} warning={isHot ? 'hot' : undefined}>
-        <p class="load" class:hot={isHot}><b>{rate}</b> requests/s</p>
-        {#if !now.ranges.some((range) => range.node === node)}<p class="idle">idle</p>{/if}
-      </Machine>
-    </div>
-  {/each}
-  {#each now.ranges.filter((range) => keysIn(range).length > 0) as range (range.start)}
-    {@const keys = keysIn(range)}
+<div class="cluster" style:--ranges="{heightRem}rem" style:--key="{KEY_REM}rem">
+  <Loads {state} />
+  {#each placed as range (range.start)}
     <div
       class="slot"
+      role="group"
+      aria-label="A range on {letterOf(range.node)}"
       data-moves
       style:--column={STORAGE.indexOf(range.node)}
-      style:--row={PRODUCT_KEYS.indexOf(keys[0] ?? '')}
+      style:--top="{range.topRem}rem"
     >
-      <ul aria-label="A range on S{STORAGE.indexOf(range.node) + 1}">
-        {#each keys as key (key)}
-          <li>
-            {key}<i style:transform="scaleX({(heat[PRODUCT_KEYS.indexOf(key)] ?? 0) / hottest})"
-            ></i>
-          </li>
+      <Table name={nameOf(range)} part="range-{range.start}">
+        {#each keysIn(range) as key (key)}
+          <p>{key}<i style:scale="{(heat[PRODUCT_KEYS.indexOf(key)] ?? 0) / hottest} 1"></i></p>
         {/each}
-      </ul>
+      </Table>
     </div>
   {/each}
 </div>
-<p class="note">Each box is a range of keys. A longer bar means more requests for that key.</p>
-<Actions {player} {buttons} />
+<p class="ui-note">A longer bar means more requests for that key.</p>
 
 <style>
-.servers {
-  --machine-text: var(--text-ui);
+.cluster {
   --motion-step: calc(var(--motion-quick) * 4);
-  --pitch: 1.5rem;
-  --head: 5.1rem;
+  --server-gap: var(--space-2);
+  --head: 6.4rem;
   position: relative;
   display: grid;
-  grid-template-columns: repeat(3, minmax(0, 1fr));
   max-width: 46rem;
-  height: calc(var(--head) + var(--keys) * var(--pitch) + 0.4rem);
-  margin: var(--space-2) auto 0;
-}
-
-.server {
-  padding-inline: 3%;
-}
-
-p {
-  margin: 0;
-  font-size: var(--text-label);
-  text-align: center;
-  color: var(--ink-soft);
-}
-
-.load b {
-  display: block;
-  font-size: 1.9rem;
-  line-height: 1.05;
-  color: var(--ink);
-}
-
-.hot b {
-  color: var(--wrong);
-}
-
-.idle {
-  margin-block-start: 5rem;
-  font-size: var(--text-ui);
+  height: calc(var(--head) + var(--ranges));
+  margin: 0 auto var(--space-2);
 }
 
 .slot {
   position: absolute;
-  top: calc(var(--head) + var(--row) * var(--pitch));
-  box-sizing: border-box;
-  width: calc(100% / 3);
-  padding-inline: 2.4%;
-  transform: translateX(calc(var(--column) * 100%));
+  top: var(--head);
+  width: calc((100% - 2 * var(--server-gap)) / 3);
+  padding-inline: 7px;
+  transform: translate(calc(var(--column) * (100% + var(--server-gap))), var(--top));
 }
 
-ul {
+.slot p {
   display: grid;
-  margin: 0;
-  padding: 0 0.3rem;
-  background: var(--c-durable-wash);
-  border: var(--stroke) solid var(--c-durable);
-  border-radius: var(--radius);
-}
-
-li {
-  display: grid;
-  grid-template-columns: 1.8rem minmax(0, 1fr);
+  grid-template-columns: 1.8rem 1fr;
   align-items: center;
-  height: var(--pitch);
-  margin: 0;
   font-size: var(--text-label);
-  line-height: 1;
-}
-
-/* Leaves a gap between adjacent ranges. */
-li:first-child {
-  margin-block-start: -4px;
-}
-
-li:last-child {
-  margin-block-end: -3px;
+  line-height: var(--key);
 }
 
 i {
   height: 0.65rem;
   background: var(--accent);
   transform-origin: left;
-}
-
-.note {
-  margin-block-start: var(--space-2);
-  line-height: 1.25;
 }
 </style>

@@ -1,5 +1,5 @@
-// The view model of the opening rebalancing figure: the heat of each key, and the split and the move
-// that its two buttons offer.
+// The view model of the rebalancing figures: the heat of each key, and the buttons that split and
+// move ranges.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
@@ -23,6 +23,12 @@ export function keysIn(range: Pick<BusyRange, 'start' | 'end'>): string[] {
   return PRODUCT_KEYS.filter((key) => rangeAt([range], key));
 }
 
+/** Names a range by its product keys: `ant–dab`. */
+export function nameOf(range: Pick<BusyRange, 'start' | 'end'>): string {
+  const keys = keysIn(range);
+  return keys.length > 1 ? `${keys[0]}–${keys.at(-1)}` : keys.join('');
+}
+
 type Choice = ActionButton<MovingAction> & { readonly label: string };
 
 /** Returns a split and a move that each work toward relieving the busiest server. */
@@ -33,7 +39,21 @@ export function choicesIn(state: MovingState): Choice[] {
   const ranges = lastReport(state).filter((range) => keysIn(range).length > 0);
   const own = ranges.filter(({ node }) => node === busiest);
   const idlest = STORAGE[rates.indexOf(least)] as number;
-  return [splitOf(own), moveOf(own, idlest, (most - least) / 2)];
+  // Moving a server's only range would merely move its load.
+  const move = { ...moveOf(own, idlest, (most - least) / 2), isSuggested: own.length > 1 };
+  return [splitOf(own), move];
+}
+
+/** Returns the buttons that act on the range of the key that is selected in the heat map. */
+export function buttonsAt({ ranges }: MovingState, key: string): ActionButton<MovingAction>[] {
+  const range = rangeAt(ranges, key);
+  const isStart = range?.start === key || key === PRODUCT_KEYS[0];
+  const unavailable = isStart ? 'A range already starts at this key.' : undefined;
+  const moves = STORAGE.filter((node) => node !== range?.node).map((to) => ({
+    action: { do: 'move', key, to } as const,
+    label: `Move to ${letterOf(to)}`,
+  }));
+  return [{ action: { do: 'split', key }, unavailable }, ...moves];
 }
 
 /** Splits the busiest range at the key that its server suggests. */
@@ -50,13 +70,12 @@ function splitOf(ranges: readonly BusyRange[]): Choice {
 function moveOf(ranges: readonly BusyRange[], to: number, surplus: number): Choice {
   const errorOf = ({ perSecond = 0 }: BusyRange) => Math.abs(perSecond - surplus);
   const [range] = ranges.toSorted((a, b) => errorOf(a) - errorOf(b));
-  const [key, ...others] = range ? keysIn(range) : [];
-  if (key === undefined || range?.node === to)
+  const [key] = range ? keysIn(range) : [];
+  if (range === undefined || key === undefined || range.node === to)
     return {
       action: { do: 'wait' },
       label: 'Move a range',
       unavailable: 'No server is overloaded.',
     };
-  const name = others.length > 0 ? `${key}–${others.at(-1)}` : key;
-  return { action: { do: 'move', key, to }, label: `Move ${name} to ${letterOf(to)}` };
+  return { action: { do: 'move', key, to }, label: `Move ${nameOf(range)} to ${letterOf(to)}` };
 }

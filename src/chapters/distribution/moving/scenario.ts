@@ -3,8 +3,11 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, listText } from '../../../kit/ui/format.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
 import { LOADS, type LoadName, ORDER_KEYS, PRODUCT_KEYS } from './load.ts';
@@ -26,19 +29,25 @@ export const ROW_KEYS: readonly string[] = [...PRODUCT_KEYS, ...ORDER_KEYS];
 
 type Variant = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'buttons' | 'posed'>;
 
-const movingScenario = (told: Variant) =>
+const movingScenario = (variant: Variant) =>
   ({
-    ...told,
+    ...variant,
     version: 1,
     seed: 1,
     create: (context) => new MovingWorld(context),
     apply: (world, action) => world.apply(action),
     initial: { load: 'products', seconds: [], ranges: [], splits: 0, moves: 0 },
     project,
+    narrate,
     caption,
     mark,
     label,
-    parse,
+    parse: actionParser<MovingAction>({
+      wait: {},
+      split: { key: oneOf(ROW_KEYS) },
+      move: { key: oneOf(ROW_KEYS), to: oneOf(STORAGE) },
+      load: { load: oneOf(LOADS) },
+    }),
   }) satisfies MovingScenario;
 
 /** Starts with one range on one server, and two idle servers. */
@@ -49,7 +58,7 @@ export const moving: MovingScenario = movingScenario({
   posed: () => [
     'S1 gets every request, because all the keys are in one range. Split the range, and then move one part to an idle server.',
   ],
-  buttons: () => [], // the stage has its own controls
+  buttons: () => [], // they depend on the tab; see rebalance.ts
 });
 
 /** The exercise's variant, in which the workload can switch to increasing keys. */
@@ -116,6 +125,29 @@ export const LOAD_NAMES: Readonly<Record<LoadName, string>> = {
   'one key': 'reads of dab only',
 };
 
+/** A change is one step, and the load that the servers report afterward is the other. */
+function narrate(passage: Passage<MovingAction, MovingState, MovingEvent>): StepDrafts {
+  const { entries, after } = passage;
+  const change = entries.find(({ event }) => event.type !== 'load.second');
+  const last = entries.at(-1);
+  const key = change && 'key' in change.event ? change.event.key : '';
+  const range = rangeAt(after.ranges, key);
+  const isSplit = change?.event.type === 'range.split';
+  const changed = after.ranges.filter((one) => one === range || (isSplit && one.end === key));
+  const rates = requestRates(after);
+  return [
+    change && {
+      caption: caption(change, passage.stateAfter(change)),
+      at: change,
+      focus: key ? changed.map(({ start }) => `range-${start}`) : 'heat',
+    },
+    last && {
+      caption: caption(last, after),
+      focus: STORAGE.filter((_, i) => rates[i]).map((node) => `load-${node}`),
+    },
+  ];
+}
+
 function caption({ event }: Recorded<MovingEvent>, state: MovingState): Caption {
   switch (event.type) {
     case 'load.begin':
@@ -130,11 +162,12 @@ function caption({ event }: Recorded<MovingEvent>, state: MovingState): Caption 
         state.ranges.length > 1 && state.ranges.every(({ node }) => letterOf(node) === who);
       if (hasRanges)
         return [
-          `${who} still gets all ${most} requests per second. A split doesn’t reduce the load until one of the ranges moves.`,
+          `${who} still gets all ${most} requests per second, because it has every range. Move one of them to an idle server.`,
         ];
-      return isAlone
-        ? [`${who} gets all ${most} requests per second, while the other servers are idle.`]
-        : [`The load is now shared. The busiest server, ${who}, gets ${most} requests per second.`];
+      if (isAlone)
+        return [`${who} gets all ${most} requests per second, while the other servers are idle.`];
+      const shares = STORAGE.map((node, i) => `${letterOf(node)} gets ${busy[i]}`);
+      return [`Requests follow their ranges, so ${listText(shares)} per second.`];
     }
     case 'range.split':
       return [
@@ -146,7 +179,7 @@ function caption({ event }: Recorded<MovingEvent>, state: MovingState): Caption 
       return [
         'The range of ',
         { code: event.key },
-        ` moves from ${letterOf(event.from)} to ${letterOf(event.to)}: ${event.bytes.toLocaleString('en')} bytes are copied, and concurrent writes arrive through the log.`,
+        ` moves from ${letterOf(event.from)} to ${letterOf(event.to)}, which copies ${grouped(event.bytes)} bytes.`,
       ];
   }
 }
@@ -169,16 +202,4 @@ function label(action: MovingAction): string {
     case 'load':
       return `Load: ${LOAD_NAMES[action.load]}`;
   }
-}
-
-function parse(given: unknown): MovingAction | undefined {
-  const { do: what, key, to, load } = given as Record<string, unknown>;
-  const at = ROW_KEYS.find((one) => one === key);
-  const node = STORAGE.find((one) => one === to);
-  const name = LOADS.find((one) => one === load);
-  if (what === 'wait') return { do: what };
-  if (what === 'split' && at !== undefined) return { do: what, key: at };
-  if (what === 'move' && at !== undefined && node !== undefined)
-    return { do: what, key: at, to: node };
-  return what === 'load' && name !== undefined ? { do: what, load: name } : undefined;
 }

@@ -3,7 +3,7 @@
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { readsOldValue, SOLUTION } from './old-value.ts';
-import RangesStage from './RangesStage.svelte';
+import RoutingStage from './RoutingStage.svelte';
 import { unchecked } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
@@ -26,11 +26,10 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       'Move the range so that k’s map is stale. Write a new value, which only the new server receives. Then let k read.',
   }}
   question="What if servers didn’t check range ownership?"
-  stageLabel="Ranges"
-  stageHeight="19rem"
+  stageHeight="23rem"
   {children}
 >
   {#snippet stage(player)}
-    <RangesStage state={player.state} />
+    <RoutingStage state={player.state} />
   {/snippet}
 </FigureExercise>

@@ -1,12 +1,11 @@
 <script lang="ts">
-// The stage of the range map figure: the servers' ranges, the client's cached map on the same key
-// axis, and the requests and responses of its last read.
+// The Ranges tab: the servers' ranges, and the client's cached map on the same key axis.
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import KeyLine from '../../../kit/worlds/database/KeyLine.svelte';
 import { columnAt, type KeyRange } from '../../../kit/worlds/database/key-line.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
-import { type Asked, holderIn, type RangesState } from './scenario.ts';
-import { KEY, KEYS } from './world.ts';
+import { holderIn, type RangesState } from './scenario.ts';
+import { KEYS } from './world.ts';
 
 let { state: now }: { state: RangesState } = $props();
 
@@ -15,17 +14,12 @@ const holder = $derived(holderIn(now.ranges));
 
 const placeOf = ({ start, end }: KeyRange) =>
   `${columnAt(KEYS, start) + 2} / ${columnAt(KEYS, end) + 2}`;
-function answerOf({ answer }: Asked): string {
-  if (answer === 'map') return letterOf(holderIn(now.known));
-  if (answer === 'value') return `${KEY} = ${now.read?.value}`;
-  return answer ?? '…';
-}
 </script>
 
 <div class="names">
   <KeyLine ranges={now.ranges} {servers} keys={KEYS} />
   <div class="memory" style:--columns={KEYS.length}>
-    <span class="whose">k’s map</span>
+    <span>k’s map</span>
     <span class="unknown"></span>
     {#each now.known as range (range.start)}
       {@const node = holderIn([range])}
@@ -34,25 +28,11 @@ function answerOf({ answer }: Asked): string {
         data-concept={node === holder ? undefined : 'corrupt'}
         style:grid-column={placeOf(range)}
       >
-        {letterOf(node)}{#if node !== holder}<span class="old">, stale</span>{/if}
+        {letterOf(node)}{node === holder ? '' : ', stale'}
       </span>
     {/each}
   </div>
 </div>
-
-<ol aria-label="Client k’s requests">
-  {#each now.asked as one, i (i)}
-    <li data-answer={one.answer}>
-      <span>k asks {one.node === undefined ? 'the coordinator' : letterOf(one.node)}</span>
-      <b>{answerOf(one)}</b>
-    </li>
-  {/each}
-</ol>
-<p class="result">
-  {#if now.read?.isOld}
-    <span class="concept" data-concept="corrupt">A stale value.</span> The latest is {now.value}.
-  {/if}
-</p>
 
 <style>
 .names {
@@ -65,17 +45,11 @@ function answerOf({ answer }: Asked): string {
   align-items: center;
   min-height: 2.2rem;
   margin-block-start: var(--space-3);
-  padding-block-start: var(--space-3);
-  border-block-start: 1px solid var(--line);
   font-size: var(--text-label);
 }
 
 .memory > * {
   grid-row: 1;
-}
-
-.whose {
-  white-space: nowrap;
 }
 
 .unknown {
@@ -88,57 +62,5 @@ function answerOf({ answer }: Asked): string {
   padding: 0.2rem 0.4rem;
   overflow: hidden;
   white-space: nowrap;
-}
-
-ol {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2) var(--space-3);
-  align-content: start;
-  min-height: 3.6rem;
-  margin: var(--space-4) 0 0;
-  padding: 0;
-  list-style: none;
-}
-
-li {
-  display: grid;
-  margin: 0;
-  padding: var(--space-1) var(--space-3);
-  border-inline-start: 3px solid var(--line-strong);
-  font-size: var(--text-label);
-  line-height: 1.4;
-}
-
-li b {
-  font-family: var(--font-mono);
-  font-size: var(--text-ui);
-}
-
-li[data-answer='moved'] {
-  border-color: var(--c-corrupt);
-}
-
-li[data-answer='value'] {
-  border-color: var(--s-committed);
-}
-
-.result {
-  min-height: 1.6rem;
-  margin: var(--space-2) 0 0;
-}
-
-@container figure (width < 40rem) {
-  .names {
-    --names: 2.9rem;
-  }
-
-  .old {
-    display: none;
-  }
-
-  ol {
-    min-height: 5.8rem;
-  }
 }
 </style>

@@ -1,9 +1,10 @@
 <script lang="ts">
-// The stage of the opening ranges figure: the machines of the live cluster, one range that moves
+// The stage of the ranges figures: a coordinator and three storage servers, one range that moves
 // between them, and the requests of a client that follows its cached map.
 
+import Laptop from '../../../kit/draw/Laptop.svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import Machine from '../../../kit/draw/Server.svelte';
+import Server from '../../../kit/draw/Server.svelte';
 import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
 import { type Asked, holderIn, type RangesState } from './scenario.ts';
@@ -15,6 +16,7 @@ const COORDINATOR = 1;
 
 const holder = $derived(holderIn(now.ranges));
 const cached = $derived(holderIn(now.known));
+const isStale = $derived(cached !== 0 && cached !== holder);
 const moving = $derived(rangeAt(now.ranges, KEY));
 const joining = $derived(moving?.copies.find(({ serves }) => !serves)?.node);
 
@@ -24,7 +26,7 @@ const centerOf = (node: number) => ((columnOf(node) + 0.5) * 100) / STORAGE.leng
 
 function textOf({ answer }: Asked): string {
   if (answer === 'map') return `${KEY} is on ${letterOf(cached)}`;
-  if (answer === 'value') return `${KEY} = ${now.read?.value}`;
+  if (answer === 'value') return `${KEY} = ${now.read?.value}${now.read?.isOld ? ', old' : ''}`;
   return answer ?? `${KEY}?`;
 }
 </script>
@@ -57,44 +59,47 @@ function textOf({ answer }: Asked): string {
     {/each}
   </svg>
   <div class="coordinator">
-    <Machine node={COORDINATOR} label="coordinator">
+    <Server node={COORDINATOR} label="coordinator">
       <p>
         {#if holder}range map: {KEY} is on <b>{letterOf(holder)}</b>{/if}
       </p>
-    </Machine>
+    </Server>
   </div>
   <div class="client">
-    <p class:stale={cached !== 0 && cached !== holder}>
-      {#if cached}cached: {KEY} is on <b>{letterOf(cached)}</b>{cached === holder ? '' : ' (stale)'}
-      {:else}nothing cached{/if}
-    </p>
-    <span>Client k</span>
+    <Laptop
+      name="Client k"
+      call={cached ? `cached: ${KEY} is on ${letterOf(cached)}` : 'nothing cached'}
+      stage={cached ? (isStale ? 'stale' : 'up to date') : ''}
+      tone={isStale ? 'trouble' : undefined}
+    />
   </div>
   <div class="servers">
     {#each STORAGE as node (node)}
       <div>
-        <Machine {node}>
+        <Server {node} label={node === holder ? `${KEY} = ${now.value}` : undefined}>
           {#each now.ranges.filter((range) => range !== moving && range.copies[0]?.node === node) as range (range.start)}
             <p class="range own">{@render keys(range)}</p>
           {/each}
-        </Machine>
+        </Server>
       </div>
     {/each}
     {#if moving}
       {#if joining}
         <p class="slot" style:--column={columnOf(joining)}>
-          <span class="range shape" data-concept="volatile">copying</span>
+          <span class="range shape" data-concept="volatile" data-part="copy">copying</span>
         </p>
       {/if}
       <p class="slot" data-moves data-holder={letterOf(holder)} style:--column={columnOf(holder)}>
-        <span class="range shape" data-concept="durable">{@render keys(moving)}</span>
+        <span class="range shape" data-concept="durable" data-part="range">
+          {@render keys(moving)}
+        </span>
       </p>
     {/if}
   </div>
   <ol aria-label="Client k’s requests">
     {#each now.asked as one, i (i)}
       <li
-        data-answer={one.answer}
+        data-answer={one.answer === 'value' && now.read?.isOld ? 'stale' : one.answer}
         data-to={one.node === undefined ? 'coordinator' : 'storage'}
         style:--x={one.node === undefined ? 50 : 50 + (centerOf(one.node) - 50) * 0.92}
       >
@@ -110,24 +115,15 @@ function textOf({ answer }: Asked): string {
 <style>
 /* The rows: coordinator, cable, client, cables, storage servers. */
 .routing {
-  --machine-text: var(--text-ui);
   --motion-step: calc(var(--motion-quick) * 4);
   position: relative;
   display: grid;
-  grid-template: 3.7rem 3.2rem 3.5rem 4.8rem 6.4rem / minmax(0, 1fr);
+  grid-template: 3.7rem 3.2rem 3.9rem 4.4rem 6.4rem / minmax(0, 1fr);
   max-width: 42rem;
   margin-inline: auto;
-  container: routing / inline-size;
-}
-
-p,
-ol,
-li {
-  margin: 0;
-  padding: 0;
-  list-style: none;
   text-align: center;
   white-space: nowrap;
+  container: routing / inline-size;
 }
 
 svg {
@@ -173,32 +169,7 @@ line {
 }
 
 .client {
-  display: grid;
   grid-row: 3;
-  grid-template-rows: 1fr auto;
-  text-align: center;
-}
-
-.client p {
-  margin-inline: 4%;
-  border: var(--stroke) solid var(--ink);
-  border-bottom: 0;
-  border-radius: 6px 6px 0 0;
-  font-size: var(--text-ui);
-  line-height: 2.1rem;
-}
-
-.stale {
-  background: var(--c-corrupt-wash);
-}
-
-.client span {
-  background: var(--band);
-  border: var(--stroke) solid var(--ink);
-  border-radius: 2px 2px 8px 8px;
-  box-shadow: 0 3px 0 var(--line);
-  font-size: var(--text-label);
-  line-height: 1.3;
 }
 
 .servers {
@@ -232,7 +203,6 @@ line {
 .slot {
   position: absolute;
   top: 2.1rem;
-  box-sizing: border-box;
   width: calc(100% / 3);
   padding-inline: 2.4%;
   transform: translateX(calc(var(--column) * 100%));
@@ -268,7 +238,7 @@ li i {
   color: var(--on-solid);
 }
 
-li[data-answer='moved'] {
+li:is([data-answer='moved'], [data-answer='stale']) {
   background: var(--c-corrupt-wash);
   border-color: var(--c-corrupt);
 }
@@ -283,12 +253,6 @@ li[data-answer='value'] {
   from {
     opacity: 0;
     transform: translate(calc(50cqw - 50%), 8rem);
-  }
-}
-
-@container routing (width > 32rem) {
-  .range {
-    font-size: var(--text-ui);
   }
 }
 </style>

@@ -2,8 +2,10 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { keySteps, type Passage, type StepDrafts } from '../../../kit/play/steps.ts';
 import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
 import { KEY, type RangesAction, type RangesEvent, RangesWorld } from './world.ts';
@@ -46,6 +48,8 @@ function rangesScenario({ checksMap, canWrite, ...rest }: Options): RangesScenar
     apply: (world, action) => world.apply(action),
     initial: { ranges: [], known: [], asked: [], read: undefined, value: 0 },
     project,
+    narrate,
+    prologue: () => [{ caption: rest.opening }],
     caption,
     mark,
     label,
@@ -54,7 +58,7 @@ function rangesScenario({ checksMap, canWrite, ...rest }: Options): RangesScenar
       ...(canWrite ? [{ action: { do: 'write' } } as const] : []),
       { action: { do: 'move', to: nextOf(holderIn(ranges)) } },
     ],
-    parse,
+    parse: actionParser<RangesAction>({ read: {}, write: {}, move: { to: oneOf(STORAGE) } }),
   };
 }
 
@@ -70,7 +74,7 @@ export const ranges: RangesScenario = {
   posed: () => [
     'The range of ',
     { code: KEY },
-    ' has just moved from S1 to S2, but the client was not told. What happens when it reads?',
+    ' has just moved from S1 to S2, but client k was not told. Let the client read the key.',
   ],
 };
 
@@ -127,6 +131,25 @@ function answered(state: RangesState, answer: Asked['answer']): RangesState {
   return { ...state, asked };
 }
 
+/** Each response and each change is a step. The requests play before their responses. */
+function narrate(passage: Passage<RangesAction, RangesState, RangesEvent>): StepDrafts {
+  const steps = keySteps(passage, (entry) => {
+    const { event } = entry;
+    if (event.type === 'client.begin' || event.type === 'client.ask') return undefined;
+    const state = passage.stateAfter(entry);
+    return { caption: caption(entry, state), focus: focusOf(event, state) };
+  });
+  if (steps.length > 0) return steps;
+  const holder = holderIn(passage.after.ranges);
+  return [{ caption: `${letterOf(holder)} already owns the range.`, focus: 'range' }];
+}
+
+function focusOf(event: RangesEvent, { asked }: RangesState): string[] {
+  if (event.type === 'client.learn') return ['node-1', 'client'];
+  if (event.type === 'map.change') return [event.change === 'join' ? 'copy' : 'range'];
+  return [`node-${'node' in event ? event.node : asked.at(-1)?.node}`];
+}
+
 function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption {
   const holder = letterOf(holderIn(state.ranges));
   switch (event.type) {
@@ -158,9 +181,7 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
       ];
     case 'client.moved':
       return [
-        `${letterOf(event.node)} no longer owns the range, so it responds with `,
-        { concept: 'aborted', text: 'moved' },
-        '.',
+        `Client k follows its cache to ${letterOf(event.node)}, which no longer owns the range and responds with “moved”.`,
       ];
     case 'client.learn':
       return [
@@ -168,19 +189,19 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
         { code: KEY },
         `, and caches the result: ${letterOf(holderIn(event.known))}.`,
       ];
-    case 'client.read':
+    case 'client.read': {
+      const server = letterOf(state.asked.at(-1)?.node ?? 0);
       if (event.isOld)
         return [
-          'Client k gets ',
+          `${server} returns `,
           { concept: 'corrupt', text: `${event.value}, a stale value` },
-          `. The latest is ${state.value}.`,
+          `, because it missed the write of ${state.value} and didn’t check that it owns the range.`,
         ];
-      return [
-        `Client k gets ${event.value}, the latest value`,
-        state.asked.some(({ answer }) => answer === 'moved')
-          ? `. Its stale map cost ${state.asked.length - 1} extra requests, but did not cause a wrong result.`
-          : '.',
-      ];
+      const cost = state.asked.some(({ answer }) => answer === 'moved')
+        ? ` The stale cache cost ${state.asked.length - 1} extra requests, but the result is correct.`
+        : '';
+      return [`${server} returns ${event.value}, the latest value.${cost}`];
+    }
     case 'client.write':
       return [
         `Client m writes `,
@@ -207,11 +228,4 @@ function label(action: RangesAction): string {
     case 'move':
       return `Move its range to ${letterOf(action.to)}`;
   }
-}
-
-function parse(given: unknown): RangesAction | undefined {
-  const { do: what, to } = given as Record<string, unknown>;
-  if (what === 'read' || what === 'write') return { do: what };
-  const node = STORAGE.find((one) => one === to);
-  return what === 'move' && node !== undefined ? { do: what, to: node } : undefined;
 }

@@ -10,8 +10,14 @@ await prepare(burst);
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import BurstStage from './BurstStage.svelte';
+import { CONNECTIONS, QUEUES, setupOf } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+const LIMITS = [
+  { field: 'connections', name: 'Connections', values: CONNECTIONS },
+  { field: 'queueMax', name: 'Queue limit', values: QUEUES },
+] as const;
 </script>
 
 <FigureExercise
@@ -31,12 +37,29 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       'Use 8 connections and a queue limit of 5, so that no accepted request has more than 12 ahead of it. With no queue, 8 or 16 connections also work.',
   }}
   question="The load is five times higher for half a second. How long do requests wait?"
-  stageLabel="Burst"
-  stageHeight="25rem"
-  actions="none"
+  stageHeight="21rem"
+  actions={(player) => [
+    { label: 'Run the burst', action: () => player.actInstead([setupOf(player)]) },
+  ]}
   {children}
 >
   {#snippet stage(player)}
-    <BurstStage {player} />
+    <BurstStage state={player.state} />
+  {/snippet}
+  {#snippet controls(player)}
+    {@const setup = setupOf(player)}
+    {#each LIMITS as { field, name, values } (field)}
+      <label class="ui-field">
+        {name}
+        <select
+          class="control"
+          value={String(setup[field] ?? 'unbounded')}
+          onchange={({ currentTarget }) =>
+            player.actInstead([{ ...setup, [field]: values[currentTarget.selectedIndex] }])}
+        >
+          {#each values as value (value)}<option>{String(value ?? 'unbounded')}</option>{/each}
+        </select>
+      </label>
+    {/each}
   {/snippet}
 </FigureExercise>

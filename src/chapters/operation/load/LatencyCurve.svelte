@@ -1,12 +1,18 @@
 <script lang="ts">
-// A chart of latency against load. Each point comes from a separate run at build time.
+// A chart of latency against load, whose horizontal axis is a slider. Each point comes from a
+// separate run at build time.
 import ChartFrame from '../../../kit/draw/ChartFrame.svelte';
 import ChartKey from '../../../kit/draw/ChartKey.svelte';
 import { axisTicks, scaleOf } from '../../../kit/sweep/scale.ts';
 import type { CurvePoint } from './facts.ts';
 import { shortMs } from './scenario.ts';
 
-let { curve, perSecond }: { curve: readonly CurvePoint[]; perSecond: number } = $props();
+interface Props {
+  curve: readonly CurvePoint[];
+  perSecond: number;
+  onchoose: (perSecond: number) => void;
+}
+let { curve, perSecond, onchoose }: Props = $props();
 
 const LABEL_EVERY = 100;
 const LINES = [
@@ -14,7 +20,10 @@ const LINES = [
   { id: 'p50', name: 'median latency' },
 ] as const;
 const scale = $derived(scaleOf([500, ...curve.map(({ p99 }) => p99)]));
-const selected = $derived(curve.findIndex((point) => point.perSecond === perSecond));
+/** Follows the slider during a drag. The run is replaced only when the slider is released. */
+let selected = $derived(curve.findIndex((point) => point.perSecond === perSecond));
+const shown = $derived(curve[selected] as CurvePoint);
+const uid = $props.id();
 const at = (index: number) => `${((index + 0.5) / curve.length) * 100}%`;
 const pathOf = (id: 'p50' | 'p99') =>
   curve
@@ -22,25 +31,25 @@ const pathOf = (id: 'p50' | 'p99') =>
     .join('');
 </script>
 
-<div class="curve">
-  <p class="names">
+<div class="curve" style:--places={curve.length}>
+  <p class="names ui-spread">
     {#each LINES as { id, name }, line (id)}
-      <ChartKey {line}>{name} <b>{shortMs(curve[selected]?.[id] ?? 0)}</b></ChartKey>
+      <ChartKey {line}>{name} <b>{shortMs(shown[id])}</b></ChartKey>
     {/each}
   </p>
   <ChartFrame
     ticks={axisTicks(scale, (tick) => `${tick} ms`)}
     lines={LINES.map(({ id }) => pathOf(id))}
+    columns={[selected + 0.5]}
     width={curve.length}
     height={1}
   >
-    <span class="now" style:left={at(selected)}></span>
     {#each LINES as { id }, line (id)}
       <span
         class="point"
         data-line={line}
         style:left={at(selected)}
-        style:bottom="{scale.place(curve[selected]?.[id] ?? 0) * 100}%"
+        style:bottom="{scale.place(shown[id]) * 100}%"
       ></span>
     {/each}
   </ChartFrame>
@@ -51,33 +60,36 @@ const pathOf = (id: 'p50' | 'p99') =>
         </span>{/if}
     {/each}
   </p>
+  <input
+    id="{uid}-load"
+    type="range"
+    max={curve.length - 1}
+    bind:value={selected}
+    aria-valuetext="{shown.perSecond} requests per second"
+    onkeydown={(event) => event.stopPropagation()}
+    onchange={() => onchoose(shown.perSecond)}
+  />
+  <label for="{uid}-load">Load: <b>{shown.perSecond}</b> requests per second</label>
 </div>
 
 <style>
 .curve {
-  --chart-height: 13rem;
+  --chart-height: clamp(6.5rem, 22cqw, 13rem);
+  --scale-width: 3.5rem;
   --line-0: var(--accent);
   --line-1: var(--c-durable);
   --line-width: 2.5px;
 }
 
 .names {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-6);
-  margin: 0 0 var(--space-3);
-}
-
-b {
-  display: inline-block;
-  min-width: 4.2em;
-  font-family: var(--font-mono);
+  margin-block-end: var(--space-3);
+  font-size: var(--text-label);
 }
 
 .loads {
   position: relative;
   height: 1.25rem;
-  margin: 0 0 -0.5rem var(--scale-width);
+  margin-inline-start: var(--scale-width);
   font-family: var(--font-mono);
   font-size: var(--text-min);
   color: var(--ink-soft);
@@ -85,14 +97,8 @@ b {
 
 .loads span {
   position: absolute;
-  top: 0.35rem;
+  top: 0.25rem;
   translate: -50%;
-}
-
-.now {
-  position: absolute;
-  inset-block: 0;
-  border-inline-start: 1.5px solid var(--accent);
 }
 
 .point {
@@ -105,18 +111,17 @@ b {
   translate: -50% 50%;
 }
 
-@container figure (width < 40rem) {
-  .names {
-    gap: 0 var(--space-3);
-    font-size: var(--text-label);
-  }
+/* The thumb stands below the selected point of the curve. */
+input {
+  --step: calc((100% - var(--scale-width)) / var(--places));
+  display: block;
+  width: calc(var(--step) * (var(--places) - 1) + 16px);
+  height: var(--target);
+  margin: 0 0 0 calc(var(--scale-width) + var(--step) / 2 - 8px);
+}
 
-  b {
-    min-width: 0;
-  }
-
-  .curve {
-    --chart-height: 8rem;
-  }
+label {
+  display: block;
+  text-align: center;
 }
 </style>

@@ -6,22 +6,48 @@ await prepare(load);
 </script>
 
 <script lang="ts">
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import type { Curves } from './facts.ts';
-import LoadStage from './LoadStage.svelte';
+import LatencyCurve from './LatencyCurve.svelte';
+import QueuePicture from './QueuePicture.svelte';
+import { LOADS, type LoadAction, QUEUE_LIMIT, setupOf } from './scenario.ts';
 
 let { curves }: { curves: Curves } = $props();
+
+const PER_SECOND_MAX = Math.max(...LOADS);
+
+const player = new Player(load);
+const setup = $derived(setupOf(player));
+const isLimited = $derived(setup.queueMax !== null);
+
+const change = (part: Partial<LoadAction>) => player.actInstead([{ ...setup, ...part }]);
+
+const buttons = $derived([
+  { label: 'Raise the load', action: () => change({ perSecond: PER_SECOND_MAX }) },
+  {
+    label: isLimited ? 'Remove the limit' : 'Limit the queue',
+    action: () => change({ queueMax: isLimited ? null : QUEUE_LIMIT }),
+    isSuggested: setup.perSecond === PER_SECOND_MAX && !isLimited,
+  },
+]);
 </script>
 
 <Figure
-  scenario={load}
+  {player}
   question="How does latency change as the load increases?"
-  stageLabel="Load"
-  stageHeight="25rem"
-  actions="none"
+  stageHeight="21rem"
+  actions={() => buttons}
   source={false}
 >
-  {#snippet stage(player)}
-    <LoadStage {player} {curves} />
+  {#snippet stage()}
+    <div class="ui-columns">
+      <LatencyCurve
+        curve={isLimited ? curves.limited : curves.unlimited}
+        perSecond={setup.perSecond}
+        onchoose={(perSecond) => change({ perSecond })}
+      />
+      <QueuePicture state={player.state} />
+    </div>
   {/snippet}
 </Figure>

@@ -1,5 +1,7 @@
 <script lang="ts">
 // A picture of the pending requests, one square each: in flight, or waiting for a connection.
+import ChartFrame from '../../../kit/draw/ChartFrame.svelte';
+import { axisTicks, scaleOf } from '../../../kit/sweep/scale.ts';
 import { RUN_MS, SLICE_MS } from './requests.ts';
 import { type LoadState, p99Of, shortMs } from './scenario.ts';
 
@@ -12,198 +14,102 @@ let { state: now, limitMs }: Props = $props();
 
 /** More squares than fit in the picture. */
 const SQUARES_MAX = 420;
-const slices = RUN_MS / SLICE_MS;
-const topMs = $derived(Math.max(100, ...now.ages));
+/** The scale is the same for all runs that fit it, so that they can be compared. */
+const scale = $derived(scaleOf([0, 500, ...now.ages]));
 const path = $derived(
-  now.ages.map((ms, i) => `${i === 0 ? 'M' : 'L'}${i + 1} ${1 - ms / topMs}`).join(''),
+  now.ages.map((ms, i) => `${i === 0 ? 'M' : 'L'}${i + 1} ${1 - scale.place(ms)}`).join(''),
 );
 const p99 = $derived(p99Of(now));
-const sums = $derived([
-  ['completed', String(now.answers.length), false],
-  ['rejected', String(now.refused), false],
-  ['p99', shortMs(p99), limitMs !== undefined && p99 > limitMs],
-] as const);
 </script>
 
-<div class="queue">
-  <dl>
-    {#each sums as [name, value, isOver] (name)}
-      <div data-over={isOver ? '' : undefined}>
-        <dt>{name}</dt>
-        <dd>{value}</dd>
-      </div>
-    {/each}
+<div class="ui-stack" style:--gap="var(--space-1)">
+  <dl class="sums" data-part="totals">
+    <div>
+      <dt>completed</dt>
+      <dd>{now.answers.length}</dd>
+    </div>
+    <div>
+      <dt>rejected</dt>
+      <dd>{now.refused}</dd>
+    </div>
+    <div>
+      <dt>p99</dt>
+      <dd class:ui-bad={p99 > (limitMs ?? p99)}>{shortMs(p99)}</dd>
+    </div>
   </dl>
-  <div class="pool">
+  <div class="ui-spread" data-part="connections">
     <p><b>{now.sent}</b> of {now.setup.connections} connections busy</p>
     <div class="squares" aria-hidden="true">
-      {#each { length: now.setup.connections }, i}<i data-idle={i >= now.sent ? '' : undefined}
-        ></i>{/each}
+      {#each { length: now.setup.connections }, i}<i class:idle={i >= now.sent}></i>{/each}
     </div>
   </div>
-  <p>
-    <b>{now.waiting}</b> in the queue{#if now.waiting > 0}; the oldest has waited <b>
-        {shortMs(now.oldestMs)}
-      </b>{/if}
-  </p>
-  <div class="squares waiting" aria-hidden="true">
-    {#each { length: Math.min(now.waiting, SQUARES_MAX) }}<i></i>{:else}<span>
-        Waiting requests appear here.
-      </span>{/each}
-  </div>
-  <div class="history" aria-hidden="true">
-    <p>Age of the oldest request</p>
-    <div class="ages">
-      <svg viewBox="0 0 {slices} 1" preserveAspectRatio="none"><path d={path} /></svg>
-      <span>{shortMs(topMs)}</span>
+  <div data-part="queue">
+    <p>
+      <b>{now.waiting}</b> in the queue{#if now.waiting > 0}; the oldest has waited <b>
+          {shortMs(now.oldestMs)}
+        </b>{/if}
+    </p>
+    <div class="squares waiting" aria-hidden="true">
+      {#each { length: Math.min(now.waiting, SQUARES_MAX) }}<i></i>{/each}
     </div>
-    <p class="times"><span>0 s</span><span>{RUN_MS / 1000} s</span></p>
+  </div>
+  <div class="history ui-stack" aria-hidden="true">
+    <p class="ui-note">Age of the oldest request during the {RUN_MS / 1000} seconds</p>
+    <ChartFrame
+      ticks={axisTicks(scale, (tick) => `${tick} ms`).filter(
+        (_, i, all) => i === 0 || i === all.length - 1,
+      )}
+      lines={[path]}
+      width={RUN_MS / SLICE_MS}
+      height={1}
+    />
   </div>
 </div>
 
 <style>
-.queue {
-  min-width: 0;
-}
-
-p {
+.sums {
+  column-gap: var(--space-3);
   margin: 0;
-}
-
-dl {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-4);
-  margin: 0 0 var(--space-2);
-}
-
-dl div {
-  display: flex;
-  gap: var(--space-2);
-  align-items: baseline;
-}
-
-dt {
-  color: var(--ink-soft);
-}
-
-dd {
-  margin: 0;
-  font-size: 1.1rem;
-  font-weight: 600;
-}
-
-dd,
-b {
-  font-family: var(--font-mono);
-  font-variant-numeric: tabular-nums;
-}
-
-[data-over] dd {
-  color: var(--wrong);
+  font-size: var(--text-label);
 }
 
 .squares {
+  --square: clamp(6px, 1.2cqw, 9px);
   display: flex;
   flex-wrap: wrap;
   gap: 2px;
   align-content: start;
 }
 
-.pool {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-3);
-  align-items: center;
-}
-
 .waiting {
-  box-sizing: content-box;
-  height: calc(10 * 11px);
-  margin-block-start: var(--space-1);
+  --tone: var(--accent);
+  height: calc(7 * (var(--square) + 2px) + 4px);
   padding: 3px;
   overflow: hidden;
   background: var(--band);
 }
 
-.waiting span {
-  margin: auto;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.waiting i {
-  background: var(--accent);
-  border-color: var(--accent);
-}
-
 i {
-  display: inline-block;
-  width: 9px;
-  height: 9px;
-  background: var(--s-replicated);
-  border: 1.5px solid var(--s-replicated);
+  width: var(--square);
+  height: var(--square);
+  background: var(--tone, var(--s-replicated));
 }
 
-i[data-idle] {
-  background: none;
-}
-
-.history p {
-  font-size: var(--text-label);
-  color: var(--ink-soft);
+.idle {
+  background: var(--line);
 }
 
 .history {
+  --chart-height: 6rem;
+  --scale-width: 3.5rem;
+  --line-0: var(--accent);
   margin-block-start: var(--space-3);
 }
 
-.ages {
-  position: relative;
-  height: 4rem;
-  border-block: 1px solid var(--line-strong);
-}
-
-.ages svg {
-  display: block;
-  width: 100%;
-  height: 100%;
-}
-
-.ages span {
-  position: absolute;
-  inset-block-start: 0;
-  inset-inline-start: 0;
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-}
-
-path {
-  fill: none;
-  stroke: var(--accent);
-  stroke-width: 2px;
-  vector-effect: non-scaling-stroke;
-}
-
-.times {
-  display: flex;
-  justify-content: space-between;
-}
-
+/* The number above the queue is enough where there is little room. */
 @container figure (width < 40rem) {
-  .waiting {
-    height: calc(7 * 8px);
-  }
-
-  /* The number above says enough where there is little room. */
   .history {
     display: none;
-  }
-
-  .waiting i {
-    width: 6px;
-    height: 6px;
   }
 }
 </style>

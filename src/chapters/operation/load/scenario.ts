@@ -1,8 +1,12 @@
 // A scenario that applies two seconds of load to the replicated store, in slices of 10 ms.
 
 import { Histogram, type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
+import { actionParser, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, plural } from '../../../kit/ui/format.ts';
 import { type Answer, type LoadSetup, Requests, RUN_MS, SLICE_MS, type Slice } from './requests.ts';
 
 export type LoadAction = { readonly do: 'run' } & LoadSetup;
@@ -29,7 +33,7 @@ export const CONNECTIONS: readonly number[] = [1, 2, 4, 8, 16, 32, 64];
 /** The queue limits that the reader can choose; null means no limit. */
 export const QUEUES: readonly (number | null)[] = [0, 5, 10, 20, 50, 100, null];
 
-/** The queue limit that the first figure's checkbox applies. */
+/** The queue limit that the first figure's button applies. */
 export const QUEUE_LIMIT = 10;
 
 export type LoadScenario = Scenario<Context<LoadEvent>, LoadAction, LoadState, LoadEvent>;
@@ -56,10 +60,18 @@ export function loadScenario(id: string, script: LoadAction, opening: Caption): 
     ticksPerMs: 300,
     initial: begun(script),
     project,
+    narrate,
     caption,
     label: ({ perSecond }) => `${perSecond} requests per second`,
-    buttons: () => [], // the stage has its own controls
-    parse,
+    buttons: () => [], // each of the figure's controls starts a new run
+    parse: actionParser<LoadAction>({
+      run: {
+        perSecond: oneOf(LOADS),
+        burstPerSecond: optional(oneOf(BURSTS)),
+        connections: oneOf(CONNECTIONS),
+        queueMax: oneOf(QUEUES),
+      },
+    }),
   };
 }
 
@@ -68,7 +80,7 @@ export const load: LoadScenario = {
     'The load is about to start. Each request writes one key.',
   ]),
   posed: ({ setup }) => [
-    `At ${setup.perSecond} requests per second, the servers keep up. Drag the slider to the right and watch the queue.`,
+    `At ${setup.perSecond} requests per second, the servers keep up. Raise the load and watch the queue.`,
   ],
 };
 
@@ -120,6 +132,72 @@ function project(state: LoadState, { event }: Recorded<LoadEvent>): LoadState {
   };
 }
 
+/** The share of requests that may be queued or rejected while the servers count as keeping up. */
+const BACKLOG_SHARE_MAX = 0.03;
+
+function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts {
+  const { action, after, first, end } = passage;
+  const { answers, refused, waiting } = after;
+  const p99 = shortMs(p99Of(after));
+  const done = (caption: string) => ({ caption, focus: 'totals' });
+  if (action.burstPerSecond !== undefined) {
+    const longest = Math.max(...passage.all('load.slice').map(({ event }) => event.waiting));
+    const rejected = refused > 0 ? `, and the system rejects ${refused}` : '';
+    const burst = `At ${grouped(action.burstPerSecond)} requests per second, the queue grows to ${longest}${rejected}.`;
+    return [
+      {
+        caption:
+          longest > 0
+            ? burst
+            : `Without a queue, the burst causes ${plural(refused, 'rejection')}.`,
+        until: end,
+        focus: 'queue',
+      },
+      done(`${answers.length} requests complete, with a p99 latency of ${p99}.`),
+    ];
+  }
+  const arrive = `Requests arrive at ${action.perSecond} per second`;
+  if (waiting + refused <= BACKLOG_SHARE_MAX * answers.length)
+    return [
+      { caption: `${arrive}, and the servers keep up.`, until: end, focus: 'connections' },
+      done(`The queue keeps draining, so 99% of the requests complete within ${p99}.`),
+    ];
+  const throughput = Math.round((answers.length * 1000) / RUN_MS);
+  const saturated = {
+    caption: `${arrive}, but the servers can complete only about ${throughput}.`,
+    until: first + Math.round((end - first) / 2),
+    focus: 'connections',
+  };
+  if (refused > 0)
+    return [
+      saturated,
+      {
+        caption: `The queue is limited to ${action.queueMax}, so the excess is rejected at once.`,
+        until: end,
+        focus: 'queue',
+      },
+      done(
+        `The limit shortens the wait, so the p99 latency is ${p99}. The cost is ${refused} rejected requests.`,
+      ),
+    ];
+  return [
+    saturated,
+    {
+      caption: 'The excess waits in the queue, which grows for as long as the load lasts.',
+      until: end,
+      focus: 'queue',
+    },
+    done(
+      `After two seconds, ${waiting} requests are queued, and the wait has raised the p99 latency to ${p99}.`,
+    ),
+  ];
+}
+
+/** Returns the settings of the run, which the state shows only after its first event. */
+export function setupOf({ run, scenario }: PlayerOf<LoadScenario>): LoadAction {
+  return (run.history.actions.at(-1) ?? scenario.script[0]) as LoadAction;
+}
+
 function caption({ event }: Recorded<LoadEvent>, state: LoadState): Caption {
   if (event.type === 'load.begin')
     return [`Requests start to arrive at ${event.perSecond} per second.`];
@@ -131,27 +209,8 @@ function caption({ event }: Recorded<LoadEvent>, state: LoadState): Caption {
       : `${unanswered} ${unanswered === 1 ? 'is' : 'are'} pending, and the oldest has waited ${shortMs(oldestMs)}.`;
   if (nowMs < RUN_MS)
     return [
-      `After ${nowMs} ms: ${answers.length} ${answers.length === 1 ? 'request' : 'requests'} completed in the last ${SLICE_MS} ms. ${rest}`,
+      `After ${nowMs} ms: ${plural(answers.length, 'request')} completed in the last ${SLICE_MS} ms. ${rest}`,
     ];
   const refused = state.refused > 0 ? `, ${state.refused} rejected` : '';
   return [`After two seconds: ${state.answers.length} requests completed${refused}. ${rest}`];
-}
-
-function parse(given: unknown): LoadAction | undefined {
-  const {
-    do: what,
-    perSecond,
-    burstPerSecond,
-    connections,
-    queueMax,
-  } = given as Record<string, unknown>;
-  if (what !== 'run' || !isOneOf(LOADS, perSecond)) return undefined;
-  if (!isOneOf(CONNECTIONS, connections) || !isOneOf(QUEUES, queueMax)) return undefined;
-  if (burstPerSecond === undefined) return { do: what, perSecond, connections, queueMax };
-  if (!isOneOf(BURSTS, burstPerSecond)) return undefined;
-  return { do: what, perSecond, burstPerSecond, connections, queueMax };
-}
-
-function isOneOf<T>(known: readonly T[], given: unknown): given is T {
-  return known.includes(given as T);
 }

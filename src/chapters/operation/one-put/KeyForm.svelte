@@ -1,6 +1,5 @@
 <script lang="ts">
 // Lets the reader put a key of their own, which restarts the figure.
-import { scriptOf } from '../../../kit/play/history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { FIRST_KEY, KEY, type PutScenario } from './scenario.ts';
 
@@ -13,18 +12,17 @@ let typed = $state('');
 function put(event: SubmitEvent): void {
   event.preventDefault();
   const wanted = typed.trim().toLowerCase() || key;
-  if (!KEY.test(wanted)) return;
-  player.replace({ ...scriptOf(player.scenario), actions: [{ do: 'put', key: wanted }] }, wanted);
-  player.seek(0);
-  player.play();
+  if (KEY.test(wanted)) player.actInstead([{ do: 'put', key: wanted }]);
 }
 </script>
 
-<form onsubmit={put}>
+<form class="ui-field" onsubmit={put}>
   <label for="{uid}-key">Your key</label>
   <input
     id="{uid}-key"
+    class="control control-mono"
     type="text"
+    size="9"
     placeholder={key}
     maxlength="8"
     pattern="[A-Za-z0-9]+"
@@ -34,26 +32,5 @@ function put(event: SubmitEvent): void {
     spellcheck="false"
     bind:value={typed}
   />
-  <button class="action" type="submit">Put</button>
+  <button class="action" type="submit" data-primary>Put</button>
 </form>
-
-<style>
-form {
-  display: flex;
-  gap: var(--space-3);
-  align-items: center;
-  margin-bottom: var(--space-2);
-}
-
-input {
-  width: 8rem;
-  min-height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--ground);
-  border: 0;
-  border-bottom: var(--stroke) solid var(--ink);
-  font-family: var(--font-mono);
-  font-size: 1rem;
-  color: var(--ink);
-}
-</style>

@@ -23,18 +23,16 @@ let { links, insertUs }: { links: Readonly<Record<PieceId, PieceLink>>; insertUs
   scenario={onePut}
   question="When is a put acknowledged, and what happens afterward?"
   stageLabel="Copies"
-  stageHeight="25rem"
+  stageHeight="26rem"
   tabs={[{ id: 'steps', label: 'Ten steps', body: steps }]}
-  actions="none"
   source={false}
 >
   {#snippet stage(player)}
-    <KeyForm {player} />
-    <CopyMap state={player.state} entry={player.entry} />
+    <CopyMap state={player.state} />
   {/snippet}
+  {#snippet controls(player)}<KeyForm {player} />{/snippet}
 </Figure>
 
 {#snippet steps(player: PlayerOf<typeof onePut>)}
-  <KeyForm {player} />
   <Lazy load={() => import('./PutSteps.svelte')} props={{ player, links, insertUs }} />
 {/snippet}

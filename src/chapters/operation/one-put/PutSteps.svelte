@@ -1,10 +1,11 @@
 <script lang="ts">
 // The ten phases of a put, which link to other figures, and their timeline at three zoom levels.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { msText } from '../../../kit/worlds/time.ts';
 import { keyedLink, type PieceLink } from './keyed-link.ts';
 import { PIECES, type PieceId } from './pieces.ts';
 import Strips, { type Zoom } from './Strips.svelte';
-import { FIRST_KEY, type PutScenario, timeText } from './scenario.ts';
+import { FIRST_KEY, type PutScenario } from './scenario.ts';
 import Thumbnail from './Thumbnail.svelte';
 
 interface Props {
@@ -75,7 +76,7 @@ const zooms: readonly Zoom[] = $derived([
       <a href={base + keyedLink(links[id], key)}>
         <Thumbnail piece={id} {key} />
         <span>{index + 1}. {label}</span>
-        <small>{at === undefined ? '…' : timeText(at)}</small>
+        <small class="ui-note">{at === undefined ? '…' : msText(at)}</small>
       </a>
     </li>
   {/each}
@@ -87,13 +88,10 @@ ol {
   display: grid;
   grid-template-columns: repeat(5, 1fr);
   gap: var(--space-2);
-  margin: 0 0 var(--space-3);
-  padding: 0;
-  list-style: none;
+  margin-block-end: var(--space-3);
 }
 
 li {
-  margin: 0;
   border: 1px dashed var(--line-strong);
 }
 
@@ -108,7 +106,11 @@ li[data-current] {
 a {
   display: grid;
   grid-template-columns: 1fr auto;
+  gap: 0 var(--space-1);
+  align-items: center;
   height: 100%;
+  min-height: var(--target);
+  line-height: 1.25;
   padding: var(--space-1) var(--space-2);
   color: inherit;
   text-decoration: none;
@@ -122,38 +124,10 @@ a :global(svg) {
   grid-column: 1 / -1;
 }
 
-span {
-  line-height: 1.25;
-}
-
-small {
-  align-self: end;
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
 @container figure (width < 44rem) {
   ol {
     grid-template-columns: 1fr 1fr;
     gap: var(--space-1);
-  }
-
-  a {
-    column-gap: var(--space-1);
-    align-items: center;
-    min-height: var(--target);
-    padding-inline: 0.375rem;
-  }
-
-  span {
-    font-size: var(--text-ui);
-  }
-
-  small {
-    align-self: center;
-    font-size: var(--text-min);
-    letter-spacing: -0.03em;
   }
 
   a :global(svg) {

@@ -26,7 +26,7 @@ let { zooms }: { zooms: readonly Zoom[] } = $props();
 
 {#each zooms as { label, ticks, magnified, points, bar } (label)}
   <div class="zoom">
-    <p>{label}</p>
+    <p class="ui-note">{label}</p>
     <div class="strip">
       {#if magnified}
         <span
@@ -57,12 +57,6 @@ let { zooms }: { zooms: readonly Zoom[] } = $props();
 {/each}
 
 <style>
-p {
-  margin: 0;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
 .strip {
   position: relative;
   height: 3.1rem;
@@ -136,7 +130,6 @@ b {
 }
 
 svg {
-  display: block;
   width: 100%;
   height: 0.9rem;
 }

@@ -73,7 +73,6 @@ const FIELDS = ['length', 'checksum', 'header', 'key', 'value'];
 
 <style>
 svg {
-  display: block;
   width: 100%;
   max-width: 7.5rem;
   margin-inline: auto;

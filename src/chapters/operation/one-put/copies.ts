@@ -15,7 +15,7 @@ export interface Copy {
 }
 
 /** Returns the layer to which this event adds a copy, if it adds one. */
-export function layerOf(event: PutEvent): Layer | undefined {
+function layerOf(event: PutEvent): Layer | undefined {
   if (event.type === 'put.apply') return 'memtable';
   if (event.type !== 'put.write' || event.use === 'other') return undefined;
   return event.use === 'table' && event.isMerge ? 'compacted' : event.use;

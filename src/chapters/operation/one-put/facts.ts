@@ -1,18 +1,12 @@
-// Numbers quoted on the page, from its own run and from the recorded benchmark.
+// Numbers quoted on the page, from its own run.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { results } from '../../../labs/benchmarks/data.ts';
+import { msText } from '../../../kit/worlds/time.ts';
 import type { PieceId } from './pieces.ts';
-import { onePut, timeText } from './scenario.ts';
+import { onePut } from './scenario.ts';
 
 const { state } = madeBy(onePut, onePut.script);
 
 export const TIMES = Object.fromEntries(
-  Object.entries(state.began).map(([piece, ticks]) => [piece, timeText(ticks)]),
+  Object.entries(state.began).map(([piece, ticks]) => [piece, msText(ticks)]),
 ) as Readonly<Record<PieceId, string>>;
-
-const inserts = results.micro.find(({ name }) => name.startsWith('sorted inserts'));
-const thousandPerSecond = inserts?.rows.find(({ name }) => name.startsWith('memtable'))?.value ?? 0;
-
-/** Microseconds per memtable insert. */
-export const INSERT_US = 1_000 / thousandPerSecond;

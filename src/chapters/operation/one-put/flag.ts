@@ -2,8 +2,9 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { msText } from '../../../kit/worlds/time.ts';
 import type { PieceId } from './pieces.ts';
-import { type PutAction, type PutState, timeText } from './scenario.ts';
+import type { PutAction, PutState } from './scenario.ts';
 import type { PutEvent } from './world.ts';
 
 /** The possible positions of the flag. */
@@ -19,23 +20,23 @@ export const PLACES: readonly { readonly piece: PieceId; readonly label: string 
 export function isAnsweredInTime({ state }: HistoryResult<PutAction, PutState, PutEvent>): Verdict {
   const { flag, found, began } = state;
   const { majority = 0 } = began;
-  const toldTicks = flag && began[flag];
-  if (toldTicks === undefined || found === undefined)
+  const ackTicks = flag && began[flag];
+  if (ackTicks === undefined || found === undefined)
     return { verdict: 'open', message: 'Choose a point at which to acknowledge the write.' };
-  const told = `k received its acknowledgment after ${timeText(toldTicks)}`;
+  const acknowledged = `k received its acknowledgment after ${msText(ackTicks)}`;
   if (found === 'nothing')
     return {
       verdict: 'wrong',
-      message: [`Client ${told}, but its write is `, { concept: 'lost' }, '.'],
+      message: [`Client ${acknowledged}, but its write is `, { concept: 'lost' }, '.'],
     };
   if (flag === 'majority')
     return {
       verdict: 'right',
-      message: `Client ${told}, and the write survived the loss of a server and its disk.`,
+      message: `Client ${acknowledged}, and the write survived the loss of a server and its disk.`,
     };
-  const waitedTicks = toldTicks - majority;
+  const waitedTicks = ackTicks - majority;
   return {
     verdict: 'wrong',
-    message: `Nothing is lost, but client ${told}. The leader knew that the write was safe ${timeText(waitedTicks)} earlier.`,
+    message: `Nothing is lost, but client ${acknowledged}. The leader knew that the write was safe ${msText(waitedTicks)} earlier.`,
   };
 }

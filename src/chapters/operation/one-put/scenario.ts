@@ -1,12 +1,15 @@
 // Two scenarios that follow one put: its full lifecycle, and the exercise in which the reader
 // chooses when to acknowledge it.
 
-import { letterOf, msText } from '../../../kit/draw/nodes.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, matching, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { msText } from '../../../kit/worlds/time.ts';
 import { type Copy, projectCopies } from './copies.ts';
 import { PIECES, type PieceId, pieceOf } from './pieces.ts';
+import { narrate } from './story.ts';
 import { type PutEvent, PutWorld } from './world.ts';
 
 export type PutAction =
@@ -85,7 +88,7 @@ const USES = {
 
 function caption({ event, node }: Recorded<PutEvent>, state: PutState): Caption {
   const who = letterOf(node);
-  const at = `${timeText(state.nowTicks)}: `;
+  const at = `${msText(state.nowTicks)}: `;
   switch (event.type) {
     case 'put.begin':
       return ['Client k starts a put of the key ', { code: event.key }, '.'];
@@ -154,12 +157,6 @@ function caption({ event, node }: Recorded<PutEvent>, state: PutState): Caption 
   }
 }
 
-/** Formats a duration, such as `0.4 ms` or `204 ms`. */
-export function timeText(ticks: number): string {
-  if (ticks === 0) return '0 ms';
-  return ticks < 10_000 ? msText(ticks) : `${Math.round(ticks / 1000)} ms`;
-}
-
 function mark({ event }: Recorded<PutEvent>): Mark | undefined {
   if (event.type === 'put.answer' || event.type === 'flag.answer')
     return { kind: 'fork', label: 'the acknowledgment' };
@@ -168,14 +165,6 @@ function mark({ event }: Recorded<PutEvent>): Mark | undefined {
   return event.type === 'put.write' && event.use === 'table'
     ? { kind: 'write', label: 'written to a table' }
     : undefined;
-}
-
-function parse(given: unknown): PutAction | undefined {
-  const { do: verb, key, piece } = given as Record<string, unknown>;
-  if (typeof key !== 'string' || !KEY.test(key)) return undefined;
-  if (verb === 'put') return { do: verb, key };
-  const known = PIECES.find(({ id }) => id === piece);
-  return verb === 'answer' && known ? { do: verb, key, piece: known.id } : undefined;
 }
 
 const common = {
@@ -188,6 +177,7 @@ const common = {
   },
   initial: NOTHING,
   project,
+  narrate,
   caption,
   mark,
   label: (action) =>
@@ -195,7 +185,10 @@ const common = {
       ? `Put ${action.key}`
       : `Acknowledge at “${PIECES.find(({ id }) => id === action.piece)?.label}”`,
   buttons: () => [],
-  parse,
+  parse: actionParser<PutAction>({
+    put: { key: matching(KEY) },
+    answer: { key: matching(KEY), piece: oneOf(PIECES.map(({ id }) => id)) },
+  }),
 } satisfies Partial<PutScenario>;
 
 export const onePut: PutScenario = {
@@ -203,9 +196,9 @@ export const onePut: PutScenario = {
   id: 'one-put',
   script: [{ do: 'put', key: FIRST_KEY }],
   opening: ['Three coordinators and three storage servers are waiting for your put.'],
-  poster: (entries) => entries.findIndex(({ event }) => event.type === 'put.answer') + 1,
-  posed: ({ nowTicks }) => [
-    `The client has its acknowledgment after ${timeText(nowTicks)}, before any storage server has synced the put. Press Play to see the rest.`,
+  poster: () => 0,
+  posed: () => [
+    'Press Put to follow one write through six servers. How much of their work does the client wait for?',
   ],
 };
 

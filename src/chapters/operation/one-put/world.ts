@@ -12,12 +12,12 @@
 import {
   databaseWorld,
   FIRST_CLIENT,
-  TICKS_PER_MS,
   utf8,
   type World,
   type WorldEvent,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import { type PieceId, pieceOf } from './pieces.ts';
 
 /** The purpose of a file, derived from its suffix. */
@@ -55,10 +55,11 @@ export type PutEvent =
   /** The value that another client reads afterward. */
   | { readonly type: 'flag.read'; readonly value: string };
 
-const ms = (count: number) => count * TICKS_PER_MS;
 const WRITER = FIRST_CLIENT;
 const OTHER = FIRST_CLIENT + 1;
-const SERVERS = [1, 2, 3, 11, 12, 13];
+export const COORDINATORS = [1, 2, 3];
+export const STORAGE = [11, 12, 13];
+const SERVERS = [...COORDINATORS, ...STORAGE];
 const USES: Readonly<Record<string, FileUse>> = { rft: 'raft log', wal: 'store log', sst: 'table' };
 
 /** Background writes, large enough that a few of them fill a memtable. */

@@ -12,49 +12,23 @@ const scenario = untrack(() => incidentScenario(incident));
 const rows = $derived(incident.steps.at(-1)?.fixed.requests.length ?? 0);
 </script>
 
-<Figure {scenario} {question} stageLabel="Side by side" actions="none" source={false}>
+<Figure
+  {scenario}
+  {question}
+  actions={(player) => {
+    const next = incident.steps[player.cursor + 1];
+    return [
+      next
+        ? { label: `Next: ${next.action}`, action: () => player.forward() }
+        : { label: 'Replay step by step', action: () => player.seek(0) },
+    ];
+  }}
+  source={false}
+>
   {#snippet stage(player)}
-    {@const next = incident.steps[player.cursor + 1]}
-    <div class="runs">
+    <div class="ui-columns">
       <IncidentRun title="Without the fix" frame={player.state.broken} {rows} />
       <IncidentRun title="With the fix" frame={player.state.fixed} {rows} />
     </div>
-    <div class="step" role="group" aria-label="Actions">
-      <button
-        class="action"
-        type="button"
-        onclick={() => (next ? player.moveByEvents(1) : player.seek(0))}
-      >
-        {next ? `Next: ${next.action}` : 'Replay step by step'}
-      </button>
-    </div>
   {/snippet}
 </Figure>
-
-<style>
-.runs {
-  display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--space-3) var(--space-8);
-}
-
-.step {
-  margin-top: var(--space-4);
-}
-
-/* A fixed width keeps the button under the pointer while its label changes. */
-.action {
-  justify-content: center;
-  width: 15rem;
-}
-
-@container figure (width < 40rem) {
-  .runs {
-    grid-template-columns: minmax(0, 1fr);
-  }
-
-  .action {
-    width: 100%;
-  }
-}
-</style>

@@ -2,6 +2,7 @@
 // it. Both runs are recorded when the site is built (record-incidents.ts), so the page does not
 // have to download two distributed databases for each figure.
 
+import { actionParser } from '../../../kit/play/action-schema.ts';
 import type { Context, MarkKind, Scenario } from '../../../kit/play/scenario.ts';
 
 export interface ServerFrame {
@@ -47,29 +48,51 @@ export interface Incident {
   readonly steps: readonly IncidentStep[];
 }
 
-type Replay = { readonly do: 'replay' };
-export type IncidentScenario = Scenario<Context<IncidentStep>, Replay, IncidentStep, IncidentStep>;
+/** `next` plays one step, and `replay` plays all of them. */
+type Replay = { readonly do: 'next' } | { readonly do: 'replay' };
+type Playhead = Context<IncidentStep> & { played: number };
+export type IncidentScenario = Scenario<Playhead, Replay, IncidentStep, IncidentStep>;
 
 export function incidentScenario({ id, steps }: Incident): IncidentScenario {
-  const initial = steps[0] as IncidentStep;
+  const [initial, ...later] = steps as [IncidentStep, ...IncidentStep[]];
+  const captionOf = (step: IncidentStep, previous: IncidentStep) => [
+    step.caption + outcomeText(step, previous),
+  ];
   return {
     id,
     version: 1,
     seed: 1,
-    script: [{ do: 'replay' }],
-    create: (context) => context,
-    apply({ trace }) {
-      for (const step of steps.slice(1)) trace(step);
+    script: later.map(() => ({ do: 'next' })),
+    create: (context) => ({ ...context, played: 0 }),
+    apply(playhead, action) {
+      const played = action.do === 'next' ? later.slice(playhead.played, ++playhead.played) : later;
+      for (const step of played) playhead.trace(step);
     },
     initial,
     project: (_state, { event }) => event,
     opening: [initial.caption],
-    caption: ({ event, index }) => [event.caption, outcomeText(event, steps[index] ?? initial)],
+    narrate: (passage) =>
+      passage.entries.slice(-1).map((last) => ({
+        caption: captionOf(last.event, passage.stateBefore(last)),
+        focus: changedParts(last.event, passage.stateBefore(last)),
+      })),
+    caption: ({ event, index }) => captionOf(event, steps[index] ?? initial),
     mark: ({ event }) => ({ kind: event.mark, label: event.action }),
     label: () => 'Replay',
     buttons: () => [],
-    parse: (action) => ((action as Replay).do === 'replay' ? { do: 'replay' } : undefined),
+    parse: actionParser<Replay>({ next: {}, replay: {} }),
   };
+}
+
+/** Returns the step's request if it made one, or else the servers that it changed in either run. */
+function changedParts(step: IncidentStep, previous: IncidentStep): string[] {
+  if (step.fixed.requests.length > previous.fixed.requests.length) return ['latest-request'];
+  return (['broken', 'fixed'] as const).flatMap((run) =>
+    step[run].servers.flatMap(({ status, label }, index) => {
+      const before = previous[run].servers[index];
+      return status === before?.status && label === before.label ? [] : [`node-${index + 1}`];
+    }),
+  );
 }
 
 /** Compares the results of the step's request, if it made one. */

@@ -53,7 +53,11 @@ const columnsOfRange = ({ start, end }: KeyRange) =>
   `${columnAt(columns, start) + 2} / ${columnAt(columns, end) + 2}`;
 const stateOf = (copy: KeyCopy | undefined) =>
   copy === undefined ? 'none' : copy.serves ? 'serves' : 'joins';
-const SAID = { none: 'no replica', serves: 'has a replica', joins: 'is being copied' } as const;
+const DESCRIPTIONS = {
+  none: 'no replica',
+  serves: 'has a replica',
+  joins: 'is being copied',
+} as const;
 </script>
 
 <div
@@ -87,17 +91,18 @@ const SAID = { none: 'no replica', serves: 'has a replica', joins: 'is being cop
   {/each}
   {#each cells as { id, server, range, copy, row } (id)}
     {@const part = copy ? partOf(columns, range, copy) : 0}
-    {@const said = `${server.name}, ${keysText(range)}: ${SAID[stateOf(copy)]}`}
+    {@const attributes = {
+      'aria-label': `${server.name}, ${keysText(range)}: ${DESCRIPTIONS[stateOf(copy)]}`,
+      'data-state': stateOf(copy),
+      'data-down': server.isDown ? '' : undefined,
+      'data-part': copy && `range-${range.start} replica-${server.node}-${range.start}`,
+      style: `--part: ${part}; grid-row: ${row + 2}; grid-column: ${columnsOfRange(range)}`,
+    }}
     {#if onpress}
       <button
         class="copy"
         type="button"
-        data-state={stateOf(copy)}
-        data-down={server.isDown ? '' : undefined}
-        style:--part={part}
-        style:grid-column={columnsOfRange(range)}
-        style:grid-row={row + 2}
-        aria-label={said}
+        {...attributes}
         aria-pressed={chosen?.start === range.start && chosen.node === server.node}
         tabindex={id === stop ? 0 : -1}
         onfocus={() => (focused = id)}
@@ -105,17 +110,7 @@ const SAID = { none: 'no replica', serves: 'has a replica', joins: 'is being cop
         onclick={() => onpress(range, server.node)}
       ></button>
     {:else if copy}
-      <span
-        class="copy"
-        role="img"
-        data-state={stateOf(copy)}
-        data-down={server.isDown ? '' : undefined}
-        style:--part={part}
-        style:grid-column={columnsOfRange(range)}
-        style:grid-row={row + 2}
-        aria-label={said}
-        title={said}
-      ></span>
+      <span class="copy" role="img" {...attributes}></span>
     {/if}
   {/each}
 </div>

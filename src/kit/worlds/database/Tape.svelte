@@ -15,10 +15,8 @@ interface Props {
   entries: readonly TapeEntry[];
   hands?: readonly TapeHand[];
   transactions?: readonly TapeTransaction[];
-  /** The version that the current event concerns. */
-  current?: number | undefined;
 }
-let { entries, hands = [], transactions = [], current }: Props = $props();
+let { entries, hands = [], transactions = [] }: Props = $props();
 
 /** More entries than fit in the widest figure. */
 const SHOWN_MAX = 24;
@@ -73,14 +71,10 @@ const ago = (version: number) => Math.max(0, newest - version);
       {/each}
     </ul>
   {/if}
-  <ol class="entries" aria-label="The coordinators’ log">
+  <ol class="entries" data-part="log" aria-label="The coordinators’ log">
     {#each shown as { version, label, state } (version)}
       <li data-moves style:--ago={ago(version)}>
-        <span
-          class="shape box"
-          data-concept={CONCEPTS[state]}
-          data-current={version === current ? '' : undefined}
-        >
+        <span class="shape box" data-concept={CONCEPTS[state]}>
           <span class="version">{version}</span>
           <span class="label">{label}</span>
           {#if SPOKEN[state]}<span class="sr-only">{SPOKEN[state]}</span>{/if}
@@ -93,7 +87,7 @@ const ago = (version: number) => Math.max(0, newest - version);
       <li data-down={isDown ? '' : undefined} style:--ago={ago(version)}>
         <span class="followed">
           <span class="at">{isDown ? 'down at' : ''} {version}</span>
-          <span class="node" data-node={node}>{letterOf(node)}</span>
+          <span class="node" data-node={node} data-part="node-{node}">{letterOf(node)}</span>
         </span>
       </li>
     {/each}
@@ -105,26 +99,16 @@ const ago = (version: number) => Math.max(0, newest - version);
   --cell: 4rem;
 
   position: relative;
+  padding: 4px;
   overflow: hidden;
   font-size: var(--text-label);
-}
-
-ul,
-ol {
-  margin: 0;
-  padding: 0;
-  list-style: none;
-}
-
-li {
-  margin: 0;
 }
 
 .entries {
   position: relative;
   height: 3.25rem;
   background: var(--band);
-  border-block: 1px solid var(--line-strong);
+  border-block: var(--stroke) solid var(--ink);
 }
 
 .entries li {

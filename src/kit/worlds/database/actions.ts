@@ -6,10 +6,11 @@
 //     { do: 'load', perSecond: 20 }          transfers between the accounts that were opened
 //     { do: 'crash', node: 2, forTicks: 400_000 }
 //
-// `forTicks` and `events` are as in ../cluster/actions.ts.
+// `forTicks` and `events` are as in ../raft/actions.ts.
 
 import { letterOf } from '../../draw/nodes.ts';
 import { type AdminCall, type InspectCall, isLinkWord, type ProgramCall } from '../../engine.ts';
+import { boolean, type Guard, integer, listOf } from '../../play/action-schema.ts';
 import {
   type ClusterAction,
   clusterLabel,
@@ -41,28 +42,25 @@ type Checks<T> = { readonly [K in keyof T]: (value: unknown) => boolean };
 type OfRun<T> = Omit<Extract<ProgramCall, { run: T }>, 'run'>;
 type OfAdmin<T> = Omit<Extract<AdminCall, { admin: T }>, 'admin'>;
 
-const isUpTo = (max: number) => (value: unknown) =>
-  Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= max;
-const isAccount = isUpTo(ACCOUNTS_MAX - 1);
-const isCount = isUpTo(ACCOUNTS_MAX);
-const isAmount = isUpTo(AMOUNT_MAX);
-const isNode = isUpTo(0xffff);
-const isWord = (value: unknown) => typeof value === 'string' && isLinkWord(value);
-const isWords = (value: unknown) =>
-  Array.isArray(value) && isCount(value.length) && value.every(isWord);
-const isPair = (value: unknown) =>
-  Array.isArray(value) && value.length === 2 && value.every(isAccount);
+const isAccount = integer(0, ACCOUNTS_MAX - 1);
+const isCount = integer(0, ACCOUNTS_MAX);
+const isAmount = integer(0, AMOUNT_MAX);
+const isNode = integer(0, 0xffff);
+const isWord = (value: unknown): value is string => typeof value === 'string' && isLinkWord(value);
+const isWords = listOf(isWord, ACCOUNTS_MAX);
+const isPairOf = (isValid: Guard<number>) => (value: unknown) =>
+  listOf(isValid, 2)(value) && (value as number[]).length === 2;
 
 const doctor = { doctor: isAccount, doctors: isCount };
 const RUNS: { readonly [T in RunCall['run']]: Checks<OfRun<T>> } = {
   open: { accounts: isCount, amount: isAmount },
   transfer: { from: isAccount, to: isAccount, amount: isAmount },
   sum: { accounts: isCount },
-  swap: { keys: isPair },
+  swap: { keys: isPairOf(isAccount) },
   append: { list: isAccount },
   leave: doctor,
   return: doctor,
-  scratch: { seed: isUpTo(0xffffffff) },
+  scratch: { seed: integer(0, 0xffffffff) },
   'put expiring': { key: isWord, ttlMs: isAmount },
   exists: { key: isWord },
   get: { key: isWord },
@@ -76,7 +74,7 @@ const ADMIN: { readonly [T in AdminCall['admin']]: Checks<OfAdmin<T>> } = {
   leave: { key: isWord, from: isNode },
   coordinate: { nodes: (value) => Array.isArray(value) && value.length > 0 && value.every(isNode) },
   remove: { node: isNode },
-  drain: { node: isNode, isWanted: (value) => typeof value === 'boolean' },
+  drain: { node: isNode, isWanted: boolean },
 };
 
 /** Validates untrusted input as an action. */
@@ -95,10 +93,9 @@ export function parseDatabaseAction(given: unknown): DatabaseAction | undefined 
 
 /** Parses the actions that only database figures have. */
 function parseOwn({ do: verb, perSecond, between, isCut }: Fields) {
-  if (verb === 'load' && isUpTo(PER_SECOND_MAX)(perSecond)) return { do: verb, perSecond };
+  if (verb === 'load' && integer(0, PER_SECOND_MAX)(perSecond)) return { do: verb, perSecond };
   if (verb !== 'link' || typeof isCut !== 'boolean') return undefined;
-  const isSound = Array.isArray(between) && between.length === 2 && between.every(isNode);
-  return isSound ? { do: verb, between, isCut } : undefined;
+  return isPairOf(isNode)(between) ? { do: verb, between, isCut } : undefined;
 }
 
 function parseCommand(given: unknown): Command | undefined {
@@ -116,8 +113,8 @@ function isKeyOf<T extends object>(table: T, name: unknown): name is keyof T {
 /** Returns the fields listed in `checks`, if all of them are valid. */
 function pick(given: Fields, head: Fields, checks: Readonly<Record<string, unknown>>) {
   const picked: Record<string, unknown> = { ...head };
-  for (const [name, isSound] of Object.entries(checks)) {
-    if (!(isSound as (value: unknown) => boolean)(given[name])) return undefined;
+  for (const [name, isValid] of Object.entries(checks)) {
+    if (!(isValid as (value: unknown) => boolean)(given[name])) return undefined;
     picked[name] = given[name];
   }
   return picked as unknown as Command;

@@ -5,7 +5,8 @@ import { letterOf } from '../../draw/nodes.ts';
 import { type Recorded, show, type WorldEvent } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import { clusterCaption } from '../raft/captions.ts';
-import type { DatabaseWorldEvent, KeysView, LookEvent } from './machine.ts';
+import { keysText } from './key-line.ts';
+import type { DatabaseWorldEvent, LookEvent } from './machine.ts';
 import { messageCaption } from './message-captions.ts';
 import { crashCaption } from './outage.ts';
 import type { DatabaseState, VersionView } from './state.ts';
@@ -83,13 +84,6 @@ function ofCluster(entry: Recorded<WorldEvent>, state: DatabaseState): Caption {
     isMessage && state.cluster.network.messages.findLast(({ id }) => id === event.message);
   const stage = event.type === 'net.send' ? 'sent' : 'delivered';
   return (message && messageCaption(message, stage)) || clusterCaption(entry, state.cluster);
-}
-
-/** Formats a key range compactly. */
-export function keysText({ start, end }: KeysView): string {
-  if (start === '' && end === undefined) return 'all keys';
-  if (start === '') return `keys before ${end}`;
-  return end === undefined ? `keys from ${start}` : `${start} to ${end}`;
 }
 
 function applied({ version }: Of<'coordinator.apply'>, node: number, state: DatabaseState) {
@@ -202,9 +196,9 @@ function looked(event: LookEvent, who: string): Caption {
 function copiesCaption({ copies }: Extract<LookEvent, { type: 'look.copies' }>, who: string) {
   const here = copies.filter(({ until }) => until === undefined);
   if (here.length === 0) return [`${who} has no ranges.`];
-  const told = here.map((copy) => {
+  const replicas = here.map((copy) => {
     if (copy.copiedTo === undefined) return keysText(copy);
     return `${keysText(copy)} (copied up to ${copy.copiedTo || 'nothing yet'})`;
   });
-  return [`${who} has ${told.join('; ')}.`];
+  return [`${who} has ${replicas.join('; ')}.`];
 }

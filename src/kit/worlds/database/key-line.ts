@@ -53,7 +53,7 @@ export function partOf(columns: readonly string[], range: KeyRange, copy: KeyCop
   return (at - from) / (to - from);
 }
 
-/** Describes a range for screen readers and tooltips. */
+/** Describes a range as a noun phrase. */
 export function keysText({ start, end }: Pick<KeyRange, 'start' | 'end'>): string {
   if (end === undefined) return `keys from ${start || 'the first one'} on`;
   return start === '' ? `keys before ${end}` : `keys ${start} up to ${end}`;

@@ -8,7 +8,7 @@
 //       network: { latency: [[1, 4_000, 9_000]] },     // microseconds: slow enough to be watched
 //       script: [...OPENED, { do: 'load', perSecond: 5, forTicks: 500_000 }],
 //       opening: ['Four accounts, and a log that everybody follows.'],
-//       offers: [{ do: 'run', ticks: 300_000 }, transfer(0, 2, 5)],
+//       buttons: [{ do: 'run', ticks: 300_000 }, transfer(0, 2, 5)],
 //     });
 //
 //     player.state                              a DatabaseState: see state.ts
@@ -23,13 +23,13 @@ import {
   databaseNodes,
   FIRST_CLIENT,
   type Recorded,
-  TICKS_PER_MS,
   type WorldEvent,
 } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import type { ActionButton, Mark, Scenario } from '../../play/scenario.ts';
 import { VIOLATED } from '../raft/actions.ts';
 import { clusterMark } from '../raft/world.ts';
+import { ms } from '../time.ts';
 import {
   type DatabaseAction,
   databaseLabel,
@@ -39,6 +39,7 @@ import {
 import { databaseCaption } from './captions.ts';
 import { DatabaseMachine, type DatabaseOptions, type DatabaseWorldEvent } from './machine.ts';
 import { type DatabaseState, databaseProjection } from './state.ts';
+import { narrateDatabase } from './story.ts';
 
 export type DatabaseScenario = Scenario<
   DatabaseMachine,
@@ -56,19 +57,16 @@ export interface DatabaseScenarioOptions extends DatabaseOptions {
   readonly buttons?: readonly (DatabaseAction | ActionButton<DatabaseAction>)[];
   /** Virtual ticks per millisecond of playback. Defaults to 30. */
   readonly ticksPerMs?: number;
-  /** Overrides an event's caption. Returning undefined keeps the standard caption. */
-  readonly caption?: (
-    entry: Recorded<DatabaseWorldEvent>,
-    state: DatabaseState,
-  ) => Caption | undefined;
   /** Default: `databaseMark`. */
   readonly mark?: (entry: Recorded<DatabaseWorldEvent>) => Mark | undefined;
+  /** Default: `narrateDatabase`. */
+  readonly narrate?: DatabaseScenario['narrate'];
   readonly poster?: DatabaseScenario['poster'];
   readonly posed?: DatabaseScenario['posed'];
 }
 
 const TICKS_PER_PLAYED_MS = 30;
-const WAIT: DatabaseAction = { do: 'run', ticks: 300 * TICKS_PER_MS };
+const WAIT: DatabaseAction = { do: 'run', ticks: ms(300) };
 
 /**
  * Returns the actions that elect a leader, create the first map, and open accounts with 100 each.
@@ -76,17 +74,17 @@ const WAIT: DatabaseAction = { do: 'run', ticks: 300 * TICKS_PER_MS };
 export function opened(accounts: number): readonly DatabaseAction[] {
   const command = { run: 'open', accounts, amount: 100 } as const;
   return [
-    { do: 'run', ticks: 500 * TICKS_PER_MS },
-    { do: 'command', node: FIRST_CLIENT, command, forTicks: 100 * TICKS_PER_MS },
+    { do: 'run', ticks: ms(500) },
+    { do: 'command', node: FIRST_CLIENT, command, forTicks: ms(100) },
   ];
 }
 
 export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScenario {
   const { id, seed, script, opening, poster, posed, buttons = [WAIT], ...rest } = options;
-  const { caption, mark, ...more } = rest;
+  const { narrate = narrateDatabase, mark = databaseMark, ...more } = rest;
   const { ticksPerMs = TICKS_PER_PLAYED_MS, ...setup } = more;
   const { initial, project } = databaseProjection(databaseNodes(setup));
-  const scenario: DatabaseScenario = {
+  return {
     id,
     version: DATABASE_BEHAVIOR_VERSION,
     keeps: () => false, // no run from an earlier version replays identically
@@ -101,15 +99,15 @@ export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScen
     initial,
     project,
     opening,
-    caption: (entry, state) => caption?.(entry, state) ?? databaseCaption(entry, state),
-    mark: mark ?? databaseMark,
+    narrate,
+    caption: databaseCaption,
+    mark,
     label: databaseLabel,
     buttons: () => buttons.map((one) => ('action' in one ? one : { action: one })),
     parse: parseDatabaseAction,
     ...(poster ? { poster } : {}),
     ...(posed ? { posed } : {}),
   };
-  return scenario;
 }
 
 export function databaseMark(entry: Recorded<DatabaseWorldEvent>): Mark | undefined {

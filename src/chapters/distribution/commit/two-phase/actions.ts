@@ -1,7 +1,9 @@
 // The actions of the two-phase commit figure: transfers, crashes and lost messages.
 
 import { letterOf } from '../../../../kit/draw/nodes.ts';
-import { accountsOf, TICKS_PER_MS, type WorldAction } from '../../../../kit/engine.ts';
+import { accountsOf, type WorldAction } from '../../../../kit/engine.ts';
+import { actionParser, integer, oneOf } from '../../../../kit/play/action-schema.ts';
+import type { ActionButton } from '../../../../kit/play/scenario.ts';
 import type { MessageView } from '../../../../kit/worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../../../kit/worlds/projections/cluster-node.ts';
 import {
@@ -9,6 +11,7 @@ import {
   parseClusterAction,
   shortenCluster,
 } from '../../../../kit/worlds/raft/actions.ts';
+import { ms } from '../../../../kit/worlds/time.ts';
 import { COORDINATORS, HOLDERS, SETUP } from './machine.ts';
 
 const VERBS = ['run', 'crash', 'restart', 'drop', 'delay'] as const;
@@ -49,22 +52,25 @@ export function namedNote(note: string): string {
   return note.replace(/\b(from|to) (\d+)/g, (_, way, id) => `${way} ${accountName(Number(id))}`);
 }
 
+const parsePayment = actionParser<{ do: 'pay'; coordinator: number } & Payment>({
+  pay: {
+    coordinator: oneOf(COORDINATORS),
+    from: oneOf(ACCOUNTS),
+    to: oneOf(ACCOUNTS),
+    amount: integer(1, AMOUNT_MAX),
+  },
+});
+
 /** Validates untrusted input as an action. */
 export function parseTwoPhase(given: unknown): TwoPhaseAction | undefined {
-  if (typeof given !== 'object' || given === null) return undefined;
-  const fields = given as Record<string, unknown>;
-  if (fields['do'] !== 'pay') {
-    const isKnown = VERBS.some((verb) => verb === fields['do']);
-    return isKnown ? (parseClusterAction(given) as TwoPhaseAction | undefined) : undefined;
+  const payment = parsePayment(given);
+  if (payment === undefined) {
+    const action = parseClusterAction(given);
+    return oneOf(VERBS)(action?.do) ? (action as TwoPhaseAction) : undefined;
   }
-  const { coordinator, from, to, amount, forTicks, events } = fields;
-  const healed = parseClusterAction({ do: 'heal', forTicks, events });
-  if (healed === undefined || !isOneOf(COORDINATORS, coordinator)) return undefined;
-  if (!isOneOf(ACCOUNTS, from) || !isOneOf(ACCOUNTS, to) || from === to) return undefined;
-  if (!Number.isSafeInteger(amount) || (amount as number) < 1 || (amount as number) > AMOUNT_MAX)
-    return undefined;
-  const { do: _, ...timed } = healed;
-  return { do: 'pay', coordinator, from, to, amount, ...timed } as TwoPhaseAction;
+  // A placeholder verb lets the cluster parser read the timing.
+  const timed = parseClusterAction({ ...(given as object), do: 'heal' });
+  return timed && payment.from !== payment.to ? { ...payment, ...timed, do: 'pay' } : undefined;
 }
 
 export function shortenTwoPhase(action: TwoPhaseAction, events: number): TwoPhaseAction {
@@ -76,21 +82,10 @@ export function labelTwoPhase(action: TwoPhaseAction): string {
   return clusterLabel(action);
 }
 
-function isOneOf(known: readonly number[], given: unknown): given is number {
-  return known.includes(given as number);
-}
-
 /** The virtual time that runs after a button press: enough for a transfer or two inquiries. */
-const FOR_TICKS = 160 * TICKS_PER_MS;
+const FOR_TICKS = ms(160);
 
 export const WAIT: TwoPhaseAction = { do: 'run', ticks: FOR_TICKS };
-
-export interface NamedAction {
-  readonly label: string;
-  readonly action: TwoPhaseAction;
-  readonly isFault: boolean;
-  readonly unavailable?: string;
-}
 
 /** One transfer through each coordinator, both from the same account. */
 export const PAYMENTS: readonly TwoPhaseAction[] = COORDINATORS.map((coordinator, i) => ({
@@ -103,26 +98,25 @@ export const PAYMENTS: readonly TwoPhaseAction[] = COORDINATORS.map((coordinator
 }));
 
 /** Returns the crash or restart action for a server. */
-export function switchOf(node: number, isDown: boolean): NamedAction {
-  const verb = isDown ? 'restart' : 'crash';
-  const action = { do: verb, node, forTicks: FOR_TICKS } as const;
-  return { label: labelTwoPhase(action), action, isFault: !isDown };
+export function switchOf(node: number, isDown: boolean): ActionButton<TwoPhaseAction> {
+  const action = { do: isDown ? 'restart' : 'crash', node, forTicks: FOR_TICKS } as const;
+  return { action, kind: isDown ? undefined : 'fault' };
 }
 
 /** Lists the actions available just after a message was sent. */
 export function momentActions(
   { id: message, sentAtTicks }: Pick<MessageView, 'id' | 'sentAtTicks'>,
   { id: node, spans }: Pick<NodeView, 'id' | 'spans'>,
-): NamedAction[] {
+): ActionButton<TwoPhaseAction>[] {
   const then = spans.findLast(({ fromTicks }) => fromTicks <= sentAtTicks);
   const forTicks = 2 * FOR_TICKS;
   return [
     {
       label: `Crash ${letterOf(node)} right after it was sent`,
       action: { do: 'crash', node, forTicks },
-      isFault: true,
+      kind: 'fault',
       ...(then?.machine === 'down' && { unavailable: 'This server was already down.' }),
     },
-    { label: 'Drop it', action: { do: 'drop', message, forTicks }, isFault: true },
+    { label: 'Drop it', action: { do: 'drop', message, forTicks }, kind: 'fault' },
   ];
 }

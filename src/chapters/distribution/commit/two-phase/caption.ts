@@ -1,11 +1,60 @@
-// Captions for the two-phase commit figure: the protocol's steps, plus the standard captions.
+// The narration and the event captions of the two-phase commit figure.
 
 import { letterOf } from '../../../../kit/draw/nodes.ts';
 import type { Recorded, RefusalReason, TwoPhaseEvent, WorldEvent } from '../../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../../kit/play/caption.ts';
+import {
+  keySteps,
+  type Passage,
+  type StepDraft,
+  type StepDrafts,
+} from '../../../../kit/play/steps.ts';
+import { listText } from '../../../../kit/ui/format.ts';
 import { clusterCaption } from '../../../../kit/worlds/raft/captions.ts';
 import { accountName, namedNote, paymentText } from './actions.ts';
-import { holderOf, type TwoPhaseState } from './projection.ts';
+import { holderOf, inDoubt, type TwoPhaseState } from './projection.ts';
+
+/** The weights of the events whose captions serve as steps. */
+const WEIGHTS: Partial<Record<WorldEvent['type'], number>> = {
+  'node.crash': 4,
+  'two-phase.commit': 3,
+  'two-phase.begin': 2,
+  'two-phase.vote': 1,
+};
+
+export function narrateTwoPhase(passage: Passage<unknown, TwoPhaseState, WorldEvent>): StepDrafts {
+  const steps = keySteps(passage, (entry) => {
+    const { event, node } = entry;
+    const isDecisive =
+      (event.type === 'node.start' && event.boot > 1) ||
+      (event.type === 'net.drop' && event.reason === 'dropped by hand') ||
+      (event.type === 'two-phase.decide' && !event.commit);
+    const weight = isDecisive ? 4 : WEIGHTS[event.type];
+    if (weight === undefined) return undefined;
+    const caption = twoPhaseCaption(entry, passage.stateAfter(entry));
+    return { caption, focus: `node-${node}`, weight };
+  });
+  return [...steps, outcomeOf(passage.after)];
+}
+
+function outcomeOf(state: TwoPhaseState): StepDraft {
+  const waiting = inDoubt(state);
+  if (waiting.length > 0)
+    return {
+      caption: `${listText(waiting.map(letterOf))} voted yes but cannot commit or abort without the decision, so the locks stay.`,
+      focus: waiting.map((node) => `node-${node}`),
+    };
+  const outcome = state.requests.at(-1)?.outcome;
+  const latest = outcome ? `, and ${OUTCOMES[outcome]}` : '';
+  return { caption: `No participant is in doubt${latest}.`, focus: 'total' };
+}
+
+const OUTCOMES = {
+  committed: 'the latest transfer has committed',
+  aborted: 'the latest transfer has aborted',
+  unknown: 'the latest client gave up without a response',
+  'no answer yet': 'the latest client has no response yet',
+};
 
 export function twoPhaseCaption(entry: Recorded<WorldEvent>, state: TwoPhaseState): Caption {
   const { event, node } = entry;

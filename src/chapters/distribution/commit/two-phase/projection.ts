@@ -83,6 +83,13 @@ export function isQuiet({ cluster, doubts, requests }: TwoPhaseState): boolean {
   );
 }
 
+/** Returns the participants that have voted yes and are waiting for a decision. */
+export function inDoubt({ doubts }: TwoPhaseState): number[] {
+  return HOLDERS.filter((id) =>
+    doubts.some(({ node, toTicks }) => node === id && toTicks === undefined),
+  );
+}
+
 /** Returns the sum of all balances and the amount in transit. */
 export function moneyOf({ accounts, transactions }: TwoPhaseState) {
   const onAccounts = accounts.reduce((sum, { balance }) => sum + balance, 0);
@@ -152,15 +159,15 @@ function ofParticipant(
       return { ...state, doubts, accounts, transactions };
     }
     case 'two-phase.recover': {
-      const { balances, inDoubt } = event;
+      const { balances, inDoubt: prepared } = event;
       const accounts = locked(changed(state.accounts, balances), node, event.locked);
       const transactions = state.transactions.map((one) =>
-        inDoubt.includes(one.id)
+        prepared.includes(one.id)
           ? { ...one, applied: one.applied.filter((id) => id !== node) }
           : one,
       );
-      const told = { ...state, accounts, transactions };
-      return inDoubt.reduce<TwoPhaseState>((now, id) => doubting(now, node, id, nowTicks), told);
+      const after = { ...state, accounts, transactions };
+      return prepared.reduce<TwoPhaseState>((now, id) => doubting(now, node, id, nowTicks), after);
     }
     default:
       return state;

@@ -1,17 +1,20 @@
 // Scenario: a two-phase commit between two servers, whose coordinator can crash at any message.
 
 import { letterOf } from '../../../../kit/draw/nodes.ts';
-import { type Recorded, TICKS_PER_MS, type WorldEvent } from '../../../../kit/engine.ts';
+import type { Recorded, WorldEvent } from '../../../../kit/engine.ts';
 import type { Mark, Scenario } from '../../../../kit/play/scenario.ts';
+import { nodeOf } from '../../../../kit/worlds/projections/cluster.ts';
+import { ms } from '../../../../kit/worlds/time.ts';
 import {
   labelTwoPhase,
   PAYMENTS,
   parseTwoPhase,
   shortenTwoPhase,
+  switchOf,
   type TwoPhaseAction,
   WAIT,
 } from './actions.ts';
-import { twoPhaseCaption } from './caption.ts';
+import { narrateTwoPhase, twoPhaseCaption } from './caption.ts';
 import { COORDINATORS, TwoPhaseMachine } from './machine.ts';
 import { isQuiet, NOTHING_PAID, projectTwoPhase, type TwoPhaseState } from './projection.ts';
 
@@ -22,13 +25,13 @@ const TICKS_PER_PLAYED_MS = 25;
 
 const [coordinator = 0] = COORDINATORS;
 const [ours] = PAYMENTS as [TwoPhaseAction];
-const beginning: TwoPhaseAction = { do: 'run', ticks: 10 * TICKS_PER_MS };
+const beginning: TwoPhaseAction = { do: 'run', ticks: ms(10) };
 
 /** Both participants have voted, and the coordinator crashes before it receives the votes. */
 export const BLOCKED: readonly TwoPhaseAction[] = [
   beginning,
-  { ...ours, forTicks: 32 * TICKS_PER_MS },
-  { do: 'crash', node: coordinator, forTicks: 160 * TICKS_PER_MS },
+  { ...ours, forTicks: ms(32) },
+  { do: 'crash', node: coordinator, forTicks: ms(160) },
 ];
 
 export const twoPhase: TwoPhaseScenario = {
@@ -46,11 +49,14 @@ export const twoPhase: TwoPhaseScenario = {
   opening: [
     'Two servers hold two accounts each. A transfer must commit on both servers or on neither.',
   ],
+  narrate: narrateTwoPhase,
   caption: twoPhaseCaption,
   mark,
   label: labelTwoPhase,
   buttons: (state) => [
-    { action: WAIT, ...(isQuiet(state) && { unavailable: 'Nothing is in flight.' }) },
+    ...PAYMENTS.map((action) => ({ action })),
+    switchOf(coordinator, nodeOf(state.cluster, coordinator)?.machine === 'down'),
+    { action: WAIT, unavailable: isQuiet(state) ? 'Nothing is in flight.' : undefined },
   ],
   parse: parseTwoPhase,
   posed: () => [

@@ -1,26 +1,24 @@
-<script lang="ts">
-// Prediction: what does a client with a stale range map get? An engine run supplies the answer.
-import { madeBy } from '../../../kit/exercise/history.ts';
-import Prediction from '../../../kit/exercise/Prediction.svelte';
-import { showRun } from '../../../kit/play/show-run.ts';
-import { ranges } from './scenario.ts';
-import type { RangesAction } from './world.ts';
+// The prediction of the ranges page. An engine run supplies the answer.
 
-const actions: readonly RangesAction[] = [...ranges.script, { do: 'read' }];
-const made = madeBy(ranges, actions);
+import { madeBy } from '../../../kit/exercise/history.ts';
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
+import { CORRECTED } from './facts.ts';
+import { ranges } from './scenario.ts';
+
+const { history, state } = madeBy(ranges, CORRECTED);
 
 function answer(): string {
-  const { read, asked } = made.state;
-  if (read === undefined) return 'error';
-  if (read.isOld) return 'old';
-  return asked.some((one) => one.answer === 'moved') ? 'corrected' : 'told';
+  if (state.read === undefined) return 'error';
+  if (state.read.isOld) return 'old';
+  return state.asked.some((one) => one.answer === 'moved') ? 'corrected' : 'told';
 }
-</script>
 
-<Prediction
-  id="ranges/old-map"
-  question="The range has moved from S1 to S2. Client k still has S1 cached. What happens when it reads?"
-  choices={[
+export const oldMap: PredictionDeclaration = {
+  id: 'ranges/old-map',
+  question:
+    'The range has moved from S1 to S2. Client k still has S1 cached. What happens when it reads?',
+  choices: [
     {
       id: 'old',
       text: 'It reads from S1, which still has the data.',
@@ -41,7 +39,7 @@ function answer(): string {
       text: 'The program gets an error.',
       why: 'The client library handles the redirect. The program sees only slightly higher latency.',
     },
-  ]}
-  {answer}
-  onsee={() => showRun(ranges.id, made.history)}
-/>
+  ],
+  answer: answer(),
+  see: linkToRun(ranges.id, history),
+};

@@ -1,22 +1,17 @@
-<script lang="ts">
-// Prediction: how many files contain the put after one second? The answer comes from searching all
-// disks.
+// The prediction of the one-put page. The answer comes from searching all disks.
+
 import { madeBy } from '../../../kit/exercise/history.ts';
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { EVENTS_MAX } from '../../../kit/play/history.ts';
 import { onePut } from './scenario.ts';
 
-function answer(): string {
-  const { entries } = madeBy(onePut, onePut.script);
-  const counted = entries.findLast(({ event }) => event.type === 'put.count')?.event;
-  return counted?.type === 'put.count' ? String(counted.files) : '';
-}
-</script>
+const { entries } = madeBy(onePut, onePut.script);
+const counted = entries.findLast(({ event }) => event.type === 'put.count')?.event;
 
-<Prediction
-  id="one-put/copies"
-  question="You put one key. One second later, how many files on the six disks contain it?"
-  choices={[
+export const copies: PredictionDeclaration = {
+  id: 'one-put/copies',
+  question: 'You put one key. One second later, how many files on the six disks contain it?',
+  choices: [
     {
       id: '1',
       text: 'One.',
@@ -37,7 +32,7 @@ function answer(): string {
       text: 'Twelve: each server has it in a log and in a table.',
       why: 'It was written twelve times, but the storage servers deleted their logs and their first tables once a newer file contained the key.',
     },
-  ]}
-  {answer}
-  see={{ figure: onePut.id, cursor: EVENTS_MAX }}
-/>
+  ],
+  answer: counted?.type === 'put.count' ? String(counted.files) : '',
+  see: { figure: onePut.id, cursor: EVENTS_MAX },
+};

@@ -1,0 +1,145 @@
+// The sentences of the opening commit figure.
+
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import {
+  keySteps,
+  type Passage,
+  type StepDraft,
+  type StepDrafts,
+} from '../../../kit/play/steps.ts';
+import { listText } from '../../../kit/ui/format.ts';
+import { crashCaption, isDown } from '../../../kit/worlds/database/outage.ts';
+import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
+import type { CrashState } from './crash-scenario.ts';
+import { hasEntry, type Step } from './steps.ts';
+import { blockedBy, countedIn, transferIn } from './transfer.ts';
+
+type CrashPassage = Passage<unknown, CrashState, Step>;
+
+/** The time that a coin takes to cross a cable. */
+export const HOP_MS = 550;
+
+export function narrate(passage: CrashPassage): StepDrafts {
+  const last = passage.entries.at(-1);
+  if (last === undefined) return [];
+  const drafts = keySteps(passage, (entry) => keyStep(passage, entry));
+  if (drafts.at(-1)?.at !== last)
+    drafts.push({ caption: caption(last, passage.after), at: last, focus: 'total' });
+  let first = passage.first;
+  return drafts.map(({ at, ...draft }) => {
+    const entry = at as Recorded<Step>;
+    // Each event of a step gets the time of one hop.
+    const motionMs = (entry.index - first) * HOP_MS;
+    first = entry.index + 1;
+    const isMotion = entry !== last && entry.event.type !== 'transfer.crash';
+    return { ...draft, motionMs, [isMotion ? 'until' : 'at']: entry };
+  });
+}
+
+function keyStep(
+  passage: CrashPassage,
+  entry: Recorded<Step>,
+): (StepDraft & { weight: number }) | undefined {
+  const { type, node } = entry.event;
+  const who = letterOf(node);
+  const focus = `node-${node}`;
+  const neighbor = (offset: number) => passage.entries[entry.index - passage.first + offset]?.event;
+  switch (type) {
+    case 'transfer.crash':
+    case 'transfer.restart': {
+      const isMidway = neighbor(-1)?.type === 'transfer.replicate' && neighbor(-1)?.node === node;
+      const text = isMidway
+        ? `${who} crashes just after sending both new balances to the followers.`
+        : caption(entry, passage.stateAfter(entry));
+      return { caption: text, focus, weight: 4 };
+    }
+    case 'transfer.replicate': {
+      if (neighbor(1)?.type === 'transfer.crash') return undefined;
+      const text = `The leader, ${who}, sends both new balances to the followers in one log entry.`;
+      return { caption: text, focus, weight: 1 };
+    }
+    case 'transfer.commit': {
+      const isNew = passage.entries.some(
+        ({ event, index }) => event.type === 'transfer.elected' && index < entry.index,
+      );
+      const text = isNew
+        ? `${who}, the newly elected leader, commits the transfer’s log entry.`
+        : 'A majority stores the entry, so the transfer is committed.';
+      return { caption: text, focus: isNew ? focus : 'entry', weight: 3 };
+    }
+    case 'transfer.applied': {
+      const { database } = passage.after;
+      const up = database.storage.some(({ node }) => isDown(database, node)) ? ' that are up' : '';
+      const text = `The storage servers${up} apply the entry to their accounts.`;
+      return { caption: text, focus: 'accounts', weight: 2 };
+    }
+    default:
+      return undefined;
+  }
+}
+
+export function caption({ event }: Recorded<Step>, state: CrashState): Caption {
+  const { database } = state;
+  const who = letterOf(event.node);
+  switch (event.type) {
+    case 'transfer.ready':
+      return ['Ann’s account is on S1 and S2, and Bob’s is on S3 and S4. No server has both.'];
+    case 'transfer.request':
+      return [requestText(state, who)];
+    case 'transfer.replicate':
+      return [`${who} writes the whole transfer as one log entry, and sends it to the followers.`];
+    case 'transfer.stored':
+      return [storedText(state)];
+    case 'transfer.commit':
+      return [
+        'A majority has the entry, so the transfer is ',
+        { concept: 'committed' },
+        '. No crash can undo it now, although no balance has changed yet.',
+      ];
+    case 'transfer.respond':
+      return [`${who} tells the client that the transfer has committed.`];
+    case 'transfer.deliver':
+      return ['Each storage server that is behind gets its half of the transfer from the log.'];
+    case 'transfer.applied':
+      return ['Every storage server that is up has applied the transfer.'];
+    case 'transfer.counted':
+      return [countedText(database)];
+    case 'transfer.crash':
+      return crashCaption(event.node, database);
+    case 'transfer.restart':
+      return [`${who} restarts from its disk, and will get anything that it missed from the log.`];
+    case 'transfer.elected':
+      return [`${who} wins an election and takes over as `, { concept: 'leader' }, '.'];
+    case 'transfer.blocked':
+      return [
+        `Clients have to wait, because ${blockedBy(database) ?? 'the cluster is still recovering'}. No money is lost. Press a server that is off to restart it.`,
+      ];
+  }
+}
+
+function requestText({ requests, database }: CrashState, leader: string): string {
+  if (requests === 1)
+    return `The client sends both new balances to the leader, ${leader}, in a single request.`;
+  return transferIn(database) === undefined
+    ? `The client got no response, so it sends the same request again, to ${leader}.`
+    : `The client got no response, so it retries. ${leader} will recognize the request, so Ann won’t pay twice.`;
+}
+
+function storedText({ database, entry }: CrashState): string {
+  const holders = database.coordinators
+    .filter(({ node }) => hasEntry(database, node, entry) && !isDown(database, node))
+    .map(({ node }) => letterOf(node));
+  return holders.length === 1
+    ? `Of the coordinators that are up, only ${holders[0]} has the entry, which is not a majority.`
+    : `The entry is now in the logs of ${listText(holders)}, so it doesn’t depend on a single server.`;
+}
+
+function countedText(database: DatabaseState): string {
+  const reason =
+    transferIn(database) === undefined
+      ? 'neither account has changed'
+      : 'one log entry holds both new balances';
+  return `No money was lost, because ${reason}. Another client reads a total of $${countedIn(database)}.`;
+}

@@ -1,0 +1,42 @@
+// The prediction of the commit page. An engine run supplies the answer.
+
+import { madeBy } from '../../../kit/exercise/history.ts';
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
+import {
+  killed,
+  MOMENTS,
+  type Moment,
+  PAYER,
+  transfer,
+  transferIn,
+  whenCounted,
+} from './transfer.ts';
+
+const requested = MOMENTS.findLast(({ node }) => node === PAYER) as Moment;
+const { history, entries, state } = madeBy(transfer, killed(PAYER, requested));
+
+export const clientGone: PredictionDeclaration = {
+  id: 'commit/client-gone',
+  question:
+    'A client reads both accounts and sends the transfer to the coordinators. It then crashes before any storage server has changed a balance. What happens to the transfer?',
+  choices: [
+    {
+      id: 'committed',
+      text: 'It is committed.',
+      why: 'The request contains the whole transfer: the read set and both new balances. Once it is in the log, the client isn’t needed.',
+    },
+    {
+      id: 'nothing',
+      text: 'It is dropped, because its client can’t finish it.',
+      why: 'The client has nothing left to do. Its request contains the whole transfer, including both new balances.',
+    },
+    {
+      id: 'half',
+      text: 'One account might change without the other.',
+      why: 'Both new balances are in the same log entry, which commits atomically.',
+    },
+  ],
+  answer: transferIn(state) === undefined ? 'nothing' : 'committed',
+  see: linkToRun(transfer.id, history, whenCounted(entries)),
+};
