@@ -11,12 +11,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { INPUTS } from '../src/chapters/memory/typescript/inputs.ts';
+import { INPUTS, PAIRS } from '../src/chapters/memory/typescript/inputs.ts';
 
 const folder = fileURLToPath(new URL('../src/chapters/memory/typescript/ports/', import.meta.url));
 const made = mkdtempSync(join(tmpdir(), 'ports-'));
-const program = join(made, 'varint');
-const given = INPUTS.map(({ hex }) => hex);
+const program = join(made, 'program');
 
 type Command = readonly [program: string, ...given: string[]];
 
@@ -27,37 +26,38 @@ interface Language {
   readonly run: Command;
 }
 
-const LANGUAGES: Readonly<Record<string, Language>> = {
+/** Returns the commands for the ports of one function, such as `varint` and `Varint` in Java. */
+const languagesOf = (name: string, javaClass: string): Readonly<Record<string, Language>> => ({
   go: {
-    source: 'varint.go',
+    source: `${name}.go`,
     version: ['go', 'version'],
-    build: ['go', 'build', '-o', program, 'varint.go'],
+    build: ['go', 'build', '-o', program, `${name}.go`],
     run: [program],
   },
   java: {
-    source: 'Varint.java',
+    source: `${javaClass}.java`,
     version: ['javac', '-version'],
-    build: ['javac', '-d', made, 'Varint.java'],
-    run: ['java', '-cp', made, 'Varint'],
+    build: ['javac', '-d', made, `${javaClass}.java`],
+    run: ['java', '-cp', made, javaClass],
   },
   python: {
-    source: 'varint.py',
+    source: `${name}.py`,
     version: ['python3', '--version'],
-    run: ['python3', 'varint.py'],
+    run: ['python3', `${name}.py`],
   },
   rust: {
-    source: 'varint.rs',
+    source: `${name}.rs`,
     version: ['rustc', '--version'],
-    build: ['rustc', '-o', program, 'varint.rs'],
+    build: ['rustc', '-o', program, `${name}.rs`],
     run: [program],
   },
-};
+});
 
 function output([command, ...options]: Command): string {
   return execFileSync(command, options, { cwd: folder, encoding: 'utf8' }).trim();
 }
 
-function record({ source, version, build, run }: Language) {
+function record({ source, version, build, run }: Language, given: readonly string[]) {
   if (build) output(build);
   const lines = output([...run, ...given]).split('\n');
   return {
@@ -65,16 +65,19 @@ function record({ source, version, build, run }: Language) {
     sha256: createHash('sha256')
       .update(readFileSync(join(folder, source)))
       .digest('hex'),
-    printed: Object.fromEntries(given.map((hex, i) => [hex, lines[i]])),
+    printed: Object.fromEntries(given.map((input, i) => [input, lines[i]])),
   };
 }
 
+function save(file: string, languages: Record<string, Language>, given: readonly string[]): void {
+  const records = Object.entries(languages).map(([name, one]) => [name, record(one, given)]);
+  writeFileSync(join(folder, file), `${JSON.stringify(Object.fromEntries(records), null, 2)}\n`);
+}
+
 try {
-  const records = Object.entries(LANGUAGES).map(([name, language]) => [name, record(language)]);
-  writeFileSync(
-    join(folder, 'printed.json'),
-    `${JSON.stringify(Object.fromEntries(records), null, 2)}\n`,
-  );
+  const varints = INPUTS.map(({ hex }) => hex);
+  save('printed.json', languagesOf('varint', 'Varint'), varints);
+  save('compared.json', languagesOf('compare', 'Compare'), PAIRS);
 } finally {
   rmSync(made, { recursive: true });
 }
