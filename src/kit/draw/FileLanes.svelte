@@ -1,8 +1,11 @@
 <script lang="ts">
-// Draws the page cache and disk lanes of every file, on a common scale.
+// Draws the files in the page cache and on the disk, on a common scale. Appended bytes appear dashed
+// in the page cache, and drop to the disk when they are synced. A power cut leaves hollow and torn
+// boxes. A step can highlight `memory`, `disk`, `name` or `box-LABEL`.
+import { cssPercent } from '../ui/format.ts';
 import type { FilesState, Segment } from '../worlds/projections/files.ts';
-import CacheAndDisk from './CacheAndDisk.svelte';
-import { layoutLanes } from './file-lanes.ts';
+import { type LaneBox, layoutLanes } from './file-lanes.ts';
+import Medium from './Medium.svelte';
 
 interface Props {
   state: FilesState;
@@ -17,177 +20,113 @@ interface Props {
 }
 let { state, capacityBytes = 4096, label = () => '', current, isDense = false }: Props = $props();
 
-const layout = $derived(layoutLanes(state, capacityBytes, label));
-const percent = (part: number) => `${part * 100}%`;
+const { lanes, ticks } = $derived(layoutLanes(state, capacityBytes, label));
 </script>
 
-<div class="lanes" data-dense={isDense ? '' : undefined}>
-  {#each layout.lanes as lane (lane.key)}
-    <div class="file" role="group" aria-label="File {lane.name}">
-      <p class="head">
-        <span class="shape name" data-concept={lane.nameConcept} title={lane.nameTitle}>
-          {lane.name}
-        </span>
-        <span class="count">{lane.size} B, <b>{lane.durableBytes} B</b> durable</span>
+{#snippet strip(boxes: readonly LaneBox[])}
+  <div class="strip">
+    {#each ticks as { at } (at)}<i style:left={cssPercent(at)}></i>{/each}
+    {#each boxes as box (box.key)}
+      <div
+        class="shape ui-cell"
+        data-concept={box.concept}
+        data-part="box-{box.label}"
+        data-row={box.row}
+        data-current={box.key === current ? '' : undefined}
+        title={box.title}
+        style:left={cssPercent(box.x)}
+        style:width={cssPercent(box.width)}
+      >
+        <b>{box.label}</b>
+      </div>
+    {/each}
+  </div>
+{/snippet}
+
+<div class="ui-stack" style:--lane={isDense ? '1.25rem' : '3rem'}>
+  <Medium kind="memory" name="Page cache" note="not synced" isOff={state.power === 'off'}>
+    {#each lanes as { key, name, boxes } (key)}
+      {#if lanes.length > 1}<p class="ui-mono">{name}</p>{/if}
+      {@render strip(boxes.filter(({ row }) => row < 1))}
+    {:else}
+      {@render strip([])}
+    {/each}
+  </Medium>
+  <Medium kind="disk">
+    {#each lanes as lane (lane.key)}
+      <div role="group" aria-label="File {lane.name}">
+        <p class="head ui-spread ui-mono" data-part="name">
+          <b class="shape" data-concept={lane.nameConcept} title={lane.nameTitle}>{lane.name}</b>
+          <span>{lane.size} B, <b>{lane.durableBytes} B</b> durable</span>
+        </p>
+        {@render strip(lane.boxes.filter(({ row }) => row === 1))}
+      </div>
+    {:else}
+      <p class="ui-note">The disk is empty.</p>
+    {/each}
+    {#if !isDense}
+      <p class="ui-spread ui-note" aria-hidden="true">
+        {#each ticks as { at, label } (at)}<span class="tick"><span>{label}</span></span>{/each}
       </p>
-      <p class="lane-name" style:grid-row="2">page cache</p>
-      <p class="lane-name" style:grid-row="3">disk</p>
-      <div class="strip">
-        <CacheAndDisk
-          boxes={lane.boxes}
-          ticks={layout.ticks.map(({ at }) => at)}
-          watermark={lane.watermark}
-          isCurrent={({ key }) => key === current}
-          isOff={state.power === 'off'}
-        />
-      </div>
-      <div class="scale" aria-hidden="true">
-        {#each layout.ticks as tick (tick.at)}
-          {#if tick.label}<span style:inset-inline-start={percent(tick.at)}>{tick.label}</span>{/if}
-        {/each}
-      </div>
-    </div>
-  {:else}
-    <p class="empty">The disk is empty.</p>
-  {/each}
+    {/if}
+  </Medium>
 </div>
 
 <style>
-.lanes {
-  --lane: 3rem;
-  --gap: 0.75rem;
-  display: grid;
-  gap: var(--space-6);
+.strip {
+  position: relative;
+  height: var(--lane);
 }
 
-.lanes[data-dense] {
-  --lane: 1.25rem;
-  --gap: 0.375rem;
-  gap: var(--space-4);
+[role='group'] .strip {
+  background: var(--band);
 }
 
-.lanes[data-dense] .scale {
-  display: none;
+.strip > * {
+  position: absolute;
+  inset-block: 0;
 }
 
-.lanes[data-dense] .head {
-  padding-block-end: var(--space-2);
+i {
+  border-inline-start: 1px solid var(--line);
 }
 
-.file {
-  display: grid;
-  grid-template: auto var(--lane) calc(var(--gap) + var(--lane)) auto / 5.5rem 1fr;
+.ui-cell {
+  min-width: 0;
+  min-height: 0;
+  padding: 0;
+  overflow: hidden;
+  transition: translate var(--motion-step) var(--motion-ease);
 }
 
-.file p {
-  margin: 0;
+[data-row='0.5'] {
+  translate: 0 40%;
+}
+
+[data-row='1'][data-concept='durable'] {
+  border-inline-end-color: var(--surface);
 }
 
 .head {
-  grid-column: 2;
+  margin-block: var(--space-1);
+}
+
+.head .shape {
+  padding-inline: var(--space-2);
+}
+
+/* A label is centered on its tick, except at the two ends of the scale. */
+.tick {
   display: flex;
-  align-items: center;
-  justify-content: space-between;
-  gap: var(--space-4);
-  padding-block-end: var(--space-3);
+  justify-content: center;
+  width: 0;
 }
 
-.name {
-  padding: 0 var(--space-3);
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  font-weight: 600;
-  line-height: 1.75;
+.tick:first-child {
+  justify-content: flex-start;
 }
 
-.count {
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.count b {
-  font-weight: 600;
-  color: var(--c-durable);
-}
-
-.lane-name {
-  grid-column: 1;
-  align-self: end;
-  height: var(--lane);
-  padding-inline-end: var(--space-3);
-  font-size: var(--text-label);
-  line-height: var(--lane);
-  color: var(--ink-soft);
-}
-
-.strip {
-  grid-row: 2 / 4;
-  grid-column: 2;
-}
-
-.scale {
-  position: relative;
-  grid-row: 4;
-  grid-column: 2;
-  height: 1.75rem;
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-}
-
-.scale span {
-  position: absolute;
-  top: 0.5rem;
-  translate: -50% 0;
-}
-
-.scale span:first-child {
-  translate: 0 0;
-}
-
-.scale span:last-child {
-  translate: -100% 0;
-}
-
-.empty {
-  margin: 0;
-  color: var(--ink-soft);
-}
-
-@container figure (width < 40rem) {
-  .file {
-    --gap: 2rem; /* one line of text plus the tip of the watermark */
-    grid-template: auto auto var(--lane) calc(var(--gap) + var(--lane)) auto / 1fr;
-  }
-  .head,
-  .strip,
-  .scale {
-    grid-column: 1;
-  }
-  .strip {
-    grid-row: 3 / 5;
-  }
-  .scale {
-    grid-row: 5;
-  }
-  .lane-name {
-    grid-row: 2 !important;
-    height: auto;
-    line-height: 1.5;
-  }
-  .lane-name + .lane-name {
-    z-index: 1;
-    grid-row: 4 !important;
-    align-self: start;
-    justify-self: end; /* syncing bytes pass on the left */
-    pointer-events: none;
-  }
-  .lanes[data-dense] .file {
-    --gap: 0.375rem;
-  }
-  .lanes[data-dense] .lane-name {
-    display: none;
-  }
+.tick:last-child {
+  justify-content: flex-end;
 }
 </style>

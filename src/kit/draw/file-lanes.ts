@@ -4,8 +4,8 @@
 //     page cache   |          |  [ C ][ D ]|         row 0: appended, not synced
 //     disk         |[== A ==][== B ==]    |          row 1: durable, lost or torn
 //
-// A box keeps its key from append to sync, so it animates downward. For simplicity each byte is
-// drawn once, although a real page cache also keeps a copy of synced data.
+// For simplicity each byte is drawn once, although a real page cache also keeps a copy of synced
+// data.
 
 import { type EngineEvent, type Recorded, SECTOR_BYTES } from '../engine.ts';
 import type { Concept } from '../play/caption.ts';

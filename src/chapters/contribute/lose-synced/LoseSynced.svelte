@@ -2,9 +2,9 @@
 // Exercise: lose synced bytes. The reader discovers that a file's name must be synced too.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import { losesSynced, SOLUTION } from '../../../kit/worlds/disk/check.ts';
 import Disk from '../../../kit/worlds/disk/Disk.svelte';
 import { disk } from '../../../kit/worlds/disk/scenario.ts';
-import { losesSynced, SOLUTION } from './check.ts';
 
 let { children }: { children?: Snippet | undefined } = $props();
 </script>

@@ -1,246 +1,138 @@
 <script lang="ts">
-// One row per order. The client's side shows the response that it received. On the server's side,
-// the order moves to the page cache and then to the disk, and a restart decides its outcome.
-import Icon from '../../../kit/ui/Icon.svelte';
-import type { StoreState } from '../../../kit/worlds/projections/store.ts';
-import { layoutPromises } from './layout.ts';
-import type { Acknowledgment } from './projection.ts';
-import { WRITES_MAX } from './scenario.ts';
+// One row per order. The client shows the response that it received. The order's log record moves to
+// the page cache and then to the disk, and a restart decides its outcome.
+import Laptop from '../../../kit/draw/Laptop.svelte';
+import Medium from '../../../kit/draw/Medium.svelte';
+import {
+  acknowledgmentOf,
+  clientWrites,
+  type PromiseState,
+  recordOf,
+  verdictOf,
+} from './projection.ts';
 
-let { store, lies }: { store: StoreState; lies: boolean } = $props();
+let { state }: { state: PromiseState } = $props();
 
 const ROWS_MIN = 4;
-const RESPONSES: Record<Acknowledgment, string> = {
-  waiting: 'waiting…',
-  durable: '✓ acknowledged',
-  written: '✓ acknowledged',
-  error: 'error',
-  nothing: 'no response',
-};
-/** The two lines that explain a missing order. */
-const LOSSES = {
-  lost: ['Acknowledged, but lost', 'The client thinks it is saved.'],
-  broken: ['Guarantee broken', 'It was acknowledged as durable.'],
-  gone: ['Never acknowledged', 'The client can retry it.'],
+const RESPONSES = {
+  waiting: { stage: 'waiting' },
+  durable: { stage: 'acknowledged', tone: 'success' },
+  written: { stage: 'acknowledged', tone: 'success' },
+  error: { stage: 'error', tone: 'trouble' },
+  nothing: { stage: 'no response' },
 } as const;
+const OUTCOMES = {
+  kept: 'Recovered',
+  lost: 'Acknowledged, but lost',
+  broken: 'Guarantee broken',
+  gone: 'Never acknowledged',
+};
+/** The column of a record in each state: 0 is the page cache, and 1 is the disk. */
+const LANES = { sent: -0.3, volatile: 0, asked: 0.4, durable: 1, lost: 1, torn: 1 };
+const CONCEPTS = {
+  sent: 'volatile',
+  volatile: 'volatile',
+  asked: 'volatile',
+  durable: 'durable',
+  lost: 'lost',
+  torn: 'corrupt',
+};
 
-const orders = $derived(
-  layoutPromises(store, WRITES_MAX).columns.map((column) => {
-    const { pieces, verdict } = column;
-    const isOnDisk = pieces.length > 0 && pieces.every(({ concept }) => concept === 'durable');
-    const isSyncing = pieces.some(({ row }) => row === 0.5);
-    const isWiped = pieces.some(({ concept }) => concept === 'lost' || concept === 'corrupt');
-    const loss = verdict === undefined || verdict === 'kept' ? undefined : LOSSES[verdict];
-    const concept = loss || isWiped ? 'lost' : isOnDisk ? 'durable' : 'volatile';
-    // In lanes: -0.3 is on the way to the server, 0 is the page cache and 1 is the disk.
-    const inCache = isSyncing ? 0.5 : pieces.length > 0 ? 0 : -0.3;
-    return { ...column, loss, concept, lane: concept === 'durable' ? 1 : inCache };
-  }),
-);
+const { store, lies } = $derived(state);
+const writes = $derived(clientWrites(store));
+const isOff = $derived(store.phase === 'off');
 </script>
 
-<div class="orders" data-phase={store.phase} style:--rows={Math.max(orders.length, ROWS_MIN)}>
-  <p class="head client"><b>Client</b><span>what it was told</span></p>
-  <div class="server">
-    <p class="head cache">
-      <b>
-        {#if store.phase === 'off'}<Icon name="crash" size={16} />No power{:else}Page cache{/if}
-      </b>
-      <span>server memory</span>
-    </p>
-    <p class="head disk">
-      <b>{lies ? 'Lying disk' : 'Disk'}</b><span>{lies ? 'skips its syncs' : 'durable'}</span>
-    </p>
-  </div>
+<div class="orders" style:--rows={Math.max(writes.length, ROWS_MIN)}>
+  <b class="ui-note">{store.phase === 'refused' ? 'Store won’t open' : 'Clients'}</b>
+  <Medium kind="memory" name="Page cache" {isOff} />
+  <Medium kind="disk" name={lies ? 'Lying disk' : 'Disk'} />
   <ol aria-label="Orders">
-    {#each orders as { write, sync, told, verdict, loss, concept, lane } (write)}
-      <li data-outcome={verdict}>
-        <span class="receipt" data-told={told}>
-          <span>order {write} · sync {sync}</span>
-          <b>{RESPONSES[told]}</b>
-        </span>
-        <span class="lanes">
-          {#if loss}
-            <span class="loss"><b>{loss[0]}</b> <span>{loss[1]}</span></span>
-          {:else}
-            <span class="carrier" data-moves style:transform="translateX({lane * 100}%)">
-              <span class="shape order" data-concept={concept}>
-                <span>order {write}{verdict === 'kept' ? ' kept' : ''}</span><span class="sr-only">
-                  , {concept}
-                </span>
-              </span>
-            </span>
-          {/if}
-        </span>
+    {#each writes as write (write.id)}
+      {@const told = acknowledgmentOf(write)}
+      {@const verdict = verdictOf(write, store)}
+      {@const record = recordOf(write, store)}
+      {@const isErased =
+        LANES[record] < 1 &&
+        (isOff || verdict !== undefined || (record === 'sent' && told !== 'waiting'))}
+      <li data-told={told} data-outcome={verdict} data-part="order-{write.id}">
+        <Laptop name="sync {write.sync}" call="Order {write.id}" {...RESPONSES[told]} />
+        {#if verdict}<b class="outcome">{OUTCOMES[verdict]}</b>{/if}
+        {#if !isErased}
+          <div class="carrier" data-moves style:transform="translateX({LANES[record] * 100}%)">
+            <div class="shape" data-concept={CONCEPTS[record]}>
+              <b>order {write.id}</b><span class="sr-only">, {CONCEPTS[record]}</span>
+            </div>
+          </div>
+        {/if}
       </li>
     {/each}
   </ol>
 </div>
 
 <style>
+.orders,
+li {
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+}
+
 .orders {
-  --columns: minmax(0, 1fr) minmax(0, 2fr);
-  --between: var(--space-8);
-  --head: 2.75rem;
-  display: grid;
-  grid-template: var(--head) 16.5rem / var(--columns);
-  column-gap: var(--between);
+  position: relative;
+  column-gap: var(--space-1);
+  height: 21.5rem;
 }
 
-.head {
-  display: grid;
-  align-content: start;
-  justify-items: center;
-  margin: 0;
+.ui-note {
   padding-top: var(--space-1);
-  line-height: 1.2;
-}
-
-.head b {
-  display: flex;
-  align-items: center;
-}
-
-.head span {
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-}
-
-.client {
-  grid-area: 1 / 1;
-}
-
-.server {
-  display: grid;
-  grid-area: 1 / 2 / 3 / 3;
-  grid-template-columns: 1fr 1fr;
-  overflow: hidden;
-  border: 2px solid var(--ink);
-  border-radius: var(--space-2);
-}
-
-.disk {
-  background: var(--band);
-  border-inline-start: 1px solid var(--line-strong);
-}
-
-[data-phase='off'] .cache b {
-  color: var(--c-current);
+  text-align: center;
 }
 
 ol {
+  position: absolute;
+  inset: 2rem 0 var(--space-2);
   display: grid;
-  grid-area: 2 / 1 / 3 / 3;
   grid-template-rows: repeat(var(--rows), minmax(0, 1fr));
-  margin: 0;
-  padding: 0 0 var(--space-1);
-  list-style: none;
+  gap: calc(2.75rem / var(--rows) - 0.25rem);
 }
 
-li {
+li > :global(.client) {
+  justify-self: center;
+  width: min(96%, 10rem);
+}
+
+.carrier,
+.outcome {
   display: grid;
-  grid-template-columns: var(--columns);
-  column-gap: var(--between);
-  align-items: center;
-  margin: 0;
+  grid-area: 1 / 2;
+  place-items: center;
+  text-align: center;
 }
 
-.receipt,
-.order,
-.loss {
+.shape,
+.outcome {
   display: grid;
   place-content: center;
-  justify-items: center;
-  box-sizing: border-box;
-  height: min(3.25rem, 16rem / var(--rows) - 0.25rem);
-  border-radius: var(--radius);
-  line-height: 1.2;
-  white-space: nowrap;
+  place-self: center;
+  width: min(88%, 12rem);
+  height: 2.75rem;
+  line-height: 1.15;
 }
 
-.receipt {
-  border: var(--stroke) dotted var(--line-strong);
+.outcome {
+  font-weight: 400;
   color: var(--ink-soft);
 }
 
-.receipt:is([data-told='durable'], [data-told='written']) {
-  border: var(--stroke) solid;
-  color: var(--right);
-}
-
-.receipt span,
-.loss span {
-  font-size: var(--text-label);
-}
-
-.receipt span {
-  color: var(--ink);
-}
-
-.carrier {
-  display: block;
-  width: 50%;
-}
-
-.order {
-  width: min(86%, 10rem);
-  margin-inline: auto;
-  font-weight: 600;
-}
-
-.loss {
-  margin-inline: var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) dotted var(--line-strong);
-  color: var(--ink-soft);
-}
-
-:is([data-outcome='lost'], [data-outcome='broken']) .loss {
+:is([data-outcome='lost'], [data-outcome='broken']) .outcome {
   background: var(--wrong);
-  border: 0;
+  font-weight: 700;
   color: var(--on-solid);
 }
 
 @container figure (width < 40rem) {
   .orders {
-    --columns: 8.25rem minmax(0, 1fr);
-    --between: var(--space-2);
-  }
-
-  .receipt span,
-  .loss span {
-    font-size: var(--text-min);
-  }
-
-  .receipt b,
-  .loss b,
-  .order {
-    font-size: 0.875rem;
-  }
-
-  .loss {
-    margin-inline: var(--space-1);
-    line-height: 1.1;
-    text-align: center;
-    white-space: normal;
-  }
-
-  .order {
-    padding-inline: var(--space-2);
-    text-align: center;
-    white-space: normal;
-  }
-}
-
-@container figure (width < 21rem) {
-  .orders {
-    --columns: 7.25rem minmax(0, 1fr);
-    --between: var(--space-1);
-  }
-
-  .head b,
-  .loss b,
-  .order {
+    --machine-text: var(--text-min);
     font-size: var(--text-min);
   }
 }

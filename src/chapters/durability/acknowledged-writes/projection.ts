@@ -9,7 +9,7 @@
 // If the store fails to open, every write counts as missing.
 
 import type { Projection, Recorded } from '../../../kit/engine.ts';
-import type { FileState, Segment } from '../../../kit/worlds/projections/files.ts';
+import type { SegmentState } from '../../../kit/worlds/projections/files.ts';
 import {
   projectStore,
   type StoreState,
@@ -71,27 +71,21 @@ export function writesWithVerdict(store: StoreState, verdict: PromiseVerdict): W
   return clientWrites(store).filter((write) => verdictOf(write, store) === verdict);
 }
 
-/** The location of a write's log record, whether or not the record survived. */
-export interface Place {
-  readonly file: FileState;
-  readonly offset: number;
-  readonly size: number;
-  /** The file segments that overlap the record, in order. */
-  readonly pieces: readonly Segment[];
-}
+/** From the worst to the best. A record that spans sectors is as good as its worst part. */
+const RECORD_STATES = ['torn', 'lost', 'volatile', 'asked', 'durable'] as const;
 
-export function placeOf(write: WriteState, { logs, files }: StoreState): Place | undefined {
-  for (const log of logs) {
-    const record = log.records.find((candidate) => candidate.write === write.id);
-    const file = record && files.files.find(({ name }) => isLog(name, log.number));
-    if (!record || !file) continue;
-    const { offset, size } = record;
-    const pieces = file.segments.filter(
-      (segment) => segment.offset < offset + size && offset < segment.offset + segment.size,
-    );
-    return { file, offset, size, pieces };
-  }
-  return undefined;
+/** Returns the state of a write's log record, which is `sent` until the record is appended. */
+export function recordOf(write: WriteState, { logs, files }: StoreState): SegmentState | 'sent' {
+  const record = logs.flatMap(({ records }) => records).find((each) => each.write === write.id);
+  const file = record && files.files.find(({ name }) => isLog(name, record.log));
+  if (!record || !file) return 'sent';
+  const states = file.segments
+    .filter(
+      ({ offset, size }) => offset < record.offset + record.size && record.offset < offset + size,
+    )
+    .map(({ state }) => state);
+  if (states.includes('lost') && states.includes('durable')) return 'torn';
+  return RECORD_STATES.find((state) => states.includes(state)) ?? 'lost';
 }
 
 function isLog(file: string, log: number): boolean {

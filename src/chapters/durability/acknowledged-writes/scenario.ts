@@ -8,6 +8,7 @@
 // (the only manifest does not change here).
 
 import { type Recorded, Recorder, type SyncMode } from '../../../kit/engine.ts';
+import { actionParser, boolean, CUT, oneOf } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Context, Cut, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { NO_STORE } from '../../../kit/worlds/projections/store.ts';
 import {
@@ -25,9 +26,10 @@ import {
   type PromiseState,
   projectPromise,
 } from './projection.ts';
+import { narrate } from './story.ts';
 
-/** The number of columns in the figure. */
-export const WRITES_MAX = 6;
+/** The number of rows that fit in the figure. */
+const WRITES_MAX = 6;
 /** The limit on unsynced bytes with sync 'normal'. The engine's default is 1 MiB. */
 export const SYNC_EVERY_BYTES = 512;
 
@@ -117,10 +119,10 @@ export const promise: Scenario<World, PromiseAction, PromiseState, PromiseEvent>
   version: 1,
   seed: SEED,
   script: [
-    { do: 'write', sync: 'none' },
+    { do: 'write', sync: 'full' },
     { do: 'write', sync: 'full' },
     { do: 'write', sync: 'none' },
-    { do: 'write', sync: 'normal' },
+    { do: 'write', sync: 'full' },
   ],
 
   create,
@@ -131,16 +133,23 @@ export const promise: Scenario<World, PromiseAction, PromiseState, PromiseEvent>
   project: projectPromise,
 
   opening: OPENING,
+  narrate,
   caption,
   mark,
   label,
   buttons,
-  parse,
+  parse: actionParser<PromiseAction>({
+    write: { sync: oneOf(SYNCS) },
+    lie: { lies: boolean },
+    'fail-sync': {},
+    restart: { survive: oneOf(SURVIVALS) },
+    cut: CUT,
+  }),
 
   // The last order is in the page cache, but has not been acknowledged yet.
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'wal.append') + 1,
   posed: () => [
-    'Orders 3 and 4 are only in memory, but the store has already acknowledged order 3. What happens if you cut the power now?',
+    'The store has acknowledged orders 1 to 3, but order 3 is still only in memory. Cut the power.',
   ],
 };
 
@@ -185,49 +194,17 @@ function buttons({ store, lies, syncWillFail }: PromiseState): ActionButton<Prom
   const unable = off ?? (store.phase === 'refused' ? 'The store could not be opened.' : undefined);
   const full = clientWrites(store).length >= WRITES_MAX ? 'The figure is full.' : undefined;
   const running = isOff ? undefined : 'The machine is running.';
+  const failing = syncWillFail ? 'The next sync will fail.' : undefined;
   return [
-    ...SYNCS.map((sync) => button({ do: 'write', sync }, unable ?? full)),
-    fault({ do: 'lie', lies: !lies }, off),
-    fault({ do: 'fail-sync' }, off ?? (syncWillFail ? 'The next sync will fail.' : undefined)),
-    fault({ do: 'cut' }, off),
-    ...(['everything', 'nothing', 'torn'] as const).map((survive) =>
-      button({ do: 'restart', survive }, running),
-    ),
+    ...SYNCS.map((sync) => ({
+      action: { do: 'write', sync } as const,
+      unavailable: unable ?? full,
+    })),
+    { action: { do: 'lie', lies: !lies }, kind: 'fault', unavailable: off },
+    { action: { do: 'fail-sync' }, kind: 'fault', unavailable: off ?? failing },
+    { action: { do: 'cut' }, kind: 'fault', unavailable: off },
+    { action: { do: 'restart', survive: 'everything' }, unavailable: running },
+    { action: { do: 'restart', survive: 'nothing' }, unavailable: running },
+    { action: { do: 'restart', survive: 'torn' }, unavailable: running },
   ];
-}
-
-function button(
-  action: PromiseAction,
-  unavailable: string | undefined,
-): ActionButton<PromiseAction> {
-  return unavailable === undefined ? { action } : { action, unavailable };
-}
-
-function fault(
-  action: PromiseAction,
-  unavailable: string | undefined,
-): ActionButton<PromiseAction> {
-  return { ...button(action, unavailable), kind: 'fault' };
-}
-
-function parse(given: unknown): PromiseAction | undefined {
-  const { do: name, sync, lies, survive, after } = given as Record<string, unknown>;
-  switch (name) {
-    case 'write':
-      return isOneOf(SYNCS, sync) ? { do: name, sync } : undefined;
-    case 'lie':
-      return typeof lies === 'boolean' ? { do: name, lies } : undefined;
-    case 'fail-sync':
-      return { do: name };
-    case 'restart':
-      return isOneOf(SURVIVALS, survive) ? { do: name, survive } : undefined;
-    case 'cut':
-      return typeof after === 'number' ? { do: name, after } : { do: name };
-    default:
-      return undefined;
-  }
-}
-
-function isOneOf<T>(all: readonly T[], given: unknown): given is T {
-  return all.includes(given as T);
 }

@@ -2,19 +2,18 @@
 // Exercise: lose a synced file because its directory entry was never synced.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import { losesSynced, SOLUTION } from '../../../kit/worlds/disk/check.ts';
 import Disk from '../../../kit/worlds/disk/Disk.svelte';
-import { disk } from '../../../kit/worlds/disk/scenario.ts';
-import { losesSynced, SOLUTION } from '../../contribute/lose-synced/check.ts';
+import { emptyDisk } from '../../../kit/worlds/disk/scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
-const diskAtStart: typeof disk = { ...disk, script: [] };
 </script>
 
 <HistoryExercise
   id="files-sync-crash/lose-name"
   {label}
   title="Lose data that was synced"
-  scenario={diskAtStart}
+  scenario={emptyDisk}
   check={losesSynced}
   hints={[
     'A file is stored in two places: its contents, and its name in a directory.',

@@ -1,7 +1,17 @@
 <script lang="ts">
-// The page's first figure. PredictCut.svelte also plays its answer here.
+// The chapter's opening figure: the disk with three buttons, where one press shows a whole crash.
+import { cutAndRestart } from '../../../kit/play/crash.ts';
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Disk from '../../../kit/worlds/disk/Disk.svelte';
-import { openingPlayer } from './opening-player.svelte.ts';
+import { disk } from '../../../kit/worlds/disk/scenario.ts';
+
+const player = new Player(disk);
+const crash = {
+  action: () => cutAndRestart(player, { do: 'restart', luck: 'any' }),
+  label: 'Cut the power',
+  kind: 'fault',
+  isSuggested: true,
+} as const;
 </script>
 
-<Disk player={openingPlayer} isBrief />
+<Disk {player} brief={[crash, ...player.buttons.slice(0, 2)]} />

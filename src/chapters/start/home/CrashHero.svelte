@@ -1,71 +1,93 @@
 <script lang="ts" module>
-// The home page's hero figure, in which the reader cuts the power to a store at any moment. It
-// plays once automatically, unless the reader prefers reduced motion or followed a link to a
-// specific moment.
+// The home page's figure, in which the reader cuts the power to a store at any moment.
 import { prepare } from '../../../kit/play/history.ts';
-import { type CrashAction, crashHero } from './scenario.ts';
+import { crashHero } from './scenario.ts';
 
 await prepare(crashHero);
 </script>
 
 <script lang="ts">
-import { onMount } from 'svelte';
+import Laptop from '../../../kit/draw/Laptop.svelte';
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { figureOfLink } from '../../../kit/play/link-figure.ts';
-import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Customers from './Customers.svelte';
 import Machine from './Machine.svelte';
 import Power from './Power.svelte';
+import { ORDERS } from './scenario.ts';
 
-const AWHILE_MS = 1500;
+const ANSWERS = {
+  waiting: { stage: 'waiting' },
+  confirmed: { stage: 'confirmed', tone: 'success' },
+  none: { stage: 'no reply', tone: 'trouble' },
+} as const;
 
-const player: PlayerOf<typeof crashHero> = new Player(crashHero);
-
-onMount(() => {
-  const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
-  if (still || figureOfLink(location.hash) === crashHero.id) return undefined;
-  const timer = setTimeout(() => isUntouched() && player.play(), AWHILE_MS);
-  return () => clearTimeout(timer);
-});
-
-function isUntouched(): boolean {
-  return player.cursor === player.posterCursor && player.branches.list.length === 1;
-}
-
-/** Returns a button's handler and, if its action is unavailable, the reason. */
-function button(name: CrashAction['do']) {
-  const found = player.buttons.find(({ action }) => action.do === name);
-  return { unavailable: found?.unavailable, press: () => player.act({ do: name }) };
-}
+const player = new Player(crashHero);
+const isOff = $derived(player.state.phase === 'off');
+const cannotOrder = $derived(player.buttons[0]?.unavailable);
 </script>
 
-<Figure
-  scenario={crashHero}
-  {player}
-  question="Pull the plug at any moment. What is lost?"
-  stageLabel="Shop"
-  stageHeight="22rem"
-  actions="none"
->
-  {#snippet stage({ state, entry })}
+<Figure {player} question="Pull the plug at any moment. What is lost?" actions="none">
+  {#snippet stage({ state })}
     <div class="scene">
-      <Customers {state} event={entry?.event} order={button('order')} />
-      <Machine {state} event={entry?.event} />
-      <Power {state} cut={button('cut')} restart={button('restart')} />
+      <Power {isOff} onpress={() => player.act({ do: isOff ? 'restart' : 'cut' })} />
+      <Machine {state} />
+      <ol aria-label="Customers">
+        {#each ORDERS as item, index (item)}
+          {@const order = state.orders[index]}
+          <li class:idle={!order} aria-hidden={!order}>
+            <Laptop
+              name={order ? item : '\u00a0'}
+              call={order ? `Order ${order.number}` : ''}
+              part="customer-{index + 1}"
+              {...order ? ANSWERS[order.answer] : { stage: '' }}
+            />
+          </li>
+        {/each}
+      </ol>
     </div>
+  {/snippet}
+  {#snippet controls()}
+    <button
+      class="action"
+      type="button"
+      disabled={cannotOrder !== undefined}
+      title={cannotOrder}
+      onclick={() => player.act({ do: 'order' })}
+    >
+      Send an order
+    </button>
   {/snippet}
 </Figure>
 
 <style>
 .scene {
   display: grid;
-  grid-template-columns: minmax(13rem, 15rem) minmax(0, 1fr) 10.5rem;
+  grid-template: 'customers machine power' 19rem / 15rem minmax(0, 1fr) 10.5rem;
 }
 
+ol {
+  display: grid;
+  grid-area: customers;
+  grid-template: repeat(4, 1fr) / 1fr 1fr;
+  gap: var(--space-3) var(--space-2);
+  margin-inline-end: var(--space-6);
+}
+
+.idle {
+  opacity: 0.25;
+}
+
+/* The plug comes first, so that it is on the first screen of a phone. */
 @container figure (width < 52rem) {
   .scene {
-    grid-template-columns: 1fr;
-    gap: var(--space-4);
+    grid-template: 'power' 3.5rem 'machine' 16.5rem 'customers' 7rem / minmax(0, 1fr);
+    gap: var(--space-3);
+  }
+
+  ol {
+    --machine-text: var(--text-min);
+    grid-template: 1fr 1fr / repeat(4, minmax(0, 1fr));
+    gap: var(--space-2) var(--space-1);
+    margin: 0;
   }
 }
 </style>

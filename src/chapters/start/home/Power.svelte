@@ -1,50 +1,39 @@
 <script lang="ts">
 // The power cord of the hero figure, and the button that cuts and restores the power.
 import Icon from '../../../kit/ui/Icon.svelte';
-import type { CrashState } from './projection.ts';
 
-interface Act {
-  unavailable: string | undefined;
-  press: () => void;
-}
-let { state, cut, restart }: { state: CrashState; cut: Act; restart: Act } = $props();
-
-const off = $derived(state.phase === 'off');
+let { isOff, onpress }: { isOff: boolean; onpress: () => void } = $props();
 </script>
 
 <section class="power" aria-label="Power">
-  <svg viewBox="0 0 168 120" aria-hidden="true" data-off={off ? '' : undefined}>
+  <svg viewBox="0 0 168 120" aria-hidden="true" data-off={isOff ? '' : undefined}>
     <!-- The wall outlet. -->
     <path class="plate" d="M122 20h44v56h-44z" />
-    <path class="hole" d="M136 40h16M136 56h16" />
+    <path d="M136 40h16M136 56h16" />
     <path class="cord" data-end="in" d="M0 34C46 34 20 100 62 92C92 86 70 48 98 48" />
     <path class="cord" data-end="out" d="M0 34C34 34 8 104 44 106C66 107 62 92 72 86" />
     <g class="plug" data-moves>
       <path class="body" d="M98 36h18v24H98z" />
-      <path class="pin" d="M116 40h18M116 56h18" />
+      <path d="M116 40h18M116 56h18" />
     </g>
   </svg>
-  {#if off}
-    <button class="action big" type="button" onclick={restart.press}>
-      <Icon name="restart" size={22} />Turn it on again
-    </button>
-  {:else}
-    <button
-      class="action big"
-      data-kind="fault"
-      type="button"
-      disabled={cut.unavailable !== undefined}
-      title={cut.unavailable}
-      onclick={cut.press}
-    >
-      <Icon name="crash" size={22} />Cut the power
-    </button>
-  {/if}
+  <button
+    class="action"
+    type="button"
+    data-primary
+    data-kind={isOff ? undefined : 'fault'}
+    onclick={onpress}
+  >
+    <Icon name={isOff ? 'restart' : 'crash'} size={22} />{isOff
+      ? 'Turn it on again'
+      : 'Cut the power'}
+  </button>
 </section>
 
 <style>
 .power {
   display: grid;
+  grid-area: power;
   align-content: start;
   gap: var(--space-4);
 }
@@ -52,32 +41,22 @@ const off = $derived(state.phase === 'off');
 svg {
   width: 100%;
   overflow: visible;
+  stroke: var(--ink);
+  stroke-width: 4;
 }
 
 .plate {
   fill: var(--surface);
-  stroke: var(--ink);
   stroke-width: 2;
-}
-
-.hole {
-  stroke: var(--ink);
-  stroke-width: 5;
 }
 
 .cord {
   fill: none;
-  stroke: var(--ink);
-  stroke-width: 4;
-}
-
-.pin {
-  stroke: var(--ink);
-  stroke-width: 4;
 }
 
 .body {
   fill: var(--ink);
+  stroke: none;
 }
 
 [data-off] .plug {
@@ -89,7 +68,7 @@ svg:not([data-off]) [data-end='out'],
   opacity: 0;
 }
 
-.big {
+.action {
   justify-content: center;
   min-height: 4rem;
   margin-inline-start: var(--space-4);
@@ -101,9 +80,12 @@ svg:not([data-off]) [data-end='out'],
 
 @container figure (width < 52rem) {
   .power {
-    grid-template-columns: 6rem 1fr;
-    align-items: center;
+    grid-template: 100% / 4.75rem 1fr;
     gap: 0;
+  }
+
+  .action {
+    min-height: 0;
   }
 }
 </style>

@@ -66,11 +66,6 @@ export function projectCrash(state: CrashState, { event }: Recorded<StoreFigureE
   }
 }
 
-/** Returns the most recent order. */
-export function newestOrder(state: CrashState): OrderState | undefined {
-  return state.orders.at(-1);
-}
-
 /** Returns the order whose record starts at `offset` in `log`. */
 export function orderAt(state: CrashState, log: number, offset: number): OrderState | undefined {
   return state.orders.findLast((order) => order.log === log && order.offset === offset);
@@ -79,11 +74,6 @@ export function orderAt(state: CrashState, log: number, offset: number): OrderSt
 /** Returns the orders that were acknowledged. */
 export function confirmed(state: CrashState): OrderState[] {
   return state.orders.filter(({ answer }) => answer === 'confirmed');
-}
-
-/** Returns the orders that were not acknowledged. */
-export function unanswered(state: CrashState): OrderState[] {
-  return state.orders.filter(({ answer }) => answer !== 'confirmed');
 }
 
 function projectPower(state: CrashState, event: StoreFigureEvent): CrashState {

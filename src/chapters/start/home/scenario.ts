@@ -6,6 +6,7 @@
 // cover the creation of the log and the manifest. Every visible event is a possible crash point.
 
 import { FileHeader, Random, type Recorded } from '../../../kit/engine.ts';
+import { actionParser, CUT } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Context, Cut, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import {
   applyStoreAction,
@@ -14,8 +15,8 @@ import {
   type StoreFigureEvent,
   type StoreWorld,
 } from '../../../kit/worlds/store/world.ts';
-import { caption } from './caption.ts';
 import { type CrashState, NO_ORDERS, projectCrash } from './projection.ts';
+import { caption, narrate } from './story.ts';
 
 /** The customers' orders, in sequence. No more orders are accepted after the last one. */
 export const ORDERS = [
@@ -41,14 +42,11 @@ interface Shop {
 
 type CrashScenario = Scenario<Shop, CrashAction, CrashState, StoreFigureEvent>;
 
-/** The number of the order that is in flight in the figure's initial still frame. */
-const ASKING_ORDER = 4;
-
 export const crashHero: CrashScenario = {
   id: 'crash',
   version: 1,
   seed: 12,
-  script: Array.from({ length: 5 }, () => ({ do: 'order' }) as const),
+  script: Array.from({ length: 4 }, () => ({ do: 'order' }) as const),
 
   create: open,
 
@@ -63,12 +61,16 @@ export const crashHero: CrashScenario = {
   project: projectCrash,
 
   opening: ['This store has memory and a disk. Customers are about to send it orders.'],
+  narrate,
   caption,
   mark,
   label,
   buttons,
-  parse,
-  poster: (entries) => entries.findIndex(isQuestion) + 1,
+  parse: actionParser<CrashAction>({ order: {}, restart: {}, cut: CUT }),
+
+  // The last order is in the log, but is neither durable nor confirmed.
+  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'wal.append') + 1,
+  posed: () => ['The store has confirmed three orders and is writing a fourth. Cut the power.'],
 };
 
 function open({ seed, trace, stamp }: Context<StoreFigureEvent>): Shop {
@@ -126,16 +128,6 @@ function isLog(file: string): boolean {
   return file.endsWith('.wal');
 }
 
-/** Matches the still frame's event: `ASKING_ORDER` is appended but not durable or confirmed. */
-function isQuestion(
-  { event }: Recorded<StoreFigureEvent>,
-  index: number,
-  all: readonly Recorded<StoreFigureEvent>[],
-): boolean {
-  const asked = all.slice(0, index).filter((entry) => entry.event.type === 'client.write').length;
-  return event.type === 'wal.append' && asked === ASKING_ORDER;
-}
-
 function mark({ event }: Recorded<StoreFigureEvent>): Mark | undefined {
   if (event.type === 'client.write') return { kind: 'write', label: `order ${event.write + 1}` };
   if (event.type === 'store.write.acknowledge')
@@ -151,26 +143,11 @@ function label(action: CrashAction): string {
 }
 
 function buttons({ phase, orders }: CrashState): ActionButton<CrashAction>[] {
-  const off = phase === 'off';
-  const soldOut = orders.length >= ORDERS.length;
+  const off = phase === 'off' ? 'The power is off.' : undefined;
+  const soldOut = orders.length >= ORDERS.length ? 'Sold out.' : undefined;
   return [
-    {
-      action: { do: 'order' },
-      ...(off && { unavailable: 'The machine is off.' }),
-      ...(!off && soldOut && { unavailable: 'Sold out.' }),
-    },
-    { action: { do: 'cut' }, kind: 'fault', ...(off && { unavailable: 'The power is off.' }) },
-    { action: { do: 'restart' }, ...(!off && { unavailable: 'The power is on.' }) },
+    { action: { do: 'order' }, unavailable: off ?? soldOut },
+    { action: { do: 'cut' }, kind: 'fault', unavailable: off },
+    { action: { do: 'restart' }, unavailable: off ? undefined : 'The power is on.' },
   ];
-}
-
-function parse(given: unknown): CrashAction | undefined {
-  const action = given as { do?: unknown; after?: unknown } | null;
-  if (action?.do === 'order' || action?.do === 'restart') return { do: action.do };
-  if (action?.do !== 'cut') return undefined;
-  if (action.after === undefined) return { do: 'cut' };
-  const { after } = action;
-  return Number.isSafeInteger(after) && (after as number) > 0
-    ? { do: 'cut', after: after as number }
-    : undefined;
 }

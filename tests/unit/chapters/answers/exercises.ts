@@ -3,7 +3,7 @@ import {
   SOLUTION as VARINT,
 } from '../../../../src/chapters/contribute/encode-varint/answers.ts';
 import { harness } from '../../../../src/chapters/contribute/encode-varint/harness.ts';
-import { losesSynced, SOLUTION } from '../../../../src/chapters/contribute/lose-synced/check.ts';
+import { losesSynced, SOLUTION } from '../../../../src/kit/worlds/disk/check.ts';
 import { type DiskAction, disk } from '../../../../src/kit/worlds/disk/scenario.ts';
 import { answers, byCode, byRun } from './table.ts';
 

@@ -1,9 +1,9 @@
+import * as checks from '../../../../src/chapters/durability/acknowledged-writes/checks.ts';
 import { prove } from '../../../../src/chapters/durability/acknowledged-writes/prove.ts';
 import {
   type PromiseAction,
   promiseAtStart,
 } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
-import * as checks from '../../../../src/chapters/durability/files-sync-crash/checks.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { answers, byRun, judged } from './table.ts';
 

@@ -1,4 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import {
+  LIED_TO,
+  losesNothing,
+  losesPromised,
+  losesUnsynced,
+  SAFE,
+  UNSYNCED,
+} from '../../../../src/chapters/durability/acknowledged-writes/checks.ts';
 import { layoutPromises } from '../../../../src/chapters/durability/acknowledged-writes/layout.ts';
 import {
   KEPT_UNACKNOWLEDGED,
@@ -19,14 +27,6 @@ import {
   promise,
   WRITES_MAX,
 } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
-import {
-  LIED_TO,
-  losesNothing,
-  losesPromised,
-  losesUnsynced,
-  SAFE,
-  UNSYNCED,
-} from '../../../../src/chapters/durability/files-sync-crash/checks.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';

@@ -5,16 +5,25 @@ import { onDestroy, type Snippet, untrack } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
-import Promises from '../acknowledged-writes/Promise.svelte';
-import { type Proof, prove } from '../acknowledged-writes/prove.ts';
-import { promiseAtStart } from '../acknowledged-writes/scenario.ts';
+import { grouped } from '../../../kit/ui/format.ts';
 import { losesNothing, PROOF_ORDERS_MIN, SAFE } from './checks.ts';
+import Promises from './Promise.svelte';
+import { type Proof, prove } from './prove.ts';
+import { promiseAtStart } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
 const SEEDS = 50;
 /** The time for which the test may block the main thread before it yields for rendering. */
 const SLICE_MS = 12;
+const TOTALS = [
+  ['runs', 'runs'],
+  ['cuts', 'crash points'],
+  ['acknowledged', 'acknowledged'],
+  ['lost', 'acknowledged and lost'],
+  ['untold', 'not acknowledged'],
+  ['untoldKept', 'not acknowledged, but kept'],
+] as const;
 
 const player = new Player(promiseAtStart);
 let proof: Proof | undefined = $state.raw();
@@ -68,8 +77,6 @@ function playSolution(): void {
   player.replace({ ...scriptOf(promiseAtStart), actions: SAFE }, 'solution');
   player.play();
 }
-
-const count = (value: number) => value.toLocaleString('en-US');
 </script>
 
 {#snippet explained()}
@@ -96,48 +103,24 @@ const count = (value: number) => value.toLocaleString('en-US');
       id="prove-safe"
       question="Can you write three orders that survive any power cut?"
     />
-    <div class="proof">
-      <p class="buttons">
-        {#if running}
-          <button class="action" type="button" onclick={stop}>Stop</button>
-        {:else}
-          <button class="action" type="button" onclick={tryAll}>
-            Run the crash test, {SEEDS} seeds
-          </button>
-        {/if}
+    <div class="proof ui-stack not-content">
+      <p class="ui-row">
+        <button class="action" type="button" onclick={running ? stop : tryAll}>
+          {running ? 'Stop' : `Run the crash test, ${SEEDS} seeds`}
+        </button>
         {#if !running && proof?.loss}
           <button class="action" type="button" onclick={showLoss}>Show the first loss</button>
         {/if}
       </p>
       <progress value={proof?.runs ?? 0} max={proof?.runsInAll ?? 1} aria-label="Runs completed"
       ></progress>
-      <dl>
-        <div>
-          <dt>runs</dt>
-          <dd>
-            {count(proof?.runs ?? 0)}{running && proof ? ` of ${count(proof.runsInAll)}` : ''}
-          </dd>
-        </div>
-        <div>
-          <dt>crash points</dt>
-          <dd>{count(proof?.cuts ?? 0)}</dd>
-        </div>
-        <div>
-          <dt>acknowledged</dt>
-          <dd>{count(proof?.acknowledged ?? 0)}</dd>
-        </div>
-        <div data-lost={proof?.lost ? '' : undefined}>
-          <dt>of these, lost</dt>
-          <dd>{count(proof?.lost ?? 0)}</dd>
-        </div>
-        <div>
-          <dt>not acknowledged</dt>
-          <dd>{count(proof?.untold ?? 0)}</dd>
-        </div>
-        <div>
-          <dt>of these, kept</dt>
-          <dd>{count(proof?.untoldKept ?? 0)}</dd>
-        </div>
+      <dl class="sums">
+        {#each TOTALS as [name, text] (name)}
+          <div>
+            <dt>{text}</dt>
+            <dd class:ui-bad={name === 'lost' && proof?.lost}>{grouped(proof?.[name] ?? 0)}</dd>
+          </div>
+        {/each}
       </dl>
     </div>
   {/snippet}
@@ -149,64 +132,8 @@ const count = (value: number) => value.toLocaleString('en-US');
   font-size: var(--text-ui);
 }
 
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  margin: 0 0 var(--space-3);
-}
-
 progress {
-  display: block;
   width: 100%;
-  height: 6px;
-  appearance: none;
-  background: var(--band);
-  border: 0;
-}
-
-progress::-webkit-progress-bar {
-  background: var(--band);
-}
-
-progress::-webkit-progress-value {
-  background: var(--ink);
-}
-
-progress::-moz-progress-bar {
-  background: var(--ink);
-}
-
-dl {
-  display: grid;
-  grid-template-columns: repeat(3, minmax(0, 1fr));
-  gap: var(--space-3) var(--space-4);
-  margin: var(--space-3) 0 0;
-}
-
-dl div {
-  padding-inline-start: var(--space-2);
-  border-inline-start: 3px solid var(--line);
-}
-
-dt {
-  font-size: var(--text-label);
-  font-weight: 400;
-  color: var(--ink-soft);
-}
-
-dd {
-  margin: 0;
-  font-family: var(--font-mono);
-  font-size: 1rem;
-  font-weight: 600;
-}
-
-[data-lost] {
-  border-color: var(--c-corrupt) !important;
-}
-
-[data-lost] dd {
-  color: var(--c-corrupt);
+  accent-color: var(--ink);
 }
 </style>

@@ -1,10 +1,11 @@
 // The check for the exercise of losing synced bytes on a disk that honors every sync.
 
-import type { EngineEvent } from '../../../kit/engine.ts';
-import type { Verdict } from '../../../kit/exercise/check.ts';
-import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import { type DiskAction, FILE_NAME } from '../../../kit/worlds/disk/scenario.ts';
-import type { FilesState } from '../../../kit/worlds/projections/files.ts';
+import type { EngineEvent } from '../../engine.ts';
+import type { Verdict } from '../../exercise/check.ts';
+import type { HistoryResult } from '../../exercise/history.ts';
+import type { FilesState } from '../projections/files.ts';
+import { FILE_NAME } from './machine.ts';
+import type { DiskAction } from './scenario.ts';
 
 type Made = HistoryResult<DiskAction, FilesState, EngineEvent>;
 

@@ -2,9 +2,9 @@
 // Exercise: lose a write that was acknowledged as durable.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import Promises from '../acknowledged-writes/Promise.svelte';
-import { promiseAtStart } from '../acknowledged-writes/scenario.ts';
 import { LIED_TO, losesPromised } from './checks.ts';
+import Promises from './Promise.svelte';
+import { promiseAtStart } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>

@@ -1,6 +1,6 @@
 // Checks for the durability exercises. Three exercises each lose an acknowledged write to a
 // different fault, and a fourth shows that nothing is lost without those faults. The check for the
-// third fault, an unsynced directory entry, is in contribute/lose-synced/check.ts.
+// third fault, an unsynced directory entry, is in kit/worlds/disk/check.ts.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
@@ -12,9 +12,9 @@ import {
   type PromiseEvent,
   type PromiseState,
   writesWithVerdict,
-} from '../acknowledged-writes/projection.ts';
-import type { Proof } from '../acknowledged-writes/prove.ts';
-import type { PromiseAction } from '../acknowledged-writes/scenario.ts';
+} from './projection.ts';
+import type { Proof } from './prove.ts';
+import type { PromiseAction } from './scenario.ts';
 
 type Made = HistoryResult<PromiseAction, PromiseState, PromiseEvent>;
 

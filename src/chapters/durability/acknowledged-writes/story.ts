@@ -1,0 +1,146 @@
+// The steps of the acknowledged-writes figure.
+
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { capitalize, listText } from '../../../kit/ui/format.ts';
+import { numbered } from '../../../kit/ui/numbered.ts';
+import type { StoreState, WriteState } from '../../../kit/worlds/projections/store.ts';
+import { caption, DURABLE, POWER_CUT, VOLATILE } from './caption.ts';
+import {
+  clientWrites,
+  type PromiseEvent,
+  type PromiseState,
+  recordOf,
+  writesWithVerdict,
+} from './projection.ts';
+import type { PromiseAction } from './scenario.ts';
+
+type PromisePassage = Passage<PromiseAction, PromiseState, PromiseEvent>;
+
+const namesOf = (writes: readonly WriteState[]) =>
+  numbered(
+    'order',
+    writes.map(({ id }) => id),
+  );
+const partsOf = (writes: readonly WriteState[]) => writes.map(({ id }) => `order-${id}`);
+
+export function narrate(passage: PromisePassage): StepDrafts {
+  const { action, entries, after } = passage;
+  if (action.do === 'write') return written(passage);
+  if (action.do === 'restart') return restarted(passage);
+  if (action.do === 'cut') return [{ caption: POWER_CUT, focus: 'memory' }];
+  return entries.map((entry) => ({ caption: caption(entry, after), focus: 'disk' }));
+}
+
+function written(passage: PromisePassage): StepDrafts {
+  const { store, lies } = passage.after;
+  const write = passage.find('client.write') && store.writes.at(-1);
+  if (!write) return [{ caption: 'The store is not open, so it accepts no order.', focus: 'disk' }];
+  const order = `order ${write.id}`;
+  const mode = { code: write.sync };
+  const appended = passage.find('wal.append');
+  const acknowledged = passage.find('store.write.acknowledge');
+  const drafts: (StepDraft | false | undefined)[] = [
+    appended
+      ? {
+          at: appended,
+          caption: [
+            `The store appends ${order} to its log in the page cache, where it is `,
+            VOLATILE,
+            '.',
+          ],
+        }
+      : { caption: `A client sends ${order} to the store.` },
+    write.stage === 'refused' && {
+      caption: `A sync has failed, so the store cannot know what is on disk. It returns an error for ${order}.`,
+    },
+    acknowledged && { caption: ['With sync ', mode, `, the store ${policyOf(write, lies)}.`] },
+  ];
+  return drafts.map((draft) => draft && { ...draft, focus: partsOf([write]) });
+}
+
+/** Explains when a write was acknowledged. */
+function policyOf({ id, sync, promised }: WriteState, lies: boolean): string {
+  if (promised && lies)
+    return `waits for the disk to confirm order ${id}, but this disk confirms without writing`;
+  if (sync === 'full') return `waits until order ${id} is on disk, and only then acknowledges it`;
+  if (promised) return `syncs once enough data has accumulated, as it has with order ${id}`;
+  const later =
+    sync === 'normal' ? 'and syncs only when more data has accumulated' : 'without a sync';
+  return `acknowledges order ${id} at once, ${later}`;
+}
+
+function restarted(passage: PromisePassage): StepDrafts {
+  const { before, after } = passage;
+  const unsynced = clientWrites(before.store).filter(
+    (write) => !write.fate && /volatile|asked/.test(recordOf(write, before.store)),
+  );
+  const erased = {
+    caption:
+      unsynced.length > 0
+        ? `The power cut erases the page cache. The store had not synced ${namesOf(unsynced)}.`
+        : 'The power cut erases the page cache, but the disk had confirmed the whole log.',
+    focus: 'memory',
+  };
+  const refusal = after.store.phase === 'refused' && after.store.refusal;
+  if (refusal)
+    return [
+      erased,
+      {
+        caption: [
+          'Recovery finds that ',
+          DURABLE,
+          ' data is missing, so the store refuses to open with ',
+          { code: refusal.code },
+          '.',
+        ],
+        focus: 'disk',
+      },
+    ];
+  if (!passage.find('store.open.end'))
+    return [erased, { caption: 'The store begins to recover from its log.', focus: 'disk' }];
+  const [first, ...rest] = outcomes(before.store, after.store);
+  return [erased, first && { ...first, at: passage.end, motionMs: 600 }, ...rest];
+}
+
+/** Returns a step for each outcome of a restart. The worst comes last, so that it stays. */
+function outcomes(before: StoreState, after: StoreState): StepDraft[] {
+  const wasMissing = ({ id }: WriteState) => before.writes[id]?.fate === 'lost';
+  const [kept = [], gone = [], lost = [], broken = []] = (
+    ['kept', 'gone', 'lost', 'broken'] as const
+  ).map((verdict) => writesWithVerdict(after, verdict).filter((write) => !wasMissing(write)));
+  const step = (writes: readonly WriteState[], ...rest: Caption) =>
+    writes.length > 0
+      ? [{ caption: [capitalize(namesOf(writes)), ...rest], focus: partsOf(writes) }]
+      : [];
+  const were = (writes: readonly WriteState[]) => (writes.length === 1 ? 'was' : 'were');
+  const modes = listText([...new Set(lost.map(({ sync }) => sync))]);
+  const steps = [
+    ...(kept.every(({ sync, promised }) => sync === 'full' && promised)
+      ? step(
+          kept,
+          ' survived. As on the home page, sync ',
+          { code: 'full' },
+          ' acknowledges a write only once it is on disk.',
+        )
+      : step(kept, ' reached the disk before the power cut, and survived.')),
+    ...step(gone, ` ${were(gone)} lost, but never acknowledged, so the client knows to retry.`),
+    ...step(
+      lost,
+      ` ${were(lost)} acknowledged and then `,
+      { concept: 'lost' },
+      ': with sync ',
+      { code: modes },
+      ', the store acknowledges a write without waiting for the disk.',
+    ),
+    ...step(
+      broken,
+      ` ${were(broken)} acknowledged as `,
+      DURABLE,
+      ' and then lost, because the disk lied about its syncs.',
+    ),
+  ];
+  return steps.length > 0
+    ? steps
+    : [{ caption: 'The store reopens, and has no order to recover.', focus: 'disk' }];
+}

@@ -1,0 +1,66 @@
+// The world of the disk figure: a program that appends orders to one file on a simulated disk.
+
+import {
+  type EngineEvent,
+  FaultyFiles,
+  type File,
+  type Files,
+  Random,
+  tracedFiles,
+  utf8,
+} from '../../engine.ts';
+import type { Context } from '../../play/scenario.ts';
+
+export const FILE_NAME = 'orders';
+/** As in real files, records do not line up with the disk's 512-byte sectors. */
+export const RECORD_BYTES = 384;
+
+/** The effect of a power failure on unsynced sectors: random, or the worst allowed. */
+export type SurvivalPolicy = 'any' | 'worst';
+
+export class Machine {
+  readonly #trace: (event: EngineEvent) => void;
+  #disk: FaultyFiles;
+  #files: Files;
+  #file: File;
+  #records = 0;
+
+  constructor({ seed, trace }: Context<EngineEvent>) {
+    this.#trace = trace;
+    this.#disk = new FaultyFiles({ random: new Random(seed), trace });
+    this.#files = tracedFiles(this.#disk, trace);
+    this.#file = this.#files.create(FILE_NAME);
+  }
+
+  append(): void {
+    this.#file.append(record(this.#records++));
+  }
+
+  sync(): void {
+    this.#file.sync();
+  }
+
+  syncDirectory(): void {
+    this.#files.syncDirectory();
+  }
+
+  cut(): void {
+    this.#disk.powerCut();
+  }
+
+  restart(luck: SurvivalPolicy): void {
+    this.#disk = this.#disk.restart({ policy: luck === 'worst' ? 'lose-all' : 'random' });
+    this.#files = tracedFiles(this.#disk, this.#trace);
+    const there = this.#files.exists(FILE_NAME);
+    this.#file = there ? this.#files.open(FILE_NAME) : this.#files.create(FILE_NAME);
+  }
+}
+
+/** Labels an append as A, B, C and so on. */
+export function letterOf(append: number): string {
+  return String.fromCharCode(65 + (append % 26));
+}
+
+function record(append: number): Uint8Array {
+  return utf8(`order ${letterOf(append)} `.repeat(RECORD_BYTES / 8));
+}

@@ -1,0 +1,110 @@
+// The sentences of the disk figure: the steps of each action, and a caption for each event.
+
+import type { EngineEvent, EventOf, Recorded } from '../../engine.ts';
+import type { Caption } from '../../play/caption.ts';
+import type { Passage, StepDrafts } from '../../play/steps.ts';
+import { plural } from '../../ui/format.ts';
+import { numbered } from '../../ui/numbered.ts';
+import type { FilesState } from '../projections/files.ts';
+import { FILE_NAME, letterOf } from './machine.ts';
+import type { DiskAction } from './scenario.ts';
+
+type DiskPassage = Passage<DiskAction, FilesState, EngineEvent>;
+
+const NAME = { code: FILE_NAME };
+const DURABLE = { concept: 'durable' } as const;
+const VOLATILE = { concept: 'volatile' } as const;
+const LOST = { concept: 'lost' } as const;
+
+export function narrate(passage: DiskPassage): StepDrafts {
+  /** Returns a step that shows an event's caption, unless a power cut prevented the event. */
+  const stepAt = (type: EngineEvent['type'], focus: string) => {
+    const at = passage.find(type);
+    return at && { at, focus, caption: caption(at, passage.stateAfter(at)) };
+  };
+  switch (passage.action.do) {
+    case 'append':
+      return [stepAt('file.append', `box-${letterOf(passage.before.appends)}`)];
+    case 'sync':
+      return [stepAt('file.sync', 'memory'), stepAt('file.durable', 'disk')];
+    case 'sync-directory':
+      return [stepAt('directory.durable', 'name') ?? stepAt('directory.sync', 'name')];
+    case 'cut':
+      return [stepAt('power.cut', 'memory')];
+    case 'restart':
+      return [
+        { caption: withoutPower(passage.before), focus: 'memory' },
+        stepAt('power.file', 'disk'),
+        { caption: survivors(passage), focus: 'name' },
+      ];
+  }
+}
+
+function withoutPower({ files }: FilesState): string {
+  const unsynced = files
+    .flatMap(({ segments }) => segments)
+    .filter(({ state }) => state === 'volatile' || state === 'asked')
+    .map(({ append }) => letterOf(append));
+  return unsynced.length > 0
+    ? `The power cut erased the page cache, and the program had not synced ${numbered('order', unsynced)}.`
+    : 'The power cut erased the page cache, which held no unsynced orders.';
+}
+
+function survivors(passage: DiskPassage): Caption {
+  if (passage.find('power.file')?.event.outcome === 'vanished')
+    return [
+      'After the restart, there is no ',
+      NAME,
+      ' file to open, because the directory was never synced.',
+    ];
+  const size = passage.after.files[0]?.size ?? 0;
+  const synced = passage.before.files[0]?.durableBytes ?? 0;
+  return size === synced
+    ? [`After the restart, the file contains exactly the ${size} bytes that were synced.`]
+    : [
+        `The file has ${size} bytes: the ${synced} that were synced, and ${size - synced} that remain by chance. Only a sync makes data `,
+        DURABLE,
+        '.',
+      ];
+}
+
+export function caption({ event }: Recorded<EngineEvent>, { appends }: FilesState): Caption {
+  switch (event.type) {
+    case 'file.create':
+      return ['The name ', NAME, ' is ', VOLATILE, ' until the directory is synced.'];
+    case 'file.append':
+      return [
+        `Order ${letterOf(appends - 1)} is in the page cache, where it is readable but `,
+        VOLATILE,
+        '.',
+      ];
+    case 'file.sync':
+      return [`The program syncs the first ${event.size} bytes and waits for the disk.`];
+    case 'file.durable':
+      return [`The disk confirms that ${event.durableBytes} bytes are `, DURABLE, '.'];
+    case 'directory.sync':
+      return ['The program syncs the directory, which holds the names of its files.'];
+    case 'directory.durable':
+      return ['The name ', NAME, ' is ', DURABLE, ', so the file will exist after a crash.'];
+    case 'power.cut':
+      return ['The power fails. Restart to see whether any ', VOLATILE, ' data reached the disk.'];
+    case 'power.file':
+      return afterPowerCut(event);
+    default:
+      return ['Power is restored.'];
+  }
+}
+
+function afterPowerCut({ outcome, sectors }: EventOf<'power.file'>): Caption {
+  if (outcome === 'vanished')
+    return ['The name ', NAME, ' is ', LOST, ', so even synced contents are unreachable.'];
+  const count = (fate: string) => sectors.filter((sector) => sector.fate === fate).length;
+  return [
+    `Of ${plural(sectors.length, 'unsynced sector')}, ${count('kept')} reached the disk in time, `,
+    `with ${count('lost')} `,
+    LOST,
+    ` and ${count('torn')} `,
+    { concept: 'corrupt', text: 'torn' },
+    '.',
+  ];
+}
