@@ -45,7 +45,7 @@ const isOff = $derived(store.phase === 'off');
 
 <div class="orders" style:--rows={Math.max(writes.length, ROWS_MIN)}>
   <b class="ui-note">{store.phase === 'refused' ? 'Store won’t open' : 'Clients'}</b>
-  <Medium kind="memory" name="Page cache" {isOff} />
+  <Medium kind="memory" {isOff} />
   <Medium kind="disk" name={lies ? 'Lying disk' : 'Disk'} />
   <ol aria-label="Orders">
     {#each writes as write (write.id)}
@@ -128,6 +128,11 @@ li > :global(.client) {
   background: var(--wrong);
   font-weight: 700;
   color: var(--on-solid);
+}
+
+/* The note of an erased memory may wrap, because no row is drawn over it then. */
+.orders :global(.medium p) {
+  flex-wrap: wrap;
 }
 
 @container figure (width < 40rem) {

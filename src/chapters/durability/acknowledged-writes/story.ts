@@ -45,7 +45,7 @@ function written(passage: PromisePassage): StepDrafts {
       ? {
           at: appended,
           caption: [
-            `The store appends ${order} to its log in the page cache, where it is `,
+            `The store appends ${order} to its log. The record is in memory, in the page cache, so it is `,
             VOLATILE,
             '.',
           ],
@@ -78,8 +78,8 @@ function restarted(passage: PromisePassage): StepDrafts {
   const erased = {
     caption:
       unsynced.length > 0
-        ? `The power cut erases the page cache. The store had not synced ${namesOf(unsynced)}.`
-        : 'The power cut erases the page cache, but the disk had confirmed the whole log.',
+        ? `The power cut erases the server’s memory. The store had not synced ${namesOf(unsynced)}.`
+        : 'The power cut erases the server’s memory, but the disk had confirmed the whole log.',
     focus: 'memory',
   };
   const refusal = after.store.phase === 'refused' && after.store.refusal;

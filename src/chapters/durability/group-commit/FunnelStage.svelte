@@ -1,21 +1,18 @@
 <script lang="ts">
 // The opening view of the group commit figure: writes arrive one by one and leave in shared syncs.
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import { cssPercent } from '../../../kit/ui/format.ts';
 import { msText } from './caption.ts';
 import { FLOOR_Y, funnelOf, RAIL_Y } from './funnel.ts';
 import { latenciesOf, syncsDone } from './projection.ts';
-import { rerun, rulesOf } from './rerun.ts';
-import { type groupCommit, RULES } from './scenario.ts';
+import { type GroupPlayer, rulesOf } from './settings.ts';
 
-let { player }: { player: PlayerOf<typeof groupCommit> } = $props();
+let { player }: { player: GroupPlayer } = $props();
 
 /** Narrower syncs have no room for their write count. */
 const LABELED_WIDTH_MIN = 1 / 30;
 
 const final = $derived(player.stateAt(player.length));
-const { dots, boxes, pitch, syncWidth } = $derived(funnelOf(player.state, final));
-const rules = $derived(rulesOf(player));
+const { dots, boxes, pitch, syncWidth, spanTicks } = $derived(funnelOf(player.state, final));
 const latencies = $derived(latenciesOf(player.state));
 const paths = $derived(
   dots
@@ -25,98 +22,59 @@ const paths = $derived(
     )
     .join(''),
 );
-const options = $derived.by(() => {
-  const { groupMax } = rules;
-  const isOther = groupMax !== 1 && groupMax !== RULES.groupMax;
-  const other = isOther ? [[groupMax, `up to ${groupMax}`] as const] : [];
-  return [[RULES.groupMax, 'on'] as const, ...other, [1, 'off'] as const];
+const totals = $derived({
+  'writes durable': latencies.length,
+  syncs: syncsDone(player.state),
+  'longest wait': msText(latencies.at(-1) ?? 0),
 });
-const burst = $derived(player.buttons[0]);
 </script>
 
-<p class="label"><b>Writes</b> (dots) arrive and wait while the disk is busy</p>
+<p class="ui-note"><b>Writes</b> (dots) arrive and wait while the disk is busy</p>
 <div
   class="funnel"
   role="img"
   aria-label="Writes per sync: {boxes.map(({ writes }) => writes).join(', ') || 'none yet'}"
   style:--floor="{FLOOR_Y}px"
   style:--rail="{RAIL_Y}px"
-  style:--dot="max(3px, min({pitch - 4}px, {syncWidth * 100}cqw - 6px))"
+  style:--dot="max(3px, min({pitch - 4}px, {syncWidth * 100}cqw - 5px))"
 >
   <svg viewBox="0 0 1 {FLOOR_Y}" preserveAspectRatio="none"><path d={paths} /></svg>
   {#each boxes as { x, width, height, writes, isDone }, index (index)}
     <span
       class="sync"
+      data-part={index === boxes.length - 1 ? 'newest-sync' : undefined}
       data-concept={isDone ? 'durable' : 'volatile'}
-      style:left="{x * 100}%"
-      style:width="{width * 100}%"
+      style:left={cssPercent(x)}
+      style:width={cssPercent(width)}
       style:height="{height}px"
     >
       {#if width >= LABELED_WIDTH_MIN}<b>{writes}</b>{/if}
     </span>
   {/each}
   {#each dots as { id, x, y, stage } (id)}
-    <span class="dot" data-moves data-stage={stage} style:transform="translate({x * 100}cqw, {y}px)"
+    <span
+      class="dot"
+      data-part={stage === 'queued' ? 'queue' : undefined}
+      data-moves
+      data-stage={stage}
+      style:transform="translate({x * 100}cqw, {y}px)"
     ></span>
   {/each}
 </div>
-<p class="label axis">
-  <span><b>Syncs</b> (boxes) take {msText(rules.syncTicks)} each</span>
-  <span>time → {msText(final.nowTicks)}</span>
+<p class="ui-spread ui-note" data-part="syncs">
+  <span><b>Syncs</b> (boxes) take {msText(rulesOf(player).syncTicks)} each</span>
+  <span>time → {msText(spanTicks)}</span>
 </p>
-<div class="foot">
-  <dl class="totals">
+<dl class="ui-spread" data-part="totals">
+  {#each Object.entries(totals) as [name, value] (name)}
     <div>
-      <dt>writes durable</dt>
-      <dd>{latencies.length}</dd>
+      <dt class="ui-note">{name}</dt>
+      <dd>{value}</dd>
     </div>
-    <div>
-      <dt>syncs</dt>
-      <dd>{syncsDone(player.state)}</dd>
-    </div>
-    <div>
-      <dt>longest wait</dt>
-      <dd>{msText(latencies.at(-1) ?? 0)}</dd>
-    </div>
-  </dl>
-  <div class="controls full-rows">
-    <RadioRow
-      label="Group commit"
-      {options}
-      value={rules.groupMax}
-      onchoose={(groupMax) => rerun(player, { groupMax })}
-    />
-    {#if burst}
-      <button
-        class="action"
-        type="button"
-        disabled={burst.unavailable !== undefined}
-        title={burst.unavailable}
-        onclick={() => player.act(burst.action)}
-      >
-        Add 10 writes
-      </button>
-    {/if}
-  </div>
-</div>
+  {/each}
+</dl>
 
 <style>
-.label {
-  margin: 0;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.label b {
-  color: var(--ink);
-}
-
-.axis {
-  display: flex;
-  justify-content: space-between;
-  gap: var(--space-2);
-}
-
 .funnel {
   position: relative;
   height: calc(var(--floor) + 1.5rem);
@@ -150,8 +108,7 @@ path {
 }
 
 .sync[data-concept='volatile'] {
-  border-style: dashed;
-  border-bottom: 0;
+  border-style: dashed dashed none;
 }
 
 .sync b {
@@ -179,53 +136,15 @@ path {
   border: 0;
 }
 
-.foot,
-.controls {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2) var(--space-3);
-  align-items: center;
-  justify-content: space-between;
-}
-
-.foot {
+dl {
+  max-width: 26rem;
   margin-top: var(--space-3);
 }
 
-.totals {
-  display: flex;
-  gap: var(--space-8);
-  margin: 0;
-}
-
-.totals div {
-  display: flex;
-  flex-direction: column-reverse;
-}
-
-dt {
-  font-size: var(--text-label);
-  font-weight: 400;
-  color: var(--ink-soft);
-}
-
 dd {
-  margin: 0;
   font-family: var(--font-mono);
   font-size: 1.5rem;
   font-weight: 600;
   line-height: 1.1;
-}
-
-@container figure (width < 40rem) {
-  .totals,
-  .controls {
-    flex-basis: 100%;
-  }
-
-  .totals {
-    justify-content: space-between;
-    gap: var(--space-2);
-  }
 }
 </style>

@@ -1,16 +1,16 @@
 <script lang="ts">
 // Exercise: choose group commit settings that meet limits on both p99 latency and sync count.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import Figure from '../../../kit/ui/Figure.svelte';
+import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { meetsP99, SOLUTION } from './check.ts';
 import GroupStage from './GroupStage.svelte';
+import Settings from './Settings.svelte';
 import { meetP99 } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="group-commit/meet-p99"
   {label}
   title="Meet a p99 latency target"
@@ -27,19 +27,10 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       'Use groups of eight and a delay of 4.0 ms. The worst-case latency is the delay plus one 2.0 ms sync.',
   }}
   {children}
+  question="Which settings give both low latency and few syncs?"
+  stageHeight="24rem"
+  actions="none"
 >
-  {#snippet arena(player)}
-    <Figure
-      scenario={meetP99}
-      {player}
-      question="Which settings give both low latency and few syncs?"
-      stageLabel="Timeline"
-      stageHeight="33rem"
-      actions="none"
-    >
-      {#snippet stage()}
-        <GroupStage {player} fixedLoad />
-      {/snippet}
-    </Figure>
-  {/snippet}
-</HistoryExercise>
+  {#snippet stage(player)}<GroupStage {player} />{/snippet}
+  {#snippet controls(player)}<Settings {player} isExercise />{/snippet}
+</FigureExercise>

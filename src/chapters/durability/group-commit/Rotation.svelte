@@ -21,7 +21,7 @@ import { rotation } from './rotation.ts';
   scenario={rotation}
   question="When a log fills up, how is the next one linked to it?"
   stageLabel="Logs"
-  stageHeight="22rem"
+  stageHeight="19rem"
   tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
 >
   {#snippet stage(player)}

@@ -4,7 +4,7 @@ import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { type GroupEvent, TICKS_PER_MS } from './machine.ts';
-import { type GroupState, type SyncState, syncsDone, waitingCount } from './projection.ts';
+import { type GroupState, type SyncState, waitingCount } from './projection.ts';
 
 /** Formats ticks as milliseconds: `2.4 ms`. */
 export function msText(ticks: number): string {
@@ -35,9 +35,6 @@ export function caption({ event }: Recorded<GroupEvent>, state: GroupState): Cap
         `The store acknowledges client ${event.client}’s write as `,
         { concept: 'durable' },
         ` after ${msText(event.waitedTicks)}.`,
-        waitingCount(state) === 0
-          ? ` So far, ${plural(state.clients.length, 'write')} needed ${plural(syncsDone(state), 'sync')}.`
-          : '',
       ];
     case 'store.write.begin':
       return [

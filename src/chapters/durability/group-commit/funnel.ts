@@ -9,8 +9,8 @@ import { type GroupState, NOT_YET } from './projection.ts';
 
 /** Vertical positions, in pixels. */
 export const RAIL_Y = 12;
-export const FLOOR_Y = 204;
-const STACK_HEIGHT_MAX = 132;
+export const FLOOR_Y = 190;
+const STACK_HEIGHT_MAX = 120;
 const PITCH_MAX = 22;
 const PADDING = 4;
 
@@ -40,12 +40,19 @@ export interface Funnel {
   readonly pitch: number;
   /** The width of one sync. */
   readonly syncWidth: number;
+  /** The time that the full width represents. */
+  readonly spanTicks: number;
 }
 
-/** Lays out `state` on a scale that fits `final`, the end of the run, so that nothing shifts. */
+/**
+ * Lays out `state`, given `final`, the end of the run. The time scale has room for one sync per
+ * write, so it is the same with and without group commit.
+ */
 export function funnelOf(state: GroupState, final: GroupState): Funnel {
   const syncTicks = state.rules?.syncTicks ?? 1;
-  const xOf = (ticks: number) => ticks / Math.max(final.nowTicks, state.nowTicks, syncTicks);
+  const aloneTicks = (final.clients[0]?.arrivedTicks ?? 0) + (final.clients.length + 1) * syncTicks;
+  const spanTicks = Math.max(aloneTicks, final.nowTicks, state.nowTicks);
+  const xOf = (ticks: number) => ticks / spanTicks;
   const sizes = Array.from({ length: final.groups }, () => 0);
   for (const { group } of final.clients) sizes[group] = (sizes[group] ?? 0) + 1;
   const pitch = Math.min(PITCH_MAX, STACK_HEIGHT_MAX / Math.max(1, ...sizes));
@@ -75,5 +82,5 @@ export function funnelOf(state: GroupState, final: GroupState): Funnel {
     const stage = box.isDone ? 'durable' : 'syncing';
     return { id, arrivedX, x: box.x + box.width / 2, y, stage, topY: FLOOR_Y - box.height };
   });
-  return { dots, boxes, pitch, syncWidth: xOf(syncTicks) };
+  return { dots, boxes, pitch, syncWidth: xOf(syncTicks), spanTicks };
 }

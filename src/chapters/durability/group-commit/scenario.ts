@@ -1,10 +1,12 @@
 // The scenario of the group commit figure: clients, a store and a slow disk in virtual time.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, boolean, integer } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { caption, msText, OPENING } from './caption.ts';
 import { type GroupEvent, type Load, Machine, type Rules } from './machine.ts';
-import { type GroupState, NO_GROUPS, projectGroups, syncsDone } from './projection.ts';
+import { type GroupState, NO_GROUPS, projectGroups, waitingCount } from './projection.ts';
+import { narrate } from './story.ts';
 
 export type GroupAction = ({ readonly do: 'rules' } & Rules) | ({ readonly do: 'serve' } & Load);
 
@@ -18,6 +20,13 @@ export const LOG_BYTES = 1 << 20;
 export const RULES: Rules = { syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: LOG_BYTES };
 const LOAD: Load = { clients: 24, everyTicks: 6, even: false };
 
+/** The loads that the opening figure offers. More clients also arrive more often. */
+export const LOADS: readonly Load[] = [
+  LOAD,
+  { clients: 100, everyTicks: 2, even: false },
+  { clients: CLIENTS_MAX, everyTicks: 1, even: false },
+];
+
 /** Returns the actions that run one load under the given rules. Omitted fields use the defaults. */
 export function loadUnder(rules: Partial<Rules>, load: Partial<Load>): GroupAction[] {
   return [
@@ -30,7 +39,7 @@ export const groupCommit: GroupScenario = {
   id: 'group-commit',
   version: 1,
   seed: 6,
-  script: loadUnder({}, {}),
+  script: loadUnder({ groupMax: 1 }, {}),
   create: (context) => new Machine(context),
   apply(machine, action) {
     if (action.do === 'rules') machine.start(action);
@@ -39,13 +48,23 @@ export const groupCommit: GroupScenario = {
   initial: NO_GROUPS,
   project: projectGroups,
   opening: OPENING,
+  narrate,
   caption,
   mark,
   label,
   buttons,
-  parse,
+  parse: actionParser<GroupAction>({
+    rules: {
+      syncTicks: integer(1, 1000),
+      groupMax: integer(1, CLIENTS_MAX),
+      waitTicks: integer(0, 1000),
+      logBytes: integer(256, LOG_BYTES),
+    },
+    serve: { clients: integer(1, CLIENTS_MAX), everyTicks: integer(0, 1000), even: boolean },
+  }),
+  poster: (entries) => afterArrival(entries, LOAD.clients),
   posed: (state) => [
-    `Writes that arrive during one sync share the next, so ${state.clients.length} writes need only ${syncsDone(state)} syncs. Turn group commit off to compare.`,
+    `Each write gets its own sync, so ${waitingCount(state)} of ${state.clients.length} writes are still waiting for the disk. Turn on group commit.`,
   ],
 };
 
@@ -93,32 +112,4 @@ function buttons({ clients, rules }: GroupState): ActionButton<GroupAction>[] {
     more({ clients: 10, everyTicks: 0, even: true }),
     more({ clients: 10, everyTicks: 6, even: false }),
   ];
-}
-
-/** The valid range of each numeric action field. `parse` rejects other values. */
-const BOUNDS = {
-  syncTicks: [1, 1000],
-  groupMax: [1, CLIENTS_MAX],
-  waitTicks: [0, 1000],
-  logBytes: [256, LOG_BYTES],
-  clients: [1, CLIENTS_MAX],
-  everyTicks: [0, 1000],
-} as const;
-
-function parse(given: unknown): GroupAction | undefined {
-  const action = given as Record<string, unknown>;
-  const numbers = (...names: (keyof typeof BOUNDS)[]) =>
-    names.every((name) => isWithin(action[name], BOUNDS[name]));
-  if (action['do'] === 'rules') {
-    const { syncTicks, groupMax, waitTicks, logBytes } = action as unknown as Rules;
-    if (!numbers('syncTicks', 'groupMax', 'waitTicks', 'logBytes')) return undefined;
-    return { do: 'rules', syncTicks, groupMax, waitTicks, logBytes };
-  }
-  const { clients, everyTicks, even } = action as unknown as Load;
-  if (action['do'] !== 'serve' || !numbers('clients', 'everyTicks')) return undefined;
-  return typeof even === 'boolean' ? { do: 'serve', clients, everyTicks, even } : undefined;
-}
-
-function isWithin(value: unknown, [low, high]: readonly [number, number]): boolean {
-  return Number.isInteger(value) && (value as number) >= low && (value as number) <= high;
 }

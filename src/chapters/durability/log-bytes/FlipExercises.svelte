@@ -95,11 +95,9 @@ function playSolution(name: Task['name']): void {
 </script>
 
 <Figure
-  scenario={logBytes}
   {player}
   id="log-bytes-exercise"
   question="Can you damage this log to get each outcome?"
-  stageLabel="Bytes"
   stageHeight="40rem"
   actions="none"
 >

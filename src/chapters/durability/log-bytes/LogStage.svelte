@@ -3,16 +3,17 @@
 // It shows the default recovery mode, or all four modes on request.
 import HexGrid from '../../../kit/draw/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../../kit/draw/hex-grid.ts';
-import type { Player } from '../../../kit/play/player.svelte.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { rowsOf } from './outcome.ts';
-import { caseOf, type LogBytesState, logOf } from './projection.ts';
+import { caseOf, logOf } from './projection.ts';
 import Result from './Result.svelte';
+import type { logBytes } from './scenario.ts';
 import { spansOf } from './spans.ts';
 import Verdicts from './Verdicts.svelte';
-import type { LogAction, LogEvent, LogWorld } from './world.ts';
+import { DEFAULT_MODE, type LogAction } from './world.ts';
 
 interface Props {
-  player: Player<LogWorld, LogAction, LogBytesState, LogEvent>;
+  player: PlayerOf<typeof logBytes>;
   /** The offset of the initially selected byte. */
   start?: number;
   /** The number of 16-byte rows shown without scrolling. The default fits the script's log. */
@@ -21,17 +22,16 @@ interface Props {
 let { player, start = 0, rows = 7 }: Props = $props();
 
 const ROWS_NARROW = 6;
-const DEFAULT = 'tolerate-torn-tail';
 
 // svelte-ignore state_referenced_locally (where the reader begins)
 let selected = $state(start);
-let chosen = $state(DEFAULT);
+let chosen = $state(DEFAULT_MODE);
 let isComparing = $state(false);
 let widthPx = $state(960);
 
 const log = $derived(logOf(player.state, 'full'));
 const cases = $derived(
-  isComparing ? player.state.cases.toReversed() : [caseOf(player.state, DEFAULT)],
+  isComparing ? player.state.cases.toReversed() : [caseOf(player.state, DEFAULT_MODE)],
 );
 const spans = $derived(spansOf(log));
 const leaves = $derived(leavesOf(spans));
@@ -62,7 +62,7 @@ function write(offset: number, value: number): void {
 
 function compare(): void {
   isComparing = !isComparing;
-  chosen = DEFAULT;
+  chosen = DEFAULT_MODE;
 }
 
 function copyRecord(): void {
@@ -73,7 +73,12 @@ const conceptAt = (offset: number) =>
   log.bytes[offset] === log.written[offset] ? undefined : 'corrupt';
 </script>
 
-<div class="stage" style:--rows={rows} style:--rows-narrow={ROWS_NARROW} bind:clientWidth={widthPx}>
+<div
+  class="ui-stack stage"
+  style:--rows={rows}
+  style:--rows-narrow={ROWS_NARROW}
+  bind:clientWidth={widthPx}
+>
   <HexGrid
     bytes={log.bytes}
     {spans}
@@ -84,10 +89,10 @@ const conceptAt = (offset: number) =>
     onwrite={write}
     bind:selected
   />
-  <p class="field-doc" role="note">
-    {#if field}<b>{field.path}</b>: {field.span.doc}{:else}Nothing is written yet.{/if}
+  <p class="ui-note" role="note">
+    {#if field}<b class="ui-mono">{field.path}</b>: {field.span.doc}{:else}Nothing is written yet.{/if}
   </p>
-  <div class="outcome">
+  <div class="outcome" data-part="verdicts outcome-full">
     <Verdicts
       {log}
       {cases}
@@ -98,7 +103,7 @@ const conceptAt = (offset: number) =>
     />
     <Result {log} each={caseOf(player.state, chosen)} />
   </div>
-  <div class="changes full-rows" role="group" aria-label="Changes to the file">
+  <div class="ui-row full-rows" role="group" aria-label="Changes to the file">
     <button
       class="action"
       type="button"
@@ -127,38 +132,12 @@ const conceptAt = (offset: number) =>
 </div>
 
 <style>
-.stage {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-2);
-}
-
 /*
    * Reserve the final height so that the layout does not shift as the log grows. A grid row is 28
    * px high and the byte editor 60 px.
    */
 .stage :global(.hex) {
   min-height: calc(var(--rows) * 28px + 60px);
-}
-
-.field-doc {
-  min-height: 1.4em;
-  margin: 0;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.field-doc b {
-  font-family: var(--font-mono);
-  font-weight: 600;
-  color: var(--ink);
-}
-
-.changes {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  padding-block-start: var(--space-2);
 }
 
 .outcome {

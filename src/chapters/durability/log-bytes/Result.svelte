@@ -7,25 +7,20 @@ import type { CaseState, LogState } from './projection.ts';
 let { log, each }: { log: LogState; each: CaseState } = $props();
 
 const rows = $derived(resultOf(each, log));
-const titles = {
-  waiting: 'recovers',
-  opening: 'recovers',
-  opened: 'recovers',
-  refused: 'refuses',
-};
+const verb = $derived(each.phase === 'refused' ? 'refuses' : 'recovers');
 </script>
 
-<div class="result" role="group" aria-label="What {each.id} {titles[each.phase]}">
-  <p class="title"><code>{each.id}</code> {titles[each.phase]}</p>
+<div class="result ui-panel" role="group" aria-label="What {each.id} {verb}">
+  <p class="ui-field"><b class="ui-mono">{each.id}</b> {verb}</p>
   {#if each.error}
-    <p class="error">{each.error.message}.</p>
+    <p class="ui-bad">{each.error.message}.</p>
   {:else if each.phase === 'opened'}
     <dl>
       {#each rows as { key, value, remark, right } (key)}
         <dt><span class="field" data-field="key">{key}</span></dt>
-        <dd data-right={right}>
+        <dd>
           {#if value !== undefined}<span class="field" data-field="value">{value}</span>{/if}
-          <span class="remark">{remark}</span>
+          <span class={right ? 'ui-note' : 'ui-bad'}>{remark}</span>
         </dd>
       {:else}
         <dt></dt>
@@ -38,34 +33,6 @@ const titles = {
 <style>
 .result {
   min-height: 9rem;
-  padding-inline-start: var(--space-4);
-  border-inline-start: 1px solid var(--line-strong);
-}
-
-p {
-  margin: 0;
-}
-
-.title {
-  display: flex;
-  gap: 0.5ch;
-  align-items: center;
-  min-height: var(--target);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-code {
-  padding: 0;
-  background: none;
-  border: 0;
-  font-family: var(--font-mono);
-  color: var(--ink);
-}
-
-.error {
-  padding: var(--space-2) var(--space-3);
-  background: var(--c-corrupt-wash);
   font-size: var(--text-label);
   overflow-wrap: anywhere;
 }
@@ -74,29 +41,5 @@ dl {
   display: grid;
   grid-template-columns: auto 1fr;
   gap: var(--space-2) var(--space-3);
-  margin: 0;
-  font-size: var(--text-label);
-}
-
-dt,
-dd {
-  margin: 0;
-}
-
-.remark {
-  display: inline-block;
-  color: var(--ink-soft);
-}
-
-[data-right='false'] .remark {
-  color: var(--c-corrupt);
-  font-weight: 600;
-}
-
-@container figure (width < 40rem) {
-  .result {
-    padding: 0;
-    border: 0;
-  }
 }
 </style>

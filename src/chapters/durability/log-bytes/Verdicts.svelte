@@ -26,7 +26,7 @@ const holdsSelected = ({ offset, size }: Row) => selected >= offset && selected 
 const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
 </script>
 
-<table data-alone={cases.length === 1 ? '' : undefined}>
+<table class="ui-table" data-alone={cases.length === 1 ? '' : undefined}>
   <thead bind:this={head}>
     <tr>
       <td></td>
@@ -48,24 +48,24 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
   <tbody bind:this={body}>
     {#each rows as row, index (row.key)}
       <tr aria-current={holdsSelected(row) ? 'step' : undefined}>
-        <th scope="row">
+        <th scope="row" class="ui-mono">
           <button
             type="button"
             tabindex={index === stop ? 0 : -1}
             onkeydown={(event) => rove(event, body, 'column')}
             onclick={() => onselect(row.offset)}
           >
-            <span class="number">{index === 0 || row.key === 'copy' ? '' : index}</span>
-            <span>{row.label}</span>
+            {index === 0 || row.key === 'copy' ? '' : index}
+            {row.label}
           </button>
         </th>
         {#each cases as each (each.id)}
           {@const fate = fateOf(each, log, row)}
           {@const concept = fate && FATE_CONCEPTS[fate]}
-          <td data-chosen={each.id === chosen ? '' : undefined}>
+          <td>
             {#if concept}<span class="concept" data-concept={concept}>
                 {fate}
-              </span>{:else if fate === 'unread'}<span class="unread">unread</span>{/if}
+              </span>{:else if fate === 'unread'}<span class="ui-note">unread</span>{/if}
           </td>
         {/each}
       </tr>
@@ -76,8 +76,8 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
       <th scope="row">the store</th>
       {#each cases as each (each.id)}
         {@const { opens, verdict } = verdictText(each)}
-        <td data-chosen={each.id === chosen ? '' : undefined} data-opens={opens || undefined}>
-          <b>{opens}</b> <span>{verdict}</span>
+        <td>
+          <b class:ui-bad={opens === 'refuses'}>{opens}</b> <span class="ui-note">{verdict}</span>
         </td>
       {/each}
     </tr>
@@ -86,27 +86,13 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
 
 <style>
 table {
-  display: table;
-  width: 100%;
-  margin: 0;
   table-layout: fixed;
-  border-collapse: collapse;
-  font-size: var(--text-label);
   line-height: 1.25;
 }
 
-th,
-td {
-  height: 2rem;
-  padding: 0 var(--space-2);
-  border: 0;
-  font-weight: 400;
-  text-align: start;
-  vertical-align: middle;
-}
-
-thead :is(th, td) {
+th {
   padding: 0;
+  font-weight: 400;
 }
 
 thead td {
@@ -116,71 +102,29 @@ thead td {
 button {
   width: 100%;
   min-height: 2rem;
-  margin: 0;
   padding: 0 var(--space-2);
   background: none;
   border: 0;
-  font: inherit;
   text-align: start;
-  color: inherit;
   cursor: pointer;
 }
 
-thead button {
-  min-height: var(--target);
-  border-bottom: 3px solid var(--line);
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-}
-
-thead button[aria-pressed='true'] {
-  border-bottom-color: var(--ink);
+[aria-pressed='true'] {
+  box-shadow: inset 0 -3px var(--ink);
   font-weight: 600;
   color: var(--ink);
 }
 
-tbody th {
-  padding: 0;
-  font-family: var(--font-mono);
-  white-space: nowrap;
-}
-
-tbody tr:nth-child(odd) {
-  background: var(--band);
-}
-
-tbody tr[aria-current] th {
+[aria-current] th {
   box-shadow: inset 3px 0 var(--c-current);
 }
 
-tbody button {
-  display: flex;
-  align-items: center;
-}
-
-.number {
-  flex: none;
-  width: 2ch;
-  color: var(--ink-soft);
-}
-
-.unread {
-  color: var(--ink-soft);
-}
-
-tfoot :is(th, td) {
+tfoot td {
   height: 2.75rem;
-  border-top: 1px solid var(--line-strong);
 }
 
 tfoot span {
   display: block;
-  color: var(--ink-soft);
-}
-
-[data-opens='refuses'] b {
-  color: var(--c-corrupt);
 }
 
 @media (pointer: coarse) {
@@ -190,26 +134,13 @@ tfoot span {
 }
 
 @container figure (width < 40rem) {
-  th,
-  td,
-  button {
-    padding-inline: var(--space-1);
-  }
-  table,
-  .concept {
+  :is(td, button, .concept) {
+    padding-inline: 2px;
     font-size: var(--text-min);
   }
-  tbody th {
-    white-space: normal;
-  }
-  thead td {
+
+  table:not([data-alone]) thead td {
     width: 7rem;
-  }
-  [data-alone] thead td {
-    width: 11rem;
-  }
-  thead button {
-    font-family: var(--font-ui);
   }
 }
 </style>

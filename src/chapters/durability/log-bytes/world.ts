@@ -42,6 +42,8 @@ export const WRITES: readonly Write[] = [
 /** The limit on the log's size, so that a share link cannot flood the page. */
 export const SHOWN_BYTES_MAX = 512;
 
+export const DEFAULT_MODE = 'tolerate-torn-tail';
+
 /** A combination of sync mode and recovery mode. */
 export interface Case {
   readonly id: string;

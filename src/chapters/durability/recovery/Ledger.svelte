@@ -22,7 +22,11 @@ const rows = $derived(
 );
 </script>
 
-<table>
+{#snippet word(concept: string, text: string)}
+  <span class="concept" data-concept={concept}>{text}</span>
+{/snippet}
+
+<table class="ui-table">
   <thead>
     <tr>
       <th scope="col"><span class="sr-only">number</span></th>
@@ -34,25 +38,22 @@ const rows = $derived(
   </thead>
   <tbody>
     {#each rows as { write, now, isThere, isBroken } (write.id)}
-      <tr data-asked={now ? '' : undefined}>
+      <tr class:ui-note={!now}>
         <th scope="row">{write.id + 1}</th>
-        <td class="what">{operationsText(write.operations).replaceAll(' = ', '=')}</td>
-        <td class="mono">{write.sync}</td>
+        <td class="ui-mono">{operationsText(write.operations).replaceAll(' = ', '=')}</td>
+        <td>{write.sync}</td>
         <td>
           {#if now?.stage === 'acknowledged'}
-            {#if now.promised}<span class="concept" data-concept="durable">
-                durable
-              </span>{:else}<span class="concept" data-concept="volatile">written</span>{/if}
-          {:else if now}nothing yet{/if}
+            {@render word(
+              now.promised ? 'durable' : 'volatile',
+              now.promised ? 'durable' : 'written',
+            )}
+          {:else if now}waiting{/if}
         </td>
         <td>
-          {#if now}
-            {#if isThere}<span class="concept" data-concept="durable">
-                kept
-              </span>{:else if isBroken}<span class="concept" data-concept="corrupt">
-                broken
-              </span>{:else}<span class="concept" data-concept="lost">lost</span>{/if}
-          {/if}
+          {#if isThere}{@render word('durable', 'kept')}
+          {:else if isBroken}{@render word('corrupt', 'broken')}
+          {:else if now}{@render word('lost', 'lost')}{/if}
         </td>
       </tr>
     {/each}
@@ -60,67 +61,9 @@ const rows = $derived(
 </table>
 
 <style>
-table {
-  display: table;
-  width: 100%;
-  margin: 0;
-  border-collapse: collapse;
-  font-size: var(--text-label);
-  line-height: 1.2;
-}
-
 th,
 td {
-  height: 1.75rem;
-  padding: 0 var(--space-2) 0 0;
-  border: 0;
-  font-weight: 400;
-  text-align: start;
-  vertical-align: middle;
-  white-space: nowrap;
-}
-
-thead th {
-  border-bottom: 1px solid var(--line-strong);
-  color: var(--ink-soft);
-}
-
-tbody th {
-  padding-inline: var(--space-2);
-  font-family: var(--font-mono);
-  text-align: end;
-}
-
-tbody tr:nth-child(odd) {
-  background: var(--band);
-}
-
-tr:not([data-asked]) :is(th, td) {
-  color: var(--ink-soft);
-}
-
-.what,
-.mono {
-  font-family: var(--font-mono);
+  padding-inline: var(--space-1);
   font-size: var(--text-min);
-}
-
-.what {
-  white-space: normal;
-}
-
-@container figure (width < 40rem) {
-  table {
-    font-size: var(--text-min);
-  }
-
-  th,
-  td {
-    padding-inline-end: var(--space-1);
-  }
-
-  tbody th {
-    padding-inline: var(--space-1);
-  }
 }
 </style>

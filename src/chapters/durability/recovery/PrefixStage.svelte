@@ -1,192 +1,189 @@
 <script lang="ts">
-// The opening view of the crash figure. The reader moves a power cut through the run and compares
-// the writes that the store had guaranteed with the writes that it recovers.
+// The opening view of the crash figure, with two rows of writes: what the client had been told when
+// the power failed, and what recovery found. Before a power cut, the lower row previews a cut at
+// the cursor.
+import Log from '../../../kit/draw/Log.svelte';
+import Medium from '../../../kit/draw/Medium.svelte';
 import { captionOf } from '../../../kit/play/caption.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import CaptionText from '../../../kit/ui/CaptionText.svelte';
-import Icon from '../../../kit/ui/Icon.svelte';
-import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import { changeDisk, diskOf } from './disk-choice.ts';
-import { crashAt } from './outcome.ts';
-import PrefixRows from './PrefixRows.svelte';
+import { operationsText } from './caption.ts';
+import { type CrashPlayer, cutOf } from './commands.ts';
+import { crashAt, outcomeOf } from './outcome.ts';
+import { rangesAfter, rangesBefore, type WriteRange } from './prefix.ts';
 import { livingWrites } from './projection.ts';
 import { crashAnywhere } from './scenario.ts';
 import { verdictOf } from './verdict.ts';
 
-let { player }: { player: PlayerOf<typeof crashAnywhere> } = $props();
+let { player }: { player: CrashPlayer } = $props();
 
-const KEEPS = [
-  ['nothing', 'lost'],
-  ['chance', 'random'],
-  ['everything', 'kept'],
-] as const;
+/** The label of each kind of range, and a shorter one for a narrow range. */
+const LABELS: Record<WriteRange['kind'], readonly [string, string]> = {
+  guaranteed: ['acknowledged as durable', 'durable'],
+  synced: ['synced', 'synced'],
+  volatile: ['not synced', 'at risk'],
+  table: ['read from a table', 'table'],
+  log: ['replayed from the log', 'log'],
+  lost: ['lost', 'lost'],
+};
+const WIDE_COLUMNS = 5;
+const COLUMNS_MIN = 8;
 
-const disk = $derived(diskOf(player));
-const writes = $derived(livingWrites(player.stateAt(player.length)));
-const outcome = $derived(crashAt(crashAnywhere, player.run, player.cursor, player.state));
-const verdict = $derived(verdictOf(outcome, player.state));
-const fraction = (cursor: number) => cursor / Math.max(player.length, 1);
-const ticks = $derived(
-  player.entries.flatMap(({ event, index }) => {
-    if (event.type === 'client.write')
-      return [{ at: index + 1, label: event.write === 0 ? 'write 1' : String(event.write + 1) }];
-    return event.type === 'table.finish' ? [{ at: index + 1, label: 'flush' }] : [];
-  }),
+const cut = $derived(cutOf(player));
+const at = $derived(Math.min(player.cursor, cut));
+const before = $derived(player.stateAt(at));
+const outcome = $derived(
+  at === cut ? outcomeOf(player.run, cut, before) : crashAt(crashAnywhere, player.run, at, before),
+);
+const verdict = $derived(verdictOf(outcome, before));
+const ranges = $derived(rangesBefore(outcome, before));
+const durable = $derived(ranges.findLast(({ kind }) => kind !== 'volatile')?.to ?? 0);
+const writes = $derived(livingWrites(before));
+const columns = $derived(Math.max(player.stateAt(player.length).store.writes.length, COLUMNS_MIN));
+
+const { phase, memtable } = $derived(player.state.store);
+/** The outcome is hidden until the reader does something, and while a recovery is playing. */
+const isUntouched = $derived(
+  player.run.history.actions === crashAnywhere.script && at === player.posterCursor,
+);
+const isKnown = $derived(
+  !isUntouched && (player.cursor <= cut || phase === 'running' || phase === 'refused'),
+);
+const replayed = $derived(
+  player.cursor > cut ? Math.max(0, ...memtable.map(({ sequence }) => sequence)) : 0,
+);
+const recovered = $derived(
+  isKnown
+    ? (outcome.survived ?? 0)
+    : writes.findLastIndex(({ lastSequence }) => lastSequence > 0 && lastSequence <= replayed) + 1,
 );
 </script>
 
-<div class="stage">
-  <label class="cut">
-    <span class="hint">Drag the power cut to any moment of the run</span>
-    <span class="track">
-      {#each ticks as { at, label } (at)}
-        <span class="tick" aria-hidden="true" style:--at={fraction(at)}>{label}</span>
-      {/each}
-      <input
-        type="range"
-        min="0"
-        max={player.length}
-        value={player.cursor}
-        aria-valuetext="after {outcome.asked} of {writes.length} writes were submitted"
-        oninput={({ currentTarget }) => player.seek(currentTarget.valueAsNumber)}
-      />
-      <span class="rail" style:transform="translateX({fraction(player.cursor) * 100}%)">
-        <span class="handle"><Icon name="crash" size={20} /></span>
+{#snippet brackets(labeled: readonly WriteRange[])}
+  <div class="row brackets">
+    {#each labeled as { from, to, kind } (kind)}
+      <span
+        data-kind={kind}
+        data-concept={kind === 'volatile' || kind === 'lost' ? kind : 'durable'}
+        style:grid-column="{from + 1} / {to + 1}"
+      >
+        {LABELS[kind][to - from >= WIDE_COLUMNS ? 0 : 1]}
       </span>
-    </span>
-  </label>
-  <PrefixRows {writes} before={player.state} {outcome} />
-  <p class="verdict" data-verdict={verdict.verdict} role="status">
+    {/each}
+  </div>
+{/snippet}
+
+{#snippet cells(count: number, conceptOf: (index: number) => string)}
+  <ol class="row">
+    {#each writes.slice(0, count) as { id, operations }, index (id)}
+      <li>
+        <div class="shape ui-cell" data-concept={conceptOf(index)}>
+          <b>{id + 1}</b>
+          {#each operations as operation, line (line)}<span>
+              {operationsText([operation])}
+            </span>{/each}
+        </div>
+      </li>
+    {/each}
+  </ol>
+{/snippet}
+
+<div class="ui-stack stage" style:--columns={columns}>
+  <Log name="Writes" part="before">
+    <div>
+      {@render cells(writes.length, (index) => (index < durable ? 'durable' : 'volatile'))}
+      {@render brackets(ranges)}
+    </div>
+  </Log>
+  <Medium
+    kind="memory"
+    name={player.cursor > cut ? 'After recovery' : 'After a power cut here'}
+    part="after"
+    isOff={player.cursor > cut && player.state.store.files.power === 'off'}
+  >
+    <div class="after">
+      {@render cells(
+        isKnown && outcome.survived !== undefined ? writes.length : recovered,
+        (index) => (index < recovered ? 'durable' : index < outcome.promised ? 'corrupt' : 'lost'),
+      )}
+      {@render brackets(isKnown ? rangesAfter(outcome, before) : [])}
+    </div>
+  </Medium>
+  <p class="verdict" data-verdict={isKnown ? verdict.verdict : 'open'} role="status">
     <span>
-      {#if outcome.survived === undefined}The store detects that durable data is missing and refuses
-        to open.{:else}<CaptionText caption={captionOf(verdict.message)} />{/if}
+      {#if !isKnown}Which writes will recovery find?
+      {:else if outcome.survived === undefined}The store detects that durable data is missing and
+        refuses to open.
+      {:else}<CaptionText caption={captionOf(verdict.message)} />{/if}
     </span>
   </p>
-  <div class="disk">
-    <RadioRow
-      label="Unsynced data is"
-      options={KEEPS}
-      value={disk.keeps}
-      onchoose={(keeps) => changeDisk(player, { keeps })}
-    />
-    <button
-      class="action"
-      type="button"
-      data-kind={disk.lies ? undefined : 'fault'}
-      onclick={() => changeDisk(player, { lies: !disk.lies })}
-    >
-      {disk.lies ? 'Use an honest disk' : 'Use a lying disk'}
-    </button>
-  </div>
 </div>
 
 <style>
 .stage {
+  --write: 4rem;
+}
+
+/* The offsets align the two rows, whose frames differ. */
+.stage :global(.log) {
+  grid-template-columns: 3rem minmax(0, 1fr);
+  padding-inline-end: calc(var(--space-2) + var(--stroke));
+}
+
+.after {
+  margin-inline-start: calc(3rem + 4px - var(--stroke));
+}
+
+.row {
   display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-3);
+  grid-template: var(--write) / repeat(var(--columns), minmax(0, 1fr));
+  column-gap: 3px;
 }
 
-.cut {
-  --handle: 2rem;
+.ui-cell {
+  min-width: 0;
+  height: 100%;
+  overflow: hidden;
 }
 
-.hint {
-  display: block;
+b {
+  font-size: 1.125rem;
+}
+
+.brackets {
+  --write: 1.5rem;
+  margin-top: 3px;
   font-size: var(--text-label);
   font-weight: 600;
-  color: var(--c-current);
 }
 
-.track {
-  position: relative;
-  display: block;
-  height: 3.125rem;
-  contain: size layout;
-  background: linear-gradient(var(--line-strong) 0 0) 0 1rem / 100% 3px no-repeat;
-}
-
-input {
-  position: absolute;
-  inset: 0;
-  width: 100%;
-  height: 100%;
-  margin: 0;
-  opacity: 0;
-  cursor: ew-resize;
-}
-
-.rail {
-  position: absolute;
-  top: 1px;
-  left: 0;
-  width: calc(100% - var(--handle));
-  pointer-events: none;
-}
-
-.handle {
-  display: grid;
-  place-items: center;
-  width: var(--handle);
-  height: var(--handle);
-  background: var(--c-current);
-  border-radius: 50%;
-  color: var(--on-solid);
-}
-
-input:focus-visible + .rail .handle {
-  outline: 2.5px solid var(--ink);
-  outline-offset: 2px;
-}
-
-.tick {
-  position: absolute;
-  top: 0.75rem;
-  left: calc(var(--handle) / 2 + var(--at) * (100% - var(--handle)));
-  padding-top: 1.3rem;
-  background: linear-gradient(var(--line-strong) 0 0) 50% 0 / 2px 0.7rem no-repeat;
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-  translate: -50% 0;
+.brackets > span {
+  display: flex;
+  justify-content: center;
+  border-block-start: 3px solid var(--tone);
+  white-space: nowrap;
 }
 
 .verdict {
-  min-height: 1.5rem;
-  margin: 0;
   padding-block: 0;
   border: 0;
-  font-size: 1rem;
 }
 
-.disk {
-  display: flex;
-  gap: var(--space-2);
-  align-items: end;
-  justify-content: space-between;
-}
+@container figure (width < 48rem) {
+  .stage {
+    --write: 2.75rem;
+  }
 
-@container figure (width < 40rem) {
+  .ui-cell span {
+    display: none;
+  }
+
+  .brackets,
+  .verdict {
+    font-size: var(--text-min);
+  }
+
   .verdict {
     min-height: 2lh;
-    font-size: var(--text-label);
-  }
-
-  .disk .action {
-    flex: 0 1 auto;
-    gap: 0;
-    min-width: 9.5rem;
-    padding-inline-end: var(--space-1);
-  }
-
-  .disk .action:not([data-kind]) {
-    padding-inline-start: var(--space-2);
-  }
-}
-
-@container figure (width < 22rem) {
-  .disk {
-    flex-direction: column;
-    align-items: stretch;
   }
 }
 </style>

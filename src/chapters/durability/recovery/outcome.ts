@@ -33,6 +33,11 @@ export interface Outcome {
 /** Spaces the seeds so that each combination of roll and cursor gets a different one. */
 const CHANCES_PER_ROLL = 100_000;
 
+/** Returns the restart that follows a power cut at `cursor`. */
+export function restartAt(cursor: number, { keeps, roll }: DiskChoice): CrashAction {
+  return { do: 'restart', survive: keeps, luck: roll * CHANCES_PER_ROLL + cursor };
+}
+
 /**
  * Cuts the power at `cursor`, restarts and checks the result. `before` is the state at `cursor`.
  */
@@ -41,15 +46,13 @@ export function crashAt(
   whole: CrashRun,
   cursor: number,
   before: CrashState,
-  { keeps, roll }: DiskChoice = before.disk,
+  disk: DiskChoice = before.disk,
 ): Outcome {
-  const luck = roll * CHANCES_PER_ROLL + cursor;
-  const actions: CrashAction[] = [
+  const actions = [
     ...actionsAt(whole, cursor, { do: 'cut' } as CrashAction),
-    { do: 'restart', survive: keeps, luck },
+    restartAt(cursor, disk),
   ];
-  const { entries, error } = run(scenario, { ...whole.history, actions });
-  return judge(actions, entries.slice(cursor), before, error?.message);
+  return outcomeOf(run(scenario, { ...whole.history, actions }), cursor, before);
 }
 
 /** Returns the state after recovery. */
@@ -69,19 +72,17 @@ export function mapAfter(writes: readonly WriteState[], count: number): MapEntry
   return [...map].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-function judge(
-  actions: readonly CrashAction[],
-  entries: readonly Recorded<CrashEvent>[],
-  before: CrashState,
-  failure: string | undefined,
-): Outcome {
+/** Checks a run in which the power was cut at `cursor`. `before` is the state at `cursor`. */
+export function outcomeOf(crashed: CrashRun, cursor: number, before: CrashState): Outcome {
+  const { actions } = crashed.history;
+  const entries = crashed.entries.slice(cursor);
   const writes = livingWrites(before);
   const asked = writes.length;
   const promised = promisedCount(before);
   const facts = { actions, entries, asked, promised };
   const lastSequence = lastOf(entries, 'store.open.end')?.lastSequence;
   const map = lastOf(entries, 'client.map')?.entries;
-  const error = failure ?? lastOf(entries, 'client.refused')?.message;
+  const error = crashed.error?.message ?? lastOf(entries, 'client.refused')?.message;
   if (lastSequence === undefined || map === undefined)
     return { ...facts, survived: undefined, kept: false, error: error ?? 'nothing was opened' };
   const survived = writes.filter((write) => isIn(write, lastSequence)).length;

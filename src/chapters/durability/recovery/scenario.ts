@@ -6,6 +6,7 @@ import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 import { caption, OPENING, operationsText } from './caption.ts';
 import { type CrashState, NO_CRASH, projectCrash } from './projection.ts';
+import { narrateFiles, narrateWrites } from './story.ts';
 import {
   applyCrashAction,
   type CrashAction,
@@ -61,11 +62,10 @@ export const crashAnywhere: CrashScenario = {
   ...BASE,
   id: 'crash-anywhere',
   script: EIGHT_WRITES,
-  buttons: writeOffers,
+  narrate: narrateWrites,
+  buttons: writeButtons,
   poster: (entries) => after(entries, ({ type }) => type === 'store.write.acknowledge', 6),
-  posed: () => [
-    'The power fails just after write 6. Wherever you move the cut, recovery may lose the newest writes, but it never leaves a gap.',
-  ],
+  posed: () => ['The store has made six writes, but has not synced the last one. Cut the power.'],
 };
 
 /** Two sessions, a torn tail, and the recovery that follows. */
@@ -85,8 +85,12 @@ export const recoverySteps: CrashScenario = {
     { do: 'cut' },
     { do: 'restart', survive: 'torn' },
   ],
-  buttons: stepOffers,
-  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'wal.replay.bad') + 1,
+  narrate: narrateFiles,
+  buttons: stepButtons,
+  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'power.cut') + 1,
+  posed: () => [
+    'The power has failed with an unsynced record in the log. Restart to follow recovery.',
+  ],
 };
 
 /** Returns the cursor just after matching event number `count`. */
@@ -150,7 +154,7 @@ const RESTARTS = {
   everything: 'Restart: all kept',
 } as const;
 
-function writeOffers({ store }: CrashState): ActionButton<CrashAction>[] {
+function writeButtons({ store }: CrashState): ActionButton<CrashAction>[] {
   const count = store.writes.length;
   const full = count >= WRITES_MAX ? { unavailable: 'The figure is full.' } : {};
   const off = store.phase === 'running' ? full : { unavailable: 'The store is not running.' };
@@ -162,11 +166,11 @@ function writeOffers({ store }: CrashState): ActionButton<CrashAction>[] {
   ];
 }
 
-function stepOffers(state: CrashState): ActionButton<CrashAction>[] {
+function stepButtons(state: CrashState): ActionButton<CrashAction>[] {
   const { power } = state.store.files;
   const on = power === 'on' ? {} : { unavailable: 'The machine has no power.' };
   const off = power === 'off' ? {} : { unavailable: 'The machine is running.' };
-  const [, full, flush] = writeOffers(state);
+  const [, full, flush] = writeButtons(state);
   return [
     ...(full && flush ? [full, flush] : []),
     { action: { do: 'cut' }, kind: 'fault', ...on },

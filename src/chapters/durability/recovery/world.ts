@@ -10,6 +10,7 @@
 // real store both are measured in mebibytes.
 
 import { FerrisError, text } from '../../../kit/engine.ts';
+import { actionParser, boolean, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import {
   applyStoreAction,
@@ -95,12 +96,11 @@ function readEverything({ context, machine }: CrashWorld): void {
 const KEEPS: readonly Survival[] = ['nothing', 'torn', 'chance', 'everything'];
 export const ROLL_MAX = 9999;
 
+const parseDisk = actionParser<Extract<CrashAction, { do: 'disk' }>>({
+  disk: { keeps: oneOf(KEEPS), roll: integer(0, ROLL_MAX), lies: boolean },
+});
+
 /** Validates an action from untrusted data. Returns undefined if it is invalid. */
 export function parseCrashAction(given: unknown): CrashAction | undefined {
-  const { do: name, keeps, roll, lies } = given as Record<string, unknown>;
-  if (name !== 'disk') return parseStoreAction(given);
-  if (!KEEPS.includes(keeps as Survival) || typeof lies !== 'boolean') return undefined;
-  if (!Number.isInteger(roll) || (roll as number) < 0 || (roll as number) > ROLL_MAX)
-    return undefined;
-  return { do: 'disk', keeps: keeps as Survival, roll: roll as number, lies };
+  return parseDisk(given) ?? parseStoreAction(given);
 }

@@ -5,6 +5,7 @@
 // data survives a reload, and the database opens automatically for returning visitors.
 import { onMount } from 'svelte';
 import type { FerrisConsole } from '../../../kit/engine.ts';
+import { plural } from '../../../kit/ui/format.ts';
 
 /** A call and its result, as the console displays them. */
 interface Line {
@@ -86,19 +87,19 @@ async function run(call: string, act: (shell: FerrisConsole) => Promise<string>)
     const shell = await open();
     const answer = await act(shell);
     entries = await shell.scan();
-    message(call, answer || counted(), false);
+    addLine(call, answer || counted(), false);
   } catch (error) {
-    message(call, error instanceof Error ? error.message : String(error), true);
+    addLine(call, error instanceof Error ? error.message : String(error), true);
   } finally {
     busy = false;
   }
 }
 
 function counted(): string {
-  return entries.length === 1 ? '1 key' : `${entries.length} keys`;
+  return plural(entries.length, 'key');
 }
 
-function message(call: string, answer: string, failed: boolean): void {
+function addLine(call: string, answer: string, failed: boolean): void {
   lines = [...lines, { id: calls++, call, answer, failed }].slice(-LINES_MAX);
 }
 
@@ -126,16 +127,25 @@ const crash = () =>
   data-state={ready ? 'ready' : 'loading'}
 >
   <form
+    class="ui-row"
     onsubmit={(event) => {
       event.preventDefault();
       put();
     }}
   >
-    <label>
-      key <input bind:value={key} autocomplete="off" autocapitalize="off" spellcheck="false" />
+    <label class="ui-field">
+      key <input
+        class="control control-mono"
+        bind:value={key}
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck="false"
+      />
     </label>
-    <label>value <input bind:value autocomplete="off" spellcheck="false" /></label>
-    <div class="buttons">
+    <label class="ui-field">
+      value <input class="control control-mono" bind:value autocomplete="off" spellcheck="false" />
+    </label>
+    <div class="ui-row">
       <button class="action" disabled={!ready || busy}>Put</button>
       <button class="action" type="button" disabled={!ready || busy} onclick={get}>Get</button>
       <button class="action" type="button" disabled={!ready || busy} onclick={remove}>
@@ -153,16 +163,18 @@ const crash = () =>
       </button>
     </div>
   </form>
-  <div class="sides">
-    <div class="said" role="log" aria-label="Calls and results">
+  <div class="sides ui-columns">
+    <div class="calls ledger" role="log" aria-label="Calls and results">
       {#each lines as line (line.id)}
-        <p data-failed={line.failed}><span>{line.call}</span><b>{line.answer}</b></p>
+        <p>
+          <span>{line.call}</span><b class={line.failed ? 'ui-bad' : 'ui-good'}>{line.answer}</b>
+        </p>
       {:else}
-        <p class="quiet">Press a button to load the engine and open a database.</p>
+        <p>Press a button to load the engine and open a database.</p>
       {/each}
     </div>
     <div class="held">
-      <table>
+      <table class="ui-table">
         <caption>{place}</caption>
         <tbody>
           {#each entries as [name, held] (name)}
@@ -188,76 +200,24 @@ const crash = () =>
   font-size: var(--text-ui);
 }
 
-form,
-.buttons {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: end;
-  gap: var(--space-2) var(--space-3);
-}
-
-.buttons {
-  gap: var(--space-2);
-}
-
 label {
-  display: grid;
   flex: 1 1 9rem;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
 }
 
 input {
-  min-width: 0;
-  min-height: var(--target);
-  padding: 0 var(--space-3);
-  background: var(--ground);
-  border: 0;
-  border-bottom: var(--stroke) solid var(--ink);
-  border-radius: 0;
-  font-family: var(--font-mono);
+  flex: 1;
+  width: 0;
   font-size: 1rem;
-  color: var(--ink);
 }
 
 .sides {
-  display: grid;
-  grid-template-columns: 3fr 2fr;
-  gap: var(--space-6);
   min-height: 13rem;
   margin-top: var(--space-4);
-}
-
-.said {
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  line-height: 1.5;
-}
-
-.said p {
-  display: grid;
-  margin: 0;
-  padding: var(--space-1) var(--space-2);
   overflow-wrap: anywhere;
 }
 
-.said p:nth-child(odd) {
-  background: var(--band);
-}
-
-.said .quiet {
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  color: var(--ink-soft);
-}
-
-.said b {
-  font-weight: 600;
-  color: var(--c-durable);
-}
-
-.said [data-failed='true'] b {
-  color: var(--wrong);
+.calls p {
+  display: grid;
 }
 
 .held {
@@ -265,43 +225,7 @@ input {
   overflow: auto;
 }
 
-table {
-  width: 100%;
-  border-collapse: collapse;
-}
-
-caption {
-  padding-block-end: var(--space-1);
-  font-size: var(--text-label);
-  text-align: start;
-  color: var(--ink-soft);
-}
-
-tr {
-  border-bottom: 1px solid var(--line);
-}
-
-th,
-td {
-  height: 2.25rem;
-  padding: 0 var(--space-1);
-  text-align: start;
-  overflow-wrap: anywhere;
-}
-
-@media (max-width: 45em) {
-  .sides {
-    grid-template-columns: 1fr;
-    gap: var(--space-3);
-  }
-
-  .buttons {
-    width: 100%;
-  }
-
-  .buttons .action {
-    flex: 1 1 auto;
-    justify-content: center;
-  }
+.field {
+  font-size: inherit;
 }
 </style>

@@ -30,7 +30,7 @@ const file = $derived(player.state.files.find(({ name }) => name === FILE_NAME))
   {question}
   {stage}
   stageLabel="File"
-  stageHeight="17rem"
+  stageHeight="15.5rem"
   actions={(_, tab) => (brief && tab === 'stage' ? brief : player.buttons)}
   tabs={[
     ...(brief ? [{ id: 'all', label: 'All actions', body: stage }] : []),

@@ -3,7 +3,7 @@
 import type { EngineEvent, EventOf, Recorded } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import type { Passage, StepDrafts } from '../../play/steps.ts';
-import { plural } from '../../ui/format.ts';
+import { listText } from '../../ui/format.ts';
 import { numbered } from '../../ui/numbered.ts';
 import type { FilesState } from '../projections/files.ts';
 import { FILE_NAME, letterOf } from './machine.ts';
@@ -98,13 +98,8 @@ export function caption({ event }: Recorded<EngineEvent>, { appends }: FilesStat
 function afterPowerCut({ outcome, sectors }: EventOf<'power.file'>): Caption {
   if (outcome === 'vanished')
     return ['The name ', NAME, ' is ', LOST, ', so even synced contents are unreachable.'];
-  const count = (fate: string) => sectors.filter((sector) => sector.fate === fate).length;
-  return [
-    `Of ${plural(sectors.length, 'unsynced sector')}, ${count('kept')} reached the disk in time, `,
-    `with ${count('lost')} `,
-    LOST,
-    ` and ${count('torn')} `,
-    { concept: 'corrupt', text: 'torn' },
-    '.',
-  ];
+  const fates = sectors.map(({ fate }) => fate);
+  return fates.length === 0
+    ? ['The file had no unsynced sectors.']
+    : [`Each unsynced sector may be kept, lost or torn. Here the outcome is: ${listText(fates)}.`];
 }

@@ -1,19 +1,22 @@
-<script lang="ts">
-// Two predictions for the figure in SameFlip.svelte. The answers come from running the engine.
+// The predictions of the log chapter. The engine computes the answers, and SameFlip shows them.
+
 import { madeBy } from '../../../kit/exercise/history.ts';
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
 import { keptWrites } from './outcome.ts';
 import { caseOf, logOf } from './projection.ts';
 import { flipOf, SCRIPT, sameFlip } from './scenario.ts';
 
-let { onsee }: { onsee: (write: number) => void } = $props();
-
-/** Returns `refuses`, or `opens-N` where N is the number of recovered writes. */
-function outcomeOfFlip(write: number): string {
-  const { state: before } = madeBy(sameFlip, SCRIPT);
-  const { state } = madeBy(sameFlip, [...SCRIPT, flipOf(before, write, 'payload')]);
+/** Flips a bit of one record. The answer is `refuses`, or `opens-N` for N recovered writes. */
+function outcomeOfFlip(write: number): Pick<PredictionDeclaration, 'answer' | 'see'> {
+  const flip = flipOf(madeBy(sameFlip, SCRIPT).state, write, 'payload');
+  const { history, state } = madeBy(sameFlip, [...SCRIPT, flip]);
   const each = caseOf(state, 'sync full');
-  return each.phase === 'refused' ? 'refuses' : `opens-${keptWrites(each, logOf(state, 'full'))}`;
+  return {
+    answer:
+      each.phase === 'refused' ? 'refuses' : `opens-${keptWrites(each, logOf(state, 'full'))}`,
+    see: linkToRun(sameFlip.id, history),
+  };
 }
 
 const REPAIRS = {
@@ -21,12 +24,12 @@ const REPAIRS = {
   text: 'It opens with all five writes, because the checksum identifies the wrong bit.',
   why: 'The store uses the checksum only to detect damage, and can’t repair it.',
 };
-</script>
 
-<Prediction
-  id="log-bytes/flip-second"
-  question="Every write was synced, and then one bit in record 2 flips. What happens when you open the store in the default mode?"
-  choices={[
+export const flipSecond: PredictionDeclaration = {
+  id: 'log-bytes/flip-second',
+  question:
+    'Every write was synced, and then one bit in record 2 flips. What happens when you open the store in the default mode?',
+  choices: [
     REPAIRS,
     {
       id: 'opens-4',
@@ -43,15 +46,15 @@ const REPAIRS = {
       text: 'It refuses to open.',
       why: 'Records 3, 4 and 5 show that record 2 was durable. A power cut can’t tear durable data, so this is corruption.',
     },
-  ]}
-  answer={() => outcomeOfFlip(1)}
-  onsee={() => onsee(1)}
-/>
+  ],
+  ...outcomeOfFlip(1),
+};
 
-<Prediction
-  id="log-bytes/flip-last"
-  question="Instead, one bit flips in record 5, the last record, which was also synced and acknowledged. What happens now?"
-  choices={[
+export const flipLast: PredictionDeclaration = {
+  id: 'log-bytes/flip-last',
+  question:
+    'Instead, one bit flips in record 5, the last record, which was also synced and acknowledged. What happens now?',
+  choices: [
     REPAIRS,
     {
       id: 'opens-4',
@@ -63,7 +66,6 @@ const REPAIRS = {
       text: 'It refuses to open.',
       why: 'Recovery would need to know that record 5 was durable. A record can’t show that about itself, because it is written before its own sync.',
     },
-  ]}
-  answer={() => outcomeOfFlip(4)}
-  onsee={() => onsee(4)}
-/>
+  ],
+  ...outcomeOfFlip(4),
+};

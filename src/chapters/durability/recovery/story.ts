@@ -1,0 +1,109 @@
+// The steps of the recovery figures.
+
+import type { Caption } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { caption, operationsText } from './caption.ts';
+import { type CrashState, livingWrites, promisedCount } from './projection.ts';
+import type { CrashAction, CrashEvent } from './world.ts';
+
+type CrashPassage = Passage<CrashAction, CrashState, CrashEvent>;
+
+const DURABLE = { concept: 'durable' } as const;
+
+/** Narrates the figure that draws the writes. */
+export function narrateWrites(passage: CrashPassage): StepDrafts {
+  if (passage.action.do !== 'restart') return narrateOthers(passage);
+  const asked = livingWrites(passage.before).length;
+  const promised = promisedCount(passage.before);
+  return [
+    {
+      caption: sentence`The power fails. Of ${plural(asked, 'write')}, the store had acknowledged ${promised} as ${DURABLE}.`,
+      focus: 'before',
+    },
+    {
+      caption:
+        'Recovery reads the disk, and restores writes in order until the log ends or breaks off.',
+      until: passage.end,
+      focus: 'after',
+    },
+    { caption: resultOf(passage), focus: 'after' },
+  ];
+}
+
+/** Narrates the figure that draws the files. */
+export function narrateFiles(passage: CrashPassage): StepDrafts {
+  if (passage.action.do !== 'restart') return narrateOthers(passage);
+  const loaded = passage.find('manifest.load');
+  const records = passage.all('wal.replay.record');
+  const bad = passage.all('wal.replay.bad').at(-1);
+  const isLast = bad && records.every(({ index }) => index < bad.index);
+  return [
+    loaded && {
+      caption: `Recovery reads the manifest, which lists ${plural(loaded.event.tables.length, 'table')} and the first log to replay.`,
+      at: loaded,
+      focus: 'man',
+    },
+    records.length > 0 && {
+      caption: `It replays ${plural(records.length, 'valid record')} from the log into memory.`,
+      until: records.at(-1),
+      focus: ['wal', 'memory'],
+    },
+    isLast && {
+      caption: `Replay stops at byte ${bad.event.offset}, where the record is invalid.`,
+      at: bad,
+      focus: 'wal',
+    },
+    { caption: resultOf(passage), focus: 'memory' },
+  ];
+}
+
+function resultOf(passage: CrashPassage): Caption {
+  const { before, after } = passage;
+  if (passage.find('client.refused'))
+    return sentence`Recovery finds that ${DURABLE} data is missing or damaged, so the store refuses to open.`;
+  if (!passage.find('store.open.end'))
+    return ['Recovery has not finished, and has written nothing.'];
+  const asked = livingWrites(before).length;
+  const promised = promisedCount(before);
+  const survived = livingWrites(after).length;
+  if (survived < promised) {
+    const why = before.disk.lies ? ', because the disk lied about its syncs' : '';
+    return sentence`The guarantee is broken: recovery lost ${plural(promised - survived, 'write')} that had been acknowledged as ${DURABLE}${why}.`;
+  }
+  if (survived === asked)
+    return [`The store opens with every write: ${survived} of ${asked} reached the disk in time.`];
+  return sentence`The store opens with the first ${survived} of ${plural(asked, 'write')}, and no gap. It had not acknowledged the rest as ${DURABLE}.`;
+}
+
+/** Narrates every action except a restart. */
+function narrateOthers(passage: CrashPassage): StepDrafts {
+  const { action, entries, after } = passage;
+  const write = passage.find('store.write.acknowledge') && after.store.writes.at(-1);
+  if (write) {
+    const name = sentence`write ${write.id + 1}, ${code(operationsText(write.operations))},`;
+    const synced = after.disk.lies ? 'as the disk falsely reports' : 'after a sync';
+    const how = write.promised ? sentence`as ${DURABLE}, ${synced}` : 'without a sync';
+    return [
+      { caption: sentence`The store acknowledges ${name} ${how}.`, focus: ['before', 'wal'] },
+    ];
+  }
+  const table = passage.find('table.finish');
+  const edit = passage.find('store.flush.end');
+  if (table)
+    return [
+      { caption: caption(table, after), at: table, focus: ['after', 'sst'] },
+      edit && {
+        caption: 'One manifest edit adds the table, so recovery no longer needs the old log.',
+        focus: ['after', 'man'],
+      },
+    ];
+  const entry = action.do === 'disk' ? entries[0] : entries.at(-1);
+  return [
+    {
+      caption: entry ? caption(entry, after) : 'The store has nothing to do.',
+      focus: ['before', 'memory'],
+    },
+  ];
+}
