@@ -12,7 +12,10 @@ const figure = (page: Page, id: string) => page.locator(`[data-figure="${id}"]`)
 const exercise = (page: Page, name: string) =>
   page.locator(`[data-exercise="files-sync-crash/${name}"]`);
 const verdict = (page: Page, name: string) => exercise(page, name).locator('p.verdict');
-const words = (of: Locator) => of.locator('.verdicts > *').allTextContents();
+const words = (of: Locator) =>
+  of
+    .locator('[data-outcome]')
+    .evaluateAll((rows) => rows.map((row) => row.getAttribute('data-outcome')));
 
 /** Opens a page and starts these figures. */
 async function open(page: Page, path: string, ...ids: string[]): Promise<void> {
@@ -61,11 +64,11 @@ test('the prediction comes first, and the figure answers it', async ({ page }) =
   expect(trouble).toEqual([]);
 });
 
-test('the power button becomes the restart button', { tag: '@phone' }, async ({ page }) => {
+test('one press cuts the power and restarts', { tag: '@phone' }, async ({ page }) => {
   await open(page, FILES, 'disk');
   const disk = figure(page, 'disk');
   await expect(disk.getByRole('button', { name: 'Restart' })).toHaveCount(0);
-  await pressAll(page, disk, ['Cut the power', 'Restart']);
+  await pressAll(page, disk, ['Cut the power']);
   await expect(disk.locator('.figure-caption')).toContainText('904 bytes');
 });
 
@@ -77,23 +80,23 @@ test('one power cut loses an acknowledged order and an unacknowledged one', {
   const orders = promises.getByRole('list', { name: 'Orders' }).getByRole('listitem');
   await pressAll(page, promises, ['Cut the power']);
   await expect(orders).toContainText([
-    'kept',
-    'kept',
+    'Recovered',
+    'Recovered',
     'Acknowledged, but lost',
     'Never acknowledged',
   ]);
   await promises.getByRole('radio', { name: 'full' }).check();
   await pressAll(page, promises, ['Write an order', 'Cut the power']);
-  await expect(orders.last()).toContainText('order 5 kept');
+  await expect(orders.last()).toContainText('Recovered');
 });
 
 test('promises: a write is acknowledged and lost, by mouse or touch', { tag: '@phone' }, async ({
   page,
 }) => {
   const promises = await openFaults(page);
-  await pressAll(page, promises, ['Cut the power', 'Restart: torn']);
-  expect(await words(promises)).toEqual(['kept', 'kept', 'lost', 'lost']);
-  await expect(promises.locator('.figure-caption')).toContainText('2 of 4 orders survived');
+  await pressAll(page, promises, ['Write, sync none', 'Cut the power', 'Restart: torn']);
+  expect(await words(promises)).toEqual(['kept', 'kept', 'kept', 'kept', 'lost']);
+  await expect(promises.locator('.figure-caption')).toContainText('Order 5 was acknowledged');
 });
 
 test('promises: with the keyboard alone', async ({ page }) => {
@@ -105,7 +108,7 @@ test('promises: with the keyboard alone', async ({ page }) => {
     await promises.getByRole('button', { name, exact: true }).press('Enter');
     await page.keyboard.press('End');
   }
-  await expect(promises.locator('.verdicts .verdict-box').last()).toHaveText('broken');
+  await expect(promises.locator('.outcome').last()).toHaveText('Guarantee broken');
   await promises.getByRole('slider').press('Shift+ArrowLeft');
   await promises.getByRole('slider').press('ArrowLeft');
   const { cursor, length } = await moment(promises);

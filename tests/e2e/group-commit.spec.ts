@@ -2,7 +2,7 @@
 // run from a point, and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { predict, press, startFigure, startPrediction, startSweep } from './figure.ts';
+import { predict, press, startFigure, startPrediction, startSweep, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'durability/group-commit/';
@@ -16,10 +16,17 @@ test('without group commit, every write needs its own sync', { tag: '@phone' }, 
 }) => {
   await page.goto(PAGE);
   const groups = await startFigure(page, 'group-commit');
+  await press(groups.getByRole('button', { name: 'Turn on group commit' }), hasTouch);
+  await toTheEnd(groups);
   await expect(groups.locator('.sync')).toHaveCount(7);
-  await press(groups.getByRole('radio', { name: 'off' }), hasTouch);
+  const scale = await groups.getByText('time →').textContent();
+  await press(groups.getByRole('button', { name: 'Turn off group commit' }), hasTouch);
+  await toTheEnd(groups);
   await expect(groups.locator('.sync')).toHaveCount(24);
-  await expect(groups.locator('.figure-caption')).toContainText('24 writes needed 24 syncs');
+  await expect(groups.getByText('time →')).toHaveText(String(scale));
+  await press(groups.getByRole('radio', { name: '100' }), hasTouch);
+  await toTheEnd(groups);
+  await expect(groups.locator('.figure-caption')).toContainText('100 writes needed 100 syncs');
 });
 
 test('menus change the rules, and buttons add clients', { tag: '@phone' }, async ({
@@ -33,10 +40,10 @@ test('menus change the rules, and buttons add clients', { tag: '@phone' }, async
   await groups.getByRole('slider').focus();
   await page.keyboard.press('End');
   await expect(sum(groups, 'completed')).toHaveText('24');
-  await groups.getByLabel('Max group size').selectOption('1');
   await expect(sum(groups, 'syncs')).toHaveText('24');
   await groups.getByLabel('Max group size').selectOption('64');
-  await expect(sum(groups, 'syncs')).not.toHaveText('24');
+  await toTheEnd(groups);
+  await expect(sum(groups, 'syncs')).toHaveText('7');
 
   await press(groups.getByRole('button', { name: '10 clients at once' }), hasTouch);
   await groups.getByRole('slider').focus();

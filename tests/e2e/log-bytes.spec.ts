@@ -2,7 +2,7 @@
 // share links and the exercises.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { predict, press, startFigure, startPrediction, stateOf } from './figure.ts';
+import { predict, press, startFigure, startPrediction, stateOf, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'durability/log-bytes/';
@@ -18,13 +18,16 @@ test('a flipped bit fails the checksum of the selected record', { tag: '@phone' 
   const log = await startFigure(page, 'log-bytes');
   const button = (name: string | RegExp) => log.getByRole('button', { name });
   await press(button('Flip a bit'), hasTouch);
+  await toTheEnd(log);
   await expect(log.locator('[data-fate="bad"]')).toHaveAttribute('aria-pressed', 'true');
-  await expect(log.locator('.figure-caption')).toContainText('Record 2 fails its checksum');
+  await expect(log.locator('.figure-caption')).toContainText('record 2 was durable');
   await expect(log.locator('.outcome')).toHaveText('The store refuses to open');
 
   await press(button('Restore all bytes'), hasTouch);
+  await toTheEnd(log);
   await press(button(/^Record 5/), hasTouch);
   await press(button('Flip a bit'), hasTouch);
+  await toTheEnd(log);
   await expect(button(/^Record 5/)).toContainText('43');
   await expect(log.locator('.outcome')).toHaveText('The store opens with 4 of 5 writes');
 });

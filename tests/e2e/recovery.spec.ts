@@ -14,6 +14,7 @@ import {
   startFigure,
   startPrediction,
   stateOf,
+  toTheEnd,
 } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
@@ -37,18 +38,22 @@ test('moving the power cut changes the recovered prefix', { tag: '@phone' }, asy
 }) => {
   await page.goto(PAGE);
   const crash = await startFigure(page, 'crash-anywhere');
-  const recovered = crash.locator('.copy[data-kept]');
+  const recovered = crash.locator('.after .ui-cell[data-concept="durable"]');
+  const use = async (role: 'button' | 'radio', name: string) => {
+    await press(crash.getByRole(role, { name }), hasTouch);
+    await toTheEnd(crash);
+  };
+  await expect(recovered).toHaveCount(0);
+  await use('button', 'Cut the power');
   await expect(recovered).toHaveCount(5);
-  await press(crash.getByRole('radio', { name: 'kept' }), hasTouch);
+  await use('radio', 'kept');
   await expect(recovered).toHaveCount(6);
-  await crash
-    .getByRole('slider', { name: 'Drag the power cut' })
-    .fill(String((await moment(crash)).length));
+  await use('button', 'Undo the cut');
   await expect(recovered).toHaveCount(8);
   await expect(crash.locator('[data-kind="table"]')).toContainText('read from a table');
-  await press(crash.getByRole('radio', { name: 'lost' }), hasTouch);
+  await use('radio', 'lost');
   await expect(recovered).toHaveCount(7);
-  await press(crash.getByRole('button', { name: 'Use a lying disk' }), hasTouch);
+  await use('button', 'Use a lying disk');
   await expect(crash.locator('.verdict')).toHaveAttribute('data-verdict', 'wrong');
 });
 
@@ -60,12 +65,15 @@ test('an honest disk keeps every guarantee at any power cut, but a lying disk do
   const crash = await startFigure(page, 'crash-anywhere');
   await crash.getByRole('tab', { name: 'Details' }).click();
   await expect(crash.locator('.verdict')).toHaveText(/^The first 5 of 6 writes survived\./);
-  for (const disk of ['nothing', 'everything', 'random', 'Roll again']) {
-    await press(crash.getByRole('button', { name: disk, exact: true }), hasTouch);
+  for (const disk of ['lost', 'kept', 'random', 'Roll again']) {
+    await press(
+      crash.getByRole(disk === 'Roll again' ? 'button' : 'radio', { name: disk }),
+      hasTouch,
+    );
     expect(await sweepOf(crash), disk).toContain('0 break one');
     await expect(crash.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
   }
-  await press(crash.getByRole('button', { name: 'nothing', exact: true }), hasTouch);
+  await press(crash.getByRole('radio', { name: 'lost' }), hasTouch);
   await press(crash.getByRole('button', { name: 'Use a lying disk' }), hasTouch);
   expect(await sweepOf(crash)).not.toContain(' 0 break one');
   await expect(crash.locator('.verdict')).toContainText('The disk lied');
@@ -92,7 +100,7 @@ test('the pointer and the keyboard both move the cut on the staircase', { tag: '
   await crash.getByRole('slider').focus();
   await page.keyboard.press('Home');
   await expect(crash.locator('.verdict')).toContainText('an empty store');
-  await page.keyboard.press('Shift+ArrowRight');
+  for (let events = 0; events < 4; events++) await page.keyboard.press('Shift+ArrowRight');
   await expect(crash.locator('.verdict')).toContainText('The only write was lost');
 });
 
@@ -100,7 +108,7 @@ test('a link brings back the disk, the position and the verdict', async ({ page,
   await page.goto(PAGE);
   const crash = await startFigure(page, 'crash-anywhere');
   await crash.getByRole('tab', { name: 'Details' }).click();
-  await crash.getByRole('button', { name: 'everything', exact: true }).click();
+  await crash.getByRole('radio', { name: 'kept' }).click();
   await seek(crash, 105);
   await share(crash);
 
@@ -125,10 +133,10 @@ test('an outcome can be inspected, and an interrupted recovery gives the same re
   const steps = await startFigure(page, 'recovery-steps');
   await expect(steps.locator('.figure-caption')).toContainText('Power is restored');
 
-  await press(steps.getByRole('button', { name: 'Skip to the next mark' }), hasTouch);
-  await expect(steps.locator('.figure-caption')).toContainText('The store is open');
+  await toTheEnd(steps);
+  await expect(steps.locator('.figure-caption')).toContainText('The store opens with the first 5');
   await expect(steps.getByText('Recovery 1 replayed 5 records')).toBeVisible();
-  await press(steps.getByRole('button', { name: 'Step back' }), hasTouch);
+  await seek(steps, (await moment(steps)).length - 3);
   await press(steps.getByRole('button', { name: 'Cut the power' }), hasTouch);
   await press(steps.getByRole('button', { name: 'Restart: all kept' }), hasTouch);
   await steps.getByRole('slider').focus();

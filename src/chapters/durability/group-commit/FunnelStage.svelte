@@ -39,6 +39,15 @@ const totals = $derived({
   style:--dot="max(3px, min({pitch - 4}px, {syncWidth * 100}cqw - 5px))"
 >
   <svg viewBox="0 0 1 {FLOOR_Y}" preserveAspectRatio="none"><path d={paths} /></svg>
+  <span class="queue" data-part="queue"></span>
+  <span class="elapsed" data-part="syncs" style:width={cssPercent(player.state.nowTicks, spanTicks)}
+  ></span>
+  {#if latencies.length === final.clients.length && final.nowTicks < spanTicks / 2}
+    <p class="saved ui-note" style:left={cssPercent(final.nowTicks, spanTicks)}>
+      Done in {msText(final.nowTicks)}. With one sync per write, the disk would be busy until about
+      here.
+    </p>
+  {/if}
   {#each boxes as { x, width, height, writes, isDone }, index (index)}
     <span
       class="sync"
@@ -52,16 +61,11 @@ const totals = $derived({
     </span>
   {/each}
   {#each dots as { id, x, y, stage } (id)}
-    <span
-      class="dot"
-      data-part={stage === 'queued' ? 'queue' : undefined}
-      data-moves
-      data-stage={stage}
-      style:transform="translate({x * 100}cqw, {y}px)"
+    <span class="dot" data-moves data-stage={stage} style:transform="translate({x * 100}cqw, {y}px)"
     ></span>
   {/each}
 </div>
-<p class="ui-spread ui-note" data-part="syncs">
+<p class="ui-spread ui-note">
   <span><b>Syncs</b> (boxes) take {msText(rulesOf(player).syncTicks)} each</span>
   <span>time → {msText(spanTicks)}</span>
 </p>
@@ -84,6 +88,28 @@ const totals = $derived({
     linear-gradient(var(--ink) 0 0) 0 var(--floor) / 100% 2px no-repeat;
 }
 
+.funnel > :not(svg) {
+  position: absolute;
+}
+
+.queue {
+  inset: 0 50% auto 0;
+  height: 2.5rem;
+}
+
+.elapsed {
+  inset-block: 0;
+}
+
+.saved {
+  right: 0;
+  bottom: 1.5rem;
+  margin-inline-start: var(--space-4);
+  padding: var(--space-1) var(--space-2);
+  border-inline-end: 2px solid var(--ink);
+  text-align: end;
+}
+
 svg {
   width: 100%;
   height: var(--floor);
@@ -98,7 +124,6 @@ path {
 }
 
 .sync {
-  position: absolute;
   bottom: 1.5rem;
   box-sizing: border-box;
   background: var(--wash);
@@ -120,7 +145,6 @@ path {
 }
 
 .dot {
-  position: absolute;
   top: calc(var(--dot) / -2);
   left: calc(var(--dot) / -2);
   box-sizing: border-box;

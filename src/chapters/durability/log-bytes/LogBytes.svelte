@@ -45,7 +45,7 @@ const flip: Button<LogAction> = $derived.by(() => {
   {player}
   question="If one bit of the log flips, does the store notice?"
   stageLabel="Records"
-  stageHeight="22rem"
+  stageHeight="20rem"
   actions={(_, tab) => (tab === 'stage' ? [flip, ...player.buttons] : [])}
   tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
 >

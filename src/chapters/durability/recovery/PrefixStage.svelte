@@ -96,7 +96,7 @@ const recovered = $derived(
   </Log>
   <Medium
     kind="memory"
-    name={player.cursor > cut ? 'After recovery' : 'After a power cut here'}
+    note={player.cursor > cut ? 'as recovery rebuilds it' : 'after a power cut here and recovery'}
     part="after"
     isOff={player.cursor > cut && player.state.store.files.power === 'off'}
   >

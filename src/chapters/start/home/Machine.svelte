@@ -31,12 +31,13 @@ const isOff = $derived(state.phase === 'off');
           <ol class="records">
             {#each ORDERS as item, index (item)}
               {@const { place = 'sent', log = 0 } = state.orders[index] ?? {}}
-              <li data-moves class:absent={log === 0} aria-hidden={log === 0}>
-                <div
-                  class="shape ui-cell"
-                  data-concept={place === 'torn' ? 'corrupt' : place}
-                  data-part="record-{index + 1}"
-                >
+              <li
+                data-part="record-{index + 1}"
+                data-moves
+                class:absent={log === 0}
+                aria-hidden={log === 0}
+              >
+                <div class="shape ui-cell" data-concept={place === 'torn' ? 'corrupt' : place}>
                   <b>{index + 1}<span class="sr-only">: {place}</span></b>
                 </div>
               </li>

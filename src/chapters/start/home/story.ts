@@ -70,14 +70,10 @@ function unconfirmed({ number, place, inMemory }: OrderState): StepDraft {
   const focus = [`record-${number}`, `customer-${number}`];
   if (inMemory)
     return { focus, caption: `Order ${number} was never confirmed, but its record survived.` };
-  const fate = place === 'torn' ? TORN : LOST;
+  const fate = place === 'torn' ? 'Only part' : 'None';
   return {
     focus,
-    caption: [
-      `Order ${number} is `,
-      fate,
-      '. It was never confirmed, so its customer knows to try again.',
-    ],
+    caption: `${fate} of order ${number} reached the disk. It was never confirmed, so its customer knows to try again.`,
   };
 }
 

@@ -34,8 +34,9 @@ test.each([1, 4])('a flip in any byte of record index %i fails only its checksum
     });
     expect(failing.map((record) => record.offset)).toEqual([start]);
     expect(caseOf(state, 'tolerate-torn-tail').bad[0]?.offset).toBe(start);
-    expect(captionText(logBytes.caption(entries.at(-1)!, state))).toContain(
-      `Record ${index + 1} fails its checksum`,
+    const bad = entries.findLast(({ event }) => event.type === 'wal.replay.bad');
+    expect(captionText(logBytes.caption(bad!, state))).toMatch(
+      new RegExp(`offset ${start}: .* checksum doesn’t match`),
     );
   }
 });

@@ -7,7 +7,6 @@ import {
   SAFE,
   UNSYNCED,
 } from '../../../../src/chapters/durability/acknowledged-writes/checks.ts';
-import { layoutPromises } from '../../../../src/chapters/durability/acknowledged-writes/layout.ts';
 import {
   KEPT_UNACKNOWLEDGED,
   LIE_DETECTED,
@@ -16,6 +15,7 @@ import {
   acknowledgmentOf,
   clientWrites,
   type PromiseState,
+  recordOf,
   verdictOf,
 } from '../../../../src/chapters/durability/acknowledged-writes/projection.ts';
 import {
@@ -25,7 +25,6 @@ import {
 import {
   type PromiseAction,
   promise,
-  WRITES_MAX,
 } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
@@ -103,23 +102,17 @@ describe('the figure of durability guarantees', () => {
     expect(refusals.every(({ refusal }) => refusal?.code === 'FERRIS_CORRUPTION')).toBe(true);
   });
 
-  test('columns follow the log to the byte', () => {
-    const { columns, ticks, watermark } = layoutPromises(
-      stateOf(none, full, none).store,
-      WRITES_MAX,
-    );
-    expect(columns.map(({ pieces }) => pieces.map(({ row }) => row))).toEqual([[1], [1], [0]]);
-    expect(watermark.label).toBe(String(64 + 3 * 219));
-    expect(watermark.x).toBeCloseTo(2 / WRITES_MAX);
-    expect(ticks.map(({ label }) => label)).toEqual(['512']);
-    expect(ticks[0]?.x).toBeCloseTo((1 + (512 - 502) / 219) / WRITES_MAX);
-  });
-
-  test('the watermark continues in the next log, past the writes that the previous log lost', () => {
-    const { store } = stateOf(none, cut, restart('nothing'), full, none);
-    expect(layoutPromises(store, WRITES_MAX).watermark.x).toBeCloseTo(2 / WRITES_MAX);
-    const refused = stateOf(none, cut, restart('nothing'), { do: 'fail-sync' }, full, full).store;
-    expect(layoutPromises(refused, WRITES_MAX).watermark.x).toBeCloseTo(1 / WRITES_MAX);
+  test('each record is in the page cache, on the disk or lost, in whichever log it was written', () => {
+    const records = ({ store }: PromiseState) =>
+      clientWrites(store).map((write) => recordOf(write, store));
+    expect(records(stateOf(none, full, none))).toEqual(['durable', 'durable', 'volatile']);
+    expect(records(stateOf(none, cut, restart('nothing'), full, none))).toEqual([
+      'lost',
+      'durable',
+      'volatile',
+    ]);
+    expect(records(stateOf(none, cut, restart('torn')))).toEqual(['torn']);
+    expect(records(stateOf({ do: 'fail-sync' }, full, full)).at(-1)).toBe('sent');
   });
 
   test('the moments that the page links to match their descriptions', () => {

@@ -47,14 +47,14 @@ describe('the figure of surviving a crash', () => {
       'torn',
     ]);
     expect(said).toBe(
-      'Promised: 3 orders. Recovered: all 3. Order 4 was never confirmed, and it is lost.',
+      '3 of 3 confirmed orders survived, because the store confirms an order only after it is on disk.',
     );
   });
 
   test('acknowledged orders survive a power cut at every event, with 6 seeds', () => {
     const fates = new Set<string>();
     for (let seed = 1; seed <= 6; seed++) {
-      for (let orders = 1; orders <= 5; orders++) {
+      for (let orders = 1; orders <= script.actions.length; orders++) {
         for (let after = 1; after <= 6; after++) {
           const cut = { do: 'cut', after } as const;
           const actions = [...script.actions.slice(0, orders), cut, { do: 'restart' } as const];
@@ -76,7 +76,7 @@ describe('the figure of surviving a crash', () => {
   test('two crashes, and then everything is sold', () => {
     const order = { do: 'order' } as const;
     const again = [{ do: 'cut' }, { do: 'restart' }] as const;
-    const rest = ORDERS.slice(5).map(() => order);
+    const rest = ORDERS.slice(script.actions.length).map(() => order);
     const { state } = play([...script.actions, ...again, ...rest, ...again]);
     expect([state.cuts, sold(state)]).toEqual([2, ORDERS.length]);
     const offered = crashHero.buttons(state).find(({ action }) => action.do === 'order');

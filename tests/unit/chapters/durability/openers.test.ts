@@ -1,0 +1,111 @@
+// Tests the sentences that the suggested press plays in the home page's figure and in the opening
+// figure of each durability chapter.
+
+import { beforeAll, expect, test, vi } from 'vitest';
+import { promise } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
+import { rotation } from '../../../../src/chapters/durability/group-commit/rotation.ts';
+import {
+  groupCommit,
+  LOADS,
+  loadUnder,
+} from '../../../../src/chapters/durability/group-commit/scenario.ts';
+import { flipOf, logBytes } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
+import { crash, rerun } from '../../../../src/chapters/durability/recovery/commands.ts';
+import { crashAnywhere } from '../../../../src/chapters/durability/recovery/scenario.ts';
+import { crashHero } from '../../../../src/chapters/start/home/scenario.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
+import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
+import { disk } from '../../../../src/kit/worlds/disk/scenario.ts';
+
+beforeAll(() => {
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+});
+
+const sentences = (player: AnyPlayer) =>
+  player.stepsAhead().map(({ caption }) => captionText(caption));
+
+test('the home page loses only an unconfirmed order', () => {
+  const player = new Player(crashHero);
+  player.act({ do: 'cut' });
+  expect(sentences(player)).toEqual([
+    'Memory is erased, but the log on disk still holds 3 confirmed orders. Turn it on again.',
+  ]);
+  player.act({ do: 'restart' });
+  expect(sentences(player)).toEqual([
+    'The power is back, but memory is empty. The store has only its log.',
+    'Recovery reads the log and copies each complete record back into memory.',
+    'Only part of order 4 reached the disk. It was never confirmed, so its customer knows to try again.',
+    '3 of 3 confirmed orders survived, because the store confirms an order only after it is on disk.',
+  ]);
+});
+
+test('a file keeps its synced bytes, and some others by chance', () => {
+  const player = new Player(disk);
+  cutAndRestart(player, { do: 'restart', luck: 'any' });
+  expect(sentences(player)).toEqual([
+    'The power cut erased the page cache, and the program had not synced orders C and D.',
+    'Each unsynced sector may be kept, lost or torn. Here the outcome is: torn and lost.',
+    'The file has 904 bytes: the 768 that were synced, and 136 that remain by chance. Only a sync makes data durable.',
+  ]);
+});
+
+test('the sync mode explains why an acknowledged order is lost', () => {
+  const player = new Player(promise);
+  cutAndRestart(player, { do: 'restart', survive: 'nothing' });
+  expect(sentences(player)).toEqual([
+    'The power cut erases the server’s memory. The store had not synced orders 3 and 4.',
+    'Orders 1 and 2 survived. As on the home page, sync full acknowledges a write only once it is on disk.',
+    'Order 4 was lost, but never acknowledged, so the client knows to retry.',
+    'Order 3 was acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.',
+  ]);
+});
+
+test('a flipped bit fails a checksum', () => {
+  const player = new Player(logBytes);
+  player.act(flipOf(player.state, 1, 'payload'));
+  expect(sentences(player)).toEqual([
+    'One bit of record 2 flips on disk, which turns 7 into 6.',
+    'Recovery computes the checksum of record 2, and it doesn’t match the stored one.',
+    'A later record shows that record 2 was durable, so the store refuses to open rather than lose it or return wrong data.',
+  ]);
+});
+
+test('group commit keeps the wait short as the load grows', () => {
+  const player = new Player(groupCommit);
+  player.actInstead(loadUnder({}, {}));
+  expect(sentences(player)).toEqual([
+    'While the disk is busy with a sync, 4 more writes wait in a queue.',
+    'When the disk is free, the store commits 4 writes as a group, with one sync.',
+    'Each sync serves a group of the writes that were waiting for it.',
+    'With group commit, 24 writes needed 7 syncs, and the longest wait was 3.9 ms.',
+  ]);
+  player.actInstead(loadUnder({}, LOADS.at(-1) ?? {}));
+  expect(sentences(player).at(-1)).toBe(
+    'With group commit, 400 writes needed 21 syncs, and the longest wait was 3.9 ms.',
+  );
+});
+
+test('the first write in the rotation figure starts a new log', () => {
+  const player = new Player(rotation);
+  player.act(player.buttons[0]!.action);
+  expect(sentences(player)[0]).toMatch(/^Log 2 is full at \d+ bytes/);
+});
+
+test('recovery keeps a prefix unless the disk lies, and the cut can be undone', () => {
+  const player = new Player(crashAnywhere);
+  const { cursor, run } = player;
+  crash(player);
+  expect(sentences(player)).toEqual([
+    'The power fails. Of 6 writes, the store had acknowledged 5 as durable.',
+    'Recovery reads the disk, and restores writes in order until the log ends or breaks off.',
+    'The store opens with the first 5 of 6 writes, and no gap. It had not acknowledged the rest as durable.',
+  ]);
+  crash(player, { lies: true });
+  expect(sentences(player).at(-1)).toBe(
+    'The guarantee is broken: recovery lost 5 writes that had been acknowledged as durable, because the disk lied about its syncs.',
+  );
+  rerun(player, { lies: false });
+  expect([player.cursor, player.run.hash]).toEqual([cursor, run.hash]);
+});
