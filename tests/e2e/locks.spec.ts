@@ -1,7 +1,7 @@
 // Tests the chapter on locks: causing and resolving a deadlock, and the exercise.
 
 import { expect, test } from '@playwright/test';
-import { press, startExercise, startFigure } from './figure.ts';
+import { press, startExercise, startFigure, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'sql/locks/';
@@ -14,6 +14,7 @@ test('two transfers deadlock, and aborting the victim lets the other continue', 
   const root = await startFigure(page, 'deadlock');
   const caption = root.locator('.figure-caption');
   await press(root.getByRole('button', { name: 'Update Ann' }), hasTouch);
+  await toTheEnd(root);
   await expect(caption).toContainText('Deadlock');
   await expect(root.locator('[data-cycle="true"]')).toHaveCount(4);
   await press(root.getByRole('button', { name: 'Abort the victim' }), hasTouch);
@@ -31,8 +32,10 @@ test('the exercise needs both a lock order and an exclusive read', async ({ page
   await third.getByRole('button', { name: 'Move SELECT Ann up' }).click();
   await third.getByRole('button', { name: 'Move UPDATE Ann up' }).click();
   await check.click();
-  await expect(exercise.locator('.verdict')).toContainText('upgrade', { timeout: 15_000 });
+  await toTheEnd(exercise.locator('[data-figure]'));
+  await expect(exercise.locator('.verdict')).toContainText('upgrade');
   await third.getByRole('button', { name: 'FOR SHARE' }).click();
   await check.click();
+  await toTheEnd(exercise.locator('[data-figure]'));
   await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
 });

@@ -9,7 +9,7 @@ test('a longer list multiplies the queries of the loop, but not of the join', as
   const trouble = watchForTrouble(page);
   await page.goto('sql/joins/');
   const root = await startFigure(page, 'round-trips');
-  await root.getByRole('radio', { name: '100' }).check();
+  await root.getByRole('button', { name: 'List 100 orders' }).click();
   await toTheEnd(root);
   await expect(root.locator('[data-method="loop"]')).toContainText('101 queries');
   await expect(root.locator('[data-method="join"]')).toContainText('1 query');
@@ -25,14 +25,18 @@ test('an index lets both transactions commit', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('sql/conflicts/');
   const root = await startFigure(page, 'own-orders');
-  const ann = root.locator('[data-who="Ann"]');
-  await expect(ann).toContainText('aborted');
-  await root.getByRole('radio', { name: 'on customer_id' }).check();
-  await expect(ann).toContainText('committed');
+  const ann = root.locator('[data-stage][data-part="Ann"]');
+  for (const outcome of ['aborted', 'committed']) {
+    await root.locator('[data-primary]').click();
+    await toTheEnd(root);
+    await expect(ann).toContainText(outcome);
+  }
 
   const exercise = await startExercise(page, 'conflicts/both-commit');
-  const choose = (group: string, name: string) =>
-    exercise.getByRole('radiogroup', { name: group }).getByRole('radio', { name }).check();
+  const choose = async (group: string, name: string) => {
+    await exercise.getByRole('radiogroup', { name: group }).getByRole('radio', { name }).check();
+    await toTheEnd(exercise.locator('[data-figure]'));
+  };
   await choose('First column', 'status');
   await expect(verdictOf(page, 'conflicts/both-commit')).toContainText('order 9');
   await choose('Second column', 'day');
@@ -48,12 +52,13 @@ test('a backfill survives an update and a power cut', { tag: '@phone' }, async (
   await page.goto('sql/migrations/');
   const root = await startFigure(page, 'index-build');
   for (const [name, caption] of [
-    ['Update order #5', 'still holds the old total'],
-    ['Continue building', 'The batch aborts'],
+    ['Update order 5', 'one correct entry: $96'],
+    ['Continue building', 'reads orders 6 to 8'],
     ['Cut the power', 'the position survive'],
     ['Resume', 'continues at the saved position'],
   ] as const) {
     await press(root.getByRole('button', { name }), hasTouch);
+    await toTheEnd(root);
     await expect(root.locator('.figure-caption')).toContainText(caption);
   }
 

@@ -1,7 +1,7 @@
 // Tests the main interaction and the exercise of the chapters on rows, indexes and pagination.
 
 import { expect, type Page, test } from '@playwright/test';
-import { press, startExercise, startFigure, toTheEnd, verdictOf } from './figure.ts';
+import { captionOf, press, startExercise, startFigure, toTheEnd, verdictOf } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 /** Checks that the starting text is wrong, and that replacing parts of it solves the exercise. */
@@ -23,13 +23,16 @@ test('a power cut loses a row together with its index entries', { tag: '@phone' 
   const trouble = watchForTrouble(page);
   await page.goto('sql/rows/');
   const root = await startFigure(page, 'rows');
-  await expect(root.locator('li[data-concept="volatile"]')).toHaveCount(3);
-  await press(root.getByRole('button', { name: 'Cut the power' }), hasTouch);
-  await press(root.getByRole('button', { name: 'Restart' }), hasTouch);
-  await expect(root.locator('li[data-concept="lost"]')).toHaveCount(3);
-  await press(root.getByRole('button', { name: 'Insert an order' }), hasTouch);
-  await toTheEnd(root);
-  await expect(root.locator('li[data-concept="durable"]')).toHaveCount(3);
+  const keys = (concept: string) => root.locator(`[role="row"][data-concept="${concept}"]`);
+  for (const [name, concept] of [
+    ['Crash mid-INSERT', 'volatile'],
+    ['Restart', 'lost'],
+    ['Insert an order', 'durable'],
+  ] as const) {
+    await press(root.getByRole('button', { name }), hasTouch);
+    await toTheEnd(root);
+    await expect(keys(concept)).toHaveCount(3);
+  }
   await solve(page, 'rows/choose-a-key', ['KEY (id)', 'KEY (customer_id, id)']);
   expect(trouble).toEqual([]);
 });
@@ -38,11 +41,17 @@ test('an index is used only if its first column is in the filter', async ({ page
   const trouble = watchForTrouble(page);
   await page.goto('sql/indexes/');
   const root = await startFigure(page, 'indexes');
-  await root.getByRole('radio', { name: 'day', exact: true }).check();
-  await expect(root.locator('.figure-caption')).toContainText('The index is ignored');
   await expect(root.locator('.tally')).toContainText('18 keys read');
-  await root.getByRole('radio', { name: 'day, status' }).check();
-  await expect(root.locator('.tally')).toContainText('6 keys read');
+  for (const [control, tally] of [
+    [root.getByRole('button', { name: 'Add an index' }), '6 keys read'],
+    [root.getByRole('radio', { name: '3,000' }), '6 keys read'],
+    [root.getByRole('button', { name: 'Swap columns' }), '3,000 keys read'],
+  ] as const) {
+    await control.click();
+    await toTheEnd(root);
+    await expect(root.locator('.tally')).toContainText(tally);
+  }
+  await expect(captionOf(root)).toContainText('The index is ignored');
   const edits: [string, string][] = [
     ['(customer_id)', '(customer_id, day)'],
     ['(day)', '(status, day)'],
@@ -55,10 +64,16 @@ test('OFFSET reads more keys for each page, and a cursor does not', async ({ pag
   const trouble = watchForTrouble(page);
   await page.goto('sql/pagination/');
   const root = await startFigure(page, 'pagination');
-  await root.getByRole('button', { name: 'Next page' }).click();
-  await expect(root.locator('[data-method="offset"]')).toContainText('12 keys read');
-  await expect(root.locator('[data-method="cursor"]')).toContainText('page 4');
-  await expect(root.locator('[data-method="cursor"]')).toContainText('3 keys read');
+  const offset = root.locator('[data-method="offset"]');
+  const cursor = root.locator('[data-method="cursor"]');
+  await root.getByRole('button', { name: 'Insert, then next page' }).click();
+  await toTheEnd(root);
+  await expect(offset).toContainText('duplicate');
+  await expect(cursor).not.toContainText('duplicate');
+  await root.getByRole('radio', { name: '3,000' }).check();
+  await toTheEnd(root);
+  await expect(offset.getByText('read 3,000')).toBeVisible();
+  await expect(cursor.getByText('read 3', { exact: true })).toBeVisible();
   await solve(
     page,
     'pagination/next-page',

@@ -2,26 +2,24 @@
 // Exercise: choose the columns of an index with which two transactions both commit.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
+import { playWith, settingsOf } from '../../../kit/play/settings.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import { bare } from '../../../kit/worlds/sql/events.ts';
 import { bothCommit, SOLUTION } from './both-commit.ts';
-import { type RacePlayer, replay, settingsOf } from './replay.ts';
-import { COLUMNS, shipping } from './scenario.ts';
-import { orderOf } from './state.ts';
+import { COLUMNS, type RacePlayer, shipping } from './scenario.ts';
 import Transactions from './Transactions.svelte';
 
 let { label, children }: { label: string; children?: Snippet } = $props();
 
 const NONE = 'none';
-/** Distinguishes the numbers in these columns from the IDs of the orders. */
-const PREFIXES: Readonly<Record<string, string>> = { customer_id: 'customer ', day: 'day ' };
+/** Ann adds an index entry for each of the three orders that she ships. */
+const SLOTS = 15;
 const optionsOf = (columns: readonly string[]) =>
   [NONE, ...columns].map((name) => [name, name] as const);
 
 function choose(player: RacePlayer, first: string, second: string): void {
   const columns =
     first === NONE ? [] : second === NONE || second === first ? [first] : [first, second];
-  replay(player, { columns });
+  playWith(player, { columns });
 }
 </script>
 
@@ -45,41 +43,28 @@ function choose(player: RacePlayer, first: string, second: string): void {
     ],
   }}
   question="Which orders does Ann read?"
-  stageLabel="Keys"
   stageHeight="24rem"
   actions="none"
   {children}
 >
   {#snippet stage(player)}
+    <Transactions {player} columns={['status', 'day']} slots={SLOTS} />
+  {/snippet}
+  {#snippet controls(player)}
     {@const [first = NONE, second = NONE] = settingsOf(player).columns}
-    <div class="settings">
-      <RadioRow
-        label="First column"
-        options={optionsOf(COLUMNS)}
-        value={first}
-        onchoose={(name) => choose(player, name, second)}
-      />
-      {#if first !== NONE}
-        <RadioRow
-          label="Second column"
-          options={optionsOf(COLUMNS.filter((name) => name !== first))}
-          value={second}
-          onchoose={(name) => choose(player, first, name)}
-        />
-      {/if}
-    </div>
-    <Transactions
-      now={player.state}
-      cellLabel={(key) => String(orderOf(key))}
-      groupLabel={({ values }) => `${PREFIXES[first] ?? ''}${bare(values[0])}`}
+    <RadioRow
+      label="First column"
+      options={optionsOf(COLUMNS)}
+      value={first}
+      onchoose={(name) => choose(player, name, second)}
     />
+    {#if first !== NONE}
+      <RadioRow
+        label="Second column"
+        options={optionsOf(COLUMNS.filter((name) => name !== first))}
+        value={second}
+        onchoose={(name) => choose(player, first, name)}
+      />
+    {/if}
   {/snippet}
 </FigureExercise>
-
-<style>
-.settings {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(min(24rem, 100%), 1fr));
-  gap: var(--space-1) var(--space-6);
-}
-</style>

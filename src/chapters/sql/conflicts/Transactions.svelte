@@ -1,137 +1,143 @@
 <script lang="ts">
-// Ann's and Bob's transactions, one above the other, so that his writes line up with her reads.
-import Stamp from '../../../kit/draw/Stamp.svelte';
-import { keysRead, rangesIn, readsIn, type ShownKey } from '../../../kit/worlds/sql/events.ts';
-import KeyStrip from '../../../kit/worlds/sql/KeyStrip.svelte';
+// Ann's and Bob's transactions, and the table that they share. A frame is a range that Ann read.
+import Laptop from '../../../kit/draw/Laptop.svelte';
+import {
+  bare,
+  idOf,
+  keysRead,
+  rangesIn,
+  readsIn,
+  type ShownKey,
+} from '../../../kit/worlds/sql/events.ts';
+import IndexedTable from '../../../kit/worlds/sql/IndexedTable.svelte';
+import { covers, stretchesOf } from '../../../kit/worlds/sql/key-strip.ts';
+import type { Row, RowListData } from '../../../kit/worlds/sql/row-list.ts';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
-import { overlaps, type RaceState, writesTo } from './state.ts';
-import { INDEX, type Who } from './world.ts';
+import { orderRows } from '../../../kit/worlds/sql/shop.ts';
+import type { RacePlayer } from './scenario.ts';
+import { overlaps } from './state.ts';
+import { INDEX, SHOP } from './world.ts';
 
 interface Props {
-  now: RaceState;
-  cellLabel: (key: ShownKey) => string;
-  /** Labels the groups of index entries. */
-  groupLabel?: (key: ShownKey) => string;
+  player: RacePlayer;
+  /** The table's columns to show after the ID. */
+  columns: readonly string[];
+  /** The largest number of keys in the table or the index. */
+  slots: number;
 }
-let { now, cellLabel, groupLabel }: Props = $props();
+let { player, columns, slots }: Props = $props();
 
 const PEOPLE = ['Ann', 'Bob'] as const;
-const STAMPS = { open: 'open', committed: 'right', aborted: 'wrong' } as const;
+const TONES = { open: undefined, committed: 'success', aborted: 'trouble' } as const;
+const STORED_COLUMNS = ['customer', 'status', 'day', 'total'];
+const ORDERS = orderRows(SHOP);
 
+// The first event loads the table, which the drawing needs at every position.
+const now = $derived(player.stateAt(Math.max(player.cursor, 1)));
 const conflicts = $derived(now.Ann.outcome === 'aborted' ? overlaps(now) : []);
+/** An abort discards the transaction's writes. */
+const writes = $derived(
+  PEOPLE.filter((who) => now[who].outcome !== 'aborted').flatMap((who) =>
+    now[who].writes.map((write) => ({ ...write, who })),
+  ),
+);
 
-function stateOf(who: Who, { hex }: ShownKey): 'conflict' | 'written' | undefined {
-  if (who === 'Ann' && conflicts.some(({ key }) => key.hex === hex)) return 'conflict';
-  return now[who].writes.some(({ key }) => key.hex === hex) ? 'written' : undefined;
+function rowOf(key: ShownKey, isRead: boolean, isEntry: boolean): Row {
+  const id = idOf(key);
+  const write = writes.findLast((one) => one.key.hex === key.hex);
+  const stored = write?.stored.length ? write.stored.map(bare) : ORDERS[id - 1]?.slice(1);
+  const values = isEntry
+    ? key.values.map(bare)
+    : [id, ...columns.map((name) => stored?.[STORED_COLUMNS.indexOf(name)] ?? '')];
+  const row = { key: key.hex, id, cells: [...values, write?.who ?? ''], isFollowed: isRead };
+  if (conflicts.some((one) => one.key.hex === key.hex))
+    return { ...row, state: 'conflict', part: 'conflict' };
+  if (write === undefined) return { ...row, state: isRead ? 'read' : undefined };
+  return {
+    ...row,
+    concept: now[write.who].outcome === 'open' ? 'volatile' : 'durable',
+    part: write.who,
+  };
 }
 
-function noteOf(who: Who, index?: string): string {
-  const { reads, writes } = now[who];
-  const written = writesTo(index === undefined ? 'table' : 'index', writes);
-  return `read ${keysRead(readsIn(reads, 'orders', index))}, wrote ${written.length}`;
+function listOf(keys: readonly ShownKey[], names: readonly string[], index?: string): RowListData {
+  const frames = stretchesOf(keys, rangesIn(now.Ann.reads, 'orders', index));
+  const count = keysRead(readsIn(now.Ann.reads, 'orders', index));
+  // An index entry that Ann added does not outlive her abort.
+  const isKept = (key: ShownKey) =>
+    now.Ann.outcome !== 'aborted' ||
+    !index ||
+    !now.Ann.writes.some((write) => write.kind === 'put' && write.key.hex === key.hex);
+  return {
+    name: index ? 'Index' : 'Table orders',
+    note: count > 0 ? `(Ann read ${count})` : undefined,
+    part: index ? 'index' : 'table',
+    columns: [...names, 'writer'],
+    rows: keys.map((key, position) => ({
+      ...rowOf(key, covers(frames, position), index !== undefined),
+      ...(!isKept(key) && { concept: 'lost' as const, state: undefined, isFollowed: false }),
+    })),
+    slots,
+    frames,
+  };
 }
+
+/** Each clause gets a line, unless the transaction has several statements. */
+function textOf(statements: readonly string[]): string {
+  const text = statements.join(';\n');
+  return statements.length > 1 ? text : text.replace(/ (?=SET|WHERE|VALUES)/g, '\n');
+}
+
+const indexed = $derived(now.race.columns.map((name) => name.replace('_id', '')));
 </script>
 
-{#each PEOPLE as who (who)}
-  {@const { reads, outcome } = now[who]}
-  <div class="side" data-who={who} data-part={who}>
-    <div class="name"><b>{who}</b><Stamp verdict={STAMPS[outcome]} word={outcome} /></div>
-    <div class="text"><Statement text={now.race.statements[who].join(';\n')} /></div>
-    <div class="strips">
-      <KeyStrip
-        label="table orders"
-        note={noteOf(who)}
-        keys={now.rows}
-        reads={rangesIn(reads, 'orders')}
-        stateOf={(key) => stateOf(who, key)}
-        {cellLabel}
+<div class="stage" style:--slots={slots}>
+  <div class="people">
+    {#each PEOPLE as who (who)}
+      {@const { outcome, reads, writes } = now[who]}
+      <Laptop
+        name={who}
+        part={who}
+        call="transaction"
+        stage={reads.length + writes.length > 0 ? outcome : 'not started'}
+        tone={TONES[outcome]}
       />
-      {#if now.race.columns.length > 0}
-        <KeyStrip
-          label="index ({now.race.columns.join(', ')})"
-          note={noteOf(who, INDEX)}
-          keys={now.entries}
-          reads={rangesIn(reads, 'orders', INDEX)}
-          stateOf={(key) => stateOf(who, key)}
-          {cellLabel}
-          {groupLabel}
-        />
-      {/if}
-    </div>
+      <Statement text={textOf(now.race.statements[who])} />
+    {/each}
   </div>
-{/each}
-<p class="key" aria-hidden="true">
-  <span class="read">read</span>
-  <span class="written">written</span>
-  <span class="conflict">read by Ann, written by Bob</span>
-</p>
+  <IndexedTable
+    table={listOf(now.rows, ['id', ...columns])}
+    indexes={[indexed.length > 0 ? listOf(now.entries, [...indexed, 'id'], INDEX) : undefined]}
+    --absent-width="24"
+  />
+</div>
 
 <style>
-.side {
+.stage,
+.people {
+  --list-height: calc(var(--slots) * 1.0625rem);
   display: grid;
-  grid-template-columns: 5.5rem minmax(0, 1fr);
-  gap: var(--space-1) 0;
-  align-items: center;
-  margin-block-start: var(--space-3);
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--space-2);
 }
 
-.name {
-  display: grid;
-  justify-items: start;
-  line-height: 1.3;
-}
-
-.name :global(.stamp) {
-  margin: 0;
-  padding-inline: var(--space-1);
-  font-size: var(--text-min);
-}
-
-.strips {
-  display: grid;
-  grid-column: 1 / -1;
-  gap: var(--space-1) var(--space-6);
-}
-
-.key {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-1) var(--space-2);
-  margin: var(--space-3) 0 0;
-  font-size: var(--text-min);
-}
-
-.key span {
-  padding-inline: var(--space-2);
-}
-
-.read {
-  background: var(--accent-wash);
-  outline: 2px solid var(--c-current);
-  outline-offset: -1px;
-}
-
-.written {
-  background: var(--c-durable);
-  border-radius: 0.6rem 0.6rem 0 0;
-  color: var(--on-solid);
-}
-
-.conflict {
-  background: var(--wrong);
-  border-radius: 0.6rem;
-  color: var(--on-solid);
+.people {
+  grid-template-columns: 5.25rem minmax(0, 1fr);
+  grid-auto-rows: minmax(3.875rem, auto);
+  align-content: center;
 }
 
 @container figure (width >= 50rem) {
-  .side {
-    row-gap: var(--space-2);
-    margin-block: var(--space-6);
+  .stage {
+    --list-height: calc(var(--slots) * 1.5rem);
+    grid-template-columns: minmax(0, 4fr) minmax(0, 5fr);
+    gap: var(--space-6);
   }
 
-  .strips {
-    grid-auto-columns: minmax(0, 1fr);
-    grid-auto-flow: column;
+  .people {
+    grid-template-columns: 6.5rem minmax(0, 1fr);
+    grid-auto-rows: minmax(5.5rem, auto);
+    row-gap: var(--space-8);
   }
 }
 </style>

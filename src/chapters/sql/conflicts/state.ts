@@ -1,7 +1,13 @@
 // The state of the conflict figures: what each transaction has read and written, and how it ended.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { ReadEvent, ShownKey, ShownWrite } from '../../../kit/worlds/sql/events.ts';
+import { listText } from '../../../kit/ui/format.ts';
+import {
+  idOf,
+  type ReadEvent,
+  type ShownKey,
+  type ShownWrite,
+} from '../../../kit/worlds/sql/events.ts';
 import type { Race, RaceEvent, Who } from './world.ts';
 
 export interface Side {
@@ -40,12 +46,10 @@ export function projectRace(state: RaceState, { event }: Recorded<RaceEvent>): R
       };
     case 'race.commit':
       return { ...state, [who]: { ...side, outcome: event.conflict ? 'aborted' : 'committed' } };
-    default:
-      return state;
   }
 }
 
-export function writesTo(kind: 'table' | 'index', writes: readonly ShownWrite[]): ShownWrite[] {
+function writesTo(kind: 'table' | 'index', writes: readonly ShownWrite[]): ShownWrite[] {
   return writes.filter(({ source }) => source.kind === kind);
 }
 
@@ -57,16 +61,10 @@ export function overlaps({ Ann, Bob }: RaceState): ShownWrite[] {
   );
 }
 
-/** Returns the ID of the order that a row or an index entry belongs to. */
-export function orderOf(key: ShownKey): number {
-  return Number(key.values.at(-1));
-}
-
 /** Names the orders that the writes change, as in "orders 2, 5 and 9". */
 export function ordersText(writes: readonly ShownWrite[]): string {
-  const ids = [...new Set(writes.map(({ key }) => orderOf(key)))].sort((a, b) => a - b);
-  const last = ids.pop();
-  return ids.length === 0 ? `order ${last}` : `orders ${ids.join(', ')} and ${last}`;
+  const ids = [...new Set(writes.map(({ key }) => idOf(key)))].sort((a, b) => a - b);
+  return `${ids.length > 1 ? 'orders' : 'order'} ${listText(ids)}`;
 }
 
 function withKeys(keys: readonly ShownKey[], writes: readonly ShownWrite[]): ShownKey[] {

@@ -4,7 +4,12 @@
 //     Bob                     BEGIN  statements  COMMIT
 
 import { Committer, hex, type Store } from '../../../kit/engine.ts';
-import type { ShownKey, SqlEvent } from '../../../kit/worlds/sql/events.ts';
+import {
+  isData,
+  type ReadEvent,
+  type ShownKey,
+  type SqlEvent,
+} from '../../../kit/worlds/sql/events.ts';
 import {
   openDatabase,
   RecordedConnection,
@@ -30,7 +35,8 @@ export type RaceEvent =
       readonly rows: readonly ShownKey[];
       readonly entries: readonly ShownKey[];
     }
-  | SqlEvent
+  | ReadEvent
+  | Extract<SqlEvent, { type: 'sql.write' }>
   /** `conflict` is the key, in hexadecimal, that aborted the transaction. */
   | { readonly type: 'race.commit'; readonly who: Who; readonly conflict?: string };
 
@@ -60,8 +66,9 @@ function begin(
     if (event.type === 'transaction.conflict')
       trace({ type: 'race.commit', who, conflict: hex(event.key) });
   });
+  // The figure shows only the reads and writes of rows and index entries.
   const traceShown = (event: SqlEvent) => {
-    if (isShown(event)) trace(event);
+    if (event.type === 'sql.write' || (event.type === 'sql.read' && isData(event))) trace(event);
   };
   const connection = new RecordedConnection(store, traceShown, who, committer);
   connection.run('BEGIN');
@@ -70,10 +77,4 @@ function begin(
     if (outcome.type === 'sql.error') throw new Error(outcome.message);
   }
   return () => void connection.run('COMMIT');
-}
-
-/** The figure shows only the reads and writes of rows and index entries. */
-function isShown(event: SqlEvent): boolean {
-  if (event.type !== 'sql.read') return event.type === 'sql.write';
-  return event.source.kind === 'table' || event.source.kind === 'index';
 }

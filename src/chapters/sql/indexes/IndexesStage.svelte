@@ -1,186 +1,128 @@
 <script lang="ts">
 // The stage of the indexes figure: a query, its plan, and the keys of the index and of the table.
-import { scriptOf } from '../../../kit/play/history.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import {
-  bare,
-  keysRead,
-  rangesIn,
-  readsIn,
-  type ShownKey,
-} from '../../../kit/worlds/sql/events.ts';
-import KeyStrip from '../../../kit/worlds/sql/KeyStrip.svelte';
+import { grouped } from '../../../kit/ui/format.ts';
+import { bare, idOf, keysRead, rangesIn } from '../../../kit/worlds/sql/events.ts';
+import IndexedTable from '../../../kit/worlds/sql/IndexedTable.svelte';
+import { covers, stretchesOf } from '../../../kit/worlds/sql/key-strip.ts';
 import PlanTree from '../../../kit/worlds/sql/PlanTree.svelte';
+import type { Row, RowListData } from '../../../kit/worlds/sql/row-list.ts';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
-import type { IndexesScenario } from './scenario.ts';
-import { CONDITIONS, INDEXES, indexName, type QueryAction, queryText } from './world.ts';
+import { orderRows } from '../../../kit/worlds/sql/shop.ts';
+import type { IndexesState } from './scenario.ts';
+import { CONDITIONS, indexName, queryText, SMALL } from './world.ts';
 
-let { player }: { player: PlayerOf<IndexesScenario> } = $props();
+let { now }: { now: IndexesState } = $props();
 
-const { query, plan, rows, entries, reads, returned } = $derived(player.state);
-const isDayFirst = $derived(query.index === 'day, status');
+const ORDERS = orderRows(SMALL);
 
-const WHERE_OPTIONS = (Object.keys(CONDITIONS) as QueryAction['where'][]).map(
-  (name) => [name, name] as const,
-);
-const INDEX_OPTIONS = INDEXES.map((columns) => [columns, columns] as const);
+const { query, plan, reads, returned } = $derived(now);
+const rowFrames = $derived(stretchesOf(now.rows, rangesIn(reads, 'orders')));
+const entryFrames = $derived(stretchesOf(now.entries, rangesIn(reads, 'orders', indexName(query))));
 
-function rerun(changed: Partial<QueryAction>): void {
-  const action = { ...query, ...changed };
-  const history = { ...scriptOf(player.scenario), actions: [action] };
-  player.replace(history, player.scenario.label(action), Number.POSITIVE_INFINITY);
+function stateOf(id: number, isRead: boolean): Row['state'] {
+  if (!isRead) return undefined;
+  return returned?.includes(String(id)) ? 'match' : 'read';
 }
 
-function note(index?: string): string {
-  const count = keysRead(readsIn(reads, 'orders', index));
-  return count === 0 ? 'not read' : `${plural(count, 'key')} read`;
-}
+const table: RowListData = $derived({
+  name: 'Table orders',
+  part: 'table',
+  columns: ['id', 'status', 'day', 'total'],
+  slots: SMALL.orders,
+  frames: rowFrames,
+  rows: now.rows.map((key, position) => ({
+    key: key.hex,
+    id: idOf(key),
+    cells: ORDERS[position]?.toSpliced(1, 1) ?? [],
+    state: stateOf(idOf(key), covers(rowFrames, position)),
+  })),
+});
 
-/** Both a row's key and an index entry end with the order's ID. */
-function stateOf({ values }: ShownKey): 'match' | undefined {
-  return returned?.includes(values.at(-1) ?? '') ? 'match' : undefined;
-}
+const index: RowListData = $derived({
+  name: 'Index',
+  note: `(${query.index})`,
+  part: 'index',
+  columns: [...query.index.split(', '), 'id'],
+  slots: SMALL.orders,
+  frames: entryFrames,
+  rows: now.entries.map((key, position) => {
+    const [id, isRead] = [idOf(key), covers(entryFrames, position)];
+    const isFollowed = isRead && covers(rowFrames, id - 1);
+    return {
+      key: key.hex,
+      id,
+      cells: key.values.map(bare),
+      state: stateOf(id, isRead),
+      isFollowed,
+    };
+  }),
+});
 </script>
 
 <div class="stage">
-  <div class="controls">
-    <RadioRow
-      label="WHERE"
-      options={WHERE_OPTIONS}
-      value={query.where}
-      onchoose={(where) => rerun({ where })}
-    />
-    <RadioRow
-      label="Index"
-      options={INDEX_OPTIONS}
-      value={query.index}
-      onchoose={(index) => rerun({ index })}
-    />
-  </div>
-  <div class="query">
-    <Statement
-      text={queryText(query).replace(' WHERE', '\nWHERE')}
-      highlight={CONDITIONS[query.where]}
-    />
-    <div class="plan">
-      <span>Plan</span>{#if plan}<PlanTree {plan} />{/if}
-    </div>
-  </div>
-  <div class="index">
-    {#if query.index === 'none'}
-      <p class="none">No index</p>
-    {:else}
-      <KeyStrip
-        label="Index, sorted by {query.index.replace(', ', ', then ')}"
-        note={note(indexName(query))}
-        keys={entries}
-        reads={rangesIn(reads, 'orders', indexName(query))}
-        {stateOf}
-        cellLabel={({ values }) => bare(values[1]).charAt(0)}
-        groupLabel={({ values }) => (isDayFirst ? `day ${values[0]}` : bare(values[0]))}
-      />
-    {/if}
-  </div>
-  <KeyStrip
-    label="Table, sorted by id"
-    note={note()}
-    keys={rows}
-    reads={rangesIn(reads, 'orders')}
-    {stateOf}
-    cellLabel={({ values }) => values[0] ?? ''}
+  <Statement
+    text={queryText(query).replace(' WHERE', '\nWHERE')}
+    highlight={CONDITIONS[query.where]}
   />
-  <p class="tally">
-    <span class="read"><b>{keysRead(reads)}</b> keys read</span>
-    <span class="matching"><b>{returned?.length ?? 0}</b> matching rows</span>
-  </p>
+  <div class="keys">
+    <IndexedTable {table} indexes={[query.index === 'none' ? undefined : index]} />
+  </div>
+  <div class="cost ui-spread">
+    <p class="tally" data-part="tally">
+      <span><b>{grouped(keysRead(reads))}</b> keys read</span>
+      <span><b class="ui-good">{grouped(now.rowCount)}</b> rows returned</span>
+    </p>
+    {#if plan}<PlanTree {plan} />{/if}
+  </div>
 </div>
 
 <style>
 .stage {
+  --list-height: 18rem;
   display: grid;
   grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-4);
-}
-
-.controls,
-.query {
-  display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--space-1) var(--space-6);
-  align-items: center;
-}
-
-.plan {
-  display: grid;
-  grid-template-columns: auto minmax(0, 1fr);
   gap: var(--space-2);
-  align-items: baseline;
-}
-
-.plan > span {
-  color: var(--ink-soft);
-  font-size: var(--text-label);
-}
-
-.index {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  min-height: 4.9rem;
-}
-
-.none {
-  display: grid;
-  place-content: center;
-  margin: 0;
-  border: var(--stroke) dotted var(--line-strong);
-  color: var(--ink-soft);
 }
 
 .tally {
-  display: flex;
-  gap: var(--space-6);
-  justify-content: center;
-  margin: 0;
-  line-height: 1.3;
+  display: grid;
+  padding-inline: var(--space-2);
+  line-height: 1.25;
 }
 
-.tally span::before {
-  display: inline-block;
-  box-sizing: border-box;
-  width: 0.85em;
-  height: 0.85em;
-  margin-inline-end: 0.4em;
-  content: '';
-  vertical-align: -0.08em;
+.tally b:not(.ui-good) {
+  color: var(--accent);
 }
 
-.read::before {
-  background: var(--accent-wash);
-  border: 2px solid var(--c-current);
+@container figure (width < 44rem) {
+  .cost {
+    height: 2.5rem;
+  }
+
+  .cost :global(.detail) {
+    display: none;
+  }
 }
 
-.matching::before {
-  background: var(--right);
-}
-
-@container figure (width < 40rem) {
+@container figure (width >= 44rem) {
   .stage {
-    gap: var(--space-2);
+    --list-height: 21.375rem;
+    grid-template: auto 1fr / minmax(0, 2fr) minmax(0, 3fr);
+    gap: var(--space-6);
   }
 
-  .controls,
-  .query {
-    grid-template-columns: minmax(0, 1fr);
+  .keys {
+    grid-area: 1 / 2 / 3;
   }
 
-  .plan {
-    min-height: 4.6rem;
+  .cost {
+    display: grid;
+    gap: var(--space-6);
+    align-content: start;
   }
 
-  .index {
-    min-height: 4.3rem;
+  .tally b {
+    font-size: var(--text-h1);
   }
 }
 </style>

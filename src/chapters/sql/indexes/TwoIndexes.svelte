@@ -22,15 +22,15 @@ let attempt: IndexAttempt | undefined = $state.raw();
 
 <Exercise {...exercise} {label} {hints} {children} check={(made: IndexAttempt) => made}>
   {#snippet arena(judge, changed)}
-    <ol>
+    <ol class="ui-stack">
       {#each QUERIES as query, position (query)}
         {@const cost = attempt?.costs?.[position]}
         <li>
           <Statement who={String(position + 1)} text={query} />
           {#if cost}
-            <div class="cost">
+            <div class="cost ui-spread">
               <PlanTree plan={cost.plan} />
-              <b class:served={cost.isServed}>
+              <b class={cost.isServed ? 'ui-good' : 'ui-bad'}>
                 {cost.isServed ? '✓' : '✗'}
                 {cost.keyCount} keys for {plural(cost.rowCount, 'row')}
               </b>
@@ -58,29 +58,13 @@ let attempt: IndexAttempt | undefined = $state.raw();
 
 <style>
 ol {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-2);
   margin: 0 0 var(--space-3);
   padding: 0;
   list-style: none;
 }
 
 .cost {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-4);
-  justify-content: space-between;
   padding: var(--space-1) var(--space-3);
-}
-
-b {
-  color: var(--wrong);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-}
-
-.served {
-  color: var(--right);
+  font: var(--text-ui) var(--font-ui);
 }
 </style>

@@ -1,4 +1,4 @@
-// Runs one query of the indexes figure on a new copy of a small shop.
+// Runs one query of the indexes figure on a new copy of the shop.
 
 import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
 import type { ReadEvent, ResultEvent, ShownKey } from '../../../kit/worlds/sql/events.ts';
@@ -17,12 +17,18 @@ export const CONDITIONS = {
   'lower(status)': "lower(status) = 'new'",
 } as const;
 
-export const INDEXES = ['none', 'status, day', 'day, status'] as const;
+export const INDEXES = ['none', 'day, status', 'status, day'] as const;
+
+/** Small enough that a phone can show every key. */
+export const SMALL = { customers: 4, orders: 18 };
+export const LARGE_SIZES = [300, 3000];
 
 export interface QueryAction {
   readonly do: 'query';
   readonly where: keyof typeof CONDITIONS;
   readonly index: (typeof INDEXES)[number];
+  /** The number of orders, if it is one of `LARGE_SIZES`. */
+  readonly orders?: number;
 }
 
 export interface PlanEvent {
@@ -34,9 +40,6 @@ export interface PlanEvent {
 }
 
 export type IndexesEvent = PlanEvent | ReadEvent | ResultEvent;
-
-/** Small enough that a phone can show every key. */
-const SIZE = { customers: 4, orders: 18 };
 
 export function queryText({ where }: QueryAction): string {
   return `SELECT * FROM orders WHERE ${CONDITIONS[where]}`;
@@ -50,7 +53,9 @@ export function indexName({ index }: QueryAction): string {
 export function runQuery(query: QueryAction, trace: (event: IndexesEvent) => void): void {
   const name = indexName(query);
   const indexes = query.index === 'none' ? [] : [`CREATE INDEX ${name} ON orders (${query.index})`];
-  const store = openDatabase(shopStatements(SIZE, indexes));
+  const store = openDatabase(
+    shopStatements({ ...SMALL, orders: query.orders ?? SMALL.orders }, indexes),
+  );
   trace({
     type: 'shop.plan',
     query,

@@ -7,85 +7,71 @@ await prepare(roundTrips);
 
 <script lang="ts">
 // Figure: the round trips of a loop, a batch and a join, on one time axis.
-import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import { plural } from '../../../kit/ui/format.ts';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
+import { msText } from '../../../kit/worlds/time.ts';
 import { METHOD_NAMES, METHODS } from './methods.ts';
-import { elapsedMs, list, ORDER_COUNTS } from './scenario.ts';
+import { elapsedMs, fetchedText, list, ORDER_COUNTS } from './scenario.ts';
 import TripLane from './TripLane.svelte';
 
 const player = new Player(roundTrips);
 const now = $derived(player.state);
-
-function choose(orders: number): void {
-  const action = list(orders);
-  player.replace({ ...scriptOf(roundTrips), actions: [action] }, roundTrips.label(action), 1);
-  player.play();
-}
+const choose = (orders: number) => player.actInstead([list(orders)]);
 </script>
 
 <Figure
-  scenario={roundTrips}
   {player}
   question="How long does a list of orders take?"
-  stageLabel="Network"
-  stageHeight="27rem"
-  actions="none"
+  actions={() => [{ label: 'List 100 orders', action: () => choose(100) }]}
   source={false}
 >
   {#snippet stage()}
+    <div class="ui-stack">
+      {#each METHOD_NAMES as name (name)}
+        {@const { trips } = now.lanes[name]}
+        <div data-method={name} data-part={name}>
+          <p class="ui-spread">
+            <span>
+              <b>{METHODS[name].label}</b>
+              {plural(trips.at(-1)?.query ?? 0, 'query', 'queries')}
+            </span>
+            <b data-part="{name}-total">
+              {plural(trips.length, 'round trip')}, {elapsedMs(trips)} ms
+            </b>
+          </p>
+          <Statement text={METHODS[name].outline} />
+          <TripLane {trips} spanTicks={now.spanTicks} tone={name === 'loop' ? 'slow' : 'fast'} />
+          <p class="fetched ui-note">{fetchedText(trips)}</p>
+        </div>
+      {/each}
+    </div>
+    <p class="axis ui-spread ui-note">
+      <span>0</span><span>time →</span><span>{msText(now.spanTicks)}</span>
+    </p>
+  {/snippet}
+  {#snippet controls()}
     <RadioRow
-      label="Orders to list"
+      label="Orders"
       options={ORDER_COUNTS.map((count) => [count, String(count)] as const)}
       value={player.run.history.actions[0]?.orders}
       onchoose={choose}
     />
-    {#each METHOD_NAMES as name (name)}
-      {@const { trips, keyCount } = now.lanes[name]}
-      <div class="method" data-method={name}>
-        <p>
-          <span>
-            <b>{METHODS[name].label}</b>
-            {plural(trips.at(-1)?.query ?? 0, 'query', 'queries')}
-          </span>
-          <span class:done={keyCount !== undefined}>
-            {plural(trips.length, 'round trip')}, {elapsedMs(trips)} ms
-          </span>
-        </p>
-        <Statement text={METHODS[name].outline} />
-        <TripLane {trips} spanTicks={now.spanTicks} tone={name === 'loop' ? 'slow' : 'fast'} />
-      </div>
-    {/each}
-    <p class="axis">
-      <span>0</span><span>time →</span><span>{Math.round(now.spanTicks / TICKS_PER_MS)} ms</span>
-    </p>
   {/snippet}
 </Figure>
 
 <style>
-.method {
-  margin-block-start: var(--space-2);
-}
-
-p {
-  display: flex;
-  gap: var(--space-2);
-  justify-content: space-between;
-  margin: 0;
-  font-variant-numeric: tabular-nums;
-}
-
-.done {
-  font-weight: 600;
+.fetched {
+  margin-block-start: -6px;
+  font-size: var(--text-min);
+  text-align: end;
+  white-space: nowrap;
 }
 
 .axis {
   margin-inline-start: 2.75rem;
-  color: var(--ink-soft);
-  font-size: var(--text-min);
+  border-block-start: 1px solid var(--line-strong);
 }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Mark: round trips over time. Each V is a request down to the cluster and its response back up.
+// Round trips over time. Each V is a request down to the cluster and its response back up.
 import type { RoundTrip } from './shop-cluster.ts';
 
 /** With more round trips than this, a line of the usual weight would fill the lane. */
@@ -33,7 +33,7 @@ const isDense = $derived(spanTicks > BOLD_TRIPS_MAX * (trips[0]?.endTicks ?? 0))
 <style>
 .lane {
   display: grid;
-  grid-template: 3.25rem / 2.75rem minmax(0, 1fr);
+  grid-template: clamp(2.75rem, 7cqw, 3.75rem) / 2.75rem minmax(0, 1fr);
 }
 
 .rails {
@@ -70,11 +70,5 @@ polyline[data-tone='slow'] {
 
 .dense {
   stroke-width: 0.6px;
-}
-
-@container figure (width >= 40rem) {
-  .lane {
-    grid-template-rows: 4rem;
-  }
 }
 </style>

@@ -2,9 +2,11 @@
 // run one after another on one cluster, and are shown from a common starting time.
 
 import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { listText, plural } from '../../../kit/ui/format.ts';
 import { METHOD_NAMES, METHODS, type MethodName } from './methods.ts';
 import { type RoundTrip, ShopCluster } from './shop-cluster.ts';
 
@@ -64,25 +66,32 @@ export const roundTrips: Scenario<ListWorld, ListAction, ListState, ListEvent> =
   initial: INITIAL,
   project,
   opening: ['A page lists the latest orders, each with the name of its customer.'],
+  narrate,
   caption,
   mark: ({ event }) =>
     event.type === 'list.end' ? { kind: 'sync', label: `the ${event.method} finishes` } : undefined,
   label: ({ orders }) => plural(orders, 'order'),
-  // The control is on the stage, because it replaces the whole run.
+  // The figure supplies the controls, because they replace the whole run.
   buttons: () => [],
-  parse(given) {
-    const { do: verb, orders } = (given ?? {}) as Record<string, unknown>;
-    const count = ORDER_COUNTS.find((one) => one === orders);
-    return verb === 'list' && count !== undefined ? list(count) : undefined;
-  },
+  parse: actionParser<ListAction>({ list: { orders: oneOf(ORDER_COUNTS) } }),
   posed: ({ orders }) => [
-    `All three return the same ${orders} rows, but the loop waits for the network after every order. What happens with 100 orders?`,
+    `All three return the same ${orders} rows, but the loop waits for the network after every order. List 100 orders, and compare.`,
   ],
 };
 
 /** Returns the time at which the last round trip ended, in whole milliseconds. */
 export function elapsedMs(trips: readonly RoundTrip[]): number {
   return Math.round((trips.at(-1)?.endTicks ?? 0) / TICKS_PER_MS);
+}
+
+/** Returns what the round trips fetched: "1 version, 2 table definitions and 2 sets of rows". */
+export function fetchedText(trips: readonly RoundTrip[]): string {
+  const count = (reads: RoundTrip['reads']) => trips.filter((trip) => trip.reads === reads).length;
+  return listText([
+    plural(count('version'), 'version'),
+    plural(count('schema'), 'table definition'),
+    plural(count('rows'), 'set of rows', 'sets of rows'),
+  ]);
 }
 
 function* compare({ seed, trace, stamp }: Context<ListEvent>, { orders }: ListAction) {
@@ -115,6 +124,34 @@ function project(state: ListState, { event }: Recorded<ListEvent>): ListState {
       ? { ...lane, trips: [...lane.trips, event.trip] }
       : { ...lane, keyCount: event.keyCount };
   return { ...state, lanes: { ...state.lanes, [event.method]: changed } };
+}
+
+function narrate(passage: Passage<ListAction, ListState, ListEvent>): StepDrafts {
+  const { orders, lanes } = passage.after;
+  const { loop, batch, join } = lanes;
+  const endOf = (method: MethodName) =>
+    passage.find('list.end', ({ event }) => event.method === method)?.index ?? -1;
+  return [
+    {
+      caption: `The join is 1 query, but needs ${join.trips.length} round trips, which fetch ${fetchedText(join.trips)}.`,
+      at: endOf('join') + 1,
+      focus: 'join',
+    },
+    {
+      caption: `The batch asks for all of the customers at once, and needs ${batch.trips.length} round trips.`,
+      at: Math.max(endOf('join'), endOf('batch')) + 1,
+      focus: 'batch',
+    },
+    {
+      caption: 'The loop sends another query for each order, and waits for the network every time.',
+      until: passage.end,
+      focus: 'loop',
+    },
+    {
+      caption: `For the same ${plural(orders, 'order')}, the loop waits for ${loop.trips.length} round trips (${elapsedMs(loop.trips)} ms), and the join for ${join.trips.length} (${elapsedMs(join.trips)} ms).`,
+      focus: ['loop-total', 'join-total'],
+    },
+  ];
 }
 
 const RECEIVED: Readonly<Record<RoundTrip['reads'], string>> = {

@@ -1,5 +1,6 @@
 <script lang="ts">
 // Figure: two transfers that lock the same rows, and their wait-for graph.
+import type { LockProgress } from '../../../kit/engine.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import { RING_OF_TWO } from './graph.ts';
@@ -13,6 +14,15 @@ const ORDERS: readonly (readonly [LockOrder, string])[] = [
   ['opposite', 'Payer first'],
   ['same', 'Ann first'],
 ];
+
+/** Suggests the transaction that is furthest behind, which interleaves the two. A retry is last. */
+function suggestedIn({ deadlock, progress }: TransferState): number | undefined {
+  const rank = ({ status, done }: LockProgress) => (status === 'aborted' ? Infinity : done);
+  const [next] = progress
+    .filter(({ status }) => status !== 'waiting' && status !== 'committed')
+    .sort((a, b) => rank(a) - rank(b));
+  return deadlock?.victim ?? (next && progress.indexOf(next));
+}
 
 function buttonLabel(state: TransferState, transaction: number): string {
   const { status, done } = state.progress[transaction]!;
@@ -29,7 +39,6 @@ function buttonLabel(state: TransferState, transaction: number): string {
 <Figure
   scenario={deadlock}
   question="Can both transfers finish?"
-  stageLabel="Locks"
   stageHeight="18rem"
   actions="none"
   source={false}
@@ -41,7 +50,9 @@ function buttonLabel(state: TransferState, transaction: number): string {
         {@const isStopped = player.buttons[transaction]?.unavailable !== undefined}
         <TransactionCard view={player.state} {transaction} {title}>
           <button
+            class="action"
             type="button"
+            data-primary={transaction === suggestedIn(player.state) ? '' : undefined}
             aria-disabled={isStopped}
             onclick={() => isStopped || player.act(step(transaction))}
           >
@@ -49,15 +60,15 @@ function buttonLabel(state: TransferState, transaction: number): string {
           </button>
         </TransactionCard>
       {/each}
-      <div class="order">
-        <RadioRow
-          label="Lock order"
-          options={ORDERS}
-          value={player.state.order}
-          onchoose={(order) => player.act({ do: 'begin', order })}
-        />
-      </div>
     </div>
+  {/snippet}
+  {#snippet controls(player)}
+    <RadioRow
+      label="Lock order"
+      options={ORDERS}
+      value={player.state.order}
+      onchoose={(order) => player.act({ do: 'begin', order })}
+    />
   {/snippet}
 </Figure>
 
@@ -69,20 +80,13 @@ function buttonLabel(state: TransferState, transaction: number): string {
   align-items: center;
 }
 
-.graph,
-.order {
+.graph {
   grid-column: 1 / -1;
 }
 
 button {
-  min-height: var(--target);
+  justify-content: center;
   padding: 0;
-  background: var(--accent);
-  border: var(--stroke) solid transparent;
-  border-radius: var(--radius);
-  font: 600 var(--text-ui) var(--font-ui);
-  color: var(--on-solid);
-  cursor: pointer;
 }
 
 button[aria-disabled='true'] {
@@ -99,14 +103,8 @@ button[aria-disabled='true'] {
     gap: var(--space-4);
   }
 
-  .graph,
-  .order {
+  .graph {
     grid-column: 2;
-  }
-
-  .order {
-    width: 20rem;
-    justify-self: center;
   }
 }
 </style>

@@ -30,22 +30,26 @@ const HINTS = [
       'Read Ann’s row FOR UPDATE, so that no lock is upgraded, and make T3 lock Ann’s row before Cy’s.',
   }}
   question="Can these transfers deadlock?"
-  stageLabel="Locks"
   stageHeight="22rem"
   {children}
 >
   {#snippet stage(player)}
-    <div class="stage">
-      <div class="cards">
+    <div class="stage ui-stack">
+      <div class="cards ui-stack">
         {#each TITLES as title, transaction (title)}
           <TransactionCard view={player.state} {transaction} {title}>
             {#snippet tools({ verb, row, mode }, position)}
               {#if verb === 'SELECT'}
-                <button type="button" onclick={() => player.act(switchMode(transaction))}>
+                <button
+                  class="action"
+                  type="button"
+                  onclick={() => player.act(switchMode(transaction))}
+                >
                   {mode === 'shared' ? 'FOR SHARE' : 'FOR UPDATE'}
                 </button>
               {/if}
               <button
+                class="action"
                 type="button"
                 aria-label="Move {verb} {row} {position === 0 ? 'down' : 'up'}"
                 onclick={() => player.act(swap(transaction, Math.max(position - 1, 0)))}
@@ -62,30 +66,16 @@ const HINTS = [
 </FigureExercise>
 
 <style>
-.stage,
-.cards {
-  display: grid;
-  gap: var(--space-2);
-}
-
 .stage {
   align-items: center;
 }
 
 button {
+  justify-content: center;
   min-width: var(--target);
-  min-height: var(--target);
   padding: 0 var(--space-1);
-  background: var(--surface);
   border: 1px solid var(--line-strong);
-  border-radius: var(--radius);
   font: inherit;
-  color: var(--ink);
-  cursor: pointer;
-}
-
-button:hover {
-  border-color: var(--ink);
 }
 
 @container figure (width >= 44rem) {

@@ -29,8 +29,13 @@ function stateOf(position: number): keyof typeof SIGNS {
   <span class="text">{text}<span class="sr-only">: {stateOf(position)}</span></span>
 {/snippet}
 
-<div class="card" role="group" aria-label={nameOf(transaction)}>
-  <div class="title"><b>{nameOf(transaction)}</b> {title}</div>
+<div
+  class="card ui-stack"
+  data-part={nameOf(transaction)}
+  role="group"
+  aria-label={nameOf(transaction)}
+>
+  <p><b>{nameOf(transaction)}</b> {title}</p>
   <ol>
     {#each statements as statement, position (statement.verb + statement.row)}
       <li data-state={stateOf(position)}>
@@ -45,22 +50,10 @@ function stateOf(position: number): keyof typeof SIGNS {
 
 <style>
 .card {
-  display: grid;
-  gap: var(--space-1);
-  align-content: start;
+  --gap: var(--space-1);
   padding: var(--space-2);
   border: 1px solid var(--line-strong);
   border-radius: var(--radius);
-}
-
-.title {
-  line-height: var(--leading-tight);
-}
-
-ol {
-  margin: 0;
-  padding: 0;
-  list-style: none;
 }
 
 li {

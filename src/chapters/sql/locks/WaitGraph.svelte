@@ -18,6 +18,7 @@ let { view, ring }: { view: LockView; ring: Ring } = $props();
   {#each Object.entries(ring.rows) as [row, [x, y]] (row)}
     <g
       class="row"
+      data-part={row}
       data-locked={view.held.some((lock) => lock.row === row)}
       transform="translate({x} {y})"
     >
@@ -43,8 +44,7 @@ let { view, ring }: { view: LockView; ring: Ring } = $props();
 </svg>
 
 <style>
-svg {
-  display: block;
+svg[role] {
   width: 100%;
   max-width: 27rem;
   margin-inline: auto;

@@ -11,6 +11,7 @@ import {
 } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark } from '../../../kit/play/scenario.ts';
+import type { StepDraft } from '../../../kit/play/steps.ts';
 
 export interface RowStatement {
   readonly verb: 'SELECT' | 'UPDATE';
@@ -75,7 +76,8 @@ export function stepCaption({ transaction, step, view }: StepEvent): Caption {
           : `${name} locks ${step.lock.row}’s row exclusively, and keeps the lock until it commits or aborts.`,
       ];
     case 'waiting':
-      if (view.deadlock === undefined) return [waitText(step.lock, view)];
+      if (view.deadlock === undefined)
+        return [waitText(step.lock, view), ' There is no cycle, so this is not a deadlock.'];
       return [
         { concept: 'corrupt', text: 'Deadlock' },
         `: ${cycleText(view.deadlock)}. Only an abort can break the cycle.`,
@@ -85,6 +87,20 @@ export function stepCaption({ transaction, step, view }: StepEvent): Caption {
     case 'aborted':
       return [`${name} is `, { concept: 'aborted' }, releaseText(step.granted)];
   }
+}
+
+/** Narrates one statement. A statement that closes a cycle takes a second step. */
+export function statementSteps(event: StepEvent, at: number): StepDraft[] {
+  const { transaction, step, view } = event;
+  const caption = stepCaption(event);
+  const name = nameOf(transaction);
+  if (!('lock' in step)) return [{ caption, at, focus: name }];
+  const focus = [name, step.lock.row];
+  if (view.deadlock === undefined) return [{ caption, at, focus }];
+  return [
+    { caption: waitText(step.lock, view), at, focus },
+    { caption, focus: view.deadlock.cycle.map(nameOf) },
+  ];
 }
 
 export function stepMark({ transaction, step, view }: StepEvent): Mark | undefined {
@@ -102,7 +118,7 @@ export function cycleText({ cycle }: Deadlock): string {
 function waitText({ transaction, row }: Lock, { held }: LockView): string {
   const holders = held.filter((lock) => lock.row === row && lock.transaction !== transaction);
   const names = holders.map((lock) => nameOf(lock.transaction)).join(' and ');
-  return `${nameOf(transaction)} waits, because ${row}’s row is locked by ${names}. There is no cycle, so this is not a deadlock.`;
+  return `${nameOf(transaction)} waits, because ${row}’s row is locked by ${names}.`;
 }
 
 function releaseText(granted: readonly Lock[]): string {

@@ -1,6 +1,7 @@
 // Scenario: two transfers between the same customers, run one statement at a time. They deadlock if
 // they lock the two rows in opposite order.
 
+import { actionParser, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
 import {
   LockRun,
@@ -8,6 +9,7 @@ import {
   nameOf,
   type Programs,
   type StepEvent,
+  statementSteps,
   stepCaption,
   stepMark,
   update,
@@ -45,6 +47,11 @@ export const TRANSFERS: Record<LockOrder, Programs> = {
 
 export const step = (transaction: number): TransferAction => ({ do: 'step', transaction });
 
+const BEGINNINGS = {
+  opposite: 'Each transfer updates the payer’s row first. Run their statements in any order.',
+  same: 'Both transfers update Ann’s row first. Can you still make them deadlock?',
+};
+
 /** The number of events before the statement that closes the cycle. */
 const BEFORE_DEADLOCK = 3;
 
@@ -69,12 +76,14 @@ export const deadlock: Scenario<TransferWorld, TransferAction, TransferState, Tr
     order: event.type === 'lock.begin' ? event.order : state.order,
   }),
   opening: ['Ann pays Bob while Bob pays Ann. Each transfer updates the payer’s row first.'],
-  caption({ event }) {
-    if (event.type === 'lock.step') return stepCaption(event);
-    return event.order === 'same'
-      ? ['Both transfers now update Ann’s row first. Can you still make them deadlock?']
-      : ['Each transfer updates the payer’s row first. Run their statements in any order.'];
-  },
+  narrate: ({ entries, end }) =>
+    entries.flatMap(({ event }) =>
+      event.type === 'lock.step'
+        ? statementSteps(event, end)
+        : { caption: BEGINNINGS[event.order], focus: ['T1', 'T2'] },
+    ),
+  caption: ({ event }) =>
+    event.type === 'lock.step' ? stepCaption(event) : [BEGINNINGS[event.order]],
   mark: ({ event }) => (event.type === 'lock.step' ? stepMark(event) : undefined),
   label: (action) =>
     action.do === 'begin' ? `${action.order} order` : `step ${nameOf(action.transaction)}`,
@@ -85,14 +94,12 @@ export const deadlock: Scenario<TransferWorld, TransferAction, TransferState, Tr
       if (!isStopped || state.deadlock?.victim === transaction) return { action };
       return { action, unavailable: `${nameOf(transaction)} is ${status}` };
     }),
-  parse(given) {
-    const { do: verb, order, transaction } = (given ?? {}) as Record<string, unknown>;
-    if (verb === 'begin' && (order === 'opposite' || order === 'same')) return { do: verb, order };
-    if (verb === 'step' && (transaction === 0 || transaction === 1)) return step(transaction);
-    return undefined;
-  },
+  parse: actionParser<TransferAction>({
+    begin: { order: oneOf(['opposite', 'same']) },
+    step: { transaction: integer(0, 1) },
+  }),
   poster: () => BEFORE_DEADLOCK,
   posed: () => [
-    'T1 is waiting for the row that T2 has locked. What happens when T2 now needs Ann’s row?',
+    'T1 has locked Ann’s row, and waits for Bob’s, which T2 has locked. Let T2 update Ann’s row.',
   ],
 };

@@ -3,7 +3,11 @@
 
 import { type DeadlockSearch, searchDeadlocks } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { actionParser, integer } from '../../../kit/play/action-schema.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, listText } from '../../../kit/ui/format.ts';
 import {
   cycleText,
   LockRun,
@@ -12,6 +16,7 @@ import {
   type Programs,
   type RowStatement,
   type StepEvent,
+  statementSteps,
   stepCaption,
   stepMark,
   update,
@@ -77,13 +82,8 @@ export const threeTransfers: Scenario<ThreeWorld, ThreeAction, ThreeState, Three
     return { ...event.view, search: event.type === 'lock.search' ? event.search : undefined };
   },
   opening: ['Three transfers are about to run. Can they deadlock?'],
-  caption({ event }) {
-    if (event.type === 'lock.step') return stepCaption(event);
-    if (event.type === 'lock.edit')
-      return [`${nameOf(event.transaction)} has changed. Check the interleavings again.`];
-    const replay = event.search.shortest ? ' The shortest one follows.' : '';
-    return [`${searchText(event.search)}.${replay}`];
-  },
+  narrate,
+  caption: ({ event }) => caption(event),
   mark: ({ event }) => (event.type === 'lock.step' ? stepMark(event) : undefined),
   label: (action) =>
     action.do === 'check' ? 'Check every interleaving' : `edit ${nameOf(action.transaction)}`,
@@ -106,6 +106,29 @@ export function neverDeadlocks({ state }: { readonly state: ThreeState }): Verdi
   const cause = upgrades.length > 1 ? ', because both need to upgrade their shared locks' : '';
   const message = `${searchText(search)}. In the shortest, ${cycleText(deadlock)}${cause}.`;
   return { verdict: 'wrong', message };
+}
+
+function narrate(passage: Passage<ThreeAction, ThreeState, ThreeEvent>): StepDrafts {
+  const [first] = passage.entries;
+  const statements = passage.all('lock.step');
+  const last = statements.pop();
+  const order = listText(statements.map(({ event }) => nameOf(event.transaction)));
+  const changed = first?.event.type === 'lock.edit' ? nameOf(first.event.transaction) : undefined;
+  return [
+    first && { caption: caption(first.event), at: first, focus: changed ?? ['T1', 'T2', 'T3'] },
+    last && {
+      caption: `In the shortest, ${order} run one statement each, in that order.`,
+      until: last.index,
+      focus: statements.map(({ event }) => nameOf(event.transaction)),
+    },
+    ...(last ? statementSteps(last.event, passage.end) : []),
+  ];
+}
+
+function caption(event: ThreeEvent): Caption {
+  if (event.type === 'lock.step') return stepCaption(event);
+  if (event.type === 'lock.search') return [`${searchText(event.search)}.`];
+  return [`${nameOf(event.transaction)} has changed. Check the interleavings again.`];
 }
 
 function check({ programs, trace }: ThreeWorld): void {
@@ -135,18 +158,21 @@ function readsAfterUpdate(program: readonly RowStatement[]): boolean {
 }
 
 function searchText({ interleavings, deadlocks }: DeadlockSearch): string {
-  const total = interleavings.toLocaleString('en');
+  const total = grouped(interleavings);
   return deadlocks === 0
     ? `All three transfers commit in each of the ${total} interleavings`
-    : `${deadlocks.toLocaleString('en')} of the ${total} interleavings deadlock`;
+    : `${grouped(deadlocks)} of the ${total} interleavings deadlock`;
 }
 
+const parseFields = actionParser<ThreeAction>({
+  check: {},
+  mode: { transaction: integer(0, START.length - 1) },
+  swap: { transaction: integer(0, START.length - 1), position: integer() },
+});
+
 function parse(given: unknown): ThreeAction | undefined {
-  const { do: verb, transaction, position } = (given ?? {}) as Record<string, unknown>;
-  if (verb === 'check') return CHECK;
-  if (typeof transaction !== 'number' || START[transaction] === undefined) return undefined;
-  if (verb === 'mode') return switchMode(transaction);
-  if (verb !== 'swap' || typeof position !== 'number') return undefined;
-  const program = START[transaction];
-  return program[position] && program[position + 1] ? swap(transaction, position) : undefined;
+  const action = parseFields(given);
+  return action?.do === 'swap' && !START[action.transaction]?.[action.position + 1]
+    ? undefined
+    : action;
 }

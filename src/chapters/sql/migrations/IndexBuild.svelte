@@ -1,11 +1,10 @@
 <script lang="ts">
 // Figure: an index is built in batches while the reader updates rows and cuts the power.
-
-import { actInPlace } from '../../../kit/play/act-in-place.ts';
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import Backfill from './Backfill.svelte';
-import { indexBuild, update } from './build.ts';
+import { indexBuild } from './build.ts';
 import { CREATE_INDEX } from './build-world.ts';
 
 const STATES = [
@@ -13,75 +12,76 @@ const STATES = [
   ['write-only', 'writers update it'],
   ['readable', 'queries use it'],
 ] as const;
+
+const player = new Player(indexBuild);
+const now = $derived(player.state);
+/** The first update of an order in the open batch leads. After it, the build does. */
+const suggested = $derived(
+  now.batchIs === 'open' && now.updated === undefined ? (now.batch[1] ?? now.batch[0]) : undefined,
+);
 </script>
 
-<Figure
-  scenario={indexBuild}
-  question="Can a write corrupt a half-built index?"
-  stageLabel="Build"
-  stageHeight="26rem"
-  actions="none"
-  source={false}
->
-  {#snippet stage(player)}
-    {@const now = player.state}
-    <Statement text={CREATE_INDEX} />
-    <ol aria-label="State of the index">
-      {#each STATES as [state, meaning] (state)}
-        <li aria-current={state === now.state ? 'step' : undefined}><b>{state}</b>{meaning}</li>
-      {/each}
-    </ol>
-    <Backfill {now} onupdate={(id) => actInPlace(player, update(id))} />
-    <div class="actions">
-      {#each player.buttons as { action, kind, unavailable } (action.do)}
-        {@const resumes = action.do === 'step' && now.state === 'write-only' && !now.isRunning}
-        <button
-          class="action"
-          type="button"
-          data-kind={kind}
-          disabled={unavailable !== undefined}
-          title={unavailable}
-          onclick={() => actInPlace(player, action)}
-        >
-          {resumes ? 'Resume building' : indexBuild.label(action)}
-        </button>
-      {/each}
+<Figure {player} question="Can a write corrupt a new index?" actions="none" source={false}>
+  {#snippet stage()}
+    <div class="stage ui-stack">
+      <Statement text={CREATE_INDEX} />
+      <ol aria-label="State of the index">
+        {#each STATES as [state, meaning] (state)}
+          {@const isCurrent = state === now.state}
+          <li
+            class="ui-note"
+            aria-current={isCurrent ? 'step' : undefined}
+            data-part={isCurrent ? 'state' : undefined}
+          >
+            <b>{state}</b> <span>{meaning}</span>
+          </li>
+        {/each}
+      </ol>
+      <Backfill {now} {suggested} onact={(action) => player.act(action)} />
     </div>
+  {/snippet}
+  {#snippet controls()}
+    {#each player.buttons as { action, label, kind, unavailable }, place (place)}
+      <button
+        class="action"
+        type="button"
+        data-kind={kind}
+        data-primary={place === 0 && suggested === undefined ? '' : undefined}
+        disabled={unavailable !== undefined}
+        title={unavailable}
+        onclick={() => player.act(action)}
+      >
+        {label ?? indexBuild.label(action)}
+      </button>
+    {/each}
   {/snippet}
 </Figure>
 
 <style>
+.stage {
+  max-width: 38rem;
+  margin-inline: auto;
+}
+
 ol {
   display: grid;
   grid-template-columns: repeat(3, minmax(0, 1fr));
   gap: var(--space-1);
-  margin: var(--space-3) 0 0;
-  padding: 0;
-  list-style: none;
 }
 
 li {
   display: grid;
-  align-content: start;
-  padding-block-start: var(--space-1);
   border-block-start: 4px solid var(--line);
-  color: var(--ink-soft);
-  font-size: var(--text-label);
 }
 
 li[aria-current] {
-  border-color: var(--c-current);
+  border-color: var(--ink);
   color: var(--ink);
 }
 
-li[aria-current] b {
-  color: var(--accent);
-}
-
-.actions {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  margin-block-start: var(--space-3);
+@container figure (width < 40rem) {
+  span {
+    display: none;
+  }
 }
 </style>

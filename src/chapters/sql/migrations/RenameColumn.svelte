@@ -1,12 +1,19 @@
 <script lang="ts">
 // Exercise: order the steps that rename a column while two servers keep using it.
 import type { Snippet } from 'svelte';
+import Server from '../../../kit/draw/Server.svelte';
+import Table from '../../../kit/draw/Table.svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { rename, SOLUTION, staysCorrect } from './rename.ts';
+import type { OrderView } from './rename-world.ts';
 
 let { label, children }: { label: string; children?: Snippet } = $props();
 
 const COLUMNS = ['total', 'amount'] as const;
+
+function isStale(order: OrderView, column: (typeof COLUMNS)[number]): boolean {
+  return typeof order[column] === 'number' && order[column] !== order.expected;
+}
 </script>
 
 <FigureExercise
@@ -26,102 +33,37 @@ const COLUMNS = ['total', 'amount'] as const;
       'Add the column, make both servers write it, backfill, read it, and then stop writing the old column.',
   }}
   question="Does every read return the latest value?"
-  stageLabel="Table"
   stageHeight="15rem"
   {children}
 >
   {#snippet stage(player)}
-    {@const { last } = player.state}
-    {@const written = last.type === 'rename.write' ? last : undefined}
-    <div class="servers">
-      {#each last.release.writes as columns, server (server)}
-        <p class="shape" data-current={written?.server === server ? '' : undefined}>
-          <b>Server {server + 1}</b>
-          <span>writes {columns.join(', ')}</span>
-          <span>reads {last.release.reads}</span>
-        </p>
-      {/each}
-    </div>
-    {#each COLUMNS as column (column)}
-      {@const stale = last.orders.filter(
-        (order) => typeof order[column] === 'number' && order[column] !== order.expected,
-      )}
-      <p class="name">
-        <span><b>{column}</b> of orders 1 to 12</span>
-        {#if last.orders[0]?.[column] === undefined}no such column{:else if stale.length > 0}{stale.length}
-          out of date{/if}
-      </p>
-      <div class="cells">
-        {#each last.orders as order (order.id)}
-          {@const value = order[column]}
-          <span
-            class:absent={value === undefined}
-            class:filled={typeof value === 'number'}
-            class:stale={stale.includes(order)}
-            class:current={order.id === written?.id}
-          >
-            {value === null ? '–' : value}
-          </span>
+    {@const { release, orders } = player.state.last}
+    <div class="ui-stack" style:--gap="var(--space-3)">
+      <div class="ui-columns" style:--column="8rem">
+        {#each release.writes as columns, server (server)}
+          <Server node={server + 1} name="Server {server + 1}">
+            <p style:padding="var(--space-2)">
+              writes {columns.join(', ')}<br />reads {release.reads}
+            </p>
+          </Server>
         {/each}
       </div>
-    {/each}
+      {#each COLUMNS as column (column)}
+        {@const exists = orders[0]?.[column] !== undefined}
+        {@const staleCount = orders.filter((order) => isStale(order, column)).length}
+        <Table
+          name="Column {column}"
+          note={exists ? (staleCount > 0 ? `${staleCount} out of date` : '') : 'does not exist'}
+          concept={exists ? 'durable' : 'volatile'}
+          part={column}
+          cells={orders.map((order) => ({
+            key: `order-${order.id}`,
+            label: order[column] ?? '–',
+            detail: `#${order.id}`,
+            concept: isStale(order, column) ? 'corrupt' : undefined,
+          }))}
+        />
+      {/each}
+    </div>
   {/snippet}
 </FigureExercise>
-
-<style>
-.servers {
-  display: grid;
-  grid-template-columns: 1fr 1fr;
-  gap: var(--space-3);
-}
-
-.servers p {
-  display: grid;
-  align-content: start;
-  margin: 0;
-  padding: var(--space-2);
-  border-radius: var(--radius);
-  font-size: var(--text-label);
-}
-
-.name {
-  display: flex;
-  justify-content: space-between;
-  margin: var(--space-3) 0 var(--space-1);
-  font-size: var(--text-label);
-}
-
-.cells {
-  display: flex;
-  gap: 2px;
-  height: 2.25rem;
-}
-
-.cells span {
-  display: grid;
-  flex: 1 1 0;
-  place-content: center;
-  min-width: 0;
-  background: var(--band);
-  font: var(--text-label) var(--font-mono);
-}
-
-.cells .absent {
-  background: none;
-  border: 1px dotted var(--line-strong);
-}
-
-.cells .filled {
-  background: var(--c-durable-wash);
-}
-
-.cells .stale {
-  background: var(--wrong);
-  color: var(--on-solid);
-  text-decoration: line-through;
-}
-
-.current {
-  outline: 2px solid var(--c-current);
-}
-</style>

@@ -24,6 +24,8 @@ export const BATCH_ROWS = 3;
 export type BuildAction =
   | { readonly do: 'step' | 'crash' }
   | { readonly do: 'update'; readonly id: number }
+  /** An update, after which the backfill continues until it has passed the order. */
+  | { readonly do: 'race'; readonly id: number }
   /** A slow writer, whose update stays uncommitted until `finish`. */
   | { readonly do: 'start'; readonly id: number }
   | { readonly do: 'finish' };
@@ -71,6 +73,13 @@ export class BuildWorld {
     else if (action.do === 'finish') this.#finishSlowWriter();
     else if (action.do === 'start') this.#startSlowWriter(action.id);
     else if (action.do === 'update') this.#commit(action.id, this.#update(action.id));
+    else if (action.do === 'race') this.#race(action.id);
+  }
+
+  #race(id: number): void {
+    this.#commit(id, this.#update(id));
+    const isAhead = ({ state, position = 0 }: Stored) => state !== 'readable' && position < id;
+    while (isAhead(this.#stored())) this.#step();
   }
 
   /** Runs the build until its next event. After a crash, it runs the statement again. */

@@ -5,6 +5,7 @@ import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { FIRST_RELEASE, type RenameEvent, RenameWorld, STEPS, type Step } from './rename-world.ts';
 
@@ -65,6 +66,7 @@ export const rename: Scenario<RenameWorld, RenameAction, RenameState, RenameEven
   }),
   opening: OPENING,
   posed: () => OPENING,
+  narrate,
   caption,
   mark: ({ event }) => {
     if (event.type === 'rename.step') return { kind: 'write', label: LABELS[event.step] };
@@ -89,6 +91,29 @@ function isFailure(event: RenameEvent): boolean {
   );
 }
 
+function narrate(passage: Passage<RenameAction, RenameState, RenameEvent>): StepDrafts {
+  const step = passage.find('rename.step');
+  const writes = passage.all('rename.write');
+  const last = passage.entries.at(-1);
+  const changesRows = passage.action.do === 'add' || passage.action.do === 'backfill';
+  const servers = { first: 'node-1', second: 'node-2' }[passage.action.do as string] ?? [
+    'node-1',
+    'node-2',
+  ];
+  return [
+    step && { caption: caption(step), at: step, focus: changesRows ? 'amount' : servers },
+    writes.length > 0 && {
+      caption: writes.flatMap((write) => [...caption(write), ' ']).slice(0, -1),
+      at: writes.at(-1),
+      focus: writes.map(({ event }) => `order-${event.id}`),
+    },
+    last && {
+      caption: caption(last),
+      focus: last.event.type === 'rename.error' ? 'amount' : last.event.release.reads,
+    },
+  ];
+}
+
 function caption({ event }: Pick<Recorded<RenameEvent>, 'event'>): Caption {
   const { writes, reads } = event.release;
   switch (event.type) {
@@ -111,7 +136,10 @@ function caption({ event }: Pick<Recorded<RenameEvent>, 'event'>): Caption {
           ];
     }
     case 'rename.error':
-      return [{ code: event.statement }, ` fails: ${event.message}`];
+      return [
+        { code: event.statement },
+        ` fails: ${event.message.replace(/^\w+: | \(line .*/g, '')}.`,
+      ];
   }
 }
 

@@ -1,6 +1,7 @@
 <script lang="ts">
 // One client of the pagination figure: its query, the keys that it read, and its pages so far.
-import { plural } from '../../../kit/ui/format.ts';
+import Laptop from '../../../kit/draw/Laptop.svelte';
+import { grouped } from '../../../kit/ui/format.ts';
 import type { ShownKey } from '../../../kit/worlds/sql/events.ts';
 import KeyStrip from '../../../kit/worlds/sql/KeyStrip.svelte';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
@@ -11,7 +12,9 @@ let { method, state }: { method: Method; state: PaginationState } = $props();
 
 const pages = $derived(state.pages[method]);
 const page = $derived(pages.at(-1));
-const current = $derived(state.hasChanged ? undefined : page);
+/** The cursor's client fetches second, and its previous range may predate an insert. */
+const isBehind = $derived(page?.number !== state.pages.offset.at(-1)?.number);
+const current = $derived(state.hasChanged || isBehind ? undefined : page);
 const arrivals = $derived(state.inserted.length > 0 ? ` (new: ${state.inserted.join(', ')})` : '');
 
 function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefined {
@@ -21,12 +24,17 @@ function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefin
 </script>
 
 <div class="lane" data-method={method}>
-  <b class="method">{method === 'offset' ? 'OFFSET' : 'Cursor'}</b>
-  <Statement text={page?.statement ?? ''} highlight={page?.clause} lines={2} />
+  <Laptop
+    name={method === 'offset' ? 'OFFSET' : 'Cursor'}
+    call={page ? `page ${grouped(page.number)}` : ''}
+    stage={page ? `read ${grouped(page.keyCount)}` : ''}
+  />
+  <Statement text={page?.statement ?? ''} highlight={page?.clause} />
   <div class="keys">
     <KeyStrip
-      label="Orders, newest first{arrivals}"
-      note={current && `${plural(current.keyCount, 'key')} read`}
+      name="Table orders"
+      note="newest first{arrivals}"
+      part={method}
       keys={state.keys}
       reads={current?.ranges ?? []}
       {stateOf}
@@ -35,12 +43,14 @@ function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefin
     />
   </div>
   <ol aria-label="Pages received" style:--pages={PAGES_MAX}>
-    {#each pages as { number, ids } (number)}
-      {@const repeated = repeatedIds(pages.slice(0, number))}
-      <li class:repeats={repeated.length > 0}>
-        <span class="number">{repeated.length > 0 ? 'duplicate' : `page ${number}`}</span>
-        <span class="ids">
-          {#each ids as id (id)}<span class:repeated={repeated.includes(id)}>{id}</span>{/each}
+    {#each pages as { number, ids }, place (number)}
+      {@const repeated = repeatedIds(pages.slice(0, place + 1))}
+      <li class="ui-cell" data-part={repeated.length > 0 ? 'duplicate' : 'page'}>
+        {#if repeated.length > 0}<b class="ui-bad">duplicate</b>{:else}page {grouped(number)}{/if}
+        <span>
+          {#each ids as id (id)}
+            <b data-key-state={repeated.includes(id) ? 'conflict' : undefined}>{id}</b>
+          {/each}
         </span>
       </li>
     {/each}
@@ -50,76 +60,27 @@ function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefin
 <style>
 .lane {
   display: grid;
-  grid-template-columns: 4rem minmax(0, 1fr);
-  gap: var(--space-2);
-  align-items: center;
+  grid-template: minmax(3.875rem, auto) auto 2.4rem / clamp(4.75rem, 14cqw, 7rem) minmax(0, 1fr);
+  gap: 6px var(--space-2);
 }
 
 .keys,
 ol {
-  grid-column: 2;
+  grid-column: 1 / -1;
 }
 
 ol {
   display: grid;
   grid-template-columns: repeat(var(--pages), minmax(0, 1fr));
   gap: var(--space-1);
-  height: 2.4rem;
-  margin: 0;
-  padding: 0;
-  list-style: none;
 }
 
 li {
-  display: grid;
-  place-content: center;
-  border: 1px solid var(--line-strong);
-  border-radius: var(--radius);
-  line-height: 1.25;
-  text-align: center;
+  font-family: var(--font-ui);
 }
 
-.number {
-  color: var(--ink-soft);
-  font-size: var(--text-min);
-}
-
-.ids {
-  display: flex;
-  gap: 0.6em;
-  justify-content: center;
-  font: var(--text-label) / 1.25 var(--font-mono);
-}
-
-.repeats {
-  border-color: var(--wrong);
-}
-
-.repeats .number {
-  color: var(--wrong);
-  font-weight: 600;
-}
-
-.repeated {
-  background: var(--wrong);
-  box-shadow: 0 0 0 1px var(--wrong);
-  color: var(--on-solid);
-}
-
-@container figure (width < 40rem) {
-  .lane {
-    grid-template-columns: 3.4rem minmax(0, 1fr);
-    gap: 6px var(--space-1);
-  }
-
-  .keys,
-  ol {
-    grid-column: 1 / -1;
-  }
-
-  .ids {
-    gap: 0.35em;
-    font: var(--text-min) / 1.25 var(--font-ui);
-  }
+span b {
+  padding-inline: 2px;
+  background: var(--fill);
 }
 </style>

@@ -1,39 +1,29 @@
 <script lang="ts">
 // Figure: the keys that OFFSET and a cursor read for the same page.
-
-import Actions from '../../../kit/ui/Actions.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
+import { grouped } from '../../../kit/ui/format.ts';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import Lane from './Lane.svelte';
 import { pagination } from './scenario.ts';
-import { METHODS, PAGES_MAX } from './world.ts';
+import { LARGE_SIZES, METHODS, ORDERS_AT_START } from './world.ts';
+
+const SIZES = [ORDERS_AT_START, ...LARGE_SIZES].map((count) => [count, grouped(count)] as const);
 </script>
 
-<Figure
-  scenario={pagination}
-  question="What does the next page cost?"
-  stageLabel="Pages"
-  stageHeight="24rem"
-  actions="none"
-  source={false}
->
-  {#snippet stage(player)}
-    {@const isLast = player.state.pages.offset.length === PAGES_MAX}
-    <div class="lanes">
-      {#each METHODS as method (method)}<Lane {method} state={player.state} />{/each}
+<Figure scenario={pagination} question="What does the next page cost?" source={false}>
+  {#snippet stage({ state })}
+    <div class="ui-stack" style:--gap="var(--space-4)">
+      {#each METHODS as method (method)}<Lane {method} {state} />{/each}
     </div>
-    <Actions
-      {player}
-      buttons={player.buttons.map((button) =>
-        isLast && button.action.do === 'next' ? { ...button, label: 'First page' } : button,
-      )}
+  {/snippet}
+  {#snippet controls(player)}
+    {@const { keys } = player.stateAt(player.length)}
+    <RadioRow
+      label="Orders"
+      options={SIZES}
+      value={LARGE_SIZES.includes(keys.length) ? keys.length : ORDERS_AT_START}
+      onchoose={(orders) =>
+        player.actInstead([orders === ORDERS_AT_START ? { do: 'next' } : { do: 'last', orders }])}
     />
   {/snippet}
 </Figure>
-
-<style>
-.lanes {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-4);
-}
-</style>

@@ -1,13 +1,17 @@
 // Scenario: OFFSET beside a cursor, while new orders arrive.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Scenario } from '../../../kit/play/scenario.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import type { ActionButton, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, listText, plural } from '../../../kit/ui/format.ts';
 import type { ShownKey } from '../../../kit/worlds/sql/events.ts';
 import {
+  LARGE_SIZES,
   type Method,
   ORDERS,
+  PAGES_MAX,
   type PageEvent,
   type PaginationAction,
   type PaginationEvent,
@@ -18,47 +22,56 @@ export interface PaginationState {
   readonly keys: readonly ShownKey[];
   /** The IDs of the orders that were inserted after the first page. */
   readonly inserted: readonly string[];
-  /** The pages that each client has received, starting with page 1. */
+  /** The pages that each client has received, in order. */
   readonly pages: Readonly<Record<Method, readonly PageEvent[]>>;
   /** True from an insert until the next page, when the ranges that were read are out of date. */
   readonly hasChanged: boolean;
 }
 
-export type PaginationScenario = Scenario<
+const INITIAL: PaginationState = {
+  keys: [],
+  inserted: [],
+  pages: { offset: [], cursor: [] },
+  hasChanged: false,
+};
+
+const LABELS = {
+  next: 'Next page',
+  insert: 'Insert an order',
+  shift: 'Insert, then next page',
+  last: 'Last page',
+};
+
+export const pagination: Scenario<
   PaginationWorld,
   PaginationAction,
   PaginationState,
   PaginationEvent
->;
-
-export const pagination: PaginationScenario = {
+> = {
   id: 'pagination',
   version: 1,
   seed: 1,
-  script: [{ do: 'next' }, { do: 'next' }, { do: 'insert' }, { do: 'next' }],
+  script: [{ do: 'next' }],
   create: (context) => new PaginationWorld(context),
-  apply: (world, action) => world[action.do](),
-  initial: { keys: [], inserted: [], pages: { offset: [], cursor: [] }, hasChanged: false },
+  apply: (world, action) => world.apply(action),
+  initial: INITIAL,
   project,
   opening: ['Two clients are about to page through the same orders.'],
+  posed: () => [
+    'Both clients have page 1. Insert an order before they ask for page 2, and compare what they get.',
+  ],
+  narrate,
   caption,
   mark: ({ event }) =>
     event.type === 'shop.insert' ? { kind: 'write', label: 'new order' } : undefined,
-  label: (action) => (action.do === 'next' ? 'Next page' : 'Insert an order'),
-  buttons: ({ keys }) => [
-    { action: { do: 'next' } },
-    {
-      action: { do: 'insert' },
-      ...(keys.length >= ORDERS.length && { unavailable: 'The figure is full.' }),
-    },
-  ],
-  parse: (given) => {
-    const verb = (given as Partial<PaginationAction> | null)?.do;
-    return verb === 'next' || verb === 'insert' ? { do: verb } : undefined;
-  },
-  posed: ({ inserted, pages }) => [
-    `Order ${inserted[0]} arrived before page ${pages.offset.length}, so OFFSET showed order ${repeatedIds(pages.offset)[0]} twice. It also read more keys than the cursor.`,
-  ],
+  label: (action) => LABELS[action.do],
+  buttons,
+  parse: actionParser<PaginationAction>({
+    next: {},
+    insert: {},
+    shift: {},
+    last: { orders: oneOf(LARGE_SIZES) },
+  }),
 };
 
 /** Returns the IDs on the last of the pages that an earlier page also had. */
@@ -78,26 +91,64 @@ function project(state: PaginationState, { event }: Recorded<PaginationEvent>): 
       hasChanged: false,
     };
   }
-  if (event.type === 'shop.create') return { ...state, keys: event.keys };
+  if (event.type === 'shop.create') return { ...INITIAL, keys: event.keys };
   const id = event.keys.at(-1)?.values[0] ?? '';
   return { ...state, keys: event.keys, inserted: [...state.inserted, id], hasChanged: true };
 }
 
+function buttons({ keys, pages }: PaginationState): ActionButton<PaginationAction>[] {
+  const isLast = (pages.offset.at(-1)?.number ?? 0) >= PAGES_MAX;
+  const whyNoInsert = keys.length >= ORDERS.length ? 'The figure is full.' : undefined;
+  return [
+    {
+      action: { do: 'shift' },
+      unavailable: isLast ? 'The figure ends at this page.' : whyNoInsert,
+    },
+    { action: { do: 'next' }, label: isLast ? 'First page' : undefined },
+  ];
+}
+
+function narrate(passage: Passage<PaginationAction, PaginationState, PaginationEvent>): StepDrafts {
+  const steps = passage.entries
+    .filter(({ event }) => event.type !== 'shop.create')
+    .map((at) => ({
+      caption: caption(at, passage.stateAfter(at)),
+      at,
+      focus: at.event.type === 'shop.page' ? at.event.method : ['offset', 'cursor'],
+    }));
+  const [offset, cursor] = passage.all('shop.page').map(({ event }) => event);
+  if (!offset || !cursor) return steps;
+  if (cursor.number === 1) return steps.slice(-1).map((step) => ({ ...step, focus: 'page' }));
+  const repeated = repeatedIds(passage.after.pages.offset);
+  const result =
+    repeated.length > 0
+      ? `OFFSET showed ${ordersText(repeated)} twice, because it counts positions, which an insert shifts. The cursor remembers a key.`
+      : `For page ${grouped(offset.number)}, OFFSET read ${grouped(offset.keyCount)} keys and the cursor ${cursor.keyCount}, because OFFSET reads every earlier page again.`;
+  return [...steps, { caption: result, focus: repeated.length > 0 ? 'duplicate' : 'client' }];
+}
+
 function caption({ event }: Recorded<PaginationEvent>, state: PaginationState): Caption {
-  if (event.type === 'shop.create') return [`The table has ${event.keys.length} orders.`];
+  if (event.type === 'shop.create') return [`The table has ${grouped(event.keys.length)} orders.`];
   if (event.type !== 'shop.page')
     return [
       `Order ${state.inserted.at(-1)} arrives, and every older order moves back one position.`,
     ];
-  const { number, keyCount, ids } = event;
-  if (event.method === 'offset')
+  const { method, number, keyCount, ids, clause } = event;
+  if (number === 1)
     return [
-      `For page ${number}, OFFSET reads ${plural(keyCount, 'key')} and discards ${keyCount - ids.length}.`,
+      `Page 1 starts at the newest order, so the query reads only ${plural(keyCount, 'key')}.`,
     ];
-  if (number === 1) return [`On page 1, both methods read ${plural(keyCount, 'key')}.`];
-  const repeated = repeatedIds(state.pages.offset);
-  const repeats = repeated.length === 0 ? '' : ` and repeated ${plural(repeated.length, 'order')}`;
-  return [
-    `For page ${number}, the cursor starts at the right key and reads ${keyCount}. OFFSET read ${state.pages.offset.at(-1)?.keyCount}${repeats}.`,
-  ];
+  return method === 'offset'
+    ? [
+        `OFFSET reads and discards the first ${grouped(keyCount - ids.length)} orders, and returns ${listText(ids)}.`,
+      ]
+    : [
+        'The cursor jumps to ',
+        { code: clause.replace('WHERE ', '') },
+        `, and reads only ${listText(ids)}.`,
+      ];
+}
+
+function ordersText(ids: readonly string[]): string {
+  return `${ids.length > 1 ? 'orders' : 'order'} ${listText(ids)}`;
 }

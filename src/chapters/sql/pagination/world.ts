@@ -21,15 +21,17 @@ import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/
 export const PAGE_ROWS = 3;
 export const PAGES_MAX = 5;
 export const ORDERS = orderRows({ customers: 4, orders: 18 });
-const ORDERS_AT_START = PAGE_ROWS * PAGES_MAX;
+export const ORDERS_AT_START = PAGE_ROWS * PAGES_MAX;
+export const LARGE_SIZES = [300, 3000];
 
 export const METHODS = ['offset', 'cursor'] as const;
 export type Method = (typeof METHODS)[number];
 
-/** `next` follows the last page with the first. */
-export interface PaginationAction {
-  readonly do: 'next' | 'insert';
-}
+export type PaginationAction =
+  /** `next` follows the last page with the first. `shift` inserts an order before the next page. */
+  | { readonly do: 'next' | 'insert' | 'shift' }
+  /** Fetches the last page of a larger table. */
+  | { readonly do: 'last'; readonly orders: number };
 
 export interface PageEvent {
   readonly type: 'shop.page';
@@ -50,31 +52,54 @@ export type PaginationEvent =
 
 export class PaginationWorld {
   readonly #trace: (event: PaginationEvent) => void;
-  readonly #store: Store;
+  #store: Store;
   #pageNumber = 0;
   /** The last ID that the cursor's client received. */
   #lastId = '';
 
   constructor({ trace }: Context<PaginationEvent>) {
     this.#trace = trace;
-    const inserts = insertStatements('orders', ORDERS.slice(0, ORDERS_AT_START));
-    this.#store = openDatabase([CREATE_ORDERS, ...inserts]);
-    trace({ type: 'shop.create', keys: storedKeys(this.#store, 'orders') });
+    this.#store = this.#create(ORDERS_AT_START);
   }
 
-  insert(): void {
+  apply(action: PaginationAction): void {
+    if (action.do === 'last') this.#last(action.orders);
+    if (action.do === 'insert' || action.do === 'shift') this.#insert();
+    if (action.do === 'next' || action.do === 'shift') this.#next();
+  }
+
+  #create(orders: number): Store {
+    const inserts = insertStatements('orders', orderRows({ customers: 4, orders }));
+    const store = openDatabase([CREATE_ORDERS, ...inserts]);
+    this.#trace({ type: 'shop.create', keys: storedKeys(store, 'orders') });
+    return store;
+  }
+
+  #insert(): void {
     const order = ORDERS[storedKeys(this.#store, 'orders').length];
     if (order === undefined) return;
     openDatabase(insertStatements('orders', [order]), this.#store);
     this.#trace({ type: 'shop.insert', keys: storedKeys(this.#store, 'orders') });
   }
 
-  next(): void {
-    this.#pageNumber = (this.#pageNumber % PAGES_MAX) + 1;
+  #next(): void {
+    if (this.#pageNumber > PAGES_MAX) this.#store = this.#create(ORDERS_AT_START);
+    this.#fetchPage(this.#pageNumber < PAGES_MAX ? this.#pageNumber + 1 : 1);
+  }
+
+  #last(orders: number): void {
+    this.#store = this.#create(orders);
+    // The previous page would have ended with this order.
+    this.#lastId = String(PAGE_ROWS + 1);
+    this.#fetchPage(orders / PAGE_ROWS);
+  }
+
+  #fetchPage(number: number): void {
+    this.#pageNumber = number;
     const newest = `ORDER BY id DESC LIMIT ${PAGE_ROWS}`;
-    const offset = `OFFSET ${(this.#pageNumber - 1) * PAGE_ROWS}`;
+    const offset = `OFFSET ${(number - 1) * PAGE_ROWS}`;
     this.#fetch('offset', `SELECT * FROM orders\n${newest} ${offset}`, offset);
-    const where = this.#pageNumber === 1 ? '' : `WHERE id < ${this.#lastId}`;
+    const where = number === 1 ? '' : `WHERE id < ${this.#lastId}`;
     const ids = this.#fetch('cursor', `SELECT * FROM orders ${where}\n${newest}`, where);
     this.#lastId = ids.at(-1) ?? '';
   }

@@ -34,7 +34,8 @@ let attempt: KeyAttempt | undefined = $state.raw();
     {#if attempt?.strip}
       {@const { keys, reads, customers } = attempt.strip}
       <KeyStrip
-        label="The customer of each row, in key order"
+        name="Table orders"
+        note="the customer of each row, in key order"
         {keys}
         {reads}
         cellLabel={({ hex }) => customers.get(hex) ?? ''}

@@ -4,22 +4,30 @@
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import RowsStage from './RowsStage.svelte';
 import { recordSpans } from './record.ts';
-import { rows } from './scenario.ts';
+import { firstInsert, rows } from './scenario.ts';
 </script>
 
 <Figure
   scenario={rows}
   question="Where does a row go?"
   stageLabel="Keys"
-  stageHeight="26rem"
-  actions="none"
+  stageHeight="24rem"
   tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
   source={false}
 >
   {#snippet stage(player)}
-    <RowsStage {player} />
+    <RowsStage state={player.state} />
+  {/snippet}
+  {#snippet controls(player)}
+    <RadioRow
+      label="Indexes"
+      options={[0, 1, 2].map((count) => [count, String(count)] as const)}
+      value={player.state.indexCount}
+      onchoose={(count) => player.actInstead(firstInsert(count))}
+    />
   {/snippet}
 </Figure>
 

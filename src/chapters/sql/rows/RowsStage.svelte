@@ -1,102 +1,57 @@
 <script lang="ts">
 // The stage of the rows figure, from top to bottom: the statement, its keys and its log record.
-
-import { actInPlace } from '../../../kit/play/act-in-place.ts';
-import { scriptOf } from '../../../kit/play/history.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import Medium from '../../../kit/draw/Medium.svelte';
+import { bare, idOf } from '../../../kit/worlds/sql/events.ts';
+import IndexedTable from '../../../kit/worlds/sql/IndexedTable.svelte';
+import type { Row, RowListData } from '../../../kit/worlds/sql/row-list.ts';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
-import KeyColumn from './KeyColumn.svelte';
 import LogRecord from './LogRecord.svelte';
-import { beforeFirstSync, firstInsert, type RowsScenario } from './scenario.ts';
-import { INDEXED_COLUMNS } from './world.ts';
+import type { RowsState } from './scenario.ts';
+import { INDEXED_COLUMNS, ORDERS } from './world.ts';
 
-let { player }: { player: PlayerOf<RowsScenario> } = $props();
+let { state }: { state: RowsState } = $props();
 
-const { scenario, state } = $derived(player);
+/** The columns that no index uses are omitted, so that a phone fits the table and both indexes. */
+const COLUMNS = ['id', 'customer', 'status'];
 
-const INDEX_COUNTS = [0, 1, 2].map((count) => [count, String(count)] as const);
+/** Returns the keys of the index on `column`, or of the table. */
+function rowsOf(column?: string): Row[] {
+  return [...state.keys, ...state.added]
+    .filter((key) => key.column === column)
+    .sort((a, b) => (a.hex < b.hex ? -1 : 1))
+    .map((key) => ({
+      key: key.hex,
+      id: idOf(key),
+      cells: [...key.values, ...key.stored].slice(0, COLUMNS.length).map(bare),
+      ...(state.added.includes(key) && {
+        concept: state.fate,
+        part: column ? 'new-entry' : 'new-row',
+        isFollowed: state.fate !== 'lost',
+      }),
+    }));
+}
 
-function setIndexCount(count: number): void {
-  player.replace({ ...scriptOf(scenario), actions: firstInsert(count) }, 'script');
-  player.seek(beforeFirstSync(player.entries));
+function indexOn(column: string, place: number): RowListData | undefined {
+  if (place >= state.indexCount) return undefined;
+  const columns = [COLUMNS[place + 1] as string, 'id'];
+  return { name: 'Index', part: 'index', columns, rows: rowsOf(column), slots: ORDERS.length };
 }
 </script>
 
-<div class="stage">
+<div class="ui-stack" style:--list-height="clamp(8rem, 20cqw, 10.5rem)" style:--absent-width="15">
   <!-- Non-breaking spaces keep the values on one line. -->
   <Statement text={state.statement.replaceAll(', ', ',\u00a0')} />
-  <div class:off={state.isOff}>
-    <div class="columns">
-      <KeyColumn {state} />
-      {#each INDEXED_COLUMNS.slice(0, state.indexCount) as column (column)}
-        <KeyColumn {state} {column} />
-      {/each}
-    </div>
-    <LogRecord {state} />
-  </div>
-  <div class="controls">
-    <RadioRow
-      label="Indexes"
-      options={INDEX_COUNTS}
-      value={state.indexCount}
-      onchoose={setIndexCount}
+  <Medium kind="memory" isOff={state.isOff}>
+    <IndexedTable
+      table={{
+        name: 'Table orders',
+        part: 'table',
+        columns: COLUMNS,
+        rows: rowsOf(),
+        slots: ORDERS.length,
+      }}
+      indexes={INDEXED_COLUMNS.map(indexOn)}
     />
-    {#each player.buttons as { action, kind, unavailable }, place (place)}
-      <button
-        class="action"
-        type="button"
-        data-kind={kind}
-        disabled={unavailable !== undefined}
-        title={unavailable}
-        onclick={() => actInPlace(player, action)}
-      >
-        {scenario.label(action)}
-      </button>
-    {/each}
-  </div>
+  </Medium>
+  <LogRecord {state} />
 </div>
-
-<style>
-.stage {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-4);
-}
-
-.columns {
-  display: grid;
-  grid-template-columns: 1.75fr 1fr 1fr;
-  gap: var(--space-6);
-}
-
-.off {
-  filter: grayscale(1);
-}
-
-.controls {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-}
-
-.controls > :global(:first-child) {
-  margin-inline-end: auto;
-}
-
-@container figure (width < 40rem) {
-  .stage,
-  .columns {
-    gap: var(--space-2);
-  }
-
-  .controls > :global(:first-child) {
-    width: 100%;
-  }
-
-  .action {
-    flex: 1;
-    justify-content: center;
-  }
-}
-</style>

@@ -7,8 +7,6 @@ export interface RecordPart {
   readonly name: 'header' | 'row' | 'index';
   readonly offset: number;
   readonly sizeBytes: number;
-  /** For an index entry, the indexed column. */
-  readonly column?: string | undefined;
 }
 
 /** Returns the fields of the record's frame and batch header, followed by one span for each key. */
@@ -27,7 +25,7 @@ export function recordParts({ record, added }: RowsState): RecordPart[] {
     { name: 'header', offset: 0, sizeBytes: entries[0]?.offset ?? record.length },
     ...entries.map(({ offset, size }, index): RecordPart => {
       const column = added[index]?.column;
-      return { name: column === undefined ? 'row' : 'index', offset, sizeBytes: size, column };
+      return { name: column === undefined ? 'row' : 'index', offset, sizeBytes: size };
     }),
   ];
 }

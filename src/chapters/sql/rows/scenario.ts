@@ -1,12 +1,15 @@
 // Scenario: an INSERT becomes keys and then one log record, which a power cut keeps or loses whole.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import { actionParser, CUT, integer } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Scenario } from '../../../kit/play/scenario.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { insertStatements } from '../../../kit/worlds/sql/shop.ts';
+import { caption, narrate } from './story.ts';
 import {
   INDEXED_COLUMNS,
   ORDERS,
+  ORDERS_AT_START,
   type RowsAction,
   type RowsEvent,
   RowsWorld,
@@ -25,20 +28,25 @@ export interface RowsState {
   readonly record: Uint8Array | undefined;
   /** If a power cut tore the record, the number of its leading bytes that reached the disk. */
   readonly tornAtBytes: number | undefined;
+  readonly isInserting: boolean;
   readonly isOff: boolean;
 }
 
 export type RowsScenario = Scenario<RowsWorld, RowsAction, RowsState, RowsEvent>;
 
 const NO_INSERT = {
-  statement: '',
   added: [],
   fate: 'volatile',
   record: undefined,
   tornAtBytes: undefined,
 } as const;
 
-const LABELS = { insert: 'Insert an order', cut: 'Cut the power', restart: 'Restart' };
+const LABELS = {
+  insert: 'Insert an order',
+  interrupt: 'Crash mid-INSERT',
+  cut: 'Cut the power',
+  restart: 'Restart',
+};
 
 export const rows: RowsScenario = {
   id: 'rows',
@@ -48,9 +56,20 @@ export const rows: RowsScenario = {
   create: (context) => new RowsWorld(context),
   apply: (world, action) => world.apply(action),
   cut: (world) => world.cut(),
-  initial: { indexCount: INDEXED_COLUMNS.length, keys: [], isOff: false, ...NO_INSERT },
+  initial: {
+    indexCount: INDEXED_COLUMNS.length,
+    keys: [],
+    statement: insertStatements(
+      'orders',
+      ORDERS.slice(ORDERS_AT_START, ORDERS_AT_START + 1),
+    ).join(),
+    isInserting: false,
+    isOff: false,
+    ...NO_INSERT,
+  },
   project,
   opening: ['The database is empty.'],
+  narrate,
   caption,
   mark: ({ event }) => {
     if (event.type === 'file.append') return { kind: 'write', label: 'log record' };
@@ -60,10 +79,16 @@ export const rows: RowsScenario = {
   label: (action) =>
     action.do === 'create' ? plural(action.indexCount, 'index', 'indexes') : LABELS[action.do],
   buttons,
-  parse,
-  poster: beforeFirstSync,
-  posed: ({ added }) => [
-    `One INSERT wrote ${added.length} keys. If the power fails now, can the row survive without its index entries?`,
+  parse: actionParser<RowsAction>({
+    create: { indexCount: integer(0, INDEXED_COLUMNS.length) },
+    insert: {},
+    interrupt: {},
+    restart: {},
+    cut: CUT,
+  }),
+  poster: () => 1,
+  posed: () => [
+    'The table has two indexes, whose entries point to its rows. Insert an order, and count the keys that it writes.',
   ],
 };
 
@@ -71,17 +96,18 @@ export function firstInsert(indexCount: number): RowsAction[] {
   return [{ do: 'create', indexCount }, { do: 'insert' }];
 }
 
-/** Returns the cursor at which the first record is written but not yet durable. */
-export function beforeFirstSync(entries: readonly Recorded<RowsEvent>[]): number {
-  return entries.findIndex(({ event }) => event.type === 'file.append') + 1;
-}
-
 function project(state: RowsState, { event }: Recorded<RowsEvent>): RowsState {
   switch (event.type) {
     case 'shop.create':
       return { ...state, indexCount: event.indexCount, keys: event.keys };
     case 'sql.statement':
-      return { ...state, ...NO_INSERT, keys: survivors(state), statement: event.text };
+      return {
+        ...state,
+        ...NO_INSERT,
+        keys: survivors(state),
+        statement: event.text,
+        isInserting: true,
+      };
     case 'shop.key':
       return { ...state, added: [...state.added, event.key] };
     case 'file.append':
@@ -89,9 +115,9 @@ function project(state: RowsState, { event }: Recorded<RowsEvent>): RowsState {
     case 'file.durable':
       return { ...state, fate: 'durable' };
     case 'sql.result':
-      return state;
+      return { ...state, isInserting: false };
     case 'power.cut':
-      return { ...state, isOff: true };
+      return { ...state, isInserting: false, isOff: true };
     case 'power.file': {
       const tornAt = state.record?.findIndex((byte, offset) => byte !== event.tail[offset]) ?? -1;
       return tornAt < 0 ? state : { ...state, tornAtBytes: tornAt };
@@ -108,79 +134,20 @@ function survivors({ keys, added, fate }: RowsState): readonly StoredKey[] {
   return fate === 'lost' ? keys : [...keys, ...added];
 }
 
-function caption({ event }: Recorded<RowsEvent>, state: RowsState): Caption {
-  switch (event.type) {
-    case 'shop.create':
-      return [
-        `The table has ${plural(rowCount(event.keys), 'row')} and ${plural(event.indexCount, 'index', 'indexes')}, so it is stored as ${event.keys.length} keys.`,
-      ];
-    case 'sql.statement':
-      return ['The client inserts one order.'];
-    case 'shop.key':
-      return keyCaption(event.key);
-    case 'file.append':
-      return [
-        `The commit appends ${plural(state.added.length, 'key')} to the log as one record of ${event.bytes.length} bytes, which is still `,
-        { concept: 'volatile' },
-        '.',
-      ];
-    case 'file.durable':
-      return ['The log is synced, so the record is ', { concept: 'durable' }, '.'];
-    case 'sql.result':
-      return ['The INSERT returns. From now on, the order survives any power cut.'];
-    case 'power.cut':
-      return ['The power fails, and everything in memory is gone. Restart to see what survived.'];
-    case 'power.file':
-      return [`Only the first ${state.tornAtBytes} bytes of the record reached the disk intact.`];
-    case 'shop.recover':
-      return recoveryCaption(state);
-  }
-}
-
-function keyCaption({ column, values }: StoredKey): Caption {
-  if (column === undefined)
-    return [`The row’s key is its primary key, ${values[0]}. The other columns are the value.`];
-  return [
-    'The index on ',
-    { code: column },
-    ` gets a key made of that column, ${values[0]}, and the primary key, ${values[1]}.`,
-  ];
-}
-
-function recoveryCaption({ added, fate, record, indexCount }: RowsState): Caption {
-  const order = indexCount === 0 ? 'The row is ' : 'The row and its index entries are all ';
-  if (added.length === 0) return ['Recovery replays the log and restores every committed key.'];
-  if (fate === 'durable') return ['Recovery replays the record. ', order, { concept: fate }, '.'];
-  const reason = record
-    ? 'The torn record fails its checksum, so recovery discards it. '
-    : 'Nothing was logged yet. ';
-  return [reason, order, { concept: 'lost' }, ', and the INSERT never returned.'];
-}
-
 function buttons(state: RowsState): ActionButton<RowsAction>[] {
-  const isFull = rowCount(survivors(state)) >= ORDERS.length;
-  const unavailable = state.isOff ? 'The power is off.' : isFull && 'The figure is full.';
+  const insert = { action: { do: 'insert' } } as const;
+  if (state.isOff)
+    return [{ ...insert, unavailable: 'The power is off.' }, { action: { do: 'restart' } }];
+  const isFull = survivors(state).filter(({ column }) => !column).length >= ORDERS.length;
+  // An INSERT that is in progress is cut at the current event. Otherwise, the button starts one.
+  const crash = { do: state.isInserting || isFull ? 'cut' : 'interrupt' } as const;
   return [
-    { action: { do: 'insert' }, ...(unavailable && { unavailable }) },
-    state.isOff ? { action: { do: 'restart' } } : { action: { do: 'cut' }, kind: 'fault' },
+    { ...insert, unavailable: isFull ? 'The figure is full.' : undefined },
+    {
+      action: crash,
+      label: state.isInserting ? LABELS.interrupt : undefined,
+      kind: 'fault',
+      isSuggested: state.fate === 'durable' && !state.isInserting,
+    },
   ];
-}
-
-function rowCount(keys: readonly StoredKey[]): number {
-  return keys.filter(({ column }) => column === undefined).length;
-}
-
-function parse(given: unknown): RowsAction | undefined {
-  if (typeof given !== 'object' || given === null) return undefined;
-  const { do: verb, indexCount, after } = given as Record<string, unknown>;
-  if (verb === 'insert' || verb === 'restart') return { do: verb };
-  if (verb === 'create')
-    return indexCount === 0 || indexCount === 1 || indexCount === 2
-      ? { do: verb, indexCount }
-      : undefined;
-  if (verb !== 'cut') return undefined;
-  if (after === undefined) return { do: verb };
-  return Number.isInteger(after) && Number(after) >= 1
-    ? { do: verb, after: Number(after) }
-    : undefined;
 }

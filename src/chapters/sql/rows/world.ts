@@ -5,6 +5,7 @@
 import {
   type EngineEvent,
   FaultyFiles,
+  FerrisError,
   fileKind,
   Random,
   Store,
@@ -23,13 +24,15 @@ import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/
 /** The columns that can be indexed. Each index is named `by_` and then its column. */
 export const INDEXED_COLUMNS: readonly string[] = ['customer_id', 'status'];
 export const ORDERS = orderRows({ customers: 3, orders: 6 });
-const ORDERS_AT_START = 3;
+export const ORDERS_AT_START = 3;
 /** The part of an unsynced record that survives. With two indexes, it includes the row itself. */
 const SURVIVING_SHARE = 0.7;
 
 export type RowsAction =
   | { readonly do: 'create'; readonly indexCount: number }
   | { readonly do: 'insert' }
+  /** An INSERT that loses power between the append of its log record and the sync. */
+  | { readonly do: 'interrupt' }
   | { readonly do: 'restart' }
   | Cut;
 
@@ -55,6 +58,7 @@ export class RowsWorld {
   #columns: readonly string[] = [];
   /** The log's events are recorded only during an INSERT. */
   #isInserting = false;
+  #cutsBeforeSync = false;
   /** While a record awaits its sync, the offset in the log at which a power cut tears it. */
   #tearOffset: number | undefined;
 
@@ -66,12 +70,14 @@ export class RowsWorld {
   apply(action: RowsAction): void {
     if (action.do === 'create') this.#create(action.indexCount);
     else if (action.do === 'insert') this.#insert();
+    else if (action.do === 'interrupt') this.#interrupt();
     else if (action.do === 'restart') this.#restart();
   }
 
   cut(): void {
     this.#store = undefined;
     this.#isInserting = false;
+    this.#cutsBeforeSync = false;
     this.#disk.powerCut();
   }
 
@@ -96,6 +102,16 @@ export class RowsWorld {
     const outcome = new RecordedConnection(store, this.#onSqlEvent).run(statement);
     this.#isInserting = false;
     if (outcome.type === 'sql.error') throw new Error(outcome.message);
+  }
+
+  #interrupt(): void {
+    this.#cutsBeforeSync = true;
+    try {
+      this.#insert();
+    } catch (error) {
+      if (!(error instanceof FerrisError && error.code === 'FERRIS_POWER_CUT')) throw error;
+    }
+    this.#cutsBeforeSync = false;
   }
 
   #restart(): void {
@@ -142,6 +158,7 @@ export class RowsWorld {
     if (event.type === 'file.append' && this.#isInserting && event.offset > 0) {
       this.#tearOffset = event.offset + Math.floor(SURVIVING_SHARE * event.bytes.length);
       this.#trace(event);
+      if (this.#cutsBeforeSync) this.cut();
     }
     if (this.#tearOffset === undefined) return;
     if (event.type === 'file.durable') {

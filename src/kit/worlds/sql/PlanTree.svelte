@@ -1,21 +1,16 @@
 <script lang="ts">
-// Mark: a query plan as an indented tree, like the output of EXPLAIN. Rows flow upward.
+// A query plan as an indented tree, like the output of EXPLAIN. Rows flow upward.
 import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
 import { plural } from '../../ui/format.ts';
 
-interface Props {
-  plan: PlanNode;
-  /** Whether to show the counts that EXPLAIN ANALYZE measured, if the plan has them. */
-  showsActual?: boolean;
-}
-let { plan, showsActual = true }: Props = $props();
+let { plan }: { plan: PlanNode } = $props();
 </script>
 
 {#snippet branch({ operator, detail, actual, children }: PlanNode)}
   <li>
     <div class="operator">
       <span><b>{operator}</b> <span class="detail">{detail}</span></span>
-      {#if actual && showsActual}
+      {#if actual}
         <span class="actual">
           {#if actual.keys > 0}{plural(actual.keys, 'key')} →{/if}
           {plural(actual.rows, 'row')}
@@ -30,19 +25,14 @@ let { plan, showsActual = true }: Props = $props();
   </li>
 {/snippet}
 
-<ul class="plan" aria-label="Query plan">{@render branch(plan)}</ul>
+<ul aria-label="Query plan">{@render branch(plan)}</ul>
 
 <style>
 ul {
   margin: 0;
   padding: 0;
+  font: var(--text-label) / 1.35 var(--font-ui);
   list-style: none;
-}
-
-.plan {
-  font-family: var(--font-ui);
-  font-size: var(--text-label);
-  line-height: 1.35;
 }
 
 li li {

@@ -1,5 +1,6 @@
 <script lang="ts">
 // The editor of an exercise whose answer is SQL text. It keeps the reader's draft.
+import './sql-text.css';
 import DraftNotice from '../../exercise/DraftNotice.svelte';
 import { Draft } from '../../exercise/draft.svelte.ts';
 
@@ -43,6 +44,7 @@ function onkeydown(event: KeyboardEvent): void {
 </script>
 
 <textarea
+  class="sql-text"
   aria-label={label}
   rows={start.split('\n').length + 3}
   maxlength={LENGTH_MAX}
@@ -64,19 +66,7 @@ function onkeydown(event: KeyboardEvent): void {
 
 <style>
 textarea {
-  display: block;
-  box-sizing: border-box;
-  width: 100%;
-  padding: var(--space-2) var(--space-3);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  color: var(--ink);
-  /* Safari on iOS zooms in on a field whose text is smaller. */
-  font: 1rem / 1.45 var(--font-mono);
-  font-variant-ligatures: none;
   field-sizing: content;
-  resize: vertical;
 }
 
 .buttons {

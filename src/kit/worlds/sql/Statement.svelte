@@ -1,5 +1,5 @@
 <script lang="ts">
-// Mark: a SQL statement, with its keywords in bold and one part optionally highlighted.
+// A SQL statement, with its keywords in bold and one part optionally highlighted.
 import { statementParts } from './statement-parts.ts';
 
 interface Props {
@@ -8,14 +8,12 @@ interface Props {
   highlight?: string | undefined;
   /** The name of the connection that runs the statement. */
   who?: string | undefined;
-  /** The number of lines to reserve, so that a longer statement does not move the drawing. */
-  lines?: number;
 }
-let { text, highlight, who, lines = 1 }: Props = $props();
+let { text, highlight, who }: Props = $props();
 </script>
 
-<div class="statement" style:--lines={lines}>
-  {#if who}<span class="who">{who}</span>{/if}
+<div class="statement">
+  {#if who}<b>{who}</b>{/if}
   <span class="text">
     {#each statementParts(text, highlight) as part, index (index)}<span
         class:keyword={part.isKeyword}
@@ -36,15 +34,8 @@ let { text, highlight, who, lines = 1 }: Props = $props();
   border-inline-start: 3px solid var(--line-strong);
 }
 
-.who {
-  font-family: var(--font-ui);
-  font-size: var(--text-label);
-  font-weight: 600;
-}
-
 .text {
   min-width: 0;
-  min-height: calc(var(--lines) * 1.45em);
   font: var(--text-ui) / 1.45 var(--font-mono);
   font-variant-ligatures: none;
   white-space: pre-wrap;
@@ -58,6 +49,7 @@ let { text, highlight, who, lines = 1 }: Props = $props();
 .highlighted {
   background: var(--f-key);
   color: var(--f-key-ink);
+  white-space: pre;
 }
 
 @container figure (width < 40rem) {

@@ -88,6 +88,16 @@ export function keysRead(reads: readonly ReadEvent[]): number {
   return reads.reduce((sum, { keyCount }) => sum + keyCount, 0);
 }
 
+/** Returns the primary key at the end of a row's key or of an index entry. */
+export function idOf({ values }: ShownKey): number {
+  return Number(values.at(-1));
+}
+
+/** Reports whether a read or a write is of rows or index entries, and not of the catalog. */
+export function isData({ source }: ReadEvent | ShownWrite): boolean {
+  return source.kind === 'table' || source.kind === 'index';
+}
+
 /** Returns a literal without its quotes, for a short label. */
 export function bare(literal: string | undefined): string {
   return literal?.replace(/^'(.*)'$/s, '$1') ?? '';

@@ -1,4 +1,4 @@
-// The layout of KeyStrip.svelte. Positions are key counts: key `i` occupies `i` to `i + 1`.
+// The positions of key ranges in a list of keys, in which key `i` occupies `i` to `i + 1`.
 
 import type { KeyRange, ShownKey } from './events.ts';
 
@@ -6,10 +6,6 @@ import type { KeyRange, ShownKey } from './events.ts';
 export interface Stretch {
   readonly first: number;
   readonly end: number;
-}
-
-export interface KeyGroup extends Stretch {
-  readonly label: string;
 }
 
 /** Returns the parts of the strip that the ranges cover, with adjacent parts merged. */
@@ -26,19 +22,8 @@ export function stretchesOf(keys: readonly ShownKey[], ranges: readonly KeyRange
   return merged;
 }
 
-/** Returns the runs of adjacent keys that have the same label. */
-export function groupsOf(
-  keys: readonly ShownKey[],
-  labelOf: (key: ShownKey) => string,
-): KeyGroup[] {
-  const groups: { label: string; first: number; end: number }[] = [];
-  keys.forEach((key, index) => {
-    const label = labelOf(key);
-    const last = groups.at(-1);
-    if (last?.label === label) last.end = index + 1;
-    else groups.push({ label, first: index, end: index + 1 });
-  });
-  return groups;
+export function covers(stretches: readonly Stretch[], position: number): boolean {
+  return stretches.some(({ first, end }) => first <= position && position < end);
 }
 
 /** Returns the number of keys that sort before `hex`. */

@@ -5,7 +5,13 @@ import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import { FerrisError, type Store } from '../../engine.ts';
 import type { Verdict } from '../../exercise/check.ts';
 import { plural } from '../../ui/format.ts';
-import type { ReadEvent, ResultEvent, ShownWrite, SqlEvent } from './events.ts';
+import {
+  isData,
+  type ReadEvent,
+  type ResultEvent,
+  type ShownWrite,
+  type SqlEvent,
+} from './events.ts';
 import { type Outcome, openDatabase, RecordedConnection } from './recorded-connection.ts';
 
 type SqlParameters = Parameters<RecordedConnection['run']>[1];
@@ -88,10 +94,6 @@ export function statementsOf(
     const before = answer.slice(0, statement.span.offset).replace(/[^\n]/g, ' ');
     return { statement, text: before + answer.slice(statement.span.offset, statement.span.end) };
   });
-}
-
-function isData({ source }: ReadEvent | ShownWrite): boolean {
-  return source.kind === 'table' || source.kind === 'index';
 }
 
 function failure({ message }: { message: string }): string {

@@ -5,6 +5,14 @@ import { SOLUTION, threeTransfers } from '../../../../src/chapters/sql/locks/thr
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesOf } from './sentences.ts';
+
+test('the suggested press causes the deadlock', () => {
+  expect(sentencesOf(deadlock, 'act', step(1))).toEqual([
+    'T2 waits, because Ann’s row is locked by T1.',
+    'Deadlock: T2 waits for T1, which waits for T2. Only an abort can break the cycle.',
+  ]);
+});
 
 test('both figures rewind', () => {
   checkRewind(deadlock);

@@ -18,7 +18,7 @@ import {
   update,
 } from '../../../../src/chapters/sql/migrations/build.ts';
 import type { BuildAction } from '../../../../src/chapters/sql/migrations/build-world.ts';
-import { rename, SOLUTION } from '../../../../src/chapters/sql/migrations/rename.ts';
+import { rename, SOLUTION, steps } from '../../../../src/chapters/sql/migrations/rename.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
@@ -31,6 +31,7 @@ import {
   storedTable,
 } from '../../../../src/kit/worlds/sql/recorded-connection.ts';
 import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
+import { sentencesOf } from './sentences.ts';
 
 const SCENARIOS: AnyScenario[] = [roundTrips, ownOrders, shipping, indexBuild, rename];
 const SHOP = { customers: 20, orders: 40 };
@@ -56,6 +57,16 @@ describe.each(SCENARIOS)('$id', (scenario) => {
 });
 
 describe('joins', () => {
+  test('the suggested press explains the join’s round trips, and compares the loop', () => {
+    expect(sentencesOf(roundTrips, 'actInstead', list(100))).toEqual([
+      'The join is 1 query, but needs 5 round trips, which fetch 1 version, 2 table definitions and 2 sets of rows.',
+      'The batch asks for all of the customers at once, and needs 6 round trips.',
+      'The loop sends another query for each order, and waits for the network every time.',
+      'For the same 100 orders, the loop waits for 303 round trips (617 ms), and the join for 5 (10 ms).',
+    ]);
+    checkRewind(roundTrips, { ...scriptOf(roundTrips), actions: [list(1)] });
+  });
+
   test('the three methods return the same list', () => {
     const cluster = new ShopCluster(1);
     for (const _ of cluster.load(SHOP));
@@ -87,6 +98,18 @@ describe('joins', () => {
 });
 
 describe('conflicts', () => {
+  test('the suggested press causes the conflict, and an index prevents it', () => {
+    expect(sentencesOf(ownOrders, 'actInstead', race('updates'))).toEqual([
+      'Ann reads all 12 orders, because no index can find the matching ones.',
+      'Ann writes orders 3, 8 and 11, but has not committed yet.',
+      'Meanwhile, Bob writes orders 2, 5 and 9, and commits first.',
+      'Ann aborts, because Bob wrote orders 2, 5 and 9 inside the range of the table that she read.',
+    ]);
+    expect(sentencesOf(ownOrders, 'actInstead', race('updates', 'customer_id')).at(-1)).toBe(
+      'Both transactions are committed, because Bob wrote nothing inside the ranges that Ann read.',
+    );
+  });
+
   test.each([
     ['updates', [], 'aborted', 12],
     ['inserts', [], 'aborted', 12],
@@ -105,6 +128,21 @@ describe('conflicts', () => {
 
 describe('migrations', () => {
   const lastEvent = (actions: BuildAction[]) => madeBy(indexBuild, actions).entries.at(-1)?.event;
+
+  test('the suggested press makes a batch abort, which keeps the index correct', () => {
+    expect(sentencesOf(indexBuild, 'act', { do: 'race', id: 5 })).toEqual([
+      'A client updates order 5 to $96, and writes that index entry itself.',
+      'The open batch still holds $95. If it committed, order 5 would have two entries.',
+      'The batch aborts instead of committing, because an order that it read has changed.',
+      'The build retries with the current totals, so order 5 has one correct entry: $96.',
+    ]);
+  });
+
+  test('a statement that fails during the rename is narrated', () => {
+    expect(sentencesOf(rename, 'act', steps('first')[0]!).at(-1)).toBe(
+      'UPDATE orders SET total = 29, amount = 29 WHERE id = 1 fails: table orders has no column named amount.',
+    );
+  });
 
   test('the script has a conflict and a crash, and completes the index', () => {
     const { entries } = madeBy(indexBuild, indexBuild.script);
@@ -137,7 +175,15 @@ describe('migrations', () => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8])('random presses leave a correct index (seed %i)', (seed) => {
     const random = new Random(seed);
     const press = () =>
-      random.pick([STEP, STEP, STEP, CRASH, update(random.between(1, 8)), update(4)]);
+      random.pick<BuildAction>([
+        STEP,
+        STEP,
+        STEP,
+        CRASH,
+        update(random.between(1, 8)),
+        update(4),
+        { do: 'race', id: 2 },
+      ]);
     const { state, error } = madeBy(indexBuild, [
       ...Array.from({ length: 25 }, press),
       ...stepped(25),

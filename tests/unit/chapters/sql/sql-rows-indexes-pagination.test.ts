@@ -8,18 +8,41 @@ import {
   type QueryAction,
 } from '../../../../src/chapters/sql/indexes/world.ts';
 import { pagination, repeatedIds } from '../../../../src/chapters/sql/pagination/scenario.ts';
-import type { PaginationAction } from '../../../../src/chapters/sql/pagination/world.ts';
 import { writeCounts } from '../../../../src/chapters/sql/rows/facts.ts';
 import { recordParts } from '../../../../src/chapters/sql/rows/record.ts';
-import { beforeFirstSync, firstInsert, rows } from '../../../../src/chapters/sql/rows/scenario.ts';
+import { firstInsert, rows } from '../../../../src/chapters/sql/rows/scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { keysRead, rangesIn, readsIn } from '../../../../src/kit/worlds/sql/events.ts';
 import { stretchesOf } from '../../../../src/kit/worlds/sql/key-strip.ts';
 import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
 import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
+import { sentencesOf } from './sentences.ts';
+
+/** Returns the cursor at which the first record is written but not yet durable. */
+const beforeFirstSync = (entries: readonly { event: { type: string } }[]) =>
+  entries.findIndex(({ event }) => event.type === 'file.append') + 1;
 
 describe('rows', () => {
+  test('the suggested press follows a row into the log', () => {
+    expect(sentencesOf(rows, 'act', { do: 'insert' })).toEqual([
+      'The row is stored under its primary key, 4. The other columns are the value.',
+      'Each index gets one more key, which ends with the row’s ID: (1, 4) and (new, 4).',
+      'The commit appends the 3 keys to the log as one record of 87 bytes.',
+      'The log is synced, and the INSERT returns. One order took 3 keys, and one record made them all durable.',
+    ]);
+  });
+
+  test('an interrupted INSERT loses its own keys and no others, and can be retried', () => {
+    const crashed = [...rows.script, { do: 'interrupt' }, { do: 'restart' }] as const;
+    const { state } = madeBy(rows, crashed);
+    expect([state.fate, state.added.length, state.keys.length]).toEqual(['lost', 3, 12]);
+    const actions = [...crashed, { do: 'insert' }] as const;
+    checkRewind(rows, { ...scriptOf(rows), actions });
+    expect(madeBy(rows, actions).state.fate).toBe('durable');
+  });
+
   test('rewinds', () => void checkRewind(rows));
   test('survives a power cut anywhere', () => checkCuts(rows));
 
@@ -40,7 +63,7 @@ describe('rows', () => {
     }
   });
 
-  test('a cut at the poster tears the record after the row’s own bytes', () => {
+  test('a cut before the sync tears the record after the row’s own bytes', () => {
     const after = beforeFirstSync(madeBy(rows, rows.script).entries) - 1;
     const { state } = madeBy(rows, [...rows.script, { do: 'cut', after }, { do: 'restart' }]);
     const [header, row] = recordParts(state);
@@ -71,6 +94,18 @@ describe('indexes', () => {
   const wheres = Object.keys(CONDITIONS) as QueryAction['where'][];
   const stateOf = (where: QueryAction['where'], index: QueryAction['index']) =>
     madeBy(indexes, [{ do: 'query', where, index }]).state;
+
+  test('the suggested press adds an index, whose advantage grows with the table', () => {
+    const action = { do: 'query', where: 'day', index: 'day, status' };
+    expect(sentencesOf(indexes, 'actInstead', action)).toEqual([
+      'The index is sorted by day first, so the matching entries are adjacent. The query scans only that range.',
+      'Each entry ends with an order’s ID, so the query looks up only those rows.',
+      'With the index, the query reads 6 keys instead of 18: 3 entries and their rows. Try a larger table.',
+    ]);
+    expect(sentencesOf(indexes, 'actInstead', { ...action, orders: 3000 }).at(-1)).toContain(
+      '6 keys instead of 3,000',
+    );
+  });
 
   test.each(wheres)('every index returns the same rows for the filter %s', (where) => {
     for (const index of INDEXES) {
@@ -115,13 +150,37 @@ describe('indexes', () => {
 });
 
 describe('pagination', () => {
-  const after = (...verbs: PaginationAction['do'][]) =>
+  const after = (...verbs: ('next' | 'insert')[]) =>
     madeBy(
       pagination,
       verbs.map((verb) => ({ do: verb })),
     ).state;
 
-  test('rewinds', () => void checkRewind(pagination));
+  test('rewinds', () => {
+    const actions = [
+      { do: 'next' },
+      { do: 'shift' },
+      { do: 'last', orders: 300 },
+      { do: 'next' },
+    ] as const;
+    checkRewind(pagination, { ...scriptOf(pagination), actions });
+  });
+
+  test('the suggested press causes the duplicate', () => {
+    expect(sentencesOf(pagination, 'act', { do: 'shift' })).toEqual([
+      'Order 16 arrives, and every older order moves back one position.',
+      'OFFSET reads and discards the first 3 orders, and returns 13, 12 and 11.',
+      'The cursor jumps to id < 13, and reads only 12, 11 and 10.',
+      'OFFSET showed order 13 twice, because it counts positions, which an insert shifts. The cursor remembers a key.',
+    ]);
+  });
+
+  test('for the same last page, OFFSET reads the whole of a large table', () => {
+    expect(madeBy(pagination, [{ do: 'last', orders: 3000 }]).state.pages).toMatchObject({
+      offset: [{ number: 1000, keyCount: 3000, ids: ['3', '2', '1'] }],
+      cursor: [{ number: 1000, keyCount: 3, ids: ['3', '2', '1'] }],
+    });
+  });
 
   test('OFFSET reads every earlier page again, and the cursor does not', () => {
     const { pages, keys } = after('next', 'next', 'next', 'next', 'next');

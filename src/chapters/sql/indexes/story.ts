@@ -1,0 +1,69 @@
+// The steps and captions of the indexes figure.
+
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, plural } from '../../../kit/ui/format.ts';
+import { keysRead, readsIn } from '../../../kit/worlds/sql/events.ts';
+import type { IndexesState } from './scenario.ts';
+import { type IndexesEvent, indexName, type QueryAction } from './world.ts';
+
+export function narrate(passage: Passage<QueryAction, IndexesState, IndexesEvent>): StepDrafts {
+  const { action, after } = passage;
+  const reads = passage.all('sql.read');
+  const scan = reads.find(({ event }) => event.source.kind === 'index');
+  const result = { caption: resultCaption(after), focus: 'tally' };
+  if (scan === undefined)
+    return [
+      { caption: whyUnused(action), at: passage.find('shop.plan'), focus: 'index' },
+      {
+        caption: 'The query scans the whole table, and tests every row.',
+        until: reads.at(-1),
+        focus: 'table',
+      },
+      result,
+    ];
+  const [first, second] = action.index.split(', ');
+  const isExact = keysRead(readsIn(after.reads, 'orders', indexName(action))) === after.rowCount;
+  const range = isExact
+    ? 'the matching entries are adjacent. The query scans only that range.'
+    : `the query scans one range, which includes entries with the wrong ${second}.`;
+  return [
+    { caption: `The index is sorted by ${first} first, so ${range}`, until: scan, focus: 'index' },
+    {
+      caption: 'Each entry ends with an order’s ID, so the query looks up only those rows.',
+      until: reads.at(-1),
+      focus: 'table',
+    },
+    result,
+  ];
+}
+
+export function caption({ event }: Recorded<IndexesEvent>, state: IndexesState): Caption {
+  if (event.type === 'shop.plan')
+    return ['The planner compares the condition with the columns of each index.'];
+  if (event.type === 'sql.result') return resultCaption(state);
+  const verb = event.kind === 'get' ? 'looks up' : 'scans';
+  return [`The query ${verb} ${plural(event.keyCount, 'key')} in the ${event.source.kind}.`];
+}
+
+function whyUnused({ where, index }: QueryAction): string {
+  const [first, second] = index.split(', ');
+  if (index === 'none') return 'There is no index, and the table is sorted only by ID.';
+  return where === 'lower(status)'
+    ? 'The index is sorted by the stored values, not by lower(status), so it has no range to scan.'
+    : `The index is sorted by ${first} first, so entries with the same ${second} are scattered.`;
+}
+
+function resultCaption({ query, reads, rows, rowCount }: IndexesState): Caption {
+  const [keyCount, total] = [keysRead(reads), grouped(rows.length)];
+  if (reads.every(({ source }) => source.kind === 'table')) {
+    const cause = query.index === 'none' ? 'Without an index,' : 'The index is ignored, so';
+    return [`${cause} the query reads all ${total} rows to find ${grouped(rowCount)}.`];
+  }
+  const cost = `With the index, the query reads ${grouped(keyCount)} keys instead of ${total}`;
+  if (keyCount > 2 * rowCount)
+    return [`${cost}, for ${grouped(rowCount)} rows. The other column order reads fewer.`];
+  const hint = query.where === 'day' && !query.orders ? ' Try a larger table.' : '';
+  return [`${cost}: ${grouped(rowCount)} entries and their rows.${hint}`];
+}
