@@ -1,15 +1,19 @@
 // The SQL lab: the guided fix of a slow query, typed statements, and the reader's own CSV file.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { moment, openElsewhere, press, share, startFigure } from './figure.ts';
+import { captionOf, moment, openElsewhere, press, share, startFigure, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 /** The first action loads 10,000 rows. */
 const SLOW = { timeout: 60_000 };
 test.describe.configure({ timeout: 180_000 });
 
-const latest = (lab: Locator) =>
-  lab.getByRole('list', { name: 'Recent statements' }).getByRole('listitem').last();
+/** Skips the playback of whatever the simulator has returned, until the caption has this text. */
+const endsWith = (lab: Locator, text: string) =>
+  expect(async () => {
+    await toTheEnd(lab);
+    await expect(captionOf(lab)).toContainText(text, { timeout: 200 });
+  }).toPass(SLOW);
 
 async function type(lab: Locator, who: string, text: string): Promise<void> {
   await lab.getByRole('radio', { name: who, exact: true }).check();
@@ -25,18 +29,19 @@ test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '
   await page.goto('lab/sql/');
   const lab = await startFigure(page, 'sql-lab');
   const nextStep = lab.locator('button[aria-current="step"]');
-  const caption = lab.locator('.figure-caption');
 
   await press(nextStep, hasTouch);
-  await expect(caption).toContainText('reads 10,000 keys to return 6 rows', SLOW);
+  await endsWith(lab, 'reads 10,000 keys to return 6 rows');
   await expect(lab.locator('[data-panel="Plan"]')).toContainText('Seq Scan');
+  for (const part of [lab.locator('[data-part="strip-orders"]'), captionOf(lab)])
+    await expect(part).toBeInViewport({ ratio: 1 });
 
   await press(nextStep, hasTouch);
-  await expect(caption).toContainText('The statement succeeds', SLOW);
-  await expect(lab.locator('[data-panel="Servers"]')).toContainText('crashed');
+  await endsWith(lab, 'The index is complete');
+  await expect(lab.locator('[data-part="servers"]')).toContainText('crashed');
 
   await press(nextStep, hasTouch);
-  await expect(caption).toContainText('reads 12 keys to return 6 rows', SLOW);
+  await endsWith(lab, 'reads 12 keys to return 6 rows');
   await expect(lab.locator('[data-panel="Plan"]')).toContainText('Index Scan');
   expect(trouble).toEqual([]);
 });
@@ -48,9 +53,10 @@ test('typed statements conflict, and errors show their position', async ({ page 
   await type(lab, 'A', "BEGIN; UPDATE customers SET city = 'Oslo' WHERE id = 1");
   await type(lab, 'B', "UPDATE customers SET city = 'Rome' WHERE id = 1");
   await type(lab, 'A', 'COMMIT');
-  await expect(lab.locator('.figure-caption')).toContainText('wrote customers/1', SLOW);
+  await endsWith(lab, 'wrote customers/1');
   await type(lab, 'B', 'SELECT nmae FROM customers');
-  await expect(latest(lab).locator('mark')).toHaveText('nmae', SLOW);
+  await endsWith(lab, 'no such column');
+  await expect(lab.locator('[data-panel="Result"] mark')).toHaveText('nmae');
 
   await type(lab, 'A', 'SELECT count(*) FROM orders a, orders b, orders c');
   await lab.getByRole('button', { name: 'Stop' }).click();
@@ -61,14 +67,19 @@ test('a share link omits the CSV file, and replays once it is opened', async ({
   page,
   browser,
 }) => {
-  const file = { name: 'Pets.csv', mimeType: 'text/csv', buffer: Buffer.from('name\nRexford\n') };
+  const file = {
+    name: 'Pets.csv',
+    mimeType: 'text/csv',
+    buffer: Buffer.from('name\nRexford\nTom\n'),
+  };
   await page.goto('lab/sql/');
   const lab = await startFigure(page, 'sql-lab');
   const picker = lab.locator('input[type="file"]');
   await picker.setInputFiles({ ...file, buffer: Buffer.alloc(1_000_001, 'a') });
   await expect(lab.getByRole('alert')).toContainText('larger than 1 MB');
   await picker.setInputFiles(file);
-  await expect(lab.locator('[data-panel="Result"]')).toContainText('Rexford', SLOW);
+  await endsWith(lab, 'The statement reads 2 keys to return 2 rows');
+  await expect(lab.locator('[data-panel="Result"]')).toContainText('Rexford');
 
   const url = await share(lab);
   expect(Buffer.from(url.split('.').at(-1) ?? '', 'base64url').toString()).not.toContain('Rexford');

@@ -3,7 +3,7 @@
 
 import Figure from '../../kit/ui/Figure.svelte';
 import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
-import type { Connection, RunAction } from './actions.ts';
+import { type Connection, type RunAction, runAction } from './actions.ts';
 import { counted } from './counted.ts';
 import type { LabEvent } from './events.ts';
 import { LabPlayer } from './lab-player.svelte.ts';
@@ -40,47 +40,42 @@ function runExample(action: RunAction): void {
 }
 </script>
 
-<Figure
-  scenario={player.scenario}
-  {player}
-  question="What does a SQL statement read and write?"
-  stageLabel="Statement"
-  stageHeight="34rem"
-  actions="none"
-  source={false}
->
+<Figure {player} question="What does a SQL statement do?" actions="none" source={false}>
   {#snippet stage()}
-    <div class="lab">
+    <div class="ui-columns" style:--gap="var(--space-4) var(--space-6)">
+      <div class="ui-stack" style:--gap="var(--space-6)">
+        <Transcript statements={lab.statements} progress={player.progress} />
+        <Servers {lab} requests={latest?.requests ?? []} onact={(action) => player.act(action)} />
+      </div>
+      <KeyRanges {lab} reads={latest?.reads ?? []} />
+    </div>
+  {/snippet}
+  {#snippet controls()}
+    <div class="console ui-stack">
       <Guides bind:name={guideName} statements={lab.statements} onrun={runExample} />
       <Editor
         bind:who
         bind:text
         {lab}
         progress={player.progress}
-        onrun={() => player.act({ do: 'run', who, text })}
+        onrun={() => player.act(runAction(text, who))}
         onfile={(file) => player.importFile(file)}
         onstop={() => player.stop()}
       />
       {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
-      <Transcript statements={lab.statements} />
-      <div class="panels">
-        <Panel title="Keys read" note={counted(latest?.keysRead ?? 0, 'key')}>
-          <KeyRanges {lab} reads={latest?.reads ?? []} />
-        </Panel>
-        <Panel title="Servers" note="{Math.round(latest?.elapsedMs ?? 0).toLocaleString('en')} ms">
-          <Servers {lab} requests={latest?.requests ?? []} onact={(action) => player.act(action)} />
-        </Panel>
+      <div class="ui-columns">
         <Panel
           title="Result"
           note={outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}
+          height="10.5rem"
         >
-          <ResultRows {outcome} />
+          <ResultRows statement={latest} />
         </Panel>
-        <div class="stack">
-          <Panel title="Plan">
+        <div class="ui-stack">
+          <Panel title="Plan" height="4.25rem">
             {#if latest?.plan}<PlanTree plan={latest.plan} />{:else}No query plan.{/if}
           </Panel>
-          <Panel title="Log" note={counted(latest?.loggedBytes ?? 0, 'byte')}>
+          <Panel title="Log" note={counted(latest?.loggedBytes ?? 0, 'byte')} height="7.25rem">
             <LogRecords records={latest?.records ?? []} />
           </Panel>
         </div>
@@ -90,26 +85,13 @@ function runExample(action: RunAction): void {
 </Figure>
 
 <style>
-.lab,
-.panels,
-.stack {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-3) var(--space-6);
-  align-content: start;
+.console {
+  width: 100%;
 }
 
 .problem {
-  margin: 0;
   padding: var(--space-2) var(--space-3);
   background: var(--accent-wash);
-  font-size: var(--text-ui);
   overflow-wrap: anywhere;
-}
-
-@container figure (width >= 40rem) {
-  .panels {
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-  }
 }
 </style>

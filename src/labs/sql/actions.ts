@@ -1,5 +1,7 @@
 // The actions of the SQL lab, which are the only contents of a share link.
 
+import { actionParser, matching, oneOf, optional } from '../../kit/play/action-schema.ts';
+
 export const CONNECTIONS = ['A', 'B'] as const;
 export type Connection = (typeof CONNECTIONS)[number];
 
@@ -17,6 +19,8 @@ export interface RunAction {
   readonly text: string;
   /** Crashes the leader in the middle of the statement, unless a server is already down. */
   readonly crashes?: true;
+  /** Limits the network's bandwidth. Only the share links of earlier releases omit this. */
+  readonly isThrottled?: true;
 }
 
 /** Identifies a CSV file by its checksum, so that its contents stay out of share links. */
@@ -31,29 +35,25 @@ export type LabAction =
   | ImportAction
   | { readonly do: 'crash' | 'restart'; readonly server: number };
 
-const TABLE_NAME = /^[a-z_][a-z0-9_]{0,49}$/;
+export function runAction(text: string, who: Connection = 'A', crashes = false): RunAction {
+  return { do: 'run', who, text, ...(crashes && { crashes }), isThrottled: true };
+}
 
 /** Validates an action from a share link. */
-export function parseAction(value: unknown): LabAction | undefined {
-  const fields = value as Record<string, unknown>;
-  const { do: verb, who, text, crashes, table, checksum, server } = fields;
-  switch (verb) {
-    case 'run':
-      if ((who !== 'A' && who !== 'B') || typeof text !== 'string') return undefined;
-      if (text.length > TEXT_LENGTH_MAX) return undefined;
-      return { do: verb, who, text, ...(crashes === true && { crashes }) };
-    case 'import':
-      if (typeof table !== 'string' || !TABLE_NAME.test(table)) return undefined;
-      return typeof checksum === 'number' ? { do: verb, table, checksum } : undefined;
-    case 'crash':
-    case 'restart':
-      return typeof server === 'number' && SERVERS.includes(server)
-        ? { do: verb, server }
-        : undefined;
-    default:
-      return undefined;
-  }
-}
+export const parseAction = actionParser<LabAction>({
+  run: {
+    who: oneOf(CONNECTIONS),
+    text: (value): value is string => typeof value === 'string' && value.length <= TEXT_LENGTH_MAX,
+    crashes: optional(oneOf([true])),
+    isThrottled: optional(oneOf([true])),
+  },
+  import: {
+    table: matching(/^[a-z_][a-z0-9_]{0,49}$/),
+    checksum: (value) => typeof value === 'number',
+  },
+  crash: { server: oneOf(SERVERS) },
+  restart: { server: oneOf(SERVERS) },
+});
 
 /** Derives an unused table name from the name of a file: `My Orders.csv` becomes `my_orders`. */
 export function tableNameOf(fileName: string, taken: readonly string[]): string {

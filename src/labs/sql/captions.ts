@@ -1,6 +1,7 @@
 // The captions of the lab's events.
 
 import type { Caption } from '../../kit/play/caption.ts';
+import { grouped } from '../../kit/ui/format.ts';
 import { counted } from './counted.ts';
 import type { LabEvent, Outcome } from './events.ts';
 import type { LabState, StatementState } from './state.ts';
@@ -57,16 +58,23 @@ export function captionOf(event: LabEvent, state: LabState): Caption {
   }
 }
 
+/** Returns a duration such as "1,250 ms". */
+export function durationText(ms: number): string {
+  return `${grouped(Math.round(ms))} ms`;
+}
+
 function resultCaption(outcome: Outcome, statements: readonly StatementState[]): string {
-  const { who, text, keysRead, records } = statements.at(-1) as StatementState;
+  const { who, text, keysRead, records, elapsedMs } = statements.at(-1) as StatementState;
   const { failure, columns, rowCount, changes, inTransaction } = outcome;
   if (failure) return `The statement fails: ${failure.message}.`;
   const keys = counted(keysRead, 'key');
   if (columns.length > 0) {
     const before = statements.slice(0, -1).findLast((earlier) => earlier.text === text);
     const differs = before?.outcome && !before.outcome.failure && before.keysRead !== keysRead;
-    const comparison = differs ? ` Last time, it read ${counted(before.keysRead, 'key')}.` : '';
-    return `The statement reads ${keys} to return ${counted(rowCount, 'row')}.${comparison}`;
+    const comparison = differs
+      ? ` Last time, it read ${counted(before.keysRead, 'key')} in ${durationText(before.elapsedMs)}.`
+      : '';
+    return `The statement reads ${keys} to return ${counted(rowCount, 'row')}, and takes ${durationText(elapsedMs)}.${comparison}`;
   }
   if (inTransaction && changes > 0)
     return `The statement changes ${counted(changes, 'row')}. The writes stay in the client until ${who} commits.`;

@@ -1,6 +1,8 @@
 // Counts with thousands separators, because the lab's counts are large.
 
+import { grouped } from '../../kit/ui/format.ts';
+
 /** Returns "1 key" or "10,000 keys". */
-export function counted(count: number, noun: string): string {
-  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
+export function counted(count: number, one: string, many = `${one}s`): string {
+  return `${grouped(count)} ${count === 1 ? one : many}`;
 }

@@ -4,9 +4,10 @@
 import { crc32, utf8 } from '../../kit/engine.ts';
 import { actionsAt } from '../../kit/play/history.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
+import { WorkerClient } from '../../kit/play/worker-client.ts';
 import { CSV_BYTES_MAX, type LabAction, tableNameOf } from './actions.ts';
 import type { LabEvent } from './events.ts';
-import type { WorkerRequest, WorkerResponse } from './run/worker.ts';
+import type { Calls } from './run/worker.ts';
 import { Recording, type Replay, sqlLab } from './scenario.ts';
 import type { LabState } from './state.ts';
 
@@ -17,9 +18,11 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
   problem = $state('');
   readonly #recording: Recording;
   readonly #files = new Map<number, string>();
-  #worker: Worker | undefined;
+  readonly #worker = new WorkerClient<Calls, string>(
+    () => new Worker(new URL('./run/worker.ts', import.meta.url), { type: 'module' }),
+    (progress) => (this.progress = progress),
+  );
   #queue: Promise<void> = Promise.resolve();
-  #fail: ((error: Error) => void) | undefined;
 
   constructor(opening: readonly LabEvent[]) {
     const recording = new Recording(opening);
@@ -57,12 +60,12 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
 
   /** Abandons the action that the worker is running. */
   stop(): void {
-    this.#fail?.(new Error('Stopped. The action had no effect.'));
+    this.#worker.stop('Stopped. The action had no effect.');
   }
 
   override destroy(): void {
     super.destroy();
-    this.#endWorker();
+    this.#worker.stop();
   }
 
   async #act(action: LabAction): Promise<void> {
@@ -76,7 +79,7 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
 
   async #rerun(): Promise<void> {
     const history = { ...this.run.history };
-    this.#endWorker();
+    this.#worker.stop();
     await this.#simulate(history.actions);
     this.replace(history, 'linked', Number.POSITIVE_INFINITY);
   }
@@ -91,36 +94,14 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
 
   async #simulate(actions: readonly LabAction[]): Promise<void> {
     if (actions.length === 0) return;
-    this.progress = this.#worker ? 'Running…' : 'Starting the cluster…';
+    this.progress = 'Running…';
     try {
-      this.#recording.add(actions, await this.#request({ actions, files: this.#files }));
+      this.#recording.add(actions, await this.#worker.call('run', { actions, files: this.#files }));
     } catch (error) {
-      this.#endWorker();
+      this.#worker.stop();
       throw error;
     } finally {
       this.progress = '';
-      this.#fail = undefined;
     }
-  }
-
-  #request(request: WorkerRequest): Promise<LabEvent[][]> {
-    this.#worker ??= new Worker(new URL('./run/worker.ts', import.meta.url), { type: 'module' });
-    const worker = this.#worker;
-    return new Promise((resolve, reject) => {
-      this.#fail = reject;
-      worker.onerror = () => reject(new Error('The simulator could not be loaded. Try again.'));
-      worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => {
-        if ('progress' in data) this.progress = data.progress;
-        else if ('events' in data) resolve(data.events);
-        else reject(new Error(`The simulation failed: ${data.error}.`));
-      };
-      worker.postMessage(request);
-    });
-  }
-
-  #endWorker(): void {
-    if (this.#worker) this.#worker.onmessage = null;
-    this.#worker?.terminate();
-    this.#worker = undefined;
   }
 }

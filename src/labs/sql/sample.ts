@@ -1,7 +1,7 @@
 // The lab's sample data, and the statements that it offers as buttons.
 
 import type { ShopSize } from '../../kit/worlds/sql/shop.ts';
-import type { Connection, RunAction } from './actions.ts';
+import { type Connection, type RunAction, runAction } from './actions.ts';
 
 export const SEED = 1;
 /** Almost every customer has six orders. */
@@ -20,17 +20,15 @@ export interface Guide {
   readonly examples: readonly Example[];
 }
 
-const run = (text: string, who: Connection = 'A'): RunAction => ({ do: 'run', who, text });
-
-const FIND_ORDERS = run('SELECT * FROM orders WHERE customer_id = 42');
-const CREATE_INDEX = run('CREATE INDEX by_customer ON orders (customer_id)');
+const FIND_ORDERS = runAction('SELECT * FROM orders WHERE customer_id = 42');
+const CREATE_INDEX = runAction('CREATE INDEX by_customer ON orders (customer_id)', 'A', true);
 
 export const SLOW_QUERY: Guide = {
   name: 'Slow query',
   isSequence: true,
   examples: [
     { label: 'Run a slow query', action: FIND_ORDERS },
-    { label: 'Add an index during a crash', action: { ...CREATE_INDEX, crashes: true } },
+    { label: 'Add an index during a crash', action: CREATE_INDEX },
     { label: 'Run the query again', action: FIND_ORDERS },
   ],
 };
@@ -41,13 +39,13 @@ export const CONFLICT: Guide = {
   examples: [
     {
       label: 'A begins and updates',
-      action: run('BEGIN; UPDATE orders SET total = total + 10 WHERE id = 7'),
+      action: runAction('BEGIN; UPDATE orders SET total = total + 10 WHERE id = 7'),
     },
     {
       label: 'B updates the same row',
-      action: run('UPDATE orders SET total = 0 WHERE id = 7', 'B'),
+      action: runAction('UPDATE orders SET total = 0 WHERE id = 7', 'B'),
     },
-    { label: 'A tries to commit', action: run('COMMIT') },
+    { label: 'A tries to commit', action: runAction('COMMIT') },
   ],
 };
 
@@ -57,21 +55,21 @@ export const EXAMPLES: Guide = {
   examples: [
     {
       label: 'Join',
-      action: run(
+      action: runAction(
         'SELECT o.id, c.name, o.total FROM orders o JOIN customers c ON c.id = o.customer_id WHERE o.id > 9995',
       ),
     },
     {
       label: 'Group',
-      action: run('SELECT status, count(*), sum(total) FROM orders GROUP BY status'),
+      action: runAction('SELECT status, count(*), sum(total) FROM orders GROUP BY status'),
     },
     {
       label: 'Insert',
-      action: run(
+      action: runAction(
         "INSERT INTO orders (customer_id, status, day, total) VALUES (7, 'new', 3334, 25) RETURNING *",
       ),
     },
-    { label: 'Typo', action: run('SELECT id, totl FROM orders') },
+    { label: 'Typo', action: runAction('SELECT id, totl FROM orders') },
   ],
 };
 

@@ -9,6 +9,7 @@ import { captionOf } from './captions.ts';
 import type { LabEvent } from './events.ts';
 import { SEED } from './sample.ts';
 import { INITIAL, type LabState, project } from './state.ts';
+import { narrate } from './story.ts';
 
 /** The events of the opening or of an action, and the recordings of the actions that followed. */
 export class Recording {
@@ -59,7 +60,11 @@ export function sqlLab(opening: Recording): Scenario<Replay, LabAction, LabState
     initial: INITIAL,
     project,
     opening: ['The cluster has not started yet.'],
-    posed: () => ['A lookup by primary key reads one key. How many does a slow query read?'],
+    posed: () => [
+      'A lookup by primary key reads one key. Run a slow query, and count the keys that it reads.',
+    ],
+    prologue: (passage) => narrate(passage).slice(-1),
+    narrate,
     caption: ({ event }, state) => captionOf(event, state),
     mark: ({ event }) => markOf(event),
     label: labelOf,

@@ -2,9 +2,16 @@
 
 import { describe, expect, test } from 'vitest';
 import { Fold } from '../../../engine/index.ts';
+import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
-import { type LabAction, parseAction, tableNameOf } from '../../../src/labs/sql/actions.ts';
+import { Narration } from '../../../src/kit/play/steps.ts';
+import {
+  type LabAction,
+  parseAction,
+  runAction,
+  tableNameOf,
+} from '../../../src/labs/sql/actions.ts';
 import { LabCluster } from '../../../src/labs/sql/run/cluster.ts';
 import { planCsv } from '../../../src/labs/sql/run/csv.ts';
 import { Simulator } from '../../../src/labs/sql/run/simulator.ts';
@@ -35,8 +42,7 @@ describe('one session', { timeout: 120_000, shuffle: false }, () => {
     return new Fold(scenario.initial, scenario.project, entries).at(entries.length);
   }
   const follow = ({ examples }: Guide) => act(...examples.map(({ action }) => action));
-  const type = (text: string, who: 'A' | 'B' = 'A') =>
-    act({ do: 'run', who, text }).statements.at(-1);
+  const type = (text: string, who: 'A' | 'B' = 'A') => act(runAction(text, who)).statements.at(-1);
 
   test('an index that is built during a crash reduces 10,000 keys to 12', () => {
     const state = follow(SLOW_QUERY);
@@ -44,6 +50,7 @@ describe('one session', { timeout: 120_000, shuffle: false }, () => {
     expect(slow).toMatchObject({ keysRead: 10_000, loggedBytes: 0, outcome: { rowCount: 6 } });
     expect(fast).toMatchObject({ keysRead: 12, plan: { operator: 'Index Scan' } });
     expect(fast?.outcome?.rows).toEqual(slow?.outcome?.rows);
+    expect(slow?.elapsedMs).toBeGreaterThan(10 * fast!.elapsedMs);
     expect(build?.reads).toMatchObject([{ firstKey: 'orders/1', lastKey: 'orders/10000' }]);
     expect(build?.loggedBytes).toBeGreaterThan(100_000);
     expect(state.strips.at(-1)).toMatchObject({ kind: 'index', keyCount: 10_000 });
@@ -55,6 +62,27 @@ describe('one session', { timeout: 120_000, shuffle: false }, () => {
     expect(state.down).toBeDefined();
     expect(state.leader).not.toBe(state.down);
     expect(type('SELECT id FROM orders WHERE customer_id = 42')?.keysRead).toBe(6);
+  });
+
+  test('the guide narrates a scan, a stall, an election and a resumed build', () => {
+    const played = run(scenario, { ...scriptOf(scenario), actions });
+    const fold = new Fold(scenario.initial, scenario.project, played.entries);
+    const narration = new Narration(scenario, played, (cursor) => fold.at(cursor));
+    const sentences = (action: number) =>
+      narration.stepsOf(action).map(({ caption }) => captionText(caption));
+    expect(sentences(0)).toEqual([
+      'The client scans the whole table orders, and fetches all 10,000 keys over the network.',
+      expect.stringMatching(
+        /^The statement reads 10,000 keys to return 6 rows, and takes \d{3} ms/,
+      ),
+    ]);
+    expect(sentences(1)).toEqual([
+      'The build copies the rows into the index, one batch in each transaction.',
+      expect.stringMatching(/crashes\. No batch can commit, so the build stalls at 3,000 entries/),
+      expect.stringMatching(/^After \d+ ms without a leader, the other two servers elect server/),
+      'The client finds the new leader, and the build resumes from its saved position.',
+      expect.stringMatching(/^The index is complete, with 10,000 entries/),
+    ]);
   });
 
   test('another cluster replays the same events', () => {

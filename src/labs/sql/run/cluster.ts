@@ -49,6 +49,8 @@ const STARTUP_MS = 600;
 const STATEMENT_MS_MAX = 600_000;
 /** An index build on the sample's orders has then copied some of the rows, but not most. */
 const CRASH_AFTER_READS = 5;
+/** 10 Mbit/s. The simulation counts no CPU time, so only the network can make a scan slow. */
+const BANDWIDTH_BYTES_PER_MS = 1_250;
 const PLANNED: readonly Statement['kind'][] = ['select', 'insert', 'update', 'delete'];
 /** Imports have their own connection, so they stay out of the reader's transactions. */
 const LOADER = 'loader';
@@ -95,10 +97,19 @@ export class LabCluster {
       this.#load('orders', insertStatements('orders', orderRows(SHOP)).map(toCall));
     this.#hasOrders = true;
     this.#onProgress('Running…');
-    if (action.do === 'run') this.#run(action);
+    if (action.do === 'run' && action.isThrottled) this.#runThrottled(action);
+    else if (action.do === 'run') this.#run(action);
     else if (action.do === 'import') this.#import(action);
     else this.#switchServer(action.do, action.server);
     return this.#observer.take();
+  }
+
+  /** Tables load at full speed, so the limit applies only while the reader's statements run. */
+  #runThrottled(action: RunAction): void {
+    const { world } = this.#servers;
+    world.act({ do: 'network', options: { bandwidthBytesPerMs: BANDWIDTH_BYTES_PER_MS } });
+    this.#run(action);
+    world.act({ do: 'network', options: { bandwidthBytesPerMs: 0 } });
   }
 
   #run({ who, text, crashes }: RunAction): void {

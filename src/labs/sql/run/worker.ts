@@ -1,29 +1,19 @@
 // Runs the simulator off the main thread, so that no statement can freeze the page.
 
+import { progressPoster, serveCalls } from '../../../kit/play/worker-calls.ts';
 import type { LabAction } from '../actions.ts';
-import type { LabEvent } from '../events.ts';
 import type { CsvFiles } from './cluster.ts';
 import { Simulator } from './simulator.ts';
 
-export interface WorkerRequest {
-  readonly actions: readonly LabAction[];
-  readonly files: CsvFiles;
-}
-
-export type WorkerResponse =
-  | { readonly progress: string }
-  | { readonly events: LabEvent[][] }
-  | { readonly error: string };
-
-const respond = (response: WorkerResponse): void => postMessage(response);
 const files = new Map<number, string>();
-const simulator = new Simulator(files, (progress) => respond({ progress }));
+const simulator = new Simulator(files, progressPoster<string>());
 
-addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
-  for (const [checksum, text] of data.files) files.set(checksum, text);
-  try {
-    respond({ events: simulator.run(data.actions) });
-  } catch (error) {
-    respond({ error: (error as Error).message });
-  }
-});
+const calls = {
+  run(request: { readonly actions: readonly LabAction[]; readonly files: CsvFiles }) {
+    for (const [checksum, text] of request.files) files.set(checksum, text);
+    return simulator.run(request.actions);
+  },
+};
+export type Calls = typeof calls;
+
+serveCalls(calls, (error) => `The simulation failed: ${(error as Error).message}.`);

@@ -1,5 +1,6 @@
 <script lang="ts">
 // The text field, the choice of connection, and the import of a CSV file.
+import '../../../kit/worlds/sql/sql-text.css';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import { CONNECTIONS, type Connection, TEXT_LENGTH_MAX } from '../actions.ts';
 import { isInTransaction, type LabState } from '../state.ts';
@@ -43,8 +44,9 @@ function onchange(): void {
 }
 </script>
 
-<div class="editor">
+<div class="ui-stack">
   <textarea
+    class="sql-text"
     aria-label="SQL statement"
     rows="2"
     spellcheck="false"
@@ -52,7 +54,7 @@ function onchange(): void {
     autocomplete="off"
     bind:value={text}
     {onkeydown}></textarea>
-  <div class="controls">
+  <div class="ui-row">
     <button class="action" type="button" disabled={isTooLong} onclick={onrun}>Run</button>
     <RadioRow
       label="Connection"
@@ -75,32 +77,7 @@ function onchange(): void {
 </div>
 
 <style>
-textarea {
-  display: block;
-  box-sizing: border-box;
-  width: 100%;
-  padding: var(--space-1) var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  color: var(--ink);
-  /* Safari on iOS zooms in on a field whose text is smaller. */
-  font: 1rem / 1.35 var(--font-mono);
-  font-variant-ligatures: none;
-  resize: vertical;
-}
-
-.controls {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-1) var(--space-3);
-  align-items: center;
-  margin-block-start: var(--space-2);
-}
-
 .status {
-  font-size: var(--text-ui);
-  font-variant-numeric: tabular-nums;
   font-weight: 600;
 }
 
@@ -113,10 +90,6 @@ textarea {
 }
 
 @container figure (width < 40rem) {
-  .controls {
-    column-gap: var(--space-2);
-  }
-
   .action {
     padding-inline: var(--space-2);
     font-size: var(--text-label);

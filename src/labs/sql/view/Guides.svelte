@@ -16,19 +16,14 @@ const guide = $derived(GUIDES.find((candidate) => candidate.name === name) ?? SL
 const taken = $derived(stepsTaken(guide, statements));
 </script>
 
-<div class="guides">
-  <RadioRow
-    label="Try"
-    options={GUIDES.map(({ name }) => [name, name] as const)}
-    value={name}
-    onchoose={(chosen) => (name = chosen)}
-  />
-  <div class="examples" role="group" aria-label="Actions">
+<div class="guides ui-stack">
+  <div class="examples">
     {#each guide.examples as { label, action }, index (label)}
       <button
         class="action"
         type="button"
         aria-current={guide.isSequence && index === taken ? 'step' : undefined}
+        data-primary={index === (guide.isSequence ? taken : 0) ? '' : undefined}
         onclick={() => onrun(action)}
       >
         {#if guide.isSequence}<span class="number">{index < taken ? '✓' : index + 1}</span>{/if}
@@ -36,14 +31,15 @@ const taken = $derived(stepsTaken(guide, statements));
       </button>
     {/each}
   </div>
+  <RadioRow
+    label="Try"
+    options={GUIDES.map(({ name }) => [name, name] as const)}
+    value={name}
+    onchoose={(chosen) => (name = chosen)}
+  />
 </div>
 
 <style>
-.guides {
-  display: grid;
-  gap: var(--space-2);
-}
-
 .examples {
   display: grid;
   grid-auto-columns: minmax(0, 1fr);
@@ -55,12 +51,6 @@ const taken = $derived(stepsTaken(guide, statements));
   justify-content: center;
   padding: var(--space-1) var(--space-2);
   line-height: 1.2;
-}
-
-.action[aria-current] {
-  background: var(--accent);
-  border-color: var(--accent);
-  color: var(--on-solid);
 }
 
 .number {
@@ -75,7 +65,7 @@ const taken = $derived(stepsTaken(guide, statements));
 
 @container figure (width >= 54rem) {
   .guides {
-    grid-template-columns: auto minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr) auto;
     column-gap: var(--space-6);
   }
 }

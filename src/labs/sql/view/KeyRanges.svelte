@@ -1,5 +1,7 @@
 <script lang="ts">
 // Each table and index as a bar of keys in order, with the ranges that the statement read.
+import Table from '../../../kit/draw/Table.svelte';
+import { cssPercent, grouped } from '../../../kit/ui/format.ts';
 import { counted } from '../counted.ts';
 import { mergeStretches, type Read, type Strip } from '../events.ts';
 import type { LabState } from '../state.ts';
@@ -12,21 +14,28 @@ let { lab, reads }: { lab: LabState; reads: readonly Read[] } = $props();
 function spansOf({ keyCount }: Strip, read: Read | undefined): { left: string; width: string }[] {
   const scale = (key: number) =>
     Math.min(POSITIONS, Math.round((key * POSITIONS) / (keyCount || 1)));
-  const percent = (positions: number) => `${(100 * positions) / POSITIONS}%`;
   const scaled = read?.stretches.map(([first, end]) => [scale(first), scale(end)] as const) ?? [];
   return mergeStretches(scaled).map(([first, end]) => ({
-    left: `min(${percent(first)}, 100% - 3px)`,
-    width: percent(end - first),
+    left: `min(${cssPercent(first, POSITIONS)}, 100% - 3px)`,
+    width: cssPercent(end - first, POSITIONS),
   }));
 }
 
-function noteOf({ name, keyCount }: Strip, read: Read | undefined): string {
+/** An index is drawn as long as the part of its table that it covers, so its build is visible. */
+function lengthOf({ kind, keyCount }: Strip, place: number): string | undefined {
+  if (kind !== 'unfinished index') return keyCount === 0 ? '0' : undefined;
+  const table = lab.strips.slice(0, place).findLast((strip) => strip.kind === 'table');
+  return cssPercent(keyCount, table?.keyCount);
+}
+
+function noteOf({ name, kind, keyCount }: Strip, read: Read | undefined): string {
   if (name === 'orders' && !lab.loaded.includes(name)) return 'loads with your first statement';
   const total = counted(keyCount, 'key');
+  if (kind === 'unfinished index') return `${total} so far`;
   if (read === undefined) return total;
   // A statement can read a key twice, or look for one that does not exist.
   if (read.keyCount > keyCount) return `${total}, ${counted(read.keyCount, 'read')}`;
-  return `read ${read.keyCount.toLocaleString('en')} of ${total}`;
+  return `read ${grouped(read.keyCount)} of ${total}`;
 }
 
 function rangeOf({ stretches, firstKey, lastKey }: Read): string {
@@ -36,70 +45,52 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
 }
 </script>
 
-{#each lab.strips as strip (strip.name)}
-  {@const read = reads.find(({ strip: name }) => name === strip.name)}
-  <div class="strip" data-strip={strip.name}>
-    <div class="head">
-      <span class="name">{strip.kind} <b>{strip.name}</b></span>
-      <span class="note" class:active={read}>{noteOf(strip, read)}</span>
-    </div>
-    <div class="bar" class:empty={strip.keyCount === 0}>
-      {#each spansOf(strip, read) as { left, width }, index (index)}
-        <span style:left style:width></span>
-      {/each}
-    </div>
-    <div class="detail">{read ? rangeOf(read) : `(${strip.columns.join(', ')})`}</div>
-  </div>
-{/each}
+<div class="strips ui-stack">
+  {#each lab.strips as strip, place (strip.name)}
+    {@const read = reads.find(({ strip: name }) => name === strip.name)}
+    {@const isUnfinished = strip.kind === 'unfinished index'}
+    <Table
+      name="{strip.kind === 'table' ? 'Table' : 'Index'} {strip.name}"
+      note={noteOf(strip, read)}
+      concept={isUnfinished ? 'volatile' : 'durable'}
+      part="strip-{strip.name}"
+    >
+      <div class="bar" class:unfinished={isUnfinished} style:width={lengthOf(strip, place)}>
+        {#each spansOf(strip, read) as { left, width }, index (index)}
+          <span style:left style:width></span>
+        {/each}
+      </div>
+      <p class="ui-note ui-mono">{read ? rangeOf(read) : `(${strip.columns.join(', ')})`}</p>
+    </Table>
+  {/each}
+</div>
 
 <style>
-.strip + .strip {
-  margin-block-start: var(--space-1);
-}
-
-.head {
-  display: flex;
-  gap: var(--space-2);
-  justify-content: space-between;
-}
-
-.name,
-.detail {
+/* The height fits the sample's two tables and the index that the first guide adds. */
+.strips {
+  --gap: 6px;
+  min-height: 13rem;
   overflow-wrap: anywhere;
-}
-
-.note {
-  color: var(--ink-soft);
-  font-variant-numeric: tabular-nums;
-  white-space: nowrap;
-}
-
-.active {
-  color: var(--accent);
-  font-weight: 600;
 }
 
 .bar {
   position: relative;
-  height: 0.875rem;
+  height: 1rem;
   background: repeating-linear-gradient(to right, var(--line) 0 1px, var(--band) 1px 3px);
 }
 
-.empty {
-  background: none;
-  outline: 1px dashed var(--line-strong);
-  outline-offset: -1px;
+.unfinished {
+  background: var(--c-durable);
 }
 
-.bar span {
+span {
   position: absolute;
   inset-block: 0;
   min-width: 3px;
   background: var(--c-current);
 }
 
-.detail {
-  color: var(--ink-soft);
-  font: var(--text-min) / 1.4 var(--font-mono);
+p {
+  font-size: var(--text-min);
 }
 </style>

@@ -5,32 +5,28 @@ import type { Snippet } from 'svelte';
 interface Props {
   title: string;
   note?: string;
+  /** The height to reserve, which fits the guides' statements. */
+  height: string;
   children: Snippet;
 }
-let { title, note = '', children }: Props = $props();
+let { title, note = '', height, children }: Props = $props();
 </script>
 
-<div class="panel" data-panel={title}>
-  <div class="head"><span>{title}</span><span class="note">{note}</span></div>
+<div data-panel={title} style:min-height={height}>
+  <p class="ui-spread"><b>{title}</b><b>{note}</b></p>
   {@render children()}
 </div>
 
 <style>
-.panel {
+div {
   font-size: var(--text-label);
   line-height: 1.35;
+  overflow-wrap: anywhere;
 }
 
-.head {
-  display: flex;
-  justify-content: space-between;
-  margin-block-end: var(--space-2);
+p {
+  margin-block-end: var(--space-1);
   border-block-end: 1px solid var(--line);
   font-size: var(--text-ui);
-  font-weight: 700;
-}
-
-.note {
-  font-variant-numeric: tabular-nums;
 }
 </style>

@@ -1,16 +1,29 @@
 <script lang="ts">
-// The rows that a statement returned, or the number that it changed.
+// The rows that a statement returned, the number that it changed, or its error.
 import { bare } from '../../../kit/worlds/sql/events.ts';
 import { counted } from '../counted.ts';
-import type { Outcome } from '../events.ts';
+import type { StatementState } from '../state.ts';
 
-let { outcome }: { outcome: Outcome | undefined } = $props();
+let { statement }: { statement: StatementState | undefined } = $props();
+
+const outcome = $derived(statement?.outcome);
+
+/** Splits a text around the token at `offset`. The end of the text is marked by a space. */
+function around(text: string, offset: number): [string, string, string] {
+  const token = /^(\w+|\S)/u.exec(text.slice(offset))?.[0] ?? '';
+  return [text.slice(0, offset), token || '\u00a0', text.slice(offset + token.length)];
+}
 </script>
 
 {#if outcome === undefined}
   No result yet.
 {:else if outcome.failure}
-  The statement failed.
+  {@const { code, message, offset } = outcome.failure}
+  {#if statement && offset !== undefined}
+    {@const [before, token, after] = around(statement.text, offset)}
+    <p class="ui-mono">{before}<mark>{token}</mark>{after}</p>
+  {/if}
+  <p><b class="ui-bad">{code}</b>: {message}</p>
 {:else if outcome.columns.length === 0}
   {outcome.changes > 0 ? `${counted(outcome.changes, 'row')} changed.` : 'The statement succeeded.'}
 {:else}
@@ -53,6 +66,16 @@ td {
   padding: 0 var(--space-3) 0 0;
   text-align: start;
   white-space: pre;
+}
+
+p.ui-mono {
+  white-space: pre-wrap;
+}
+
+mark {
+  background: var(--wrong);
+  color: var(--on-solid);
+  text-decoration: underline wavy;
 }
 
 .null {
