@@ -9,6 +9,7 @@ import {
   startExercise,
   startFigure,
   startPrediction,
+  toTheEnd,
 } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
@@ -40,6 +41,7 @@ test('dragging a step breaks the invariant, and a stronger level preserves it', 
   await there.page().context().close();
 
   await root.getByLabel('Isolation').selectOption('serializable');
+  await toTheEnd(root);
   await expect(rule(root)).toContainText('holds');
   await expect(steps(root, 'bob').last()).toContainText('aborted');
   expect(trouble).toEqual([]);
@@ -48,12 +50,16 @@ test('dragging a step breaks the invariant, and a stronger level preserves it', 
 test('overlapping the transactions sends both doctors home', async ({ page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'isolation');
-  await root.getByRole('button', { name: 'Overlap' }).click();
-  await expect(root.getByRole('img', { name: 'Ann is at home, Bob is at home' })).toBeVisible();
-  await root.getByRole('button', { name: 'Separate' }).click();
-  await expect(root.getByRole('img', { name: 'Ann is at home, Bob is on call' })).toBeVisible();
-  await root.getByText('Drag me up').click();
-  await expect(rule(root)).toContainText('broken');
+  for (const [name, outcome] of [
+    ['Overlap', 'Ann is at home, Bob is at home'],
+    ['Use serializable', 'Ann is at home, Bob is on call'],
+    ['Separate', 'Ann is at home, Bob is on call'],
+  ] as const) {
+    await root.getByRole('button', { name }).click();
+    await toTheEnd(root);
+    await expect(root.getByRole('img', { name: outcome })).toBeVisible();
+  }
+  await expect(steps(root, 'bob').first()).toContainText('1 of 2');
 });
 
 test('by keyboard alone: a step is moved, and keeps the focus', async ({ page }) => {
@@ -77,8 +83,10 @@ test('the gallery shows each story with its proof, if it has one', async ({ page
   const stamp = root.locator('.stamp');
   await expect(stamp).toHaveText('lost update');
   await root.getByLabel('Isolation').selectOption('snapshot');
+  await toTheEnd(root);
   await expect(stamp).toHaveText('serializable');
   await root.getByLabel('Anomaly').selectOption('Read-only anomaly');
+  await toTheEnd(root);
   await expect(rule(root)).toContainText('broken');
   await expect(root.getByRole('img', { name: 'before' })).toBeVisible();
   await page.getByRole('link', { name: 'Phantom' }).click();

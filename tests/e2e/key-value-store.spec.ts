@@ -16,7 +16,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'memory/key-value-store/';
 
-const lastCall = (figure: Locator) => figure.locator('.calls p').last();
+const lastCall = (figure: Locator) => figure.locator('.calls li').last();
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -29,20 +29,20 @@ test('the hash of a key selects its bucket', { tag: '@phone' }, async ({ page, h
   await toTheEnd(figure);
   await expect(figure.locator('mark')).toHaveText('011');
   await expect(figure.locator('.bin[data-here]')).toHaveText('011');
-  await expect(figure.locator('.result')).toHaveText('"30"');
+  await expect(figure.locator('[data-part="client"]')).toContainText('"30"');
   await press(figure.getByRole('button', { name: 'Put a new key' }), hasTouch);
   await toTheEnd(figure);
   await expect(figure.locator('.entry[data-current]')).toHaveText('gus 70');
 });
 
-test('typed keys can be put, found and deleted until the page is reloaded', {
+test('typed keys can be put, found and deleted until the program restarts', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
   await figure.getByRole('tab', { name: 'Console' }).click();
-  await expect(figure.locator('.figure-caption')).toContainText('The hash of eve ends in 010');
+  await expect(figure.locator('.figure-caption')).toContainText('The table holds 5 keys');
   const call = async (button: string) => {
     await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);
     await toTheEnd(figure);
@@ -57,14 +57,14 @@ test('typed keys can be put, found and deleted until the page is reloaded', {
   await expect(lastCall(figure)).toContainText('zoe');
   await call('Delete');
   await expect(lastCall(figure)).toHaveText('delete("zoe")true');
-  await call('Reload the page');
+  await call('Restart the program');
   await expect(figure.locator('.figure-caption')).toContainText('were volatile and are now lost');
   await call('Get');
   await expect(lastCall(figure)).toHaveText('get("zoe")undefined');
   expect(trouble).toEqual([]);
 });
 
-test('the table grows when it is full, and a reload during the resize also empties it', async ({
+test('the table grows when it is full, and a restart during the resize also empties it', async ({
   page,
   hasTouch,
 }) => {
@@ -72,10 +72,10 @@ test('the table grows when it is full, and a reload during the resize also empti
   const figure = await startFigure(page, 'hash-table');
   await press(page.getByRole('link', { name: 'it doubles the number of buckets' }), hasTouch);
   await expect(figure.locator('.figure-caption')).toContainText('grows from 4 buckets to 8');
-  await press(figure.getByRole('button', { name: 'Step forward' }), hasTouch);
+  await figure.press('Shift+ArrowRight');
   await expect(figure.locator('.figure-caption')).toContainText(/it (stays|moves)/);
-  await press(figure.getByRole('button', { name: 'Reload the page' }), hasTouch);
-  await expect(figure.locator('.figure-caption')).toContainText('The page is reloaded');
+  await press(figure.getByRole('button', { name: 'Restart the program' }), hasTouch);
+  await expect(figure.locator('.figure-caption')).toContainText('The program restarts');
   await expect(figure.locator('.entry[data-concept="lost"]')).toHaveCount(4);
 });
 
@@ -106,7 +106,7 @@ test('the prediction leads to the empty table', async ({ page }) => {
   const verdict = await predict(prediction, 'undefined: there is no such key.', false);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   const figure = await startFigure(page, 'hash-table');
-  await expect(figure.locator('.flow b')).toHaveText(['get("eve")', 'undefined']);
+  await expect(figure.locator('[data-part="client"]')).toContainText(/get\("eve"\)\s*undefined/);
 });
 
 test('the table is available in the console as the page describes', async ({ page }) => {

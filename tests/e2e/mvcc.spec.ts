@@ -16,7 +16,7 @@ test('a reader sees the same prices despite later writes', { tag: '@phone' }, as
   await page.goto(PAGE);
   const figure = await startFigure(page, 'as-of');
   await toTheEnd(figure);
-  const answer = figure.locator('.answer output');
+  const answer = figure.locator('.results output');
   await expect(answer).toHaveText('crab $11, eel $20, ray $30');
   await press(figure.getByRole('button', { name: 'Raise the price of crab' }), hasTouch);
   await toTheEnd(figure);

@@ -16,8 +16,9 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'memory/order/';
 
-const answers = (figure: Locator) => figure.locator('.answer dd').allTextContents();
-const taken = (figure: Locator) => figure.locator('.entry[data-tone="taken"]');
+const answers = (figure: Locator) =>
+  figure.locator('dl', { hasText: 'result' }).locator('dd').allTextContents();
+const taken = (figure: Locator) => figure.locator('[data-wanted][data-checked]');
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -30,10 +31,12 @@ test('the hash table checks every entry even for a short range', { tag: '@phone'
   await page.goto(PAGE);
   const figure = await startFigure(page, 'order');
   await expect(figure.locator('[data-wanted]')).toHaveCount(8);
-  await press(figure.getByRole('button', { name: 'Scan a to c' }), hasTouch);
+  await press(figure.getByRole('button', { name: 'Scan d to h' }), hasTouch);
   await toTheEnd(figure);
-  await expect(figure.locator('[data-wanted]')).toHaveCount(4);
-  await expect(figure.locator('.checked b')).toHaveText(['12', /^[1-6]$/]);
+  await expect(figure.locator('.checked b')).toHaveText(['12', '8']);
+  await press(figure.getByRole('radio', { name: '10,000' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('.checked b')).toHaveText(['10,000', /^\d\d$/]);
 });
 
 test('both structures return the same range in both directions, at different costs', {
@@ -48,9 +51,11 @@ test('both structures return the same range in both directions, at different cos
   await toTheEnd(figure);
   expect(await answers(figure)).toEqual(['dee eve flo gus', 'dee eve flo gus']);
   await expect(taken(figure)).toHaveCount(8);
-  await expect(figure.locator('dl').first()).toContainText('buckets16');
-  await expect(figure.locator('dl').first()).toContainText('entries checked12');
-  await expect(figure.locator('dl').last()).toContainText('entries checked5');
+  await expect(figure.locator('dl').first()).toContainText(/buckets\s*16/);
+  await expect(figure.locator('dl').first()).toContainText(/entries checked\s*12/);
+  await expect(figure.locator('dl', { hasText: 'keys compared' })).toContainText(
+    /entries checked\s*5/,
+  );
 
   const ask = async (button: string) => {
     await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);
@@ -65,6 +70,11 @@ test('both structures return the same range in both directions, at different cos
   expect(await answers(figure)).toEqual(['eve fay flo', 'eve fay flo']);
   await ask('Get');
   expect(await answers(figure)).toEqual(['fay', 'fay']);
+  for (const key of ['xa', 'xb', 'xc']) {
+    await figure.getByLabel('key').fill(key);
+    await ask('Put');
+  }
+  await expect(figure.getByRole('button', { name: 'Put' })).toBeDisabled();
   expect(trouble).toEqual([]);
 });
 

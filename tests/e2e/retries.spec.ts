@@ -11,6 +11,7 @@ import {
   startFigure,
   startPrediction,
   startSweep,
+  toTheEnd,
 } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 import { consoleOf, sample, typed } from './samples.ts';
@@ -26,6 +27,8 @@ test('a longer think time lowers the count, and add wastes no attempts', { tag: 
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'crowd');
+  await figure.getByRole('button', { name: 'Think for 10 ms' }).click();
+  await toTheEnd(figure);
   expect(await sum(figure, 'aborted')).toBeGreaterThan(3 * (await sum(figure, 'committed')));
   const think = figure.getByRole('slider', { name: /^Think time/ });
   await think.fill('0');
@@ -33,7 +36,8 @@ test('a longer think time lowers the count, and add wastes no attempts', { tag: 
   await think.fill('5');
   await expect.poll(() => sum(figure, 'committed')).toBeLessThan(quick / 2);
   expect(await sum(figure, 'aborted')).toBeGreaterThan(quick);
-  await figure.getByLabel('Program').selectOption('add');
+  await figure.getByLabel('Program').selectOption({ label: 'add, without reading' });
+  await toTheEnd(figure);
   await expect.poll(() => sum(figure, 'aborted')).toBe(0);
   expect(await sum(figure, 'committed')).toBeGreaterThan(quick / 2);
   expect(trouble).toEqual([]);

@@ -9,6 +9,7 @@ import {
   startExercise,
   startFigure,
   startPrediction,
+  toTheEnd,
 } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
@@ -21,18 +22,21 @@ test('a booking inside the read range conflicts, and one outside it does not', {
   await page.goto(PAGE);
   const root = await startFigure(page, 'validation');
   const caption = root.locator('.figure-caption');
-  await expect(caption).toContainText('Can her transaction commit?');
-  await press(root.getByRole('button', { name: 'Commit Ann’s 10:00' }), hasTouch);
-  await expect(root.getByText('Bob: conflict')).toBeVisible();
-  await expect(caption).toContainText('Aborted');
+  await expect(caption).toContainText('Press Commit');
+  await press(root.getByRole('button', { name: 'Commit Ann’s booking' }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.getByText('Ann: aborted')).toBeVisible();
+  await expect(caption).toContainText('is aborted');
   const eleven = root.getByRole('button', { name: 'at 11:00' });
   await press(eleven, hasTouch);
+  await toTheEnd(root);
   await expect(eleven).toHaveAccessibleName('+ Book for Bob at 11:00');
   await expect(caption).toContainText('committed');
   await root.getByLabel('Ann reads').selectOption('scan the whole day');
-  await expect(caption).toContainText('Aborted: Bob booked 15:00 after Ann read it');
+  await toTheEnd(root);
+  await expect(caption).toContainText('aborted, because Bob booked 15:00');
   await press(root.getByRole('tab', { name: 'Timeline' }), hasTouch);
-  await expect(root.locator('.mark[data-hit="true"]')).toHaveCount(1);
+  await expect(root.locator('[data-part="ann"][data-concept="lost"]')).toHaveText('10');
   const there = await sharesItsMoment(root, browser);
   await expect(there.locator('.figure-caption')).toContainText('15:00');
   await there.page().context().close();
@@ -44,7 +48,9 @@ test('the prediction is answered by the engine, and shown', async ({ page, hasTo
   const prediction = await startPrediction(page, 'serializable/a-key-that-was-not-there');
   const verdict = await predict(prediction, 'No: 11:00 is in the range', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(page.locator('[data-figure="validation"] .figure-caption')).toContainText('Aborted');
+  await expect(page.locator('[data-figure="validation"] .figure-caption')).toContainText(
+    'is aborted',
+  );
 });
 
 test('overlapping meetings are caught by the range that is read', async ({ page }) => {

@@ -2,7 +2,7 @@
 // which no Node test covers. Also tests that a real clock makes two runs diverge.
 
 import { expect, test } from '@playwright/test';
-import { startExercise, startFigure } from './figure.ts';
+import { startExercise, startFigure, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'operation/simulation/';
@@ -26,12 +26,14 @@ test('a seed is found, its run is shrunk, and the missing rule is named', async 
 test('the real clock makes two runs of one seed diverge', async ({ page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'twins');
-  await figure.getByRole('checkbox').check();
-  await expect(figure).toContainText('The runs diverged at event');
-  const leaders = await figure.getByText(/^. is the leader$/).allTextContents();
+  await figure.getByRole('button', { name: 'Let C use Date.now()' }).click();
+  await toTheEnd(figure);
+  await expect(figure).toContainText('The seed no longer determines the outcome');
+  const leaders = await figure.getByText(/^\s*. is the leader\s*$/).allTextContents();
   expect(new Set(leaders).size).toBeGreaterThan(1);
   await figure.getByRole('tab', { name: 'Side by side' }).click();
   await expect(figure).toContainText('≠');
-  await figure.getByRole('checkbox').uncheck();
+  await figure.getByRole('button', { name: 'Use only the seed' }).click();
+  await toTheEnd(figure);
   await expect(figure).not.toContainText('≠');
 });

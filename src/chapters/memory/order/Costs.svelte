@@ -1,39 +1,19 @@
 <script lang="ts">
 // The cost of the current call in one of the two structures, counted from events.
+import Sums from '../../../kit/ui/Sums.svelte';
 import type { Side } from './keys.ts';
 import type { Effort } from './projection.ts';
 
 let { effort, side }: { effort: Effort; side: Side } = $props();
 
-const rows = $derived(
-  side === 'hash'
-    ? [
-        ['keys hashed', effort.hashed],
-        ['buckets', effort.buckets.size],
-        ['entries checked', effort.compared + effort.looked],
-      ]
-    : [
-        ['keys compared', effort.compared],
-        ['entries checked', effort.looked],
-      ],
-);
+const { hashed, buckets, compared, looked, answer } = $derived(effort);
 </script>
 
-<dl class="sums">
-  {#each rows as [what, count] (what)}
-    <div>
-      <dt>{what}</dt>
-      <dd>{count}</dd>
-    </div>
-  {/each}
-  <div class="answer">
-    <dt>result</dt>
-    <dd>{effort.answer === undefined ? '' : effort.answer.join(' ') || 'nothing'}</dd>
-  </div>
-</dl>
-
-<style>
-.answer {
-  flex-basis: 100%;
-}
-</style>
+{#if side === 'hash'}
+  <Sums
+    sums={{ 'keys hashed': hashed, buckets: buckets.size, 'entries checked': compared + looked }}
+  />
+{:else}
+  <Sums sums={{ 'keys compared': compared, 'entries checked': looked }} />
+{/if}
+<Sums sums={{ result: answer === undefined ? '' : answer.join(' ') || 'nothing' }} />

@@ -59,7 +59,7 @@ export function narrate(passage: Passage<OrderAction, OrderState, OrderEvent>): 
     : 'Add more keys to see the difference grow.';
   return [
     begin && {
-      caption: `Each structure holds ${grouped(begin.event.scan.size)} keys, and only the same ${found} are in the range.`,
+      caption: `Each strip stands for ${grouped(begin.event.scan.size)} keys. Squares mark the range, which still holds the same ${found}.`,
       at: begin,
       focus: ['hash', 'sorted'],
     },

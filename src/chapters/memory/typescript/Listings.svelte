@@ -61,6 +61,7 @@ const includesAny = (lines: readonly number[], twins: readonly number[] = []) =>
 .listing {
   display: grid;
   grid-template-rows: auto 1fr;
+  gap: 3px;
 }
 
 ol {

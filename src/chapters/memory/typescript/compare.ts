@@ -99,9 +99,9 @@ function narrate(passage: Passage<CompareAction, CompareState, CompareEvent>): S
     {
       caption: bytesDiffer(after)
         ? [
-            `The letters ${a[at]} and ${b[at]} differ. `,
+            `The letters ${a[at]} and ${b[at]} differ, so the “not equal” test `,
             { code: '!==' },
-            ' means “not equal”, so the function returns their difference.',
+            ' succeeds, and the function returns.',
           ]
         : `All ${at + 1} pairs are equal, so the function returns the difference of the lengths.`,
       at: passage.end,

@@ -6,14 +6,16 @@ import Exercise from '../../../kit/exercise/Exercise.svelte';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { figureOfLink } from '../../../kit/play/link-figure.ts';
 import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { WorkerJob } from '../../../kit/play/worker-job.ts';
+import { WorkerClient, type WorkerError } from '../../../kit/play/worker-client.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
 import type { ClusterScenario } from '../../../kit/worlds/raft/world.ts';
 import { bugScenario } from './bug-scenario.ts';
 import { BUGS, type Bug, RULES, type RuleId } from './bugs.ts';
 import { type Named, namesRule } from './names-rule.ts';
-import { actionsOf, type Faults, type MakeSwarm } from './search.ts';
-import type { Found, Report, Work } from './search-worker.ts';
+import { actionsOf, FAULTS, type Faults, type MakeSwarm, SEEDS_MAX } from './search.ts';
+import type { Calls, Found, Progress } from './search-worker.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
@@ -22,6 +24,7 @@ const FAULT_NAMES: Readonly<Record<Faults, string>> = {
   everything: 'all',
   'no crashes': 'all except crashes',
 };
+const NOT_TRIED = 'No seed tried yet.';
 const HINTS = [
   'Shrink the run first. If it is still long, look for another seed.',
   'The Violation panel has a button for each event involved. Jump to one, and then step backward. Which server voted for which candidate, and in which term?',
@@ -30,55 +33,56 @@ const HINTS = [
 
 let bug: Bug = $state.raw(BUGS[0]!);
 let faults: Faults = $state('everything');
-let phase: 'ready' | 'working' | 'failed' = $state('ready');
-let report: Report | undefined = $state.raw();
+let isWorking = $state(false);
+let status = $state(NOT_TRIED);
 let found: Found | undefined = $state.raw();
 let named: RuleId | undefined = $state();
 let shown: { readonly make: MakeSwarm; readonly player: PlayerOf<ClusterScenario> } | undefined =
   $state.raw();
-const job = new WorkerJob<Work, Report>(
+const worker = new WorkerClient<Calls, Progress>(
   () => new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module' }),
-  onReport,
-  () => {
-    phase = 'failed';
+  (progress) => {
+    status =
+      progress.kind === 'searching'
+        ? `Seed ${progress.seed}: no violation.`
+        : `Tried ${progress.runs} shorter runs. Down to ${lengthText(progress.actions)}.`;
   },
 );
+
+const lengthText = (actions: number) => plural(actions, 'fault or request', 'faults and requests');
 
 onMount(() => {
   const linked = BUGS.find(({ id }) => id === figureOfLink(location.hash));
   if (linked) void open(linked);
-  return end;
+  return () => worker.stop();
 });
 
-function end(): void {
-  job.stop();
-  phase = 'ready';
-}
-
 /** Switches to another engine and discards the results for the previous one. */
-function choose(id: string, changed: () => void): void {
-  end();
-  bug = BUGS.find((one) => one.id === id) ?? bug;
-  report = undefined;
+function choose(name: string, changed: () => void): void {
+  worker.stop();
+  bug = BUGS.find((one) => one.name === name) ?? bug;
+  status = NOT_TRIED;
   found = undefined;
   shown = undefined;
   named = undefined;
   changed();
 }
 
-function start(what: Work['do'], seed: number, injected: Faults): void {
-  report = undefined;
-  phase = 'working';
-  job.start({ do: what, bug: bug.id, faults: injected, seed });
-}
-
-function onReport(latest: Report): void {
-  report = latest;
-  if (latest.kind === 'searching' || latest.kind === 'shrinking') return;
-  end();
-  if (latest.kind !== 'found') return;
-  found = latest.found;
-  void open(bug, found);
+async function start(call: keyof Calls, seed: number, injected: Faults): Promise<void> {
+  isWorking = true;
+  status = 'Loading the engine.';
+  try {
+    const result = await worker.call(call, { bug: bug.id, faults: injected, seed });
+    status = result
+      ? `Seed ${result.seed}: ${result.message}, after ${lengthText(result.run.actions.length)}.`
+      : `No violation in ${SEEDS_MAX} runs.`;
+    found = result ?? found;
+    if (result) await open(bug, result);
+  } catch (error) {
+    if ((error as WorkerError).kind !== 'stopped') status = (error as Error).message;
+  } finally {
+    isWorking = false;
+  }
 }
 
 /** Opens the figure on the given run. Without one, the figure loads the link in the URL. */
@@ -100,22 +104,6 @@ function name(rule: RuleId, judge: (made: Named) => void): void {
   named = rule;
   judge({ bug, make: shown.make, seed: found.seed, run: found.run, rule });
 }
-
-const status = $derived.by(() => {
-  if (phase === 'failed') return 'The worker could not be started.';
-  if (phase === 'working' && !report) return 'Loading the engine.';
-  if (report?.kind === 'searching') return `Seed ${report.seed}: no violation.`;
-  if (report?.kind === 'shrinking')
-    return `Tried ${report.runs} shorter runs. Down to ${things(report.actions)}.`;
-  if (report?.kind === 'nothing') return `No violation in ${report.seeds} runs.`;
-  if (found)
-    return `Seed ${found.seed}: ${found.message}, after ${things(found.run.actions.length)}.`;
-  return 'No seed tried yet.';
-});
-
-function things(count: number): string {
-  return count === 1 ? '1 fault or request' : `${count} faults and requests`;
-}
 </script>
 
 <Exercise
@@ -128,30 +116,25 @@ function things(count: number): string {
   {children}
 >
   {#snippet arena(judge: (made: Named) => void, changed: () => void)}
-    <div class="search" data-opens={BUGS.map(({ id }) => id).join(' ')} data-phase={phase}>
-      <div class="hands">
-        <label>
-          <span class="sr-only">Engine</span>
-          <select
-            class="control"
-            value={bug.id}
-            onchange={({ currentTarget }) => choose(currentTarget.value, changed)}
-          >
-            {#each BUGS as { id, name } (id)}<option value={id}>{name}</option>{/each}
-          </select>
-        </label>
-        <label>
-          <span>Faults to inject</span>
-          <select class="control" bind:value={faults}>
-            {#each Object.entries(FAULT_NAMES) as [id, text] (id)}<option value={id}>
-                {text}
-              </option>{/each}
-          </select>
-        </label>
+    <div class="ui-stack search" data-opens={BUGS.map(({ id }) => id).join(' ')}>
+      <div class="ui-row">
+        <SelectField
+          label="Engine"
+          options={BUGS.map(({ name }) => name)}
+          value={bug.name}
+          onchoose={(name) => choose(name, changed)}
+        />
+        <SelectField
+          label="Faults to inject"
+          options={FAULTS}
+          value={faults}
+          textOf={(id) => FAULT_NAMES[id]}
+          onchoose={(id) => (faults = id)}
+        />
         <button
           class="action"
           type="button"
-          disabled={phase === 'working'}
+          disabled={isWorking}
           onclick={() => start('search', found ? found.seed + 1 : bug.firstSeed, faults)}
         >
           {found ? 'Find another seed' : 'Find a seed'}
@@ -159,17 +142,17 @@ function things(count: number): string {
         <button
           class="action"
           type="button"
-          disabled={!found || phase === 'working'}
+          disabled={!found || isWorking}
           title={found ? undefined : 'There is no run yet.'}
           onclick={() => found && start('shrink', found.seed, found.faults)}
         >
           Shrink the run
         </button>
-        <button class="action" type="button" disabled={phase !== 'working'} onclick={end}>
+        <button class="action" type="button" disabled={!isWorking} onclick={() => worker.stop()}>
           Stop
         </button>
       </div>
-      <p class="status" role="status">{status}</p>
+      <p role="status">{status}</p>
       {#if shown}
         {#key shown}
           <ClusterFigure
@@ -180,13 +163,13 @@ function things(count: number): string {
         {/key}
       {/if}
       <div class="predict-choices" role="group" aria-labelledby="{uid}-which">
-        <p id="{uid}-which">Which rule does {bug.name} lack?</p>
+        <b id="{uid}-which">Which rule does {bug.name} lack?</b>
         {#each Object.entries(RULES) as [id, text] (id)}
           <button
             class="choice"
             type="button"
             aria-pressed={named === id}
-            disabled={!found || phase === 'working'}
+            disabled={!found || isWorking}
             onclick={() => name(id as RuleId, judge)}
           >
             {text}
@@ -209,34 +192,5 @@ function things(count: number): string {
 .search {
   font-family: var(--font-ui);
   font-size: 1rem;
-}
-
-.hands {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2) var(--space-4);
-  align-items: center;
-}
-
-label {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-  color: var(--ink-soft);
-}
-
-.status {
-  min-height: 1.6em;
-  margin: var(--space-2) 0 var(--space-3);
-  font-variant-numeric: tabular-nums;
-}
-
-.predict-choices {
-  margin-block-start: var(--space-4);
-}
-
-.predict-choices p {
-  margin: 0;
-  font-weight: 600;
 }
 </style>

@@ -4,7 +4,7 @@ import { isClient, letterOf } from '../../../kit/draw/nodes.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { LANES, lanesOf, xOfMs, yOf } from './lanes.ts';
 import { RUN_MS } from './twin-run.ts';
-import type { twins } from './twins.ts';
+import { RUN_NAMES, type twins } from './twins.ts';
 
 let { player }: { player: PlayerOf<typeof twins> } = $props();
 
@@ -26,20 +26,23 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
   {@const { messages, timeouts, elections, nowX } = lanesOf(lines)}
   {@const other = whole[1 - side]}
   {@const leader = now.leaders[side]}
-  <p class="title" data-same={isSame ? '' : undefined}>
-    <b>Run {now.number + side}</b>
-    <span>seed {player.run.history.seed}</span>
-    <span class="hash">hash <code>{lines.at(-1)?.hash ?? '00000000'}</code></span>
-    {#if side === 1}<strong>{isSame ? 'identical' : 'different'}</strong>{/if}
+  <p class="ui-spread title">
+    <span>
+      <b>{RUN_NAMES[side]}</b> <span class="ui-note">seed {player.run.history.seed}</span>
+    </span>
+    <b class="ui-mono {isSame ? 'ui-good' : 'ui-bad'}" data-part="hash">
+      {isSame ? 'same' : 'different'} hash {lines.at(-1)?.hash ?? '00000000'}
+    </b>
   </p>
   <div
     class="run"
+    data-part="run"
     role="img"
-    aria-label="Run {now.number + side}: {messages.length} messages, {leader
+    aria-label="{RUN_NAMES[side]}: {messages.length} messages, {leader
       ? `leader ${letterOf(leader)}`
       : 'no leader'}"
   >
-    <div class="names">
+    <div class="ui-note names">
       {#each LANES as node (node)}
         {#if isClient(node)}<span>client</span>{:else}<span class="node" data-node={node}>
             {letterOf(node)}
@@ -58,6 +61,7 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
       {#each timeouts as { node, ms } (node)}
         <span
           class="bar timeout"
+          data-part="timeout-{node}"
           data-differs={other?.timeouts.some((one) => one.node === node && one.ms === ms)
             ? undefined
             : ''}
@@ -70,6 +74,7 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
       {#each elections as { node, x }, index (index)}
         <span
           class="bar leader"
+          data-part="leader"
           data-node={node}
           style:top="{yOf(node)}%"
           style:left="{x}%"
@@ -78,40 +83,16 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
           {letterOf(node)} is the leader
         </span>
       {/each}
-      {#if now.number > 1}{#key now.number}<span class="curtain"></span>{/key}{/if}
     </div>
   </div>
 {/each}
-<p class="axis"><span>0 ms</span><span>each line is a message</span><span>{RUN_MS} ms</span></p>
+<p class="ui-spread ui-note axis">
+  <span>0 ms</span><span>each line is a message</span><span>{RUN_MS} ms</span>
+</p>
 
 <style>
 .title {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: baseline;
-  gap: 0 var(--space-2);
-  margin: var(--space-2) 0 0;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.title b {
-  font-size: var(--text-ui);
-  color: var(--ink);
-}
-
-.title :is(code, strong) {
-  font-weight: 700;
-  color: var(--c-corrupt);
-}
-
-.title[data-same] :is(code, strong) {
-  color: var(--right);
-}
-
-strong {
-  margin-inline-start: auto;
-  font-size: var(--text-ui);
+  margin-block: var(--space-2) var(--space-1);
 }
 
 .run {
@@ -124,13 +105,10 @@ strong {
   display: grid;
   grid-auto-rows: 1fr;
   place-items: center start;
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 
 .lanes {
   position: relative;
-  overflow: hidden;
 }
 
 svg {
@@ -181,32 +159,8 @@ path {
   color: var(--on-solid);
 }
 
-/* Reveals a repeated run from left to right, so that an identical result still shows the press. */
-.curtain {
-  position: absolute;
-  inset: 0;
-  background: var(--surface);
-  transform: translateX(100%);
-}
-
-@media (prefers-reduced-motion: no-preference) {
-  .curtain {
-    animation: reveal 700ms linear;
-  }
-}
-
-@keyframes reveal {
-  from {
-    transform: none;
-  }
-}
-
 .axis {
-  display: flex;
-  justify-content: space-between;
-  margin: 0 0 0 2.4rem;
-  font-size: var(--text-min);
-  color: var(--ink-soft);
+  margin: var(--space-1) 0 0 2.4rem;
 }
 
 @container figure (width < 40rem) {

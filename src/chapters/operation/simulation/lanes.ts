@@ -1,7 +1,7 @@
 // Lays out one run as a space-time diagram, with a lane per node and a line per message.
 
 import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
-import { eventOf, type Line, RUN_MS } from './twin-run.ts';
+import { isElected, type Line, RUN_MS } from './twin-run.ts';
 
 /** The nodes, from the top lane to the bottom one. */
 export const LANES: readonly number[] = [1, 2, 3, FIRST_CLIENT];
@@ -25,15 +25,15 @@ export function lanesOf(lines: readonly Line[]): Lanes {
   const messages: string[] = [];
   const timeouts: { node: number; ms: number }[] = [];
   for (const line of lines) {
-    const event = eventOf(line);
-    if (event?.type === 'net.send' && event.arrivesAtTicks !== undefined) {
+    const { event } = line;
+    if (event.type === 'net.send' && event.arrivesAtTicks !== undefined) {
       const { from, to, arrivesAtTicks } = event;
       messages.push(`M${xOf(line.timeTicks)} ${yOf(from)}L${xOf(arrivesAtTicks)} ${yOf(to)}`);
-    } else if (event?.type === 'raft.timer' && line.timeTicks === 0)
+    } else if (event.type === 'raft.timer' && line.timeTicks === 0)
       timeouts.push({ node: line.node, ms: event.timeoutTicks / TICKS_PER_MS });
   }
   const elections = lines
-    .filter(({ isElection }) => isElection)
+    .filter(({ event }) => isElected(event))
     .map(({ node, timeTicks }) => ({ node, x: xOf(timeTicks) }));
   return { messages, timeouts, elections, nowX: xOf(lines.at(-1)?.timeTicks ?? 0) };
 }

@@ -2,12 +2,11 @@
 // and the page terminates it.
 
 import type { TimedRun } from '../../../kit/engine.ts';
-import { BUGS } from './bugs.ts';
-import { type Faults, type MakeSwarm, runSeed, SEEDS_MAX, shrink, wholeRun } from './search.ts';
+import { progressPoster, serveCalls } from '../../../kit/play/worker-calls.ts';
+import { BUGS, type Bug } from './bugs.ts';
+import { type Faults, runSeed, SEEDS_MAX, shrink, wholeRun } from './search.ts';
 
 export interface Work {
-  /** Whether to search from the seed onward, or to shrink that seed's run. */
-  readonly do: 'search' | 'shrink';
   readonly bug: string;
   readonly faults: Faults;
   readonly seed: number;
@@ -22,43 +21,35 @@ export interface Found {
   readonly run: TimedRun;
 }
 
-export type Report =
+export type Progress =
   | { readonly kind: 'searching'; readonly seed: number }
-  | { readonly kind: 'shrinking'; readonly runs: number; readonly actions: number }
-  | { readonly kind: 'found'; readonly found: Found }
-  | { readonly kind: 'nothing'; readonly seeds: number };
+  | { readonly kind: 'shrinking'; readonly runs: number; readonly actions: number };
 
-interface Port {
-  postMessage(report: Report): void;
-  onmessage: ((event: MessageEvent<Work>) => void) | null;
-}
+const report = progressPoster<Progress>();
+const engineOf = (bug: string) => (BUGS.find(({ id }) => id === bug) as Bug).load();
 
-const port = self as unknown as Port;
-
-port.onmessage = async ({ data }) => {
-  const bug = BUGS.find(({ id }) => id === data.bug);
-  if (bug === undefined) return;
-  const { swarmWorld } = await bug.load();
-  port.postMessage(data.do === 'search' ? searched(swarmWorld, data) : shrunk(swarmWorld, data));
-};
-
-function searched(make: MakeSwarm, { faults, seed: first }: Work): Report {
-  for (let seed = first; seed < first + SEEDS_MAX; seed++) {
-    port.postMessage({ kind: 'searching', seed });
-    const outcome = runSeed(make, faults, seed);
-    if (outcome.violation !== undefined) {
-      const { message } = outcome.violation;
-      const run = wholeRun(faults, seed, outcome);
-      return { kind: 'found', found: { seed, faults, message, run } };
+const calls = {
+  /** Returns the first failing run from the given seed onward, if there is one. */
+  async search({ bug, faults, seed: first }: Work): Promise<Found | undefined> {
+    const { swarmWorld } = await engineOf(bug);
+    for (let seed = first; seed < first + SEEDS_MAX; seed++) {
+      report({ kind: 'searching', seed });
+      const outcome = runSeed(swarmWorld, faults, seed);
+      const message = outcome.violation?.message;
+      if (message) return { seed, faults, message, run: wholeRun(faults, seed, outcome) };
     }
-  }
-  return { kind: 'nothing', seeds: SEEDS_MAX };
-}
+    return undefined;
+  },
 
-function shrunk(make: MakeSwarm, { faults, seed }: Work): Report {
-  const run = shrink(make, faults, seed, (runs, actions) =>
-    port.postMessage({ kind: 'shrinking', runs, actions }),
-  );
-  const { violation } = runSeed(make, faults, seed, run);
-  return { kind: 'found', found: { seed, faults, message: violation?.message ?? '', run } };
-}
+  async shrink({ bug, faults, seed }: Work): Promise<Found> {
+    const { swarmWorld } = await engineOf(bug);
+    const run = shrink(swarmWorld, faults, seed, (runs, actions) =>
+      report({ kind: 'shrinking', runs, actions }),
+    );
+    const { violation } = runSeed(swarmWorld, faults, seed, run);
+    return { seed, faults, message: violation?.message ?? '', run };
+  },
+};
+export type Calls = typeof calls;
+
+serveCalls(calls);

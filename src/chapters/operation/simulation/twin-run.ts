@@ -1,4 +1,4 @@
-// One run of a small cluster: three servers elect a leader, and a client writes and reads. The seed
+// One run of a small cluster: three servers elect a leader, and a client writes. The seed
 // determines everything, unless server C seeds its random numbers from the wall clock.
 
 import {
@@ -24,6 +24,11 @@ const SERVER_C = 3;
 const WRITE_MS = 500;
 export const RUN_MS = 700;
 const STEP_MS = 50;
+/** About one clock reading in ten elects another leader. */
+const READINGS_MAX = 100;
+
+/** The values of `Date.now()` in the first and second run. */
+export type Clocks = readonly [first: number, second: number];
 
 /** An event in the form in which it is compared and displayed. */
 export interface Line {
@@ -32,14 +37,7 @@ export interface Line {
   readonly text: string;
   /** A running hash of all events up to this one. */
   readonly hash: string;
-  readonly isElection: boolean;
-}
-
-/** The event behind each line. It is not a field, because share links depend on the lines' hash. */
-const EVENTS = new WeakMap<Line, WorldEvent>();
-
-export function eventOf(line: Line): WorldEvent | undefined {
-  return EVENTS.get(line);
+  readonly event: WorldEvent;
 }
 
 const RAFT = {
@@ -80,18 +78,26 @@ function worldOf(seed: number, dateNow: number | undefined, recorder: Recorder<W
   });
 }
 
-function isElected(event: WorldEvent): boolean {
-  return event.type === 'raft.role' && event.role === 'leader';
+export function isElected(event: WorldEvent | undefined): boolean {
+  return event?.type === 'raft.role' && event.role === 'leader';
 }
 
 /** Runs the cluster only until its first election, and returns the winner. */
-export function firstLeader(seed: number, dateNow: number): number | undefined {
+function firstLeader(seed: number, dateNow: number): number | undefined {
   const recorder = new Recorder<WorldEvent>();
   for (const _ of runFor(worldOf(seed, dateNow, recorder), RUN_MS)) {
     const elected = recorder.entries.find(({ event }) => isElected(event));
     if (elected) return elected.node;
   }
   return undefined;
+}
+
+/** Returns `dateNow`, and the first later clock reading with which another server is elected. */
+export function divergentClocks(seed: number, dateNow: number): Clocks {
+  const leader = firstLeader(seed, dateNow);
+  let later = dateNow + 1;
+  while (later < dateNow + READINGS_MAX && firstLeader(seed, later) === leader) later++;
+  return [dateNow, later];
 }
 
 /** Runs the cluster in steps, between which the page can do other work. */
@@ -122,8 +128,6 @@ function linesOf(entries: Recorder<WorldEvent>['entries']): readonly Line[] {
     Object.assign(again, { node, timeTicks });
     again.trace(event);
     const text = captionText(clusterCaption(entry, state));
-    const line = { node, timeTicks, text, hash: again.hash, isElection: isElected(event) };
-    EVENTS.set(line, event);
-    return line;
+    return { node, timeTicks, text, hash: again.hash, event };
   });
 }

@@ -1,24 +1,24 @@
 // Scenario: two runs of the same seed, compared event by event.
 
-import { letterOf, msText } from '../../../kit/draw/nodes.ts';
+import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, integer, listOf, optional } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { type Line, runInSteps } from './twin-run.ts';
-
-/** The values of `Date.now()` in the first and second run. */
-export type Clocks = readonly [first: number, second: number];
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { msText } from '../../../kit/worlds/time.ts';
+import { type Clocks, isElected, type Line, runInSteps } from './twin-run.ts';
 
 export interface TwinsAction {
   readonly do: 'run';
-  /** The sequence number of the first of the two runs. */
+  /** Unused, but part of existing share links. */
   readonly number: number;
   /** If set, server C seeds its random numbers from these readings, which a share link keeps. */
   readonly clocks?: Clocks;
 }
 
 export type TwinsEvent =
-  | { readonly type: 'twins.begin'; readonly number: number; readonly clocks: Clocks | undefined }
+  | { readonly type: 'twins.begin'; readonly clocks: Clocks | undefined }
   | ({ readonly type: 'twins.event' } & Row);
 
 /** The nth event of both runs. One run may already have ended. */
@@ -29,7 +29,6 @@ export interface Row {
 }
 
 export interface TwinsState {
-  readonly number: number;
   readonly clocks: Clocks | undefined;
   /** The number of events so far. Like the player, it counts the start of the runs as one. */
   readonly count: number;
@@ -42,7 +41,9 @@ export interface TwinsState {
 }
 
 /** The number of visible rows. */
-export const ROWS = 7;
+const ROWS = 7;
+/** The names of the two runs. */
+export const RUN_NAMES = ['First run', 'Second run'] as const;
 
 const NUMBERS_MAX = 1_000_000;
 const BEGUN = { count: 1, rows: [], partedAt: undefined, leaders: [0, 0] } as const;
@@ -53,8 +54,8 @@ export const twins: Scenario<Context<TwinsEvent>, TwinsAction, TwinsState, Twins
   seed: 7,
   script: [{ do: 'run', number: 1 }],
   create: (context) => context,
-  *apply({ seed, trace, stamp }, { number, clocks }) {
-    trace({ type: 'twins.begin', number, clocks });
+  *apply({ seed, trace, stamp }, { clocks }) {
+    trace({ type: 'twins.begin', clocks });
     const first = yield* runInSteps(seed, clocks?.[0]);
     const second = yield* runInSteps(seed, clocks?.[1]);
     const partsAt = first.findIndex(({ hash }, i) => hash !== second[i]?.hash);
@@ -64,18 +65,21 @@ export const twins: Scenario<Context<TwinsEvent>, TwinsAction, TwinsState, Twins
       trace({ type: 'twins.event', lines: [first[i], second[i]], parts: i === partsAt });
     }
   },
-  initial: { number: 1, clocks: undefined, ...BEGUN },
+  initial: { clocks: undefined, ...BEGUN },
   project,
   opening: ['The same cluster is about to run twice.'],
+  narrate,
   caption,
   posed: ({ count }) => [
-    `All ${count} events are identical, to the microsecond. Now let server C read the real clock.`,
+    `With one seed, all ${count} events of the two runs are identical, to the microsecond. Now let server C read the real clock.`,
   ],
   mark,
-  label: ({ number, clocks }) =>
-    `Runs ${number} and ${number + 1}${clocks ? ', with a clock' : ''}`,
-  buttons: () => [], // the stage has its own controls
-  parse,
+  label: ({ clocks }) => (clocks ? 'Two runs with a clock' : 'Two runs'),
+  // The figure's buttons replace the run, and one of them reads the real clock.
+  buttons: () => [],
+  parse: actionParser<TwinsAction>({
+    run: { number: integer(0, NUMBERS_MAX), clocks: optional(areClocks) },
+  }),
 };
 
 /** Compares the events themselves, because the running hashes differ forever after a divergence. */
@@ -84,11 +88,11 @@ export function isSame({ lines: [first, second], parts }: Row): boolean {
 }
 
 function project(state: TwinsState, { event }: Recorded<TwinsEvent>): TwinsState {
-  if (event.type === 'twins.begin') return { number: event.number, clocks: event.clocks, ...BEGUN };
+  if (event.type === 'twins.begin') return { clocks: event.clocks, ...BEGUN };
   const count = state.count + 1;
   const { lines, parts } = event;
   const leaderIn = (side: 0 | 1) =>
-    lines[side]?.isElection ? lines[side].node : state.leaders[side];
+    lines[side] && isElected(lines[side].event) ? lines[side].node : state.leaders[side];
   return {
     ...state,
     count,
@@ -98,9 +102,49 @@ function project(state: TwinsState, { event }: Recorded<TwinsEvent>): TwinsState
   };
 }
 
+function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDrafts {
+  const { after, end } = passage;
+  const parted = passage.find('twins.event', ({ event }) => event.parts);
+  if (!parted)
+    return [
+      {
+        caption: 'Both runs derive every timeout and every message delay from the same seed.',
+        until: end,
+        focus: 'run',
+      },
+      {
+        caption: `All ${after.count} events are identical, so the two runs have the same hash.`,
+        focus: 'hash',
+      },
+    ];
+  const [first, second] = after.leaders.map(letterOf);
+  const timeouts = parted.event.lines.flatMap((line) =>
+    line?.event.type === 'raft.timer' ? msText(line.event.timeoutTicks) : [],
+  );
+  return [
+    {
+      caption: `Server C picks its election timeout with the real clock, so the runs differ: ${timeouts.join(' against ')}.`,
+      at: parted,
+      focus: 'timeout-3',
+    },
+    {
+      caption:
+        'The server whose timeout expires first starts an election. Colored messages occur in only one run.',
+      until: end,
+      focus: 'run',
+    },
+    {
+      caption:
+        first === second
+          ? `Both runs elected ${first}, but their hashes differ. The seed no longer determines every event.`
+          : `The first run elected ${first}, and the second elected ${second}. The seed no longer determines the outcome.`,
+      focus: 'leader',
+    },
+  ];
+}
+
 function caption({ event }: Recorded<TwinsEvent>, state: TwinsState): Caption {
-  const { count, partedAt, number } = state;
-  const [one, other] = state.leaders;
+  const { count, partedAt } = state;
   if (event.type === 'twins.begin')
     return event.clocks
       ? [
@@ -112,36 +156,21 @@ function caption({ event }: Recorded<TwinsEvent>, state: TwinsState): Caption {
     return [
       `The runs are identical through event ${count}, at ${msText(first?.timeTicks ?? 0)}: ${first?.text}`,
     ];
-  if (one !== other && one !== 0 && other !== 0)
-    return [
-      `The runs diverged at event ${partedAt}, when C chose its timeout. Run ${number} elected ${letterOf(one)}, and run ${number + 1} elected ${letterOf(other)}. The seed no longer determines the outcome.`,
-    ];
   const which = partedAt === count ? `Event ${count} is the first that differs` : `Event ${count}`;
-  return [`${which}. First run: ${said(first)} Second run: ${said(second)}`];
+  return [`${which}. First run: ${textOf(first)} Second run: ${textOf(second)}`];
 }
 
-function said(line: Line | undefined): string {
+function textOf(line: Line | undefined): string {
   return line?.text ?? 'no more events.';
 }
 
 function mark({ event }: Recorded<TwinsEvent>): Mark | undefined {
   if (event.type === 'twins.begin') return undefined;
   if (event.parts) return { kind: 'error', label: 'the runs diverge' };
-  const elected = event.lines.find((line) => line?.isElection);
+  const elected = event.lines.find((line) => isElected(line?.event));
   return elected && { kind: 'sync', label: `${letterOf(elected.node)} is elected` };
 }
 
-function parse(given: unknown): TwinsAction | undefined {
-  const { do: what, number, clocks } = given as Record<string, unknown>;
-  if (what !== 'run' || !isCount(number, NUMBERS_MAX)) return undefined;
-  if (clocks === undefined) return { do: what, number };
-  if (!Array.isArray(clocks) || clocks.length !== 2) return undefined;
-  const [first, second] = clocks;
-  if (!isCount(first, Number.MAX_SAFE_INTEGER) || !isCount(second, Number.MAX_SAFE_INTEGER))
-    return undefined;
-  return { do: what, number, clocks: [first, second] };
-}
-
-function isCount(given: unknown, max: number): given is number {
-  return Number.isSafeInteger(given) && (given as number) >= 0 && (given as number) <= max;
+function areClocks(given: unknown): given is Clocks {
+  return listOf(integer(), 2)(given) && given.length === 2;
 }

@@ -36,8 +36,8 @@ function onkeydown(event: KeyboardEvent, row: number, column: number): void {
 
 <div class="grid" role="toolbar" aria-label="Design decisions" bind:this={grid}>
   {#each DECISIONS as { id, name, question, options }, row (id)}
-    <div class="decision" role="group" aria-label={question}>
-      <p><b>{name}</b> <span class="wide">{question}</span></p>
+    <div class="decision" role="group" aria-label={question} data-part={id}>
+      <p><b>{name}</b> <span class="ui-note wide">{question}</span></p>
       {#each Object.entries(options) as [option, text], column (option)}
         <button
           type="button"
@@ -68,43 +68,30 @@ function onkeydown(event: KeyboardEvent, row: number, column: number): void {
 }
 
 p {
+  display: grid;
   flex: 0 0 12rem;
-  margin: 0;
-}
-
-p span {
-  display: block;
-  color: var(--ink-soft);
 }
 
 button {
   flex: 1 1 0;
   min-width: 0;
   height: var(--target);
+  margin-inline-start: -1px;
   padding: 0 2px;
+  outline-offset: -3px;
   background: var(--surface);
   border: 1px solid var(--line-strong);
-  font: inherit;
-  color: var(--ink);
   cursor: pointer;
-}
-
-button + button {
-  margin-inline-start: -1px;
 }
 
 button:hover {
   background: var(--accent-wash);
 }
 
-button:focus-visible {
-  z-index: 1;
-}
-
 button[aria-pressed='true'] {
-  background: var(--ink);
+  background: var(--band);
+  box-shadow: inset 0 -3px 0 var(--ink);
   font-weight: 600;
-  color: var(--ground);
 }
 
 .narrow {
@@ -116,7 +103,7 @@ button[aria-pressed='true'] {
     flex-basis: 4.75rem;
   }
 
-  .decision .wide {
+  .wide {
     display: none;
   }
 

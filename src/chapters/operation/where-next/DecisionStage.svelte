@@ -3,33 +3,22 @@
 // the choices themselves, and a ranking of all the databases.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import DecisionGrid from './DecisionGrid.svelte';
-import { DECISIONS, FERRIS, nearest, PRODUCTS } from './products.ts';
+import { closest, DECISIONS, nearest, PRODUCTS } from './products.ts';
 import { type decisions, isWhole } from './scenario.ts';
 
 let { player }: { player: PlayerOf<typeof decisions> } = $props();
 
 const now = $derived(player.state);
 const ranking = $derived(isWhole(now.choices) ? nearest(now.choices) : []);
-/** FerrisDB counts only as an exact match, because it is close to any small change. */
-const closest = $derived(
-  ranking.find(({ product, differs }) => product !== FERRIS || differs.length === 0),
-);
+const best = $derived(isWhole(now.choices) ? closest(now.choices) : undefined);
 </script>
 
-<p class="closest">
-  {#if closest}
-    {@const { product, differs } = closest}
-    <span>
-      {differs.length === 0 ? 'You have designed' : 'Your design is closest to'}
-      <b>{product.name}</b>
-    </span>
-    <small>
-      {differs.length === 0
-        ? 'All seven choices match.'
-        : `It differs in ${differs.map(({ name }) => name).join(', ')}.`}
-    </small>
+<p class="closest" data-part="closest">
+  {#if best}
+    {best.differs.length === 0 ? 'You have designed' : 'Your design is closest to'}
+    <b>{best.product.name}</b>
   {:else}
-    <span>Make all seven decisions.</span>
+    Make all seven decisions.
   {/if}
 </p>
 <div class="both">
@@ -42,7 +31,7 @@ const closest = $derived(
       {@const matches = DECISIONS.length - differs.length}
       <li
         data-moves
-        data-closest={product === closest?.product ? '' : undefined}
+        data-closest={product === best?.product ? '' : undefined}
         style:transform="translateY({rank * 100}%)"
       >
         {product.name}
@@ -57,20 +46,14 @@ const closest = $derived(
 
 <style>
 .closest {
-  min-height: 3.25rem;
-  margin: 0 0 var(--space-1);
-  line-height: 1.25;
+  width: fit-content;
+  height: 2rem;
+  margin-bottom: var(--space-2);
 }
 
 b {
-  font-size: 1.4rem;
+  font-size: 1.25rem;
   color: var(--accent);
-}
-
-small {
-  display: block;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
 }
 
 .both {
@@ -81,9 +64,6 @@ small {
 
 ul {
   position: relative;
-  margin: 0;
-  padding: 0;
-  list-style: none;
 }
 
 ul::before {
@@ -101,7 +81,6 @@ li {
   align-items: center;
   justify-content: space-between;
   height: calc(100% / var(--count));
-  margin: 0;
 }
 
 li[data-closest] {

@@ -14,9 +14,7 @@ import DecisionStage from './DecisionStage.svelte';
 <Figure
   scenario={decisions}
   question="Change one decision. Which database is closest now?"
-  stageLabel="Decisions"
   stageHeight="24rem"
-  actions="none"
   source={false}
 >
   {#snippet stage(player)}

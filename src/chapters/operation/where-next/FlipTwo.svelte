@@ -2,6 +2,7 @@
 // Exercise: choose a product, change two of FerrisDB's decisions to match it, and say what breaks.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import { type Flips, flipsRight, PROMISES } from './flips.ts';
 import { DECISIONS, type DecisionId, PRODUCTS, type Product } from './products.ts';
 
@@ -39,86 +40,55 @@ function made(): Flips {
   {children}
 >
   {#snippet arena(judge, changed)}
-    <div class="arena not-content" onchange={changed}>
-      <label class="product">
-        Product
-        <select bind:value={name}>
-          {#each PRODUCTS as one (one.name)}<option>{one.name}</option>{/each}
-        </select>
-      </label>
-      <fieldset>
-        <legend>Two decisions to change</legend>
-        {#each DECISIONS as { id, question } (id)}
-          <label><input type="checkbox" value={id} bind:group={flips} /> {question}</label>
-        {/each}
-      </fieldset>
-      <fieldset>
-        <legend>Two guarantees that you lose</legend>
-        {#each PROMISES as { id, text } (id)}
-          <label><input type="checkbox" value={id} bind:group={broken} /> {text}</label>
-        {/each}
-      </fieldset>
-      <button class="action" type="button" onclick={() => judge(made())}>Check</button>
+    <div class="ui-stack arena not-content" onchange={changed}>
+      <SelectField
+        label="Product"
+        options={PRODUCTS.map((one) => one.name)}
+        value={name}
+        onchoose={(chosen) => (name = chosen)}
+      />
+      <div class="ui-columns">
+        <fieldset>
+          <legend>Two decisions to change</legend>
+          {#each DECISIONS as { id, question } (id)}
+            <label class="ui-field">
+              <input type="checkbox" value={id} bind:group={flips} />
+              {question}
+            </label>
+          {/each}
+        </fieldset>
+        <fieldset>
+          <legend>Two guarantees that you lose</legend>
+          {#each PROMISES as { id, text } (id)}
+            <label class="ui-field">
+              <input type="checkbox" value={id} bind:group={broken} />
+              {text}
+            </label>
+          {/each}
+        </fieldset>
+      </div>
+      <div><button class="action" type="button" onclick={() => judge(made())}>Check</button></div>
     </div>
   {/snippet}
 </Exercise>
 
 <style>
 .arena {
-  display: grid;
-  grid-template-columns: 1fr 1.6fr;
-  gap: var(--space-4) var(--space-6);
   font-family: var(--font-ui);
   font-size: var(--text-ui);
 }
 
-.product,
-.action {
-  grid-column: 1 / -1;
-  justify-self: start;
-}
-
-select {
-  min-height: var(--target);
-  margin-inline-start: var(--space-2);
-  padding: 0 var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  font: inherit;
-  color: var(--ink);
-}
-
 fieldset {
   min-width: 0;
-  margin: 0;
   padding: 0;
   border: 0;
 }
 
 legend {
-  padding: 0;
   font-weight: 600;
-}
-
-fieldset label {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-  min-height: 2.75rem;
-  line-height: 1.3;
 }
 
 input {
   flex: none;
-  width: 1.1rem;
-  height: 1.1rem;
-  accent-color: var(--accent);
-}
-
-@media (max-width: 45em) {
-  .arena {
-    grid-template-columns: 1fr;
-  }
 }
 </style>

@@ -128,11 +128,23 @@ export function differing(a: Choices, b: Choices): Decision[] {
   return DECISIONS.filter(({ id }) => a[id] !== b[id]);
 }
 
+interface Match {
+  readonly product: Product;
+  readonly differs: readonly Decision[];
+}
+
 /** Returns all products, most similar first. */
-export function nearest(choices: Choices): { product: Product; differs: Decision[] }[] {
+export function nearest(choices: Choices): Match[] {
   return [FERRIS, ...PRODUCTS]
     .map((one) => ({ product: one, differs: differing(choices, one.choices) }))
     .sort((a, b) => a.differs.length - b.differs.length);
+}
+
+/** Returns the most similar product. FerrisDB is close to any small change, so it must match exactly. */
+export function closest(choices: Choices): Match {
+  return nearest(choices).find(
+    ({ product, differs }) => product !== FERRIS || differs.length === 0,
+  ) as Match;
 }
 
 export function optionText({ options }: Decision, option: string): string {

@@ -3,9 +3,12 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { capitalize, listText } from '../../../kit/ui/format.ts';
 import {
   type Choices,
+  closest,
   DECISIONS,
   type Decision,
   type DecisionId,
@@ -25,15 +28,14 @@ export interface DecisionEvent {
   readonly decision: DecisionId;
   readonly option: string;
   /** The result of the experiment. */
-  readonly says: string;
+  readonly effect: string;
 }
 
 export interface DecisionState {
   readonly choices: Partial<Choices>;
-  readonly last: DecisionEvent | undefined;
 }
 
-type Tell = Context<DecisionEvent>['trace'];
+type Trace = Context<DecisionEvent>['trace'];
 
 const decide = (decision: DecisionId, option: string): DecideAction => ({
   do: 'decide',
@@ -48,29 +50,29 @@ export function isWhole(choices: Partial<Choices>): choices is Choices {
   return DECISIONS.every(({ id }) => choices[id] !== undefined);
 }
 
-export const decisions: Scenario<Tell, DecideAction, DecisionState, DecisionEvent> = {
+export const decisions: Scenario<Trace, DecideAction, DecisionState, DecisionEvent> = {
   id: 'decisions',
   version: 1,
   seed: 1,
   script: DECISIONS.map(({ id }) => decide(id, FERRIS.choices[id])),
   create: ({ trace }) => trace,
   apply(trace, { decision, option }) {
-    const says = tryOut(decision, option as never);
-    trace({ type: 'decision.tried', decision, option, says });
+    const effect = tryOut(decision, option as never);
+    trace({ type: 'decision.tried', decision, option, effect });
   },
-  initial: { choices: {}, last: undefined },
+  initial: { choices: {} },
   project: ({ choices }, { event }) => ({
     choices: { ...choices, [event.decision]: event.option },
-    last: event,
   }),
   opening: ['Seven decisions define a database. None has been made yet.'],
+  narrate,
   caption,
   posed: () => [
-    'These are FerrisDB’s seven choices. Select another option, such as B-tree, to see what it costs.',
+    'These are FerrisDB’s seven choices. Switch to a B-tree, or select any other option, to see what it costs.',
   ],
   mark: ({ event }) => ({ kind: 'fork', label: textOf(event) }),
   label: (action) => textOf(action),
-  buttons: () => [],
+  buttons,
   parse(given) {
     const { do: verb, decision, option } = given as Record<string, unknown>;
     const known = DECISIONS.find(({ id }) => id === decision);
@@ -82,9 +84,35 @@ export const decisions: Scenario<Tell, DecideAction, DecisionState, DecisionEven
 function textOf({ decision, option }: Pick<DecideAction, 'decision' | 'option'>): string {
   const known = decisionOf(decision);
   const text = optionText(known, option);
-  return `${known.question} ${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+  return `${known.question} ${capitalize(text)}`;
+}
+
+/** Suggests the two changes that lead to FoundationDB, and then the way back. */
+function buttons({ choices }: DecisionState): ActionButton<DecideAction>[] {
+  const isServer = choices.files === 'server';
+  if (choices.tree === 'btree')
+    return [
+      isServer
+        ? { action: decide('tree', 'lsm'), label: 'Switch to an LSM tree' }
+        : { action: decide('files', 'server'), label: 'Run it on a server' },
+    ];
+  return [{ action: decide('tree', 'btree'), label: 'Switch to a B-tree' }];
+}
+
+function narrate(passage: Passage<DecideAction, DecisionState, DecisionEvent>): StepDrafts {
+  const [at] = passage.entries;
+  const { choices } = passage.after;
+  const effect = at && { caption: at.event.effect, focus: at.event.decision };
+  if (!isWhole(choices)) return [effect];
+  const { product, differs } = closest(choices);
+  const names = listText(differs.map(({ name }) => name));
+  const caption =
+    differs.length === 0
+      ? `These are the seven choices that ${product.name} makes.`
+      : `This design is closest to ${product.name}, from which it differs in ${names}.`;
+  return [{ caption, at, focus: 'closest' }, effect];
 }
 
 function caption({ event }: Recorded<DecisionEvent>): Caption {
-  return [`${textOf(event)}. ${event.says}`];
+  return [`${textOf(event)}. ${event.effect}`];
 }

@@ -33,9 +33,7 @@ function keys(): Uint8Array[] {
 }
 
 function put(store: Store, key: Uint8Array, value: Uint8Array): void {
-  const batch = new Batch();
-  batch.put(key, value);
-  store.write(batch);
+  store.write(new Batch().put(key, value));
 }
 
 /** Writes, simulates a power failure, and counts the surviving writes. */
@@ -53,14 +51,13 @@ function afterPowerFailure(sync: 'full' | 'none'): string {
 }
 
 /** Measures write amplification: the bytes written to files per byte of user data. */
-function written(write: (files: Files, all: readonly Uint8Array[]) => void): string {
+function amplification(write: (files: Files, all: readonly Uint8Array[]) => void): number {
   let bytes = 0;
   const files = tracedFiles(new MemoryFiles(), (event) => {
     if (event.type === 'file.append') bytes += event.bytes.length;
   });
   write(files, keys());
-  const times = bytes / (WRITES * (8 + VALUE.length));
-  return `For ${WRITES} separate writes of 100 bytes, the engine writes ${times.toFixed(1)} times as much to disk.`;
+  return Math.round(bytes / (WRITES * (8 + VALUE.length)));
 }
 
 function inLsmTree(files: Files, all: readonly Uint8Array[]): void {
@@ -88,7 +85,7 @@ function doctors(isolation: Isolation): string {
     return transaction;
   });
   const refused = leave.filter((transaction) => transaction.commit() !== undefined).length;
-  const left = refused === 0 ? 'nobody is' : 'one of them is';
+  const left = refused === 0 ? 'no doctor is' : 'one of them is';
   return `Ann and Bob each see the other on call and try to leave. Afterward, ${left} on call.`;
 }
 
@@ -110,8 +107,10 @@ function scanned(): string {
 const TRIALS: { readonly [Id in DecisionId]: Readonly<Record<Choices[Id], () => string>> } = {
   log: { synced: () => afterPowerFailure('full'), later: () => afterPowerFailure('none') },
   tree: {
-    lsm: () => written(inLsmTree),
-    btree: () => written(inBTree),
+    lsm: () =>
+      `For each byte that you put, the LSM tree writes ${amplification(inLsmTree)} bytes to disk, because it appends and later merges.`,
+    btree: () =>
+      `For each byte that you put, this B-tree writes ${amplification(inBTree)} bytes to disk, because it copies whole pages. The LSM tree writes ${amplification(inLsmTree)}.`,
     hash: looked,
   },
   files: {

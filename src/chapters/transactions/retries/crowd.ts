@@ -18,7 +18,7 @@ import {
   text,
   utf8,
 } from '../../../kit/engine.ts';
-import { Agenda } from './agenda.ts';
+import { Agenda } from '../../../kit/worlds/agenda.ts';
 
 export const CLIENTS = 20;
 export const RUN_MS = 1000;
@@ -95,7 +95,7 @@ export class Crowd {
   /** Schedules the client's next increment after a random pause. */
   #rest(client: number, nowMs: number, restMs: number): void {
     const ms = nowMs + (restMs * this.#random.below(1000)) / 1000;
-    this.#agenda.at(ms, (then) => {
+    this.#agenda.add(ms, (then) => {
       this.#try(client, then, new Retries(LIMITS, this.#random, then));
     });
   }
@@ -104,7 +104,7 @@ export class Crowd {
     this.#request(nowMs, (beganMs) => {
       const tx = new StoreTransaction(this.#store, this.#committer);
       this.#addOne(tx);
-      this.#agenda.at(beganMs + this.#thinkMs(client), (askedMs) => {
+      this.#agenda.add(beganMs + this.#thinkMs(client), (askedMs) => {
         this.#request(askedMs, (endedMs) => {
           const isCommitted = tx.commit() === undefined;
           const number = retries.tries + 1;
@@ -132,7 +132,7 @@ export class Crowd {
       return;
     }
     const againMs = this.#setup.program === 'at-once' ? nowMs : nowMs + pauseMs;
-    this.#agenda.at(againMs, (then) => this.#try(client, then, retries));
+    this.#agenda.add(againMs, (then) => this.#try(client, then, retries));
   }
 
   #thinkMs(client: number): number {
@@ -159,6 +159,6 @@ export class Crowd {
     const { requestMs = REQUEST_MS[0] } = this.#setup;
     this.#freeMs = Math.max(nowMs, this.#freeMs) + requestMs;
     this.#busyMs += requestMs;
-    this.#agenda.at(this.#freeMs, serve);
+    this.#agenda.add(this.#freeMs, serve);
   }
 }

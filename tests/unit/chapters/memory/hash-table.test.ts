@@ -10,6 +10,7 @@ import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { hashCount } from '../../../../src/kit/worlds/projections/hash.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 function lived(actions: readonly HashAction[]): {
   states: readonly HashFigureState[];
@@ -44,7 +45,7 @@ describe('the figure of a hash table', () => {
     expect(last.table.buckets).toHaveLength(16);
     expect(last.calls.at(-1)?.answer).toBe(`[${keysOf(last).join(', ')}]`);
     expect(captions.at(-1)).toContain('This order is arbitrary.');
-    expect(hashTable.buttons(last)[0]?.unavailable).toBeDefined();
+    expect(hashTable.buttons(last)[1]?.unavailable).toBeDefined();
   });
 
   test('the highlighted entry is the subject of the event', () => {
@@ -89,4 +90,12 @@ describe('the figure of a hash table', () => {
     expect(hashTable.parse({ do: 'drop' })).toBeUndefined();
     expect(hashTable.parse({ do: 'list', more: 1 })).toEqual({ do: 'list' });
   });
+});
+
+test('a get is narrated from the hash to the value', () => {
+  expect(sentencesAfter(hashTable, (player) => player.act({ do: 'get', key: 'cy' }))).toEqual([
+    'The hash of cy ends in 011. These 3 bits select one of the 8 buckets.',
+    'The table compares cy with the keys in that bucket, and skips the other 7 buckets.',
+    'The value of cy is 30. The lookup checked 1 of 5 entries.',
+  ]);
 });

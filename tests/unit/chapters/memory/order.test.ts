@@ -5,6 +5,7 @@ import { KEYS_MAX, type OrderAction } from '../../../../src/chapters/memory/orde
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 const PUTS = NAMES.map((key): OrderAction => ({ do: 'put', key }));
 
@@ -21,8 +22,14 @@ describe('a hash table compared with a sorted list', () => {
   test('rewinds', () => checkRewind(order));
 
   test('rewinds after any further action', () => {
-    for (const { action } of order.buttons(stateAfter(...PUTS)))
-      checkRewind(order, { ...scriptOf(order), actions: [...order.script, action, action] });
+    const actions: OrderAction[] = [
+      { do: 'put', key: 'fay' },
+      { do: 'scale', size: 1000 },
+      { do: 'get', key: 'gus' },
+      { do: 'scan', from: 'd', to: 'h' },
+      { do: 'back', from: 'd', to: 'h' },
+    ];
+    checkRewind(order, { ...scriptOf(order), actions: [...PUTS, ...actions, ...actions] });
   });
 
   test('a range scan visits every bucket and entry of the hash table, but only the range and one more entry of the list', () => {
@@ -77,7 +84,7 @@ describe('a hash table compared with a sorted list', () => {
     expect([none.efforts.hash.answer, none.efforts.sorted.answer]).toEqual([[], []]);
   });
 
-  test('opens on the scan request, and accepts no more keys than fit', () => {
+  test('opens on the scan request, and holds its most keys without a resize', () => {
     const { entries } = run(order, scriptOf(order));
     const cursor = order.poster?.(entries) ?? 0;
     const asked = entries.slice(0, cursor).reduce(order.project, order.initial);
@@ -90,10 +97,10 @@ describe('a hash table compared with a sorted list', () => {
       ...Array.from({ length: KEYS_MAX }, (_, i): OrderAction => ({ do: 'put', key: `k${i}` })),
     );
     expect(full.hash.buckets).toHaveLength(16);
-    expect(order.buttons(full)[0]?.unavailable).toBeDefined();
   });
 
   test('actions from a link are validated', () => {
+    expect(order.parse({ do: 'scale', size: 1e9 })).toBeUndefined();
     expect(order.parse({ do: 'scan', from: 'a' })).toBeUndefined();
     expect(order.parse({ do: 'put', key: 'a'.repeat(9) })).toBeUndefined();
     expect(order.parse({ do: 'back', from: '', to: 'z', x: 1 })).toEqual({
@@ -102,4 +109,17 @@ describe('a hash table compared with a sorted list', () => {
       to: 'z',
     });
   });
+});
+
+test('a scan is narrated in both structures, and the difference grows with their size', () => {
+  expect(sentencesAfter(order, (player) => player.act({ do: 'scan', from: 'd', to: 'h' }))).toEqual(
+    [
+      'A hash table scatters adjacent keys, so the scan has to check every bucket.',
+      'The sorted list searches for d, and then reads adjacent keys until it leaves the range.',
+      'To find 4 keys, the list checked 8 entries and the hash table all 12. Add more keys to see the difference grow.',
+    ],
+  );
+  expect(sentencesAfter(order, (player) => player.act({ do: 'scale', size: 10_000 })).at(-1)).toBe(
+    'To find 4 keys, the list checked 70 entries and the hash table all 10,000. The hash table did 143 times the work.',
+  );
 });

@@ -9,6 +9,7 @@ import { decisions } from '../../../../src/chapters/operation/where-next/scenari
 import { tryOut } from '../../../../src/chapters/operation/where-next/trials.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 describe('seven decisions', () => {
   test('rewinds', () => checkRewind(decisions));
@@ -33,9 +34,17 @@ describe('seven decisions', () => {
     expect(tryOut('log', 'synced')).toContain('200 survive');
     expect(tryOut('log', 'later')).toContain(': 0 survive');
     expect(tryOut('isolation', 'serializable')).toContain('one of them is on call');
-    expect(tryOut('isolation', 'committed')).toContain('nobody is on call');
+    expect(tryOut('isolation', 'committed')).toContain('no doctor is on call');
     const times = (tree: 'lsm' | 'btree') =>
-      Number(/([\d.]+) times/.exec(tryOut('tree', tree))?.[1]);
+      Number(/writes (\d+) bytes/.exec(tryOut('tree', tree))?.[1]);
     expect(times('btree')).toBeGreaterThan(times('lsm'));
   });
+});
+
+test('switching to a B-tree names the closest database and the cost', () => {
+  const action = { do: 'decide', decision: 'tree', option: 'btree' } as const;
+  expect(sentencesAfter(decisions, (player) => player.act(action))).toEqual([
+    'This design is closest to FoundationDB, from which it differs in deployment.',
+    'For each byte that you put, this B-tree writes 116 bytes to disk, because it copies whole pages. The LSM tree writes 2.',
+  ]);
 });

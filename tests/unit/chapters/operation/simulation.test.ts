@@ -9,11 +9,13 @@ import {
   shrink,
   wholeRun,
 } from '../../../../src/chapters/operation/simulation/search.ts';
+import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
 import { type TwinsAction, twins } from '../../../../src/chapters/operation/simulation/twins.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 describe('the same seed twice', () => {
   test('rewinds', () => void checkRewind(twins));
@@ -84,4 +86,15 @@ describe('an engine without one of its rules', () => {
     expect(runSeed(make, 'no crashes', 160)).toMatchObject({ violation: undefined });
     expect(runSeed(make, 'no crashes', 160).ticks).toBeGreaterThan(1000 * TICKS_PER_MS);
   });
+});
+
+test('the real clock leads to two runs with different leaders', () => {
+  const clocks = divergentClocks(twins.seed, 1);
+  expect(
+    sentencesAfter(twins, (player) => player.actInstead([{ do: 'run', number: 1, clocks }])),
+  ).toEqual([
+    expect.stringMatching(/^Server C picks its election timeout .*: 226 ms against 1[56]\d ms\.$/),
+    'The server whose timeout expires first starts an election. Colored messages occur in only one run.',
+    'The first run elected A, and the second elected C. The seed no longer determines the outcome.',
+  ]);
 });

@@ -22,12 +22,18 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { playWith } from '../../../../src/kit/play/settings.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 const stateOf = (story: StoryName, level: (typeof LEVELS)[number], order: string) =>
   madeBy(anomalies, [{ do: 'run', story, isolation: level, order }]).state;
 
 test('rewinds, with every story at every level', () => {
-  checkRewind(isolation);
+  const orders = ['aaabbb', 'bbbaaa', 'abbbaa', 'ababab'];
+  const doctors = LEVELS.flatMap((level) =>
+    orders.map((order) => ({ ...BOTH_LEAVE, isolation: level, order })),
+  );
+  checkRewind(isolation, { ...scriptOf(isolation), actions: doctors });
   const actions = STORY_NAMES.flatMap((story) =>
     LEVELS.map((level) => {
       const { order } = STORIES[story];
@@ -140,4 +146,19 @@ test('the cycle is drawn within its bounds, with each arrow from one box to the 
     }
   }
   expect(layOutCycle([]).arrows).toEqual([]);
+});
+
+test('Overlap causes write skew, and serializable isolation prevents it', () => {
+  const { order } = BOTH_LEAVE;
+  expect(sentencesAfter(isolation, (player) => playWith(player, { order }))).toEqual([
+    'Both transactions read before either commits, so each sees two doctors on call.',
+    'Ann signs off and commits, so Bob’s count is out of date.',
+    'Bob signs off and commits too. They wrote different keys, so snapshot isolation finds no conflict.',
+    'Each saw the other on call, so both went home: this is write skew. Try the same order under serializable.',
+  ]);
+  const changed = { order: 'bababa', isolation: 'serializable' } as const;
+  expect(sentencesAfter(isolation, (player) => playWith(player, changed)).slice(2)).toEqual([
+    'At commit, the database finds that Bob changed a key that Ann read.',
+    'Serializable isolation aborts Ann’s transaction, so Ann stays on call.',
+  ]);
 });

@@ -16,6 +16,7 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 test.each([asOf, readers, bloat])('$id rewinds', (scenario) => {
   checkRewind<unknown, never, unknown, never>(scenario as never);
@@ -72,8 +73,10 @@ describe('readers and compaction', () => {
     const { entries, state } = madeBy(readers, SOLUTION);
     expect(state.dropped).toEqual([1, 4, 8]);
     const said = entries.map((entry) => captionText(readers.caption(entry, state)));
-    expect(said.at(-3)).toBe('The compaction dropped 1, 4 and 8.');
-    expect(said.at(-1)).toBe('The compaction dropped nothing.');
+    expect(said.at(-3)).toBe('The compaction dropped 1, 4 and 8, which no reader can see.');
+    expect(said.at(-1)).toBe(
+      'The compaction dropped nothing, because a reader can see every remaining version.',
+    );
   });
 
   test.each([{}, { do: 'put', key: 'cow' }, { do: 'compact', marked: ['1'] }, { do: 'close' }])(
@@ -104,4 +107,11 @@ describe('a forgotten reader', () => {
 test('with two concurrent increments, a plain write is lost and a transaction aborts', () => {
   expect(withoutTransactions()).toBe(6);
   expect(committedOfTwo()).toBe(1);
+});
+
+test('raising a price adds a version, which earlier readers ignore', () => {
+  expect(sentencesAfter(asOf, (player) => player.act({ do: 'put', key: 'crab' }))).toEqual([
+    'Write 9 adds a version that sets crab to $13. It overwrites nothing.',
+    'A new reader sees crab at $13. A reader that started earlier ignores write 9, so its result does not change.',
+  ]);
 });

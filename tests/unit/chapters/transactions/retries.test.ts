@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { Agenda } from '../../../../src/chapters/transactions/retries/agenda.ts';
 import { CLIENTS, PROGRAMS } from '../../../../src/chapters/transactions/retries/crowd.ts';
 import {
   longAmongShort,
@@ -7,6 +6,7 @@ import {
   slowSecond,
 } from '../../../../src/chapters/transactions/retries/facts.ts';
 import {
+  CONTENDED,
   type CrowdAction,
   crowd,
   THINK_MS,
@@ -22,15 +22,17 @@ import {
   measureAt,
   placesOf,
 } from '../../../../src/kit/sweep/sweep.ts';
+import { Agenda } from '../../../../src/kit/worlds/agenda.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 test('the agenda is ordered by time and preserves insertion order on ties', () => {
   const agenda = new Agenda();
   const done: string[] = [];
-  const plan = (atMs: number, name: string) => agenda.at(atMs, () => done.push(name));
+  const plan = (atMs: number, name: string) => agenda.add(atMs, () => done.push(name));
   plan(2, 'c');
   plan(1, 'a');
   plan(2, 'd');
-  agenda.at(1, (nowMs) => {
+  agenda.add(1, (nowMs) => {
     done.push('b');
     plan(nowMs, 'b too');
   });
@@ -59,7 +61,7 @@ describe('twenty clients for one second', () => {
   });
 
   test('captions describe an attempt and the total', () => {
-    const { entries, state } = madeBy(crowd, crowd.script);
+    const { entries, state } = madeBy(crowd, [CONTENDED]);
     const said = (at: number) => {
       const entry = entries.at(at);
       return entry === undefined ? '' : captionText(crowd.caption(entry, state));
@@ -114,4 +116,18 @@ describe('what the page says', () => {
       }
     expect(THINK_MS).toContain(scriptOf(crowd).actions[0]?.thinkMs);
   });
+});
+
+test('think time makes most attempts abort, and an atomic add none', () => {
+  expect(sentencesAfter(crowd, (player) => player.actInstead([CONTENDED]))).toEqual([
+    'Each client reads the counter, thinks for 10 ms, and then tries to commit the new value.',
+    'When client 2 commits, 10 other clients have already read the old value, and must abort.',
+    'After each abort the client backs off and retries, and the others keep committing.',
+    'After one second, the counter is 78. Of all attempts, 82% aborted, because another client committed after their read.',
+  ]);
+  const withAdd = sentencesAfter(crowd, (player) =>
+    player.actInstead([{ ...CONTENDED, program: 'add' }]),
+  );
+  expect(withAdd).toHaveLength(2);
+  expect(withAdd[1]).toContain('No attempt conflicted');
 });

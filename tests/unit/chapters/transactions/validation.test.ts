@@ -5,11 +5,13 @@ import {
   READ_NAMES,
   type ReadName,
 } from '../../../../src/chapters/transactions/serializable/reads.ts';
+import { commitWith } from '../../../../src/chapters/transactions/serializable/replan.ts';
 import { validation } from '../../../../src/chapters/transactions/serializable/scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 const run = (read: ReadName, others: readonly number[]) => ({ do: 'run', read, others }) as const;
 const stateOf = (read: ReadName, ...others: number[]) =>
@@ -48,7 +50,7 @@ test('the reason names the hour that was written', () => {
   const { entries, state } = madeBy(validation, validation.script);
   const said = entries.map((entry) => captionText(validation.caption(entry, state)));
   expect(said.at(-2)).toBe('In the range 9:00 up to 12:00, 11:00 was written after version 1.');
-  expect(said.at(-1)).toContain('Aborted: Bob booked 11:00 after Ann read it');
+  expect(said.at(-1)).toContain('aborted, because Bob booked 11:00 after she read it');
 });
 
 test('invalid actions in a link are rejected', () => {
@@ -60,4 +62,14 @@ test('invalid actions in a link are rejected', () => {
     { do: 'run', read: 'nothing', others: '9' },
   ])
     expect(validation.parse(bad)).toBeUndefined();
+});
+
+test('Commit plays the validation and its result', () => {
+  expect(sentencesAfter(validation, (player) => commitWith(player, {}))).toEqual([
+    'The database checks the hours that Ann read for newer writes, and finds Bob’s booking at 11:00.',
+    'Ann’s transaction is aborted, because Bob booked 11:00 after she read it. Bob’s booking stays, and Ann must retry.',
+  ]);
+  expect(sentencesAfter(validation, (player) => commitWith(player, { read: 'nothing' }))).toEqual([
+    'Ann’s booking is committed. She read nothing, so there is nothing to validate.',
+  ]);
 });

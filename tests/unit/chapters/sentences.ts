@@ -1,0 +1,18 @@
+// Reads the narration of a figure without drawing any frames.
+
+import { vi } from 'vitest';
+import { captionText } from '../../../src/kit/play/caption.ts';
+import { Player } from '../../../src/kit/play/player.svelte.ts';
+import type { AnyAction, AnyEvent, Scenario } from '../../../src/kit/play/scenario.ts';
+
+/** Returns the sentences that the figure plays after `press` has operated its player. */
+export function sentencesAfter<W, A extends AnyAction, S, E extends AnyEvent>(
+  scenario: Scenario<W, A, S, E>,
+  press: (player: Player<W, A, S, E>) => void,
+): string[] {
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+  const player = new Player(scenario);
+  press(player);
+  return player.stepsAhead().map(({ caption }) => captionText(caption));
+}
