@@ -1,5 +1,7 @@
 <script lang="ts">
 // Controls for the reader's workshop code: version history, project download and file import.
+import { download } from '../kit/ui/download.ts';
+import LinkButton from '../kit/ui/LinkButton.svelte';
 import VersionList from './VersionList.svelte';
 import type { Version, WorkshopName } from './versions.ts';
 
@@ -15,23 +17,18 @@ interface Props {
 let { workshop, step, versions, kept, code, take }: Props = $props();
 
 let isOpen = $state(false);
-let said = $state('');
+let status = $state('');
 let picker: HTMLInputElement;
 
-async function download(): Promise<void> {
-  said = 'Packaging your code as a project.';
+async function saveProject(): Promise<void> {
+  status = 'Packaging your code as a project.';
   try {
     const { zipOf } = await import('./project/project.ts');
     const { name, bytes } = await zipOf(workshop, code, step);
-    const url = URL.createObjectURL(new Blob([bytes], { type: 'application/zip' }));
-    const link = document.createElement('a');
-    link.href = url;
-    link.download = name;
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(url));
-    said = `Saved as ${name}. Unzip it and run “node test.js” in its folder.`;
+    download(name, new Blob([bytes], { type: 'application/zip' }));
+    status = `Saved as ${name}. Unzip it and run “node test.js” in its folder.`;
   } catch {
-    said =
+    status =
       'The download failed because part of this page did not load. Reload the page and try again.';
   }
 }
@@ -44,19 +41,19 @@ async function load(): Promise<void> {
     const { codeIn } = await import('./project/load.ts');
     const found = await codeIn(workshop, file);
     if ('code' in found) take(found.code);
-    said = found.message;
+    status = found.message;
   } catch {
-    said = 'The file could not be read. Nothing was changed.';
+    status = 'The file could not be read. Nothing was changed.';
   }
 }
 </script>
 
-<div class="tools" role="group" aria-label="Your code">
-  <button type="button" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
+<div class="ui-row" style:--gap="0 var(--space-4)" role="group" aria-label="Your code">
+  <LinkButton aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
     Earlier versions{versions.length > 0 ? ` (${versions.length})` : ''}
-  </button>
-  <button type="button" onclick={download}>Download</button>
-  <button type="button" onclick={() => picker.click()}>Load a file</button>
+  </LinkButton>
+  <LinkButton onclick={saveProject}>Download</LinkButton>
+  <LinkButton onclick={() => picker.click()}>Load a file</LinkButton>
   <input
     type="file"
     accept=".zip,.ts,.js,.mjs"
@@ -68,41 +65,11 @@ async function load(): Promise<void> {
   />
 </div>
 {#if !kept}
-  <p role="status">
+  <p class="ui-note" role="status">
     Browser storage is unavailable, so earlier versions are lost when you close the page. Download
     your code to keep it.
   </p>
 {/if}
-<p role="status" hidden={!said}>{said}</p>
+<p class="ui-note" role="status" hidden={!status}>{status}</p>
 <!-- Always rendered, because the build omits the styles of components that no page renders. -->
 <div hidden={!isOpen}><VersionList {versions} {code} {take} /></div>
-
-<style>
-.tools {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-4);
-  margin-top: var(--space-2);
-}
-
-button {
-  min-height: var(--target);
-  padding: 0;
-  background: none;
-  border: 0;
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  color: var(--accent);
-  text-decoration: underline;
-  text-underline-offset: 0.2em;
-  cursor: pointer;
-}
-
-p {
-  max-width: var(--measure);
-  margin: 0 0 var(--space-2);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  color: var(--ink-soft);
-}
-</style>

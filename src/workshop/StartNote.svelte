@@ -11,7 +11,7 @@ interface Props {
 let { before, origin, onunfinished }: Props = $props();
 </script>
 
-<div class="note" data-origin={origin}>
+<div class="ui-row ui-panel" data-origin={origin}>
   <p>
     {#if origin === 'draft'}
       The editor opened your saved draft of this step.
@@ -29,24 +29,11 @@ let { before, origin, onunfinished }: Props = $props();
 </div>
 
 <style>
-.note {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--space-2) var(--space-4);
-  padding: var(--space-2) var(--space-3);
-  background: var(--band);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  line-height: 1.45;
-}
-
 [data-origin='solution'] {
   font-weight: 600;
 }
 
 p {
   flex: 1 1 16rem;
-  margin: 0;
 }
 </style>

@@ -80,7 +80,7 @@ test('transfers continue and no money is lost while tabs close and reopen', asyn
   await movesOn(a);
 
   // The leader goes.
-  const leading = figureOf(a).locator('li[data-role="leader"] strong');
+  const leading = figureOf(a).locator('li[data-role="leader"] .panel b');
   await expect(leading).toHaveText(/Tab [ABC]/, SOON);
   const letter = (await leading.textContent())?.[4] as keyof typeof tabs;
   const [left, other] = Object.values(tabs).filter((page) => page !== tabs[letter]) as [Page, Page];

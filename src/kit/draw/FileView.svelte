@@ -1,7 +1,9 @@
 <script lang="ts">
 // The inspector's view of one file: an annotated window of bytes, with navigation. The reader can
 // corrupt bytes in a copy to see which checksum detects the change.
+
 import { describeBlockContents, type describeFile, fileKind } from '../engine.ts';
+import { grouped, plural } from '../ui/format.ts';
 import { compressedBlock, partAt, WINDOW_BYTES, windowAt, windowFor } from './file-view.ts';
 import HexGrid from './HexGrid.svelte';
 import { leafAt, leavesOf } from './hex-grid.ts';
@@ -74,22 +76,19 @@ function undoChanges(): void {
 }
 </script>
 
-<div class="file-view" bind:clientWidth={widthPx}>
+{#snippet button(label: string, disabled: boolean, onclick: () => void)}
+  <button class="action" type="button" {disabled} {onclick}>{label}</button>
+{/snippet}
+
+<div class="ui-stack" bind:clientWidth={widthPx}>
   <p class="what">
-    <b translate="no">{name}</b>
-    {describe ? 'a file from your store' : kind ? KINDS[kind] : 'not a database file'}, {bytes.length.toLocaleString(
-      'en-US',
+    <b class="ui-mono" translate="no">{name}</b>
+    {describe ? 'a file from your store' : kind ? KINDS[kind] : 'not a database file'}, {grouped(
+      bytes.length,
     )} bytes
   </p>
-  <div class="ways" role="group" aria-label="Navigation">
-    <button
-      class="action"
-      type="button"
-      disabled={from === 0}
-      onclick={() => go(from - WINDOW_BYTES)}
-    >
-      Back
-    </button>
+  <div class="ui-row" role="group" aria-label="Navigation">
+    {@render button('Back', from === 0, () => go(from - WINDOW_BYTES))}
     <input
       type="range"
       min="0"
@@ -101,17 +100,11 @@ function undoChanges(): void {
       aria-valuetext="byte {from} of {bytes.length}"
       oninput={(event) => go(Number(event.currentTarget.value))}
     />
-    <button
-      class="action"
-      type="button"
-      disabled={from >= last}
-      onclick={() => go(from + WINDOW_BYTES)}
-    >
-      Forward
-    </button>
+    {@render button('Forward', from >= last, () => go(from + WINDOW_BYTES))}
     <label>
       go to
       <select
+        class="control"
         value=""
         onchange={(event) => {
           go(Number(event.currentTarget.value));
@@ -126,14 +119,11 @@ function undoChanges(): void {
         <option value={Math.max(0, bytes.length - 64)}>the end</option>
       </select>
     </label>
-    <button
-      class="action"
-      type="button"
-      disabled={!part || part.offset + part.size >= bytes.length}
-      onclick={() => part && go(part.offset + part.size)}
-    >
-      Next part
-    </button>
+    {@render button(
+      'Next part',
+      !part || part.offset + part.size >= bytes.length,
+      () => part && go(part.offset + part.size),
+    )}
   </div>
   <HexGrid
     bytes={view.bytes}
@@ -145,7 +135,7 @@ function undoChanges(): void {
     onwrite={write}
     bind:selected
   />
-  <p class="doc" role="note">
+  <p class="doc ui-note" role="note">
     {#if field}<b>{field.path}</b>: {field.span.doc}.{/if}
     {#if part}In <b>{part.name}</b>, {part.size} bytes at {place(part.offset)}: {part.doc}.{/if}
   </p>
@@ -165,8 +155,7 @@ function undoChanges(): void {
   </div>
   {#if changed.length > 0}
     <p>
-      {changed.length}
-      {changed.length === 1 ? 'byte' : 'bytes'} of this copy changed.
+      {plural(changed.length, 'byte')} of this copy changed.
       <button class="action" type="button" onclick={undoChanges}>Undo all changes</button>
     </p>
   {/if}
@@ -182,66 +171,17 @@ function undoChanges(): void {
 </div>
 
 <style>
-.file-view {
-  container: figure / inline-size;
-  padding-block-start: var(--space-3);
-  border-block-start: 1px solid var(--line);
-}
-
-.what,
-.damage p,
-.doc {
-  margin: 0 0 var(--space-2);
-}
-
-.what b {
-  font-family: var(--font-mono);
-}
-
-.ways {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: center;
-  margin-block-end: var(--space-3);
-}
-
-input[type='range'] {
+input {
   flex: 1 1 6rem;
   min-width: 0;
   min-height: var(--target);
-  accent-color: var(--accent);
 }
 
 select {
-  height: var(--target);
   max-width: 12rem;
-  padding: 0 var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  font: inherit;
-  color: var(--ink);
 }
 
 .doc {
-  min-height: 2.8em;
-  padding-block-start: var(--space-2);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.doc b {
-  color: var(--ink);
-}
-
-.damage ul {
-  margin: 0 0 var(--space-3);
-  padding-inline-start: 1.25rem;
-}
-
-h3 {
-  margin: var(--space-4) 0 var(--space-2);
-  font-size: var(--text-ui);
+  min-height: 2lh;
 }
 </style>

@@ -35,14 +35,14 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
   {#if output?.length}
     <details class="output" open={!passed}>
       <summary>Console output</summary>
-      <pre>{output.join('\n')}</pre>
+      <pre class="ui-panel ui-mono">{output.join('\n')}</pre>
     </details>
   {/if}
 {/snippet}
 
 {#snippet row(result: CaseResult)}
   <li data-passed={result.passed} data-waits={waiting.includes(result) ? '' : undefined}>
-    <span>{result.passed ? 'passes' : 'fails'}</span>
+    <b class={result.passed ? 'ui-good' : 'ui-bad'}>{result.passed ? 'passes' : 'fails'}</b>
     <div>
       {result.title}
       {#if result.message}
@@ -84,7 +84,7 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
         data-passed="true"
         data-waits={folded.some((one) => waiting.includes(one)) ? '' : undefined}
       >
-        <span>passes</span>
+        <b class="ui-good">passes</b>
         <details>
           <summary>
             {folded.length === 1 ? 'One case' : `${folded.length} cases`} from earlier steps
@@ -101,76 +101,46 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
 {/if}
 
 <style>
-.cases {
+ul {
+  margin-top: var(--space-3);
   padding: 0;
-  margin: var(--space-4) 0 0;
-  border-top: 1px solid var(--line);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  line-height: 1.45;
   list-style: none;
 }
 
-.cases li {
+li {
   padding-block: var(--space-2);
-  border-bottom: 1px solid var(--line);
+  border-top: 1px solid var(--line);
+  overflow-wrap: anywhere;
 }
 
-.cases li[data-passed] {
+[data-passed] {
   display: grid;
   grid-template-columns: 4.5rem minmax(0, 1fr);
 }
 
-.cases li:last-child {
-  border-bottom: 0;
-}
-
-.cases li > span {
-  color: var(--right);
-}
-
-.cases [data-passed='false'] > span {
-  color: var(--wrong);
-  font-weight: 600;
-}
-
-.cases [data-waits] {
+[data-waits] {
   opacity: 0.5;
 }
 
-.cases p {
-  margin: var(--space-1) 0 0;
-  color: var(--ink-soft);
-  overflow-wrap: anywhere;
-}
-
-.cases .action {
-  margin-top: var(--space-2);
-}
-
-.output {
+p,
+.output,
+.action {
   margin-top: var(--space-1);
+}
+
+p,
+.output summary {
   color: var(--ink-soft);
 }
 
 pre {
-  margin: var(--space-1) 0 0;
-  padding: var(--space-2) var(--space-3);
-  background: var(--ground);
-  color: var(--ink);
-  font-family: var(--font-mono);
-  font-size: 0.875rem;
   white-space: pre-wrap;
-  overflow-wrap: anywhere;
 }
 
 .run {
   grid-column: 1 / -1;
   min-width: 0;
-}
-
-.cases .cases {
-  margin-top: var(--space-2);
+  overflow-wrap: normal;
 }
 
 summary {

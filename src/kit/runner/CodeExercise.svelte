@@ -220,7 +220,7 @@ async function take(text: string): Promise<void> {
 {/snippet}
 
 {#snippet toolbox()}
-  {#if isExpandable}<div class="buttons">{@render restarts()}</div>{/if}
+  {#if isExpandable}<div class="buttons ui-row">{@render restarts()}</div>{/if}
   {@render tools?.(draft.text, take, select)}
 {/snippet}
 
@@ -264,9 +264,6 @@ async function take(text: string): Promise<void> {
 
 <style>
 .buttons {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
   margin-top: var(--space-2);
 }
 
@@ -274,39 +271,22 @@ async function take(text: string): Promise<void> {
 progress {
   flex: 1;
   width: 2rem;
-  height: 0.5rem;
-  appearance: none;
-  background: var(--line);
-  border: 0;
+  accent-color: var(--accent);
 }
 
 progress.edge {
   position: absolute;
   inset: auto 0 0;
   width: 100%;
-  height: 0.375rem;
+  height: 0.75rem;
 }
 
 progress[data-running='false'] {
   visibility: hidden;
 }
 
-progress::-webkit-progress-bar {
-  background: none;
-}
-
-progress::-webkit-progress-value {
-  background: var(--accent);
-}
-
-progress::-moz-progress-bar {
-  background: var(--accent);
-}
-
 .message {
   margin: var(--space-3) 0 0;
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
   overflow-wrap: anywhere;
 }
 </style>

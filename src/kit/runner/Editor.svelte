@@ -132,12 +132,12 @@ function onkeydown(event: KeyboardEvent): void {
   {/if}
 </div>
 {#if names.length > 0}
-  <p class={['explained', { fills, known }]}>
+  <p class={['explained', 'ui-note', { fills, known }]}>
     {#if known}<code>{known.signature}</code> {known.message}{:else}Put the cursor on a name such as
       <code>{names[0]?.name}</code> to see what it does.{/if}
   </p>
 {/if}
-<p class={['keys', { fills }]} id="{uid}-keys">
+<p class={['keys', 'ui-note', { fills }]} id="{uid}-keys">
   JavaScript or TypeScript. <kbd>Ctrl</kbd> + <kbd>Enter</kbd> runs the code, and <kbd>Escape</kbd>
   stops it. <kbd>Tab</kbd> accepts a suggestion or indents. To leave the editor, press
   <kbd>Escape</kbd>
@@ -223,9 +223,6 @@ function onkeydown(event: KeyboardEvent): void {
 .explained,
 .keys {
   margin: var(--space-2) 0 0;
-  font-family: var(--font-ui);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
 }
 
 .explained {
@@ -236,12 +233,6 @@ function onkeydown(event: KeyboardEvent): void {
 .explained code {
   color: var(--ink);
   font-family: var(--font-mono);
-  font-size: 0.875rem;
-}
-
-.keys kbd {
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
 }
 
 /* On tablets and phones, the code uses the full width of the exercise. */

@@ -17,15 +17,15 @@ const stretches = $derived(compared(yours, solution));
 const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length > SAME_LINES_MAX;
 </script>
 
-<p class="key">
+<p class="ui-row ui-note">
   <span data-kind="solution">only in the solution</span>
   <span data-kind="yours">only in your code</span>
 </p>
-<div class="compared not-content">
+<div class="compared ui-mono not-content">
   {#each stretches as stretch, index (index)}
     {#if isFolded(stretch)}
       <details>
-        <summary>{stretch.lines.length} identical lines</summary>
+        <summary class="ui-note">{stretch.lines.length} identical lines</summary>
         {@render block(stretch)}
       </details>
     {:else}
@@ -44,17 +44,7 @@ const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length >
   margin-bottom: var(--space-3);
   padding-block: var(--space-2);
   background: var(--ground);
-  font-family: var(--font-mono);
-  font-size: 0.875rem;
   line-height: 1.5;
-}
-
-.key {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2) var(--space-4);
-  font-family: var(--font-ui);
-  font-size: var(--text-label);
 }
 
 [data-kind] {
@@ -63,11 +53,9 @@ const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length >
 }
 
 pre {
-  margin: 0;
   white-space: pre-wrap;
   overflow-wrap: anywhere;
   font: inherit;
-  font-variant-ligatures: none;
 }
 
 [data-kind='solution'] {
@@ -83,9 +71,6 @@ pre {
 
 summary {
   padding: var(--space-2) var(--space-4);
-  font-family: var(--font-ui);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
   cursor: pointer;
 }
 </style>

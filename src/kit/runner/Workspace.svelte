@@ -131,7 +131,12 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
       <p>{title}</p>
       <div class="selector" role="group" aria-label="Pane">
         {#each offered as name (name)}
-          <button type="button" aria-pressed={name === current} onclick={() => show(name)}>
+          <button
+            class="figure-tab"
+            type="button"
+            aria-pressed={name === current}
+            onclick={() => show(name)}
+          >
             {LABELS[name]}
           </button>
         {/each}
@@ -143,7 +148,7 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
   {/if}
   {@render pane('task', true)}
   {@render pane('code')}
-  <div class="controls not-content">
+  <div class="controls ui-row not-content">
     {@render controls()}
     {#if isExpandable && !isFull}
       <button class="action" type="button" bind:this={opener} onclick={expand}>Full window</button>
@@ -161,11 +166,8 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
   margin: 0;
 }
 
-.controls {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--space-2);
+.not-content {
+  font: var(--text-ui) / 1.4 var(--font-ui);
 }
 
 [data-layout='page'] > :is([data-pane='code'], .status) {
@@ -288,14 +290,10 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
   gap: 0 var(--space-4);
   padding: var(--space-1) var(--space-4);
   border-bottom: var(--stroke) solid var(--ink);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  line-height: 1.25;
 }
 
 .head p {
   flex: 1;
-  margin: 0;
   font-weight: 600;
 }
 
@@ -306,14 +304,7 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
 .selector button {
   flex: auto;
   min-width: var(--target);
-  min-height: var(--target);
-  padding: 0 var(--space-3);
-  background: none;
-  border: 0;
-  border-bottom: 3px solid transparent;
   font: inherit;
-  color: var(--ink-soft);
-  cursor: pointer;
 }
 
 .selector [aria-pressed='true'] {

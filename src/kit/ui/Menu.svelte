@@ -58,7 +58,7 @@ $effect(() => {
 $effect(() =>
   on(map(), 'keydown', (event) => {
     if (event.key !== 'Escape') return;
-    event.preventDefault();
+    event.stopPropagation(); // the same key would also leave full screen
     close();
   }),
 );

@@ -2,7 +2,9 @@
 // FerrisDB's performance relative to the best other store, for each workload. Each ratio is a dot
 // on a logarithmic axis with a line at 1. The markup is a table, so it is readable without the
 // dots.
+
 import { scaleLog } from 'd3';
+import Panel from '../../kit/ui/Panel.svelte';
 import { type RatioRow, times } from './views.ts';
 
 interface Props {
@@ -21,18 +23,17 @@ const rules = $derived(
 );
 </script>
 
-<figure class="ratios not-content" data-ratios>
+<Panel question={title} data-ratios>
   <!-- The roles are explicit because the phone layout removes a table's implicit roles. -->
   <!-- svelte-ignore a11y_no_redundant_roles -->
-  <table role="table">
-    <caption>{title}</caption>
+  <table class="ui-table" role="table" aria-label={title}>
     <thead>
       <!-- svelte-ignore a11y_no_redundant_roles -->
       <tr role="row">
         <th role="columnheader" scope="col">workload</th>
         <th role="columnheader" scope="col" class="ruler">
           <span class="sr-only">ratio chart</span>
-          {#each rules as at (at)}<span class="at" style:left="{x(at)}%">{at}×</span>{/each}
+          {#each rules as at (at)}<span class="at ui-mono" style:left="{x(at)}%">{at}×</span>{/each}
         </th>
         <th role="columnheader" scope="col">FerrisDB</th>
       </tr>
@@ -41,7 +42,10 @@ const rules = $derived(
       {#each rows as { name, doc, ratio, peer } (name)}
         <!-- svelte-ignore a11y_no_redundant_roles -->
         <tr role="row">
-          <th role="rowheader" scope="row"><code>{name}</code><small>{doc}</small></th>
+          <th role="rowheader" scope="row">
+            <b class="ui-mono">{name}</b>
+            <p class="ui-note">{doc}</p>
+          </th>
           <td role="cell" class="track" aria-hidden="true">
             {#each rules as at (at)}<span class="rule" data-one={at === 1} style:left="{x(at)}%"
               ></span>{/each}
@@ -57,81 +61,25 @@ const rules = $derived(
       {/each}
     </tbody>
   </table>
-  <figcaption>Filled dot: faster than the best other store. Hollow dot: slower.</figcaption>
-</figure>
+  <p class="ui-note">Filled dot: faster than the best other store. Hollow dot: slower.</p>
+</Panel>
 
 <style>
-.ratios {
-  max-width: var(--figure-full);
-  margin: var(--space-8) 0;
-  padding: var(--space-4);
-  background: var(--surface);
-  border-block: 2px solid var(--ink);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  line-height: 1.35;
-  container: ratios / inline-size;
-}
-
-table {
-  width: 100%;
-  border-collapse: collapse;
-}
-
-caption {
-  padding-bottom: var(--space-3);
-  font-family: var(--font-prose);
-  font-size: var(--text-question);
-  font-weight: 600;
-  text-align: start;
-}
-
-:is(th, td) {
-  padding: var(--space-2) var(--space-3) var(--space-2) 0;
-  border-top: 1px solid var(--line);
-  font-weight: 400;
-  text-align: start;
-  vertical-align: middle;
-}
-
-thead th {
-  border: 0;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
 tbody th {
   width: 17rem;
-}
-
-small {
-  display: block;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-code {
-  font-family: var(--font-mono);
-  font-weight: 600;
 }
 
 .ruler,
 .track {
   position: relative;
-  min-width: 9rem;
+  width: 45%;
   padding-inline: 0;
-}
-
-.ruler {
-  height: 1.5em;
 }
 
 .at {
   position: absolute;
   bottom: var(--space-1);
   translate: -50%;
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
 }
 
 .rule {
@@ -170,48 +118,26 @@ code {
   padding-inline-start: var(--space-6);
 }
 
-b {
-  font-weight: 700;
-}
-
-figcaption {
-  margin-top: var(--space-3);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-@container ratios (max-width: 44rem) {
+@container figure (max-width: 44rem) {
   thead {
     display: none;
   }
 
-  tbody tr {
+  tr {
     display: grid;
-    grid-template-columns: 1fr auto;
-    gap: 0 var(--space-3);
     padding-block: var(--space-2);
     border-top: 1px solid var(--line);
   }
 
-  tbody :is(th, td) {
+  tbody :is(th, td:nth-child(n)) {
     width: auto;
     padding: 0;
     border: 0;
   }
 
-  tbody th,
-  .track {
-    grid-column: 1 / -1;
-  }
-
   .track {
     height: 2.1em;
-    margin-block-start: 1.1em;
-    margin-inline: 8px;
-  }
-
-  tbody td:nth-child(3) {
-    padding: 0;
+    margin: 1.1em 8px 0;
   }
 
   /* On a small screen, only the axis label for 1 fits. */
@@ -221,9 +147,6 @@ figcaption {
     left: 0;
     translate: -50%;
     background: var(--surface);
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
     content: '1×';
   }
 }

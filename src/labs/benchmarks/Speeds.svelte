@@ -6,11 +6,11 @@ import { bars } from './views.ts';
 const { suite }: { suite: SuiteResult } = $props();
 </script>
 
-<div class="speeds not-content">
+<div class="speeds ui-columns not-content">
   {#each suite.workloads as workload (workload.name)}
-    <table>
+    <table class="ui-table">
       <caption>
-        <code>{workload.name}</code>
+        <b class="ui-mono">{workload.name}</b>
         {workload.doc}{workload.unit === 'ops/s' ? '' : ' (lower is better)'}
       </caption>
       <tbody>
@@ -21,8 +21,8 @@ const { suite }: { suite: SuiteResult } = $props();
             </th>
             <td>
               <span class="bar" style:--share={share} aria-hidden="true"></span>
-              <span class="value">{text}</span>
-              {#if note}<small>{note}</small>{/if}
+              {text}
+              {#if note}<p class="ui-note">{note}</p>{/if}
             </td>
           </tr>
         {/each}
@@ -33,56 +33,25 @@ const { suite }: { suite: SuiteResult } = $props();
 
 <style>
 .speeds {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(min(22rem, 100%), 1fr));
-  gap: var(--space-6);
+  --column: 22rem;
+  align-items: start;
   max-width: var(--figure-full);
   font-family: var(--font-ui);
-  font-size: var(--text-ui);
   line-height: 1.3;
 }
 
-table {
-  align-self: start;
-  width: 100%;
-  border-collapse: collapse;
-  table-layout: fixed;
-}
-
-caption {
-  padding-bottom: var(--space-2);
-  color: var(--ink-soft);
-  font-size: var(--text-label);
-  text-align: start;
-}
-
-caption code {
+caption b {
   display: block;
-  font-family: var(--font-mono);
-  font-size: var(--text-ui);
-  font-weight: 600;
   color: var(--ink);
-}
-
-:is(th, td) {
-  padding: var(--space-1) 0;
-  border-top: 1px solid var(--line);
-  text-align: start;
-  vertical-align: top;
 }
 
 th {
   width: 9rem;
-  padding-inline-end: var(--space-2);
-  font-weight: 400;
+  font-weight: inherit;
 }
 
-[data-ours='true'] :is(th, .value) {
+:is([data-ours='true'], [data-best='true']) {
   font-weight: 700;
-}
-
-[data-best='true'] :is(th, .value) {
-  font-weight: 600;
 }
 
 .bar {
@@ -101,11 +70,5 @@ th {
 [data-ours='true'] .bar {
   background: var(--ink);
   border-color: var(--ink);
-}
-
-small {
-  display: block;
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 </style>

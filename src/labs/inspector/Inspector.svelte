@@ -4,7 +4,9 @@
 
 import { FILE_BYTES_MAX } from '../../kit/draw/file-view.ts';
 import { browseOpfs, type KeptFile } from '../../kit/engine.ts';
+import { grouped } from '../../kit/ui/format.ts';
 import Lazy from '../../kit/ui/Lazy.svelte';
+import Panel from '../../kit/ui/Panel.svelte';
 import { type FileEntry, OwnStore } from './own-store.ts';
 
 const ORDERS = 50;
@@ -13,7 +15,7 @@ let store: OwnStore | undefined;
 let own: readonly FileEntry[] = $state.raw([]);
 let kept: readonly KeptFile[] | undefined = $state.raw();
 let shown: { readonly name: string; readonly bytes: Uint8Array } | undefined = $state.raw();
-let said = $state('');
+let status = $state('');
 let key = $state('crab');
 let value = $state('orange');
 let over = $state(false);
@@ -23,7 +25,7 @@ function change(act: (store: OwnStore) => void): void {
   store ??= new OwnStore();
   act(store);
   own = store.list();
-  said = `The store now has ${own.length} files.`;
+  status = `The store now has ${own.length} files.`;
 }
 
 function put(event: SubmitEvent): void {
@@ -34,16 +36,16 @@ function put(event: SubmitEvent): void {
 async function show(name: string, read: () => Promise<Uint8Array>): Promise<void> {
   try {
     shown = { name, bytes: await read() };
-    said = '';
+    status = '';
   } catch (error) {
-    said = `${name} can’t be read: ${(error as Error).message}`;
+    status = `${name} can’t be read: ${(error as Error).message}`;
   }
 }
 
 function take(file: File | null | undefined): void {
   if (!file) return;
   if (file.size > FILE_BYTES_MAX) {
-    said = `${file.name} is too large to open in a browser. Use npm run dump instead.`;
+    status = `${file.name} is too large to open in a browser. Use npm run dump instead.`;
     return;
   }
   void show(file.name, async () => new Uint8Array(await file.arrayBuffer()));
@@ -58,9 +60,9 @@ function drop(event: DragEvent): void {
 async function look(): Promise<void> {
   try {
     kept = await browseOpfs();
-    said = kept.length === 0 ? 'This site has no databases in this browser.' : '';
+    status = kept.length === 0 ? 'This site has no databases in this browser.' : '';
   } catch (error) {
-    said = (error as Error).message;
+    status = (error as Error).message;
   }
 }
 </script>
@@ -68,21 +70,19 @@ async function look(): Promise<void> {
 {#snippet listed(name: string, sizeBytes: number, read: () => Promise<Uint8Array>, from = '')}
   <li>
     <button
-      class="file"
+      class="file ui-spread"
       type="button"
       aria-pressed={shown?.name === name}
       onclick={() => show(name, read)}
     >
-      <span>{from}{name}</span><small>{sizeBytes.toLocaleString('en-US')} B</small>
+      <span>{from}{name}</span><span>{grouped(sizeBytes)} B</span>
     </button>
   </li>
 {/snippet}
 
-<!-- svelte-ignore a11y_no_static_element_interactions (the button in it does the same) -->
-<section
-  class="inspector not-content"
+<Panel
   aria-label="File inspector"
-  data-over={over ? '' : undefined}
+  style={over ? 'outline: 3px dashed var(--accent)' : undefined}
   ondragover={(event) => {
     event.preventDefault();
     over = true;
@@ -90,10 +90,12 @@ async function look(): Promise<void> {
   ondragleave={() => (over = false)}
   ondrop={drop}
 >
-  <div class="sources">
-    <div>
+  <div class="sources ui-columns">
+    <div class="ui-stack">
       <h2>Your own file</h2>
-      <p>Drop a file anywhere in this box. It is read locally and never uploaded.</p>
+      <p class="ui-note">
+        Drop a file anywhere in this box. It is read locally and never uploaded.
+      </p>
       <button class="action" type="button" onclick={() => picker.click()}>Choose a file</button>
       <input
         type="file"
@@ -103,17 +105,30 @@ async function look(): Promise<void> {
         onchange={() => take(picker.files?.[0])}
       />
     </div>
-    <div>
+    <div class="ui-stack">
       <h2>A sample store</h2>
-      <form onsubmit={put}>
-        <input type="text" aria-label="Key" maxlength="40" required bind:value={key} />
-        <input type="text" aria-label="Value" maxlength="200" bind:value />
+      <form class="ui-row" onsubmit={put}>
+        <input
+          class="control control-mono"
+          type="text"
+          aria-label="Key"
+          maxlength="40"
+          required
+          bind:value={key}
+        />
+        <input
+          class="control control-mono"
+          type="text"
+          aria-label="Value"
+          maxlength="200"
+          bind:value
+        />
         <button class="action">Put</button>
         <button class="action" type="button" onclick={() => change((to) => to.remove(key))}>
           Delete
         </button>
       </form>
-      <p class="row">
+      <p class="ui-row">
         <button class="action" type="button" onclick={() => change((to) => to.putOrders(ORDERS))}>
           Put {ORDERS} orders
         </button>
@@ -124,7 +139,7 @@ async function look(): Promise<void> {
           Flush, compressed
         </button>
       </p>
-      <ul aria-label="Files of the store">
+      <ul class="ui-mono" aria-label="Files of the store">
         {#each own as { name, sizeBytes, read } (name)}{@render listed(
             name,
             sizeBytes,
@@ -132,18 +147,20 @@ async function look(): Promise<void> {
           )}{/each}
       </ul>
     </div>
-    <div>
+    <div class="ui-stack">
       <h2>Databases in this browser</h2>
-      <p>The databases that you created in <em>Getting started</em> or in the console.</p>
+      <p class="ui-note">
+        The databases that you created in <em>Getting started</em> or in the console.
+      </p>
       <button class="action" type="button" onclick={look}>List databases</button>
-      <ul aria-label="Files of databases in this browser">
+      <ul class="ui-mono" aria-label="Files of databases in this browser">
         {#each kept ?? [] as { database, name, sizeBytes, read } (`${database}/${name}`)}
           {@render listed(name, sizeBytes, read, `${database}/`)}
         {/each}
       </ul>
     </div>
   </div>
-  <p class="said" role="status">{said}</p>
+  <p class="status" role="status">{status}</p>
   {#if shown}
     {#key shown}
       <Lazy
@@ -152,115 +169,48 @@ async function look(): Promise<void> {
       />
     {/key}
   {:else}
-    <p class="empty">
+    <p class="ui-note">
       No file is open. Put some orders, flush them, and open one of the store’s files.
     </p>
   {/if}
-</section>
+</Panel>
 
 <style>
-.inspector {
-  container: inspector / inline-size;
-  padding: var(--space-4);
-  border: 1px solid var(--line);
-  border-block-start: 2px solid var(--ink);
-  background: var(--surface);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-}
-
-.inspector[data-over] {
-  outline: 3px dashed var(--accent);
-  outline-offset: -6px;
-}
-
 .sources {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) minmax(0, 1.6fr) minmax(0, 1fr);
-  gap: var(--space-6);
+  --column: 16rem;
 }
 
-h2 {
-  margin: 0 0 var(--space-1);
-  font-size: var(--text-ui);
-  font-weight: 600;
+.sources div > .action {
+  justify-self: start;
 }
 
-p {
-  margin: 0 0 var(--space-2);
-  color: var(--ink-soft);
-}
-
-form,
-.row {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  margin: 0 0 var(--space-2);
-}
-
-input[type='text'] {
-  box-sizing: border-box;
+.control {
   flex: 1 1 6rem;
-  min-width: 0;
-  height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--ground);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  font-family: var(--font-mono);
-  font-size: 1rem;
-  color: var(--ink);
+  width: 0;
+  font-size: 1rem; /* iOS zooms into smaller fields */
 }
 
 ul {
   max-height: 12rem;
-  margin: var(--space-2) 0 0;
-  padding: 0;
   overflow-y: auto;
-  list-style: none;
 }
 
 .file {
-  display: flex;
-  justify-content: space-between;
-  gap: var(--space-2);
+  align-items: center;
   width: 100%;
   min-height: var(--target);
-  padding: 0 var(--space-2);
-  align-items: center;
   background: none;
   border: 0;
   border-block-end: 1px solid var(--line);
-  font: inherit;
-  font-family: var(--font-mono);
-  color: var(--ink);
+  overflow-wrap: anywhere;
   cursor: pointer;
 }
 
-.file:hover,
-.file[aria-pressed='true'] {
+.file:is(:hover, [aria-pressed='true']) {
   background: var(--accent-wash);
 }
 
-.file span {
-  overflow: hidden;
-  text-overflow: ellipsis;
-}
-
-.said {
-  min-height: 1.5em;
-  margin-block: var(--space-3);
-}
-
-.empty {
-  padding-block: var(--space-8);
-  text-align: center;
-}
-
-@container inspector (width < 44rem) {
-  .sources {
-    grid-template-columns: minmax(0, 1fr);
-  }
+.status {
+  min-height: 1lh;
 }
 </style>

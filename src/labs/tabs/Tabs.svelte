@@ -1,8 +1,11 @@
 <script lang="ts">
 // The browser tabs lab, in which each open tab is a server. It shows the tabs, their replicas, the
 // accounts, and how long the database was unavailable after a tab closed.
+
 import { onMount } from 'svelte';
 import { letterOf } from '../../kit/draw/nodes.ts';
+import ConfirmButton from '../../kit/ui/ConfirmButton.svelte';
+import Panel from '../../kit/ui/Panel.svelte';
 import Accounts from './Accounts.svelte';
 import { situationOf } from './situation.ts';
 import { SERVERS } from './slots.ts';
@@ -10,7 +13,6 @@ import TabCard from './TabCard.svelte';
 import { SERVING, tab } from './tab.svelte.ts';
 
 let ready = $state(false);
-let deleting = $state(false);
 
 onMount(() => {
   ready = true;
@@ -52,23 +54,11 @@ const situation = $derived(
       : SITUATIONS.starts,
 );
 
-/** Ignores the second click of a double click, which must not confirm the deletion. */
-async function remove({ detail: clicks }: MouseEvent): Promise<void> {
-  if (clicks > 1) return;
-  if (!deleting) {
-    deleting = true;
-    return;
-  }
-  deleting = false;
-  await tab.deleteFiles();
-}
-
 const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
 </script>
 
-<section
-  class="figure tabs not-content"
-  data-width="full"
+<Panel
+  question="What is lost when a tab is closed?"
   aria-label="A cluster in browser tabs"
   data-opens="tabs"
   data-tabs
@@ -76,110 +66,76 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
   data-phase={phase}
   data-slot={tab.slot}
 >
-  <header class="figure-head">
-    <p class="figure-question">What is lost when a tab is closed?</p>
-  </header>
-  <div class="part">
-    <p class="situation" role="status" data-failed={tab.failed}>{situation}</p>
-    <div class="actions">
-      {#if phase === 'out'}
-        <button class="action first" type="button" onclick={() => tab.start()}>
-          Make this tab a server
-        </button>
-      {:else}
-        <button
-          class="action first"
-          type="button"
-          disabled={!isIn || !report?.bank}
-          onclick={() => tab.setMoving(!isMoving)}
-        >
-          {isMoving ? 'Stop transfers' : 'Start transfers'}
-        </button>
-        <a class="action" href={SERVING} target="_blank">Open another tab</a>
-      {/if}
-      <button
-        class="action"
-        type="button"
-        data-kind="fault"
-        disabled={phase === 'deletes'}
-        onclick={remove}
-        onblur={() => (deleting = false)}
-      >
-        {deleting ? 'Really delete them?' : 'Delete all files'}
+  <p class="situation" class:ui-bad={tab.failed} role="status">{situation}</p>
+  <div class="ui-row full-rows">
+    {#if phase === 'out'}
+      <button class="action first" type="button" data-primary onclick={() => tab.start()}>
+        Make this tab a server
       </button>
-    </div>
+    {:else}
+      <button
+        class="action first"
+        type="button"
+        disabled={!isIn || !report?.bank}
+        onclick={() => tab.setMoving(!isMoving)}
+      >
+        {isMoving ? 'Stop transfers' : 'Start transfers'}
+      </button>
+      <a class="action" href={SERVING} target="_blank">Open another tab</a>
+    {/if}
+    <ConfirmButton
+      label="Delete all files"
+      question="Really delete them?"
+      disabled={phase === 'deletes'}
+      onconfirm={() => tab.deleteFiles()}
+    />
   </div>
 
-  <div class="part">
-    <h2>Servers</h2>
-    <ul class="servers">
-      {#each slots as slot (slot)}
-        <TabCard
-          {slot}
-          {newest}
-          isThis={slot === tab.slot}
-          isHere={report?.taken.includes(slot) ?? false}
-          isNext={slot === next}
-          view={report?.tabs.find((one) => one.slot === slot)}
-        />
-      {/each}
-    </ul>
-  </div>
+  <h2>Servers</h2>
+  <ul class="servers ui-columns">
+    {#each slots as slot (slot)}
+      <TabCard
+        {slot}
+        {newest}
+        isThis={slot === tab.slot}
+        isHere={report?.taken.includes(slot) ?? false}
+        isNext={slot === next}
+        view={report?.tabs.find((one) => one.slot === slot)}
+      />
+    {/each}
+  </ul>
 
-  <div class="part"><Accounts bank={report?.bank} /></div>
+  <h2>Accounts</h2>
+  <Accounts bank={report?.bank} />
 
-  <div class="part">
-    <div class="line">
-      <h2>Failover</h2>
-      {#if report && report.usualMs > 0}
-        <p>typical latency: <b>{seconds(report.usualMs)}</b></p>
-      {/if}
-    </div>
-    <ul class="departures">
-      {#each report?.departures ?? [] as { slot, led, longestMs, isOver }, i (i)}
-        <li>
-          <span class="node" data-node={slot}>{letterOf(slot)}</span>
-          {led ? 'The leader closed.' : 'A follower closed.'} The longest wait for a response
-          {isOver ? 'was' : 'is'} <b>{seconds(longestMs)}</b>{isOver ? '' : ' so far'}.
-        </li>
-      {:else}
-        <li class="none">
-          Close one of the tabs to see how long the others have to wait for a response.
-        </li>
-      {/each}
-    </ul>
-  </div>
-</section>
+  <h2>Failover</h2>
+  <p class="ui-note">
+    Typical latency: <b class="ui-mono">{report?.usualMs ? seconds(report.usualMs) : '–'}</b>
+  </p>
+  <ul class="departures">
+    {#each report?.departures ?? [] as { slot, led, longestMs, isOver }, i (i)}
+      <li>
+        <span class="node" data-node={slot}>{letterOf(slot)}</span>
+        {led ? 'The leader closed.' : 'A follower closed.'} The longest wait for a response
+        {isOver ? 'was' : 'is'} <b class="ui-mono">{seconds(longestMs)}</b>{isOver
+          ? ''
+          : ' so far'}.
+      </li>
+    {:else}
+      <li class="ui-note">
+        Close one of the tabs to see how long the others have to wait for a response.
+      </li>
+    {/each}
+  </ul>
+</Panel>
 
 <style>
-.part {
-  padding: var(--space-3) var(--figure-pad) var(--space-4);
-  border-top: 1px solid var(--line);
-}
-
-.figure-head + .part {
-  border-top: 0;
-}
-
 .situation {
-  min-height: 1.4em;
-  margin: 0 0 var(--space-3);
-  font-size: var(--text-prose);
-  text-wrap: pretty;
+  min-height: 2lh;
+  font-size: 1rem;
 }
 
-.situation[data-failed='true'] {
-  color: var(--wrong);
-  font-weight: 600;
-}
-
-.actions {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-}
-
-.actions a {
+a {
   text-decoration: none;
 }
 
@@ -189,69 +145,14 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
   min-width: 13rem;
 }
 
-.line {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-6);
-  align-items: baseline;
-  justify-content: space-between;
-}
-
-.line p {
-  margin: 0;
-  color: var(--ink-soft);
-}
-
-h2 {
-  margin: 0 0 var(--space-2);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  font-weight: 600;
-}
-
-ul {
-  margin: 0;
-  padding: 0;
-  list-style: none;
-}
-
 .servers {
-  display: grid;
-  grid-template-columns: repeat(3, minmax(0, 1fr));
-  gap: var(--space-3);
+  --column: 14rem;
+  --gap: var(--space-4);
+  padding-block-start: var(--space-2);
 }
 
 .departures {
-  min-height: 5.1em;
+  min-height: 3lh;
   line-height: 1.7;
-}
-
-.none {
-  color: var(--ink-soft);
-}
-
-b {
-  font-family: var(--font-mono);
-}
-
-@container figure (width < 40rem) {
-  .servers {
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-2);
-  }
-
-  .part {
-    padding-inline: var(--space-3);
-  }
-
-  .situation {
-    min-height: 2.8em;
-    font-size: var(--text-ui);
-  }
-
-  .actions .action {
-    flex: 1 1 auto;
-    justify-content: center;
-  }
 }
 </style>

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The workbench's key metrics, from the latest reading.
 
+import { plural } from '../../kit/ui/format.ts';
 import type { Point } from './points.ts';
 import type { Reading } from './protocol.ts';
 import { shortBytes, shortCount } from './sizes.ts';
@@ -26,60 +27,39 @@ const FACTS: readonly Fact[] = [
   ['stops', ({ properties }) => shortCount(properties.stops)],
   ['log syncs', ({ properties }) => shortCount(properties.logSyncs)],
   ['snapshots', ({ properties }) => String(properties.snapshots)],
-  ['pinned by scans', ({ properties }) => runSets(properties.pinnedRunSets)],
+  ['pinned by scans', ({ properties }) => `${plural(properties.pinnedRunSets, 'set')} of runs`],
   ['keys found', ({ found, missing }) => share(found, missing)],
   ['overdue', ({ behind }) => shortCount(behind)],
 ];
-
-const runSets = (count: number) => (count === 1 ? '1 set of runs' : `${count} sets of runs`);
 
 function share(part: number, rest: number): string {
   return part + rest === 0 ? NONE : `${Math.round((part / (part + rest)) * 100)} %`;
 }
 </script>
 
-<dl>
+<dl class="ui-columns">
   {#each FACTS as [name, of] (name)}
     <div>
-      <dt>{name}</dt>
-      <dd data-fact={name}>{reading && point ? of(reading, point) : NONE}</dd>
+      <dt class="ui-note">{name}</dt>
+      <dd class="ui-mono" data-fact={name}>{reading && point ? of(reading, point) : NONE}</dd>
     </div>
   {/each}
 </dl>
 {#if reading && reading.wrongAnswers > 0}
-  <p role="alert">
+  <p class="ui-bad" role="alert">
     {reading.wrongAnswers} responses were incorrect. This is a bug, so please report it.
   </p>
 {/if}
 
 <style>
 dl {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(8.5rem, 1fr));
-  gap: 0 var(--space-4);
-  margin: 0;
+  --column: 8.5rem;
+  --gap: 0 var(--space-4);
 }
 
 div {
-  padding: var(--space-1) 0;
+  padding-block: var(--space-1);
   border-top: 1px solid var(--line);
-}
-
-dt {
-  font-size: var(--text-min);
-  font-weight: 400;
-  color: var(--ink-soft);
-}
-
-dd {
-  margin: 0;
-  font-family: var(--font-mono);
-  font-size: var(--text-ui);
-  font-variant-numeric: tabular-nums;
   white-space: nowrap;
-}
-
-p {
-  color: var(--wrong);
 }
 </style>

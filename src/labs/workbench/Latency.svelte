@@ -1,6 +1,8 @@
 <script lang="ts">
 // Latencies since the database was opened, as measured by the clients and by the engine.
+
 import type { LatencySummary, MeasuredKind } from '../../kit/engine.ts';
+import { grouped } from '../../kit/ui/format.ts';
 import { latencyBars } from './latency-view.ts';
 import { OPERATIONS, type OperationName } from './load.ts';
 import type { MeterReading } from './meters.ts';
@@ -31,22 +33,23 @@ const drawn = $derived(OPERATIONS.filter((name) => reading.totals[name].count > 
 {#snippet row(name: string, { count, p50Us, p99Us, maxUs }: MeterReading | LatencySummary)}
   <tr>
     <th scope="row">{name}</th>
-    <td>{count.toLocaleString('en')}</td>
-    {#each [p50Us, p99Us, maxUs] as us, index (index)}<td>{count === 0 ? '' : time(us)}</td>{/each}
+    <td class="number">{grouped(count)}</td>
+    {#each [p50Us, p99Us, maxUs] as us, index (index)}<td class="number">
+        {count === 0 ? '' : time(us)}
+      </td>{/each}
   </tr>
 {/snippet}
 
-<div class="latency">
-  <div class="tables">
-    <table>
+<div class="ui-columns">
+  <div class="ui-stack">
+    <table class="ui-table">
       <caption>Latency</caption>
       <thead>
         <tr>
           <th scope="col">seen by clients</th>
-          <th scope="col">count</th>
-          <th scope="col">p50</th>
-          <th scope="col">p99</th>
-          <th scope="col">max</th>
+          {#each ['count', 'p50', 'p99', 'max'] as name (name)}<th class="number" scope="col">
+              {name}
+            </th>{/each}
         </tr>
       </thead>
       <tbody>
@@ -54,7 +57,9 @@ const drawn = $derived(OPERATIONS.filter((name) => reading.totals[name].count > 
       </tbody>
       <tbody>
         <tr>
-          <th scope="rowgroup" colspan="5">measured in the engine (properties().latencies)</th>
+          <th class="ui-note" scope="rowgroup" colspan="5">
+            measured in the engine (properties().latencies)
+          </th>
         </tr>
         {#each kinds as kind (kind)}{@render row(
             ENGINE[kind],
@@ -62,22 +67,21 @@ const drawn = $derived(OPERATIONS.filter((name) => reading.totals[name].count > 
           )}{/each}
       </tbody>
     </table>
-    <p>
+    <p class="ui-note">
       This browser’s timer has a resolution of {shortTime(clockStepUs)}, so it can’t measure shorter
       times.
     </p>
   </div>
-  <div class="histograms">
+  <div class="ui-stack">
     {#each drawn as name (name)}
       {@const bars = latencyBars(reading.totals[name].buckets, clockStepUs)}
       <div
-        class="histogram"
         role="img"
         aria-label="Latency histogram for each {CLIENT[name]}: most took {bars.find(
           ({ height }) => height === 1,
         )?.label}"
       >
-        <p class="name">{CLIENT[name]}</p>
+        <b>{CLIENT[name]}</b>
         <div class="bars">
           {#each bars as { label, height } (label)}
             <span
@@ -87,64 +91,17 @@ const drawn = $derived(OPERATIONS.filter((name) => reading.totals[name].count > 
             ></span>
           {/each}
         </div>
-        <p class="ends"><span>{bars[0]?.label}</span><span>{bars.at(-1)?.label}</span></p>
+        <p class="ui-spread ui-mono ui-note">
+          <span>{bars[0]?.label}</span><span>{bars.at(-1)?.label}</span>
+        </p>
       </div>
     {/each}
   </div>
 </div>
 
 <style>
-.latency {
-  display: grid;
-  grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-  gap: var(--space-6);
-  font-size: var(--text-label);
-}
-
-table {
-  width: 100%;
-  border-collapse: collapse;
-}
-
-caption {
-  font-size: var(--text-ui);
-  font-weight: 600;
-  text-align: start;
-}
-
-:is(th, td) {
-  padding: var(--space-1) 0 var(--space-1) var(--space-2);
-  border-top: 1px solid var(--line);
-  font-variant-numeric: tabular-nums;
-  text-align: end;
-}
-
 td {
-  font-family: var(--font-mono);
   white-space: nowrap;
-}
-
-th:first-child {
-  padding-left: 0;
-  font-weight: 600;
-  text-align: start;
-}
-
-:is(thead th, th[colspan]) {
-  border: 0;
-  font-weight: 400;
-  color: var(--ink-soft);
-}
-
-p {
-  margin: var(--space-2) 0 0;
-  color: var(--ink-soft);
-}
-
-.histogram .name {
-  margin: 0;
-  font-weight: 600;
-  color: var(--ink);
 }
 
 .bars {
@@ -163,19 +120,5 @@ p {
 
 .bars [data-some] {
   min-height: 2px;
-}
-
-.ends {
-  display: flex;
-  justify-content: space-between;
-  margin: 0 0 var(--space-2);
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-}
-
-@container workbench (width < 48rem) {
-  .latency {
-    grid-template-columns: minmax(0, 1fr);
-  }
 }
 </style>

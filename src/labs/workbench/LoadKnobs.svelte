@@ -1,5 +1,6 @@
 <script lang="ts">
 // The workload controls: presets, and a field for every setting.
+import { grouped } from '../../kit/ui/format.ts';
 import {
   KEY_ORDERS,
   type KeyOrder,
@@ -38,20 +39,21 @@ function setShare(name: OperationName, event: Event): void {
 }
 </script>
 
-<div class="presets" role="group" aria-label="Preset workloads">
+<div class="ui-row" role="group" aria-label="Preset workloads">
   {#each PRESETS as { name, load: preset } (name)}
     <button class="action" type="button" onclick={() => onload({ ...load, ...preset })}>
       {name}
     </button>
   {/each}
 </div>
-<div class="knobs">
+<div class="knobs ui-columns">
   <fieldset class="mix">
-    <legend>Operation mix (weights)</legend>
+    <legend><b>Operation mix (weights)</b></legend>
     {#each OPERATIONS as name (name)}
       <label>
         {NAMES[name]}
         <input
+          class="control control-mono"
           type="number"
           inputmode="numeric"
           min="0"
@@ -63,23 +65,23 @@ function setShare(name: OperationName, event: Event): void {
       </label>
     {/each}
   </fieldset>
-  <label class="knob">
-    <span>Key distribution</span>
+  <label>
+    <b>Key distribution</b>
     <select
+      class="control control-mono"
       value={load.order}
       {disabled}
       onchange={(event) => onload({ ...load, order: event.currentTarget.value as KeyOrder })}
     >
       {#each KEY_ORDERS as order (order)}<option value={order}>{ORDER_NAMES[order]}</option>{/each}
     </select>
-    <small>How clients choose keys.</small>
+    <small class="ui-note">How clients choose keys.</small>
   </label>
   {#each KNOBS as { name, label, low, high, unit, doc } (name)}
-    <label class="knob">
-      <span>
-        {label}{#if unit}<em>, {unit}</em>{/if}
-      </span>
+    <label>
+      <span><b>{label}</b>{unit ? `, ${unit}` : ''}</span>
       <input
+        class="control control-mono"
         type="number"
         inputmode="numeric"
         min={low}
@@ -89,26 +91,18 @@ function setShare(name: OperationName, event: Event): void {
         aria-describedby="{id}-{name}"
         onchange={(event) => onload({ ...load, [name]: numberIn(event) })}
       />
-      <small id="{id}-{name}">
+      <small class="ui-note" id="{id}-{name}">
         {doc}
-        {low.toLocaleString('en')} to {high.toLocaleString('en')}.
+        {grouped(low)} to {grouped(high)}.
       </small>
     </label>
   {/each}
 </div>
 
 <style>
-.presets {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  margin-bottom: var(--space-3);
-}
-
 .knobs {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(9rem, 1fr));
-  gap: var(--space-3) var(--space-4);
+  --column: 9rem;
+  --gap: var(--space-3) var(--space-4);
 }
 
 .mix {
@@ -116,53 +110,17 @@ function setShare(name: OperationName, event: Event): void {
   grid-column: span 2;
   grid-template-columns: repeat(4, minmax(0, 1fr));
   gap: var(--space-2);
-  margin: 0;
   padding: 0;
   border: 0;
-}
-
-legend {
-  padding: 0;
-  font-weight: 600;
 }
 
 label {
   display: grid;
+  grid-template-columns: minmax(0, 1fr);
   align-content: start;
-  font-size: var(--text-label);
 }
 
-.knob span {
-  font-weight: 600;
-}
-
-em {
-  font-style: normal;
-  font-weight: 400;
-  color: var(--ink-soft);
-}
-
-small {
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-}
-
-:is(input, select) {
-  box-sizing: border-box;
-  width: 100%;
-  min-width: 0;
-  min-height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--ground);
-  border: 0;
-  border-bottom: var(--stroke) solid var(--ink);
-  border-radius: 0;
-  font-family: var(--font-mono);
-  font-size: 1rem;
-  color: var(--ink);
-}
-
-select {
-  font-size: var(--text-label);
+input {
+  font-size: 1rem; /* iOS zooms into smaller fields */
 }
 </style>

@@ -39,11 +39,23 @@ function step(up: boolean): void {
 }
 </script>
 
-<div class="option" data-option={control.name}>
-  <label for="{id}-field">{control.label}</label>
-  <div class="field">
+{#snippet stepper(sign: string, verb: string, up: boolean)}
+  <button
+    class="action"
+    type="button"
+    aria-label="{control.label}: {verb}"
+    onclick={() => step(up)}
+  >
+    {sign}
+  </button>
+{/snippet}
+
+<div data-option={control.name}>
+  <label for="{id}-field"><b>{control.label}</b></label>
+  <div class="ui-field">
     {#if control.kind === 'choice'}
       <select
+        class="control"
         id="{id}-field"
         value={text}
         aria-describedby="{id}-doc"
@@ -52,14 +64,9 @@ function step(up: boolean): void {
         {#each control.choices as { value, label } (value)}<option {value}>{label}</option>{/each}
       </select>
     {:else}
-      <button
-        type="button"
-        aria-label="{control.label}: {isBytes ? 'halve' : 'decrease'}"
-        onclick={() => step(false)}
-      >
-        −
-      </button>
+      {@render stepper('−', isBytes ? 'halve' : 'decrease', false)}
       <input
+        class="control control-mono"
         id="{id}-field"
         type="text"
         autocomplete="off"
@@ -70,64 +77,27 @@ function step(up: boolean): void {
         aria-invalid={fault !== undefined}
         onchange={(event) => type(event.currentTarget)}
       />
-      <button
-        type="button"
-        aria-label="{control.label}: {isBytes ? 'double' : 'increase'}"
-        onclick={() => step(true)}
-      >
-        +
-      </button>
+      {@render stepper('+', isBytes ? 'double' : 'increase', true)}
     {/if}
   </div>
-  <p id="{id}-doc">
-    {control.doc}
+  <p class="ui-note" id="{id}-doc">
+    {control.doc}<br />
     {#if control.kind === 'choice'}
-      <span>
-        Default {control.choices.find(({ value }) => value === control.byDefault)?.label}.
-      </span>
+      Default {control.choices.find(({ value }) => value === control.byDefault)?.label}.
     {:else}
-      <span>
-        Default {shown(control.byDefault)}, from {shown(control.low)} to {shown(
-          control.high,
-        )}{isBytes ? '' : ` ${control.unit}`}.
-      </span>
+      Default {shown(control.byDefault)}, from {shown(control.low)} to {shown(control.high)}{isBytes
+        ? ''
+        : ` ${control.unit}`}.
     {/if}
   </p>
-  <p class="fault" role="alert">{fault ?? ''}</p>
+  <p class="ui-bad" role="alert">{fault ?? ''}</p>
 </div>
 
 <style>
-.option {
-  font-size: var(--text-label);
-}
-
-label {
-  font-size: var(--text-ui);
-  font-weight: 600;
-}
-
-.field {
-  display: flex;
-  border-bottom: var(--stroke) solid var(--ink);
-  background: var(--ground);
-}
-
-:is(input, select) {
-  flex: 1 1 0;
+.control {
+  flex: 1;
   min-width: 0;
-  min-height: var(--target);
-  padding: 0 var(--space-2);
-  background: none;
-  border: 0;
-  border-radius: 0;
-  font-family: var(--font-mono);
-  font-size: 1rem;
-  color: var(--ink);
-}
-
-select {
-  background: var(--ground);
-  font-size: var(--text-ui);
+  font-size: 1rem; /* iOS zooms into smaller fields */
 }
 
 input {
@@ -135,36 +105,11 @@ input {
 }
 
 button {
-  flex: none;
+  justify-content: center;
   width: var(--target);
-  min-height: var(--target);
-  padding: 0;
-  background: none;
-  border: 0;
-  font-family: var(--font-mono);
-  font-size: 1.125rem;
-  color: var(--ink);
-  cursor: pointer;
-}
-
-button:hover {
-  background: var(--ink);
-  color: var(--ground);
 }
 
 p {
-  margin: var(--space-1) 0 0;
-  color: var(--ink-soft);
-  line-height: 1.35;
-}
-
-p span {
-  display: block;
-}
-
-.fault {
-  font-weight: 600;
-  color: var(--wrong);
   overflow-wrap: anywhere;
 }
 </style>

@@ -1,8 +1,10 @@
 <script lang="ts">
 // Controls for every store option, which can be changed while the store is open. This is a separate
 // island because it is expensive to hydrate and is not needed before the first click.
+
 import { onMount } from 'svelte';
 import type { TuningOptions } from '../../kit/engine.ts';
+import Panel from '../../kit/ui/Panel.svelte';
 import { bench } from './bench.svelte.ts';
 import OptionField from './OptionField.svelte';
 import {
@@ -30,20 +32,15 @@ async function setAll(options: TuningOptions): Promise<void> {
 }
 </script>
 
-<section
-  class="options not-content"
-  aria-label="Options"
-  data-options
-  data-state={ready ? 'ready' : 'loading'}
->
+<Panel aria-label="Options" data-options data-state={ready ? 'ready' : 'loading'}>
   <h2>Options</h2>
-  <p class="row">
+  <p class="ui-row">
     <button class="action" type="button" onclick={() => setAll(START_TUNING)}>
       Small levels (initial settings)
     </button>
     <button class="action" type="button" onclick={() => setAll({})}>Engine defaults</button>
   </p>
-  <p class="fault" role="alert">{fault ?? ''}</p>
+  <p class="ui-bad" role="alert">{fault ?? ''}</p>
   {#each GROUPS as { title, controls } (title)}
     <h3>{title}</h3>
     <div class="group">
@@ -62,50 +59,12 @@ async function setAll(options: TuningOptions): Promise<void> {
       />
     {/each}
   </div>
-</section>
+</Panel>
 
 <style>
-.options {
-  max-width: var(--figure-full);
-  margin-block: 0 var(--space-8);
-  padding: var(--space-4);
-  background: var(--surface);
-  border: 1px solid var(--line);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  line-height: 1.35;
-}
-
-h2 {
-  margin: 0 0 var(--space-2);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  font-weight: 600;
-}
-
-.row {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  margin: 0;
-}
-
-h3 {
-  margin: var(--space-4) 0 var(--space-2);
-  font-family: var(--font-ui);
-  font-size: var(--text-label);
-  font-weight: 600;
-  color: var(--ink-soft);
-}
-
 .group {
   display: grid;
   grid-template-columns: repeat(auto-fill, minmax(12rem, 1fr));
   gap: var(--space-4) var(--space-6);
-}
-
-.fault {
-  margin: 0;
-  color: var(--wrong);
 }
 </style>

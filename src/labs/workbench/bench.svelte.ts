@@ -2,6 +2,8 @@
 
 import type { Tuning, TuningOptions, VerifyReport } from '../../kit/engine.ts';
 import { WorkerClient, type WorkerError } from '../../kit/play/worker-client.ts';
+import { download } from '../../kit/ui/download.ts';
+import { grouped } from '../../kit/ui/format.ts';
 import type { Host } from './host.ts';
 import { LOAD_DEFAULT, type LoadSettings, validateLoad } from './load.ts';
 import { defaultTuning, START_OPENING, START_TUNING } from './options.ts';
@@ -82,7 +84,7 @@ class Bench {
     if (crashed === undefined) return;
     const { written, recovered, openMs } = crashed.body;
     this.#isOpen(crashed.body, 'Crashed and reopened');
-    const counts = `Writes: ${number(written)}. Recovered: ${number(recovered)}. Lost: ${number(written - recovered)}.`;
+    const counts = `Writes: ${grouped(written)}. Recovered: ${grouped(recovered)}. Lost: ${grouped(written - recovered)}.`;
     this.#setStatus(`The store was killed. Reopening it took ${openMs.toFixed(1)} ms. ${counts}`);
   }
 
@@ -122,7 +124,7 @@ class Bench {
     const beganMs = performance.now();
     if (await this.#try(call, undefined, doing)) {
       const tookMs = Math.round(performance.now() - beganMs);
-      this.#setStatus(`${done} It took ${number(tookMs)} ms.`);
+      this.#setStatus(`${done} It took ${grouped(tookMs)} ms.`);
     }
   }
 
@@ -139,11 +141,8 @@ class Bench {
   async download(call: 'backup' | 'export', fileName: string): Promise<void> {
     const made = await this.#try(call, undefined, 'copying');
     if (made === undefined) return;
-    const url = URL.createObjectURL(made.body);
-    const link = Object.assign(document.createElement('a'), { href: url, download: fileName });
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(url), 60_000);
-    this.#setStatus(`${fileName} has ${number(made.body.size)} bytes.`);
+    download(fileName, made.body);
+    this.#setStatus(`${fileName} has ${grouped(made.body.size)} bytes.`);
   }
 
   /** Suspends all work while the page is hidden. */
@@ -161,7 +160,7 @@ class Bench {
     this.opened = opened;
     this.tuning = opened.tuning;
     const { records, openMs } = opened;
-    const found = records === 0 ? '' : ` ${number(records)} records were replayed from the log.`;
+    const found = records === 0 ? '' : ` ${grouped(records)} records were replayed from the log.`;
     this.#setStatus(`${how} in ${openMs.toFixed(1)} ms.${found}`);
   }
 
@@ -214,9 +213,7 @@ export const bench = new Bench();
 
 function verdictOf({ sound, files, tables, entries, bytes, problems }: VerifyReport): string {
   if (sound)
-    return `Verified ${number(files.length)} files, ${number(tables)} tables, ${number(entries)} entries, ${number(bytes)} bytes. All checksums are valid.`;
+    return `Verified ${grouped(files.length)} files, ${grouped(tables)} tables, ${grouped(entries)} entries, ${grouped(bytes)} bytes. All checksums are valid.`;
   const [first] = problems;
-  return `${number(problems.length)} problems. The first: ${first?.file}, ${first?.code}: ${first?.message}`;
+  return `${grouped(problems.length)} problems. The first: ${first?.file}, ${first?.code}: ${first?.message}`;
 }
-
-const number = (value: number) => value.toLocaleString('en');

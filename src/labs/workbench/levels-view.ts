@@ -20,7 +20,7 @@ export interface LevelBar {
   /** The filled fraction of the bar, from 0 to 1. */
   readonly filled: number;
   /** The fill as text, such as `3 of 4 tables`. */
-  readonly said: string;
+  readonly usage: string;
   readonly marks: readonly Mark[];
   readonly volatile: boolean;
 }
@@ -49,7 +49,7 @@ function memtableBar(properties: Properties, { memtableBytes }: Tuning): LevelBa
     entries,
     bytes,
     filled: Math.min(1, bytes / memtableBytes),
-    said: `${Math.round((bytes / memtableBytes) * 100)} % of ${shortBytes(memtableBytes)}`,
+    usage: `${Math.round((bytes / memtableBytes) * 100)} % of ${shortBytes(memtableBytes)}`,
     marks: [],
     volatile: true,
   };
@@ -69,7 +69,7 @@ function level0Bar({ tables, entries, bytes }: Level, tuning: Tuning): LevelBar 
     entries,
     bytes,
     filled: Math.min(1, tables / stopTables),
-    said: `${tables} of ${stopTables} tables before writes stop`,
+    usage: `${tables} of ${stopTables} tables before writes stop`,
     marks: marks.filter(({ at }) => at < 1),
     volatile: false,
   };
@@ -82,13 +82,13 @@ function levelBar(
 ): LevelBar {
   const base = { name: `level ${level}`, tables, entries, bytes, volatile: false };
   if (tuning.compaction !== 'leveled')
-    return { ...base, filled: bytes / most, said: 'relative to the fullest level', marks: [] };
+    return { ...base, filled: bytes / most, usage: 'relative to the fullest level', marks: [] };
   const target = tuning.levelBytes * tuning.levelFanout ** (level - 1);
   const filled = Math.min(1, bytes / target / HEADROOM);
   return {
     ...base,
     filled,
-    said: `${Math.round((bytes / target) * 100)} % of ${shortBytes(target)}`,
+    usage: `${Math.round((bytes / target) * 100)} % of ${shortBytes(target)}`,
     marks: [{ at: 1 / HEADROOM, label: 'compact' }],
   };
 }

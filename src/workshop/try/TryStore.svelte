@@ -82,14 +82,14 @@ function onkeydown(event: KeyboardEvent): void {
 }
 </script>
 
-<div class="try not-content" role="group" aria-label="Try your store">
-  <p class="help">
+<div class="ui-stack not-content" role="group" aria-label="Try your store">
+  <p class="ui-note">
     Type a statement that uses <code>store</code> or <code>files</code>. Variables that you declare
     last until the store is reopened.
   </p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
-    class="transcript"
+    class="transcript ui-mono"
     role="log"
     aria-label="Calls and results"
     tabindex={lines.length > 0 ? 0 : -1}
@@ -103,7 +103,7 @@ function onkeydown(event: KeyboardEvent): void {
     {/each}
     {#if pendingCount > 0}<p class="note" aria-hidden="true">Running…</p>{/if}
   </div>
-  <div class="prompt">
+  <div class="ui-field">
     <textarea
       bind:value={input}
       {onkeydown}
@@ -116,7 +116,7 @@ function onkeydown(event: KeyboardEvent): void {
       enterkeyhint="send"></textarea>
     <button class="action" type="button" onclick={submit}>Enter</button>
   </div>
-  <div class="actions">
+  <div class="ui-row">
     <button class="action" type="button" onclick={() => send({ do: 'reopen' })}>Reopen</button>
     <button class="action" type="button" data-kind="fault" onclick={() => send({ do: 'cut' })}>
       Cut the power
@@ -125,50 +125,30 @@ function onkeydown(event: KeyboardEvent): void {
       Delete all files
     </button>
   </div>
-  <div role="group" aria-label="Files">
+  <div class="ui-stack" role="group" aria-label="Files">
     {#each files.slice(0, FILES_MAX) as file (file.name)}
       <details class:volatile={file.unsyncedBytes > 0 || !file.isNameDurable}>
-        <summary><span class="name">{file.name}</span> {statusOf(file)}</summary>
-        <p class="bytes">
+        <summary><b class="ui-mono">{file.name}</b> {statusOf(file)}</summary>
+        <p class="bytes ui-mono">
           {#each piecesOf(file.head) as { text, isHex }}<span class:hex={isHex}>{text}</span>{/each}
           {#if file.sizeBytes > file.head.length}…{:else if file.sizeBytes === 0}(empty){/if}
         </p>
       </details>
     {:else}
-      <p class="help">The disk has no files.</p>
+      <p class="ui-note">The disk has no files.</p>
     {/each}
-    {#if files.length > FILES_MAX}<p class="help">… and {files.length - FILES_MAX} more.</p>{/if}
+    {#if files.length > FILES_MAX}<p class="ui-note">… and {files.length - FILES_MAX} more.</p>{/if}
   </div>
 </div>
 
 <style>
-.try {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-2);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  line-height: 1.4;
-}
-
 p {
-  margin: 0;
   overflow-wrap: anywhere;
 }
 
-.help,
 .note,
 .log {
   color: var(--ink-soft);
-}
-
-code,
-.name,
-.bytes,
-.input,
-.result,
-.log {
-  font-family: var(--font-mono);
 }
 
 .transcript {
@@ -184,31 +164,16 @@ code,
   white-space: pre-wrap;
 }
 
-.transcript p {
-  position: relative;
-  padding-inline-start: var(--space-4);
-}
-
-.transcript p::before {
-  position: absolute;
-  inset-inline-start: 0;
-  color: var(--ink-soft);
-}
-
 .input {
   font-weight: 600;
 }
 
-.input:not(:first-child) {
-  margin-block-start: var(--space-1);
-}
-
 .input::before {
-  content: '›';
+  content: '› ';
 }
 
 .result::before {
-  content: '=';
+  content: '= ';
 }
 
 .error {
@@ -216,46 +181,16 @@ code,
 }
 
 .error::before {
-  content: '×';
-}
-
-.transcript .note {
-  margin-block: var(--space-1);
-  padding-inline-start: 0;
-}
-
-.prompt,
-.actions {
-  display: flex;
-  align-items: start;
-  gap: var(--space-2);
-}
-
-.actions {
-  flex-wrap: wrap;
+  content: '× ';
 }
 
 textarea {
-  flex: 1;
   min-inline-size: 0;
-  min-block-size: var(--target);
-  padding: var(--space-2) var(--space-3);
   resize: none;
   field-sizing: content;
-  background: var(--ground);
-  color: var(--ink);
-  border: 1px solid var(--line-strong);
-  font-family: var(--font-mono);
-  font-size: 1rem; /* iOS zooms into smaller fields */
-  line-height: 1.6;
-}
-
-textarea::placeholder {
-  color: var(--ink-soft);
 }
 
 details {
-  margin-block-start: var(--space-1);
   padding-inline: var(--space-3);
   background: var(--c-durable-wash);
   border: 1px solid var(--c-durable);
@@ -271,11 +206,6 @@ summary {
   min-block-size: var(--target);
   overflow-wrap: anywhere;
   cursor: pointer;
-}
-
-.name {
-  margin-inline-end: var(--space-1);
-  font-weight: 600;
 }
 
 .bytes {

@@ -1,8 +1,10 @@
 <script lang="ts">
 // A hex viewer for the files of the reader's store, annotated by a layout that the reader writes.
+
 import { onMount } from 'svelte';
 import FileView from '../../kit/draw/FileView.svelte';
 import type { WorkerError } from '../../kit/play/worker-client.ts';
+import Panel from '../../kit/ui/Panel.svelte';
 import { LAYOUT } from './layout-of-solution.ts';
 import { describeBy, type Layout, readLayout } from './layout-text.ts';
 import { ownProgram, programWorker } from './own-program.ts';
@@ -61,13 +63,12 @@ async function fill(): Promise<void> {
 }
 </script>
 
-<section
-  class="own not-content"
+<Panel
+  question="What is in your files?"
   aria-label="Your store’s files"
   data-own-files={ready ? 'ready' : 'loading'}
 >
-  <p class="question">What is in your files?</p>
-  <label class="layout">
+  <label class="ui-stack">
     File layout, one structure per line
     <textarea
       bind:value={text}
@@ -78,11 +79,11 @@ async function fill(): Promise<void> {
       autocapitalize="off"
       aria-invalid={!('layout' in understood)}></textarea>
   </label>
-  <p class="wrong" role="status">
+  <p class="wrong ui-bad" role="status">
     {'message' in understood ? `Line ${understood.line}: ${understood.message}` : ''}
   </p>
-  <div class="bar">
-    <button class="action" type="button" onclick={fill}>Write sample data</button>
+  <div class="ui-row">
+    <button class="action" type="button" data-primary onclick={fill}>Write sample data</button>
     {#each files as one (one.name)}
       <button
         class="action"
@@ -94,69 +95,29 @@ async function fill(): Promise<void> {
       </button>
     {/each}
   </div>
-  <p class="status" role="status">{status}</p>
+  <p role="status">{status}</p>
   {#if file}
     {#key file}
       <FileView name={file.name} original={file.bytes} {describe} />
     {/key}
   {/if}
-</section>
+</Panel>
 
 <style>
-.own {
-  margin-block: var(--space-6);
-  padding: var(--space-3) var(--space-4);
-  background: var(--surface);
-  border: 1px solid var(--line);
-  border-block-start: 2px solid var(--ink);
-  font-family: var(--font-ui);
-  font-size: var(--text-ui);
-  line-height: 1.4;
-}
-
-.question {
-  margin: 0 0 var(--space-2);
-  font-family: var(--font-prose);
-  font-size: var(--text-question);
-  font-weight: 600;
-}
-
-.layout {
-  display: grid;
-  gap: var(--space-1);
-}
-
 textarea {
-  inline-size: 100%;
   padding: var(--space-2) var(--space-3);
   resize: vertical;
-  overflow-x: auto;
   background: var(--ground);
-  color: var(--ink);
   border: 1px solid var(--line-strong);
-  font-family: var(--font-mono);
-  font-size: 1rem;
-  line-height: 1.5;
+  font: 1rem / 1.5 var(--font-mono);
 }
 
 .wrong {
-  min-block-size: 1.4em;
-  margin: var(--space-1) 0;
-  color: var(--wrong);
+  min-height: 1lh;
 }
 
-.bar {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-}
-
-.bar [aria-pressed='true'] {
+[aria-pressed='true'] {
   background: var(--accent-wash);
   border-color: var(--accent);
-}
-
-.status {
-  margin: var(--space-2) 0;
 }
 </style>

@@ -185,7 +185,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
         </div>
       {/each}
     </div>
-    <p class="tier" style:--top={ROWS.coordinators.top}>Coordinators</p>
+    <p class="tier ui-note" style:--top={ROWS.coordinators.top}>Coordinators</p>
     {#each coordinators.toSorted((a, b) => (places.get(a)?.x ?? 0) - (places.get(b)?.x ?? 0)) as id (id)}
       <div
         class="coordinator"
@@ -200,7 +200,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
         <div>{@render server(id, false)}</div>
       {/each}
     </div>
-    <p class="legend">Storage servers</p>
+    <p class="legend ui-note">Storage servers</p>
   </div>
   {#if menu && menuPlace}{@render menu(menuPlace)}{/if}
 </div>
@@ -254,14 +254,6 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 .movable .storage {
   --button-height: var(--target);
   --panel-height: 2.5rem;
-}
-
-.tier,
-.legend {
-  margin: 0;
-  font-size: var(--text-label);
-  line-height: 1.2;
-  color: var(--ink-soft);
 }
 
 .tier {

@@ -103,7 +103,6 @@ p {
   display: grid;
   grid-column: 1;
   align-self: end;
-  margin: 0;
   white-space: nowrap;
 }
 

@@ -28,8 +28,7 @@ let { run, code, online }: Props = $props();
 const LARGE_FILES_MAX = 2;
 
 // svelte-ignore state_referenced_locally (another run is another figure)
-const scenario = scenarioOf(run);
-const player: RunPlayer = new Player(scenario);
+const player: RunPlayer = new Player(scenarioOf(run));
 const lines = $derived(code.split('\n'));
 const states = Array.from({ length: player.length + 1 }, (_, cursor) => player.stateAt(cursor));
 const files = states.map((state) => state.files.files);
@@ -50,7 +49,6 @@ onMount(() => {
 
 <div class="run" bind:this={place}>
   <Figure
-    {scenario}
     {player}
     question="Where does it go wrong?"
     stageLabel="Files"
@@ -62,21 +60,23 @@ onMount(() => {
   >
     {#snippet stage(player)}
       {@const { line, files, appendedBy } = player.state}
-      <p class="source">
+      <p class="source ui-note" data-part="source">
         {#if line !== undefined}
           <span>line {line}</span>
-          <code data-now={player.entry?.event.line === undefined ? undefined : ''}>
+          <code class="ui-mono" data-now={player.entry?.event.line === undefined ? undefined : ''}>
             {lines[line - 1]?.trim()}
           </code>
         {/if}
       </p>
-      <FileLanes
-        state={files}
-        {capacityBytes}
-        {isDense}
-        current={currentSegment(files, entryOf(player))}
-        label={({ append }) => appendedBy[append] ?? ''}
-      />
+      <div data-part="files">
+        <FileLanes
+          state={files}
+          {capacityBytes}
+          {isDense}
+          current={currentSegment(files, entryOf(player))}
+          label={({ append }) => appendedBy[append] ?? ''}
+        />
+      </div>
     {/snippet}
   </Figure>
   <RunOutput {run} cursor={player.cursor} />
@@ -86,7 +86,7 @@ onMount(() => {
   {@const { files, file: name } = player.state}
   {@const file = files.files.findLast((one) => one.name === name)}
   {#if file}
-    <p class="name">{file.name}</p>
+    <p class="ui-mono"><b>{file.name}</b></p>
     <Lazy
       load={() => import('../../draw/HexGrid.svelte')}
       props={{
@@ -98,7 +98,7 @@ onMount(() => {
       }}
     />
   {:else}
-    <p class="name">No file has been used yet.</p>
+    <p class="ui-note">No file has been used yet.</p>
   {/if}
 {/snippet}
 
@@ -113,18 +113,12 @@ onMount(() => {
   align-items: center;
   min-height: 3.25rem; /* two lines, so that the files rarely move when a line wraps */
   margin: 0 0 var(--space-4);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
 }
 
 .source code {
   padding: var(--space-1) var(--space-2);
-  background: none;
-  border: 0;
   border-inline-start: 3px solid var(--line);
-  font-family: var(--font-mono);
   font-size: 0.875rem;
-  color: var(--ink-soft);
   overflow-wrap: anywhere;
   white-space: pre-wrap;
 }
@@ -133,12 +127,5 @@ onMount(() => {
   background: var(--accent-wash);
   border-color: var(--c-current);
   color: var(--ink);
-}
-
-.name {
-  margin: 0 0 var(--space-2);
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  font-weight: 600;
 }
 </style>

@@ -30,13 +30,13 @@ $effect(() => {
 </script>
 
 {#if rows.length > 0}
-  <p class="title">Console output</p>
+  <p class="ui-note">Console output</p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a long list scrolls, by keys too) -->
-  <ol bind:this={list} tabindex="0" aria-label="Console output">
+  <ol class="ledger" bind:this={list} tabindex="0" aria-label="Console output">
     {#each rows as { index, call, line, text } (index)}
       <li
         data-played={index < cursor ? '' : undefined}
-        aria-current={index === cursor - 1 ? 'step' : undefined}
+        aria-current={index === cursor - 1 ? 'true' : undefined}
       >
         <span>{call}{line === undefined ? '' : `, line\u00a0${line}`}</span>
         <samp>{text}</samp>
@@ -46,45 +46,29 @@ $effect(() => {
 {/if}
 
 <style>
-.title {
-  margin: var(--space-3) 0 var(--space-1);
-  font-size: var(--text-label);
-  font-weight: 600;
+p {
+  margin-top: var(--space-3);
 }
 
 ol {
   position: relative;
   max-height: 12rem;
-  padding: 0;
-  margin: 0;
   overflow-y: auto;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-  list-style: none;
 }
 
 li {
   display: grid;
   grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
   gap: var(--space-2);
-  padding: var(--space-1) var(--space-2);
-  margin: 0;
-  border-inline-start: 3px solid transparent;
   overflow-wrap: anywhere;
 }
 
-li[data-played] {
-  border-color: var(--line);
-  color: var(--ink);
-}
-
-li[aria-current] {
-  background: var(--accent-wash);
-  border-color: var(--c-current);
+li:not([data-played]) {
+  color: var(--ink-soft);
 }
 
 samp {
-  font-family: var(--font-mono);
+  font: inherit;
   white-space: pre-wrap;
 }
 </style>

@@ -2,12 +2,15 @@
 
 import type { EngineEvent, Recorded } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
+import { code, sentence } from '../../play/sentence.ts';
+import { grouped } from '../../ui/format.ts';
 import type { RunEvent, RunState } from './scenario.ts';
 
 type PowerFile = Extract<EngineEvent, { type: 'power.file' }>;
 
 const VOLATILE = { concept: 'volatile' } as const;
 const DURABLE = { concept: 'durable' } as const;
+const LOST = { concept: 'lost' } as const;
 
 export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption {
   const call = { code: state.call };
@@ -30,11 +33,10 @@ export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption
       return [event.message];
     case 'file.create':
       return [call, ' creates the file ', { code: event.file }, '. Its name is ', VOLATILE, '.'];
-    case 'file.append':
-      return [
-        ...[call, ` appends ${bytes(event.bytes.length)} to `, { code: event.file }],
-        ...[event.bytes.length === 1 ? '. It is ' : '. They are ', VOLATILE, '.'],
-      ];
+    case 'file.append': {
+      const { length } = event.bytes;
+      return sentence`${call} appends ${bytes(length)} to ${code(event.file)}. ${length === 1 ? 'It is' : 'They are'} ${VOLATILE}.`;
+    }
     case 'file.read':
       return [call, ` reads ${bytes(event.size)} from `, { code: event.file }, '.'];
     case 'file.sync':
@@ -42,10 +44,7 @@ export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption
     case 'file.durable':
       return [`${bytes(event.durableBytes)} of `, { code: event.file }, ' are ', DURABLE, '.'];
     case 'file.delete':
-      return [
-        ...[call, ' deletes ', { code: event.file }],
-        '. Until the directory is synced, a power cut can undo the deletion.',
-      ];
+      return sentence`${call} deletes ${code(event.file)}. Until the directory is synced, a power cut can undo the deletion.`;
     case 'directory.sync':
       return [call, ' syncs the directory, which holds the file names.'];
     case 'directory.durable':
@@ -89,7 +88,7 @@ function list(names: readonly string[]): Caption {
 function afterPowerCut({ file, outcome, sectors, tail }: PowerFile): Caption {
   const name = { code: file };
   if (outcome === 'vanished')
-    return ['The file ', name, ' is ', { concept: 'lost' }, ' because its name was not synced.'];
+    return ['The file ', name, ' is ', LOST, ' because its name was not synced.'];
   if (outcome === 'returned')
     return ['The file ', name, ' reappears because its deletion was not synced.'];
   if (sectors.length === 0) return ['All of ', name, ' was ', DURABLE, ' and survived.'];
@@ -98,15 +97,9 @@ function afterPowerCut({ file, outcome, sectors, tail }: PowerFile): Caption {
   const kept = sectors.filter(({ fate }) => fate === 'kept').length;
   if (kept === sectors.length)
     return [`${bytes(tail.length)} of `, name, ' happened to reach the disk without a sync.'];
-  return [
-    'The unsynced data in ',
-    name,
-    kept > 0 ? ' is partly ' : ' is ',
-    { concept: 'lost' },
-    '.',
-  ];
+  return sentence`The unsynced data in ${name} is ${kept > 0 ? 'partly ' : ''}${LOST}.`;
 }
 
 function bytes(count: number): string {
-  return count === 1 ? '1 byte' : `${count.toLocaleString('en-US')} bytes`;
+  return count === 1 ? '1 byte' : `${grouped(count)} bytes`;
 }

@@ -8,18 +8,14 @@ let { run, text }: { run: LiveRun; text: string } = $props();
 const isResolved = $derived(driverOf(run.machine).report?.resolved !== undefined);
 </script>
 
-<p class:resolved={isResolved}><b>{isResolved ? 'Resolved' : 'Alert'}</b> {text}</p>
+<p class="ui-panel" class:resolved={isResolved}>
+  <b>{isResolved ? 'Resolved' : 'Alert'}</b>
+  {text}
+</p>
 
 <style>
 p {
-  margin: 0;
-  padding: var(--space-2) var(--space-3);
-  background: var(--band);
   border-left: 4px solid var(--wrong);
-}
-
-b {
-  margin-right: var(--space-1);
 }
 
 .resolved {

@@ -1,7 +1,9 @@
 <script lang="ts">
 // The panel of an incident: the measurements, the remedies, the hints and the verdict.
+
 import { onMount } from 'svelte';
 import { progress } from '../../../kit/exercise/progress-store.svelte.ts';
+import LiveButton from '../../../kit/ui/LiveButton.svelte';
 import type { LiveRun } from '../run/live-run.ts';
 import { driverOf, type Report } from './incident-driver.ts';
 import type { Incident } from './incidents.ts';
@@ -45,30 +47,30 @@ function onHint({ currentTarget }: Event, count: number): void {
 }
 </script>
 
-<section class="incident" aria-label="Incident">
+<section class="ui-stack" aria-label="Incident">
   {#if report}
-    <div class="servers"><Servers {report} /></div>
-    <div class="targets"><Targets {report} targets={incident.targets} /></div>
-    <div class="remedies" role="group" aria-label="Remedies">
-      <p>Find the cause, and then try a remedy:</p>
-      {#each incident.remedies as { id: stage, label, isRepeatable } (stage)}
-        {@const isApplied = applied.includes(stage)}
-        {@const isSpent = isApplied && !isRepeatable}
-        <!-- A spent button is not `disabled`, because it would lose the focus when it is pressed. -->
-        <button
-          class="action"
-          class:applied={isApplied}
-          type="button"
-          aria-disabled={isSpent}
-          onclick={() => isSpent || run.act({ do: 'stage', stage })}
-        >
-          {label}
-        </button>
-      {/each}
+    <div class="ui-columns">
+      <Servers {report} />
+      <div class="ui-stack">
+        <Targets {report} targets={incident.targets} />
+        <p class="ui-note">Find the cause, and then try a remedy:</p>
+        <div class="remedies" role="group" aria-label="Remedies">
+          {#each incident.remedies as { id: stage, label, isRepeatable } (stage)}
+            {@const isApplied = applied.includes(stage)}
+            <LiveButton
+              data-applied={isApplied}
+              isAvailable={!isApplied || isRepeatable === true}
+              onpress={() => run.act({ do: 'stage', stage })}
+            >
+              {label}
+            </LiveButton>
+          {/each}
+        </div>
+        <p class="verdict" data-verdict={isResolved ? 'right' : 'open'} role="status">
+          {verdictOf(report)}
+        </p>
+      </div>
     </div>
-    <p class="verdict" data-verdict={isResolved ? 'right' : 'open'} role="status">
-      {verdictOf(report)}
-    </p>
   {/if}
   <div class="help">
     {#if kept.solved !== undefined && !hasActed}<p>
@@ -89,47 +91,22 @@ function onHint({ currentTarget }: Event, count: number): void {
 </section>
 
 <style>
-.incident {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-2);
-}
-
-p {
-  margin: 0;
-}
-
 .remedies {
   display: grid;
   grid-template-columns: repeat(2, minmax(0, 1fr));
   gap: 6px;
 }
 
-.remedies p {
-  grid-column: 1 / -1;
-  font-size: var(--text-label);
-  line-height: 1.2;
-  color: var(--ink-soft);
-}
-
-.action {
+.remedies :global(.action) {
   justify-content: center;
   padding: 2px 6px;
   font-size: var(--text-label);
   line-height: 1.2;
 }
 
-/* An applied remedy stays filled, so the reader can see what has been tried. */
-.action.applied {
-  background: var(--band);
+/* An applied remedy stays marked, so the reader can see what has been tried. */
+.remedies :global([data-applied='true']) {
   box-shadow: inset 5px 0 var(--accent);
-  color: var(--ink);
-}
-
-.action[aria-disabled='true'] {
-  border-color: var(--line);
-  color: var(--ink-soft);
-  cursor: not-allowed;
 }
 
 .verdict {
@@ -142,40 +119,8 @@ p {
   margin-bottom: var(--space-3);
 }
 
-.help a {
+a {
   font-weight: 600;
   color: var(--accent);
-}
-
-@container figure (width >= 44rem) {
-  .incident {
-    grid-template:
-      'servers targets' auto
-      'servers remedies' auto
-      'servers verdict' 1fr
-      'help help' auto
-      / minmax(0, 1fr) minmax(0, 1fr);
-    gap: var(--space-2) var(--space-6);
-  }
-
-  .servers {
-    grid-area: servers;
-  }
-
-  .targets {
-    grid-area: targets;
-  }
-
-  .remedies {
-    grid-area: remedies;
-  }
-
-  .verdict {
-    grid-area: verdict;
-  }
-
-  .help {
-    grid-area: help;
-  }
 }
 </style>

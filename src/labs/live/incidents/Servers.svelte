@@ -14,7 +14,7 @@ const percent = (fraction: number): string => `${Math.round(100 * fraction)}%`;
 </script>
 
 <div class="dashboard" style:--rows={servers.length + 1}>
-  <table aria-label="Servers in the last second">
+  <table class="ui-table" aria-label="Servers in the last second">
     <thead>
       <tr>
         <th scope="col">Server</th>
@@ -64,16 +64,14 @@ const percent = (fraction: number): string => `${Math.round(100 * fraction)}%`;
 }
 
 table {
-  width: 100%;
   table-layout: fixed;
-  border-collapse: collapse;
+  font-size: inherit;
 }
 
 th,
 td {
   height: 1.25rem;
   padding: 0;
-  border-bottom: 1px solid var(--line);
   text-align: end;
   white-space: nowrap;
 }
@@ -83,7 +81,6 @@ th:first-child {
   text-align: start;
 }
 
-thead th,
 th span {
   font-weight: 400;
   color: var(--ink-soft);

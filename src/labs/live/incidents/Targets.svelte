@@ -46,7 +46,6 @@ dl {
   display: grid;
   grid-template-columns: repeat(3, minmax(0, 1fr));
   gap: 6px;
-  margin: 0;
 }
 
 div {
@@ -60,10 +59,6 @@ div {
   text-align: center;
   white-space: nowrap;
   color: var(--ink-soft);
-}
-
-dd {
-  margin: 0;
 }
 
 .value {

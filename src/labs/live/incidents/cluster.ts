@@ -5,16 +5,15 @@
 // which is far more than in reality. The servers therefore saturate at request rates
 // that a phone can simulate.
 
-import { accountKey, FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
+import { accountKey, FIRST_CLIENT } from '../../../kit/engine.ts';
 import type { DatabaseMachine, DatabaseOptions } from '../../../kit/worlds/database/machine.ts';
 import type { Sample } from '../../../kit/worlds/database/meter.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { ACCOUNTS, type Policy } from './application.ts';
 import { ALERT_TICKS, driverOf, IncidentDriver, type Plan } from './incident-driver.ts';
 import { OPENING_BALANCE } from './judge.ts';
 import { INTERVAL_TICKS } from './monitor.ts';
-
-export const ms = (count: number): number => count * TICKS_PER_MS;
 
 export const COORDINATORS = [1, 2, 3];
 /** The seed makes A the first leader. */

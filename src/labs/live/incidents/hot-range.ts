@@ -1,7 +1,8 @@
 // A hot range: nearly all reads go to one range, whose three servers run out of CPU.
 
 import { accountKey } from '../../../kit/engine.ts';
-import { COORDINATORS, ms, POLICY, RACK_1, RACK_2 } from './cluster.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+import { COORDINATORS, POLICY, RACK_1, RACK_2 } from './cluster.ts';
 import type { IncidentDefinition } from './incident.ts';
 import { doubleCpu, MORE_CONNECTIONS, TRANSFER } from './remedies.ts';
 

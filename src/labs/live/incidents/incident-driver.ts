@@ -3,8 +3,9 @@
 //
 //     start ── healthy ──> fault ── symptoms ──> alert ── the reader's changes ──> resolved
 
-import { type Random, TICKS_PER_MS, type WorldEvent } from '../../../kit/engine.ts';
+import type { Random, WorldEvent } from '../../../kit/engine.ts';
 import type { DatabaseMachine, Driver } from '../../../kit/worlds/database/machine.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import { ACCOUNTS, Application, type Policy, type Traffic } from './application.ts';
 import { type Checks, check, type Targets } from './judge.ts';
 import { INTERVAL_TICKS, Monitor, type ServerHealth, type Service } from './monitor.ts';
@@ -30,8 +31,6 @@ export interface Report {
   readonly alert: Service | undefined;
   readonly resolved: Service | undefined;
 }
-
-const ms = (count: number): number => count * TICKS_PER_MS;
 
 /** The times of the fault and the alert, from the start of the traffic. */
 const FAULT_TICKS = ms(1_200);

@@ -1,6 +1,7 @@
 // A one-way partition: the leader hears three storage servers, but they cannot hear the leader.
 
-import { FIRST_LEADER, MIDDLE, ms, POLICY, RACK_1, RACK_2 } from './cluster.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+import { FIRST_LEADER, MIDDLE, POLICY, RACK_1, RACK_2 } from './cluster.ts';
 import type { IncidentDefinition } from './incident.ts';
 import { MORE_CONNECTIONS, reboot, TRANSFER } from './remedies.ts';
 

@@ -2,8 +2,9 @@
 // and none of them knows whether it will help.
 
 import { TRANSFER_LEADERSHIP } from '../../../kit/engine.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import type { Policy } from './application.ts';
-import { ms, type Remedy } from './cluster.ts';
+import type { Remedy } from './cluster.ts';
 import type { IncidentDriver } from './incident-driver.ts';
 import { leaderOf } from './monitor.ts';
 

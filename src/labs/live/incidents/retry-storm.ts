@@ -1,6 +1,7 @@
 // A retry storm: a brief stall causes timeouts, and their retries keep the servers overloaded.
 
-import { ms, POLICY, RACK_1 } from './cluster.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+import { POLICY, RACK_1 } from './cluster.ts';
 import type { IncidentDefinition } from './incident.ts';
 import { MORE_CONNECTIONS, setPolicy, TRANSFER } from './remedies.ts';
 

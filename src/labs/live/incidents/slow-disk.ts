@@ -1,6 +1,7 @@
 // A slow leader disk. A storage server's disk is even slower, but no request waits for that one.
 
-import { COORDINATORS, FIRST_LEADER, ms, POLICY, RACK_1 } from './cluster.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+import { COORDINATORS, FIRST_LEADER, POLICY, RACK_1 } from './cluster.ts';
 import type { IncidentDefinition } from './incident.ts';
 import { doubleCpu, MORE_CONNECTIONS, reboot, setFsync, TRANSFER } from './remedies.ts';
 

@@ -1,6 +1,7 @@
 // Write throughput that more storage servers do not raise, because the leader is out of CPU.
 
-import { COORDINATORS, MIDDLE, ms, POLICY, RACK_2 } from './cluster.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+import { COORDINATORS, MIDDLE, POLICY, RACK_2 } from './cluster.ts';
 import type { IncidentDefinition } from './incident.ts';
 import { doubleCpu, setFsync, setPolicy, TRANSFER } from './remedies.ts';
 

@@ -1,8 +1,11 @@
 <script lang="ts">
 // The annotated bytes of one record or block, and its position in the file.
+
 import HexGrid from '../../../kit/draw/HexGrid.svelte';
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { cssPercent } from '../../../kit/ui/format.ts';
+import LiveButton from '../../../kit/ui/LiveButton.svelte';
 import ChapterLink from './ChapterLink.svelte';
 import { filePartOf } from './file-part.ts';
 import type { FilePlace, Instant } from './instant.ts';
@@ -36,12 +39,12 @@ const valueText = $derived(
 );
 
 const move = (offset: number) => onmove({ file: place.file, offset });
-const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
+const percent = (bytes: number) => cssPercent(bytes, part?.fileBytes);
 </script>
 
 {#if part}
   {@const isDurable = end <= part.durableBytes}
-  <p class="zoom-summary">
+  <p>
     {letterOf(node)}’s <ChapterLink chapter={kind.chapter} text={kind.name} /> has {shortBytes(
       part.fileBytes,
     )}.
@@ -51,15 +54,8 @@ const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
       {isDurable ? 'synced' : 'not synced yet'}
     </span>.
   </p>
-  <div class="position">
-    <button
-      class="action"
-      type="button"
-      aria-disabled={start === 0}
-      onclick={() => start > 0 && move(start - 1)}
-    >
-      Previous
-    </button>
+  <div class="ui-row">
+    <LiveButton isAvailable={start > 0} onpress={() => move(start - 1)}>Previous</LiveButton>
     <div class="file" role="img" aria-label="Bytes {start} to {end - 1} of {part.fileBytes}">
       <span class="shape" data-concept="durable" style:width={percent(part.durableBytes)}></span>
       {#if part.durableBytes < part.fileBytes}<span class="shape rest" data-concept="volatile"
@@ -71,14 +67,7 @@ const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
         style:width={percent(end - start)}
       ></span>
     </div>
-    <button
-      class="action"
-      type="button"
-      aria-disabled={end >= part.fileBytes}
-      onclick={() => end < part.fileBytes && move(end)}
-    >
-      Next
-    </button>
+    <LiveButton isAvailable={end < part.fileBytes} onpress={() => move(end)}>Next</LiveButton>
   </div>
   <div bind:clientWidth={widthPx}>
     <HexGrid
@@ -90,11 +79,11 @@ const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
       bind:selected={() => selected, (offset) => move(start + offset)}
     />
   </div>
-  <p class="zoom-note field-doc">
+  <p class="ui-note field-doc">
     {#if field}<b>{field.name.split(' / ').at(-1)}</b>{valueText}: {field.doc}.{/if}
   </p>
 {:else}
-  <p class="zoom-summary">
+  <p>
     This {kind.name} does not exist at this instant. {kind.end} replaces such a file, and {letterOf(
       node,
     )} then deletes it.
@@ -102,24 +91,6 @@ const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
 {/if}
 
 <style>
-.position {
-  display: flex;
-  align-items: center;
-  gap: var(--space-3);
-}
-
-.action {
-  padding-inline: var(--space-2);
-  font-size: var(--text-label);
-}
-
-.action[aria-disabled='true'] {
-  background: none;
-  border-color: var(--line);
-  color: var(--ink-soft);
-  cursor: default;
-}
-
 .file {
   position: relative;
   display: flex;

@@ -13,7 +13,6 @@ const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 a {
   font-size: var(--text-ui);
   font-weight: 700;
-  text-decoration: underline;
   text-decoration-color: var(--line-strong);
   text-underline-offset: 0.2em;
   color: var(--ink);

@@ -2,6 +2,7 @@
 // One transaction's steps through the layers. Each server that took part opens its own level.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import LiveButton from '../../../kit/ui/LiveButton.svelte';
 import type { TransactionName, TransactionView } from '../../../kit/worlds/database/state.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
@@ -35,21 +36,19 @@ const later = $derived(at < 0 ? recent.at(-1) : recent[at + 1]);
 </script>
 
 {#snippet other(label: string, transaction: TransactionName | undefined)}
-  <button
-    class="action"
-    type="button"
+  <LiveButton
     aria-label="{label} transaction"
-    aria-disabled={!transaction}
-    onclick={() => transaction && onopen({ transaction })}
+    isAvailable={transaction !== undefined}
+    onpress={() => onopen({ transaction })}
   >
     {label}
-  </button>
+  </LiveButton>
 {/snippet}
 
-<div class="head">
+<div class="ui-field">
   <p class="headline">
     <b aria-live="polite">{trail ? headlineOf(trail) : 'No such transaction'}</b>
-    <span class="zoom-note">Select a server to zoom in.</span>
+    <span class="ui-note">Select a server to zoom in.</span>
   </p>
   {@render other('Earlier', earlier)}
   {@render other('Later', later)}
@@ -62,9 +61,13 @@ const later = $derived(at < 0 ? recent.at(-1) : recent[at + 1]);
           <ChapterLink {chapter} text={title} /> <span class="sr-only">{SPOKEN[status]}</span>{text}
         </p>
         {#if links.length > 0}
-          <div class="links">
+          <div class="links ui-row">
             {#each links as { node, label, concept, place }, index (index)}
-              <button type="button" onclick={() => onopen({ transaction: followed, node, place })}>
+              <button
+                class="action"
+                type="button"
+                onclick={() => onopen({ transaction: followed, node, place })}
+              >
                 <b>{letterOf(node)}</b>
                 <span class="shape" data-concept={concept ?? 'aborted'}>{label}</span>
                 {#if concept === 'volatile' && label !== 'not synced'}<span class="sr-only">
@@ -78,39 +81,15 @@ const later = $derived(at < 0 ? recent.at(-1) : recent[at + 1]);
     {/each}
   </ol>
 {:else}
-  <p class="zoom-note">At this instant, the transaction has not begun or is too old to follow.</p>
+  <p class="ui-note">At this instant, the transaction has not begun or is too old to follow.</p>
 {/if}
 
 <style>
-.head {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
-}
-
 .headline {
   display: grid;
   flex: 1;
   font-size: var(--text-prose);
   line-height: 1.2;
-}
-
-.action {
-  padding-inline: var(--space-2);
-  font-size: var(--text-label);
-}
-
-.action[aria-disabled='true'] {
-  background: none;
-  border-color: var(--line);
-  color: var(--ink-soft);
-  cursor: default;
-}
-
-ol {
-  margin: 0;
-  padding: 0;
-  list-style: none;
 }
 
 /* The steps hang on a line, which is solid as far as the transaction has come. */
@@ -159,51 +138,18 @@ li[data-status='pending']::before {
 }
 
 li[data-status='aborted']::before {
-  background: var(--wrong);
-  border-radius: 0;
-  clip-path: polygon(
-    20% 0,
-    50% 30%,
-    80% 0,
-    100% 20%,
-    70% 50%,
-    100% 80%,
-    80% 100%,
-    50% 70%,
-    20% 100%,
-    0 80%,
-    30% 50%,
-    0 20%
-  );
+  background: var(--surface);
+  font: 700 1.5rem / 14px var(--font-ui);
+  color: var(--wrong);
+  content: '×' / '';
 }
 
 .links {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-1);
+  --gap: var(--space-1);
 }
 
-.links button {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
-  min-height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  font: inherit;
-  color: var(--ink);
-  cursor: pointer;
-}
-
-.links button:hover {
-  background: var(--accent-wash);
-  border-color: var(--accent);
-}
-
-.links b {
-  font-family: var(--font-mono);
+.action {
+  border-color: var(--line-strong);
 }
 
 .links .shape {
@@ -217,10 +163,6 @@ li[data-status='aborted']::before {
     grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
     gap: var(--space-4);
     font-size: var(--text-ui);
-  }
-
-  .links {
-    font-size: var(--text-label);
   }
 }
 </style>

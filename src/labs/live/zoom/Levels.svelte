@@ -2,8 +2,10 @@
 // Shows the innermost open level below the cluster, with a breadcrumb that leads back out.
 //
 //     Cluster > Transaction > S2 > 000012.wal
+
 import { onMount, tick, untrack } from 'svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import LinkButton from '../../../kit/ui/LinkButton.svelte';
 import BytesLevel from './BytesLevel.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
 import JourneyLevel from './JourneyLevel.svelte';
@@ -74,16 +76,16 @@ function onkeydown(event: KeyboardEvent): void {
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (Escape bubbles up from the controls) -->
-<section class="zoom" aria-label="Zoom" tabindex="-1" bind:this={root} {onkeydown}>
+<section class="zoom ui-stack" aria-label="Zoom" tabindex="-1" bind:this={root} {onkeydown}>
   <nav aria-label="Zoom level">
-    <ol>
-      <li><button type="button" onclick={onclose}>Cluster</button></li>
+    <ol class="ui-row">
+      <li class="ui-row"><LinkButton onclick={onclose}>Cluster</LinkButton></li>
       {#each crumbs as crumb, index (index)}
-        <li>
+        <li class="ui-row">
           {#if index === crumbs.length - 1}
             <b aria-current="location" tabindex="-1">{crumb.label}</b>
           {:else}
-            <button type="button" onclick={() => open(crumb.path)}>{crumb.label}</button>
+            <LinkButton onclick={() => open(crumb.path)}>{crumb.label}</LinkButton>
           {/if}
         </li>
       {/each}
@@ -107,37 +109,8 @@ function onkeydown(event: KeyboardEvent): void {
 
 <style>
 .zoom {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-2);
   outline: none;
-  font-size: var(--text-ui);
   line-height: 1.35;
-}
-
-.zoom :global(p) {
-  margin: 0;
-}
-
-/* The sentence that summarizes a level. */
-.zoom :global(.zoom-summary) {
-  font-size: var(--text-ui);
-}
-
-/* The label of one part of a level: a link to its chapter, and a note. */
-.zoom :global(.zoom-label) {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: baseline;
-  gap: 0 var(--space-2);
-  margin-block-end: var(--space-1);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.zoom :global(.zoom-note) {
-  font-size: var(--text-label);
-  color: var(--ink-soft);
 }
 
 /* Marks the data of the transaction that the reader follows. */
@@ -146,47 +119,22 @@ function onkeydown(event: KeyboardEvent): void {
   outline-offset: 1px;
 }
 
-ol {
-  display: flex;
-  flex-wrap: wrap;
-  margin: calc(-1 * var(--space-2)) 0 calc(-1 * var(--space-2)) -0.4em;
-  padding: 0;
-  list-style: none;
+.zoom :global(.action) {
+  padding-inline: var(--space-2);
+  font-size: var(--text-label);
 }
 
-li {
-  display: flex;
-  align-items: center;
-  min-height: var(--target);
-  margin: 0;
+ol {
+  margin-block: calc(-1 * var(--space-2));
+  font-weight: 600;
+}
+
+li :global(button) {
+  min-width: var(--target);
 }
 
 li + li::before {
-  width: 0.4em;
-  height: 0.4em;
-  margin-inline-end: 0.2em;
-  border: solid var(--ink-soft);
-  border-width: 1.5px 1.5px 0 0;
-  rotate: 45deg;
-  content: '';
-}
-
-b {
-  padding-inline: 0.4em;
-  outline-offset: -1px;
-}
-
-button {
-  min-width: var(--target);
-  min-height: var(--target);
-  padding: 0 0.4em;
-  background: none;
-  border: 0;
-  font: inherit;
-  font-weight: 600;
-  text-decoration: underline;
-  text-underline-offset: 0.2em;
-  color: var(--accent);
-  cursor: pointer;
+  content: '›' / '';
+  color: var(--ink-soft);
 }
 </style>

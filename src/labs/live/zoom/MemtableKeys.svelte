@@ -30,23 +30,23 @@ const isFollowed = ({ transaction }: Write) => isSameTransaction(transaction, fo
   <ul aria-label="Keys in the memtable">
     {#each rows as { key, versions } (key)}
       {@const shown = versions.filter((write, index) => index < VERSIONS_MAX || isFollowed(write))}
-      <li>
+      <li class="ui-row">
         <span class="field" data-field="key">{keyName(key)}</span>
         {#each shown as write, index (index)}
           <span
-            class={index === 0 ? 'field' : 'older'}
+            class={index === 0 ? 'field' : 'ui-mono ui-note'}
             data-field={index === 0 ? 'value' : undefined}
             data-followed={isFollowed(write) ? '' : undefined}
           >
             {write.value}
           </span>
         {/each}
-        {#if shown.length < versions.length}<span class="older">…</span>{/if}
+        {#if shown.length < versions.length}<span class="ui-note">…</span>{/if}
       </li>
     {:else}
-      <li class="zoom-note">No keys since the last flush.</li>
+      <li class="ui-note">No keys since the last flush.</li>
     {/each}
-    {#if rows.length < keys.length}<li class="zoom-note">
+    {#if rows.length < keys.length}<li class="ui-note">
         and {keys.length - rows.length} more
       </li>{/if}
   </ul>
@@ -71,26 +71,14 @@ ul {
   align-content: start;
   gap: var(--space-1) var(--space-2);
   min-height: 5.5rem;
-  margin: 0;
   padding: var(--space-2);
-  list-style: none;
 }
 
 li {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: baseline;
-  gap: var(--space-1);
-  margin: 0;
+  --gap: var(--space-1);
 }
 
 .field {
   font-size: var(--text-label);
-}
-
-.older {
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 </style>

@@ -60,7 +60,7 @@ function statusOf({ index, isDurable }: RaftEntry): string {
 }
 </script>
 
-<p class="zoom-summary">
+<p>
   {#if status}
     Coordinator {letterOf(node)} is {status.role === 'leader' ? 'the' : 'a'} <b>{status.role}</b> in
     term {status.term}.
@@ -71,24 +71,28 @@ function statusOf({ index, isDurable }: RaftEntry): string {
   {/if}
 </p>
 <div class="matrix">
-  <p class="zoom-label">
+  <p class="label ui-row ui-note">
     <ChapterLink chapter="distribution/replication" text="Raft logs" />
     <span>show terms; a full bar means committed</span>
   </p>
   <LogMatrix state={cluster} columnsMax={12} />
 </div>
 <div>
-  <p class="zoom-label">
+  <p class="label ui-row ui-note">
     <ChapterLink chapter="distribution/real-log" text="{letterOf(node)}’s log file" /> transactions only,
     without housekeeping
   </p>
-  <ol aria-label="Entries of {letterOf(node)}">
+  <ol class="ui-stack" aria-label="Entries of {letterOf(node)}">
     {#each rows as entry (entry.index)}
       {@const { index, place, writes, isDurable } = entry}
       {@const transaction = writes[0]?.transaction}
-      <li data-followed={isWrittenBy(writes, followed) ? '' : undefined}>
-        <span class="shape index" data-concept={isDurable ? 'durable' : 'volatile'}>{index}</span>
-        <span class="content">{contentOf(entry)} <small>{statusOf(entry)}</small></span>
+      <li class="ui-field" data-followed={isWrittenBy(writes, followed) ? '' : undefined}>
+        <span class="shape index ui-cell" data-concept={isDurable ? 'durable' : 'volatile'}>
+          {index}
+        </span>
+        <p class="content">
+          <b>{contentOf(entry)}</b> <br /><span class="ui-note">{statusOf(entry)}</span>
+        </p>
         {#if transaction}
           <button
             class="action"
@@ -110,7 +114,7 @@ function statusOf({ index, isDurable }: RaftEntry): string {
         </button>
       </li>
     {:else}
-      <li class="zoom-note">The log has no entries after its snapshot.</li>
+      <li class="ui-note">The log has no entries after its snapshot.</li>
     {/each}
   </ol>
 </div>
@@ -125,49 +129,17 @@ function statusOf({ index, isDurable }: RaftEntry): string {
   display: none;
 }
 
-ol {
-  display: grid;
-  gap: var(--space-1);
-  margin: 0;
-  padding: 0;
-  list-style: none;
-}
-
 li {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
-  margin: 0;
   background: var(--band);
 }
 
 .index {
-  display: grid;
-  flex: none;
-  place-items: center;
   align-self: stretch;
   min-width: 2.75rem;
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  font-weight: 600;
 }
 
 .content {
   flex: 1;
   min-width: 0;
-  font-size: var(--text-label);
-  font-weight: 600;
-}
-
-small {
-  display: block;
-  font-size: var(--text-min);
-  font-weight: 400;
-  color: var(--ink-soft);
-}
-
-.action {
-  padding-inline: var(--space-2);
-  font-size: var(--text-label);
 }
 </style>

@@ -73,7 +73,7 @@ function openTable(number: number): void {
 }
 </script>
 
-<p class="zoom-summary">
+<p>
   {#if memtable}
     Storage server {letterOf(node)} has applied the log through version {applied}.
   {:else}
@@ -83,7 +83,7 @@ function openTable(number: number): void {
 </p>
 <ol>
   <li class="wal">
-    <p class="zoom-label">
+    <p class="label ui-row ui-note">
       <ChapterLink chapter="durability/log-bytes" text="Write-ahead log" />
       <span>
         <span class="concept" data-concept="durable">synced</span> or
@@ -98,11 +98,11 @@ function openTable(number: number): void {
         onselect={({ key }) => openRecord(key)}
       />
     {:else}
-      <p class="zoom-note empty">No writes since the last flush.</p>
+      <p class="ui-note empty">No writes since the last flush.</p>
     {/if}
   </li>
   <li>
-    <p class="zoom-label">
+    <p class="label ui-row ui-note">
       <ChapterLink chapter="tree/memtable" text="Memtable" />
       {#if memtable?.isFlushing}flushing to an SSTable
       {:else if memtable}{shortBytes(memtable.bytes)}; flushed at {shortBytes(
@@ -118,7 +118,7 @@ function openTable(number: number): void {
     {/if}
   </li>
   <li class="tables">
-    <p class="zoom-label">
+    <p class="label ui-row ui-note">
       <ChapterLink chapter="tree/table" text="SSTables" />
       <span>
         flushed to level 0, <ChapterLink chapter="tree/compaction" text="compacted" /> into level 1
@@ -133,7 +133,7 @@ function openTable(number: number): void {
       onpick={openTable}
       slim
     />
-    <p class="zoom-note">Each SSTable is as wide as its key range.</p>
+    <p class="ui-note">Each SSTable is as wide as its key range.</p>
   </li>
 </ol>
 
@@ -142,13 +142,6 @@ ol {
   display: grid;
   grid-template-columns: minmax(0, 1fr);
   gap: var(--space-3) var(--space-6);
-  margin: 0;
-  padding: 0;
-  list-style: none;
-}
-
-li {
-  margin: 0;
 }
 
 .empty {
@@ -190,7 +183,7 @@ li {
   }
 }
 
-.tables .zoom-label span :global(a) {
+.tables .label span :global(a) {
   font: inherit;
   color: inherit;
 }

@@ -328,24 +328,14 @@ function onclick({ target }: MouseEvent): void {
 }
 
 .arrow.lost::after {
-  top: -7px;
-  width: 12px;
-  height: 12px;
-  background: var(--wrong);
-  clip-path: polygon(
-    15% 0,
-    50% 35%,
-    85% 0,
-    100% 15%,
-    65% 50%,
-    100% 85%,
-    85% 100%,
-    50% 65%,
-    15% 100%,
-    0 85%,
-    35% 50%,
-    0 15%
-  );
+  top: -1px;
+  width: auto;
+  height: 0;
+  content: '×';
+  background: none;
+  clip-path: none;
+  font: 700 1.5rem / 0 var(--font-ui);
+  color: var(--wrong);
 }
 
 /* A message in flight waits beside its sender's lane until the row in which it arrives. */

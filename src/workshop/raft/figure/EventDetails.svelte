@@ -60,13 +60,8 @@ function contentOf(event: ClusterEvent): [name: string, text: string] | undefine
   padding: 0 var(--space-2);
   overflow: auto;
   overflow-wrap: anywhere;
-  background: none;
-  border: 0;
   border-inline-start: 3px solid var(--line);
-  border-radius: 0;
-  font-family: var(--font-mono);
-  font-size: inherit;
-  font-variant-ligatures: none;
+  font: 1em var(--font-mono);
   color: var(--ink);
 }
 

@@ -20,8 +20,7 @@ interface Props {
 let { replay, code, online }: Props = $props();
 
 // svelte-ignore state_referenced_locally (another replay is another figure)
-const scenario = scenarioOf(replay);
-const player = new Player(scenario);
+const player = new Player(scenarioOf(replay));
 const states = Array.from({ length: player.length + 1 }, (_, cursor) => player.stateAt(cursor));
 const focus = $derived(focusOf(replay, player.cursor));
 
@@ -61,7 +60,6 @@ onMount(() => {
   bind:this={place}
 >
   <Figure
-    {scenario}
     {player}
     question="Where does it go wrong?"
     stageLabel="Messages"

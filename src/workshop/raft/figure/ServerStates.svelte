@@ -74,9 +74,6 @@ function sizeOf(server: ServerView): number {
 ul {
   display: grid;
   gap: 2px;
-  margin: 0;
-  padding: 0;
-  list-style: none;
   font-size: var(--text-min);
   color: var(--ink-soft);
 }
@@ -98,11 +95,7 @@ li {
 
 .state code {
   margin-inline-start: var(--space-2);
-  padding: 0;
-  background: none;
-  border: 0;
-  font-family: var(--font-mono);
-  font-size: inherit;
+  font: 1em var(--font-mono);
   color: var(--ink);
 }
 

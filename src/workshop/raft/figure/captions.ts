@@ -1,6 +1,7 @@
 // Text for each event: a sentence for the caption, and a few words for the diagram.
 
 import type { Caption } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import {
   callText,
   clipped,
@@ -28,29 +29,17 @@ export function captionOf(event: ClusterEvent, servers: Servers): Caption {
         ...['Its variables and timers are ', { concept: 'lost' } as const, '.'],
       ];
     case 'send':
-      return [`${name} sends `, ...named(event.message), ` to ${nodeName(event.message.to)}.`];
+      return sentence`${name} sends ${named(event.message)} to ${nodeName(event.message.to)}.`;
     case 'receive':
-      return [
-        `${name} receives `,
-        ...named(event.message),
-        ` from ${nodeName(event.message.from)}.`,
-      ];
+      return sentence`${name} receives ${named(event.message)} from ${nodeName(event.message.from)}.`;
     case 'lose':
-      return [
-        `${name} never receives `,
-        ...named(event.message),
-        ` from ${nodeName(event.message.from)}.`,
-      ];
+      return sentence`${name} never receives ${named(event.message)} from ${nodeName(event.message.from)}.`;
     case 'timer':
       return [`${name} sets the timer `, { code: event.name }, '.'];
     case 'fire':
       return ['The timer ', { code: event.name }, ` fires on ${name}.`];
     case 'save':
-      return [
-        `${name} saves `,
-        changes(server) ? { code: changes(server) } : 'the same state again',
-        '.',
-      ];
+      return sentence`${name} saves ${changes(server) ? code(changes(server)) : 'the same state again'}.`;
     case 'leads':
       return [`${name} becomes the `, { concept: 'leader' }, ` of term ${event.term}.`];
     case 'applied':

@@ -5,7 +5,9 @@ let { lines }: { lines: readonly string[] } = $props();
 
 {#if lines.length > 0}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls, by keys too) -->
-  <div role="group" aria-label="Console output" tabindex="0"><pre>{lines.join('\n')}</pre></div>
+  <div class="ui-panel" role="group" aria-label="Console output" tabindex="0">
+    <pre class="ui-mono">{lines.join('\n')}</pre>
+  </div>
 {/if}
 
 <style>
@@ -16,16 +18,9 @@ div {
   height: 5.5rem;
   overflow-y: auto;
   contain: strict;
-  background: var(--band);
-  border-radius: var(--radius);
 }
 
 pre {
-  margin: 0;
-  padding: var(--space-1) var(--space-2);
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-  line-height: 1.35;
   overflow-wrap: anywhere;
   white-space: pre-wrap;
 }

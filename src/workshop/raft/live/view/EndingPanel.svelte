@@ -13,30 +13,17 @@ const title = $derived.by(() => {
 </script>
 
 <p>
-  <b class:wrong={ending.violated}>{title}</b>
+  <b class:ui-bad={ending.violated}>{title}</b>
   {ending.message ?? 'Searching for a short run with the same failure…'}
 </p>
 {#if ending.line !== undefined}
-  <p class="source">Line {ending.line}: <code>{code.split('\n')[ending.line - 1]?.trim()}</code></p>
+  <p class="ui-note">
+    Line {ending.line}: <code>{code.split('\n')[ending.line - 1]?.trim()}</code>
+  </p>
 {/if}
 
 <style>
 p {
-  margin: 0;
   overflow-wrap: anywhere;
-}
-
-.wrong {
-  color: var(--wrong);
-}
-
-.source {
-  margin-top: var(--space-1);
-  font-family: var(--font-ui);
-  font-size: var(--text-label);
-}
-
-code {
-  font-family: var(--font-mono);
 }
 </style>

@@ -34,10 +34,6 @@ const timeLeft = $derived.by(() => {
   white-space: nowrap;
 }
 
-p {
-  margin: 0;
-}
-
 .leads {
   font-weight: 700;
 }

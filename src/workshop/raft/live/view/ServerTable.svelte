@@ -7,7 +7,7 @@ import type { ServerView } from '../run/cluster-view.ts';
 let { servers }: { servers: readonly ServerView[] } = $props();
 </script>
 
-<table>
+<table class="ui-table">
   <thead>
     <tr>
       <th scope="col">Server</th><th scope="col">Last applied</th><th scope="col">Saved state</th>
@@ -27,32 +27,16 @@ let { servers }: { servers: readonly ServerView[] } = $props();
 
 <style>
 table {
-  width: 100%;
   table-layout: fixed;
-  border-collapse: collapse;
-  font-size: var(--text-min);
   line-height: 1.25;
 }
 
-th,
-td {
-  padding: 3px var(--space-2) 3px 0;
-  border-bottom: 1px solid var(--line);
-  text-align: start;
-  vertical-align: top;
-}
-
-thead th {
-  font-weight: 400;
-  color: var(--ink-soft);
-}
-
 thead th:nth-child(1) {
-  width: 2.75rem;
+  width: 3.5rem;
 }
 
 thead th:nth-child(2) {
-  width: 7rem;
+  width: 30%;
 }
 
 /* A fixed height keeps the controls below from moving. */
@@ -63,21 +47,7 @@ div {
   font-variant-numeric: tabular-nums;
 }
 
-@container figure (width >= 22rem) {
-  div {
-    height: 2lh;
-  }
-}
-
 @container figure (width >= 48rem) {
-  table {
-    font-size: var(--text-label);
-  }
-
-  thead th:nth-child(2) {
-    width: 9rem;
-  }
-
   div {
     height: 1lh;
     overflow: hidden;
