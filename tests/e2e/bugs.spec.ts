@@ -31,7 +31,7 @@ test('an incident replays from the keyboard and can be shared', async ({ page, b
   await figure.focus();
   await tabTo(figure.getByRole('button', { name: /^Next: / }));
   for (const key of ['Enter', 'Space', 'ArrowRight']) await page.keyboard.press(key);
-  expect((await moment(figure)).cursor).toBe(3);
+  await expect.poll(async () => (await moment(figure)).cursor).toBe(3);
   await expect(figure.getByRole('group', { name: 'With the fix' })).toContainText('evicted');
   const shared = await sharesItsMoment(figure, browser);
   await shared.page().context().close();

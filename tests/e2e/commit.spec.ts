@@ -44,7 +44,7 @@ test('the money is preserved whichever server dies, at any time', { tag: '@phone
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'transfer');
-  const counted = figure.getByText('Total afterward: 200');
+  const counted = figure.getByText('read by client m 200');
   await expect(counted).toBeVisible();
   const after = figure.getByRole('slider', { name: 'after message' });
   for (const [victim, isMade] of [
@@ -54,7 +54,7 @@ test('the money is preserved whichever server dies, at any time', { tag: '@phone
     await figure.getByLabel('Kill').selectOption({ label: victim });
     await after.fill('2');
     await expect(counted).toBeVisible();
-    await expect(figure).toContainText(isMade ? 'version 15 of the log' : 'not in the log');
+    await expect(figure).toContainText(isMade ? 'transfer version 15' : 'transfer not in the log');
   }
   await (await sharesItsMoment(figure, browser)).page().context().close();
   expect(trouble).toEqual([]);
@@ -68,7 +68,7 @@ test('the slider can be moved with the keyboard', async ({ page }) => {
   await expect(figure.getByText(/^1 of \d+: k sends begin/)).toBeVisible();
   await after.press('ArrowRight');
   await expect(after).toHaveValue('1');
-  await expect(figure.getByText('Total afterward: 200')).toBeVisible();
+  await expect(figure.getByText('read by client m 200')).toBeVisible();
 });
 
 test('the prediction is answered by the engine', async ({ page, hasTouch }) => {

@@ -12,7 +12,7 @@ import { overflowPx, watchForTrouble } from './pages.ts';
 
 const PAGE = 'lab/database/';
 
-const money = (figure: Locator) => figure.locator('dl .sum dd');
+const money = (figure: Locator) => figure.locator('[data-part="total"] dd').first();
 const copy = (figure: Locator, name: string) => figure.getByRole('button', { name, exact: true });
 
 async function open(page: Page): Promise<Locator> {
@@ -64,8 +64,8 @@ test('by keyboard: a coordinator is selected and crashed, and another becomes le
   page,
 }) => {
   const figure = await open(page);
-  const leader = figure.locator('.coordinator[data-leads]');
-  const name = (await leader.locator('.node').textContent()) ?? '';
+  const leader = figure.getByRole('button', { name: /^Coordinator ., leader/ });
+  const name = (await leader.getAttribute('aria-label')) ?? '';
   await leader.focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('c');
@@ -73,7 +73,7 @@ test('by keyboard: a coordinator is selected and crashed, and another becomes le
   await figure.getByRole('button', { name: 'Run 300 ms' }).press('Enter');
   await toTheEnd(figure);
   await expect(leader).toHaveCount(1);
-  await expect(leader.locator('.node')).not.toHaveText(name);
+  await expect(leader).not.toHaveAccessibleName(name);
 });
 
 test('the client history is checked, messages show their bytes, and servers show metrics', async ({
@@ -104,7 +104,7 @@ test('eight servers fit a phone', { tag: '@phone' }, async ({ page, hasTouch }) 
   await page.getByLabel('World').selectOption('lab-8');
   await press(page.getByRole('button', { name: 'Show' }), hasTouch);
   const figure = await startFigure(page, 'lab-8');
-  await expect(figure.getByLabel('Storage servers').locator('li')).toHaveCount(8);
+  await expect(figure.getByLabel('Positions in the log').locator('li')).toHaveCount(8);
   expect(await overflowPx(page)).toBe(0);
 });
 

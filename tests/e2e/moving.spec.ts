@@ -15,7 +15,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/moving/';
 /** Of 40 requests a second; a server's own second may be a little longer. */
-const ALL = /^(39|40|41)\/s$/;
+const ALL = /^(39|40|41)$/;
 
 /** A change to the range of a key, seen to its end. */
 async function change(figure: Locator, key: string, name: string, hasTouch: boolean) {
@@ -44,14 +44,15 @@ test('half of a range goes to an idle server', { tag: '@phone' }, async ({ page,
   await page.goto(PAGE);
   const figure = await startFigure(page, 'moving');
   await figure.getByRole('tab', { name: 'Heat map' }).click();
+  await expect(figure.getByLabel('The range of')).toBeVisible();
   await toTheEnd(figure);
-  const loads = figure.locator('.number');
-  await expect(loads).toHaveText([ALL, '0/s', '0/s']);
+  const loads = figure.locator('.load b');
+  await expect(loads).toHaveText([ALL, '0', '0']);
   await change(figure, 'eel', 'Split before', hasTouch);
-  await expect(loads).toHaveText([ALL, '0/s', '0/s']);
+  await expect(loads).toHaveText([ALL, '0', '0']);
   await expect(figure.getByRole('button', { name: 'Split before' })).toBeDisabled();
   await change(figure, 'eel', 'Move to S2', hasTouch);
-  await expect(loads).toHaveText([/^(19|20|21)\/s$/, /^(19|20|21)\/s$/, '0/s']);
+  await expect(loads).toHaveText([/^(19|20|21)$/, /^(19|20|21)$/, '0']);
   expect(trouble).toEqual([]);
 });
 

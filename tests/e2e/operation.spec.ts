@@ -1,24 +1,29 @@
 // Tests the main interaction of the opening figures on load, the life of a write and design choices.
 
 import { expect, test } from '@playwright/test';
-import { moment, seek, startFigure } from './figure.ts';
+import { seek, startFigure, toTheEnd } from './figure.ts';
+
+/** The number of a put's events up to its acknowledgment. */
+const ACKNOWLEDGED = 18;
 
 test('a queue forms when the load exceeds the throughput', async ({ page }) => {
   await page.goto('operation/load/');
   const figure = await startFigure(page, 'load');
   await expect(figure).toContainText(/\b0 in the queue/);
   await figure.getByRole('slider', { name: /^Load/ }).press('End');
+  await toTheEnd(figure);
   await expect(figure).toContainText(/\d{3} in the queue; the oldest has waited/);
 });
 
 test('the reader’s key ends up in six files, and the timeline’s bar fits', async ({ page }) => {
   await page.goto('operation/one-put/');
   const figure = await startFigure(page, 'one-put');
-  await expect(figure.getByText('not synced', { exact: true })).toHaveCount(3);
   await figure.getByLabel('Your key').fill('eel');
   await figure.getByRole('button', { name: 'Put', exact: true }).click();
-  await seek(figure, (await moment(figure)).length);
-  await expect(figure.locator('.copy [data-concept="durable"]')).toHaveText(Array(6).fill(/eel/));
+  await seek(figure, ACKNOWLEDGED);
+  await expect(figure.getByText('unsynced', { exact: true })).toHaveCount(3);
+  await toTheEnd(figure);
+  await expect(figure.locator('.ui-cell[data-concept="durable"]')).toHaveText(Array(6).fill(/eel/));
 
   await figure.getByRole('tab', { name: 'Ten steps' }).click();
   const bar = figure.getByText('memtable insert');

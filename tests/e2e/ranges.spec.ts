@@ -28,7 +28,7 @@ test('a client with a stale map is redirected', { tag: '@phone' }, async ({ page
   await press(figure.getByRole('button', { name: 'Move its range to S3' }), hasTouch);
   await toTheEnd(figure);
   await expect(figure.locator('[data-holder]')).toHaveAttribute('data-holder', 'S3');
-  await expect(figure.getByText('(stale)')).toBeVisible();
+  await expect(figure.getByText('stale', { exact: true })).toBeVisible();
   await press(figure.getByRole('tab', { name: 'Ranges' }), hasTouch);
   await expect(
     figure.getByRole('img', { name: 'S3, keys before dab: has a replica' }),
@@ -54,7 +54,7 @@ test('a stale value is read, and checked against the log', { tag: '@phone' }, as
   await act(/m writes/);
   await act(/k reads/);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.getByText('A stale value.', { exact: true })).toBeVisible();
+  await expect(figure.getByText('cod = 11, old')).toBeVisible();
 });
 
 test('the figure works by keyboard', async ({ page }) => {
@@ -66,7 +66,7 @@ test('the figure works by keyboard', async ({ page }) => {
   await tabTo(read);
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(figure.getByText('cod = 10')).toBeVisible();
+  await expect(figure.getByRole('listitem').last()).toContainText('cod = 10');
 });
 
 test('the engine answers the prediction about the stale map', async ({ page, hasTouch }) => {

@@ -10,6 +10,7 @@ import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import { Player, type PlayerOf } from '../../kit/play/player.svelte.ts';
 import Figure from '../../kit/ui/Figure.svelte';
 import Lazy from '../../kit/ui/Lazy.svelte';
+import SelectField from '../../kit/ui/SelectField.svelte';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import Violation from '../../kit/worlds/raft/Violation.svelte';
@@ -22,7 +23,7 @@ type LabPlayer = PlayerOf<DatabaseScenario>;
 let { scenario }: { scenario: DatabaseScenario } = $props();
 
 const WINDOW_TICKS = 40_000;
-const LOADS = [0, 20, 50, 100, 200] as const;
+const LOADS = [0, 20, 50, 100, 200];
 
 // svelte-ignore state_referenced_locally (a new scenario is a new figure)
 const player = new Player(scenario);
@@ -79,17 +80,12 @@ function onkeydown(event: KeyboardEvent): void {
 </div>
 
 {#snippet controls(player: LabPlayer)}
-  <label class="ui-field">
-    Transactions per second
-    <select
-      class="control"
-      value={player.state.perSecond}
-      onchange={({ currentTarget }) =>
-        act({ do: 'load', perSecond: Number(currentTarget.value), forTicks: FOR_TICKS })}
-    >
-      {#each LOADS as perSecond (perSecond)}<option value={perSecond}>{perSecond}</option>{/each}
-    </select>
-  </label>
+  <SelectField
+    label="Transactions per second"
+    options={LOADS}
+    value={player.state.perSecond}
+    onchoose={(perSecond) => act({ do: 'load', perSecond, forTicks: FOR_TICKS })}
+  />
 {/snippet}
 
 {#snippet stage(player: LabPlayer)}

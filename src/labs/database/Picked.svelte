@@ -5,6 +5,7 @@ import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import { letterOf } from '../../kit/draw/nodes.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import Actions from '../../kit/ui/Actions.svelte';
+import SelectField from '../../kit/ui/SelectField.svelte';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
@@ -47,12 +48,13 @@ const isCut = $derived(cluster.network.severed.some(([a, b]) => a === node?.id &
   {#if buttons.length > 0}<Actions {player} {buttons} isSecondary />{/if}
   {#if node}
     <div class="ui-row">
-      <label class="ui-field">
-        Its link to
-        <select class="control" bind:value={() => peer, (id) => (wanted = id)}>
-          {#each peers as id (id)}<option value={id}>{letterOf(id)}</option>{/each}
-        </select>
-      </label>
+      <SelectField
+        label="Its link to"
+        options={peers}
+        value={peer}
+        textOf={letterOf}
+        onchoose={(id) => (wanted = id)}
+      />
       <button
         class="action"
         type="button"

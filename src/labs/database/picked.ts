@@ -1,4 +1,4 @@
-// The actions available for the selected node. Message actions come from the cluster figures.
+// The actions available for the selected node. Those that any cluster has come from the Raft figures.
 
 import type { Selection } from '../../kit/draw/cluster-selection.ts';
 import { letterOf, msText } from '../../kit/draw/nodes.ts';
@@ -21,7 +21,6 @@ export interface PickedButton extends ActionButton<DatabaseAction> {
 export const FOR_TICKS = 300_000;
 const forTicks = FOR_TICKS;
 const SLOW_TICKS = 60_000;
-const FAULT = { kind: 'fault' } as const;
 
 /** Lists the actions that need no selection. */
 export function clusterButtons({ cluster }: DatabaseState): ActionButton<DatabaseAction>[] {
@@ -36,34 +35,25 @@ export function clusterButtons({ cluster }: DatabaseState): ActionButton<Databas
 
 /** Lists the actions for the selection. There are none once a violation has stopped the world. */
 export function buttonsOf(state: DatabaseState, selected: Selection | undefined): PickedButton[] {
-  if (selected?.kind === 'message')
-    return buttonsFor(state.cluster, selected, forTicks) as PickedButton[];
-  const node = selected && nodeOf(state.cluster, selected.id);
-  const buttons = node ? nodeButtons(node, state) : [];
+  // Clock faults matter only to the Raft figures.
+  const common = buttonsFor(state.cluster, selected, forTicks).filter(({ key }) => key !== 'k');
+  const node = selected?.kind === 'node' ? nodeOf(state.cluster, selected.id) : undefined;
+  const buttons = [...(common as PickedButton[]), ...(node ? nodeButtons(node, state) : [])];
   if (!state.cluster.violation) return buttons;
   return buttons.map((button) => ({ ...button, unavailable: VIOLATED }));
 }
 
 function nodeButtons(
-  { id: node, machine, diskSlowTicks }: NodeView,
+  { id: node, diskSlowTicks }: NodeView,
   { storage, drained }: DatabaseState,
 ): PickedButton[] {
-  const isUp = machine === 'up' || machine === 'paused';
-  const down = isUp ? {} : { unavailable: 'It is down.' };
   const buttons: PickedButton[] = [
-    isUp
-      ? { key: 'c', label: 'Crash', action: { do: 'crash', node, forTicks }, ...FAULT }
-      : { key: 'c', label: 'Restart', action: { do: 'restart', node, forTicks } },
-    machine === 'paused'
-      ? { key: 'p', label: 'Resume', action: { do: 'resume', node, forTicks } }
-      : { key: 'p', label: 'Pause', action: { do: 'pause', node, forTicks }, ...FAULT, ...down },
-    { key: 'o', label: 'Cut off', action: { do: 'isolate', node, forTicks }, ...FAULT },
     diskSlowTicks > 0
       ? { key: 's', label: 'Fix disk', action: { do: 'disk', node, fault: 'well', forTicks } }
       : {
           key: 's',
           label: 'Slow disk',
-          ...FAULT,
+          kind: 'fault',
           action: { do: 'disk', node, fault: 'slow', syncTicks: SLOW_TICKS, forTicks },
         },
   ];

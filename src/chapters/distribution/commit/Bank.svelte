@@ -3,6 +3,7 @@
 // total according to the log.
 import Server from '../../../kit/draw/Server.svelte';
 import ServerRow from '../../../kit/draw/ServerRow.svelte';
+import Sums from '../../../kit/ui/Sums.svelte';
 import { coordinatorsIn, type DatabaseState, moneyIn } from '../../../kit/worlds/database/state.ts';
 import Tape from '../../../kit/worlds/database/Tape.svelte';
 import { tapeOf } from '../../../kit/worlds/database/tape.ts';
@@ -26,7 +27,7 @@ const version = $derived(transferIn(state));
     {/each}
   </ServerRow>
   <Tape {...tapeOf(state, TRANSACTIONS)} />
-  <p class="ui-note">The log, and each storage server’s position in it</p>
+  <p class="ui-note">Each line ends at a storage server’s position in the log.</p>
   <ServerRow label="Storage servers">
     {#each ACCOUNTS as { name, key } (key)}
       {#each balancesOf(state, key) as { node, isDown, balance } (node)}
@@ -34,18 +35,13 @@ const version = $derived(transferIn(state));
       {/each}
     {/each}
   </ServerRow>
-  <dl class="sums" data-part="total">
-    <div>
-      <dt>Total in the log</dt>
-      <dd>{moneyIn(state) ?? '–'}</dd>
-    </div>
-    <div>
-      <dt>read by client m</dt>
-      <dd data-counted>{countedIn(state) ?? '–'}</dd>
-    </div>
-    <div>
-      <dt>transfer</dt>
-      <dd>{version ? `version ${version}` : 'not in the log'}</dd>
-    </div>
-  </dl>
+  <div data-part="total">
+    <Sums
+      sums={{
+        'Total in the log': moneyIn(state) ?? '–',
+        'read by client m': countedIn(state) ?? '–',
+        transfer: version ? `version ${version}` : 'not in the log',
+      }}
+    />
+  </div>
 </div>

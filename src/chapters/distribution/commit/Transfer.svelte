@@ -5,6 +5,7 @@ import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import Bank from './Bank.svelte';
 import {
   killed,
@@ -51,16 +52,13 @@ function replay(): void {
 >
   {#snippet stage()}<Bank state={player.state} />{/snippet}
   {#snippet controls()}
-    <label class="ui-field">
-      Kill
-      <select
-        class="control"
-        value={kill.victim}
-        onchange={({ currentTarget }) => change({ victim: Number(currentTarget.value) })}
-      >
-        {#each VICTIMS as node (node)}<option value={node}>{nameOf(node)}</option>{/each}
-      </select>
-    </label>
+    <SelectField
+      label="Kill"
+      options={VICTIMS}
+      value={kill.victim}
+      textOf={nameOf}
+      onchoose={(victim) => change({ victim })}
+    />
     <label class="ui-field" style:flex="1 0 16rem">
       after message
       <input

@@ -3,6 +3,7 @@
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import {
   keySteps,
   type Passage,
@@ -93,11 +94,7 @@ export function caption({ event }: Recorded<Step>, state: CrashState): Caption {
     case 'transfer.stored':
       return [storedText(state)];
     case 'transfer.commit':
-      return [
-        'A majority has the entry, so the transfer is ',
-        { concept: 'committed' },
-        '. No crash can undo it now, although no balance has changed yet.',
-      ];
+      return sentence`A majority has the entry, so the transfer is ${{ concept: 'committed' }}. No crash can undo it now, although no balance has changed yet.`;
     case 'transfer.respond':
       return [`${who} tells the client that the transfer has committed.`];
     case 'transfer.deliver':

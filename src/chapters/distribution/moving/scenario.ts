@@ -6,6 +6,7 @@ import type { Recorded } from '../../../kit/engine.ts';
 import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, listText } from '../../../kit/ui/format.ts';
 import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
@@ -170,17 +171,9 @@ function caption({ event }: Recorded<MovingEvent>, state: MovingState): Caption 
       return [`Requests follow their ranges, so ${listText(shares)} per second.`];
     }
     case 'range.split':
-      return [
-        'The range is split before ',
-        { code: event.key },
-        `, which takes one log entry and copies ${event.bytes} bytes.`,
-      ];
+      return sentence`The range is split before ${code(event.key)}, which takes one log entry and copies ${event.bytes} bytes.`;
     case 'range.move':
-      return [
-        'The range of ',
-        { code: event.key },
-        ` moves from ${letterOf(event.from)} to ${letterOf(event.to)}, which copies ${grouped(event.bytes)} bytes.`,
-      ];
+      return sentence`The range of ${code(event.key)} moves from ${letterOf(event.from)} to ${letterOf(event.to)}, which copies ${grouped(event.bytes)} bytes.`;
   }
 }
 

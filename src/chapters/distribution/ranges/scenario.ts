@@ -5,6 +5,7 @@ import type { Recorded } from '../../../kit/engine.ts';
 import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import { keySteps, type Passage, type StepDrafts } from '../../../kit/play/steps.ts';
 import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-world.ts';
@@ -71,11 +72,8 @@ export const ranges: RangesScenario = {
     checksMap: true,
     canWrite: false,
   }),
-  posed: () => [
-    'The range of ',
-    { code: KEY },
-    ' has just moved from S1 to S2, but client k was not told. Let the client read the key.',
-  ],
+  posed: () =>
+    sentence`The range of ${code(KEY)} has just moved from S1 to S2, but client k was not told. Let the client read the key.`,
 };
 
 export const unchecked: RangesScenario = rangesScenario({
@@ -154,19 +152,11 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
   const holder = letterOf(holderIn(state.ranges));
   switch (event.type) {
     case 'map.begin':
-      return [
-        `Each server has one range. `,
-        { code: KEY },
-        ` is on ${holder}, and its value is ${event.value}.`,
-      ];
+      return sentence`Each server has one range. ${code(KEY)} is on ${holder}, and its value is ${event.value}.`;
     case 'map.change': {
       const joins = rangeAt(event.ranges, KEY)?.copies.find(({ serves }) => !serves);
       if (joins !== undefined)
-        return [
-          `${letterOf(joins.node)} copies the range of `,
-          { code: KEY },
-          `. Meanwhile, ${holder} still serves reads.`,
-        ];
+        return sentence`${letterOf(joins.node)} copies the range of ${code(KEY)}. Meanwhile, ${holder} still serves reads.`;
       return [
         `The copy is complete. From this version on, only ${holder} owns the range. Clients are not notified.`,
       ];
@@ -174,40 +164,24 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
     case 'client.begin':
       return ['Client k wants to read ', { code: KEY }, '.'];
     case 'client.ask':
-      return [
-        `Client k follows its cached map, and asks ${letterOf(event.node)} for `,
-        { code: KEY },
-        '.',
-      ];
+      return sentence`Client k follows its cached map, and asks ${letterOf(event.node)} for ${code(KEY)}.`;
     case 'client.moved':
       return [
         `Client k follows its cache to ${letterOf(event.node)}, which no longer owns the range and responds with “moved”.`,
       ];
     case 'client.learn':
-      return [
-        `Client k asks the coordinator which server has `,
-        { code: KEY },
-        `, and caches the result: ${letterOf(holderIn(event.known))}.`,
-      ];
+      return sentence`Client k asks the coordinator which server has ${code(KEY)}, and caches the result: ${letterOf(holderIn(event.known))}.`;
     case 'client.read': {
       const server = letterOf(state.asked.at(-1)?.node ?? 0);
       if (event.isOld)
-        return [
-          `${server} returns `,
-          { concept: 'corrupt', text: `${event.value}, a stale value` },
-          `, because it missed the write of ${state.value} and didn’t check that it owns the range.`,
-        ];
+        return sentence`${server} returns ${{ concept: 'corrupt', text: `${event.value}, a stale value` }}, because it missed the write of ${state.value} and didn’t check that it owns the range.`;
       const cost = state.asked.some(({ answer }) => answer === 'moved')
         ? ` The stale cache cost ${state.asked.length - 1} extra requests, but the result is correct.`
         : '';
       return [`${server} returns ${event.value}, the latest value.${cost}`];
     }
     case 'client.write':
-      return [
-        `Client m writes `,
-        { code: `${KEY} = ${event.value}` },
-        ` to ${letterOf(event.node)}, which owns the range.`,
-      ];
+      return sentence`Client m writes ${code(`${KEY} = ${event.value}`)} to ${letterOf(event.node)}, which owns the range.`;
   }
 }
 

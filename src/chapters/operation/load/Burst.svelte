@@ -9,15 +9,14 @@ await prepare(burst);
 // An exercise in choosing connection and queue limits that keep latency low during a burst.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
+import { playWith, settingsOf } from '../../../kit/play/settings.ts';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import BurstStage from './BurstStage.svelte';
-import { CONNECTIONS, QUEUES, setupOf } from './scenario.ts';
+import { CONNECTIONS, QUEUES } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
-const LIMITS = [
-  { field: 'connections', name: 'Connections', values: CONNECTIONS },
-  { field: 'queueMax', name: 'Queue limit', values: QUEUES },
-] as const;
+const UNBOUNDED = 'unbounded';
 </script>
 
 <FigureExercise
@@ -38,28 +37,25 @@ const LIMITS = [
   }}
   question="The load is five times higher for half a second. How long do requests wait?"
   stageHeight="21rem"
-  actions={(player) => [
-    { label: 'Run the burst', action: () => player.actInstead([setupOf(player)]) },
-  ]}
+  actions={(player) => [{ label: 'Run the burst', action: () => playWith(player, {}) }]}
   {children}
 >
   {#snippet stage(player)}
     <BurstStage state={player.state} />
   {/snippet}
   {#snippet controls(player)}
-    {@const setup = setupOf(player)}
-    {#each LIMITS as { field, name, values } (field)}
-      <label class="ui-field">
-        {name}
-        <select
-          class="control"
-          value={String(setup[field] ?? 'unbounded')}
-          onchange={({ currentTarget }) =>
-            player.actInstead([{ ...setup, [field]: values[currentTarget.selectedIndex] }])}
-        >
-          {#each values as value (value)}<option>{String(value ?? 'unbounded')}</option>{/each}
-        </select>
-      </label>
-    {/each}
+    {@const { connections, queueMax } = settingsOf(player)}
+    <SelectField
+      label="Connections"
+      options={CONNECTIONS}
+      value={connections}
+      onchoose={(connections) => playWith(player, { connections })}
+    />
+    <SelectField
+      label="Queue limit"
+      options={QUEUES.map((max) => max ?? UNBOUNDED)}
+      value={queueMax ?? UNBOUNDED}
+      onchoose={(max) => playWith(player, { queueMax: typeof max === 'number' ? max : null })}
+    />
   {/snippet}
 </FigureExercise>

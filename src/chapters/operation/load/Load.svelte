@@ -7,27 +7,26 @@ await prepare(load);
 
 <script lang="ts">
 import { Player } from '../../../kit/play/player.svelte.ts';
+import { playWith, settingsOf } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import type { Curves } from './facts.ts';
 import LatencyCurve from './LatencyCurve.svelte';
 import QueuePicture from './QueuePicture.svelte';
-import { LOADS, type LoadAction, QUEUE_LIMIT, setupOf } from './scenario.ts';
+import { LOADS, QUEUE_LIMIT } from './scenario.ts';
 
 let { curves }: { curves: Curves } = $props();
 
 const PER_SECOND_MAX = Math.max(...LOADS);
 
 const player = new Player(load);
-const setup = $derived(setupOf(player));
+const setup = $derived(settingsOf(player));
 const isLimited = $derived(setup.queueMax !== null);
 
-const change = (part: Partial<LoadAction>) => player.actInstead([{ ...setup, ...part }]);
-
 const buttons = $derived([
-  { label: 'Raise the load', action: () => change({ perSecond: PER_SECOND_MAX }) },
+  { label: 'Raise the load', action: () => playWith(player, { perSecond: PER_SECOND_MAX }) },
   {
     label: isLimited ? 'Remove the limit' : 'Limit the queue',
-    action: () => change({ queueMax: isLimited ? null : QUEUE_LIMIT }),
+    action: () => playWith(player, { queueMax: isLimited ? null : QUEUE_LIMIT }),
     isSuggested: setup.perSecond === PER_SECOND_MAX && !isLimited,
   },
 ]);
@@ -45,7 +44,7 @@ const buttons = $derived([
       <LatencyCurve
         curve={isLimited ? curves.limited : curves.unlimited}
         perSecond={setup.perSecond}
-        onchoose={(perSecond) => change({ perSecond })}
+        onchoose={(perSecond) => playWith(player, { perSecond })}
       />
       <QueuePicture state={player.state} />
     </div>

@@ -3,7 +3,6 @@
 import { Histogram, type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { actionParser, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
@@ -191,11 +190,6 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
       `After two seconds, ${waiting} requests are queued, and the wait has raised the p99 latency to ${p99}.`,
     ),
   ];
-}
-
-/** Returns the settings of the run, which the state shows only after its first event. */
-export function setupOf({ run, scenario }: PlayerOf<LoadScenario>): LoadAction {
-  return (run.history.actions.at(-1) ?? scenario.script[0]) as LoadAction;
 }
 
 function caption({ event }: Recorded<LoadEvent>, state: LoadState): Caption {

@@ -6,6 +6,7 @@ import type { Recorded } from '../../../kit/engine.ts';
 import { actionParser, matching, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import { type Copy, projectCopies } from './copies.ts';
 import { PIECES, type PieceId, pieceOf } from './pieces.ts';
@@ -98,34 +99,14 @@ function caption({ event, node }: Recorded<PutEvent>, state: PutState): Caption 
       ];
     case 'put.write': {
       const into = event.isMerge ? 'a compacted table' : USES[event.use];
-      return [
-        `${at}${who} writes the put to ${into}, `,
-        { code: event.file },
-        ` (${event.sizeBytes} bytes). This copy is `,
-        { concept: 'volatile' },
-        '.',
-      ];
+      return sentence`${at}${who} writes the put to ${into}, ${code(event.file)} (${event.sizeBytes} bytes). This copy is ${{ concept: 'volatile' }}.`;
     }
     case 'put.durable':
-      return [
-        `${at}${who} completes a sync, so the copy in `,
-        { code: event.file },
-        ' is ',
-        { concept: 'durable' },
-        '.',
-      ];
+      return sentence`${at}${who} completes a sync, so the copy in ${code(event.file)} is ${{ concept: 'durable' }}.`;
     case 'put.delete':
-      return [
-        `${at}${who} deletes `,
-        { code: event.file },
-        ', because a newer file contains the put.',
-      ];
+      return sentence`${at}${who} deletes ${code(event.file)}, because a newer file contains the put.`;
     case 'put.commit':
-      return [
-        `${at}${who} learns that a majority has the put, so it is `,
-        { concept: 'committed' },
-        ` as version ${event.version}.`,
-      ];
+      return sentence`${at}${who} learns that a majority has the put, so it is ${{ concept: 'committed' }} as version ${event.version}.`;
     case 'put.apply':
       return [`${at}${who} applies the put to its memtable, where reads can find it.`];
     case 'put.answer':
@@ -139,20 +120,10 @@ function caption({ event, node }: Recorded<PutEvent>, state: PutState): Caption 
     case 'flag.answer':
       return [`${at}you acknowledge client k’s write.`];
     case 'flag.disaster':
-      return [
-        `Server ${letterOf(event.leader)} is destroyed. The others lose power and restart with only the data that was `,
-        { concept: 'durable' },
-        '.',
-      ];
+      return sentence`Server ${letterOf(event.leader)} is destroyed. The others lose power and restart with only the data that was ${{ concept: 'durable' }}.`;
     case 'flag.read':
       return event.value === 'nothing'
-        ? [
-            'Another client reads ',
-            { code: state.key },
-            ' and finds ',
-            { concept: 'lost', text: 'nothing' },
-            '.',
-          ]
+        ? sentence`Another client reads ${code(state.key)} and finds ${{ concept: 'lost', text: 'nothing' }}.`
         : ['Another client reads ', { code: state.key }, ' and finds the value.'];
   }
 }

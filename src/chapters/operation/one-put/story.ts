@@ -1,6 +1,7 @@
 // The narration of a put's whole life, and of a put that is acknowledged before a disaster.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import type { PutAction, PutState } from './scenario.ts';
@@ -69,11 +70,7 @@ function narrateDisaster(passage: PutPassage): StepDrafts {
     },
     {
       caption: isLost
-        ? [
-            'The acknowledged write is ',
-            { concept: 'lost' },
-            ', because no surviving coordinator had synced it.',
-          ]
+        ? sentence`The acknowledged write is ${{ concept: 'lost' }}, because no surviving coordinator had synced it.`
         : 'Another client finds the write, because a surviving coordinator had synced it.',
       focus,
       motionMs: 0,

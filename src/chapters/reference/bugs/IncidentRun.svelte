@@ -32,7 +32,7 @@ const kib = (bytes: number) => Math.round(bytes / 1024);
         isDown={status === 'down' || status === 'evicted'}
         warning={status === 'rejected' ? status : undefined}
       >
-        <Medium kind="disk"><p class="ui-mono">{label || '–'}</p></Medium>
+        <Medium kind="disk"><p>{label || '–'}</p></Medium>
       </Server>
     {/each}
   </ServerRow>

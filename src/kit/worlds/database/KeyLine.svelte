@@ -71,7 +71,7 @@ const DESCRIPTIONS = {
   {#each columns as key, index (key)}
     {#if oncut && index > 0 && !cuts.has(index)}
       <button
-        class="key"
+        class="key ui-mono"
         type="button"
         style:grid-column={index + 2}
         aria-label="Split the range before {nameOf(key)}"
@@ -80,7 +80,7 @@ const DESCRIPTIONS = {
         {nameOf(key)}
       </button>
     {:else}
-      <span class="key" style:grid-column={index + 2}>{nameOf(key)}</span>
+      <span class="key ui-mono" style:grid-column={index + 2}>{nameOf(key)}</span>
     {/if}
   {/each}
   {#each ranges as { start } (start)}
@@ -130,12 +130,9 @@ const DESCRIPTIONS = {
 
 .key {
   grid-row: 1;
-  align-self: end;
   min-width: 0;
   padding: 0 0 var(--space-1);
   overflow: hidden;
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
   text-align: center;
   text-overflow: ellipsis;
   color: var(--ink-soft);

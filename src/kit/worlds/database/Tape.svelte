@@ -7,6 +7,7 @@
 //
 // The tape shows as many of the newest versions as fit. Positions are relative to the newest
 // version, so the layout needs no measurements.
+import Log from '../../draw/Log.svelte';
 import { letterOf } from '../../draw/nodes.ts';
 import type { TapeEntry, TapeHand, TapeTransaction } from './tape.ts';
 
@@ -20,10 +21,6 @@ let { entries, hands = [], transactions = [] }: Props = $props();
 
 /** More entries than fit in the widest figure. */
 const SHOWN_MAX = 24;
-/** A transaction that spans this many versions has room for its label inside the line. */
-const WORDS_INSIDE = 5;
-/** A transaction followed by this many versions has room for its label on the right. */
-const WORDS_AFTER = 3;
 
 const CONCEPTS = {
   appended: 'volatile',
@@ -43,50 +40,46 @@ const newest = $derived(entries.at(-1)?.version ?? 0);
 const ago = (version: number) => Math.max(0, newest - version);
 </script>
 
-{#snippet wordsOf({ readVersion, end }: TapeTransaction)}
-  <span class="read">
-    {readVersion === 0 ? 'read nothing' : `read as of ${readVersion}`}
-  </span>{#if end && end.outcome !== 'read'}<span class="read">,&nbsp;</span>{end.outcome ===
-    'refused'
-      ? 'aborted'
-      : end.outcome} at {end.version}{/if}
+{#snippet words({ readVersion, end }: TapeTransaction)}
+  {@const read = readVersion === 0 ? 'read nothing' : `read as of ${readVersion}`}
+  {#if end === undefined || end.outcome === 'read'}{read}
+  {:else}<span class="read">{read},</span> {SPOKEN[end.outcome]} at {end.version}{/if}
 {/snippet}
 
 <div class="tape">
-  {#if transactions.length > 0}
-    <ul class="transactions" aria-label="Transactions">
-      {#each transactions as one (one.key)}
-        {@const until = one.end?.version ?? newest}
-        {@const isLong = until - one.readVersion >= WORDS_INSIDE}
-        {@const words = isLong ? 'inside' : ago(until) >= WORDS_AFTER ? 'after' : 'before'}
-        <li
-          data-outcome={one.end?.outcome ?? 'open'}
-          data-words={words}
-          style:--since={ago(one.readVersion)}
-          style:--until={ago(until)}
-        >
-          <span class="words"><b>{letterOf(one.client)}</b> {@render wordsOf(one)}</span>
-          <span class="span"></span>
-        </li>
-      {/each}
-    </ul>
-  {/if}
-  <ol class="entries" data-part="log" aria-label="The coordinators’ log">
-    {#each shown as { version, label, state } (version)}
-      <li data-moves style:--ago={ago(version)}>
-        <span class="shape box" data-concept={CONCEPTS[state]}>
-          <span class="version">{version}</span>
-          <span class="label">{label}</span>
-          {#if SPOKEN[state]}<span class="sr-only">{SPOKEN[state]}</span>{/if}
-        </span>
+  <ul class="transactions" aria-label="Transactions">
+    {#each transactions as one (one.key)}
+      <li
+        data-outcome={one.end?.outcome ?? 'open'}
+        style:--since={ago(one.readVersion)}
+        style:--until={ago(one.end?.version ?? newest)}
+      >
+        <span class="span"></span>
+        <span class="words"><b>{letterOf(one.client)}</b> {@render words(one)}</span>
       </li>
     {/each}
-  </ol>
-  <ul class="hands" aria-label="Storage servers">
+  </ul>
+  <Log>
+    <ol class="entries" aria-label="The coordinators’ log">
+      {#each shown as { version, label, state } (version)}
+        <li
+          class="ui-cell shape"
+          data-concept={CONCEPTS[state]}
+          data-moves
+          style:--ago={ago(version)}
+        >
+          <b>{version}</b>
+          <span class="label">{label}</span>
+          {#if SPOKEN[state]}<span class="sr-only">{SPOKEN[state]}</span>{/if}
+        </li>
+      {/each}
+    </ol>
+  </Log>
+  <ul aria-label="Positions in the log">
     {#each hands as { node, version, isDown } (node)}
       <li data-down={isDown ? '' : undefined} style:--ago={ago(version)}>
         <span class="followed">
-          <span class="at">{isDown ? 'down at' : ''} {version}</span>
+          <span class="at ui-mono">{isDown ? 'down at' : ''} {version}</span>
           <span class="node" data-node={node} data-part="node-{node}">{letterOf(node)}</span>
         </span>
       </li>
@@ -96,62 +89,48 @@ const ago = (version: number) => Math.max(0, newest - version);
 
 <style>
 .tape {
-  --cell: 4rem;
-
-  position: relative;
-  padding: 4px;
-  overflow: hidden;
+  --cell: 3.75rem;
   font-size: var(--text-label);
 }
 
-.entries {
+ul,
+ol,
+ul > li {
   position: relative;
-  height: 3.25rem;
-  background: var(--band);
-  border-block: var(--stroke) solid var(--ink);
+}
+
+.transactions {
+  min-height: 3.2rem;
+  overflow: hidden;
+}
+
+ul > li {
+  height: 1.6rem;
+}
+
+.entries {
+  height: 2.5rem;
+  overflow: hidden;
 }
 
 .entries li {
   position: absolute;
-  inset-block: 0.25rem;
-  right: 0;
-  width: var(--cell);
-  padding-inline: 2px;
+  inset: 0 2px 0 auto;
+  width: calc(var(--cell) - 4px);
   transform: translateX(calc(var(--ago) * var(--cell) * -1));
 }
 
-.box {
-  display: grid;
-  align-content: center;
-  height: 100%;
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-  line-height: 1.3;
-  text-align: center;
-}
-
-.box:not([data-concept]) {
-  border-color: var(--line-strong);
+.entries li:not([data-concept]) {
+  --tone: var(--line-strong);
   color: var(--ink-soft);
 }
 
-.version {
-  font-weight: 700;
-}
-
 .label {
-  overflow: hidden;
   font-family: var(--font-ui);
-  white-space: nowrap;
 }
 
-.box[data-concept='aborted'] .label {
+[data-concept='aborted'] .label {
   text-decoration: line-through;
-}
-
-.transactions li {
-  position: relative;
-  height: 1.6rem;
 }
 
 /* Runs from the end of the read version to the middle of the deciding entry. */
@@ -186,41 +165,16 @@ li[data-outcome='read'] .span {
 }
 
 .words {
-  position: absolute;
-  right: calc(var(--since) * var(--cell) + 0.4rem);
-  z-index: 1;
-  line-height: 1.6rem;
-  white-space: nowrap;
-}
-
-li[data-words='after'] .words {
-  right: auto;
-  --from: calc(100% - (var(--until) + 0.4) * var(--cell));
-
-  /* Move the label out of view together with its line, so that it is never clipped. */
-  left: min(var(--from), var(--from) * 1000);
-}
-
-li[data-words='inside'] .words {
-  right: calc((var(--until) + 0.8) * var(--cell));
-  padding-inline: 0.3rem;
+  position: relative;
+  padding-inline-end: var(--space-2);
   background: var(--surface);
 }
 
 /* Narrow figures omit the read version, because the start of the line also shows it. */
 @container figure (width < 40rem) {
-  li:is([data-outcome='committed'], [data-outcome='refused']) .read {
+  .read {
     display: none;
   }
-}
-
-.hands {
-  padding-block-start: 0.3rem;
-}
-
-.hands li {
-  position: relative;
-  height: 1.6rem;
 }
 
 /* The pointer ends below the middle of its version, but stays visible if it lags far behind. */
@@ -241,14 +195,8 @@ li[data-words='inside'] .words {
   background: var(--line-strong);
 }
 
-.hands .node {
-  flex: none;
-}
-
 .at {
   padding-inline: 0.3rem;
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
   white-space: nowrap;
 }
 

@@ -4,6 +4,7 @@
 import { letterOf } from '../../draw/nodes.ts';
 import { type Recorded, show, type WorldEvent } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
+import { code, sentence } from '../../play/sentence.ts';
 import { clusterCaption } from '../raft/captions.ts';
 import { keysText } from './key-line.ts';
 import type { DatabaseWorldEvent, LookEvent } from './machine.ts';
@@ -39,11 +40,7 @@ export function databaseCaption(
     case 'storage.apply':
       return [`${who} applies the log up to version ${event.upTo}, so reads can now see it there.`];
     case 'storage.read':
-      return [
-        `${who} reads from `,
-        { code: show(event.start) },
-        ` as of version ${event.version}, so later commits can’t change the result.`,
-      ];
+      return sentence`${who} reads from ${code(show(event.start))} as of version ${event.version}, so later commits can’t change the result.`;
     case 'storage.trimmed':
       return [
         `${who} needs log entries that have been trimmed, so it starts over with an empty store.`,
@@ -63,11 +60,7 @@ export function databaseCaption(
     case 'transaction.begin':
       return [`Client ${who} begins a transaction: ${event.call}.`];
     case 'transaction.version':
-      return [
-        `Client ${who} reads at `,
-        { concept: 'version', text: `version ${event.version}` },
-        ', so all servers show it the same snapshot.',
-      ];
+      return sentence`Client ${who} reads at ${{ concept: 'version', text: `version ${event.version}` }}, so all servers show it the same snapshot.`;
     case 'transaction.end':
       return ended(event, who);
     default:
@@ -143,17 +136,9 @@ function ended({ call, outcome, version, value }: Of<'transaction.end'>, who: st
   const given = value === '' ? '' : `: ${value}`;
   switch (outcome) {
     case 'committed':
-      return [
-        `Client ${who} learns that its ${call} is `,
-        { concept: 'committed' },
-        ` at version ${version}${given}.`,
-      ];
+      return sentence`Client ${who} learns that its ${call} is ${{ concept: 'committed' }} at version ${version}${given}.`;
     case 'conflict':
-      return [
-        `The ${call} of client ${who} hits a `,
-        { concept: 'aborted', text: 'conflict' },
-        '. Nothing was written, so the client can safely retry.',
-      ];
+      return sentence`The ${call} of client ${who} hits a ${{ concept: 'aborted', text: 'conflict' }}. Nothing was written, so the client can safely retry.`;
     case 'unknown':
       return [`Client ${who} gives up without knowing whether its ${call} committed.`];
     case 'failed':

@@ -1,8 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  crashTransfer,
-  LEADER_CRASHES,
-} from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
+import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import type { CrashAction } from '../../../../src/chapters/distribution/commit/crash-world.ts';
 import {
   countedIn,
@@ -10,8 +7,10 @@ import {
   transferIn,
 } from '../../../../src/chapters/distribution/commit/transfer.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+
+const LEADER_CRASHES: readonly CrashAction[] = [{ do: 'interrupt' }];
 
 const stepsOf = (actions: readonly CrashAction[]) =>
   madeBy(crashTransfer, actions)
@@ -33,11 +32,14 @@ test.each([
   ['a storage server', 11],
 ])('the transfer completes if %s crashes at any step', (_, node) => {
   for (let steps = 0; steps <= 6; steps++) {
-    const { state, error } = madeBy(crashTransfer, [
+    const actions: CrashAction[] = [
       { do: 'transfer', steps },
       { do: 'crash', node },
-    ]);
-    expect(error).toBeUndefined();
+    ];
+    const played = run(crashTransfer, { ...scriptOf(crashTransfer), actions });
+    const state = played.entries.reduce(crashTransfer.project, crashTransfer.initial);
+    expect(played.error).toBeUndefined();
+    checkSteps(crashTransfer, played);
     expect(state.step).toBe('transfer.counted');
     expect(countedIn(state.database)).toBe(`${SUM}`);
     expect(state.entry).toBe(transferIn(state.database));

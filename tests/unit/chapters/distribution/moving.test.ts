@@ -28,8 +28,8 @@ test('a split transfers no data, and a move transfers the moved half', () => {
   expect(MOVE.bytes).toBeGreaterThan(5 * VALUE.length);
   expect(MOVE.bytes).toBeLessThan(7 * VALUE.length);
   const { entries, state } = madeBy(moving, SPLIT_AND_MOVE);
-  const said = entries.map((entry) => captionText(moving.caption(entry, state)));
-  expect(said).toContain(
+  const captions = entries.map((entry) => captionText(moving.caption(entry, state)));
+  expect(captions).toContain(
     'The range is split before eel, which takes one log entry and copies 0 bytes.',
   );
 });

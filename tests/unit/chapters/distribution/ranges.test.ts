@@ -31,8 +31,10 @@ describe('a client with a stale range map', () => {
     ]);
     expect(state.read).toEqual({ value: 10, isOld: false });
     expect(holderIn(state.known)).toBe(holderIn(state.ranges));
-    const said = entries.map((entry) => captionText(ranges.caption(entry, state)));
-    expect(said).toContain('S1 no longer owns the range, so it responds with moved.');
+    const captions = entries.map((entry) => captionText(ranges.caption(entry, state)));
+    expect(captions).toContain(
+      'Client k follows its cache to S1, which no longer owns the range and responds with “moved”.',
+    );
     expect(QUESTIONS).toEqual({ corrected: 3, again: 1 });
   });
 

@@ -9,6 +9,7 @@ import SpaceTime from '../../../../kit/draw/SpaceTime.svelte';
 import type { Sheet } from '../../../../kit/draw/space-time.ts';
 import type { PlayerOf } from '../../../../kit/play/player.svelte.ts';
 import Actions from '../../../../kit/ui/Actions.svelte';
+import Sums from '../../../../kit/ui/Sums.svelte';
 import { nodeOf } from '../../../../kit/worlds/projections/cluster.ts';
 import {
   accountName,
@@ -84,16 +85,7 @@ function actThen(action: TwoPhaseAction): void {
     </Server>
   {/each}
 </ServerRow>
-<dl class="sums" data-part="total">
-  <div>
-    <dt>Total</dt>
-    <dd>{money.sum}</dd>
-  </div>
-  <div>
-    <dt>in transit</dt>
-    <dd>{money.onTheirWay}</dd>
-  </div>
-</dl>
+<div data-part="total"><Sums sums={{ Total: money.sum, 'in transit': money.onTheirWay }} /></div>
 
 <div class="diagram">
   <SpaceTime

@@ -3,6 +3,7 @@
 import { letterOf } from '../../../../kit/draw/nodes.ts';
 import type { Recorded, RefusalReason, TwoPhaseEvent, WorldEvent } from '../../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../../kit/play/caption.ts';
+import { sentence } from '../../../../kit/play/sentence.ts';
 import {
   keySteps,
   type Passage,
@@ -93,18 +94,10 @@ function captionOf(event: TwoPhaseEvent, node: number, state: TwoPhaseState): Ca
       ];
     case 'two-phase.decide':
       return event.commit
-        ? [
-            `Every participant voted yes. ${who} logs its decision to commit, which isn’t `,
-            { concept: 'durable' },
-            ' yet.',
-          ]
+        ? sentence`Every participant voted yes. ${who} logs its decision to commit, which isn’t ${{ concept: 'durable' }} yet.`
         : [`${who} decides to abort because ${event.reason}. Aborts are not logged.`];
     case 'two-phase.commit':
-      return [
-        `The decision is durable on ${who}’s disk, so the transfer is now `,
-        { concept: 'committed' },
-        '.',
-      ];
+      return sentence`The decision is durable on ${who}’s disk, so the transfer is now ${{ concept: 'committed' }}.`;
     case 'two-phase.end':
       return [
         `Every participant has acknowledged the commit, so ${who} can forget the transaction.`,

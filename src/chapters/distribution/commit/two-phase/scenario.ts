@@ -3,6 +3,7 @@
 import { letterOf } from '../../../../kit/draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../../../../kit/engine.ts';
 import type { Mark, Scenario } from '../../../../kit/play/scenario.ts';
+import { sentence } from '../../../../kit/play/sentence.ts';
 import { nodeOf } from '../../../../kit/worlds/projections/cluster.ts';
 import { ms } from '../../../../kit/worlds/time.ts';
 import {
@@ -59,11 +60,8 @@ export const twoPhase: TwoPhaseScenario = {
     { action: WAIT, unavailable: isQuiet(state) ? 'Nothing is in flight.' : undefined },
   ],
   parse: parseTwoPhase,
-  posed: () => [
-    'The transfer is ',
-    { concept: 'committed' },
-    '. A and B were in doubt until C sent its decision. What if C had crashed first?',
-  ],
+  posed: () =>
+    sentence`The transfer is ${{ concept: 'committed' }}. A and B were in doubt until C sent its decision. What if C had crashed first?`,
 };
 
 function mark({ event, node }: Recorded<WorldEvent>): Mark | undefined {

@@ -1,0 +1,106 @@
+// The sentences that the suggested press of each distributed database figure plays.
+
+import { beforeAll, expect, test, vi } from 'vitest';
+import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
+import { choicesIn } from '../../../../src/chapters/distribution/moving/rebalance.ts';
+import { moving } from '../../../../src/chapters/distribution/moving/scenario.ts';
+import type { MovingAction } from '../../../../src/chapters/distribution/moving/world.ts';
+import { ranges } from '../../../../src/chapters/distribution/ranges/scenario.ts';
+import { load, QUEUE_LIMIT } from '../../../../src/chapters/operation/load/scenario.ts';
+import { onePut, whenToAnswer } from '../../../../src/chapters/operation/one-put/scenario.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
+import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
+import { playWith } from '../../../../src/kit/play/settings.ts';
+import { labOf } from '../../../../src/labs/database/scenario.ts';
+
+beforeAll(() => {
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+});
+
+const sentences = (player: AnyPlayer) =>
+  player.stepsAhead().map(({ caption }) => captionText(caption));
+
+test('a stale read is redirected', () => {
+  const player = new Player(ranges);
+  player.act({ do: 'read' });
+  expect(sentences(player)).toEqual([
+    'Client k follows its cache to S1, which no longer owns the range and responds with “moved”.',
+    'Client k asks the coordinator which server has cod, and caches the result: S2.',
+    'S2 returns 10, the latest value. The stale cache cost 2 extra requests, but the result is correct.',
+  ]);
+});
+
+test('a transfer survives its leader', () => {
+  const player = new Player(crashTransfer);
+  player.actInstead([{ do: 'interrupt' }]);
+  expect(sentences(player)).toEqual([
+    'A crashes just after sending both new balances to the followers.',
+    'B, the newly elected leader, commits the transfer’s log entry.',
+    'The storage servers apply the entry to their accounts.',
+    'No money was lost, because one log entry holds both new balances. Another client reads a total of $200.',
+  ]);
+});
+
+test('a split changes no load, so a move is suggested next', () => {
+  const player = new Player(moving);
+  player.act(choicesIn(player.state)[0]?.action as MovingAction);
+  expect(sentences(player)).toEqual([
+    'The range is split before eel, which takes one log entry and copies 0 bytes.',
+    'S1 still gets all 40 requests per second, because it has every range. Move one of them to an idle server.',
+  ]);
+  const move = choicesIn(player.stateAt(player.length)).find(({ isSuggested }) => isSuggested);
+  player.act(move?.action as MovingAction);
+  expect(sentences(player).at(-1)).toBe(
+    'Requests follow their ranges, so S1 gets 20, S2 gets 20 and S3 gets 0 per second.',
+  );
+});
+
+test('an overload fills the queue, unless the queue is limited', () => {
+  const player = new Player(load);
+  playWith(player, { perSecond: 500 });
+  expect(sentences(player)).toEqual([
+    'Requests arrive at 500 per second, but the servers can complete only about 372.',
+    'The excess waits in the queue, which grows for as long as the load lasts.',
+    'After two seconds, 230 requests are queued, and the wait has raised the p99 latency to 482 ms.',
+  ]);
+  playWith(player, { queueMax: QUEUE_LIMIT });
+  expect(sentences(player).at(-1)).toBe(
+    'The limit shortens the wait, so the p99 latency is 53 ms. The cost is 220 rejected requests.',
+  );
+});
+
+test('a put is acknowledged long before the servers are done with it', () => {
+  const player = new Player(onePut);
+  player.actInstead([{ do: 'put', key: 'crab' }]);
+  expect(sentences(player)).toEqual([
+    'The coordinators append the put to their logs, and a majority has synced it after 2.7 ms.',
+    'The acknowledgment arrives after 3.7 ms, before any storage server has synced the put.',
+    'The storage servers sync it after 45 ms, and flush it to tables after 204 ms.',
+    'After 547 ms, compaction rewrites it into a merged table on each server.',
+    'The put ends up in 6 files, but the client waited only for the coordinators’ logs, from which the rest can be redone.',
+  ]);
+});
+
+test('an early acknowledgment loses the write', () => {
+  const player = new Player(whenToAnswer);
+  player.actInstead([{ do: 'answer', key: 'crab', piece: 'sync' }]);
+  expect(sentences(player)).toEqual([
+    'You acknowledge the write after 2.1 ms, when 1 of the 3 coordinators has synced it.',
+    'A is destroyed with its disk. The others lose power, and keep only what they had synced.',
+    'The acknowledged write is lost, because no surviving coordinator had synced it.',
+  ]);
+});
+
+test('the default narration names the fault, its consequences and the outcome', () => {
+  const player = new Player(labOf(5));
+  player.act({ do: 'crash', node: 1, forTicks: 300_000 });
+  expect(sentences(player)).toEqual([
+    'A crashes. Commits pause until the other coordinators elect a new leader.',
+    'B wins an election and becomes the leader.',
+    'In 300 ms, no transaction completed, and clients are still waiting for responses. The total balance is still 800.',
+  ]);
+  player.seek(player.length);
+  player.act({ do: 'crash', node: 2, forTicks: 10_000 });
+  expect(sentences(player).at(-1)).toContain('the coordinators have no majority');
+});
