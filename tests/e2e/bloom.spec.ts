@@ -2,7 +2,15 @@
 // compressed blocks.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { predict, press, startFigure, startPrediction, startSweep, toTheEnd } from './figure.ts';
+import {
+  captionOf,
+  predict,
+  press,
+  startFigure,
+  startPrediction,
+  startSweep,
+  toTheEnd,
+} from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/bloom-and-compression/';
@@ -18,19 +26,18 @@ test('any key can be queried, and a present key gets a maybe', { tag: '@phone' }
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const filter = await startFigure(page, 'bloom');
-  await press(filter.getByRole('button', { name: 'Add the next key' }), hasTouch);
-  await expect(filter.locator('.size')).toContainText('2 of 15 keys');
   await press(filter.getByRole('button', { name: 'Find a false positive' }), hasTouch);
   await toTheEnd(filter);
-  await expect(filter.locator('.outcome')).toContainText('a false positive');
+  await expect(captionOf(filter)).toContainText('a false positive');
   await filter.getByRole('tab', { name: 'Details' }).click();
-  await expect(filter.locator('.key')).toContainText('a false positive');
   await filter.getByLabel('Any key').fill('order 3');
   await press(filter.getByRole('button', { name: 'Query', exact: true }), hasTouch);
-  await expect(filter.locator('.key')).toContainText('a true positive');
+  await toTheEnd(filter);
+  await expect(filter.locator('.request')).toHaveText('query order 3 → maybe');
+  await expect(captionOf(filter)).toContainText('finds the key');
   await filter.getByLabel('Any key').fill('no such crab');
   await page.keyboard.press('Enter');
-  await expect(filter.locator('.key .name')).toHaveText('no such crab');
+  await expect(filter.locator('.request')).toContainText('no such crab');
   expect(trouble).toEqual([]);
 });
 
@@ -42,14 +49,15 @@ test('a larger filter has fewer false positives for the same queries', async ({
   const filter = await startFigure(page, 'bloom');
   await toTheEnd(filter);
   await filter.getByRole('tab', { name: 'Details' }).click();
-  await press(filter.getByRole('button', { name: 'Query 2,000 missing keys' }), hasTouch);
+  await press(filter.getByRole('button', { name: 'Query 10,000 missing keys' }), hasTouch);
   await filter.getByRole('slider').focus();
   await page.keyboard.press('End');
-  await expect(sum(filter, 'missing keys queried')).toHaveText('2050');
+  await expect(filter.locator('[data-part="unfiltered"]')).toHaveText('10,001');
   const wrong = async () =>
-    Number((await sum(filter, 'false positives').textContent())?.split(' ')[0]);
+    Number.parseFloat((await sum(filter, 'false positive rate').textContent()) ?? '');
   const before = await wrong();
   await filter.getByLabel('Bits per key').selectOption('16');
+  await toTheEnd(filter);
   await expect.poll(wrong).toBeLessThan(before);
 });
 
@@ -68,7 +76,7 @@ test('a sweep is measured in a worker, and a point of the map opens its run', {
   await expect(page).toHaveURL(/#f=bloom\./);
   const filter = await startFigure(page, 'bloom');
   await filter.getByRole('tab', { name: 'Details' }).click();
-  await expect(filter.getByLabel('Keys')).toHaveValue('64');
+  await expect(filter.getByRole('combobox', { name: 'Keys' })).toHaveValue('64');
   await expect(filter.getByLabel('Bits per key')).toHaveValue('8');
   expect(trouble).toEqual([]);
 });
@@ -88,17 +96,17 @@ test('blocks of random bytes are stored as they are; text shrinks', { tag: '@pho
   await page.goto(BLOCKS);
   const tables = await startFigure(page, 'compressed-blocks');
   await tables.getByLabel('Values').selectOption('noise');
-  const raw = tables.locator('li[data-raw]');
-  await expect(raw).toHaveCount(await tables.locator('.table').first().locator('li').count());
+  await toTheEnd(tables);
+  const raw = tables.locator('[data-part~="raw"]');
+  await expect(raw).toHaveCount(await tables.locator('[data-part="Uncompressed"] li').count());
   await tables.getByLabel('Values').selectOption('orders');
+  await toTheEnd(tables);
   await expect(raw).toHaveCount(0);
-  await press(tables.getByRole('button', { name: 'Get missing key' }), hasTouch);
-  await expect(tables.locator('.figure-caption')).toContainText(
-    'rules out the key, so nothing is read',
-    {
-      timeout: 30_000,
-    },
-  );
+  for (const key of ['order 0010', 'order 0040', 'order 0090', 'a missing key']) {
+    await press(tables.getByRole('button', { name: `Get ${key}` }), hasTouch);
+    await toTheEnd(tables);
+  }
+  await expect(captionOf(tables)).toContainText('nothing is read');
 });
 
 test('the exercise is solved at ten bits', async ({ page }) => {
@@ -107,10 +115,13 @@ test('the exercise is solved at ten bits', async ({ page }) => {
   const exercise = page.locator('[data-exercise="bloom/reach-one-percent"]');
   const verdict = exercise.locator('.verdict');
   await task.getByLabel('Bits per key').selectOption('8');
+  await toTheEnd(task);
   await expect(verdict).toContainText('more than 1%');
   await task.getByLabel('Bits per key').selectOption('16');
+  await toTheEnd(task);
   await expect(verdict).toContainText('The size limit is 1300 bytes');
   await task.getByLabel('Bits per key').selectOption('10');
+  await toTheEnd(task);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.solved')).toBeVisible();
 });
@@ -120,8 +131,10 @@ test('the block size can be chosen, and a lookup reports its cost', async ({ pag
   const task = await startFigure(page, 'choose-blocks');
   const verdict = page.locator('[data-exercise="compressed-blocks/choose-size"] .verdict');
   await task.getByLabel('Block size').selectOption('2048');
+  await toTheEnd(task);
   await expect(verdict).toContainText('The read limit is 300');
   await task.getByLabel('Block size').selectOption('1024');
+  await toTheEnd(task);
   await press(task.getByRole('button', { name: 'Get order 0040' }), hasTouch);
   await task.getByRole('slider').press('End');
   await expect(verdict).toHaveAttribute('data-verdict', 'right');

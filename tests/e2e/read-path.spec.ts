@@ -49,8 +49,8 @@ test('after a scan, the hot keys miss only in the LRU cache', { tag: '@phone' },
   await expect(cache('S3-FIFO cache')).toContainText('4 of 4 hot blocks');
   await press(figure.getByRole('button', { name: 'Get the hot keys' }), hasTouch);
   await toTheEnd(figure);
-  await expect(cache('LRU cache').locator('[data-miss]')).toHaveCount(3);
-  await expect(cache('S3-FIFO cache').locator('[data-miss]')).toHaveCount(0);
+  await expect(cache('LRU cache').getByText('miss', { exact: true })).toHaveCount(3);
+  await expect(cache('S3-FIFO cache').getByText('miss', { exact: true })).toHaveCount(0);
 });
 
 test('a get is counted, its block is cached, and other settings change the reads', {
@@ -69,6 +69,7 @@ test('a get is counted, its block is cached, and other settings change the reads
   await expect(sum(figure, 'blocks read')).toHaveText('0');
   await expect(sum(figure, 'blocks from the cache')).toHaveText('1');
   await figure.getByLabel('Cache, blocks').selectOption('0');
+  await toTheEnd(figure);
   await expect(sum(figure, 'blocks read')).toHaveText('1');
   await expect(figure.getByText('small queue', { exact: false }).first()).toBeVisible();
   expect(trouble).toEqual([]);
@@ -83,7 +84,7 @@ test('the race runs at an earlier snapshot, backward, and reversed by keyboard',
   await figure.getByLabel(/^As of/).focus();
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowLeft');
   await expect(crab).toHaveText('6');
-  await expect(figure.locator('.figure-caption')).toContainText('7 keys');
+  await expect(figure.locator('.figure-caption')).toContainText('returned 7 keys');
   for (const name of ['Seek lobster', 'Next entry']) {
     await figure.getByRole('button', { name }).focus();
     await page.keyboard.press('Enter');
@@ -109,7 +110,7 @@ test('the prediction is answered by the engine, and shown in the cache', async (
   await openTab(figure, 'Queues');
   await press(figure.getByRole('button', { name: 'Scan everything' }), hasTouch);
   await toTheEnd(figure);
-  await expect(sum(figure, 'kept from before the scan')).toHaveText(/^4, LRU \d$/);
+  await expect(sum(figure, 'hot blocks kept')).toHaveText(/^4, LRU \d$/);
 });
 
 test('a shared read is the same in a fresh browser', async ({ page, browser }) => {
@@ -121,7 +122,7 @@ test('a shared read is the same in a fresh browser', async ({ page, browser }) =
   await expect(page).toHaveURL(/#f=read-path\./);
   const other = await openElsewhere(browser, page.url());
   await expect(other.locator('[data-figure="read-path"] .figure-caption')).toContainText(
-    'counter is “48”. 3 blocks were read',
+    '“48”. The get checked 5 sources, and read 3 blocks',
   );
   await other.context().close();
 });

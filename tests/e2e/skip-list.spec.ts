@@ -3,6 +3,7 @@
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
+  captionOf,
   openElsewhere,
   press,
   startExercise,
@@ -14,7 +15,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/skip-list/';
 
-const count = (list: Locator) => list.locator('.count strong');
+const count = (list: Locator) => list.locator('[data-part="skip-list"]');
 
 test('coin flips change the search path, and a letter is searched for and inserted', {
   tag: '@phone',
@@ -23,23 +24,29 @@ test('coin flips change the search path, and a letter is searched for and insert
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const list = await startFigure(page, 'skip-list');
+  await press(list.getByRole('radio', { name: '100,000' }), hasTouch);
+  await toTheEnd(list);
+  await expect(list.locator('[data-part="linked-list"]')).toHaveText('75,000');
+  await press(list.getByRole('radio', { name: '12' }), hasTouch);
+  await toTheEnd(list);
   await expect(count(list)).toHaveText('6');
+  await list.getByRole('tab', { name: 'Heights' }).click();
   await press(list.getByRole('radio', { name: 'All short' }), hasTouch);
   await expect(count(list)).toHaveText('8');
-  await press(list.getByRole('button', { name: 'h: height 1 one higher' }), hasTouch);
-  await expect(list.getByRole('button', { name: 'h: height 2 one higher' })).toBeVisible();
+  await press(list.getByRole('button', { name: 'h: height 1, one higher' }), hasTouch);
+  await expect(list.getByRole('button', { name: 'h: height 2, one higher' })).toBeVisible();
   await expect(count(list)).toHaveText('5');
-  await list.getByLabel('Search for').selectOption('a');
+  await list.getByLabel('Letter').selectOption('a');
+  await press(list.getByRole('button', { name: 'Search', exact: true }), hasTouch);
   await toTheEnd(list);
-  await expect(list.locator('.count')).toContainText('not found');
-  await list.getByRole('tab', { name: 'Insert' }).click();
-  await list.getByLabel('A letter').fill('m');
+  await expect(captionOf(list)).toContainText('a is shown to be missing');
+  await list.getByLabel('Letter').selectOption('m');
   await press(list.getByRole('button', { name: 'Insert', exact: true }), hasTouch);
   await list.getByRole('slider').focus();
   await page.keyboard.press('End');
   await expect(list.locator('.figure-caption')).toContainText('m is inserted');
   await list.getByRole('tab', { name: 'Bytes' }).click();
-  await list.getByLabel('Node', { exact: true }).selectOption('m');
+  await list.getByRole('combobox', { name: 'Node' }).selectOption('m');
   await expect(list.getByRole('tabpanel')).toContainText('link 0');
   expect(trouble).toEqual([]);
 });
@@ -47,6 +54,7 @@ test('coin flips change the search path, and a letter is searched for and insert
 test('a link shows the same moment in another browser', async ({ page, browser }) => {
   await page.goto(PAGE);
   const list = await startFigure(page, 'skip-list');
+  await list.getByRole('tab', { name: 'Heights' }).click();
   await list.getByRole('radio', { name: 'All tall' }).click();
   await list
     .getByRole('button', { name: /share|link/i })
@@ -93,9 +101,9 @@ test('the same interleaving loses a key when links are overwritten', { tag: '@ph
   await page.goto(PAGE);
   const two = await startFigure(page, 'threads');
   await expect(two.locator('.figure-caption')).toContainText('Nothing is written');
-  await press(two.getByRole('button', { name: 'Plain store: break it' }), hasTouch);
+  await press(two.getByRole('radio', { name: 'Plain store' }), hasTouch);
   await expect(two.locator('.outcome')).toContainText('not found: d');
-  await press(two.getByRole('button', { name: 'Compare-and-swap' }), hasTouch);
+  await press(two.getByRole('radio', { name: 'Compare-and-swap' }), hasTouch);
   await expect(two.locator('.outcome')).toContainText('Every key is found');
   await press(two.getByRole('button', { name: 'Start over' }), hasTouch);
   const turn = (thread: string) => two.getByRole('button', { name: `Thread ${thread}, one step` });

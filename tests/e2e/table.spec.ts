@@ -3,7 +3,7 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { puzzle } from '../../src/chapters/tree/table/exercises/decode.ts';
-import { openElsewhere, press, startFigure, toTheEnd } from './figure.ts';
+import { captionOf, openElsewhere, press, startFigure, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/table/';
@@ -23,15 +23,19 @@ test('selecting a key colors its block, and a missing key colors none', { tag: '
   hasTouch,
 }) => {
   const figure = await open(page, 'Blocks');
-  const read = figure.locator('.block[data-read]');
+  const read = figure.locator('.blocks [data-concept="durable"]');
   await press(figure.getByRole('button', { name: 'Get shrimp:tiger' }), hasTouch);
   await toTheEnd(figure);
   await expect(read).toContainText('tiger');
-  await expect(figure.locator('.cost')).toContainText('81 of');
+  await expect(figure.locator('[data-part="disk"]')).toContainText('read 81 bytes of');
   await press(figure.getByRole('button', { name: 'Get a missing key' }), hasTouch);
   await toTheEnd(figure);
   await expect(read).toHaveCount(0);
-  await expect(figure.locator('.filter')).toContainText('filter: no');
+  await expect(figure.locator('.filter')).toContainText('here? No');
+  await press(figure.getByRole('radio', { name: '100,000' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(read).toHaveCount(1);
+  await expect(captionOf(figure)).toContainText('1 of 245 blocks');
 });
 
 test('keys are looked up by button and by typing; a block is read, or nothing', {
@@ -40,16 +44,16 @@ test('keys are looked up by button and by typing; a block is read, or nothing', 
   const trouble = watchForTrouble(page);
   const figure = await open(page);
   const read = figure.locator('dd').nth(2);
-  await press(figure.getByRole('button', { name: 'Look up crab:hermit' }), hasTouch);
+  await press(figure.getByRole('button', { name: 'Get lobster:spiny' }), hasTouch);
   await toTheEnd(figure);
-  await expect(answer(figure)).toHaveText('3');
-  await expect(read).toHaveText(/^87 of \d+ B$/);
-  await press(figure.getByRole('button', { name: 'Look up eel:garden' }), hasTouch);
+  await expect(answer(figure)).toHaveText('6');
+  await expect(read).toHaveText(/^88 of \d+ B$/);
+  await press(figure.getByRole('button', { name: 'Get a missing key' }), hasTouch);
   await toTheEnd(figure);
   await expect(answer(figure)).toHaveText('not in this table');
   await expect(read).toHaveText(/^0 of/);
   await figure.getByRole('textbox').fill('ray:manta');
-  await press(figure.getByRole('button', { name: 'Look it up' }), hasTouch);
+  await press(figure.getByRole('button', { name: 'Get', exact: true }), hasTouch);
   await toTheEnd(figure);
   await expect(answer(figure)).toHaveText('1');
   await expect(figure.locator('.figure-caption')).toContainText('ray:manta is 1.');
@@ -85,7 +89,9 @@ test('a shared lookup is the same in a fresh browser', async ({ page, browser })
   await figure.getByRole('button', { name: 'Share' }).click();
   await expect(page).toHaveURL(/#f=table-lookup\./);
   const other = await openElsewhere(browser, page.url());
-  await expect(other.locator('[data-figure="table-lookup"] .result b')).toHaveText('90');
+  await expect(captionOf(other.locator('[data-figure="table-lookup"]'))).toContainText(
+    'shrimp:tiger is 90',
+  );
   await other.context().close();
 });
 

@@ -1,16 +1,15 @@
 <script lang="ts">
 // Exercise: size a Bloom filter for a 1% false positive rate within a byte limit.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import Figure from '../../../kit/ui/Figure.svelte';
-import BloomStage from './BloomStage.svelte';
+import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { reachesOnePercent, SOLUTION } from './check.ts';
+import FilterDetails from './FilterDetails.svelte';
 import { reachOnePercent } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="bloom/reach-one-percent"
   {label}
   title="Reach 1%"
@@ -26,18 +25,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       'Use ten bits per key, or 1,250 bytes. Nine give too many false positives, and eleven take too much space.',
   }}
   {children}
+  question="How many bits per key give a 1% rate?"
+  stageHeight="26rem"
 >
-  {#snippet arena(player)}
-    <Figure
-      scenario={reachOnePercent}
-      {player}
-      question="How many bits per key give a 1% rate?"
-      stageLabel="Bits"
-      stageHeight="28rem"
-      actions="none"
-      source={false}
-    >
-      {#snippet stage()}<BloomStage {player} fixedKeys />{/snippet}
-    </Figure>
-  {/snippet}
-</HistoryExercise>
+  {#snippet stage(player)}<FilterDetails {player} hasFixedKeys />{/snippet}
+</FigureExercise>

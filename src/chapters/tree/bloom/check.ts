@@ -4,7 +4,8 @@ import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import type { FilterAction, FilterEvent } from './filter.ts';
 import type { FilterState } from './projection.ts';
-import { filterAsked, percentText } from './scenario.ts';
+import { filterAsked } from './scenario.ts';
+import { percentText } from './story.ts';
 
 export const KEYS = 1000;
 export const ASKED_MIN = 5000;

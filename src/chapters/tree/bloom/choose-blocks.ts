@@ -11,6 +11,7 @@ import {
   type TablesEvent,
   type TablesState,
 } from './tables.ts';
+import { dataBytes } from './tables-story.ts';
 
 /** The limit on the total size of the compressed blocks, in bytes. */
 export const STORED_MAX = 1600;
@@ -26,6 +27,8 @@ export const chooseBlocks: typeof blocks = {
   ...blocks,
   id: 'choose-blocks',
   script: ordersIn(4096),
+  poster: ({ length }) => length,
+  posed: () => ['Large blocks compress well, but a get reads a whole block. Try other sizes.'],
 };
 
 /** The only block size that meets both limits. */
@@ -41,7 +44,7 @@ export function fitsBoth({
     return { verdict: 'wrong', message: 'Switch the values back: this exercise uses the orders.' };
   if (read === undefined)
     return { verdict: 'open', message: 'Look up an order to see how many bytes a get reads.' };
-  const storedBytes = stored.reduce((sum, { size }) => sum + size, 0);
+  const storedBytes = dataBytes(state.tables[row]);
   const found = `The compressed blocks take ${storedBytes} bytes, and a get reads ${read} of them.`;
   if (storedBytes > STORED_MAX)
     return { verdict: 'wrong', message: `${found} The size limit is ${STORED_MAX} bytes.` };

@@ -7,6 +7,7 @@ import type { FilterAction } from './filter.ts';
 import { bloom } from './scenario.ts';
 import { expectedPercent, falsePositiveMap, falsePositives } from './sweeps.ts';
 import { blocks, NO_TABLES, type TablesAction } from './tables.ts';
+import { dataBytes } from './tables-story.ts';
 
 export const KNOWN_LINES = measureAll(falsePositives);
 export const KNOWN_MAP = measureAll(falsePositiveMap);
@@ -39,9 +40,7 @@ export function expectedAt(bitsPerKey: number, probes: number): string {
 export function blockBytesOf(write: TablesAction): { plain: number; packed: number } {
   const { entries } = run(blocks, { ...scriptOf(blocks), actions: [write] });
   const { tables } = entries.reduce(blocks.project, NO_TABLES);
-  const [plain = 0, packed = 0] = tables.map((table) =>
-    table.blocks.reduce((sum, { size }) => sum + size, 0),
-  );
+  const [plain = 0, packed = 0] = tables.map(dataBytes);
   return { plain, packed };
 }
 

@@ -2,7 +2,8 @@
 
 import { actionsAt, type Run, run } from '../../../kit/play/history.ts';
 import { type FilterAction, type FilterEvent, ONE_BY_ONE_MAX } from './filter.ts';
-import { bloom, isFalsePositive } from './scenario.ts';
+import { bloom } from './scenario.ts';
+import { isFalsePositive } from './story.ts';
 
 /**
  * Returns the action that queries missing keys from `cursor` on, and stops at the first false

@@ -7,8 +7,6 @@ import type { FilterEvent } from './filter.ts';
 export interface KeyShown {
   readonly key: string;
   readonly places: readonly number[];
-  /** The index in `places` of the first bit that is 0, or -1 if all are set. */
-  readonly firstZero: number;
   readonly verdict: 'added' | 'no' | 'maybe';
   readonly there: boolean;
 }
@@ -20,7 +18,6 @@ export interface FilterState {
   readonly bitCount: number;
   /** The bits revealed so far. */
   readonly bits: Uint8Array;
-  readonly added: readonly string[];
   readonly shown: KeyShown | undefined;
   /** The number of lookups of missing keys, and how many of them returned `maybe`. */
   readonly missingAsked: number;
@@ -35,7 +32,6 @@ export const NO_FILTER: FilterState = {
   probes: 0,
   bitCount: 0,
   bits: new Uint8Array(0),
-  added: [],
   shown: undefined,
   missingAsked: 0,
   falsePositives: 0,
@@ -65,14 +61,13 @@ function built({ keys, bitsPerKey, probes, bitCount, bits, oneByOne }: Of<'filte
 function added(state: FilterState, { key, places }: Of<'filter.add'>): FilterState {
   const bits = state.bits.slice();
   for (const place of places) bits[place >>> 3] = (bits[place >>> 3] ?? 0) | (1 << (place & 7));
-  const shown = { key, places, firstZero: -1, verdict: 'added' as const, there: true };
-  return { ...state, bits, added: [...state.added, key], shown };
+  const shown = { key, places, verdict: 'added' as const, there: true };
+  return { ...state, bits, shown };
 }
 
 function asked(state: FilterState, event: Of<'filter.ask'>): FilterState {
   const { key, places, verdict, there, missingAsked } = event;
-  const firstZero = places.findIndex((place) => !isSet(state, place));
-  const shown = { key, places, firstZero, verdict, there };
+  const shown = { key, places, verdict, there };
   if (there) return { ...state, shown, thereAsked: state.thereAsked + 1 };
   return {
     ...state,
@@ -88,7 +83,7 @@ function counted(state: FilterState, event: Of<'filter.asked'>): FilterState {
   return { ...state, shown: undefined, thereAsked, missingAsked: event.missingAsked };
 }
 
-function isSet({ bits }: FilterState, place: number): boolean {
+export function isSet({ bits }: FilterState, place: number): boolean {
   return ((bits[place >>> 3] ?? 0) & (1 << (place & 7))) !== 0;
 }
 

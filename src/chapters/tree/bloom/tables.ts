@@ -15,15 +15,23 @@ import {
   useDeflate,
   utf8,
 } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import { actionParser, matching, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { caption, narrate } from './tables-story.ts';
 
 /** The kinds of values: repetitive text, random bytes, or a mix of both. */
 export const VALUES = ['orders', 'noise', 'mixed'] as const;
 export type ValueKind = (typeof VALUES)[number];
 
 export type TablesAction =
-  | { readonly do: 'write'; readonly values: ValueKind; readonly blockBytes: number }
+  /** Writes both tables or, with `isPlainOnly`, leaves the second one to `compress`. */
+  | {
+      readonly do: 'write';
+      readonly values: ValueKind;
+      readonly blockBytes: number;
+      readonly isPlainOnly?: true;
+    }
+  | { readonly do: 'compress' }
   | { readonly do: 'get'; readonly key: string };
 
 export type TablesEvent =
@@ -31,50 +39,60 @@ export type TablesEvent =
   | { readonly type: 'client.write'; readonly values: ValueKind; readonly blockBytes: number }
   | { readonly type: 'client.get'; readonly key: string };
 
-export const ENTRIES = 96;
+const ENTRIES = 96;
 /** The number of consecutive values of one kind in a mixed table. */
 const MIXED_RUN = 24;
 /** The file numbers of the uncompressed and the compressed table. */
-export const PLAIN = 1;
+const PLAIN = 1;
 export const PACKED = 2;
 export const BLOCK_BYTES = [512, 1024, 2048, 4096] as const;
 
 export const orderKey = (number: number) => `order ${String(number).padStart(4, '0')}`;
 
-export const MISSING_KEY = 'ghost 1';
-/** The keys on the buttons: three that are present and one that is missing. */
-export const LOOKUP_KEYS: readonly string[] = [...[10, 40, 90].map(orderKey), MISSING_KEY];
+const MISSING_KEY = 'ghost 1';
+/** The keys that the button gets in turn: three that are present and one that is missing. */
+const LOOKUP_KEYS: readonly string[] = [...[10, 40, 90].map(orderKey), MISSING_KEY];
 
 class Tables {
   readonly #context: Context<TablesEvent>;
   #open: Table[] = [];
+  #layout: { values: ValueKind; blockBytes: number } | undefined;
 
   constructor(context: Context<TablesEvent>) {
     this.#context = context;
   }
 
-  write(values: ValueKind, blockBytes: number): void {
-    const { trace, seed } = this.#context;
-    trace({ type: 'client.write', values, blockBytes });
-    const files = new MemoryFiles();
-    useDeflate();
-    this.#open = (['none', 'deflate'] as const).map((codec, index) => {
-      const number = index + PLAIN;
-      const name = `table-${number}`;
-      const writer = new TableWriter(files, name, number, {
-        blockBytes,
-        codec,
-        trace: this.#heard,
-      });
-      const random = new Random(seed);
-      for (let entry = 0; entry < ENTRIES; entry++)
-        writer.add(utf8(orderKey(entry)), entry + 1, KIND_PUT, valueAt(values, entry, random));
-      writer.finish();
-      return Table.open(files, name, number, this.#heard);
-    });
+  apply(action: TablesAction): void {
+    if (action.do === 'get') this.#get(action.key);
+    else if (action.do === 'compress') this.#add(PACKED);
+    else this.#write(action);
   }
 
-  get(key: string): void {
+  #write({ values, blockBytes, isPlainOnly }: Extract<TablesAction, { do: 'write' }>): void {
+    this.#context.trace({ type: 'client.write', values, blockBytes });
+    this.#layout = { values, blockBytes };
+    this.#open = [];
+    this.#add(PLAIN);
+    if (!isPlainOnly) this.#add(PACKED);
+  }
+
+  /** Writes and opens a table, unless it already exists. */
+  #add(number: number): void {
+    if (!this.#layout || this.#open.length >= number) return;
+    const { values, blockBytes } = this.#layout;
+    const files = new MemoryFiles();
+    const name = `table-${number}`;
+    const codec = number === PLAIN ? 'none' : 'deflate';
+    useDeflate();
+    const writer = new TableWriter(files, name, number, { blockBytes, codec, trace: this.#heard });
+    const random = new Random(this.#context.seed);
+    for (let entry = 0; entry < ENTRIES; entry++)
+      writer.add(utf8(orderKey(entry)), entry + 1, KIND_PUT, valueAt(values, entry, random));
+    writer.finish();
+    this.#open.push(Table.open(files, name, number, this.#heard));
+  }
+
+  #get(key: string): void {
     this.#context.trace({ type: 'client.get', key });
     for (const table of this.#open) table.find(utf8(key), SEQUENCE_MAX, new LookupResult());
   }
@@ -179,104 +197,47 @@ export const blocks: Scenario<Tables, TablesAction, TablesState, TablesEvent> = 
   version: 1,
   seed: 4,
   script: [
-    { do: 'write', values: 'mixed', blockBytes: 1024 },
-    { do: 'get', key: orderKey(10) },
-    { do: 'get', key: orderKey(30) },
-    { do: 'get', key: MISSING_KEY },
+    { do: 'write', values: 'mixed', blockBytes: 1024, isPlainOnly: true },
+    { do: 'compress' },
   ],
   create: (context) => new Tables(context),
-  apply(tables, action) {
-    if (action.do === 'write') tables.write(action.values, action.blockBytes);
-    else tables.get(action.key);
-  },
+  apply: (tables, action) => tables.apply(action),
   initial: NO_TABLES,
   project,
   opening: [`${ENTRIES} orders are about to be written to two tables.`],
+  narrate,
   caption,
   mark,
-  label: (action) => (action.do === 'write' ? `Write ${action.values}` : `Get ${action.key}`),
+  label,
   buttons,
-  parse,
-  poster: (entries) =>
-    entries.findIndex(({ event }) => event.type === 'table.block.read' && event.table === PACKED) +
-    1,
+  parse: actionParser<TablesAction>({
+    write: {
+      values: oneOf(VALUES),
+      blockBytes: oneOf<number>(BLOCK_BYTES),
+      isPlainOnly: optional(oneOf([true])),
+    },
+    compress: {},
+    get: { key: matching(/^.{0,40}$/s) },
+  }),
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'table.finish') + 1,
+  posed: () => [
+    'Some blocks of this table hold text, and others hold random bytes. Press “Compress the table” to see which ones shrink.',
+  ],
 };
-
-const nameOf = (table: number) => (table === PLAIN ? 'the plain table' : 'the compressed table');
-
-function caption({ event }: Recorded<TablesEvent>, state: TablesState): Caption {
-  switch (event.type) {
-    case 'client.write':
-      return [
-        `${ENTRIES} entries are written to two tables, in blocks of up to ${event.blockBytes} bytes.`,
-      ];
-    case 'client.get':
-      return ['The client looks up ', { code: event.key }, ' in both tables.'];
-    case 'table.block.write':
-      return blockWritten(event, state);
-    case 'table.finish':
-      return [
-        `Including its filter, index and footer, ${nameOf(event.table)} takes ${event.size} bytes.`,
-      ];
-    case 'table.bloom':
-      return event.verdict === 'no'
-        ? [`The filter of ${nameOf(event.table)} rules out the key, so nothing is read.`]
-        : [`The filter of ${nameOf(event.table)} answers “maybe,” so a block must be read.`];
-    case 'table.block.read':
-      return blockRead(event, state);
-    default:
-      return [event.type];
-  }
-}
-
-function blockRead(
-  { table, size }: EventOf<'table.block.read'>,
-  { tables: [plain], read, key = '' }: TablesState,
-): Caption {
-  if (table === PLAIN) return [`The lookup reads one ${size}-byte block from the plain table.`];
-  const before = plain?.blocks[read[0] ?? 0]?.size;
-  const saving =
-    size === before
-      ? ` didn’t compress, so the get reads ${size} bytes from either table.`
-      : ` shrank from ${before} to ${size} bytes. The get reads and decompresses only that block.`;
-  return ['The block that holds ', { code: key }, saving];
-}
-
-function blockWritten(
-  { table, size, entries }: EventOf<'table.block.write'>,
-  { tables }: TablesState,
-): Caption {
-  const [plain, packed] = tables;
-  const count = packed?.blocks.length ?? 0;
-  const before = plain?.blocks[count - 1]?.size ?? 0;
-  if (table === PLAIN) return [`An uncompressed block of ${entries} entries takes ${size} bytes.`];
-  if (size === before)
-    return [
-      `Compression would save less than an eighth, so the block is stored uncompressed in ${size} bytes.`,
-    ];
-  return [`Compressed, the same ${entries} entries take ${size} bytes instead of ${before}.`];
-}
 
 function mark({ event }: Recorded<TablesEvent>): Mark | undefined {
   if (event.type === 'client.get') return { kind: 'write', label: `get ${event.key}` };
-  if (event.type === 'table.finish')
-    return { kind: 'sync', label: `${nameOf(event.table)} is written` };
+  if (event.type === 'table.finish') return { kind: 'sync', label: 'a table is written' };
   return undefined;
 }
 
-function buttons(): ActionButton<TablesAction>[] {
-  return LOOKUP_KEYS.map((key) => ({
-    action: { do: 'get', key },
-  }));
+function label(action: TablesAction): string {
+  if (action.do === 'write') return `Write ${action.values}`;
+  if (action.do === 'compress') return 'Compress the table';
+  return action.key === MISSING_KEY ? 'Get a missing key' : `Get ${action.key}`;
 }
 
-function parse(given: unknown): TablesAction | undefined {
-  const { do: name, values, blockBytes, key } = given as Record<string, unknown>;
-  if (name === 'get')
-    return typeof key === 'string' && key.length <= 40 ? { do: name, key } : undefined;
-  const known =
-    VALUES.includes(values as ValueKind) &&
-    (BLOCK_BYTES as readonly unknown[]).includes(blockBytes);
-  if (name !== 'write' || !known) return undefined;
-  return { do: name, values: values as ValueKind, blockBytes: blockBytes as number };
+function buttons({ tables: [, packed], lookups }: TablesState): ActionButton<TablesAction>[] {
+  const key = LOOKUP_KEYS[lookups % LOOKUP_KEYS.length] as string;
+  return [{ action: packed?.fileBytes ? { do: 'get', key } : { do: 'compress' } }];
 }

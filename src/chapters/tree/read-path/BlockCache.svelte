@@ -17,9 +17,8 @@ import TwoCaches from './TwoCaches.svelte';
   scenario={blockCache}
   question="Do hot blocks survive a scan?"
   stageLabel="Caches"
-  stageHeight="24rem"
+  stageHeight="22rem"
   tabs={[{ id: 'queues', label: 'Queues', body: queues }]}
-  actions="none"
 >
   {#snippet stage(player)}
     <TwoCaches {player} />
@@ -27,5 +26,5 @@ import TwoCaches from './TwoCaches.svelte';
 </Figure>
 
 {#snippet queues(player: PlayerOf<typeof blockCache>)}
-  <Lazy load={() => import('./CacheStage.svelte')} props={{ player }} />
+  <Lazy load={() => import('./CacheStage.svelte')} props={{ now: player.state }} />
 {/snippet}

@@ -1,7 +1,10 @@
 <script lang="ts">
 // One cache as a row of slots. A block enters on the right, and drops out when it is evicted.
+import Medium from '../../../kit/draw/Medium.svelte';
+
 interface Props {
   name: string;
+  part: string;
   slots: number;
   /** The cached blocks from left to right, now and in the previously displayed state. */
   blocks: readonly string[];
@@ -14,7 +17,7 @@ interface Props {
   /** The number of leading blocks that are in the main queue, if the cache has one. */
   main?: number;
 }
-let { name, slots, blocks, before, hot, current, hits, main }: Props = $props();
+let { name, part, slots, blocks, before, hot, current, hits, main }: Props = $props();
 
 /** With more slots than this, a block is too narrow for its label. */
 const LABELED_MAX = 12;
@@ -31,81 +34,54 @@ function transformOf(block: string): string {
 }
 </script>
 
-<div class="cache" role="group" aria-label={name} style:--slots={slots}>
-  <p class="head">
-    <b>{name}</b>
-    {#if hot.size > 0}<span class="kept" data-lost={kept < hot.size ? '' : undefined}>
-        {kept} of {hot.size} hot blocks
-      </span>{/if}
-  </p>
-  <div class="slots" role="img" aria-label="{kept} hot and {blocks.length - kept} cold blocks">
-    {#each { length: slots }, slot (slot)}<span class="slot"></span>{/each}
-    {#each drawn as block (block)}
-      <span
-        class="block"
-        data-moves
-        style:transform={transformOf(block)}
-        style:opacity={blocks.includes(block) ? 1 : 0}
-      >
+<div role="group" aria-label={name} style:--slots={slots}>
+  <Medium
+    kind="memory"
+    {name}
+    {part}
+    note={hot.size > 0 ? `${kept} of ${hot.size} hot blocks` : undefined}
+  >
+    <div class="slots" role="img" aria-label="{kept} hot and {blocks.length - kept} cold blocks">
+      {#each drawn as block (block)}
         <span
-          data-hot={hot.has(block) ? '' : undefined}
-          data-current={block === current ? '' : undefined}
+          class="block"
+          data-moves
+          style:transform={transformOf(block)}
+          style:opacity={blocks.includes(block) ? 1 : 0}
         >
-          {#if slots <= LABELED_MAX}{hot.has(block) ? 'hot' : 'cold'}{/if}
+          <span
+            data-hot={hot.has(block) ? '' : undefined}
+            data-current={block === current ? '' : undefined}
+          >
+            {#if slots <= LABELED_MAX}{hot.has(block) ? 'hot' : 'cold'}{/if}
+          </span>
         </span>
-      </span>
-    {/each}
-  </div>
-  <p class="queues">
-    {#if main === undefined}<span class="order">
+      {/each}
+    </div>
+    {#if main === undefined}
+      <p class="ui-spread ui-note">
         <span>least recently used</span><span>most recently used</span>
-      </span>
+      </p>
     {:else}
-      {#if main > 0}<span class="queue" style:flex-grow={main}>main queue</span>{/if}
-      {#if main < slots}<span class="queue" style:flex-grow={slots - main}>small queue</span>{/if}
+      <p class="queues ui-note">
+        {#if main > 0}<span style:flex-grow={main}>main queue</span>{/if}
+        {#if main < slots}<span style:flex-grow={slots - main}>small queue</span>{/if}
+      </p>
     {/if}
-  </p>
-  <p class="gets">
-    <span>Latest gets</span>
-    {#each hits as isHit, index (index)}<b data-miss={isHit ? undefined : ''}>
-        {isHit ? 'hit' : 'miss'}
-      </b>{:else}<span>none yet</span>{/each}
-  </p>
+    <p class="ui-row ui-note" data-part="gets" style:margin-top="var(--space-1)">
+      Latest gets:
+      {#each hits as isHit, index (index)}
+        <b class={isHit ? 'ui-good' : 'ui-bad'}>{isHit ? 'hit' : 'miss'}</b>
+      {:else}none yet{/each}
+    </p>
+  </Medium>
 </div>
 
 <style>
-p {
-  display: flex;
-  margin: 0;
-}
-
-.head {
-  gap: var(--space-2);
-  justify-content: space-between;
-  white-space: nowrap;
-}
-
-.kept {
-  font-weight: 600;
-  color: var(--right);
-}
-
-.kept[data-lost] {
-  color: var(--wrong);
-}
-
 .slots {
   position: relative;
-  display: flex;
-  height: 4rem;
-  margin-inline: -2px;
-}
-
-.slot {
-  flex: 1;
-  margin: 3px;
-  border: 1px dashed var(--line-strong);
-  border-radius: var(--radius);
+  height: 3.25rem;
+  font-size: var(--text-label);
 }
 
 .block {
@@ -120,7 +96,7 @@ p {
   place-items: center;
   min-width: 0;
   margin: 2px;
-  background: var(--band);
+  background: var(--surface);
   border: 1px solid var(--line-strong);
   border-radius: var(--radius);
   color: var(--ink-soft);
@@ -148,57 +124,15 @@ p {
   outline: 2.5px solid var(--c-current);
 }
 
-.queues,
-.gets {
-  gap: var(--space-1);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.queues > span {
-  flex: 1 1 0;
-  margin-top: 2px;
-  border-top: 2px solid transparent;
-  white-space: nowrap;
-}
-
-.order {
+.queues {
   display: flex;
-  justify-content: space-between;
+  gap: var(--space-1);
 }
 
-.queues .queue {
-  border-color: var(--line-strong);
+.queues span {
+  flex: 1 1 0;
+  box-shadow: inset 0 2px var(--line-strong);
   text-align: center;
-}
-
-.gets {
-  margin-top: var(--space-1);
-}
-
-.gets span {
-  margin-inline-end: var(--space-1);
-}
-
-.gets b {
-  width: 2.5rem;
-  line-height: 1.4;
-  box-shadow: inset 0 0 0 1px var(--right);
-  border-radius: 1em;
-  text-align: center;
-  color: var(--right);
-}
-
-.gets b[data-miss] {
-  background: var(--wrong);
-  box-shadow: none;
-  color: var(--on-solid);
-}
-
-@container figure (width < 40rem) {
-  .slots {
-    height: 2.875rem;
-    font-size: var(--text-label);
-  }
+  white-space: nowrap;
 }
 </style>

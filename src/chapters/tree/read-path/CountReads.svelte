@@ -1,10 +1,11 @@
 <script lang="ts">
 // Exercise: predict the block reads of seven requests, which the engine then performs.
+
 import type { Snippet } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import Sums from '../../../kit/ui/Sums.svelte';
 import {
   type Counts,
   checkCounts,
@@ -14,7 +15,8 @@ import {
   QUESTIONS,
   readsOf,
 } from './check.ts';
-import ReadPathStage from './ReadPathStage.svelte';
+import Levels from './Levels.svelte';
+import { sumsOf } from './layout.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
@@ -25,10 +27,7 @@ let typed: Record<string, string> = $state(Object.fromEntries(QUESTIONS.map(({ i
 function show(counts: Counts): void {
   const question = firstWrong(counts) ?? QUESTIONS.at(-1);
   if (question === undefined || Object.values(counts).includes(undefined)) return;
-  player.replace({ ...scriptOf(countReads), actions: question.actions }, 'the engine');
-  const begins = /^client\.(get|scan)$/;
-  player.seek(player.entries.findLastIndex(({ event }) => begins.test(event.type)) + 1);
-  player.play();
+  player.actInstead(question.actions);
 }
 </script>
 
@@ -54,17 +53,14 @@ function show(counts: Counts): void {
   {children}
 >
   {#snippet arena(judge, changed)}
-    <Figure
-      scenario={countReads}
-      {player}
-      question="How many blocks are read from files?"
-      stageLabel="Levels"
-      stageHeight="24rem"
-      actions="none"
-    >
-      {#snippet stage()}<ReadPathStage {player} open={false} />{/snippet}
+    <Figure {player} question="How many blocks are read from files?" stageHeight="24rem">
+      {#snippet stage()}
+        <Levels now={player.state} />
+        <Sums sums={sumsOf(player.state)} />
+      {/snippet}
     </Figure>
     <form
+      class="ui-stack"
       oninput={changed}
       onsubmit={(event) => {
         event.preventDefault();
@@ -74,10 +70,11 @@ function show(counts: Counts): void {
       }}
     >
       {#each QUESTIONS as { id, ask }, index (id)}
-        <label>
+        <label class="ui-field">
           <span>{index + 1}. {ask}</span>
           <input
-            type="text"
+            class="control control-mono"
+            size="3"
             inputmode="numeric"
             maxlength="3"
             autocomplete="off"
@@ -85,40 +82,15 @@ function show(counts: Counts): void {
           />
         </label>
       {/each}
-      <button class="action" type="submit">Check the counts</button>
+      <p><button class="action" type="submit">Check the counts</button></p>
     </form>
   {/snippet}
 </Exercise>
 
 <style>
-form {
-  display: grid;
-  gap: var(--space-2);
-  justify-items: start;
-  margin-top: var(--space-4);
-}
-
 label {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) 4rem;
-  gap: var(--space-3);
-  align-items: center;
-  width: 100%;
+  justify-content: space-between;
   max-width: 36rem;
-  font-size: var(--text-ui);
-}
-
-input {
-  box-sizing: border-box;
-  width: 100%;
-  height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  font-family: var(--font-mono);
   font-size: 1rem;
-  text-align: end;
-  color: var(--ink);
 }
 </style>

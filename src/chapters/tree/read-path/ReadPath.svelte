@@ -10,7 +10,7 @@ await prepare(readPath);
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import GetStage from './GetStage.svelte';
+import Levels from './Levels.svelte';
 </script>
 
 <Figure
@@ -19,10 +19,10 @@ import GetStage from './GetStage.svelte';
   stageLabel="Levels"
   stageHeight="24rem"
   tabs={[{ id: 'details', label: 'Details', body: details }]}
-  actions="none"
+  actions={({ buttons }, tab) => (tab === 'stage' ? buttons.slice(0, 3) : buttons)}
 >
   {#snippet stage(player)}
-    <GetStage {player} />
+    <Levels now={player.state} />
   {/snippet}
 </Figure>
 

@@ -1,11 +1,12 @@
 <script lang="ts">
 // The opening stage of the block cache figure: the blocks on disk, and two caches of the same size
 // that receive the same requests. One is the engine's cache, and the other uses LRU eviction.
+import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
 import CacheRow from './CacheRow.svelte';
 import { hotBlocks, type ReadState } from './projection.ts';
-import { type blockCache, GET_HOT, SCAN } from './scenario.ts';
+import type { blockCache } from './scenario.ts';
 
 let { player }: { player: PlayerOf<typeof blockCache> } = $props();
 
@@ -31,13 +32,11 @@ const inLru = ({ lru }: ReadState) => lru.blocks.map(({ key }) => key);
 const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map(({ key }) => key);
 </script>
 
-<div class="stage">
-  <div>
-    <p>
-      <b>On disk: {onDisk.length} blocks</b>{#if hot.size > 0}<span>
-          {hot.size} are hot (read often)
-        </span>{/if}
-    </p>
+<div class="ui-stack">
+  <Medium
+    kind="disk"
+    note="{onDisk.length} blocks{hot.size > 0 ? `, of which ${hot.size} are hot (read often)` : ''}"
+  >
     <div class="disk" aria-hidden="true">
       {#each onDisk as { id } (id)}
         <span
@@ -47,9 +46,10 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
         ></span>
       {/each}
     </div>
-  </div>
+  </Medium>
   <CacheRow
     name="LRU cache"
+    part="lru"
     blocks={inLru(now)}
     before={inLru(player.previous)}
     hits={now.latest.map(({ isLruHit }) => isLruHit)}
@@ -59,6 +59,7 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
   />
   <CacheRow
     name="S3-FIFO cache"
+    part="fifo"
     blocks={inQueues(now)}
     before={inQueues(player.previous)}
     hits={now.latest.map(({ isHit }) => isHit)}
@@ -67,43 +68,13 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
     {hot}
     {current}
   />
-  <div class="buttons" role="group" aria-label="Actions">
-    {#each [SCAN, GET_HOT] as action (action.do)}
-      <button
-        class="action"
-        type="button"
-        disabled={onDisk.length === 0}
-        onclick={() => player.act(action)}
-      >
-        {player.scenario.label(action)}
-      </button>
-    {/each}
-  </div>
 </div>
 
 <style>
-.stage {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-4);
-}
-
-p {
-  display: flex;
-  justify-content: space-between;
-  margin: 0;
-}
-
-p span {
-  font-weight: 600;
-  color: var(--c-volatile);
-}
-
 .disk {
   display: flex;
   gap: 2px;
   height: 1.5rem;
-  margin-block: 2px 6px;
 }
 
 .disk span {
@@ -124,22 +95,5 @@ p span {
 
 .disk [data-current] {
   outline: 2.5px solid var(--c-current);
-}
-
-.buttons {
-  display: flex;
-  gap: var(--space-2);
-}
-
-@container figure (width < 40rem) {
-  .stage {
-    gap: var(--space-3);
-  }
-
-  .action {
-    flex: auto;
-    justify-content: center;
-    padding-inline: var(--space-2);
-  }
 }
 </style>

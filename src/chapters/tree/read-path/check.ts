@@ -4,13 +4,11 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { costOf } from './projection.ts';
-import { KEYS, type ReadScenario, readPath } from './scenario.ts';
+import { get, KEYS, type ReadScenario, readPath } from './scenario.ts';
 import { orderKey, type ReadAction } from './world.ts';
 
 /** Opens the store with an empty cache that is large enough for every block. */
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 32, bitsPerKey: 16 };
-
-const get = (key: string): ReadAction => ({ do: 'get', key });
 
 export const countReads: ReadScenario = {
   ...readPath,

@@ -3,11 +3,10 @@
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
-import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
 import { mergeScan } from './merge-scenario.ts';
 import { type MergeAction, NEWEST } from './merge-world.ts';
-import { costOf, type ReadState } from './projection.ts';
-import { blockCache, KEYS, readPath, WARM } from './scenario.ts';
+import { costOf, hotKept, type ReadState } from './projection.ts';
+import { blockCache, KEYS, readPath } from './scenario.ts';
 import { GETS, readsByBits, readsByCache, SCAN_EVERY } from './sweeps.ts';
 import type { ReadAction } from './world.ts';
 
@@ -42,23 +41,19 @@ export const STORE = {
 export const SEEK_READS = costOf(after({ do: 'scan', key: KEYS.deep, limit: 1 }).reading).reads;
 export const COUNTER_READS = costOf(after({ do: 'get', key: KEYS.counter }).reading).reads;
 
-const blockNames = ({ cache }: ReadState) => cachedKeys(cache);
-
 /** Measures how many hot blocks survive a full scan in the engine's cache and in an LRU list. */
 export function keptByScan() {
-  const warm = madeBy(blockCache, WARM).state;
   const { entries } = run(blockCache, scriptOf(blockCache));
   const cursor = entries.findIndex(({ event }) => event.type === 'client.scanned') + 1;
   const scanned = entries.slice(0, cursor).reduce(blockCache.project, blockCache.initial);
   const end = entries.reduce(blockCache.project, blockCache.initial);
-  const hot = [...blockNames(warm)];
-  const lru = new Set(scanned.lru.blocks.map(({ key }) => key));
+  const { hot, fifo: kept, lru: keptByLru } = hotKept(scanned);
   return {
-    hot: hot.length,
+    hot,
     scanned: costOf(scanned.reading).reads + costOf(scanned.reading).hits,
     room: scanned.setup.cacheBlocks,
-    kept: hot.filter((key) => blockNames(scanned).has(key)).length,
-    keptByLru: hot.filter((key) => lru.has(key)).length,
+    kept,
+    keptByLru,
     hitsAfter: end.cache.hits - scanned.cache.hits,
     lruHitsAfter: end.lru.hits - scanned.lru.hits,
     cursor,

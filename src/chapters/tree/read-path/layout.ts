@@ -7,7 +7,7 @@
 //                            ^ the key
 
 import { type AskedPlace, costOf, type ReadState } from './projection.ts';
-import { ORDERS, orderKey, type TablePlan } from './world.ts';
+import { type MemoryPlan, ORDERS, orderKey, type TablePlan } from './world.ts';
 
 export interface BlockBox {
   readonly key: string;
@@ -17,15 +17,15 @@ export interface BlockBox {
 }
 
 export interface LevelRow {
-  readonly id: string;
   readonly name: string;
+  readonly isMemory: boolean;
   /** The names of the memtable or tables in this row. */
   readonly places: readonly string[];
   /** The positions of a memtable's keys. */
   readonly ticks: readonly number[];
   readonly boxes: readonly BlockBox[];
-  /** The read's probes in this row, with their one-based order. */
-  readonly asked: readonly { readonly turn: number; readonly at: AskedPlace }[];
+  /** The read's probes in this row. */
+  readonly asked: readonly AskedPlace[];
 }
 
 /** Maps a key to a position from 0 to 1. Keys other than orders are placed at the ends. */
@@ -36,40 +36,31 @@ export function placeOfKey(key: string): number {
 }
 
 export function layoutLevels({ floors, reading }: ReadState): LevelRow[] {
-  const asked = (reading?.asked ?? []).map((at, index) => ({ turn: index + 1, at }));
-  const row = (id: string, name: string, places: readonly string[]): LevelRow => ({
-    id,
-    name,
+  const probed = (places: readonly string[]) => ({
     places,
-    ticks: [],
+    asked: (reading?.asked ?? []).filter(({ place }) => places.includes(place)),
+  });
+  const ofMemtable = (name: string, { number, keys }: MemoryPlan): LevelRow => ({
+    name,
+    isMemory: true,
+    ticks: keys.map(placeOfKey),
     boxes: [],
-    asked: asked.filter(({ at }) => places.includes(at.place)),
+    ...probed([`memtable-${number}`]),
   });
-  const ofTables = (id: string, name: string, tables: readonly TablePlan[]): LevelRow => ({
-    ...row(
-      id,
-      name,
-      tables.map(({ number }) => `table ${number}`),
-    ),
+  const ofTables = (name: string, tables: readonly TablePlan[]): LevelRow => ({
+    name,
+    isMemory: false,
+    ticks: [],
     boxes: tables.flatMap(boxesOf),
+    ...probed(tables.map(({ number }) => `table-${number}`)),
   });
-  const { memtable, frozen, tables } = floors;
-  const level = (depth: number) => tables.filter((table) => table.level === depth);
-  const ticks = (keys: readonly string[]) => keys.map(placeOfKey);
+  const level = (depth: number) => floors.tables.filter((table) => table.level === depth);
   return [
-    {
-      ...row('memtable', 'memtable', [`memtable ${memtable.number}`]),
-      ticks: ticks(memtable.keys),
-    },
-    {
-      ...row('frozen', 'frozen memtable', [`memtable ${frozen.number}`]),
-      ticks: ticks(frozen.keys),
-    },
-    ...level(0).map((table) =>
-      ofTables(`t${table.number}`, `level 0, table ${table.number}`, [table]),
-    ),
-    ofTables('level-1', 'level 1', level(1)),
-    ofTables('level-2', 'level 2', level(2)),
+    ofMemtable('memtable', floors.memtable),
+    ofMemtable('frozen memtable', floors.frozen),
+    ...level(0).map((table) => ofTables(`level 0, table ${table.number}`, [table])),
+    ofTables('level 1', level(1)),
+    ofTables('level 2', level(2)),
   ];
 }
 
@@ -91,16 +82,16 @@ function boxesOf({ number, blocks, largestKey }: TablePlan): BlockBox[] {
 }
 
 /** Returns the labeled statistics of the current read. */
-export function sumsOf(state: ReadState): readonly (readonly [name: string, value: string])[] {
+export function sumsOf(state: ReadState): Record<string, string | number> {
   const { reading, totals } = state;
   const { reads, hits } = costOf(reading);
   const nos = (reading?.asked ?? []).filter(({ filter }) => filter === 'no').length;
   const each = totals.gets === 0 ? '–' : (totals.reads / totals.gets).toFixed(2);
-  return [
-    ['sources checked', String(reading?.asked.length ?? 0)],
-    ['ruled out by filters', String(nos)],
-    ['blocks from the cache', String(hits)],
-    ['blocks read', String(reads)],
-    [`blocks read per get, ${totals.gets} so far`, each],
-  ];
+  return {
+    'sources checked': reading?.asked.length ?? 0,
+    'ruled out by filters': nos,
+    'blocks from the cache': hits,
+    'blocks read': reads,
+    [`blocks read per get, ${totals.gets} so far`]: each,
+  };
 }

@@ -2,14 +2,24 @@
 // advances next.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, boolean, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { type MergeState, NO_MERGE, projectMerge, runOf, verdictOn } from './merge-projection.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import {
+  type MergeState,
+  NO_MERGE,
+  projectMerge,
+  runOf,
+  type Verdict,
+  verdictOn,
+} from './merge-projection.ts';
 import {
   MERGE_KEYS,
   type MergeAction,
   type MergeEvent,
-  type MergeFigureEvent,
   MergeWorld,
   type Move,
   NEWEST,
@@ -27,18 +37,50 @@ export const mergeScan: Scenario<MergeWorld, MergeAction, MergeState, MergeEvent
   initial: NO_MERGE,
   project: projectMerge,
   opening: ['A scan is about to merge five sorted runs.'],
+  narrate,
   caption,
   mark,
   label,
   buttons,
-  parse,
-  poster: afterSome,
+  parse: actionParser<MergeAction>({
+    scan: { snapshot: integer(0, NEWEST), backward: boolean },
+    seek: { key: oneOf(MERGE_KEYS) },
+    next: {},
+    prev: {},
+  }),
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'race.merge') + 1,
+  posed: () => [
+    'Each run has a cursor on its first entry. Press “Scan forward” to merge the runs, or “Next entry” to take one entry at a time.',
+  ],
 };
 
-/** Returns the cursor after the scan's second key, when some versions have already been skipped. */
-function afterSome(entries: readonly Recorded<MergeEvent>[]): number {
-  const shows = entries.flatMap(({ event }, at) => (event.type === 'race.show' ? [at + 1] : []));
-  return shows[1] ?? entries.length;
+/** The time for a whole scan, slow enough to follow the cursors. */
+const SCAN_MS = 7000;
+
+function narrate(passage: Passage<MergeAction, MergeState, MergeEvent>): StepDrafts {
+  const { action, before, after, end } = passage;
+  const first = passage.find('race.merge');
+  if (!first) return [{ caption: 'The merge is past the end, so no cursor moves.' }];
+  const seeks = after.seeks - (passage.find('race.begin') ? 0 : before.seeks);
+  const seek = seeks > 0 && {
+    at: first,
+    focus: 'cursor',
+    caption: `Positioning the cursors takes ${plural(seeks, 'seek')}, one for each run that has to be searched.`,
+  };
+  if (action.do !== 'scan') return [seek, { focus: 'current', caption: caption(first, after) }];
+  return [
+    { at: first, focus: 'cursor', caption: 'The scan starts with one cursor in each sorted run.' },
+    {
+      until: end,
+      motionMs: SCAN_MS,
+      focus: 'current',
+      caption: `It repeatedly takes the entry with the ${action.backward ? 'largest' : 'smallest'} key among the cursors, and moves only that cursor.`,
+    },
+    {
+      focus: 'result',
+      caption: `The scan visited ${after.passed.length} entries and returned ${plural(after.shown.length, 'key')}. It skipped every entry that is deleted, superseded or newer than #${after.snapshot}.`,
+    },
+  ];
 }
 
 function mark({ event }: Recorded<MergeEvent>): Mark | undefined {
@@ -51,38 +93,22 @@ function mark({ event }: Recorded<MergeEvent>): Mark | undefined {
 function caption({ event }: Recorded<MergeEvent>, state: MergeState): Caption {
   switch (event.type) {
     case 'race.begin':
-      return begun(event);
+      return sentence`The merge starts as of #${event.snapshot}. Entries with higher sequence numbers are invisible.`;
     case 'race.cursor':
-      return moved(event);
+      return sentence`The cursor for ${NAMES[event.run] ?? ''} ${MOVES[event.move]}: ${event.at ? versionCode(event.at) : 'no entries remain'}.`;
     case 'race.merge':
       return event.at === null
         ? ['Every cursor is exhausted, so the merge ends.']
-        : chosen(event.at, state);
+        : sentence`The next entry is ${versionCode(event.at)} from ${NAMES[runOf(event.at)] ?? ''}. ${VERDICTS[verdictOn(event.at, state.snapshot)]}`;
     case 'race.show':
-      return ['The scan returns ', { code: event.key }, ` = ${event.value}.`];
+      return sentence`The scan returns ${code(event.key)} = ${event.value}.`;
     case 'race.end':
-      return [
-        `The scan returned ${event.keys} keys, using ${state.seeks} seeks, ${state.steps} cursor steps and ${state.reads} block reads.`,
-      ];
+      return sentence`The scan returned ${event.keys} keys, using ${state.seeks} seeks, ${state.steps} cursor steps and ${state.reads} block reads.`;
     case 'table.block.read':
       return ['The cursor enters a new block, which has to be read.'];
     default:
       return [event.type];
   }
-}
-
-function begun({
-  snapshot,
-  direction,
-}: Extract<MergeFigureEvent, { type: 'race.begin' }>): Caption {
-  if (direction === 'by hand')
-    return [
-      `You are stepping through the merge one entry at a time. Entries up to #${snapshot} are visible.`,
-    ];
-  const from = direction === 'forward' ? 'first key' : 'last key';
-  return [
-    `A scan starts at the ${from}, as of #${snapshot}. It ignores entries with higher sequence numbers.`,
-  ];
 }
 
 const MOVES: Readonly<Record<Move, string>> = {
@@ -94,37 +120,24 @@ const MOVES: Readonly<Record<Move, string>> = {
   prev: 'steps back',
 };
 
-function moved({ run, move, at }: Extract<MergeFigureEvent, { type: 'race.cursor' }>): Caption {
-  const start = `The cursor for ${NAMES[run]} ${MOVES[move]}: `;
-  return at === null ? [`${start}no entries remain.`] : [start, versionCode(at), '.'];
-}
-
 const NAMES = RUNS.map(({ name, isMemtable }) =>
   isMemtable ? `the ${name === 'memtable' ? name : 'frozen memtable'}` : name,
 );
 
-const versionCode = ({ key, sequence }: Version) => ({ code: `${key} #${sequence}` });
+const versionCode = ({ key, sequence }: Version) => code(`${key} #${sequence}`);
 
-function chosen(at: Version, { snapshot }: MergeState): Caption {
-  const first: Caption = ['The next entry is ', versionCode(at), ` from ${NAMES[runOf(at)]}`];
-  switch (verdictOn(at, snapshot)) {
-    case 'too new':
-      return [...first, `. It was written after #${snapshot}, so the scan skips it.`];
-    case 'older version':
-      return [...first, '. It is an older version, so the scan skips it.'];
-    case 'tombstone':
-      return [...first, '. It is a tombstone, so the scan skips the key.'];
-    case 'range deleted':
-      return [...first, '. A range delete covers it, so the scan skips it.'];
-    case 'shown':
-      return [...first, ', which is the newest visible version.'];
-  }
-}
+const VERDICTS: Readonly<Record<Verdict, string>> = {
+  shown: 'It is the newest visible version, so a scan returns it.',
+  'too new': 'It was written after the snapshot, so a scan skips it.',
+  'older version': 'It is an older version, so a scan skips it.',
+  tombstone: 'It is a tombstone, so a scan skips the key.',
+  'range deleted': 'A range delete covers it, so a scan skips it.',
+};
 
 function label(action: MergeAction): string {
   switch (action.do) {
     case 'scan':
-      return `Scan ${action.backward ? 'backward' : 'forward'} as of ${action.snapshot}`;
+      return `Scan ${action.backward ? 'backward' : 'forward'}`;
     case 'seek':
       return `Seek ${action.key}`;
     case 'next':
@@ -145,24 +158,4 @@ function buttons(state: MergeState): ActionButton<MergeAction>[] {
     { action: { do: 'next' }, ...off },
     { action: { do: 'prev' }, ...off },
   ];
-}
-
-function parse(given: unknown): MergeAction | undefined {
-  const { do: name, snapshot, backward, key } = given as Record<string, unknown>;
-  switch (name) {
-    case 'scan':
-      if (!isSnapshot(snapshot) || typeof backward !== 'boolean') return undefined;
-      return { do: name, snapshot, backward };
-    case 'seek':
-      return typeof key === 'string' && MERGE_KEYS.includes(key) ? { do: name, key } : undefined;
-    case 'next':
-    case 'prev':
-      return { do: name };
-    default:
-      return undefined;
-  }
-}
-
-function isSnapshot(given: unknown): given is number {
-  return Number.isInteger(given) && (given as number) >= 0 && (given as number) <= NEWEST;
 }

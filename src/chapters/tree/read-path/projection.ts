@@ -4,6 +4,7 @@
 import type { EventOf, Projection, Recorded } from '../../../kit/engine.ts';
 import {
   type CacheState,
+  cachedKeys,
   EMPTY_CACHE,
   EMPTY_LRU,
   type LruState,
@@ -19,7 +20,7 @@ import {
 } from './world.ts';
 
 export interface AskedPlace {
-  /** `memtable 9` or `table 23`. */
+  /** `memtable-9` or `table-23`, which is also the name by which a step highlights it. */
   readonly place: string;
   /** The Bloom filter's answer, if one was consulted. */
   readonly filter: 'no' | 'maybe' | undefined;
@@ -180,7 +181,7 @@ function bloomed(state: ReadState, { table, verdict }: EventOf<'table.bloom'>): 
 function asked(state: ReadState, event: EventOf<'lookup.ask'>): ReadState {
   const { run, number, answer, ends } = event;
   const filter = run === 'table' && state.filter?.table === number ? state.filter : undefined;
-  const place = { place: `${run} ${number}`, filter: filter?.verdict, answer, ends };
+  const place = { place: `${run}-${number}`, filter: filter?.verdict, answer, ends };
   const next = changed(state, { asked: [...(state.reading?.asked ?? []), place] });
   const isMistake = filter?.verdict === 'maybe' && answer === 'nothing';
   return isMistake ? counted(next, 'filterMistakes') : next;
@@ -211,7 +212,7 @@ function cached(
 }
 
 /** Returns the `table:block` name of the block that starts at `offset`. */
-export function blockAt(
+function blockAt(
   { tables }: StoreLayout,
   { table, offset }: Pick<EventOf<'table.block.read'>, 'table' | 'offset'>,
 ): string {
@@ -223,6 +224,16 @@ export function blockAt(
 export function hotBlocks({ requests, totals }: ReadState): Set<string> {
   const threshold = Math.max(HOT_REQUESTS_MIN, totals.gets * HOT_SHARE_MIN);
   return new Set(Object.keys(requests).filter((block) => (requests[block] ?? 0) >= threshold));
+}
+
+/** Counts the hot blocks, and those of them that are in the engine's cache and in the LRU cache. */
+export function hotKept(state: ReadState): { hot: number; fifo: number; lru: number } {
+  const hot = hotBlocks(state);
+  return {
+    hot: hot.size,
+    fifo: [...cachedKeys(state.cache)].filter((key) => hot.has(key)).length,
+    lru: state.lru.blocks.filter(({ key }) => hot.has(key)).length,
+  };
 }
 
 /** Counts the blocks that a read took from files and from the cache. */

@@ -45,7 +45,7 @@ const links = $derived(
   {children}
 >
   {#snippet arena(judge, changed)}
-    <div class="arena not-content">
+    <div class="ui-stack not-content">
       <Lists
         columns={TOWERS}
         {links}
@@ -55,6 +55,7 @@ const links = $derived(
         )}"
       />
       <form
+        class="ui-stack"
         onchange={changed}
         onsubmit={(event) => {
           event.preventDefault();
@@ -63,8 +64,8 @@ const links = $derived(
       >
         {#each levelsDown as level (level)}
           {@const from = answers[level]?.from}
-          <fieldset>
-            <legend>Level {level}</legend>
+          <div class="ui-row" role="group" aria-label="Level {level}">
+            <b>Level {level}</b>
             <select
               class="control control-mono"
               aria-label="Level {level}: predecessor"
@@ -91,41 +92,10 @@ const links = $derived(
                 <option value={END}>the {END}</option>
               </select>
             {/if}
-          </fieldset>
+          </div>
         {/each}
-        <button class="action" type="submit">Insert {COMING.name}</button>
+        <p><button class="action" type="submit">Insert {COMING.name}</button></p>
       </form>
     </div>
   {/snippet}
 </Exercise>
-
-<style>
-.arena {
-  container: figure / inline-size;
-}
-
-form {
-  display: grid;
-  gap: var(--space-2);
-  justify-items: start;
-  margin-top: var(--space-4);
-}
-
-fieldset {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: center;
-  margin: 0;
-  padding: 0;
-  border: 0;
-  font-size: var(--text-ui);
-}
-
-legend {
-  float: left;
-  min-width: 4.2rem;
-  padding: 0;
-  color: var(--ink-soft);
-}
-</style>

@@ -26,7 +26,7 @@ interface Props {
   label: string;
   roomy?: boolean;
   /** Content to render below each node. */
-  foot?: Snippet<[name: string, index: number]>;
+  foot?: Snippet<[name: string, index: number]> | undefined;
   footLabel?: string;
 }
 let { columns, links, levels, label, roomy = false, foot, footLabel = '' }: Props = $props();
@@ -65,6 +65,7 @@ const depths = $derived(
 <div
   class="lists"
   data-roomy={roomy ? '' : undefined}
+  data-part="list"
   role="img"
   aria-label={label}
   style:--columns={columns.length + 2}
@@ -80,15 +81,20 @@ const depths = $derived(
     </span>
   {/each}
   {#each rows as level (level)}
-    <span class="cell end-of" style="grid-row:{levels - level};grid-column:1" title="level {level}">
+    <span
+      class="cell end-of ui-mono"
+      data-part="head"
+      style="grid-row:{levels - level};grid-column:1"
+      title="level {level}"
+    >
       {level}
     </span>
     {#each columns as { name, height, tone }, index (name)}
       {#if height > level}
         <span
-          class="cell"
+          class="cell ui-mono"
+          data-part={name}
           data-tone={tone}
-          data-top={height === level + 1 ? '' : undefined}
           style="grid-row:{levels - level};grid-column:{index + 2}"
         >
           {name}
@@ -100,7 +106,7 @@ const depths = $derived(
 </div>
 {#if foot}
   <div class="feet" style:--columns={columns.length + 2} role="group" aria-label={footLabel}>
-    <span class="foot-label">{footLabel}</span>
+    <span class="foot-label ui-note">{footLabel}</span>
     {#each columns as { name }, index (name)}
       <span style="grid-column:{index + 2}">{@render foot(name, index)}</span>
     {/each}
@@ -115,7 +121,7 @@ const depths = $derived(
 }
 
 .lists {
-  grid-auto-rows: 2.75rem;
+  grid-auto-rows: 3.25rem;
 }
 
 .lists[data-roomy] {
@@ -132,7 +138,6 @@ const depths = $derived(
 
 .link[data-low] {
   align-self: start;
-  box-sizing: border-box;
   height: calc(0.1rem + var(--depth) * 0.32rem);
   margin-top: 3.05rem;
   border: solid var(--line-strong);
@@ -163,12 +168,8 @@ const depths = $derived(
   display: grid;
   place-items: center;
   place-self: center;
-  box-sizing: border-box;
   width: min(78%, 2.6rem);
   height: 2.1rem;
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  color: var(--ink);
   background: var(--surface);
   border: var(--stroke) solid var(--ink);
 }
@@ -228,11 +229,6 @@ const depths = $derived(
 .feet > span {
   display: grid;
   justify-items: center;
-}
-
-.foot-label {
-  font-size: var(--text-min);
-  color: var(--ink-soft);
 }
 
 /* On narrow screens the label does not fit in its column. */

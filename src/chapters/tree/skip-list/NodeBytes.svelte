@@ -3,12 +3,12 @@
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Lazy from '../../../kit/ui/Lazy.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import { spansOf } from './bytes.ts';
 import type { skipList } from './scenario.ts';
 
 let { player }: { player: PlayerOf<typeof skipList> } = $props();
 
-const uid = $props.id();
 let picked: string | undefined = $state();
 
 const now = $derived(player.state);
@@ -20,16 +20,14 @@ const node = $derived(now.nodes.find(({ key }) => key === (picked ?? looked)));
 
 {#if node}
   {@const { offsetBytes, sizeBytes } = node}
-  <p>
-    <label for="{uid}-node">Node</label>
-    <select
-      id="{uid}-node"
+  <p class="ui-row">
+    <SelectField
+      label="Node"
+      options={now.nodes.map(({ key }) => key)}
       value={node.key}
-      onchange={({ currentTarget }) => (picked = currentTarget.value)}
-    >
-      {#each now.nodes as { key } (key)}<option value={key}>{key}</option>{/each}
-    </select>
-    <span>{sizeBytes} bytes; {4 * node.height} of them are links</span>
+      onchoose={(key) => (picked = key)}
+    />
+    {sizeBytes} bytes; {4 * node.height} of them are links
   </p>
   <Lazy
     load={() => import('../../../kit/draw/HexGrid.svelte')}
@@ -43,23 +41,3 @@ const node = $derived(now.nodes.find(({ key }) => key === (picked ?? looked)));
 {:else}
   <p>There is no node yet.</p>
 {/if}
-
-<style>
-p {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-3);
-  align-items: center;
-  margin: 0 0 var(--space-3);
-}
-
-select {
-  min-height: var(--target);
-  padding: 0 var(--space-3);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  font-family: var(--font-mono);
-  color: var(--ink);
-}
-</style>

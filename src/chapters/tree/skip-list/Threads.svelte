@@ -2,13 +2,20 @@
 // The concurrent insert figure: the list in memory, each thread's next operation, and a switch that
 // replaces compare-and-swap with a plain store.
 
+import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { rerunWith } from '../../../kit/play/rerun.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import Lists from './Lists.svelte';
 import { COMING, type NodeSeen, THERE, THREAD_LEVELS, THREADS } from './threads.ts';
 import { nextText, type ThreadsState, threads } from './threads-scenario.ts';
 import { HEAD } from './world.ts';
 
+const SWAPS = [
+  ['compare', 'Compare-and-swap'],
+  ['store', 'Plain store'],
+] as const;
 const NAMES = [...THERE, COMING.A, COMING.B].map(({ name }) => name).sort();
 
 function toneOf(node: NodeSeen | undefined, lost: readonly string[] | undefined) {
@@ -39,11 +46,7 @@ function linksOf({ nodes, touched }: ThreadsState) {
 
 /** Reruns the same interleaving with compare-and-swap or with plain stores. */
 function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): void {
-  const { history } = player.run;
-  const actions = history.actions.map((action) =>
-    action.do === 'begin' ? { ...action, swap } : action,
-  );
-  player.replace({ ...history, actions }, swap === 'store' ? 'broken' : 'fixed');
+  rerunWith(player, 'begin', { swap });
   player.seek(player.length);
 }
 </script>
@@ -51,131 +54,65 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
 <Figure
   scenario={threads}
   question="Two threads insert at the same place, without a lock. Is a key lost?"
-  stageLabel="Memory"
-  stageHeight="24rem"
+  stageHeight="19rem"
   source={false}
 >
   {#snippet stage(player)}
     {@const now = player.state}
-    <div class="switch" role="group" aria-label="How links are changed">
-      <button
-        class="action"
-        type="button"
-        aria-pressed={now.swap === 'compare'}
-        onclick={() => setSwap(player, 'compare')}
-      >
-        Compare-and-swap
-      </button>
-      <button
-        class="action"
-        type="button"
-        aria-pressed={now.swap === 'store'}
-        onclick={() => setSwap(player, 'store')}
-      >
-        Plain store: break it
-      </button>
+    <div class="ui-stack">
+      <Medium kind="memory">
+        <Lists
+          columns={columnsOf(now)}
+          links={linksOf(now)}
+          levels={THREAD_LEVELS}
+          roomy
+          label="List in memory: {now.nodes
+            .map(
+              ({ name, links }) =>
+                `${name} points to ${links.map((to) => to ?? 'nothing yet').join(', ')}`,
+            )
+            .join('; ')}"
+        />
+      </Medium>
+      <div class="threads ui-columns" style:--column="9rem">
+        {#each THREADS as thread (thread)}
+          {@const { name, height } = COMING[thread]}
+          <section class="ui-panel" data-part="thread-{thread}">
+            <b>Thread {thread}: insert <code>{name}</code>, height {height}</b>
+            <p><span class="ui-note">operations</span> {now.turns[thread]}</p>
+            <p>
+              <span class="ui-note">next</span>
+              {now.next ? nextText(now.next[thread], now.swap) : '–'}
+            </p>
+          </section>
+        {/each}
+      </div>
+      <p class="outcome" class:ui-bad={now.lost?.length} role="status">
+        {#if now.lost === undefined}Failed swaps: {now.retries}.
+        {:else if now.lost.length === 0}Every key is found. Failed swaps: {now.retries}.
+        {:else}Inserted but not found: <code>{now.lost.join(', ')}</code>.{/if}
+      </p>
     </div>
-    <div class="memory">
-      <Lists
-        columns={columnsOf(now)}
-        links={linksOf(now)}
-        levels={THREAD_LEVELS}
-        roomy
-        label="List in memory: {now.nodes
-          .map(
-            ({ name, links }) =>
-              `${name} points to ${links.map((to) => to ?? 'nothing yet').join(', ')}`,
-          )
-          .join('; ')}"
-      />
-    </div>
-    <div class="threads">
-      {#each THREADS as thread (thread)}
-        {@const { name, height } = COMING[thread]}
-        <section data-done={now.next?.[thread].phase === 'done' ? '' : undefined}>
-          <p class="who">Thread {thread}: insert <code>{name}</code>, height {height}</p>
-          <p><span>next</span> {now.next ? nextText(now.next[thread], now.swap) : '–'}</p>
-          <p><span>operations</span> {now.turns[thread]}</p>
-        </section>
-      {/each}
-    </div>
-    <p class="outcome" role="status" data-lost={now.lost && now.lost.length > 0 ? '' : undefined}>
-      {#if now.lost === undefined}Failed swaps: {now.retries}.
-      {:else if now.lost.length === 0}Every key is found. Failed swaps: {now.retries}.
-      {:else}Inserted but not found: <code>{now.lost.join(', ')}</code>.{/if}
-    </p>
+  {/snippet}
+  {#snippet controls(player)}
+    <RadioRow
+      label="Update"
+      options={SWAPS}
+      value={player.state.swap}
+      onchoose={(swap) => setSwap(player, swap)}
+    />
   {/snippet}
 </Figure>
 
 <style>
-.switch,
-.threads {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-}
-
-.switch .action[aria-pressed='true'] {
-  border-color: var(--ink);
-  border-width: 2.5px;
-  font-weight: 600;
-}
-
-.memory {
-  max-width: 34rem;
-  margin-block: var(--space-3);
-}
-
-.threads {
-  display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--space-4);
-}
-
 section {
-  min-height: 5.4rem;
-  padding: var(--space-2) var(--space-3);
-  border: var(--stroke) solid var(--line-strong);
-}
-
-section[data-done] {
-  color: var(--ink-soft);
-  border-style: dotted;
-}
-
-p {
-  margin: 0;
+  min-height: 5.5rem;
   font-size: var(--text-label);
 }
 
-.who {
-  font-size: var(--text-ui);
-  font-weight: 600;
-}
-
-section span {
-  color: var(--ink-soft);
-}
-
-.outcome {
-  min-height: 1.6rem;
-  margin-top: var(--space-2);
-  font-size: var(--text-ui);
-}
-
-.outcome[data-lost] {
-  font-weight: 600;
-  color: var(--c-corrupt);
-}
-
 @container figure (width < 34rem) {
-  .threads {
-    gap: var(--space-2);
-  }
-
   section {
-    min-height: 9rem;
-    padding: var(--space-2);
+    min-height: 8rem;
   }
 }
 </style>

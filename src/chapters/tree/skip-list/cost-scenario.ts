@@ -2,8 +2,11 @@
 // different promotion probabilities.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped } from '../../../kit/ui/format.ts';
 import {
   COST_KEYS_MAX,
   type CostAction,
@@ -49,12 +52,15 @@ export const cost: Scenario<CostWorld, CostAction, CostState, CostEvent> = {
   initial: NO_COST,
   project,
   opening: ['A large skip list is about to be built and searched.'],
+  narrate,
   caption,
   mark,
-  label: ({ keys, odds }) => `${keys.toLocaleString('en')} keys, ${oddsText(odds)}`,
+  label: ({ keys, odds }) => `${grouped(keys)} keys, ${oddsText(odds)}`,
   buttons: ({ keys }): ActionButton<CostAction>[] =>
     ODDS.map((odds) => ({ action: { do: 'measure', keys: keys || 1024, odds } })),
-  parse,
+  parse: actionParser<CostAction>({
+    measure: { keys: integer(SEARCHES / 2, COST_KEYS_MAX), odds: oneOf(ODDS) },
+  }),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'cost.mean') + 1,
 };
 
@@ -77,13 +83,22 @@ function project(state: CostState, { event }: Recorded<CostEvent>): CostState {
   }
 }
 
-const total = (counts: readonly number[]) => counts.reduce((sum, count) => sum + count, 0);
+export const total = (counts: readonly number[]) => counts.reduce((sum, count) => sum + count, 0);
+
+function narrate(passage: Passage<CostAction, CostState, CostEvent>): StepDrafts {
+  const [built] = passage.entries;
+  const mean = passage.find('cost.mean');
+  return [
+    built && { at: built, focus: 'levels', caption: caption(built, passage.after) },
+    mean && { focus: 'average', caption: caption(mean, passage.after) },
+  ];
+}
 
 function caption({ event }: Recorded<CostEvent>, { levels }: CostState): Caption {
   switch (event.type) {
     case 'cost.list':
       return [
-        `With ${event.keys.toLocaleString('en')} keys and ${oddsText(event.odds)}, the list has height ${event.levels.length}.`,
+        `With ${grouped(event.keys)} keys and ${oddsText(event.odds)}, the list has height ${event.levels.length}.`,
       ];
     case 'cost.search':
       return [
@@ -93,7 +108,7 @@ function caption({ event }: Recorded<CostEvent>, { levels }: CostState): Caption
       ];
     case 'cost.mean':
       return [
-        `With ${event.keys.toLocaleString('en')} keys and ${oddsText(event.odds)}, ${SEARCHES} searches take an average of ${event.mean.toFixed(1)} comparisons.`,
+        `With ${grouped(event.keys)} keys and ${oddsText(event.odds)}, ${SEARCHES} searches take an average of ${event.mean.toFixed(1)} comparisons.`,
       ];
   }
 }
@@ -101,12 +116,4 @@ function caption({ event }: Recorded<CostEvent>, { levels }: CostState): Caption
 function mark({ event }: Recorded<CostEvent>): Mark | undefined {
   if (event.type === 'cost.list') return { kind: 'write', label: oddsText(event.odds) };
   return event.type === 'cost.mean' ? { kind: 'sync', label: 'the average' } : undefined;
-}
-
-function parse(given: unknown): CostAction | undefined {
-  const { do: what, keys, odds } = given as Record<string, unknown>;
-  if (what !== 'measure' || !ODDS.includes(odds as Odds)) return undefined;
-  if (!Number.isInteger(keys) || (keys as number) < SEARCHES / 2) return undefined;
-  if ((keys as number) > COST_KEYS_MAX) return undefined;
-  return { do: 'measure', keys: keys as number, odds: odds as Odds };
 }

@@ -3,14 +3,15 @@
 import { codeOf, offsetOf, utf8 } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { measureAll } from '../../../kit/sweep/sweep.ts';
+import { grouped } from '../../../kit/ui/format.ts';
 import { comparisons } from './projection.ts';
-import { HEIGHTS, SOUGHT, skipList } from './scenario.ts';
+import { HEIGHTS, SEARCH, skipList } from './scenario.ts';
 import { costSweep } from './sweep.ts';
 import { KEYS, LEVELS, type ListAction } from './world.ts';
 
 export const allOf = (height: number): readonly ListAction[] => [
   { do: 'build', heights: KEYS.map(() => height) },
-  { do: 'search', key: SOUGHT },
+  SEARCH,
 ];
 
 const comparedIn = (actions: readonly ListAction[]) => comparisons(madeBy(skipList, actions).state);
@@ -18,7 +19,7 @@ const comparedIn = (actions: readonly ListAction[]) => comparisons(madeBy(skipLi
 /** An adversary who knows the coin flips gives the tallest nodes the largest keys. */
 export const ATTACKED: readonly ListAction[] = [
   { do: 'build', heights: HEIGHTS.toSorted((a, b) => a - b) },
-  { do: 'search', key: SOUGHT },
+  SEARCH,
 ];
 
 /** The comparisons needed to find the same key among the same keys, for each choice of heights. */
@@ -27,6 +28,7 @@ export const COMPARED = {
   lowest: comparedIn(allOf(1)),
   highest: comparedIn(allOf(LEVELS)),
   attacked: comparedIn(ATTACKED),
+  large: comparedIn([{ do: 'search-large', keys: 100_000 }]),
 };
 
 /** The number of links with the figure's heights, and with every node at the maximum height. */
@@ -38,7 +40,7 @@ export const LINKS = {
 export const KNOWN_COST = measureAll(costSweep);
 
 const largest = KNOWN_COST.at(-1);
-const rounded = (value: number | undefined) => Math.round(value ?? 0).toLocaleString('en');
+const rounded = (value: number | undefined) => grouped(Math.round(value ?? 0));
 
 /** The mean comparisons per search in the sweep's largest list. */
 export const COST = {

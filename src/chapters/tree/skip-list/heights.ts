@@ -6,9 +6,10 @@ import { KEYS, LEVELS, type ListAction } from './world.ts';
 
 type ListPlayer = PlayerOf<typeof skipList>;
 
+/** Shows the result at once, so that the reader can try many heights in a row. */
 function rebuild(player: ListPlayer, change: (action: ListAction) => ListAction): void {
-  const { history } = player.run;
-  player.replace({ ...history, actions: history.actions.map(change) }, 'other heights');
+  const actions = player.run.history.actions.filter((action) => action.do !== 'search-large');
+  player.actInstead(actions.map(change));
   player.seek(player.length);
 }
 

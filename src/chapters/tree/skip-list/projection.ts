@@ -1,6 +1,7 @@
 // State of the skip list figure: the list's nodes and the progress of the current search.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import type { LargeSearch } from './large.ts';
 import { END, HEAD, type ListEvent, type ListNode, type Order } from './world.ts';
 
 export interface Step {
@@ -13,9 +14,8 @@ export interface Step {
 export interface ListState {
   /** The nodes in key order. */
   readonly nodes: readonly ListNode[];
-  /** The search key and, for an insert, the height of the new node. */
+  /** The search key. */
   readonly target: string | undefined;
-  readonly height: number | undefined;
   /** The links that the search has read. */
   readonly steps: readonly Step[];
   /** The result, once the search has ended. */
@@ -24,16 +24,20 @@ export interface ListState {
   readonly fresh: { readonly key: string; readonly levels: number } | undefined;
   /** A copy of the list's memory. */
   readonly memory: Uint8Array;
+  /** The search in a large list, if one is shown, and the number of levels that it has finished. */
+  readonly large: LargeSearch | undefined;
+  readonly descended: number;
 }
 
 export const NO_LIST: ListState = {
   nodes: [],
   target: undefined,
-  height: undefined,
   steps: [],
   found: undefined,
   fresh: undefined,
   memory: new Uint8Array(0),
+  large: undefined,
+  descended: 0,
 };
 
 export function projectList(state: ListState, { event }: Recorded<ListEvent>): ListState {
@@ -42,7 +46,7 @@ export function projectList(state: ListState, { event }: Recorded<ListEvent>): L
       return { ...NO_LIST, nodes: event.nodes, memory: event.memory };
     case 'search.begin': {
       const { nodes, memory } = state;
-      return { ...NO_LIST, nodes, memory, target: event.key, height: event.height };
+      return { ...NO_LIST, nodes, memory, target: event.key };
     }
     case 'search.compare': {
       const { level, from, to, order } = event;
@@ -54,12 +58,25 @@ export function projectList(state: ListState, { event }: Recorded<ListEvent>): L
       return { ...state, fresh: { key: event.key, levels: event.level + 1 } };
     case 'list.grown':
       return { ...state, nodes: event.nodes, memory: event.memory };
+    case 'large.build':
+      return { ...NO_LIST, nodes: state.nodes, memory: state.memory, large: event.search };
+    case 'large.level':
+      return { ...state, descended: state.descended + 1 };
+    case 'large.end':
+      return { ...state, found: true };
   }
 }
 
 /** Counts the key comparisons. Reading a link to the end of the list is not a comparison. */
-export function comparisons({ steps }: ListState): number {
-  return steps.filter(({ order }) => order !== 'end').length;
+export function comparisons({ steps, large, descended }: ListState): number {
+  if (!large) return steps.filter(({ order }) => order !== 'end').length;
+  return large.levels.slice(0, descended).reduce((sum, { compared }) => sum + compared, 0);
+}
+
+/** Counts the comparisons that the same search makes on level 0 alone, as in a linked list. */
+export function listComparisons({ nodes, target = '', large, fresh }: ListState): number {
+  const keys = nodes.filter(({ key }) => key !== fresh?.key);
+  return large?.walked ?? (keys.findIndex(({ key }) => key >= target) + 1 || keys.length);
 }
 
 /** A node, as needed for drawing. */

@@ -2,8 +2,11 @@
 // that one compare-and-swap fails.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import {
   COMING,
   type NextOf,
@@ -29,7 +32,7 @@ export interface ThreadsState {
   readonly lost: readonly string[] | undefined;
 }
 
-export const NO_THREADS: ThreadsState = {
+const NO_THREADS: ThreadsState = {
   swap: 'compare',
   nodes: [],
   next: undefined,
@@ -55,21 +58,22 @@ export const threads: Scenario<ThreadsWorld, ThreadsAction, ThreadsState, Thread
   initial: NO_THREADS,
   project: projectThreads,
   opening: ['Two threads are about to insert into the same list, without a lock.'],
+  narrate,
   caption,
   mark,
   label,
   buttons,
-  parse,
+  parse: actionParser<ThreadsAction>({
+    begin: { swap: oneOf(['compare', 'store']) },
+    step: { thread: oneOf(THREADS) },
+  }),
   poster: (entries) => entries.findIndex(isTooLate) + 1 || entries.length,
 };
 
 /** The same interleaving with plain stores. */
 export const BROKEN: readonly ThreadsAction[] = [{ do: 'begin', swap: 'store' }, ...TOO_LATE];
 
-export function projectThreads(
-  state: ThreadsState,
-  { event }: Recorded<ThreadsEvent>,
-): ThreadsState {
+function projectThreads(state: ThreadsState, { event }: Recorded<ThreadsEvent>): ThreadsState {
   switch (event.type) {
     case 'threads.begin':
       return { ...NO_THREADS, swap: event.swap, nodes: event.nodes, next: event.next };
@@ -99,86 +103,50 @@ function mark(entry: Recorded<ThreadsEvent>): Mark | undefined {
   return undefined;
 }
 
-const linkOf = (node: string, level: number): Caption => [
-  'the link from ',
-  { code: node },
-  ` on level ${level}`,
-];
-const named = (node: string): Caption => (node === END ? ['the end'] : [{ code: node }]);
+/** Each action is one atomic operation, so each event is a step of its own. */
+function narrate(passage: Passage<ThreadsAction, ThreadsState, ThreadsEvent>): StepDrafts {
+  if (passage.entries.length === 0) return [{ caption: 'This thread has already finished.' }];
+  return passage.entries.map((at) => ({
+    at,
+    focus: at.event.type === 'thread.step' ? `thread-${at.event.thread}` : 'list',
+    caption: caption(at, passage.stateAfter(at)),
+  }));
+}
 
 function caption({ event }: Recorded<ThreadsEvent>, { swap }: ThreadsState): Caption {
   switch (event.type) {
     case 'threads.begin':
-      return [
-        'Thread A inserts ',
-        { code: COMING.A.name },
-        ' and thread B inserts ',
-        { code: COMING.B.name },
-        swap === 'store' ? ', using plain stores.' : ', using compare-and-swap.',
-      ];
+      return sentence`Thread A inserts ${code(COMING.A.name)} and thread B inserts ${code(COMING.B.name)}, using ${swap === 'store' ? 'plain stores' : 'compare-and-swap'}.`;
     case 'thread.step':
-      return [`Thread ${event.thread} `, ...stepCaption(event, swap)];
+      return sentence`Thread ${event.thread} ${operationText(event, swap)}`;
     case 'threads.end':
       return event.lost.length === 0
         ? ['Both inserts have finished, and a search finds every key.']
-        : [
-            'Both inserts have finished, but ',
-            { code: event.lost.join(', ') },
-            ' is ',
-            { concept: 'lost' },
-            ': its node is in memory, and no link points to it.',
-          ];
+        : sentence`Both inserts have finished, but ${code(event.lost.join(', '))} is ${{ concept: 'lost' }}: its node is in memory, and no link points to it.`;
   }
 }
 
-type StepEvent = Extract<ThreadsEvent, { type: 'thread.step' }>;
-
-function stepCaption(
-  { op, level, node, value, succeeded, thread }: StepEvent,
+function operationText(
+  { op, level, node, value, succeeded, thread }: Extract<ThreadsEvent, { type: 'thread.step' }>,
   swap: string,
 ): Caption {
-  const link = linkOf(node, level);
+  const link = sentence`the link from ${code(node)} on level ${level}`;
+  const target = value === END ? 'the end' : code(value);
   switch (op) {
     case 'allocate':
-      return [
-        'allocates a node for ',
-        { code: node },
-        ' and initializes it. No other thread can see the node yet.',
-      ];
+      return sentence`allocates a node for ${code(node)} and initializes it. No other thread can see the node yet.`;
     case 'load': {
-      const goesOn = value !== END && value < COMING[thread].name;
-      return [
-        'reads ',
-        ...link,
-        ', which points to ',
-        ...named(value),
-        goesOn ? ', and advances to that node.' : '. The new key belongs here.',
-      ];
+      const advances = value !== END && value < COMING[thread].name;
+      return sentence`reads ${link}, which points to ${target}${advances ? ', and advances to that node.' : '. The new key belongs here.'}`;
     }
     case 'store':
-      return ['updates its own node: ', ...link, ' now points to ', ...named(value), '.'];
+      return sentence`updates its own node: ${link} now points to ${target}.`;
     case 'cas':
       if (swap === 'store')
-        return [
-          'overwrites ',
-          ...link,
-          ' to point to ',
-          { code: value },
-          ', without checking its current value.',
-        ];
+        return sentence`overwrites ${link} to point to ${target}, without checking its current value.`;
       return succeeded
-        ? [
-            'swaps ',
-            ...link,
-            ', which still has the expected value, to point to ',
-            { code: value },
-            '.',
-          ]
-        : [
-            'tries to swap ',
-            ...link,
-            ', but the link has changed. Nothing is written, and the thread retries.',
-          ];
+        ? sentence`swaps ${link}, which still has the expected value, to point to ${target}.`
+        : sentence`tries to swap ${link}, but the link has changed. Nothing is written, and the thread retries.`;
   }
 }
 
@@ -214,11 +182,4 @@ function buttons({ next, swap }: ThreadsState): ActionButton<ThreadsAction>[] {
       : { action };
   });
   return [...steps, { action: { do: 'begin', swap } }];
-}
-
-function parse(given: unknown): ThreadsAction | undefined {
-  const { do: what, thread, swap } = given as Record<string, unknown>;
-  if (what === 'step' && (thread === 'A' || thread === 'B')) return { do: 'step', thread };
-  if (what === 'begin' && (swap === 'compare' || swap === 'store')) return { do: 'begin', swap };
-  return undefined;
 }

@@ -14,6 +14,7 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
+import { type LargeSearch, type LargeSize, searchLarge } from './large.ts';
 
 /** The maximum height in the figure. The engine's lists have 12 levels. */
 export const LEVELS = 4;
@@ -31,7 +32,9 @@ export type ListAction =
   /** Builds a list of `KEYS` with the corresponding heights. */
   | { readonly do: 'build'; readonly heights: readonly number[] }
   | { readonly do: 'search'; readonly key: string }
-  | { readonly do: 'insert'; readonly key: string; readonly height: number };
+  | { readonly do: 'insert'; readonly key: string; readonly height: number }
+  /** Searches a separate list of this many keys. */
+  | { readonly do: 'search-large'; readonly keys: LargeSize };
 
 /** The position of an examined node relative to the search key. */
 export type Order = 'before' | 'at' | 'after' | 'end';
@@ -73,7 +76,10 @@ export type ListEvent =
       readonly node: ListNode;
       readonly nodes: readonly ListNode[];
       readonly memory: Uint8Array;
-    };
+    }
+  | { readonly type: 'large.build'; readonly search: LargeSearch }
+  | { readonly type: 'large.level'; readonly level: number; readonly compared: number }
+  | { readonly type: 'large.end' };
 
 export class ListWorld {
   readonly #trace: (event: ListEvent) => void;
@@ -89,7 +95,16 @@ export class ListWorld {
   apply(action: ListAction): void {
     if (action.do === 'build') this.#build(action.heights);
     else if (action.do === 'search') this.#search(action.key);
-    else this.#insert(action.key, action.height);
+    else if (action.do === 'insert') this.#insert(action.key, action.height);
+    else this.#searchLarge(action.keys);
+  }
+
+  #searchLarge(keys: LargeSize): void {
+    const search = searchLarge(keys);
+    this.#trace({ type: 'large.build', search });
+    for (const [row, { compared }] of search.levels.entries())
+      this.#trace({ type: 'large.level', level: search.levels.length - 1 - row, compared });
+    this.#trace({ type: 'large.end' });
   }
 
   #empty(): SharedSkipList {

@@ -3,21 +3,33 @@
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import { grouped } from '../../../kit/ui/format.ts';
 import Lazy from '../../../kit/ui/Lazy.svelte';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import BlocksStage from './BlocksStage.svelte';
-import { tableLookup } from './scenario.ts';
+import { LARGE_SIZES } from './large.ts';
+import { sizeOf } from './projection.ts';
+import { getStored, tableLookup } from './scenario.ts';
+import { STOCK } from './world.ts';
+
+const SIZES = [STOCK.length, ...LARGE_SIZES].map((size) => [size, grouped(size)] as const);
 </script>
 
 <Figure
   scenario={tableLookup}
   question="How much does a lookup read?"
   stageLabel="Blocks"
-  stageHeight="26rem"
+  stageHeight="24rem"
   tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
-  actions="none"
 >
-  {#snippet stage(player)}
-    <BlocksStage {player} />
+  {#snippet stage(player)}<BlocksStage {player} />{/snippet}
+  {#snippet controls(player)}
+    <RadioRow
+      label="Keys"
+      options={SIZES}
+      value={sizeOf(player.state).entries}
+      onchoose={(size) => player.act(getStored(LARGE_SIZES.find((one) => one === size)))}
+    />
   {/snippet}
 </Figure>
 

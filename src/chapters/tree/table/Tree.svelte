@@ -52,13 +52,14 @@ function groupsOf(shown: BlockShape) {
 }
 </script>
 
-{#snippet node(id: string, content: import('svelte').Snippet, name = '')}
+{#snippet node(id: string, content: import('svelte').Snippet)}
   {@const verdict = verdicts.get(id)}
   {@const order = orderOfSeen(id, verdict)}
   <button
     type="button"
-    class="node-button {name}"
+    class="node-button"
     data-node={id}
+    data-part={id}
     data-lit={id === lit ? '' : undefined}
     data-seen={verdict}
     aria-current={current.includes(id) ? 'step' : undefined}
@@ -77,18 +78,18 @@ function groupsOf(shown: BlockShape) {
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <div
-  class="tree"
+  class="tree ui-stack ui-mono"
   role="group"
   aria-label="The table as a tree"
   translate="no"
   bind:this={root}
   {onkeydown}
 >
-  <div class="level">
+  <div class="ui-row">
     {#snippet footer()}footer <small>{sizeOf('footer')?.size} B, read on open</small>{/snippet}
     {@render node('footer', footer)}
   </div>
-  <div class="level" data-depth="1">
+  <div class="ui-row">
     {#snippet filter()}filter{/snippet}
     {@render node('filter', filter)}
     {#snippet index()}index{/snippet}
@@ -96,22 +97,22 @@ function groupsOf(shown: BlockShape) {
     {#snippet properties()}properties{/snippet}
     {@render node('properties', properties)}
   </div>
-  <div class="blocks">
+  <div class="ui-columns" style:--column="9.1rem" style:--gap="var(--space-2)">
     {#each shape.blocks as each, at (each.id)}
       <div class="block" data-open={at === block ? '' : undefined}>
         {#snippet separator()}<span class="field" data-field="key">{each.separator || '“”'}</span> ≤{/snippet}
-        {@render node(`separator:${at}`, separator, 'separator')}
+        {@render node(`separator:${at}`, separator)}
         {#snippet heading()}block {at} <small>{each.span.size} B</small>{/snippet}
         {@render node(each.id, heading)}
         {#each groupsOf(each) as { restart, entries } (restart)}
           <div class="group">
             {#snippet point()}<small>restart {restart}</small>{/snippet}
-            {@render node(`restart:${at}:${restart}`, point, 'restart')}
+            {@render node(`restart:${at}:${restart}`, point)}
             {#each entries as { entry, isFirst } (entry.id)}
               {#snippet row()}<span class="key" data-whole={isFirst ? '' : undefined}>
                   <span class="shared">{entry.key.slice(0, entry.shared)}</span>{entry.tail}
                 </span><span class="value">{entry.value}</span>{/snippet}
-              {@render node(entry.id, row, 'entry')}
+              {@render node(entry.id, row)}
             {/each}
           </div>
         {/each}
@@ -122,29 +123,7 @@ function groupsOf(shown: BlockShape) {
 
 <style>
 .tree {
-  display: grid;
-  gap: var(--space-2);
-  align-content: start;
-  font-family: var(--font-mono);
   font-size: var(--text-min);
-}
-
-.level {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-1);
-}
-
-.level[data-depth] {
-  padding-inline-start: var(--space-4);
-  border-inline-start: 1px solid var(--line-strong);
-  margin-inline-start: var(--space-3);
-}
-
-.blocks {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(9.1rem, 1fr));
-  gap: var(--space-2);
 }
 
 .block {
@@ -169,17 +148,14 @@ function groupsOf(shown: BlockShape) {
   gap: var(--space-1);
   align-items: baseline;
   min-height: 1.375rem;
-  margin: 0;
   padding: 0 var(--space-1);
   background: none;
   border: 1px solid transparent;
-  font: inherit;
   text-align: start;
-  color: var(--ink);
   cursor: pointer;
 }
 
-.level .node-button {
+.ui-row .node-button {
   border-color: var(--line);
 }
 
@@ -230,10 +206,6 @@ small,
 .value {
   margin-inline-start: auto;
   color: var(--f-value-ink);
-}
-
-.value + .order {
-  margin-inline-start: var(--space-1);
 }
 
 @container figure (width < 40rem) {

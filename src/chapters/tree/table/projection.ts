@@ -1,8 +1,9 @@
 // State of the table lookup figure: the parts examined, the bytes read and the result.
 
 import type { Projection, Recorded } from '../../../kit/engine.ts';
+import type { LargeTable } from './large.ts';
 import type { Order } from './search.ts';
-import { STOCK_SHAPE, type TableFigureEvent } from './world.ts';
+import { STOCK, STOCK_SHAPE, type TableFigureEvent } from './world.ts';
 
 /** An examined part of the file, identified by the ID that the byte map and the tree share. */
 export interface Seen {
@@ -12,6 +13,8 @@ export interface Seen {
 
 export interface TableState {
   readonly isOpen: boolean;
+  /** The table of the current lookup, unless it is the small one. */
+  readonly large: LargeTable | undefined;
   /** The key of the current or most recent lookup. */
   readonly key: string | undefined;
   /** The parts that this lookup has examined, in order. */
@@ -29,6 +32,7 @@ export interface TableState {
 
 export const NOT_OPEN: TableState = {
   isOpen: false,
+  large: undefined,
   key: undefined,
   seen: [],
   block: undefined,
@@ -49,12 +53,21 @@ export const projectTable: Projection<TableState, Recorded<TableFigureEvent>> = 
     case 'file.read':
       return readBytes(state, event.offset, event.size);
     case 'lookup.begin':
-      return { ...NOT_OPEN, isOpen: true, openBytes: state.openBytes, key: event.key };
+      return {
+        ...NOT_OPEN,
+        isOpen: state.isOpen,
+        openBytes: state.openBytes,
+        key: event.key,
+        large: event.large,
+      };
+    case 'large.index':
+      return { ...state, block: event.block };
     case 'table.bloom':
       return see(state, 'filter', event.verdict === 'no' ? 'after' : 'here');
     case 'lookup.separator':
       return see(state, `separator:${event.block}`, event.order);
     case 'table.block.read':
+      if (state.large) return { ...state, readBytes: event.size, reads: 1 };
       return { ...state, current: state.seen.at(-1)?.id };
     case 'lookup.restart':
       return see(state, `restart:${event.block}:${event.restart}`, event.order);
@@ -102,4 +115,14 @@ export function candidateBlocks({ seen }: TableState): number[] {
   return [...STOCK_SHAPE.blocks.keys()].filter(
     (block) => !seen.some((probe) => rulesOut(block, probe)),
   );
+}
+
+/** Returns the dimensions of the table that the figure shows. */
+export function sizeOf({ large }: TableState): {
+  entries: number;
+  blocks: number;
+  fileBytes: number;
+} {
+  const { blocks, bytes } = STOCK_SHAPE;
+  return large ?? { entries: STOCK.length, blocks: blocks.length, fileBytes: bytes.length };
 }

@@ -17,6 +17,7 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
+import { LARGE_NAME, LARGE_NUMBER, type LargeSize, type LargeTable, largeTable } from './large.ts';
 import { type Order, searchIndex, searchRestarts, walk } from './search.ts';
 import { shapeOf, type TableShape } from './shape.ts';
 
@@ -51,11 +52,15 @@ export const RESTART_INTERVAL = 2;
 /** The maximum length of a lookup key. */
 export const KEY_CHARACTERS_MAX = 24;
 
-export type TableAction = { readonly do: 'open' } | { readonly do: 'get'; readonly key: string };
+export type TableAction =
+  | { readonly do: 'open' }
+  /** With `entries`, looks the key up in a separate table of that size, which is already open. */
+  | { readonly do: 'get'; readonly key: string; readonly entries?: LargeSize };
 
 /** Events that the figure emits for the individual probes of a lookup (see search.ts). */
 export type LookupEvent =
-  | { readonly type: 'lookup.begin'; readonly key: string }
+  | { readonly type: 'lookup.begin'; readonly key: string; readonly large?: LargeTable }
+  | { readonly type: 'large.index'; readonly block: number }
   | {
       readonly type: 'lookup.separator';
       readonly block: number;
@@ -145,6 +150,20 @@ export class TableWorld {
     if (walked !== value)
       throw new Error(`lookup mismatch: the figure found ${walked}, but the engine found ${value}`);
     this.#trace({ type: 'lookup.end', key, ...(value !== undefined && { value }) });
+  }
+
+  /** Runs a real lookup in a large table, and reports the chosen block in place of each probe. */
+  getLarge(key: string, entries: LargeSize): void {
+    const { table: large, files, offsets } = largeTable(entries);
+    const table = Table.open(files, LARGE_NAME, LARGE_NUMBER, (event) => {
+      if (event.type === 'table.block.read')
+        this.#trace({ type: 'large.index', block: offsets.indexOf(event.offset) });
+      if (event.type !== 'table.open') this.#trace(event);
+    });
+    this.#trace({ type: 'lookup.begin', key, large });
+    const found = new LookupResult();
+    const isFound = table.find(utf8(key), SEQUENCE_MAX, found);
+    this.#trace({ type: 'lookup.end', key, ...(isFound && { value: text(found.value) }) });
   }
 
   #searchIndex(key: string, readOffset: number): number {

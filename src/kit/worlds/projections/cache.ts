@@ -40,7 +40,7 @@ export const EMPTY_CACHE: CacheState = {
 };
 
 /** The engine's limit on a block's hit counter. */
-const HITS_MAX = 3;
+export const HITS_MAX = 3;
 
 /** Applies one event. Unrelated events leave the state unchanged. */
 export function projectCache(state: CacheState, event: EngineEvent): CacheState {

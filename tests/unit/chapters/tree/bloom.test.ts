@@ -3,8 +3,9 @@ import { reachesOnePercent, SOLUTION } from '../../../../src/chapters/tree/bloom
 import { ONE_PLACE } from '../../../../src/chapters/tree/bloom/facts.ts';
 import type { FilterAction } from '../../../../src/chapters/tree/bloom/filter.ts';
 import { untilFalsePositive } from '../../../../src/chapters/tree/bloom/next-false-positive.ts';
-import { setCount } from '../../../../src/chapters/tree/bloom/projection.ts';
-import { bloom, filterAsked, percentText } from '../../../../src/chapters/tree/bloom/scenario.ts';
+import { isSet, setCount } from '../../../../src/chapters/tree/bloom/projection.ts';
+import { bloom, filterAsked } from '../../../../src/chapters/tree/bloom/scenario.ts';
+import { percentText } from '../../../../src/chapters/tree/bloom/story.ts';
 import {
   ASKED,
   expectedPercent,
@@ -16,12 +17,20 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { historyAt, measureAll, placesOf } from '../../../../src/kit/sweep/sweep.ts';
+import { sentencesOf } from './suggested-press.ts';
 
 const history = (actions: readonly FilterAction[]) => ({ ...scriptOf(bloom), actions });
 const stateOf = (actions: readonly FilterAction[]) => madeBy(bloom, actions).state;
 
 describe('the figure of a filter', () => {
   test('rewinds', () => checkRewind(bloom));
+
+  test('the suggested press shows why a missing key is ruled out', () => {
+    expect(sentencesOf(bloom)).toEqual([
+      'The hash of ghost 1 selects 6 bits, which adding the key would have set to 1.',
+      'At least one of its bits is 0, so the key was never added. The filter answers “no,” which saves a disk read.',
+    ]);
+  });
 
   test('rewinds a large filter, many queries, and typed keys', () => {
     checkRewind(
@@ -71,20 +80,25 @@ describe('the figure of a filter', () => {
   });
 
   test('an answer is no exactly where one of the key’s bits is 0', () => {
-    const { entries } = run(bloom, scriptOf(bloom));
+    const { entries } = run(
+      bloom,
+      history([...filterAsked(15, 8, 50), { do: 'ask', key: 'order 7' }]),
+    );
     let state = bloom.initial;
     for (const entry of entries) {
       state = bloom.project(state, entry);
       if (entry.event.type === 'filter.ask')
-        expect(state.shown?.firstZero === -1).toBe(entry.event.verdict === 'maybe');
+        expect(entry.event.places.every((place) => isSet(state, place))).toBe(
+          entry.event.verdict === 'maybe',
+        );
     }
     expect(setCount(state)).toBeGreaterThan(state.bitCount / 3);
   });
 
-  test('the poster shows the first key being added', () => {
+  test('the poster shows the last key being added', () => {
     const { entries } = run(bloom, scriptOf(bloom));
     const poster = bloom.poster?.(entries) ?? 0;
-    expect(entries[poster - 1]?.event).toMatchObject({ type: 'filter.add', key: 'order 1' });
+    expect(entries[poster - 1]?.event).toMatchObject({ type: 'filter.add', key: 'order 15' });
   });
 
   test('the search for a false positive stops at the next one', () => {
@@ -155,6 +169,19 @@ describe('the exercise "reach 1%"', () => {
 
 describe('the figure of compressed blocks', () => {
   test('rewinds', () => checkRewind(blocks));
+
+  test('the suggested press compresses the text and leaves the random bytes', () => {
+    expect(sentencesOf(blocks)).toEqual([
+      'The engine compresses each block separately, so that a get can decompress just one.',
+      'Random bytes don’t compress, so the engine stores 3 blocks unchanged.',
+      'Repetitive text does compress: 4 blocks shrank, and the table went from 6,821 to 4,704 bytes.',
+    ]);
+  });
+
+  test('compressing later, even twice, gives the same tables as writing both at once', () => {
+    const atOnce = madeBy(blocks, [{ do: 'write', values: 'mixed', blockBytes: 1024 }]);
+    expect(madeBy(blocks, [...blocks.script, { do: 'compress' }]).state).toEqual(atOnce.state);
+  });
 
   test('both tables have the same blocks; text shrinks, noise is stored as it is', () => {
     for (const blockBytes of BLOCK_BYTES) {

@@ -46,11 +46,12 @@ import {
 } from '../../../../src/chapters/tree/read-path/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
 import { measureAll } from '../../../../src/kit/sweep/sweep.ts';
 import { cachedKeys } from '../../../../src/kit/worlds/projections/cache.ts';
+import { sentencesOf } from './suggested-press.ts';
 
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 8, bitsPerKey: 10 };
 const read = (...actions: ReadAction[]) => madeBy(readPath, [OPEN, ...actions]);
@@ -78,6 +79,21 @@ describe('the figure of the read path of a get', () => {
     });
   });
 
+  test('the suggested press descends to the last level and reads one block', () => {
+    expect(sentencesOf(readPath)).toEqual([
+      'The get starts with the newest data, but neither memtable has order 044.',
+      'Bloom filters rule out 4 tables without any disk read.',
+      'Level 2 has the value “boiled crab 44”. The get checked 7 sources, and read 1 block from disk.',
+    ]);
+  });
+
+  test('every get is narrated, even with filters that are often wrong', () => {
+    const keys = [COUNTER, '', ...Array.from({ length: ORDERS }, (_, n) => orderKey(n))];
+    const gets = keys.map((key): ReadAction => ({ do: 'get', key }));
+    const actions: ReadAction[] = [{ do: 'open', cacheBlocks: 2, bitsPerKey: 1 }, ...gets];
+    checkSteps(readPath, run(readPath, { ...scriptOf(readPath), actions }));
+  });
+
   test('every event has its own caption', () => {
     const many: ReadAction = { do: 'gets', count: 60, asking: 'there', scanEvery: 20 };
     const counter: ReadAction = { do: 'get', key: COUNTER };
@@ -103,7 +119,7 @@ describe('the figure of the read path of a get', () => {
     const { state } = read({ do: 'get', key: KEYS.missing });
     const { memtable, frozen } = state.floors;
     const names = state.reading?.asked.slice(0, 2).map(({ place }) => place);
-    expect(names).toEqual([`memtable ${memtable.number}`, `memtable ${frozen.number}`]);
+    expect(names).toEqual([`memtable-${memtable.number}`, `memtable-${frozen.number}`]);
     expect(read({ do: 'scan' }).state.reading?.keys).toBe(THERE.length + 1);
   });
 
@@ -145,6 +161,7 @@ describe('the figure of the read path of a get', () => {
     expect(readPath.parse({ do: 'gets', count: 1e9, asking: 'hot', scanEvery: 0 })).toBeUndefined();
     expect(readPath.parse({ do: 'gets', count: 9, asking: 'hot', scanEvery: 1 })).toBeUndefined();
     expect(readPath.parse({ do: 'scan', key: 'a', limit: 0 })).toBeUndefined();
+    expect(readPath.parse({ do: 'scan', key: 'a' })).toBeUndefined();
     for (const action of [...readPath.script, ...blockCache.script])
       expect(readPath.parse({ ...action })).toEqual(action);
   });
@@ -154,6 +171,14 @@ describe('the figure of the block cache', () => {
   test('rewinds', () => checkRewind(blockCache));
 
   test('every event has its own caption', () => checkSentences(blockCache, blockCache.script));
+
+  test('the suggested press compares what each cache keeps', () => {
+    expect(sentencesOf(blockCache)).toEqual([
+      'The scan uses 25 blocks, once each, and both caches admit the blocks that they don’t have.',
+      'LRU is left with 1 of 4 hot blocks, because the scanned blocks were used more recently.',
+      'S3-FIFO kept 4 of 4, because a block that is used only once passes through its small queue alone. Now get the hot keys.',
+    ]);
+  });
 
   test('the hot blocks outlive a scan, as they would not in an LRU list', () => {
     const { hot, room, scanned, kept, keptByLru, hitsAfter, lruHitsAfter } = keptByScan();

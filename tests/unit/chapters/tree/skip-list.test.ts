@@ -9,9 +9,11 @@ import {
   PROBE,
 } from '../../../../src/chapters/tree/skip-list/facts.ts';
 import { COMING, realAnswers } from '../../../../src/chapters/tree/skip-list/insert.ts';
+import { LARGE_SIZES, searchLarge } from '../../../../src/chapters/tree/skip-list/large.ts';
 import {
   comparisons,
   linksOf,
+  listComparisons,
   towersOf,
 } from '../../../../src/chapters/tree/skip-list/projection.ts';
 import { flipCoins, HEIGHTS, skipList } from '../../../../src/chapters/tree/skip-list/scenario.ts';
@@ -22,12 +24,46 @@ import { KEYS, LEVELS, type ListAction } from '../../../../src/chapters/tree/ski
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesOf } from './suggested-press.ts';
 
 const build: ListAction = { do: 'build', heights: HEIGHTS };
 const history = (actions: readonly ListAction[]) => ({ ...scriptOf(skipList), actions });
 
 describe('the figure of a skip list', () => {
   test('rewinds', () => checkRewind(skipList));
+
+  test('the suggested press follows the shortcuts, and compares the cost with a linked list', () => {
+    expect(sentencesOf(skipList)).toEqual([
+      'The search starts on the top level. The link to r overshoots p, so the search drops a level.',
+      'The upper levels carry the search to h and n, which skips 5 keys.',
+      'p is found in 6 comparisons, and a plain linked list needs 8. The gap grows with more keys.',
+    ]);
+  });
+
+  test('the cost stated for a linked list is that of a real list without shortcuts', () => {
+    for (const key of 'abmpxz') {
+      const search = { do: 'search', key } as const;
+      const flat = madeBy(skipList, [{ do: 'build', heights: KEYS.map(() => 1) }, search]);
+      expect(listComparisons(madeBy(skipList, [build, search]).state)).toBe(
+        comparisons(flat.state),
+      );
+    }
+  });
+
+  test('a search in a large list ends next to its key, far sooner than in a linked list', () => {
+    for (const keys of LARGE_SIZES) {
+      const { levels, target, walked } = searchLarge(keys);
+      expect(levels.at(-1)).toMatchObject({ nodes: keys, to: target - 1 });
+      expect(walked).toBe(target);
+      checkRewind(
+        skipList,
+        history([build, { do: 'search-large', keys }, { do: 'search', key: 'a' }]),
+      );
+    }
+    expect(sentencesOf(skipList, { do: 'search-large', keys: 100_000 } as ListAction).at(-1)).toBe(
+      'The skip list needs 37 comparisons. A linked list visits every key on the way and needs 75,000, or 2,027 times as many.',
+    );
+  });
 
   test('rewinds inserts, a duplicate key, and different coin flips', () => {
     const insert = { do: 'insert', key: 'm', height: 3 } as const;
@@ -104,6 +140,7 @@ describe('the figure of a skip list', () => {
       { do: 'search', key: 'head' },
       { do: 'insert', key: 'm', height: 0 },
       { do: 'insert', key: 'm', height: 2.5 },
+      { do: 'search-large', keys: 1e7 },
       { do: 'x' },
     ];
     for (const action of bad) expect(skipList.parse(action)).toBeUndefined();

@@ -7,7 +7,11 @@ import {
   sharedFact,
 } from '../../../../src/chapters/tree/table/facts.ts';
 import { candidateBlocks } from '../../../../src/chapters/tree/table/projection.ts';
-import { OFFERED, tableLookup } from '../../../../src/chapters/tree/table/scenario.ts';
+import {
+  getStored,
+  MISSING_KEY,
+  tableLookup,
+} from '../../../../src/chapters/tree/table/scenario.ts';
 import {
   orderOf,
   searchIndex,
@@ -18,6 +22,7 @@ import { STOCK, STOCK_SHAPE, type TableAction } from '../../../../src/chapters/t
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesOf } from './suggested-press.ts';
 
 const lookUp = (...keys: string[]) => {
   const actions: TableAction[] = [
@@ -30,6 +35,26 @@ const lookUp = (...keys: string[]) => {
 
 describe('the figure of a table and its tree', () => {
   test('rewinds', () => checkRewind(tableLookup));
+
+  test('the suggested press goes from the filter to the index to one block', () => {
+    expect(sentencesOf(tableLookup)).toEqual([
+      'The filter, which is in memory, says that lobster:spiny may be in this table.',
+      'The index, also in memory, shows that only block 2 can hold the key.',
+      'The lookup reads that block from disk, and verifies its checksum.',
+      'lobster:spiny is 6. Guided by the index, the lookup read 1 of 5 blocks: 88 bytes, or 12% of the file.',
+    ]);
+  });
+
+  test('a lookup in a large table also reads one block, or none for a missing key', () => {
+    const missing: TableAction = { do: 'get', key: MISSING_KEY, entries: 10_000 };
+    const actions = [getStored(10_000), missing, getStored(), ...tableLookup.script];
+    checkRewind(tableLookup, { ...scriptOf(tableLookup), actions });
+    expect(sentencesOf(tableLookup, missing).at(-1)).toContain('read nothing from disk');
+    expect(sentencesOf(tableLookup, getStored(100_000)).at(-1)).toContain(
+      '1 of 245 blocks: 4 KiB, or 0.36% of the file',
+    );
+    expect(tableLookup.parse({ ...missing, entries: 1e7 })).toBeUndefined();
+  });
 
   test('finds every key where the engine finds it, and reads one block for it', () => {
     for (const [key, value] of STOCK) {
@@ -44,13 +69,13 @@ describe('the figure of a table and its tree', () => {
 
   test('does not find absent keys, wherever they would sort', () => {
     const neighbors = STOCK.flatMap(([key]) => [`${key}a`, key.slice(0, -1), `${key} `]);
-    for (const key of ['!', 'zebra', ...OFFERED.slice(-1), ...neighbors]) {
+    for (const key of ['!', 'zebra', MISSING_KEY, ...neighbors]) {
       const { played, state } = lookUp(key);
       expect(played.error, key).toBeUndefined();
       expect(state.answer?.value).toBeUndefined();
       expect(state.reads).toBeLessThanOrEqual(1);
     }
-    expect(lookUp(OFFERED.at(-1) ?? '').state.answer?.byFilter).toBe(true);
+    expect(lookUp(MISSING_KEY).state.answer?.byFilter).toBe(true);
   });
 
   test('lookups are independent of each other', () => {
@@ -68,7 +93,7 @@ describe('the figure of a table and its tree', () => {
     const last = played.entries.at(-1);
     if (!last) throw new Error('nothing happened');
     expect(captionText(tableLookup.caption(last, state))).toBe(
-      `eel:moray is 4. The lookup read one block of ${state.readBytes} bytes and skipped the other 4.`,
+      `eel:moray is 4. Guided by the index, the lookup read 1 of 5 blocks: ${state.readBytes} bytes, or 10% of the file.`,
     );
   });
 

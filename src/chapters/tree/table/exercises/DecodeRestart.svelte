@@ -44,6 +44,7 @@ let typed: Record<keyof Typed, string> = $state({
   {#snippet arena(judge, changed)}
     <HexGrid {bytes} label="the block" rowsMax={8} />
     <form
+      class="ui-columns"
       oninput={changed}
       onsubmit={(event) => {
         event.preventDefault();
@@ -51,10 +52,10 @@ let typed: Record<keyof Typed, string> = $state({
       }}
     >
       {#each FIELD_NAMES as field (field)}
-        <label>
-          <span>{FIELDS[field]}</span>
+        <label class="ui-stack ui-note">
+          {FIELDS[field]}
           <input
-            type="text"
+            class="control control-mono"
             spellcheck="false"
             autocomplete="off"
             autocapitalize="off"
@@ -69,30 +70,12 @@ let typed: Record<keyof Typed, string> = $state({
 
 <style>
 form {
-  display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(9.5rem, 1fr));
-  gap: var(--space-3);
+  --column: 9.5rem;
   align-items: end;
   margin-top: var(--space-4);
 }
 
-label {
-  display: grid;
-  gap: var(--space-1);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
 input {
-  box-sizing: border-box;
-  width: 100%;
-  height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  font-family: var(--font-mono);
   font-size: 1rem;
-  color: var(--ink);
 }
 </style>

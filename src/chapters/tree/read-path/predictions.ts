@@ -1,22 +1,15 @@
-<script lang="ts">
-// Prediction: how many hot blocks remain cached after a full scan? The answer comes from running
-// the engine.
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+// The prediction of the block cache page. Its answer comes from running the engine.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { keptByScan } from './facts.ts';
 import { blockCache } from './scenario.ts';
 
 const { hot, room, scanned, kept, cursor } = keptByScan();
 
-function answer(): string {
-  if (kept === hot) return 'all';
-  return kept === 0 ? 'none' : 'some';
-}
-</script>
-
-<Prediction
-  id="read-path/scan"
-  question="The cache holds {room} blocks, and {hot} of them are used constantly. A report then scans all {scanned} blocks of the database. How many of the {hot} remain cached?"
-  choices={[
+export const afterScan: PredictionDeclaration = {
+  id: 'read-path/scan',
+  question: `The S3-FIFO cache holds ${room} blocks, and ${hot} of them are used constantly. A report then scans all ${scanned} blocks of the database. How many of the ${hot} remain cached?`,
+  choices: [
     {
       id: 'none',
       text: 'None, because the scan reads more blocks than the cache can hold.',
@@ -32,7 +25,7 @@ function answer(): string {
       text: 'All of them.',
       why: 'The scanned blocks are new, so they evict each other from the small queue and never reach the main queue.',
     },
-  ]}
-  {answer}
-  see={{ figure: blockCache.id, cursor }}
-/>
+  ],
+  answer: kept === hot ? 'all' : kept === 0 ? 'none' : 'some',
+  see: { figure: blockCache.id, cursor },
+};

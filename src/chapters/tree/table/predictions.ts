@@ -1,23 +1,15 @@
-<script lang="ts">
-// Prediction: how much of a table file does a lookup read? The answer comes from running the
-// engine.
+// The prediction of the table format page. Its answer comes from running the engine.
 
-import Prediction from '../../../../kit/exercise/Prediction.svelte';
-import { readsOf } from '../facts.ts';
-import { tableLookup } from '../scenario.ts';
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { readsOf } from './facts.ts';
+import { tableLookup } from './scenario.ts';
 
 const { blocks, cursor, key } = readsOf();
 
-function answer(): string {
-  if (blocks === 1) return 'one';
-  return blocks === 0 ? 'entry' : 'up-to';
-}
-</script>
-
-<Prediction
-  id="table/reads-of-one-key"
-  question="The table is open, and you look up {key}, which is near the middle. What does the lookup read from the file?"
-  choices={[
+export const readsOfOneKey: PredictionDeclaration = {
+  id: 'table/reads-of-one-key',
+  question: `The table is open, and you look up ${key}, which is near the middle. What does the lookup read from the file?`,
+  choices: [
     {
       id: 'entry',
       text: 'The bytes of that entry.',
@@ -33,7 +25,7 @@ function answer(): string {
       text: 'The middle block, then the middle of the remaining half, and so on.',
       why: 'A binary search on disk would cost one read per step. The lookup searches the in-memory index instead.',
     },
-  ]}
-  {answer}
-  see={{ figure: tableLookup.id, cursor }}
-/>
+  ],
+  answer: ['entry', 'one'][blocks] ?? 'up-to',
+  see: { figure: tableLookup.id, cursor },
+};

@@ -1,0 +1,114 @@
+// The steps and event captions of the Bloom filter figure.
+
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, plural } from '../../../kit/ui/format.ts';
+import type { FilterAction, FilterEvent } from './filter.ts';
+import { type FilterState, type KeyShown, setCount } from './projection.ts';
+
+type FilterPassage = Passage<FilterAction, FilterState, FilterEvent>;
+
+const FALSE_POSITIVE: CaptionPart = { concept: 'corrupt', text: 'false positive' };
+
+export function narrate(passage: FilterPassage): StepDrafts {
+  const { action, after, end } = passage;
+  if (action.do === 'build') return built(passage);
+  const count = action.do === 'ask' ? 1 : action.count;
+  const { shown } = after;
+  const endsWrong = shown?.verdict === 'maybe' && !shown.there;
+  if (!shown || (count > 1 && !endsWrong)) return askedMany(passage, count);
+  const distinct = new Set(shown.places).size;
+  return [
+    count > 1 && {
+      until: end - 1,
+      focus: 'memory',
+      caption: 'The filter is queried for one missing key after another.',
+    },
+    {
+      at: end,
+      focus: 'probe',
+      caption: sentence`The hash of ${code(shown.key)} selects ${plural(distinct, 'bit')}, which adding the key would have set to 1.`,
+    },
+    { focus: shown.verdict === 'no' ? 'zero' : 'probe', caption: answered(shown) },
+  ];
+}
+
+function built(passage: FilterPassage): StepDrafts {
+  const { keys, probes, bitCount } = passage.after;
+  const [first, second] = passage.all('filter.add');
+  return [
+    first && {
+      at: first,
+      focus: 'probe',
+      caption: sentence`Adding ${code(first.event.key)} sets the bits that its hash selects.`,
+    },
+    second && {
+      until: passage.end,
+      focus: 'memory',
+      caption: 'Every other key sets its bits in the same way, and some bits are shared.',
+    },
+    {
+      focus: 'memory',
+      caption: `With ${plural(probes, 'probe')} per key, ${grouped(setCount(passage.after))} of ${grouped(bitCount)} bits are set to cover ${grouped(keys)} ${keys === 1 ? 'key' : 'keys'}.`,
+    },
+  ];
+}
+
+function askedMany({ before, after, end }: FilterPassage, count: number): StepDrafts {
+  const missing = after.missingAsked - before.missingAsked;
+  const wrong = after.falsePositives - before.falsePositives;
+  if (missing === 0)
+    return [
+      {
+        focus: 'memory',
+        caption: `All ${grouped(count)} stored keys get a “maybe.” The filter never gives a false negative.`,
+      },
+    ];
+  return [
+    {
+      until: end,
+      focus: 'unfiltered',
+      caption: `Without a filter, each of these ${grouped(missing)} missing keys would cost a disk read.`,
+    },
+    {
+      focus: 'filtered',
+      caption: `The ${grouped(after.bits.length)}-byte filter ruled out ${grouped(missing - wrong)} of them and let ${grouped(wrong)} through, a false positive rate of ${percentText(wrong, missing)}.`,
+    },
+  ];
+}
+
+export function caption({ event }: Recorded<FilterEvent>, state: FilterState): Caption {
+  switch (event.type) {
+    case 'filter.build':
+      return sentence`${event.keys} keys at ${event.bitsPerKey} bits per key give a filter of ${event.bitCount} bits, with ${event.probes} probes per key.`;
+    case 'filter.add':
+      return sentence`${code(event.key)} sets ${new Set(event.places).size} bits, so ${setCount(state)} of ${state.bitCount} are now set.`;
+    case 'filter.ask':
+      return sentence`${code(event.key)}: ${answered(event)}`;
+    case 'filter.asked':
+      return sentence`The filter answers “maybe” for ${event.maybe} of ${event.count} ${event.there ? 'stored' : 'missing'} keys.`;
+  }
+}
+
+function answered({ verdict, there }: Pick<KeyShown, 'verdict' | 'there'>): Caption {
+  if (verdict === 'no')
+    return [
+      'At least one of its bits is 0, so the key was never added. The filter answers “no,” which saves a disk read.',
+    ];
+  return there
+    ? ['All of its bits are 1, so the filter answers “maybe.” A disk read then finds the key.']
+    : sentence`Other keys have set all of its bits, so the filter’s “maybe” is a ${FALSE_POSITIVE} that wastes a disk read.`;
+}
+
+export function isFalsePositive({ event }: Recorded<FilterEvent>): boolean {
+  return event.type === 'filter.ask' && event.verdict === 'maybe' && !event.there;
+}
+
+/** Formats a percentage with two significant digits (`0.82%`), or three from 10% up. */
+export function percentText(part: number, whole: number): string {
+  if (whole === 0) return '–';
+  const percent = (part * 100) / whole;
+  return `${percent === 0 ? '0' : percent.toPrecision(percent < 10 ? 2 : 3)}%`;
+}

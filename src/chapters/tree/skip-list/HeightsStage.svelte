@@ -1,0 +1,60 @@
+<script lang="ts">
+// The Heights tab of the skip list figure, in which a press on a node's coin flips raises the node.
+import { rove } from '../../../kit/draw/roving.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { raise } from './heights.ts';
+import { towersOf } from './projection.ts';
+import SearchStage from './SearchStage.svelte';
+import type { skipList } from './scenario.ts';
+import { LEVELS } from './world.ts';
+
+let { player }: { player: PlayerOf<typeof skipList> } = $props();
+
+/** The index of the coin button that is the tab stop. */
+let stop = $state(0);
+
+const towers = $derived(towersOf(player.state));
+</script>
+
+<SearchStage
+  now={{ ...player.state, ...(player.state.large && { large: undefined, found: undefined }) }}
+>
+  {#snippet coins(name, index)}
+    {@const height = towers[index]?.height ?? 1}
+    <button
+      class="ui-mono"
+      type="button"
+      aria-label="{name}: height {height}, one higher"
+      tabindex={index === Math.min(stop, towers.length - 1) ? 0 : -1}
+      onclick={() => raise(player, name)}
+      onfocus={() => (stop = index)}
+      onkeydown={(event) => rove(event, event.currentTarget.closest('.feet') ?? undefined, 'row')}
+    >
+      <b>{height}</b>
+      {#each { length: Math.min(height, LEVELS - 1) }, coin (coin)}
+        <span class="coin" aria-hidden="true">{coin < height - 1 ? 'H' : 'T'}</span>
+      {/each}
+    </button>
+  {/snippet}
+</SearchStage>
+
+<style>
+button {
+  display: grid;
+  gap: 2px;
+  place-content: start center;
+  width: min(96%, 2.75rem);
+  min-height: 6rem;
+  padding: var(--space-1) 0;
+  background: none;
+  border: var(--stroke) solid var(--line);
+  font-size: var(--text-min);
+  cursor: pointer;
+}
+
+.coin {
+  width: 1.2rem;
+  border: 1px solid var(--line-strong);
+  border-radius: 50%;
+}
+</style>

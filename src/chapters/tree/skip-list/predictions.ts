@@ -1,0 +1,34 @@
+// The prediction of the skip list page. Its answer is measured on real lists.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { scriptOf } from '../../../kit/play/history.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
+import { allOf, COMPARED } from './facts.ts';
+import { SOUGHT, skipList } from './scenario.ts';
+import { LEVELS } from './world.ts';
+
+const { coins, lowest, highest } = COMPARED;
+
+export const allHigh: PredictionDeclaration = {
+  id: 'skip-list/all-high',
+  question: `Give every node all ${LEVELS} levels and search for ${SOUGHT} again. How many comparisons does the search make?`,
+  choices: [
+    {
+      id: 'fewer',
+      text: 'Fewer than with random heights, because every node is on the fastest level.',
+      why: 'A level is fast only because it omits nodes. If every node is on the top level, that level is identical to the bottom one.',
+    },
+    {
+      id: 'between',
+      text: 'More than with random heights, but fewer than with all heights 1.',
+      why: 'The top level omits no keys, so the search has to walk it one key at a time and skips nothing.',
+    },
+    {
+      id: 'more',
+      text: 'More than with all heights 1.',
+      why: 'The search walks the top level one key at a time, as in a linked list. It then compares the same key again on each level as it descends.',
+    },
+  ],
+  answer: highest < coins ? 'fewer' : highest < lowest ? 'between' : 'more',
+  see: linkToRun(skipList.id, { ...scriptOf(skipList), actions: allOf(LEVELS) }),
+};

@@ -1,0 +1,127 @@
+// The steps and event captions of the skip list figure.
+
+import type { Recorded } from '../../../kit/engine.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, listText, plural } from '../../../kit/ui/format.ts';
+import type { LargeSearch } from './large.ts';
+import { comparisons, type ListState, listComparisons } from './projection.ts';
+import type { ListAction, ListEvent } from './world.ts';
+
+type ListPassage = Passage<ListAction, ListState, ListEvent>;
+
+export function narrate(passage: ListPassage): StepDrafts {
+  const { action, after } = passage;
+  if (action.do === 'build') return [{ caption: built(after), focus: 'list' }];
+  if (after.large) return searchedLarge(passage, after.large);
+  return action.do === 'insert' ? inserted(passage, action.key) : searched(passage);
+}
+
+function searched(passage: ListPassage): StepDrafts {
+  const { target = '', found, nodes } = passage.after;
+  const shortcuts = passage.all('search.compare').filter(({ event }) => event.level > 0);
+  const [first] = shortcuts;
+  const stops = shortcuts.flatMap(({ event }) => (event.order === 'before' ? [event.to] : []));
+  const skipped = nodes.findIndex(({ key }) => key === stops.at(-1)) + 1 - stops.length;
+  const count = comparisons(passage.after);
+  const plain = listComparisons(passage.after);
+  const result = found ? 'is found in' : 'is shown to be missing in';
+  const moral = count < plain ? 'The gap grows with more keys.' : 'The shortcuts saved nothing.';
+  return [
+    first?.event.order === 'after' && {
+      at: first,
+      focus: first.event.to,
+      caption: sentence`The search starts on the top level. The link to ${code(first.event.to)} overshoots ${code(target)}, so the search drops a level.`,
+    },
+    {
+      at: shortcuts.at(-1),
+      focus: stops.length > 0 ? stops : 'head',
+      caption:
+        stops.length > 0
+          ? `The upper levels carry the search to ${listText(stops)}, which skips ${plural(skipped, 'key')}.`
+          : sentence`No shortcut leads closer to ${code(target)}, so the search drops to the bottom level.`,
+    },
+    {
+      focus: ['skip-list', 'linked-list'],
+      caption: sentence`${code(target)} ${result} ${plural(count, 'comparison')}, and a plain linked list needs ${plain}. ${moral}`,
+    },
+  ];
+}
+
+function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
+  return [
+    { at: passage.find('large.build'), focus: 'list', caption: builtLarge(large) },
+    {
+      until: passage.all('large.level').at(-1),
+      focus: 'skip-list',
+      caption: `The search for key ${grouped(large.target)} covers most of the distance in a few long jumps, then takes ever shorter ones.`,
+    },
+    { focus: ['skip-list', 'linked-list'], caption: comparedLarge(passage.after) },
+  ];
+}
+
+function inserted(passage: ListPassage, key: string): StepDrafts {
+  const grown = passage.find('list.grown');
+  if (!grown) {
+    const reason = passage.after.found ? 'it is already in the list' : 'the figure is full';
+    return [{ focus: 'list', caption: sentence`${code(key)} is not inserted, because ${reason}.` }];
+  }
+  return [
+    {
+      until: passage.find('search.end'),
+      focus: 'skip-list',
+      caption: sentence`The insert first searches for the position of ${code(key)}.`,
+    },
+    { focus: key, caption: caption(grown, passage.after) },
+  ];
+}
+
+export function caption({ event }: Recorded<ListEvent>, state: ListState): Caption {
+  switch (event.type) {
+    case 'list.build':
+      return built(state);
+    case 'search.begin':
+      return sentence`The search for ${code(event.key)} starts at the head of the list, on the top level.`;
+    case 'search.compare':
+      return compared(event);
+    case 'search.end':
+      return sentence`${code(event.key)} is ${event.found ? 'found' : 'not in the list'}. The search made ${plural(comparisons(state), 'comparison')}.`;
+    case 'list.link':
+      return sentence`Level ${event.level}: ${code(event.from)} now points to ${code(event.key)}, which points to ${code(event.to)}.`;
+    case 'list.grown':
+      return sentence`${code(event.node.key)} is inserted on ${plural(event.node.height, 'level')}. No other links changed.`;
+    case 'large.build':
+      return builtLarge(event.search);
+    case 'large.level':
+      return [`Level ${event.level}: the search makes ${plural(event.compared, 'comparison')}.`];
+    case 'large.end':
+      return comparedLarge(state);
+  }
+}
+
+function built({ nodes }: ListState): Caption {
+  const links = nodes.reduce((sum, { height }) => sum + height, 0);
+  return sentence`The list has ${nodes.length} nodes and ${links} links, an average of ${(links / nodes.length).toFixed(1)} per node.`;
+}
+
+function builtLarge({ keys, levels }: LargeSearch): Caption {
+  return sentence`This list has ${grouped(keys)} keys on ${levels.length} levels. Each level holds about a quarter of the nodes below it.`;
+}
+
+function comparedLarge(state: ListState): Caption {
+  const [count, plain] = [comparisons(state), listComparisons(state)];
+  return sentence`The skip list needs ${count} comparisons. A linked list visits every key on the way and needs ${grouped(plain)}, or ${grouped(Math.round(plain / count))} times as many.`;
+}
+
+function compared(event: Extract<ListEvent, { type: 'search.compare' }>): Caption {
+  const { level, from, to, order } = event;
+  const down = level > 0 ? 'The search drops one level.' : 'This is the bottom level.';
+  if (order === 'end') return sentence`Level ${level}: ${code(from)} has no successor. ${down}`;
+  const outcome = {
+    before: 'is smaller, so the search advances.',
+    after: `is larger. ${down}`,
+    at: level > 0 ? `matches, but a newer version could precede it. ${down}` : 'matches.',
+  }[order];
+  return sentence`Level ${level}: ${code(from)} points to ${code(to)}, which ${outcome}`;
+}
