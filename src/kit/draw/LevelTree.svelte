@@ -1,15 +1,21 @@
 <script lang="ts">
 // Draws the levels of an LSM tree, with each table as a box spanning its key range. A compaction's
-// inputs are highlighted, and its outputs are dashed until they are installed.
-import type { LevelsState } from '../worlds/projections/levels.ts';
-import { layoutLevels, type PlaceOfKey, shortBytes } from './level-tree.ts';
+// inputs are hatched, and its outputs are dashed until they are installed. A step highlights a box
+// as `table-7`. Set `--levels-height` on an ancestor to fit any number of rows into that height.
+import { cssPercent } from '../ui/format.ts';
+import { type LevelsState, type LevelTable, tablesFor } from '../worlds/projections/levels.ts';
+import { layoutLevels, type PlaceOfKey, shortBytes, type TableBox } from './level-tree.ts';
 
 interface Props {
   state: LevelsState;
   place: PlaceOfKey;
   /** Levels down to this one are drawn even if empty. */
   deepest?: number;
+  /** Replaces `deepest` with a list of levels. */
+  shown?: readonly number[] | undefined;
   level0Rows?: number;
+  /** The second row of a deeper level is for pending tables. */
+  levelRows?: 1 | 2;
   /** Returns a level's target size, if known. */
   targetBytes?: (level: number) => number | undefined;
   /** The selected tables. The boxes are buttons only if `onpick` is set. */
@@ -17,176 +23,137 @@ interface Props {
   onpick?: ((table: number) => void) | undefined;
   /** Numbers of the tables that the current event refers to. */
   current?: readonly number[];
-  /** Restricts the drawing to these levels. */
-  shown?: readonly number[] | undefined;
-  /** Uses compact boxes and short names, for two trees side by side. */
+  /** The inputs of the current compaction that are replaced but not yet deleted. */
+  replaced?: readonly LevelTable[];
+  /** Draws a line through the tables that a read of this key may have to check. */
+  readKey?: string;
+  /** Uses compact boxes, for two trees side by side. */
   slim?: boolean;
 }
 let {
   state,
   place,
   deepest = 2,
+  shown,
   level0Rows = 4,
-  targetBytes = () => undefined,
+  levelRows = 2,
+  targetBytes,
   picked = [],
   onpick,
   current = [],
-  shown,
+  replaced = [],
+  readKey,
   slim = false,
 }: Props = $props();
 
-const lanes = $derived.by(() => {
-  const last = Math.max(deepest, ...(shown ?? []));
-  const all = layoutLevels(state, place, last, level0Rows);
-  return shown ? all.filter(({ level, boxes }) => shown.includes(level) || boxes.length > 0) : all;
-});
-const percent = (part: number) => `${part * 100}%`;
+/** Minimum width that keeps a table visible and clickable. */
+const WIDTH_MIN = 0.02;
+
+const { lanes, boxes, rows } = $derived(
+  layoutLevels(state, shown ?? [...Array(deepest + 1).keys()], level0Rows, levelRows, replaced),
+);
 
 function fullness(level: number, bytes: number): string {
-  const target = targetBytes(level);
-  if (target === undefined) return shortBytes(bytes);
-  if (slim) return `${Math.round((bytes * 100) / target)} % full`;
-  return `${shortBytes(bytes)} of ${shortBytes(target)}`;
+  const target = targetBytes?.(level);
+  return target ? `${Math.round((bytes * 100) / target)}% full` : shortBytes(bytes);
 }
+
+const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: TableBox) =>
+  `table ${number}: level ${level}, ${entries} entries, ${size} bytes, from ${smallestKey} to ${largestKey}`;
 </script>
 
-<div class="levels" data-slim={slim ? '' : undefined}>
-  {#each lanes as lane (lane.level)}
-    <div class="level" role="group" aria-label="Level {lane.level}, {lane.boxes.length} tables">
-      <p class="name">level {lane.level}<span>{fullness(lane.level, lane.bytes)}</span></p>
-      <div class="strip" style:--rows={lane.rows} data-output={lane.isOutput ? '' : undefined}>
-        {#each lane.boxes as box (box.key)}
-          <div
-            class="shape box"
-            data-concept={box.waiting ? 'volatile' : 'durable'}
-            data-input={box.input ? '' : undefined}
-            data-picked={picked.includes(box.number) ? '' : undefined}
-            data-current={current.includes(box.number) ? '' : undefined}
-            data-moves
-            data-digits={box.label.length}
-            title={box.title}
-            style:inset-inline-start={percent(box.x)}
-            style:width={percent(box.width)}
-            style:--row={box.row}
-          >
-            {#if onpick}
-              <button
-                type="button"
-                aria-label={box.title}
-                aria-pressed={picked.includes(box.number)}
-                onclick={() => onpick(box.number)}
-              >
-                <span class="number">{box.label}</span>
-              </button>
-            {:else}
-              <span role="img" aria-label={box.title}><span class="number">{box.label}</span></span>
-            {/if}
-          </div>
+<div class="levels" data-slim={slim ? '' : undefined} style:--rows={rows}>
+  {#each lanes as { level, rows: span, bytes } (level)}
+    <p class="level" style:--span={span}>
+      <b>level {level}</b>
+      <span class="ui-note">{fullness(level, bytes)}</span>
+    </p>
+  {/each}
+  <div class="keys">
+    {#each boxes as box (box.number)}
+      {@const left = Math.min(place(box.smallestKey), 1 - WIDTH_MIN)}
+      <svelte:element
+        this={onpick ? 'button' : 'div'}
+        class="shape box"
+        type={onpick && 'button'}
+        role={onpick ? undefined : 'img'}
+        title={titleOf(box)}
+        aria-label={titleOf(box)}
+        aria-pressed={onpick && picked.includes(box.number)}
+        onclick={() => onpick?.(box.number)}
+        data-concept={box.role === 'pending' ? 'volatile' : 'durable'}
+        data-role={box.role}
+        data-part="table-{box.number}"
+        data-current={current.includes(box.number) ? '' : undefined}
+        data-digits={String(box.number).length}
+        data-moves
+        style:left={cssPercent(left)}
+        style:width={cssPercent(Math.max(place(box.largestKey) - left, WIDTH_MIN))}
+        style:--row={box.row}
+      >
+        <span><span class="noun">{'table '}</span>{box.number}</span>
+      </svelte:element>
+    {/each}
+    {#if readKey}
+      <div class="read-line" style:left={cssPercent(place(readKey))}>
+        {#each tablesFor(state, readKey) as number (number)}
+          <i class="hit" data-moves style:--row={boxes.find((box) => box.number === number)?.row}
+          ></i>
         {/each}
       </div>
-    </div>
-  {/each}
+    {/if}
+  </div>
 </div>
 
 <style>
 .levels {
   --box: 1.75rem;
-  display: grid;
-  gap: var(--space-4);
-}
-
-.levels[data-slim] {
-  --box: 1.1rem;
-  gap: var(--space-2);
-}
-
-.level {
-  display: grid;
-  grid-template-columns: 7rem 1fr;
-  align-items: start;
-}
-
-[data-slim] .level {
-  grid-template-columns: 5.5rem 1fr;
-}
-
-[data-slim] .name {
+  --pitch: calc(var(--levels-height, var(--rows) * (var(--box) + 4px)) / var(--rows));
+  position: relative;
   font-size: var(--text-min);
   line-height: 1.2;
 }
 
-.name {
-  margin: 0;
-  font-size: var(--text-label);
-  font-weight: 600;
-  line-height: 1.35;
+[data-slim] {
+  --box: 1.1rem;
 }
 
-.name span {
-  display: block;
-  font-family: var(--font-mono);
-  font-weight: 400;
-  color: var(--ink-soft);
+.level {
+  display: grid;
+  align-content: start;
+  height: calc(var(--span) * var(--pitch));
+  padding-block-start: 2px;
+  border-block-start: 1px solid var(--line-strong);
 }
 
-.strip {
-  position: relative;
-  height: calc(var(--rows) * (var(--box) + 2px));
-  background: var(--band);
-  border-block-end: 1px solid var(--line-strong);
+.keys {
+  position: absolute;
+  inset: 0 0 0 4rem;
 }
 
-.strip[data-output] {
-  outline: 1px dashed var(--accent);
-  outline-offset: 1px;
+.box,
+.hit {
+  position: absolute;
+  transform: translateY(calc(var(--row) * var(--pitch)));
 }
 
 .box {
-  position: absolute;
-  top: 0;
+  top: 3px;
   display: grid;
   place-items: center;
-  height: var(--box);
+  height: calc(var(--pitch) - 5px);
   padding: 0;
-  overflow: hidden;
   container: table / inline-size;
-  transform: translateY(calc(var(--row) * (var(--box) + 2px)));
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
+  box-shadow: 0 0 0 1px var(--surface);
   font-weight: 600;
+  white-space: nowrap;
 }
 
-/* Hide a number that does not fit, because a truncated one would name another table. */
-@container table (width < 1.4ch) {
-  .number {
-    display: none;
-  }
-}
-
-@container table (width < 2.4ch) {
-  [data-digits='2'] .number {
-    display: none;
-  }
-}
-
-@container table (width < 3.4ch) {
-  [data-digits='3'] .number {
-    display: none;
-  }
-}
-
-.box button {
-  width: 100%;
-  height: 100%;
-  padding: 0;
-  border: 0;
-  background: none;
-  font: inherit;
-  color: inherit;
+button.box {
   cursor: pointer;
 }
 
-.box[data-input] {
+.box[data-role='input'] {
   background-image: repeating-linear-gradient(
     -45deg,
     transparent 0 5px,
@@ -194,37 +161,53 @@ function fullness(level: number, bytes: number): string {
   );
 }
 
-.box[data-input] .number {
-  padding-inline: 0.35em;
+[data-role='input'] > span {
+  padding-inline: 0.25em;
   background: var(--tone);
 }
 
-.box[data-picked] {
+[data-role='replaced'] {
+  opacity: 0;
+}
+
+[aria-pressed='true'] {
   outline: 3px solid var(--accent);
   outline-offset: -3px;
 }
 
-.box[data-current] {
-  z-index: 1;
+@container table (width < 4.5rem) {
+  .noun {
+    display: none;
+  }
 }
 
-@container figure (width < 40rem) {
-  .level {
-    grid-template-columns: 1fr;
+/* Hide a number that does not fit, because a truncated one would name another table. */
+@container table (width < 1.4ch) {
+  span {
+    display: none;
   }
+}
 
-  .name span {
-    display: inline;
-    margin-inline-start: var(--space-3);
+@container table (width < 3ch) {
+  .box:not([data-digits='1']) span {
+    display: none;
   }
+}
 
-  [data-slim] .level {
-    grid-template-columns: 4.5rem 1fr;
-  }
+.read-line {
+  position: absolute;
+  inset-block: -0.4rem 0;
+  width: 2px;
+  background: var(--accent);
+}
 
-  [data-slim] .name span {
-    display: block;
-    margin: 0;
-  }
+.hit {
+  top: calc(0.4rem + var(--pitch) / 2 - 7px);
+  left: -7px;
+  width: 16px;
+  height: 16px;
+  background: var(--accent);
+  border: 2px solid var(--surface);
+  border-radius: 50%;
 }
 </style>

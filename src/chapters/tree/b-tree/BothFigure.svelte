@@ -1,7 +1,7 @@
 <script lang="ts" module>
 // The figure that compares an LSM tree and a B-tree under the same workload.
 import { prepare } from '../../../kit/play/history.ts';
-import { both } from './scenario.ts';
+import { atScale, BATCH_BUTTONS, both, SCALES } from './scenario.ts';
 
 await prepare(both);
 </script>
@@ -10,19 +10,36 @@ await prepare(both);
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import WrittenStage from './WrittenStage.svelte';
+
+/** Returns the index of the scale that the run starts with, or -1. */
+function scaleOf({ run }: PlayerOf<typeof both>): number {
+  const start = JSON.stringify(run.history.actions.slice(0, 2));
+  return SCALES.findIndex((scale) => JSON.stringify(atScale(scale).slice(0, 2)) === start);
+}
 </script>
 
 <Figure
   scenario={both}
   question="Which tree writes more for the same keys?"
   stageLabel="Written"
-  stageHeight="20rem"
-  actions="none"
+  actions={({ buttons }, tab) =>
+    tab === 'stage' ? buttons.slice(0, BATCH_BUTTONS.length) : buttons.slice(BATCH_BUTTONS.length)}
   tabs={[{ id: 'details', label: 'Details', body: details }]}
 >
   {#snippet stage(player)}
-    <WrittenStage {player} />
+    <WrittenStage now={player.state} />
+  {/snippet}
+  {#snippet controls(player, tab)}
+    {#if tab === 'stage'}
+      <RadioRow
+        label="Keys"
+        options={SCALES.map(({ label }, index) => [index, label] as const)}
+        value={scaleOf(player)}
+        onchoose={(index) => player.actInstead(atScale(SCALES[index] ?? SCALES[0]))}
+      />
+    {/if}
   {/snippet}
 </Figure>
 

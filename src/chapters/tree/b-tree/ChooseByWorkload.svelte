@@ -26,7 +26,7 @@ const textOf = (choice: ChoiceName) =>
     : `B-tree, ${choice.slice(6)} B pages`;
 const resultFor = (id: string) => results.find(({ job }) => job.id === id);
 
-function doThem(): readonly JobResult[] {
+function runJobs(): readonly JobResult[] {
   results = JOBS.flatMap((job) => {
     const choice = choices[job.id];
     return choice ? [resultOf(job, choice)] : [];
@@ -57,14 +57,19 @@ function solve(): void {
   {children}
 >
   {#snippet arena(judge: (made: readonly JobResult[]) => void, changed: () => void)}
-    <div class="jobs">
+    <div class="jobs ui-columns not-content">
       {#each JOBS as job (job.id)}
         {@const result = resultFor(job.id)}
-        <fieldset data-job={job.id} data-fits={result ? String(result.fits) : undefined}>
-          <legend>{job.title}</legend>
+        <fieldset
+          class="ui-stack"
+          data-job={job.id}
+          data-fits={result ? String(result.fits) : undefined}
+        >
+          <legend><b>{job.title}</b></legend>
           <p>{job.what}</p>
-          <label for="{uid}-{job.id}">Structure</label>
+          <label class="ui-note" for="{uid}-{job.id}">Structure</label>
           <select
+            class="control"
             id="{uid}-{job.id}"
             bind:value={choices[job.id]}
             onchange={() => {
@@ -78,19 +83,19 @@ function solve(): void {
               </option>{/each}
           </select>
           <dl>
-            <div data-over={result && result.writtenBytes > job.writtenMax ? '' : undefined}>
+            <div class="ui-spread" class:over={result && result.writtenBytes > job.writtenMax}>
               <dt>written</dt>
-              <dd>{result?.writtenBytes ?? '–'} of {job.writtenMax} B</dd>
+              <dd class="ui-mono">{result?.writtenBytes ?? '–'} of {job.writtenMax} B</dd>
             </div>
-            <div data-over={result && result.readBytes > job.readMax ? '' : undefined}>
+            <div class="ui-spread" class:over={result && result.readBytes > job.readMax}>
               <dt>read</dt>
-              <dd>{result?.readBytes ?? '–'} of {job.readMax} B</dd>
+              <dd class="ui-mono">{result?.readBytes ?? '–'} of {job.readMax} B</dd>
             </div>
           </dl>
         </fieldset>
       {/each}
     </div>
-    <button class="action" type="button" onclick={() => judge(doThem())}>Run the workloads</button>
+    <button class="action" type="button" onclick={() => judge(runJobs())}>Run the workloads</button>
   {/snippet}
   {#snippet solution()}
     <p>
@@ -105,72 +110,20 @@ function solve(): void {
 
 <style>
 .jobs {
-  display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
-  gap: var(--space-4);
+  --column: 15rem;
   margin-block-end: var(--space-4);
+  font: var(--text-label) / 1.4 var(--font-ui);
 }
 
 fieldset {
-  font-family: var(--font-ui);
-  display: grid;
-  gap: var(--space-2);
-  align-content: start;
   min-width: 0;
-  margin: 0;
   padding: var(--space-3);
   border: 1px solid var(--line-strong);
 }
 
-legend {
-  padding-inline: var(--space-2);
-  font-weight: 600;
-}
-
-p {
-  margin: 0;
-  font-size: var(--text-label);
-}
-
-label {
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-select {
-  width: 100%;
-  font-family: var(--font-ui);
-  min-height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--ground);
-  border: var(--stroke) solid var(--line-strong);
-  font-size: var(--text-label);
-  color: var(--ink);
-}
-
-dl {
-  display: grid;
-  gap: var(--space-1);
-  margin: 0;
-  font-size: var(--text-label);
-}
-
-dl div {
-  display: flex;
-  gap: var(--space-2);
-  justify-content: space-between;
-}
-
-dd {
-  margin: 0;
-  font-family: var(--font-mono);
-}
-
-[data-over] dd {
-  font-weight: 600;
+.over dd {
   color: var(--wrong);
-  text-decoration: underline;
-  text-decoration-style: wavy;
+  text-decoration: underline wavy;
 }
 
 [data-fits='true'] {

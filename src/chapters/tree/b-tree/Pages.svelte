@@ -36,7 +36,7 @@ function cells(wanted: (page: number) => boolean): string {
 }
 </script>
 
-<div class="pages">
+<div class="pages ui-stack">
   {#each rows as { level, pages } (level)}
     <div
       class="row"
@@ -45,7 +45,7 @@ function cells(wanted: (page: number) => boolean): string {
     >
       {#each pages as { page, entries } (page)}
         <span
-          class="shape page"
+          class="shape page ui-mono"
           data-concept="durable"
           data-current={page === current ? '' : undefined}
           data-fresh={isFresh.has(page) ? '' : undefined}
@@ -56,10 +56,10 @@ function cells(wanted: (page: number) => boolean): string {
       {/each}
     </div>
   {:else}
-    <p>The tree is empty.</p>
+    <p class="ui-note">The tree is empty.</p>
   {/each}
 </div>
-<p class="file">
+<p class="ui-note">
   file: {tree.pages} pages, <b>{tree.live.size}</b> in use
 </p>
 <svg
@@ -74,9 +74,6 @@ function cells(wanted: (page: number) => boolean): string {
 
 <style>
 .pages {
-  display: grid;
-  gap: var(--space-2);
-  align-content: start;
   min-height: 5.6rem;
 }
 
@@ -91,30 +88,12 @@ function cells(wanted: (page: number) => boolean): string {
   min-width: 0;
   height: 1.35rem;
   overflow: hidden;
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-  font-weight: 600;
   line-height: 1.25rem;
   text-align: center;
 }
 
 .page[data-fresh] {
   box-shadow: inset 0 -4px 0 var(--accent);
-}
-
-p {
-  margin: var(--space-2) 0 var(--space-1);
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-}
-
-.file b {
-  color: var(--ink);
-}
-
-svg {
-  display: block;
-  width: 100%;
 }
 
 .live {

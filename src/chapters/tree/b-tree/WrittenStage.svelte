@@ -1,210 +1,129 @@
 <script lang="ts">
 // The stage of the opening B-tree figure. It highlights what each tree wrote for the latest batch,
-// above bars of the total bytes written.
+// above bars of the bytes that this took.
+import Log from '../../../kit/draw/Log.svelte';
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Actions from '../../../kit/ui/Actions.svelte';
-import { plural } from '../../../kit/ui/format.ts';
+import Medium from '../../../kit/draw/Medium.svelte';
+import Table from '../../../kit/draw/Table.svelte';
+import { plural, sizeText } from '../../../kit/ui/format.ts';
 import { liveTables } from '../../../kit/worlds/projections/levels.ts';
-import { BATCH, type both, loadOf } from './scenario.ts';
-import type { SideName } from './sides.ts';
+import type { BothState } from './projection.ts';
+import { SIDE_TITLES, type SideName } from './sides.ts';
 import { pageBoxes, writtenBy } from './written.ts';
 
-let { player }: { player: PlayerOf<typeof both> } = $props();
+let { now }: { now: BothState } = $props();
 
-const now = $derived(player.state);
 const pages = $derived(pageBoxes(now.tree));
 const depths = $derived((pages.at(-1)?.depth ?? 0) + 1);
-const written = $derived({ lsm: writtenBy(now, 'lsm'), btree: writtenBy(now, 'btree') });
-const mostBytes = $derived(Math.max(written.lsm.totalBytes, written.btree.totalBytes, 1));
+const bars = $derived(
+  Object.entries(SIDE_TITLES).map(([side, title]) => ({
+    title,
+    ...writtenBy(now, side as SideName),
+  })),
+);
+const mostBytes = $derived(Math.max(1, ...bars.map(({ batchBytes }) => batchBytes)));
 
 /** The height of a page, and the top of the pages at a depth, as percentages. */
 const PAGE_HEIGHT = 20;
 const topOf = (depth: number) => (depth * (100 - PAGE_HEIGHT)) / Math.max(depths - 1, 1);
-
-/** Each button inserts a single batch, so that its writes can be followed one by one. */
-const buttons = $derived(
-  player.buttons.flatMap(({ action, ...button }) => {
-    if (action.do !== 'load' || (action.kind !== 'inserts' && action.kind !== 'in order'))
-      return [];
-    const label = `Add ${BATCH} ${action.kind === 'inserts' ? 'random keys' : 'keys in order'}`;
-    return [{ ...button, action: loadOf(action.kind, BATCH), label }];
-  }),
-);
 </script>
 
-{#snippet total(side: SideName)}
-  {@const { totalBytes, batchBytes } = written[side]}
-  <p class="total" data-written={side}>
-    <span><b>{shortBytes(totalBytes)}</b> written in total</span>
-    <span class="batch">last batch: {shortBytes(batchBytes)}</span>
-  </p>
-  <div class="bar" data-moves style:transform="scaleX({totalBytes / mostBytes})"></div>
-{/snippet}
-
-<div class="sides">
-  <div role="group" aria-label="LSM tree">
-    <p>
-      <b>LSM tree</b> <span class="batch">appends {plural(now.batchKeys, 'key')} to its log</span>
-    </p>
-    <div class="drawing lsm">
-      <span>log</span>
-      <div class="row" role="img" aria-label={plural(now.logged, 'record')}>
-        {#each { length: now.logged }, at (at)}
-          <i class="record" data-fresh={at === now.logged - 1 ? '' : undefined}></i>
-        {/each}
-      </div>
-      <span>tables</span>
-      <div class="row" role="img" aria-label={plural(liveTables(now.levels).length, 'table')}>
-        {#each liveTables(now.levels) as { number } (number)}
-          <i class="table" data-fresh={now.freshTables.includes(number) ? '' : undefined}></i>
-        {/each}
+<div class="sides ui-columns">
+  <Medium kind="disk" name="LSM tree" note="a log, and sorted tables">
+    <div class="ui-stack">
+      <Log>
+        <div class="row" role="img" aria-label={plural(now.logged, 'record')}>
+          {#each { length: now.logged }, at (at)}
+            <i data-fresh={at === now.logged - 1 ? '' : undefined}></i>
+          {/each}
+        </div>
+      </Log>
+      <div class="row">
+        {#each liveTables(now.levels) as { number } (number)}<Table name={String(number)} />{/each}
       </div>
     </div>
-    {@render total('lsm')}
-  </div>
-  <div role="group" aria-label="B-tree">
-    <p>
-      <b>B-tree</b>
-      <span class="batch">
-        rewrites {plural(now.tree.fresh.length, 'whole page')} for {plural(now.batchKeys, 'key')}
-      </span>
-    </p>
-    <svg class="drawing" role="img" aria-label="A tree of {plural(pages.length, 'page')}">
-      {#each pages as { page, x, depth, parentX, isFresh } (page)}
-        {#if parentX !== undefined}
-          <line
-            data-fresh={isFresh ? '' : undefined}
-            x1="{parentX}%"
-            y1="{topOf(depth - 1) + PAGE_HEIGHT}%"
-            x2="{x}%"
-            y2="{topOf(depth)}%"
-          />
-        {/if}
-      {/each}
-      {#each pages as { page, x, width, depth, isFresh } (page)}
-        <rect
-          data-fresh={isFresh ? '' : undefined}
-          x="{x - width / 2}%"
-          y="{topOf(depth)}%"
-          width="{width}%"
-          height="{PAGE_HEIGHT}%"
-        />
+  </Medium>
+  <Medium kind="disk" name="B-tree" note="pages of {sizeText(now.sizes?.pageBytes ?? 0)}">
+    <svg role="img" aria-label="A tree of {plural(pages.length, 'page')}" data-part="pages">
+      {#each pages as { page, x, width, depth, parentX, isFresh } (page)}
+        <g data-fresh={isFresh ? '' : undefined}>
+          {#if parentX !== undefined}
+            <line
+              x1="{parentX}%"
+              y1="{topOf(depth - 1) + PAGE_HEIGHT}%"
+              x2="{x}%"
+              y2="{topOf(depth)}%"
+            />
+          {/if}
+          <rect x="{x - width / 2}%" y="{topOf(depth)}%" width="{width}%" height="{PAGE_HEIGHT}%" />
+        </g>
       {/each}
     </svg>
-    {@render total('btree')}
-  </div>
+  </Medium>
 </div>
-<Actions {player} {buttons} />
+<div class="bars" data-part="totals">
+  <span class="heading ui-note">Written for the latest batch</span>
+  <span class="ui-note">in total</span>
+  {#each bars as { title, batchBytes, totalBytes } (title)}
+    <span>{title}</span>
+    <b>{shortBytes(batchBytes)}</b>
+    <i data-fresh data-moves style:transform="scaleX({batchBytes / mostBytes})"></i>
+    <span class="ui-note">{shortBytes(totalBytes)}</span>
+  {/each}
+</div>
 
 <style>
 .sides {
-  --height: 10rem;
-  display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--space-3) var(--space-12);
-}
-
-p {
-  margin: 0;
-}
-
-p > b {
-  margin-inline-end: var(--space-1);
-  font-size: var(--text-prose);
-}
-
-.batch {
-  font-weight: 600;
-  color: var(--accent);
-}
-
-.drawing {
-  width: 100%;
-  height: var(--height);
-  margin-block: var(--space-1);
-  overflow: visible;
-}
-
-.lsm {
-  display: grid;
-  grid-template: 1fr 2fr / 3rem minmax(0, 1fr);
-  gap: var(--space-2) 0;
-  align-items: center;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
+  --gap: var(--space-2) var(--space-6);
+  --log-height: 2rem;
 }
 
 .row {
   display: flex;
   gap: 3px;
-  height: 80%;
+  height: 1.4rem;
+  overflow: hidden;
+}
+
+svg {
+  width: 100%;
+  height: clamp(4.25rem, 14cqw, 9rem);
+  overflow: visible;
 }
 
 i,
-rect {
-  background: var(--c-durable-wash);
-  border: 1px solid var(--c-durable);
+g {
+  flex: 0 1 1rem;
+  background: var(--c-durable);
   fill: var(--c-durable-wash);
   stroke: var(--c-durable);
 }
 
-.record {
-  flex: 0 1 0.8rem;
-}
-
-.table {
-  flex: 0 1 4rem;
-}
-
-line {
+g:not([data-fresh]) line {
   stroke: var(--line);
 }
 
 [data-fresh] {
   background: var(--accent);
-  border-color: var(--accent);
   fill: var(--accent);
   stroke: var(--accent);
 }
 
-.total {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: baseline;
-  justify-content: space-between;
-  font-size: var(--text-label);
+.bars {
+  display: grid;
+  grid-template-columns: auto 4rem 1fr 4rem;
+  gap: 2px var(--space-2);
+  align-items: center;
+  margin-block-start: var(--space-3);
+  white-space: nowrap;
 }
 
-.total b {
-  font-size: var(--text-h1);
-  font-variant-numeric: tabular-nums;
-  line-height: 1.25;
+.heading {
+  grid-column: span 3;
 }
 
-.bar {
+.bars i {
   height: 1rem;
-  background: var(--c-durable);
   transform-origin: left;
-}
-
-@container figure (width < 40rem) {
-  .sides {
-    --height: 5.2rem;
-    grid-template-columns: minmax(0, 1fr);
-  }
-
-  .lsm {
-    --height: 3.4rem;
-    gap: 2px 0;
-  }
-
-  .total b {
-    font-size: var(--text-h2);
-  }
-
-  .bar {
-    height: 0.7rem;
-  }
 }
 </style>

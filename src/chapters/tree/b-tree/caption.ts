@@ -3,11 +3,12 @@
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { captionOfStore } from '../../../kit/worlds/store/caption.ts';
 import type { BothState } from './projection.ts';
 import type { Kind } from './workload.ts';
 import type { BothEvent } from './world.ts';
 
-const WORKLOADS: Readonly<Record<Kind, string>> = {
+export const WORKLOADS: Readonly<Record<Kind, string>> = {
   inserts: 'random inserts',
   'in order': 'sequential inserts',
   overwrites: 'overwrites',
@@ -34,12 +35,17 @@ export function captionOfBoth({ event }: Recorded<BothEvent>, state: BothState):
       return [`The client scans ${event.limit} keys, starting at `, { code: event.from }, '.'];
     case 'client.measure':
       return measured(state);
+    case 'table.block.read':
+      return [
+        `LSM tree: a block of table ${event.table} is not cached, so its ${event.size} bytes are read from disk.`,
+      ];
     default:
-      return event.type.startsWith('btree.') ? ofTree(event, state) : ofStore(event);
+      if (event.type.startsWith('btree.')) return ofTree(event, state);
+      return ['LSM tree: ', ...captionOfStore(event)];
   }
 }
 
-function measured({ points }: BothState): Caption {
+export function measured({ points }: BothState): Caption {
   const last = points.at(-1);
   if (last === undefined || last.operations === 0) return ['Nothing has been written or read yet.'];
   const { lsm, btree } = last;
@@ -88,37 +94,5 @@ function pageWritten(event: EventOf<'btree.page.write'>, file: number): Caption 
   return [`B-tree: ${what} (${entries}) is written in full ${instead}.`];
 }
 
-function ofStore(event: BothEvent): Caption {
-  return [`LSM tree: ${storeText(event)}.`];
-}
-
-function storeText(event: BothEvent): string {
-  switch (event.type) {
-    case 'store.flush.begin':
-      return `the memtable is full, so it is flushed to table ${event.table}`;
-    case 'table.finish':
-      return `table ${event.table} is complete (${event.entries} entries, ${event.size} bytes)`;
-    case 'store.flush.end':
-      return 'the flush is complete, so its log can be deleted';
-    case 'manifest.edit':
-      return `a manifest edit removes ${list(event.removed)} and adds ${list(event.added)}`;
-    case 'compaction.begin':
-      return `a compaction merges ${list(event.inputs)} into level ${event.outputLevel}`;
-    case 'compaction.move':
-      return `table ${event.table} moves to level ${event.outputLevel} without being rewritten`;
-    case 'compaction.end':
-      return `the compaction read ${event.bytesIn} bytes and wrote ${event.bytesOut}`;
-    case 'table.block.read':
-      return `a block of table ${event.table} is not cached, so its ${event.size} bytes are read from disk`;
-    default:
-      return event.type;
-  }
-}
-
 const wordOf = (level: number) => (level === 0 ? 'leaf' : 'branch');
 const nounOf = (level: number) => (level === 0 ? 'leaf' : `level ${level} branch`);
-
-function list(numbers: readonly number[]): string {
-  if (numbers.length === 0 || numbers.length > 6) return `${numbers.length || 'no'} tables`;
-  return `table${numbers.length === 1 ? '' : 's'} ${numbers.join(', ')}`;
-}

@@ -34,9 +34,7 @@ export interface TreeState {
   readonly live: ReadonlyMap<number, TreePage>;
   /** The number of pages in the file. */
   readonly pages: number;
-  readonly root: number;
   readonly commits: number;
-  readonly splits: number;
   /** The pages created by the latest write. */
   readonly fresh: readonly number[];
   /** The pages that a vacuum in progress has copied to the new file. */
@@ -57,12 +55,8 @@ export interface BothState {
   readonly tree: TreeState;
   readonly points: readonly Point[];
   readonly keys: number;
-  /** The number of keys in the latest batch. */
-  readonly batchKeys: number;
   /** The number of batches in the LSM tree's log since its last flush. */
   readonly logged: number;
-  /** The tables that the LSM tree has written since the latest batch. */
-  readonly freshTables: readonly number[];
   /** The table or page that the current event reads or writes. */
   readonly table: number | undefined;
   readonly page: number | undefined;
@@ -72,9 +66,7 @@ const NO_TREE: TreeState = {
   file: 0,
   live: new Map(),
   pages: 0,
-  root: 0,
   commits: 0,
-  splits: 0,
   fresh: [],
   copied: new Map(),
 };
@@ -86,9 +78,7 @@ export const NOTHING: BothState = {
   tree: NO_TREE,
   points: [],
   keys: 0,
-  batchKeys: 0,
   logged: 0,
-  freshTables: [],
   table: undefined,
   page: undefined,
 };
@@ -103,7 +93,6 @@ export function projectBoth(state: BothState, { event }: Recorded<BothEvent>): B
     ...calm,
     levels,
     ...(isOfTable && { table: event.table }),
-    ...(event.type === 'table.finish' && { freshTables: [...state.freshTables, event.table] }),
     ...(event.type === 'store.flush.end' && { logged: 0 }),
   };
 }
@@ -121,9 +110,7 @@ function projectClient(state: BothState, event: ClientEvent): BothState {
     case 'client.write':
       return {
         ...state,
-        batchKeys: event.keys,
         logged: state.logged + 1,
-        freshTables: [],
         tree: { ...state.tree, fresh: [] },
       };
     case 'client.measure': {
@@ -143,15 +130,13 @@ function projectTree(state: BothState, event: EngineEvent): BothState {
       return { ...state, page: event.page };
     case 'btree.page.write':
       return { ...state, page: event.page, tree: written(tree, event) };
-    case 'btree.split':
-      return { ...state, tree: { ...tree, splits: tree.splits + 1 } };
     case 'btree.commit': {
-      const { freed, page, root } = event;
+      const { freed, page } = event;
       const live = new Map([...tree.live].filter(([number]) => !freed.includes(number)));
       const commits = tree.commits + 1;
       return {
         ...state,
-        tree: { ...tree, file: event.tree, live, root, pages: page + 1, commits },
+        tree: { ...tree, file: event.tree, live, pages: page + 1, commits },
       };
     }
     case 'btree.vacuum':
@@ -174,16 +159,5 @@ function written(tree: TreeState, event: EventOf<'btree.page.write'>): TreeState
 
 /** Replaces the tree with the copy that the vacuum made. */
 function vacuumed(tree: TreeState, { to, pages }: EventOf<'btree.vacuum'>): TreeState {
-  const root = [...tree.copied.values()].reduce((top, page) =>
-    page.level >= top.level ? page : top,
-  );
-  return {
-    ...tree,
-    file: to,
-    live: tree.copied,
-    root: root.page,
-    pages,
-    fresh: [],
-    copied: new Map(),
-  };
+  return { ...tree, file: to, live: tree.copied, pages, fresh: [], copied: new Map() };
 }

@@ -1,12 +1,16 @@
 // The scenario that compares an LSM tree and a B-tree. The sweep in sweeps.ts also uses it.
 
+import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfBoth } from './caption.ts';
 import { type BothState, NOTHING, projectBoth } from './projection.ts';
 import type { Sizes } from './sides.ts';
-import { KINDS, type Kind, type Load } from './workload.ts';
+import { narrateBoth } from './story.ts';
+import { KINDS, type Kind } from './workload.ts';
 import { type BothAction, type BothEvent, BothWorld } from './world.ts';
+import { writtenBy } from './written.ts';
 
 export const SIZES: Sizes = { memtableBytes: 4096, pageBytes: 512, memoryBytes: 16384 };
 export const PAGE_SIZES: readonly number[] = [256, 512, 1024, 2048];
@@ -41,11 +45,27 @@ export const both: Scenario<BothWorld, BothAction, BothState, BothEvent> = {
   project: projectBoth,
 
   opening: ['Two empty trees, each on its own disk, will receive the same keys.'],
+  narrate: narrateBoth,
   caption: captionOfBoth,
   mark,
   label,
   buttons,
-  parse,
+  parse: actionParser<BothAction>({
+    open: {
+      memtableBytes: integer(256, 65536),
+      pageBytes: integer(256, 4096),
+      memoryBytes: integer(1024, 1 << 20),
+    },
+    load: {
+      kind: oneOf(KINDS),
+      operations: integer(1, 1000),
+      batch: integer(1, 100),
+      reads: integer(0, 100),
+    },
+  }),
+  posed: (state) => [
+    `For ${state.keys} keys, the LSM tree has written ${shortBytes(writtenBy(state, 'lsm').totalBytes)} and the B-tree ${shortBytes(writtenBy(state, 'btree').totalBytes)}. Press Add ${BATCH} random keys to see why.`,
+  ],
   poster: (entries) => loadAt(entries, 1),
 };
 
@@ -96,37 +116,32 @@ const PRESSES: Record<Kind, number> = {
 };
 const OPERATIONS_MAX = 2400;
 
+/** The buttons that insert a single batch, so that its writes can be followed one by one. */
+export const BATCH_BUTTONS: readonly ActionButton<BothAction>[] = [
+  { action: loadOf('inserts', BATCH), label: `Add ${BATCH} random keys` },
+  { action: loadOf('in order', BATCH), label: `Add ${BATCH} keys in order` },
+];
+
 function buttons({ sizes, points, keys, load }: BothState): ActionButton<BothAction>[] {
-  const done = points.at(-1)?.operations ?? 0;
-  return KINDS.map((kind): ActionButton<BothAction> => {
+  const isFull = (points.at(-1)?.operations ?? 0) >= OPERATIONS_MAX;
+  const limit = isFull ? 'The figure has reached its operation limit.' : undefined;
+  const unavailable = sizes ? limit : 'The trees are not open yet.';
+  const loads = KINDS.map((kind) => {
     const action = loadOf(kind, PRESSES[kind], kind === 'mixed' ? 50 : 0, load?.batch);
-    if (sizes === undefined) return { action, unavailable: 'The trees are not open yet.' };
-    if (done >= OPERATIONS_MAX)
-      return { action, unavailable: 'The figure has reached its operation limit.' };
-    const needsKeys = kind !== 'inserts' && kind !== 'in order';
-    if (keys === 0 && needsKeys) return { action, unavailable: 'There are no keys yet.' };
-    return { action };
+    const lacksKeys = keys === 0 && kind !== 'inserts' && kind !== 'in order';
+    return { action, unavailable: lacksKeys ? 'There are no keys yet.' : unavailable };
   });
+  return [...BATCH_BUTTONS.map((button) => ({ ...button, unavailable })), ...loads];
 }
 
-function parse(given: unknown): BothAction | undefined {
-  const { do: name, ...rest } = given as Record<string, unknown>;
-  if (name === 'open') return parseOpen(rest);
-  return name === 'load' ? parseLoad(rest) : undefined;
-}
+/** The sizes of tree that the first tab offers. The largest has the page size of a real database. */
+export const SCALES = [
+  { keys: 16, pageBytes: SIZES.pageBytes, label: '16' },
+  { keys: 320, pageBytes: SIZES.pageBytes, label: '320' },
+  { keys: 1000, pageBytes: 4096, label: '1,000 in 4 KiB pages' },
+] as const;
 
-function parseOpen({ memtableBytes, pageBytes, memoryBytes }: Record<string, unknown>) {
-  if (!isIn(memtableBytes, 256, 65536) || !isIn(pageBytes, 256, 4096)) return undefined;
-  if (!isIn(memoryBytes, 1024, 1 << 20)) return undefined;
-  return { do: 'open', memtableBytes, pageBytes, memoryBytes } as const;
-}
-
-function parseLoad({ kind, operations, batch, reads }: Record<string, unknown>) {
-  if (!KINDS.includes(kind as Kind) || !isIn(operations, 1, 1000)) return undefined;
-  if (!isIn(batch, 1, 100) || !isIn(reads, 0, 100)) return undefined;
-  return { do: 'load', kind: kind as Kind, operations, batch, reads } satisfies BothAction & Load;
-}
-
-function isIn(value: unknown, low: number, high: number): value is number {
-  return Number.isInteger(value) && (value as number) >= low && (value as number) <= high;
+/** Returns the actions that build both trees at a scale, and then insert one more batch. */
+export function atScale({ keys, pageBytes }: (typeof SCALES)[number]): BothAction[] {
+  return [{ do: 'open', ...SIZES, pageBytes }, loadOf('inserts', keys), loadOf('inserts', BATCH)];
 }

@@ -8,12 +8,12 @@
 // 2. Background work runs as soon as it is due, so the counts include it. For the store that is
 //    compaction; for the B-tree, a vacuum when the file exceeds `VACUUM_AT` pages per live page.
 
-import { Batch, BTree, type EngineEvent, Store, utf8 } from '../../../kit/engine.ts';
+import { BTree, type EngineEvent, Store, utf8 } from '../../../kit/engine.ts';
+import { type ClientOperation, toBatch } from '../../../kit/worlds/store/world.ts';
 import { type Counted, CountedFiles } from './counted-files.ts';
-import type { Operation } from './workload.ts';
 
 export type SideName = 'lsm' | 'btree';
-export const SIDES: readonly SideName[] = ['lsm', 'btree'];
+export const SIDE_TITLES: Readonly<Record<SideName, string>> = { lsm: 'LSM tree', btree: 'B-tree' };
 
 export interface Sizes {
   /** The size at which the store flushes its memtable. */
@@ -25,7 +25,7 @@ export interface Sizes {
 }
 
 export interface Side {
-  write(operations: readonly Operation[]): void;
+  write(operations: readonly ClientOperation[]): void;
   get(key: string): boolean;
   /** Reads up to `limit` keys starting at `from`, and returns the number read. */
   scan(from: string, limit: number): number;
@@ -56,13 +56,8 @@ export class LsmSide implements Side {
     });
   }
 
-  write(operations: readonly Operation[]): void {
-    const batch = new Batch();
-    for (const [key, value] of operations) {
-      if (value === null) batch.delete(utf8(key));
-      else batch.put(utf8(key), utf8(value));
-    }
-    this.#store.write(batch, 'full');
+  write(operations: readonly ClientOperation[]): void {
+    this.#store.write(toBatch(operations), 'full');
     while (this.#store.work());
   }
 
@@ -92,7 +87,7 @@ export class BTreeSide implements Side {
     this.#tree = BTree.open({ files: this.#files, pageBytes, cachePages, trace });
   }
 
-  write(operations: readonly Operation[]): void {
+  write(operations: readonly ClientOperation[]): void {
     const all = operations.map(([key, value]) => {
       return [utf8(key), value === null ? undefined : utf8(value)] as const;
     });

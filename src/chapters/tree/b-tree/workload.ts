@@ -5,6 +5,7 @@
 //     mixed       a given percentage of reads; the rest are overwrites
 
 import { Random } from '../../../kit/engine.ts';
+import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 
 export type Kind = 'inserts' | 'in order' | 'overwrites' | 'reads' | 'scans' | 'mixed';
 export const KINDS: readonly Kind[] = [
@@ -16,12 +17,9 @@ export const KINDS: readonly Kind[] = [
   'mixed',
 ];
 
-/** A key and its new value. A null value deletes the key. */
-export type Operation = readonly [key: string, value: string | null];
-
 /** One request: a batch write, a point read or a scan. */
 export type Step =
-  | { readonly do: 'write'; readonly operations: readonly Operation[] }
+  | { readonly do: 'write'; readonly operations: readonly ClientOperation[] }
   | { readonly do: 'get'; readonly key: string }
   | { readonly do: 'scan'; readonly from: string };
 
@@ -56,7 +54,7 @@ export class Workload {
 
   /** Yields the steps of a load. Reads of an empty database use a key that does not exist. */
   *steps({ kind, operations, batch, reads }: Load): Generator<Step, void, void> {
-    let batched: Operation[] = [];
+    let batched: ClientOperation[] = [];
     for (let i = 0; i < operations; i++) {
       if (kind === 'scans') yield { do: 'scan', from: this.#known() };
       else if (kind === 'reads' || (kind === 'mixed' && this.#random.chance(reads, 100)))

@@ -82,7 +82,7 @@ export class BothWorld {
     this.#emit({ type: 'client.load', ...load });
     let unmeasured = 0;
     for (const step of this.#workload.steps(load)) {
-      this.#emit(said(step));
+      this.#emit(eventOf(step));
       for (const side of sides) done(side, step);
       yield;
       this.#operations += step.do === 'write' ? step.operations.length : 1;
@@ -117,7 +117,7 @@ export class BothWorld {
   }
 }
 
-function said(step: Step): ClientEvent {
+function eventOf(step: Step): ClientEvent {
   if (step.do === 'write') return { type: 'client.write', keys: step.operations.length };
   if (step.do === 'get') return { type: 'client.get', key: step.key };
   return { type: 'client.scan', from: step.from, limit: SCAN_KEYS };

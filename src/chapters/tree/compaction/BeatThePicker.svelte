@@ -1,19 +1,21 @@
 <script lang="ts">
 // Exercise: choose compactions by hand and rewrite fewer bytes than the engine's picker.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import PickerFigure from './PickerFigure.svelte';
+import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
+import PickerStage from './PickerStage.svelte';
 import { beatsThePicker, SOLUTION } from './picker-check.ts';
 import { beatThePicker } from './picker-scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="compaction/beat-the-picker"
   {label}
   title="Beat the picker"
   scenario={beatThePicker}
+  question="Which tables do you merge, and into which level?"
+  stageHeight="28rem"
   check={beatsThePicker}
   hints={[
     'The engine’s picker compacts all of level 0, including tables of new keys that overlap nothing. You can leave those out.',
@@ -27,7 +29,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   }}
   {children}
 >
-  {#snippet arena(player)}
-    <PickerFigure {player} />
+  {#snippet stage(player)}
+    <PickerStage {player} />
   {/snippet}
-</HistoryExercise>
+</FigureExercise>

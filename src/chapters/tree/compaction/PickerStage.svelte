@@ -44,17 +44,9 @@ const sums = $derived([
 ]);
 </script>
 
-<LevelTree
-  state={now.tree}
-  {place}
-  deepest={2}
-  level0Rows={RUNS_MAX}
-  {picked}
-  onpick={toggle}
-  current={now.current}
-/>
-<div class="pick" role="group" aria-label="Compaction">
-  <p>
+<div class="ui-stack">
+  <LevelTree state={now.tree} {place} level0Rows={RUNS_MAX} {picked} onpick={toggle} />
+  <p class="ui-note">
     {#if picked.length > 0}
       Selected: <code>{picked.join(' ')}</code>
     {:else if now.runs >= RUNS_MAX && now.writes < WRITES.length}
@@ -63,57 +55,36 @@ const sums = $derived([
       Select the tables to merge, then choose the output level.
     {/if}
   </p>
-  <button
-    class="action"
-    type="button"
-    disabled={picked.length === 0}
-    onclick={() => (chosen = withOverlapping(now.tree, picked))}
-  >
-    Add overlapping tables
-  </button>
-  <span class="levels" role="group" aria-label="Compact into level">
-    <span aria-hidden="true">Compact into level</span>
-    {#each LEVELS_OFFERED as level (level)}
-      <button
-        class="action"
-        type="button"
-        aria-label="Compact into level {level}"
-        disabled={picked.length === 0}
-        onclick={() => compact(level)}
-      >
-        {level}
-      </button>
+  <div class="ui-row" role="group" aria-label="Compaction">
+    <button
+      class="action"
+      type="button"
+      disabled={picked.length === 0}
+      onclick={() => (chosen = withOverlapping(now.tree, picked))}
+    >
+      Add overlapping tables
+    </button>
+    <span class="ui-row" role="group" aria-label="Compact into level">
+      <span aria-hidden="true">Compact into level</span>
+      {#each LEVELS_OFFERED as level (level)}
+        <button
+          class="action"
+          type="button"
+          aria-label="Compact into level {level}"
+          disabled={picked.length === 0}
+          onclick={() => compact(level)}
+        >
+          {level}
+        </button>
+      {/each}
+    </span>
+  </div>
+  <dl class="sums">
+    {#each sums as [name, value] (name)}
+      <div data-part={name}>
+        <dt>{name}</dt>
+        <dd>{value}</dd>
+      </div>
     {/each}
-  </span>
+  </dl>
 </div>
-<dl class="sums">
-  {#each sums as [name, value] (name)}
-    <div>
-      <dt>{name}</dt>
-      <dd>{value}</dd>
-    </div>
-  {/each}
-</dl>
-
-<style>
-.pick {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: center;
-  margin-block: var(--space-3);
-}
-
-.levels {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-}
-
-.pick p {
-  flex-basis: 100%;
-  margin: 0;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-</style>

@@ -8,7 +8,6 @@ import { retention } from './retention-scenario.ts';
 <Figure
   scenario={retention}
   question="Which of these entries can a compaction drop?"
-  stageLabel="Entries"
   stageHeight="27rem"
   source={false}
 >

@@ -33,7 +33,7 @@ const conceptOf = ({ fate, level }: RetentionEntry) =>
   fate === 'dropped' ? 'lost' : level < 0 ? 'volatile' : 'durable';
 </script>
 
-<table>
+<table class="ui-table">
   <thead>
     <tr>
       <th scope="col" class="number" title="sequence number">seq.</th>
@@ -45,24 +45,24 @@ const conceptOf = ({ fate, level }: RetentionEntry) =>
   <tbody>
     {#each rows as row (row.kind === 'entry' ? row.entry.sequence : `s${row.sequence}`)}
       {#if row.kind === 'snapshot'}
-        <tr class="line">
+        <tr class="line" data-part="snapshot">
           <td colspan={RETENTION_KEYS.length + 3}>{snapshotsAt(row.sequence)} at {row.sequence}</td>
         </tr>
       {:else}
         {@const { entry } = row}
         {@const why = whyOf(entry)}
-        <tr data-fate={entry.fate}>
+        <tr data-fate={entry.fate} data-part="entry-{entry.sequence}">
           <th scope="row" class="number">{entry.sequence}</th>
           {#each RETENTION_KEYS as key (key)}
             <td class="key">
               {#if key === entry.key}
-                <span class="shape chip" data-concept={conceptOf(entry)}>
+                <span class="shape ui-cell" data-concept={conceptOf(entry)}>
                   <span>{entry.isDelete ? 'delete' : 'put'}</span>
                 </span>
               {/if}
             </td>
           {/each}
-          <td class="where">{entry.fate === 'dropped' ? 'gone' : placeOf(entry.level)}</td>
+          <td>{entry.fate === 'dropped' ? 'gone' : placeOf(entry.level)}</td>
           <td class="why">
             {#if why}<b>{entry.fate}</b>: {why}{/if}
           </td>
@@ -75,89 +75,32 @@ const conceptOf = ({ fate, level }: RetentionEntry) =>
 </table>
 
 <style>
-table {
-  display: table;
-  width: 100%;
-  border-collapse: collapse;
-  font-size: var(--text-min);
-}
-
-th,
-td {
-  height: 1.9rem;
-  padding: 1px var(--space-2);
-  border: 0;
-  font-weight: 400;
-  text-align: start;
-}
-
-thead th {
-  color: var(--ink-soft);
-  border-block-end: 1px solid var(--line-strong);
+.key {
+  width: 4rem;
+  padding: 1px;
+  text-align: center;
 }
 
 .number {
   width: 2.5rem;
-  font-family: var(--font-mono);
-  text-align: end;
-}
-
-.key {
-  width: 4rem;
-  padding-inline: 2px;
-  font-family: var(--font-mono);
-  text-align: center;
-}
-
-.chip {
-  display: block;
-  padding-inline: 2px;
-  line-height: 1.5rem;
-}
-
-.where {
-  width: 5.5rem;
-  color: var(--ink-soft);
 }
 
 .line td {
-  height: 1.4rem;
   color: var(--accent);
   border-block-end: 2px dashed var(--accent);
 }
 
-tr[data-fate='dropped'] .why {
-  color: var(--ink-soft);
-}
-
+/* On a phone, the decision moves below its entry. */
 @container figure (width < 40rem) {
-  table,
-  tbody,
-  thead {
-    display: block;
-  }
-
-  tr {
+  tr:not(.line) {
     display: grid;
-    grid-template-columns: 2rem repeat(4, minmax(0, 1fr)) 4.5rem;
+    grid-template-columns: 2.5rem repeat(4, minmax(0, 1fr)) 5.25rem;
+    border-block-end: 1px solid var(--line);
   }
 
-  .line {
-    display: block;
-  }
-
-  .line td {
-    display: block;
-  }
-
-  th,
-  td,
-  .number,
-  .key,
-  .where {
+  tr:not(.line) > * {
     width: auto;
-    height: auto;
-    min-height: 1.6rem;
+    border: 0;
   }
 
   thead th:last-child {
@@ -166,7 +109,7 @@ tr[data-fate='dropped'] .why {
 
   .why {
     grid-column: 2 / -1;
-    min-height: 0;
+    padding-block: 0;
   }
 }
 </style>

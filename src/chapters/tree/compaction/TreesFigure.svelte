@@ -10,6 +10,7 @@ await prepare(compaction); // the script takes about a second to run on a phone
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Knobs from './Knobs.svelte';
 import TreesStage from './TreesStage.svelte';
 </script>
 
@@ -17,17 +18,15 @@ import TreesStage from './TreesStage.svelte';
   scenario={compaction}
   question="What does each compaction strategy cost for the same writes?"
   stageLabel="Trees"
-  stageHeight="26rem"
+  stageHeight="22rem"
   tabs={[{ id: 'costs', label: 'Costs', body: costs }]}
 >
   {#snippet stage(player)}
     <TreesStage {player} />
   {/snippet}
+  {#snippet controls(player)}<Knobs {player} />{/snippet}
 </Figure>
 
 {#snippet costs(player: PlayerOf<typeof compaction>)}
-  <Lazy
-    load={() => import('./CostCharts.svelte')}
-    props={{ points: player.state.points, all: player.stateAt(player.length).points }}
-  />
+  <Lazy load={() => import('./CostCharts.svelte')} props={{ player }} />
 {/snippet}

@@ -3,10 +3,18 @@
 // costs.
 import LevelTree from '../../../kit/draw/LevelTree.svelte';
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
+import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { capitalize, plural } from '../../../kit/ui/format.ts';
 import { factor } from './caption.ts';
-import Knobs from './Knobs.svelte';
-import { COST_NAMES, COST_TITLES, entriesIn, garbageOf, type SideState } from './projection.ts';
+import {
+  bytesOf,
+  COST_NAMES,
+  COST_TITLES,
+  entriesIn,
+  garbageOf,
+  type SideState,
+} from './projection.ts';
 import { type compaction, SETUP } from './scenario.ts';
 import { keyCountOf, numberOf } from './workload.ts';
 import { POLICIES, type Policy } from './world.ts';
@@ -35,134 +43,47 @@ function targetBytes(level: number): number | undefined {
   return level === 0 ? undefined : setup.levelBytes * setup.fanout ** (level - 1);
 }
 
-const TITLES: Record<Policy, string> = { leveled: 'Leveled', tiered: 'Tiered' };
-
-function doing({ tree }: SideState): string {
-  if (tree.compaction) {
-    const { inputs, outputLevel } = tree.compaction;
-    return `compacting ${inputs.length} ${inputs.length === 1 ? 'table' : 'tables'} into level ${outputLevel}`;
-  }
-  return tree.flushing ? 'flushing its memtable' : '';
+function activityOf({ tree: { compaction, flushing } }: SideState): string {
+  if (now.isOff) return 'no power';
+  if (flushing) return 'flushing its memtable';
+  return compaction ? `compacting ${plural(compaction.inputs.length, 'table')}` : '';
 }
 </script>
 
-<Knobs {player} {setup} />
-<div class="sides">
+<div class="ui-columns">
   {#each POLICIES as policy (policy)}
     {@const side = now[policy]}
-    {@const garbage = garbageOf(side)}
-    <section aria-label={TITLES[policy]} data-policy={policy}>
-      <p class="title">
-        <b>{TITLES[policy]}</b><span>{now.isOff ? 'no power' : doing(side)}</span>
-      </p>
-      <LevelTree
-        state={side.tree}
-        {place}
-        slim
-        shown={shown[policy]}
-        level0Rows={setup.runs + 1}
-        {...policy === 'leveled' ? { targetBytes } : {}}
-        current={side.current}
-      />
-      <p class="counts">
+    {@const garbageBytes = bytesOf(garbageOf(side))}
+    <section class="ui-stack" aria-label={capitalize(policy)} data-policy={policy}>
+      <Medium kind="disk" name={capitalize(policy)} note={activityOf(side)} part={policy}>
+        <LevelTree
+          state={side.tree}
+          {place}
+          slim
+          shown={shown[policy]}
+          level0Rows={setup.runs + 1}
+          targetBytes={(level) => (policy === 'leveled' ? targetBytes(level) : undefined)}
+        />
+      </Medium>
+      <p class="ui-spread ui-note" data-part="entries">
         <span>{entriesIn(side)} entries for {now.liveKeys} keys</span>
-        <span class="garbage">
-          {#if garbage.length > 0}<span class="concept" data-concept="lost">garbage</span>
-            {shortBytes(garbage.reduce((sum, { size }) => sum + size, 0))}{/if}
-        </span>
+        {#if garbageBytes > 0}<span>{shortBytes(garbageBytes)} of garbage</span>{/if}
       </p>
       <dl>
         {#each COST_NAMES as cost (cost)}
-          <div data-cost={cost}>
-            <dt>{COST_TITLES[cost]}</dt>
-            <dd>{factor(now.points.at(-1)?.[policy][cost])}</dd>
+          <div class="ui-spread" data-part={cost}>
+            <dt class="ui-note">{COST_TITLES[cost]}</dt>
+            <dd class="ui-mono"><b>{factor(now.points.at(-1)?.[policy][cost])}</b></dd>
           </div>
         {/each}
       </dl>
     </section>
   {/each}
 </div>
-<p class="held">
+<p class="ui-note" data-part="snapshot release">
   {#if now.snapshots.length > 0}
     A snapshot is held at {now.snapshots.join(', ')}, so the entries that it sees are kept.
   {:else}
     No snapshot is held. Hatched: compaction inputs. Dashed: not yet in the manifest.
   {/if}
 </p>
-
-<style>
-.sides {
-  display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--space-6);
-  margin-block-start: var(--space-3);
-}
-
-p {
-  margin: 0;
-}
-
-.title {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-3);
-  align-items: baseline;
-  margin-block-end: var(--space-1);
-}
-
-.title span,
-.counts,
-.held {
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-}
-
-.title b::before {
-  display: inline-block;
-  width: 1.6rem;
-  margin-inline-end: 0.5em;
-  vertical-align: middle;
-  content: '';
-  border-top: 2.5px solid var(--c-durable);
-}
-
-[data-policy='tiered'] .title b::before {
-  border-top: 2.5px dashed var(--accent);
-}
-
-.counts {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-4);
-  min-height: 1.5rem;
-  margin-block-start: var(--space-1);
-}
-
-.held {
-  margin-block-start: var(--space-3);
-}
-
-dl {
-  margin: 0;
-  font-size: var(--text-label);
-}
-
-dl div {
-  display: flex;
-  gap: var(--space-3);
-  justify-content: space-between;
-}
-
-dd {
-  margin: 0;
-  font-family: var(--font-mono);
-  font-weight: 600;
-}
-
-@container figure (width < 40rem) {
-  .sides {
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-3);
-  }
-}
-</style>

@@ -2,8 +2,11 @@
 // and output level of each compaction.
 
 import type { EngineEvent, Recorded } from '../../../kit/engine.ts';
+import { actionParser, integer, listOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import {
   type LevelsState,
   liveTables,
@@ -11,14 +14,8 @@ import {
   projectLevels,
   runCount,
 } from '../../../kit/worlds/projections/levels.ts';
-import { captionOfStore } from './caption.ts';
-import {
-  type PickerAction,
-  type PickerClientEvent,
-  type PickerEvent,
-  PickerWorld,
-  WRITES,
-} from './picker-world.ts';
+import { captionOfStore, tablesText } from '../../../kit/worlds/store/caption.ts';
+import { type PickerAction, type PickerEvent, PickerWorld, WRITES } from './picker-world.ts';
 
 export interface PickerState {
   readonly tree: LevelsState;
@@ -26,7 +23,6 @@ export interface PickerState {
   /** The current number of runs on disk. `runsMax` is the highest number so far. */
   readonly runs: number;
   readonly runsMax: number;
-  readonly current: readonly number[];
   readonly refusal: string | undefined;
 }
 
@@ -35,7 +31,6 @@ export const NO_PICKER: PickerState = {
   writes: 0,
   runs: 0,
   runsMax: 0,
-  current: [],
   refusal: undefined,
 };
 
@@ -55,17 +50,20 @@ export const beatThePicker: Scenario<PickerWorld, PickerAction, PickerState, Pic
   initial: NO_PICKER,
   project,
   opening: [`The client has ${WRITES.length} writes to make, and automatic compaction is off.`],
+  narrate,
   caption,
   mark,
   label,
   buttons,
-  parse,
+  parse: actionParser<PickerAction>({
+    next: {},
+    compact: { tables: listOf(integer(), TABLES_MAX), level: integer(0, 6) },
+  }),
 };
 
 function project(state: PickerState, { event }: Recorded<PickerEvent>): PickerState {
-  if (event.type === 'picker.write')
-    return { ...state, writes: event.write, current: [], refusal: undefined };
-  if (event.type === 'picker.refused') return { ...state, current: [], refusal: event.message };
+  if (event.type === 'picker.write') return { ...state, writes: event.write, refusal: undefined };
+  if (event.type === 'picker.refused') return { ...state, refusal: event.message };
   const tree = projectLevels(state.tree, event as EngineEvent);
   const runs = runCount(tree) - 1; // exclude the memtable
   return {
@@ -73,7 +71,6 @@ function project(state: PickerState, { event }: Recorded<PickerEvent>): PickerSt
     tree,
     runs,
     runsMax: Math.max(state.runsMax, runs),
-    current: event.type === 'table.finish' ? [event.table] : [],
     refusal: event.type === 'compaction.begin' ? undefined : state.refusal,
   };
 }
@@ -99,17 +96,40 @@ export function withOverlapping(tree: LevelsState, picked: readonly number[]): n
   return [...taken].sort((a, b) => a - b);
 }
 
+function narrate(passage: Passage<PickerAction, PickerState, PickerEvent>): StepDrafts {
+  const { action, entries, after } = passage;
+  const last = entries.at(-1);
+  if (!last) return [{ caption: 'All writes are done.', focus: 'writes' }];
+  const added = passage.all('manifest.edit').flatMap(({ event }) => event.added);
+  const focus = added.map((number) => `table-${number}`);
+  const runs = `The store has ${plural(after.runs, 'run')}.`;
+  if (action.do === 'next') {
+    const what = WRITES[after.writes - 1]?.what;
+    const text = `Write ${after.writes} puts ${what}, and is flushed to ${tablesText(added)}. ${runs}`;
+    return [{ caption: text, focus }];
+  }
+  const inputs = action.tables.map((number) => `table-${number}`);
+  const merged = passage.find('compaction.end')?.event;
+  if (!merged) return [{ caption: caption(last), focus: inputs }];
+  return [
+    {
+      caption: `The compaction merges ${tablesText(action.tables)} into level ${action.level}.`,
+      until: last,
+      focus: [...inputs, ...focus],
+    },
+    {
+      caption: `It kept ${merged.entriesOut} of ${merged.entriesIn} entries, and rewrote ${merged.bytesOut} bytes. ${runs}`,
+      focus: 'rewritten',
+    },
+  ];
+}
+
 function caption({ event }: Recorded<PickerEvent>): Caption {
   if (event.type === 'picker.write')
     return [`Write ${event.write} of ${WRITES.length}: ${event.what}.`];
-  if (event.type === 'picker.refused')
-    return [
-      'The engine ',
-      { concept: 'current', text: 'rejects the compaction' },
-      `: ${event.message}. `,
-      { code: event.code },
-    ];
-  return ['Store: ', ...captionOfStore(event as Exclude<PickerEvent, PickerClientEvent>)];
+  if (event.type !== 'picker.refused') return captionOfStore(event);
+  const reason = event.message.replace('invalid compaction: ', '');
+  return ['The engine ', { concept: 'current', text: 'rejects this' }, `: ${reason}.`];
 }
 
 function mark({ event }: Recorded<PickerEvent>): Mark | undefined {
@@ -137,18 +157,5 @@ function buttons({ writes, runs }: PickerState): ActionButton<PickerAction>[] {
       : runs >= RUNS_MAX
         ? `The store has ${runs} runs. Compact first.`
         : undefined;
-  return [{ action: { do: 'next' }, ...(reason !== undefined && { unavailable: reason }) }];
-}
-
-function parse(given: unknown): PickerAction | undefined {
-  const { do: name, tables, level } = given as Record<string, unknown>;
-  if (name === 'next') return { do: 'next' };
-  if (name !== 'compact' || !isNumber(level) || level > 6) return undefined;
-  if (!Array.isArray(tables) || tables.length > TABLES_MAX || !tables.every(isNumber))
-    return undefined;
-  return { do: 'compact', tables: [...tables], level };
-}
-
-function isNumber(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
+  return [{ action: { do: 'next' }, unavailable: reason }];
 }

@@ -15,14 +15,8 @@ import {
   projectLevels,
   runCount,
 } from '../../../kit/worlds/projections/levels.ts';
-import {
-  type ClientEvent,
-  NOTHING,
-  POLICIES,
-  type Setup,
-  type TreesEvent,
-  tableNumber,
-} from './world.ts';
+import { tableNumber } from '../../../kit/worlds/store/tables.ts';
+import { type ClientEvent, NOTHING, POLICIES, type Setup, type TreesEvent } from './world.ts';
 
 /** The amplification factors of one store. */
 export interface Costs {
@@ -54,8 +48,6 @@ export interface SideState {
   readonly files: readonly LevelTable[];
   /** The peak total size of `files` since the last point. */
   readonly peakBytes: number;
-  /** The tables that the current event refers to. */
-  readonly current: readonly number[];
 }
 
 export interface TreesState {
@@ -70,7 +62,7 @@ export interface TreesState {
   readonly isOff: boolean;
 }
 
-const NO_SIDE: SideState = { tree: NO_LEVELS, files: [], peakBytes: 0, current: [] };
+const NO_SIDE: SideState = { tree: NO_LEVELS, files: [], peakBytes: 0 };
 
 export const NO_TREES: TreesState = {
   setup: undefined,
@@ -99,10 +91,9 @@ export function projectTrees(state: TreesState, entry: Recorded<TreesEvent>): Tr
   if (event.type.startsWith('client.')) return projectClient(state, event as ClientEvent, node);
   if (policy === undefined) return state;
   const side = projectSide(state[policy], event as EngineEvent);
-  const others = calm(state);
   const isOff = event.type === 'power.cut' || (state.isOff && event.type !== 'manifest.load');
   const snapshots = isOff ? [] : state.snapshots;
-  return { ...state, ...others, [policy]: side, isOff, snapshots };
+  return { ...state, [policy]: side, isOff, snapshots };
 }
 
 function projectClient(state: TreesState, event: ClientEvent, node: number): TreesState {
@@ -112,7 +103,7 @@ function projectClient(state: TreesState, event: ClientEvent, node: number): Tre
       return { ...state, setup };
     }
     case 'client.batch':
-      return { ...state, ...calm(state), batches: state.batches + 1 };
+      return { ...state, batches: state.batches + 1 };
     case 'client.measure':
       return measured(state, event);
     case 'client.snapshot':
@@ -124,10 +115,6 @@ function projectClient(state: TreesState, event: ClientEvent, node: number): Tre
       return policy ? { ...state, [policy]: onDisk(state[policy], event.files) } : state;
     }
   }
-}
-
-function calm({ leveled, tiered }: TreesState): Pick<TreesState, 'leveled' | 'tiered'> {
-  return { leveled: { ...leveled, current: [] }, tiered: { ...tiered, current: [] } };
 }
 
 function measured(
@@ -159,14 +146,14 @@ function hundredths(part: number, whole: number): number {
 }
 
 function rested(side: SideState): SideState {
-  return { ...side, current: [], peakBytes: bytesOf(side.files) };
+  return { ...side, peakBytes: bytesOf(side.files) };
 }
 
 function projectSide(side: SideState, event: EngineEvent): SideState {
   const tree = projectLevels(side.tree, event);
   const files = filesAfter(side.files, event, tree);
   const peakBytes = Math.max(side.peakBytes, bytesOf(files));
-  return { tree, files, peakBytes, current: tablesOf(event) };
+  return { tree, files, peakBytes };
 }
 
 function filesAfter(
@@ -192,23 +179,6 @@ function onDisk(side: SideState, numbers: readonly number[]): SideState {
   return { ...side, files: side.files.filter(({ number }) => numbers.includes(number)) };
 }
 
-function tablesOf(event: EngineEvent): readonly number[] {
-  switch (event.type) {
-    case 'table.finish':
-      return [event.table];
-    case 'compaction.begin':
-      return event.inputs;
-    case 'compaction.move':
-      return [event.table];
-    case 'compaction.end':
-      return event.outputs;
-    case 'manifest.edit':
-      return event.added;
-    default:
-      return [];
-  }
-}
-
-function bytesOf(files: readonly LevelTable[]): number {
+export function bytesOf(files: readonly LevelTable[]): number {
   return files.reduce((sum, { size }) => sum + size, 0);
 }

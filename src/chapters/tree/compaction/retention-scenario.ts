@@ -2,8 +2,11 @@
 // the versions that flushes and compactions drop.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import type { Judged, KeyEntry } from './retention-model.ts';
 import { type RetentionAction, type RetentionEvent, RetentionWorld } from './retention-world.ts';
 
@@ -21,14 +24,12 @@ export interface RetentionState {
   readonly snapshots: readonly number[];
   /** The decisions of the latest flush or compaction. */
   readonly judged: readonly Judged[];
-  readonly isFresh: boolean;
 }
 
 export const NO_RETENTION: RetentionState = {
   entries: [],
   snapshots: [],
   judged: [],
-  isFresh: true,
 };
 
 export const retention: Scenario<RetentionWorld, RetentionAction, RetentionState, RetentionEvent> =
@@ -62,11 +63,23 @@ export const retention: Scenario<RetentionWorld, RetentionAction, RetentionState
     initial: NO_RETENTION,
     project,
     opening: ['The client will write four keys, some of them several times.'],
+    narrate,
     caption,
     mark,
     label,
     buttons,
-    parse,
+    parse: actionParser<RetentionAction>({
+      put: { key: oneOf(RETENTION_KEYS) },
+      delete: { key: oneOf(RETENTION_KEYS) },
+      snapshot: {},
+      release: {},
+      flush: {},
+      sink: {},
+      compact: { what: oneOf(['level0', 'everything']) },
+    }),
+    posed: () => [
+      'A snapshot is held, and every entry is in a table. Press Compact all to see which entries are kept.',
+    ],
     poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'keeper.release'),
   };
 
@@ -113,6 +126,43 @@ function moved(state: RetentionState, its: readonly KeyEntry[], level: number): 
   return { ...state, entries, judged: [] };
 }
 
+/** A flush or compaction explains one dropped entry and one obsolete entry that it has to keep. */
+function narrate({
+  entries: [entry],
+}: Passage<RetentionAction, RetentionState, RetentionEvent>): StepDrafts {
+  if (!entry) return [];
+  const { event } = entry;
+  const partOf = ({ sequence }: KeyEntry) => `entry-${sequence}`;
+  if (event.type !== 'keeper.ran') {
+    const parts = event.type === 'keeper.move' ? event.entries.map(partOf) : 'snapshot';
+    return [
+      {
+        caption: caption(entry),
+        focus: event.type === 'keeper.write' ? partOf(event.entry) : parts,
+      },
+    ];
+  }
+  const { judged } = event;
+  const isShadowed = ({ key, sequence }: KeyEntry) =>
+    judged.some((other) => other.key === key && other.sequence > sequence);
+  const examples = [
+    judged.find(({ isKept }) => !isKept),
+    judged.find((one) => one.isKept && (one.isDelete || isShadowed(one))),
+  ];
+  return [
+    ...examples.map((one) => one && { caption: decisionOn(one), at: entry, focus: partOf(one) }),
+    { caption: caption(entry), focus: judged.map(partOf) },
+  ];
+}
+
+function decisionOn({ key, sequence, isDelete, isKept, why }: Judged): Caption {
+  return [
+    `The ${isDelete ? 'tombstone' : 'value'} for `,
+    { code: key },
+    ` at ${sequence} is ${isKept ? 'kept' : 'dropped'}, because ${why}.`,
+  ];
+}
+
 function caption({ event }: Recorded<RetentionEvent>): Caption {
   switch (event.type) {
     case 'keeper.write': {
@@ -143,14 +193,13 @@ function summary({
   judged,
 }: Extract<RetentionEvent, { type: 'keeper.ran' }>): Caption {
   const kept = judged.filter(({ isKept }) => isKept).length;
-  const gone = judged.length - kept;
   const where = work === 'flush' ? 'A flush' : `A compaction into level ${outputLevel}`;
   return [
-    `${where}: of ${judged.length} entries, ${kept} ${kept === 1 ? 'is' : 'are'} `,
-    { concept: 'durable', text: 'kept' },
-    ` and ${gone} ${gone === 1 ? 'is' : 'are'} `,
-    { concept: 'lost', text: 'dropped' },
-    '.',
+    `${where} `,
+    { concept: 'durable', text: 'keeps' },
+    ` ${plural(kept, 'entry', 'entries')} and `,
+    { concept: 'lost', text: 'drops' },
+    ` ${judged.length - kept || 'none'}.`,
   ];
 }
 
@@ -191,26 +240,6 @@ function buttons({ snapshots }: RetentionState): ActionButton<RetentionAction>[]
     },
     { action: { do: 'flush' } },
     { action: { do: 'compact', what: 'level0' } },
-    { action: { do: 'compact', what: 'everything' } },
+    { action: { do: 'compact', what: 'everything' }, isSuggested: true },
   ];
-}
-
-function parse(given: unknown): RetentionAction | undefined {
-  const { do: name, key, what } = given as Record<string, unknown>;
-  switch (name) {
-    case 'put':
-    case 'delete':
-      return RETENTION_KEYS.some((known) => known === key)
-        ? { do: name, key: key as string }
-        : undefined;
-    case 'snapshot':
-    case 'release':
-    case 'flush':
-    case 'sink':
-      return { do: name };
-    case 'compact':
-      return what === 'level0' || what === 'everything' ? { do: 'compact', what } : undefined;
-    default:
-      return undefined;
-  }
 }

@@ -4,15 +4,7 @@
 // Automatic compaction is disabled. After each flush or compaction the output tables are read back,
 // and any input entry that is missing from them has been dropped.
 
-import {
-  Batch,
-  type EngineEvent,
-  MemoryFiles,
-  Store,
-  Table,
-  text,
-  utf8,
-} from '../../../kit/engine.ts';
+import { Batch, type EngineEvent, MemoryFiles, Store, utf8 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import {
   type LevelsState,
@@ -20,6 +12,7 @@ import {
   NO_LEVELS,
   projectLevels,
 } from '../../../kit/worlds/projections/levels.ts';
+import { readRows } from '../../../kit/worlds/store/tables.ts';
 import { type Judged, judge, type KeyEntry } from './retention-model.ts';
 
 export type RetentionAction =
@@ -50,7 +43,6 @@ export type RetentionEvent =
 
 const DEEPEST = 6;
 const SINK_LEVEL = 3;
-const KIND_OF_DELETE = 0;
 
 export class RetentionWorld {
   readonly #emit: (event: RetentionEvent) => void;
@@ -177,17 +169,8 @@ export class RetentionWorld {
   }
 
   #entriesOf(numbers: readonly number[]): KeyEntry[] {
-    return numbers.flatMap((number) => {
-      const name = `${String(number).padStart(6, '0')}.sst`;
-      const table = Table.open(this.#files, name, number);
-      const cursor = table.cursor();
-      const entries: KeyEntry[] = [];
-      for (cursor.seekToFirst(); cursor.valid; cursor.next()) {
-        const { key, sequence, kind } = cursor;
-        entries.push({ key: text(key), sequence, isDelete: kind === KIND_OF_DELETE });
-      }
-      table.close();
-      return entries;
-    });
+    return numbers
+      .flatMap((number) => readRows(this.#files, number))
+      .map(({ key, sequence, value }) => ({ key, sequence, isDelete: value === null }));
   }
 }

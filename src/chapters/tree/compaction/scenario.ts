@@ -2,10 +2,12 @@
 // store. The sweeps also use it.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, boolean, CUT, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfTrees } from './caption.ts';
 import { NO_TREES, projectTrees, type TreesState } from './projection.ts';
-import { WORKLOADS, type Workload } from './workload.ts';
+import { narrateTrees } from './story.ts';
+import { WORKLOADS } from './workload.ts';
 import { type Setup, type TreesAction, type TreesEvent, TreesWorld } from './world.ts';
 
 export type TreesScenario = Scenario<TreesWorld, TreesAction, TreesState, TreesEvent>;
@@ -13,7 +15,7 @@ export type TreesScenario = Scenario<TreesWorld, TreesAction, TreesState, TreesE
 /** The number of batches per button press. */
 export const BURST_BATCHES = 12;
 /** The longest burst that a share link may request. */
-export const BATCHES_MAX = 200;
+const BATCHES_MAX = 200;
 
 export const SETUP: Setup = {
   workload: 'overwrite',
@@ -33,7 +35,8 @@ export const CHOICES = {
   tableBytes: [2048, 4096, 8192],
 } as const;
 export type ChoiceName = keyof typeof CHOICES;
-const CHOICE_NAMES = Object.keys(CHOICES) as ChoiceName[];
+
+const within = (values: readonly number[]) => integer(values[0], values.at(-1));
 
 /** Returns the actions that open both stores with `setup` and write `batches` batches. */
 export function treesAfter(setup: Partial<Setup>, batches: number): TreesAction[] {
@@ -54,12 +57,33 @@ export const compaction: TreesScenario = {
   initial: NO_TREES,
   project: projectTrees,
   opening: ['A leveled store and a tiered store will receive the same writes.'],
+  narrate: narrateTrees,
   caption: captionOfTrees,
   mark,
   label,
   buttons,
-  parse,
+  parse: actionParser<TreesAction>({
+    open: {
+      workload: oneOf(WORKLOADS),
+      keys: within(CHOICES.keys),
+      runs: within(CHOICES.runs),
+      fanout: within(CHOICES.fanout),
+      levelBytes: within(CHOICES.levelBytes),
+      tableBytes: within(CHOICES.tableBytes),
+    },
+    burst: { batches: integer(1, BATCHES_MAX), hurried: boolean },
+    fill: {},
+    compact: {},
+    'delete-range': {},
+    snapshot: {},
+    release: {},
+    restart: { survive: oneOf(['nothing', 'everything']) },
+    cut: CUT,
+  }),
   poster: amidCompaction,
+  posed: () => [
+    'The leveled store is in the middle of a compaction. Press Write a burst to compare the costs.',
+  ],
 };
 
 /**
@@ -100,6 +124,10 @@ function label(action: TreesAction): string {
       return 'change settings';
     case 'burst':
       return action.hurried ? `${action.batches} fast batches` : 'Write a burst';
+    case 'fill':
+      return 'Write more';
+    case 'compact':
+      return 'Compact';
     case 'delete-range':
       return 'Delete a range';
     case 'snapshot':
@@ -128,56 +156,4 @@ function buttons({ isOff, snapshots }: TreesState): ActionButton<TreesAction>[] 
       ...(!isOff && { unavailable: 'The power is on.' }),
     },
   ];
-}
-
-function parse(given: unknown): TreesAction | undefined {
-  const action = given as Record<string, unknown>;
-  switch (action['do']) {
-    case 'open':
-      return parseOpen(action);
-    case 'burst':
-      return parseBurst(action);
-    case 'delete-range':
-    case 'snapshot':
-    case 'release':
-      return { do: action['do'] };
-    case 'restart':
-      return parseRestart(action['survive']);
-    case 'cut':
-      return parseCut(action['after']);
-    default:
-      return undefined;
-  }
-}
-
-function parseOpen(given: Record<string, unknown>): TreesAction | undefined {
-  const workload = given['workload'] as Workload;
-  if (!WORKLOADS.includes(workload)) return undefined;
-  const sizes: Record<string, number> = {};
-  for (const name of CHOICE_NAMES) {
-    const value = given[name];
-    const choices = CHOICES[name];
-    if (!isCount(value, choices[0], choices.at(-1) as number)) return undefined;
-    sizes[name] = value;
-  }
-  return { do: 'open', workload, ...(sizes as Record<ChoiceName, number>) };
-}
-
-function parseBurst({ batches, hurried }: Record<string, unknown>): TreesAction | undefined {
-  if (!isCount(batches, 1, BATCHES_MAX) || typeof hurried !== 'boolean') return undefined;
-  return { do: 'burst', batches, hurried };
-}
-
-function parseRestart(survive: unknown): TreesAction | undefined {
-  if (survive !== 'nothing' && survive !== 'everything') return undefined;
-  return { do: 'restart', survive };
-}
-
-function parseCut(after: unknown): TreesAction | undefined {
-  if (after === undefined) return { do: 'cut' };
-  return isCount(after, 1, Number.MAX_SAFE_INTEGER) ? { do: 'cut', after } : undefined;
-}
-
-function isCount(value: unknown, low: number, high: number): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= low && (value as number) <= high;
 }

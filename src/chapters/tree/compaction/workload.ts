@@ -5,6 +5,7 @@
 //     delete       puts, and almost as many deletes    tombstones accumulate
 
 import { Random } from '../../../kit/engine.ts';
+import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 
 export type Workload = 'overwrite' | 'sequential' | 'delete';
 export const WORKLOADS: readonly Workload[] = ['overwrite', 'sequential', 'delete'];
@@ -12,9 +13,6 @@ export const WORKLOADS: readonly Workload[] = ['overwrite', 'sequential', 'delet
 /** The number of operations per batch, which is roughly the capacity of a memtable. */
 export const BATCH_ENTRIES = 48;
 const VALUE_CHARACTERS = 48;
-
-/** A key and its new value. A null value deletes the key. */
-export type Operation = readonly [key: string, value: string | null];
 
 export function keyOf(number: number): string {
   return `k${String(number).padStart(5, '0')}`;
@@ -33,9 +31,9 @@ export interface Load {
 }
 
 /** Returns the operations of batch number `batch` (zero-based). */
-export function batchOf({ workload, keys }: Load, seed: number, batch: number): Operation[] {
+export function batchOf({ workload, keys }: Load, seed: number, batch: number): ClientOperation[] {
   const random = new Random(seed).fork(`${workload} ${batch}`);
-  return Array.from({ length: BATCH_ENTRIES }, (_, at): Operation => {
+  return Array.from({ length: BATCH_ENTRIES }, (_, at): ClientOperation => {
     if (workload === 'sequential')
       return [keyOf(batch * BATCH_ENTRIES + at), valueIn(random, batch)];
     const key = keyOf(random.below(keys));

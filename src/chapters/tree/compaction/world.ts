@@ -12,7 +12,10 @@
 
 import { Batch, type EngineEvent, FaultyFiles, Random, Store, utf8 } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
-import { batchOf, keyCountOf, keyOf, type Load, type Operation } from './workload.ts';
+import { AcknowledgedWrites } from '../../../kit/worlds/store/acknowledged.ts';
+import { tableNumber } from '../../../kit/worlds/store/tables.ts';
+import { type ClientOperation, restartDisk, toBatch } from '../../../kit/worlds/store/world.ts';
+import { batchOf, keyCountOf, keyOf, type Load } from './workload.ts';
 
 export type Policy = 'leveled' | 'tiered';
 export const POLICIES: readonly Policy[] = ['leveled', 'tiered'];
@@ -30,6 +33,9 @@ export type TreesAction =
   | ({ readonly do: 'open' } & Setup)
   /** With `hurried`, the client leaves no time for background work between batches. */
   | { readonly do: 'burst'; readonly batches: number; readonly hurried: boolean }
+  /** Writes and flushes until level 0 is full, and leaves the compaction for `compact`. */
+  | { readonly do: 'fill' }
+  | { readonly do: 'compact' }
   | { readonly do: 'delete-range' }
   | { readonly do: 'snapshot' }
   | { readonly do: 'release' }
@@ -79,6 +85,7 @@ const MEMTABLE_BYTES = 4096;
 const BLOCK_BYTES = 1024;
 /** The number of entries that a compaction processes per slice. */
 const SLICE_ENTRIES = 24;
+const FILL_BATCHES_MAX = 24;
 
 const TRACED_TYPES: ReadonlySet<string> = new Set<EngineEvent['type']>([
   'table.finish',
@@ -112,10 +119,7 @@ export class TreesWorld {
   readonly #sides: readonly Side[];
   #setup: Setup | undefined;
   #batch = 0;
-  /** The expected contents, according to the acknowledged writes. */
-  readonly #promised = new Map<string, string>();
-  /** The batch that has been sent but not yet acknowledged. */
-  #inFlight: readonly Operation[] = [];
+  readonly #writes = new AcknowledgedWrites();
   #releases: (() => void)[] = [];
 
   /** Creates one store per policy. A figure can pass a single policy. */
@@ -138,6 +142,11 @@ export class TreesWorld {
       }
       case 'burst':
         return this.#bursts(action.batches, action.hurried);
+      case 'fill':
+        return this.#running ? this.#fill() : undefined;
+      case 'compact':
+        if (this.#running) this.#compact();
+        break;
       case 'delete-range':
         return this.#running ? this.#deleteRange() : undefined;
       case 'snapshot':
@@ -208,12 +217,37 @@ export class TreesWorld {
 
   *#bursts(batches: number, hurried: boolean): Generator<void> {
     for (let i = 0; i < batches && this.#running; i++) {
-      const operations = batchOf(this.#setup as Setup, this.#context.seed, this.#batch++);
-      this.#write(operations, pointsOf(operations));
+      this.#writeBatch();
       yield;
       if (!hurried) yield* this.#work();
       this.#measure();
     }
+  }
+
+  *#fill(): Generator<void> {
+    const store = this.#sides[0]?.store as Store;
+    if (!this.#isLevel0Full(store)) yield* this.#work();
+    // A write stall may compact level 0 first, so the number of batches is limited.
+    for (let i = 0; i < FILL_BATCHES_MAX && !this.#isLevel0Full(store); i++) {
+      this.#writeBatch();
+      while (store.flushDue) store.work();
+      this.#measure();
+      yield;
+    }
+  }
+
+  /** Runs background work until level 0 is merged. The deeper levels wait for the next write. */
+  #compact(): void {
+    const store = this.#sides[0]?.store as Store;
+    while (store.workDue && this.#isLevel0Full(store)) store.work(SLICE_ENTRIES);
+  }
+
+  #isLevel0Full(store: Store): boolean {
+    return (store.stats().levels[0]?.tables ?? 0) >= (this.#setup as Setup).runs;
+  }
+
+  #writeBatch(): void {
+    this.#write(batchOf(this.#setup as Setup, this.#context.seed, this.#batch++));
   }
 
   /** Deletes the middle half of the key space. */
@@ -221,7 +255,7 @@ export class TreesWorld {
     const keys = keyCountOf(this.#setup as Setup, this.#batch);
     const from = keyOf(Math.floor(keys / 4));
     const to = keyOf(Math.floor((3 * keys) / 4));
-    const gone = [...this.#promised.keys()].filter((key) => key >= from && key < to);
+    const gone = [...this.#writes.values.keys()].filter((key) => key >= from && key < to);
     const batch = new Batch().deleteRange(utf8(from), utf8(to));
     this.#batch++;
     this.#write(
@@ -233,17 +267,13 @@ export class TreesWorld {
     this.#measure();
   }
 
-  #write(operations: readonly Operation[], batch: Batch, range = false): void {
+  #write(operations: readonly ClientOperation[], batch = toBatch(operations), range = false): void {
     const puts = operations.filter(([, value]) => value !== null).length;
     const deletes = range ? 0 : operations.length - puts;
     this.#emit({ type: 'client.batch', puts, deletes, range });
-    this.#inFlight = operations;
-    for (const { store } of this.#sides) store?.write(batch);
-    for (const [key, value] of operations) {
-      if (value === null) this.#promised.delete(key);
-      else this.#promised.set(key, value);
-    }
-    this.#inFlight = [];
+    this.#writes.write(operations, () => {
+      for (const { store } of this.#sides) store?.write(batch);
+    });
   }
 
   /** Runs alternating slices of background work until neither store has any due. */
@@ -258,11 +288,11 @@ export class TreesWorld {
 
   #measure(): void {
     let liveBytes = 0;
-    for (const [key, value] of this.#promised) liveBytes += key.length + value.length;
+    for (const [key, value] of this.#writes.values) liveBytes += key.length + value.length;
     this.#emit({
       type: 'client.measure',
       counted: this.#sides.map(countedBy),
-      liveKeys: this.#promised.size,
+      liveKeys: this.#writes.values.size,
       liveBytes,
     });
   }
@@ -286,44 +316,16 @@ export class TreesWorld {
 
   #restart(survive: 'nothing' | 'everything'): void {
     const setup = this.#setup;
-    const policy = survive === 'nothing' ? 'lose-all' : 'keep-all';
     for (const side of this.#sides) {
-      side.disk = side.disk.restart({ policy });
+      side.disk = restartDisk(side.disk, survive);
       if (setup === undefined) continue;
       this.#start(side, setup);
-      this.#verify(side);
+      const result = this.#writes.verify(side.store as Store);
+      const files = side.disk.list().flatMap((name) => tableNumber(name) ?? []);
+      this.#emit({ type: 'client.verify', files, ...result }, side.node);
     }
-    if (this.#inFlight.length > 0) this.#write(this.#inFlight, pointsOf(this.#inFlight));
+    if (this.#writes.inFlight.length > 0) this.#write(this.#writes.inFlight);
   }
-
-  /** Reads every acknowledged or in-flight key and counts the wrong values. */
-  #verify({ node, disk, store }: Side): void {
-    const doubt = new Map(this.#inFlight);
-    const keys = new Set([...this.#promised.keys(), ...doubt.keys()]);
-    let wrong = 0;
-    for (const key of keys) {
-      const bytes = store?.get(utf8(key));
-      const found = bytes === undefined ? null : new TextDecoder().decode(bytes);
-      const isPromised = found === (this.#promised.get(key) ?? null);
-      if (!isPromised && found !== doubt.get(key)) wrong++;
-    }
-    const files = disk.list().flatMap((name) => tableNumber(name) ?? []);
-    this.#emit({ type: 'client.verify', files, keys: keys.size, wrong }, node);
-  }
-}
-
-/** Parses a table's number from its file name: `7` for `000007.sst`. */
-export function tableNumber(fileName: string): number | undefined {
-  return fileName.endsWith('.sst') ? Number.parseInt(fileName, 10) : undefined;
-}
-
-function pointsOf(operations: readonly Operation[]): Batch {
-  const batch = new Batch();
-  for (const [key, value] of operations) {
-    if (value === null) batch.delete(utf8(key));
-    else batch.put(utf8(key), utf8(value));
-  }
-  return batch;
 }
 
 function countedBy({ store, before }: Side): Counted {

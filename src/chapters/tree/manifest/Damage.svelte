@@ -15,7 +15,6 @@ import DamageStage from './DamageStage.svelte';
 <Figure
   scenario={damage}
   question="A bit flips in one file. What can still be read?"
-  stageLabel="Files"
   stageHeight="29rem"
   source={false}
 >

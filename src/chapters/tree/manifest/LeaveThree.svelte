@@ -1,9 +1,8 @@
 <script lang="ts">
 // Exercise: find the crash points that leave behind each of three kinds of orphaned file.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import { leavesThree, SOLUTION } from './check.ts';
 import ManifestStage from './ManifestStage.svelte';
@@ -12,7 +11,7 @@ import { betweenSteps } from './scenario.ts';
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="manifest/leave-three"
   {label}
   title="Crash between two steps"
@@ -28,23 +27,14 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'Cut the power when the new manifest is durable but no superblock references it, which leaves the manifest and the new table. Restart, compact again, and cut the power when the new superblock is durable, which leaves the inputs.',
   }}
+  question="Which files does a power cut leave behind?"
+  stageLabel="Versions"
+  stageHeight="29rem"
+  tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
   {children}
 >
-  {#snippet arena(player)}
-    <Figure
-      scenario={betweenSteps}
-      {player}
-      question="Which files does a power cut leave behind?"
-      stageLabel="Versions"
-      stageHeight="29rem"
-      tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
-    >
-      {#snippet stage()}
-        <ManifestStage {player} />
-      {/snippet}
-    </Figure>
-  {/snippet}
-</HistoryExercise>
+  {#snippet stage(player)}<ManifestStage {player} />{/snippet}
+</FigureExercise>
 
 {#snippet bytes(player: PlayerOf<typeof betweenSteps>)}
   <Lazy load={() => import('./ManifestBytes.svelte')} props={{ player }} />

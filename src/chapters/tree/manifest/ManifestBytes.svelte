@@ -3,15 +3,11 @@
 
 import HexGrid from '../../../kit/draw/HexGrid.svelte';
 import { describeFile } from '../../../kit/engine.ts';
-import type { Player } from '../../../kit/play/player.svelte.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { bytesOf, conceptAt } from '../../../kit/worlds/projections/files.ts';
-import type { ManifestState } from './projection.ts';
-import type { ManifestAction, ManifestEvent, ManifestWorld } from './world.ts';
+import type { manifest } from './scenario.ts';
 
-interface Props {
-  player: Player<ManifestWorld, ManifestAction, ManifestState, ManifestEvent>;
-}
-let { player }: Props = $props();
+let { player }: { player: PlayerOf<typeof manifest> } = $props();
 
 const uid = $props.id();
 let wanted = $state('');
@@ -35,9 +31,9 @@ const lit = $derived(
 );
 </script>
 
-<p>
+<p class="ui-field">
   <label for="{uid}-file">File</label>
-  <select id="{uid}-file" bind:value={wanted}>
+  <select class="control control-mono" id="{uid}-file" bind:value={wanted}>
     <option value="">the current event’s file</option>
     {#each files as { name } (name)}<option>{name}</option>{/each}
   </select>
@@ -54,22 +50,3 @@ const lit = $derived(
 {:else}
   <p>There are no files yet.</p>
 {/if}
-
-<style>
-p {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: center;
-  margin: 0 0 var(--space-3);
-}
-
-select {
-  min-height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  font-family: var(--font-mono);
-  color: var(--ink);
-}
-</style>

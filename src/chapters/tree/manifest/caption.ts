@@ -1,9 +1,10 @@
 // Captions for the events of the manifest figure.
 
-import type { EventOf, Recorded } from '../../../kit/engine.ts';
+import type { EngineEvent, EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { bytesOf } from '../../../kit/worlds/projections/files.ts';
+import { captionOfStore } from '../../../kit/worlds/store/caption.ts';
 import { editsIn } from './files.ts';
 import type { ManifestState } from './projection.ts';
 import { editText } from './view.ts';
@@ -38,14 +39,8 @@ export function captionOfManifest(
         { concept: 'durable' },
         ', so new files will survive a crash and deleted files will not reappear.',
       ];
-    case 'power.cut':
-      return ['The power fails, and everything in memory is lost.'];
-    case 'power.file':
-      return survived(event);
-    case 'power.restored':
-      return ['Power is restored. Only the files on disk remain.'];
     default:
-      return ofStore(event, state);
+      return ofStore(event);
   }
 }
 
@@ -87,12 +82,12 @@ function appended({ file, offset, bytes }: EventOf<'file.append'>, state: Manife
       { concept: 'volatile' },
       '.',
     ];
-  const said = editText(last.edit, edits.length - 1);
+  const summary = editText(last.edit, edits.length - 1);
   return [
     'An edit is appended to ',
     name,
     ': ',
-    { code: said },
+    { code: summary },
     `. Its ${bytes.length} bytes are still `,
     { concept: 'volatile' },
     '.',
@@ -105,14 +100,6 @@ function kindOf(file: string): string {
   return file.endsWith('.man') ? 'a manifest' : 'a superblock';
 }
 
-function survived({ file, outcome, durableBytes }: EventOf<'power.file'>): Caption {
-  const name = { code: file };
-  if (outcome === 'vanished')
-    return [name, ' is ', { concept: 'lost' }, ' because its directory entry was not durable.'];
-  if (outcome === 'returned') return [name, ' reappears because its deletion was not durable.'];
-  return [name, ` keeps its ${durableBytes} durable bytes, plus any others that reached the disk.`];
-}
-
 /** Labels for the reasons, whose values are recorded in the trace. */
 const REASONS: Readonly<Record<LeftoverReason, string>> = {
   'it was never part of a version': 'never part of a version',
@@ -122,37 +109,29 @@ const REASONS: Readonly<Record<LeftoverReason, string>> = {
   'its writes are in tables': 'already flushed',
 };
 
-function checked({
-  keys,
-  wrong,
-  leftovers,
-}: Extract<ManifestEvent, { type: 'client.check' }>): Caption {
-  const read: Caption =
-    wrong === 0
-      ? [keys === 0 ? 'The database is empty. ' : `All ${keys} keys read back correctly. `]
-      : [{ concept: 'lost', text: `${wrong} of ${keys} keys are wrong. ` }];
-  if (leftovers.length === 0) return [...read, 'No files are left over.'];
-  const groups = [...new Set(leftovers.map(({ why }) => why))].map((reason) => {
-    const files = leftovers.filter(({ why }) => why === reason).map(({ file }) => file);
-    return `${files.join(', ')} (${REASONS[reason]})`;
-  });
-  return [...read, `Left over: ${groups.join('; ')}.`];
+type Check = Extract<ManifestEvent, { type: 'client.check' }>;
+
+export function readBack({ keys, wrong }: Check): Caption {
+  if (wrong > 0) return [{ concept: 'lost', text: `${wrong} of ${keys} keys are wrong.` }];
+  return [keys === 0 ? 'The database is empty.' : `All ${keys} keys read back correctly.`];
 }
 
-function ofStore(event: ManifestEvent, state: ManifestState): Caption {
+function checked(check: Check): Caption {
+  const groups = [...new Set(check.leftovers.map(({ why }) => why))].map((reason) => {
+    const files = check.leftovers.filter(({ why }) => why === reason).map(({ file }) => file);
+    return `${files.join(', ')} (${REASONS[reason]})`;
+  });
+  return [...readBack(check), ` Left over: ${groups.join('; ') || 'nothing'}.`];
+}
+
+function ofStore(event: EngineEvent): Caption {
   switch (event.type) {
-    case 'store.open.begin':
-      return ['The store starts to open and has to determine which files are live.'];
     case 'superblock.read':
       return event.valid
         ? [
             `Superblock ${event.slot} is valid. It has generation ${event.generation} and points to manifest ${event.manifest}.`,
           ]
         : [`Superblock ${event.slot} is not valid, so the store ignores it.`];
-    case 'manifest.load':
-      return [
-        `The store replays manifest ${event.manifest}: ${plural(event.edits, 'edit')}, resulting in ${plural(event.tables.length, 'table')}.`,
-      ];
     case 'store.open.end':
       return ['The store is open. Opening doesn’t write or delete any files.'];
     case 'manifest.create':
@@ -163,51 +142,9 @@ function ofStore(event: ManifestEvent, state: ManifestState): Caption {
       return [
         `Superblock ${event.slot} now points to manifest ${event.manifest}, with generation ${event.generation}. This write switches manifests.`,
       ];
-    case 'manifest.edit':
-      return edited(event);
-    case 'store.flush.begin':
-      return ['The store flushes the memtable to table ', { code: String(event.table) }, '.'];
-    case 'table.create':
-      return [
-        'Table ',
-        { code: String(event.table) },
-        ' is created, but it isn’t part of the database yet.',
-      ];
-    case 'table.finish':
-      return [
-        `Table ${event.table} is complete, with ${event.entries} entries. No edit references it yet.`,
-      ];
-    case 'store.flush.end':
-      return ['The flush is complete, so the memtable’s log is obsolete.'];
-    case 'compaction.begin':
-      return [
-        `A compaction starts merging tables ${event.inputs.join(', ')} into level ${event.outputLevel}. It doesn’t modify its inputs.`,
-      ];
-    case 'compaction.end':
-      return [
-        `The compaction is complete. It read ${event.entriesIn} entries and wrote ${event.entriesOut}.`,
-      ];
-    case 'store.obsolete':
-      return obsolete(event.file, state);
     case 'store.close':
       return ['The store closes without writing anything.'];
     default:
-      return [event.type];
+      return captionOfStore(event);
   }
-}
-
-function edited({ added, removed, logNumber }: EventOf<'manifest.edit'>): Caption {
-  if (added.length + removed.length === 0) return ['The manifest now records an empty version.'];
-  const out = removed.length > 0 ? ` and removes tables ${removed.join(', ')}` : '';
-  return [
-    `The edit is durable, so it takes effect: it adds table ${added.join(', ')}${out}. Logs before ${logNumber} are obsolete.`,
-  ];
-}
-
-function obsolete(file: string, { isScanning }: ManifestState): Caption {
-  const scan = isScanning && file.endsWith('.sst') ? ' and no scan is reading the file' : '';
-  return [
-    { code: file },
-    ` can be deleted, because the edit that made it obsolete is durable${scan}.`,
-  ];
 }

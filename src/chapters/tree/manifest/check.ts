@@ -39,7 +39,10 @@ export function leavesThree({
       message: `You cut the power ${cuts} times, but the limit is ${CUTS_MAX}. Start over.`,
     };
   if (!isLooking)
-    return { verdict: 'open', message: 'Step back to an event, cut the power there, and restart.' };
+    return {
+      verdict: 'open',
+      message: 'Go back to a step or an event, cut the power there, and restart.',
+    };
   const missing = WANTED.filter(([why]) => !found.has(why)).map(([, what]) => what);
   if (missing.length === 0)
     return {

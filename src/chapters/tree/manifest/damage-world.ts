@@ -7,11 +7,11 @@
 // Every event lists the files in both directories. Reports and errors from the store, verify and
 // repair are included verbatim.
 
-import type { EngineEvent } from '../../../kit/engine.ts';
 import {
   Batch,
   type CheckpointReport,
   checkpoint,
+  type EngineEvent,
   FaultyFiles,
   isFerrisError,
   Random,

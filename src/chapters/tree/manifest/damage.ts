@@ -1,8 +1,11 @@
 // The scenario of the damage figure, with its state and captions.
 
 import type { Recorded, RepairedFile, VerifiedFile } from '../../../kit/engine.ts';
+import { actionParser, matching } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { listText, plural } from '../../../kit/ui/format.ts';
 import {
   type DamageAction,
   type DamageEvent,
@@ -17,7 +20,6 @@ export interface DamageState {
   /** The verification result for each file. Cleared when any file changes. */
   readonly verified: ReadonlyMap<string, VerifiedFile['state']>;
   readonly problems: readonly { readonly file: string; readonly message: string }[];
-  readonly isVerified: boolean;
   /** The repair result for each file. */
   readonly repaired: readonly RepairedFile[];
   readonly reading: Reading | undefined;
@@ -29,13 +31,13 @@ const NOTHING: DamageState = {
   copy: [],
   verified: new Map(),
   problems: [],
-  isVerified: false,
   repaired: [],
   reading: undefined,
   damaged: [],
 };
 
-export const FIRST_DAMAGE = '000006.sst';
+const FIRST_DAMAGE = '000006.sst';
+const isFile = matching(/^(\d{6}\.(wal|sst|man)|superblock-[01])$/);
 
 export const damage: Scenario<DamageWorld, DamageAction, DamageState, DamageEvent> = {
   id: 'damage',
@@ -58,11 +60,25 @@ export const damage: Scenario<DamageWorld, DamageAction, DamageState, DamageEven
   initial: NOTHING,
   project,
   opening: ['There are two empty directories, one for a database and one for its backup.'],
+  narrate,
   caption,
   mark,
   label,
   buttons,
-  parse,
+  parse: actionParser<DamageAction>({
+    begin: {},
+    write: {},
+    checkpoint: {},
+    read: {},
+    verify: {},
+    repair: {},
+    restore: {},
+    rot: { file: isFile },
+    delete: { file: isFile },
+  }),
+  posed: () => [
+    `A bit has flipped in ${FIRST_DAMAGE}, and nothing has noticed. Press Verify to look for the damage.`,
+  ],
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.damage') + 1,
 };
 
@@ -81,10 +97,12 @@ function project(before: DamageState, { event }: Recorded<DamageEvent>): DamageS
     case 'client.verify': {
       const { files, problems } = event.report;
       const verified = new Map(files.map(({ name, state: found }) => [name, found]));
-      return { ...state, verified, problems, isVerified: true };
+      return { ...state, verified, problems };
     }
     case 'client.repair':
       return { ...forgotten(state), repaired: event.report.files, damaged: [] };
+    case 'client.refused':
+      return { ...state, problems: [{ file: '', message: event.message }] };
     default:
       return state;
   }
@@ -92,10 +110,32 @@ function project(before: DamageState, { event }: Recorded<DamageEvent>): DamageS
 
 /** Discards verification and read results, which are stale after any change to the files. */
 function forgotten(state: DamageState): DamageState {
-  return { ...state, verified: new Map(), problems: [], isVerified: false, reading: undefined };
+  return { ...state, verified: new Map(), problems: [], reading: undefined };
 }
 
-function caption({ event }: Recorded<DamageEvent>, state: DamageState): Caption {
+const FOCUS: Partial<Record<DamageAction['do'], string>> = {
+  read: 'reading',
+  checkpoint: 'backup',
+};
+
+function narrate(passage: Passage<DamageAction, DamageState, DamageEvent>): StepDrafts {
+  const { action, entries, after } = passage;
+  const last = entries.at(-1);
+  if (!last) return [{ caption: 'Nothing changes.' }];
+  if (action.do === 'begin')
+    return [{ caption: 'The client writes four tables and a log.', focus: 'database' }];
+  const files = 'file' in action ? [action.file] : after.problems.map(({ file }) => file);
+  const focus = FOCUS[action.do] ?? (files.length > 0 ? files : 'database');
+  const blindSpot = action.do === 'verify' ? unnoticed(after) : undefined;
+  return [
+    ...(action.do === 'checkpoint' ? entries : [last]).map((at) => {
+      return { caption: caption(at), at, focus };
+    }),
+    blindSpot && { caption: blindSpot, focus: after.damaged },
+  ];
+}
+
+function caption({ event }: Recorded<DamageEvent>): Caption {
   switch (event.type) {
     case 'client.write':
       return [
@@ -122,21 +162,21 @@ function caption({ event }: Recorded<DamageEvent>, state: DamageState): Caption 
     case 'client.read':
       return readText(event.reading);
     case 'client.verify':
-      return verifyText(event.report.problems, event.report.entries, state);
+      return verifyText(event.report.problems, event.report.entries);
     case 'client.repair':
       return repairText(event.report.files, event.report.entries);
     case 'client.restore':
       return [`The ${event.files} files from the backup replace the database’s files.`];
     case 'client.refused':
-      return ['The store rejects the request: ', event.message];
+      return ['The store rejects the request: ', { code: event.code }, '.'];
     default:
       return [event.type];
   }
 }
 
-function readText({ right, older, missing, refused, message }: Reading): Caption {
+function readText({ right, older, missing, refused, code }: Reading): Caption {
   const all = right + older + missing + refused;
-  if (refused === all && all > 0) return ['The store fails to open: ', message];
+  if (refused === all && all > 0) return ['The store fails to open: ', { code }, '.'];
   if (right === all) return [`All ${all} keys read back correctly.`];
   const parts = [`${right} of ${all} keys are correct`];
   if (older > 0) parts.push(`${older} have an older value`);
@@ -145,48 +185,43 @@ function readText({ right, older, missing, refused, message }: Reading): Caption
   return [`${parts.join(', ')}.`];
 }
 
-function verifyText(
-  problems: readonly { message: string }[],
-  entries: number,
-  state: DamageState,
-): Caption {
+function verifyText(problems: DamageState['problems'], entries: number): Caption {
   if (problems.length === 0)
     return [
       `Verification read every byte, including ${entries} table entries, and found no problems.`,
-      ...unnoticed(state),
     ];
   return [
-    {
-      concept: 'corrupt',
-      text: `${problems.length} ${problems.length === 1 ? 'problem' : 'problems'}`,
-    },
-    ': ',
-    problems[0]?.message ?? '',
+    'Verification reads every byte, and finds ',
+    { concept: 'corrupt', text: plural(problems.length, 'problem') },
+    ` in ${filesText(problems.map(({ file }) => file))}.`,
   ];
 }
 
 /** Explains why verification cannot detect damage to the newest log. */
-function unnoticed({ damaged, here }: DamageState): Caption {
+function unnoticed({ damaged, here, problems }: DamageState): Caption | undefined {
   const log = damaged.find((file) => file.endsWith('.wal'));
-  if (log === undefined) return [];
-  const isThere = here.some(({ name }) => name === log);
-  return isThere
-    ? [' The end of ', { code: log }, ' is unreadable, but that looks like an ordinary torn write.']
+  if (log === undefined || problems.length > 0) return undefined;
+  return here.some(({ name }) => name === log)
+    ? ['The end of ', { code: log }, ' is unreadable, but that looks like an ordinary torn write.']
     : [
-        ' The loss of ',
+        'The loss of ',
         { code: log },
         ' goes undetected, because no file references the newest log.',
       ];
 }
 
 function repairText(files: readonly RepairedFile[], entries: number): Caption {
-  const bad = files.filter(({ state }) => state !== 'sound');
-  if (bad.length === 0)
-    return [`Repair recovered everything and wrote ${entries} entries to one table.`];
-  const said = bad.map(({ name, state, read }) =>
-    state === 'missing' ? `${name} is missing` : `${name} had ${read} readable records`,
-  );
-  return [`Repair rebuilt the database as one table of ${entries} entries: ${said.join('; ')}.`];
+  const bad = files.filter(({ state }) => state !== 'sound').map(({ name }) => name);
+  return [
+    bad.length === 0
+      ? `Repair recovered everything and wrote ${entries} entries to one table.`
+      : `Repair rebuilt the database as one table of ${entries} entries, without the unreadable data of ${filesText(bad)}.`,
+  ];
+}
+
+function filesText(files: readonly string[]): string {
+  const names = [...new Set(files)];
+  return names.length > 2 ? `${names.length} files` : listText(names) || 'the directory';
 }
 
 function mark({ event }: Recorded<DamageEvent>): Mark | undefined {
@@ -236,29 +271,8 @@ function buttons(state: DamageState): ActionButton<DamageAction>[] {
     { action: { do: 'write' }, ...begun },
     { action: { do: 'checkpoint' }, ...begun },
     { action: { do: 'read' }, ...begun },
-    { action: { do: 'verify' }, ...begun },
+    { action: { do: 'verify' }, isSuggested: true, ...begun },
     { action: { do: 'repair' }, ...begun },
     { action: { do: 'restore' }, ...copied },
   ];
-}
-
-const FILE = /^(\d{6}\.(wal|sst|man)|superblock-[01])$/;
-
-function parse(given: unknown): DamageAction | undefined {
-  const { do: name, file } = given as Record<string, unknown>;
-  switch (name) {
-    case 'begin':
-    case 'write':
-    case 'checkpoint':
-    case 'read':
-    case 'verify':
-    case 'repair':
-    case 'restore':
-      return { do: name };
-    case 'rot':
-    case 'delete':
-      return typeof file === 'string' && FILE.test(file) ? { do: name, file } : undefined;
-    default:
-      return undefined;
-  }
 }

@@ -47,7 +47,6 @@ const edits = whole.entries.flatMap(({ event }) =>
 );
 
 export const FACTS = {
-  steps: whole.entries.length,
   /**
    * The sizes of the edit that adds the first table and of the edit that replaces three with one.
    */

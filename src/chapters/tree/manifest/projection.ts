@@ -5,7 +5,6 @@ import type { EngineEvent, Recorded } from '../../../kit/engine.ts';
 import { type FilesState, NO_FILES, projectFiles } from '../../../kit/worlds/projections/files.ts';
 import {
   type LevelsState,
-  type LevelTable,
   NO_LEVELS,
   projectLevels,
 } from '../../../kit/worlds/projections/levels.ts';
@@ -16,8 +15,10 @@ export type Phase = 'off' | 'opening' | 'running';
 export interface ManifestState {
   readonly phase: Phase;
   readonly files: FilesState;
-  /** Finished tables whose manifest edit is pending. */
-  readonly waiting: readonly LevelTable[];
+  /** Tracks the compaction in progress, and the finished tables whose edit is pending. */
+  readonly tree: LevelsState;
+  /** The tables that the store has in use, according to its memory. */
+  readonly version: readonly number[];
   /** The numbers of the tables that are being written or whose edit is pending. */
   readonly unborn: readonly number[];
   /** The number of the store's current manifest, or 0 if there is none yet. */
@@ -29,8 +30,6 @@ export interface ManifestState {
   /** The tables pinned by the open scan. */
   readonly scanned: readonly number[];
   readonly isScanning: boolean;
-  /** The output level of the compaction in progress. */
-  readonly outputLevel: number | undefined;
   readonly fills: number;
   /** The result of the client's check after the store was last opened. */
   readonly check:
@@ -43,14 +42,14 @@ export interface ManifestState {
 export const NOTHING_YET: ManifestState = {
   phase: 'off',
   files: NO_FILES,
-  waiting: [],
+  tree: NO_LEVELS,
+  version: [],
   unborn: [],
   manifest: 0,
   named: [0, 0],
   making: 0,
   scanned: [],
   isScanning: false,
-  outputLevel: undefined,
   fills: 0,
   check: undefined,
   current: [],
@@ -75,7 +74,8 @@ export function projectManifest(
     default: {
       const files = projectFiles(state.files, entry as Recorded<EngineEvent>);
       const current = 'file' in event ? [event.file] : [];
-      return projectStore({ ...state, files, current }, event);
+      const tree = projectLevels(state.tree, event);
+      return projectStore({ ...state, files, tree, current }, event);
     }
   }
 }
@@ -83,7 +83,7 @@ export function projectManifest(
 function projectStore(state: ManifestState, event: EngineEvent): ManifestState {
   switch (event.type) {
     case 'store.open.begin':
-      return { ...state, phase: 'opening', check: undefined, named: [0, 0], manifest: 0 };
+      return { ...state, phase: 'opening', check: undefined, named: [0, 0] };
     case 'store.open.end':
       return { ...state, phase: 'running' };
     case 'power.cut':
@@ -99,22 +99,15 @@ function projectStore(state: ManifestState, event: EngineEvent): ManifestState {
       return { ...state, named: naming(state, slot, manifest), manifest, making: 0 };
     }
     case 'manifest.load':
-      return { ...state, manifest: event.manifest, waiting: [], unborn: [] };
+      return { ...state, manifest: event.manifest, version: event.tables, unborn: [] };
     case 'table.create':
       return { ...state, unborn: [...state.unborn, event.table] };
-    case 'table.finish': {
-      const { waiting } = projectLevels(asLevels(state), event);
-      return { ...state, waiting };
-    }
     case 'manifest.edit': {
-      const isBorn = (number: number) => event.added.includes(number);
-      const waiting = state.waiting.filter(({ number }) => !isBorn(number));
-      return { ...state, waiting, unborn: state.unborn.filter((number) => !isBorn(number)) };
+      const { added, removed } = event;
+      const version = [...state.version.filter((number) => !removed.includes(number)), ...added];
+      const unborn = state.unborn.filter((number) => !added.includes(number));
+      return { ...state, version, unborn };
     }
-    case 'compaction.begin':
-      return { ...state, outputLevel: event.outputLevel };
-    case 'compaction.end':
-      return { ...state, outputLevel: undefined };
     default:
       return state;
   }
@@ -122,18 +115,9 @@ function projectStore(state: ManifestState, event: EngineEvent): ManifestState {
 
 /** Clears the state that the store held only in memory. */
 function lost(state: ManifestState): ManifestState {
-  const scan = { isScanning: false, scanned: [], outputLevel: undefined };
-  return { ...state, ...scan, waiting: [], unborn: [], making: 0 };
+  return { ...state, isScanning: false, scanned: [], version: [], unborn: [], making: 0 };
 }
 
 function naming({ named }: ManifestState, slot: number, manifest: number): [number, number] {
   return slot === 0 ? [manifest, named[1]] : [named[0], manifest];
-}
-
-function asLevels({ waiting, outputLevel }: ManifestState): LevelsState {
-  const compaction =
-    outputLevel === undefined
-      ? undefined
-      : { inputs: [], outputLevel, reason: '', score: 0, outputs: [] };
-  return { ...NO_LEVELS, waiting, compaction };
 }

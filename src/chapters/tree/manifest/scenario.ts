@@ -1,10 +1,18 @@
 // The scenarios of the manifest figure and of its exercise.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, CUT, oneOf } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfManifest } from './caption.ts';
 import { type ManifestState, NOTHING_YET, projectManifest } from './projection.ts';
-import { type ManifestAction, type ManifestEvent, ManifestWorld, type Survival } from './world.ts';
+import { narrateManifest } from './story.ts';
+import {
+  type CrashPoint,
+  type ManifestAction,
+  type ManifestEvent,
+  ManifestWorld,
+  type Survival,
+} from './world.ts';
 
 export type ManifestScenario = Scenario<
   ManifestWorld,
@@ -14,12 +22,15 @@ export type ManifestScenario = Scenario<
 >;
 
 const FILL: ManifestAction = { do: 'fill' };
+/** The actions that precede the compaction. */
+export const THREE_TABLES: readonly ManifestAction[] = [{ do: 'open' }, FILL, FILL, FILL];
+const CRASH_POINTS: readonly CrashPoint[] = ['after', 'before'];
 
 const store: ManifestScenario = {
   id: 'manifest',
   version: 1,
   seed: 1,
-  script: [{ do: 'open' }, FILL, FILL, FILL, { do: 'compact' }, { do: 'reopen' }, FILL],
+  script: [...THREE_TABLES, { do: 'compact' }, { do: 'reopen' }, FILL],
 
   create: (context) => new ManifestWorld(context),
   apply: (world, action) => world.apply(action),
@@ -31,18 +42,30 @@ const store: ManifestScenario = {
   opening: [
     'The disk is empty. The store will record which files belong to the database as it creates them.',
   ],
+  narrate: narrateManifest,
   caption: captionOfManifest,
   mark,
   label,
   buttons,
-  parse,
+  parse: actionParser<ManifestAction>({
+    open: {},
+    fill: {},
+    compact: {},
+    crash: { when: oneOf(CRASH_POINTS) },
+    scan: {},
+    'end-scan': {},
+    reopen: {},
+    cut: CUT,
+    restart: { survive: oneOf(['nothing', 'everything']) },
+  }),
 };
 
 export const manifest: ManifestScenario = {
   ...store,
-  poster: (entries) => firstDeletion(entries),
+  buttons: (state) => [...CRASH_POINTS.map((when) => crashButton(state, when)), ...buttons(state)],
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'compaction.begin'),
   posed: () => [
-    'A compaction has replaced three tables with one in a single manifest edit. The old files are still on disk. If the power fails now, which tables will the store use?',
+    'The manifest lists three tables. Press Crash a compaction to cut the power while they are being replaced.',
   ],
 };
 
@@ -52,19 +75,11 @@ export const manifest: ManifestScenario = {
 export const betweenSteps: ManifestScenario = {
   ...store,
   id: 'between-two-steps',
-  script: [{ do: 'open' }, FILL, FILL, FILL, { do: 'reopen' }, { do: 'compact' }],
+  script: [...THREE_TABLES, { do: 'reopen' }, { do: 'compact' }],
   opening: [
     'The store is about to write three tables and compact them. Choose where to cut the power.',
   ],
-  poster: (entries) => entries.length,
 };
-
-/** Returns the cursor at which the compaction's edit is durable but its inputs still exist. */
-function firstDeletion(entries: readonly Recorded<ManifestEvent>[]): number {
-  const isOfTable = ({ event }: Recorded<ManifestEvent>) =>
-    event.type === 'store.obsolete' && event.file.endsWith('.sst');
-  return entries.findIndex(isOfTable);
-}
 
 function mark({ event }: Recorded<ManifestEvent>): Mark | undefined {
   switch (event.type) {
@@ -91,6 +106,8 @@ function label(action: ManifestAction): string {
       return 'Write and flush';
     case 'compact':
       return 'Compact';
+    case 'crash':
+      return 'Crash a compaction';
     case 'scan':
       return 'Begin a scan';
     case 'end-scan':
@@ -133,24 +150,7 @@ function buttons(state: ManifestState): ActionButton<ManifestAction>[] {
   ];
 }
 
-function parse(given: unknown): ManifestAction | undefined {
-  const { do: name, after, survive } = given as Record<string, unknown>;
-  switch (name) {
-    case 'open':
-    case 'fill':
-    case 'compact':
-    case 'scan':
-    case 'end-scan':
-    case 'reopen':
-      return { do: name };
-    case 'cut':
-      if (after === undefined) return { do: 'cut' };
-      return Number.isInteger(after) && (after as number) > 0
-        ? { do: 'cut', after: after as number }
-        : undefined;
-    case 'restart':
-      return survive === 'nothing' || survive === 'everything' ? { do: name, survive } : undefined;
-    default:
-      return undefined;
-  }
+function crashButton(state: ManifestState, when: CrashPoint): ActionButton<ManifestAction> {
+  const unavailable = state.version.length < 2 ? 'A compaction needs two tables.' : undefined;
+  return { action: { do: 'crash', when }, kind: 'fault', unavailable };
 }

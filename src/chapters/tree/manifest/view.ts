@@ -10,7 +10,7 @@ import type { ManifestState } from './projection.ts';
 export interface SlotView {
   readonly slot: number;
   readonly concept: Concept;
-  readonly said: string;
+  readonly text: string;
   readonly counts: boolean;
 }
 
@@ -62,11 +62,11 @@ function slotOf(state: ManifestState, slot: number): SlotView {
   const file = state.files.files.find(
     ({ name, named }) => name === `superblock-${slot}` && named !== 'lost' && named !== 'deleted',
   );
-  if (file === undefined) return { slot, concept: 'lost', said: 'no such file', counts: false };
-  const said = superblockIn(bytesOf(file));
+  if (file === undefined) return { slot, concept: 'lost', text: 'no such file', counts: false };
+  const fields = superblockIn(bytesOf(file));
   const counts = state.manifest > 0 && state.named[slot] === state.manifest;
-  const text = said ? `generation ${said.generation}: manifest ${said.manifest}` : 'invalid';
-  return { slot, concept: conceptOf(file), said: text, counts };
+  const text = fields ? `generation ${fields.generation}: manifest ${fields.manifest}` : 'invalid';
+  return { slot, concept: conceptOf(file), text, counts };
 }
 
 function manifestOf(state: ManifestState, file: FileState): ManifestView {
@@ -84,12 +84,21 @@ function manifestOf(state: ManifestState, file: FileState): ManifestView {
   return { name: file.name, number, counts: number === state.manifest, edits, shown };
 }
 
-/** Summarizes an edit, such as `+9 −4 −6`. A manifest's first edit lists the entire version. */
+/** Summarizes an edit: `add 9, remove 4 6 8`. A manifest's first edit lists the entire version. */
 export function editText({ added, removed, logNumber }: VersionEdit, index: number): string {
-  const numbers = added.map(({ number }) => number);
-  if (index === 0) return `all: ${numbers.length > 0 ? numbers.join(' ') : 'nothing'}`;
-  const parts = [...numbers.map((number) => `+${number}`), ...removed.map((n) => `−${n}`)];
-  return parts.length > 0 ? parts.join(' ') : `logs from ${logNumber}`;
+  const numbers = numbersText(added.map(({ number }) => number));
+  if (index === 0) return added.length > 0 ? `start with ${numbers}` : 'start empty';
+  const parts = [
+    added.length > 0 && `add ${numbers}`,
+    removed.length > 0 && `remove ${numbersText(removed)}`,
+  ];
+  return parts.filter(Boolean).join(', ') || `keep logs from ${logNumber}`;
+}
+
+function numbersText(numbers: readonly number[]): string {
+  return numbers.length > 4
+    ? `${numbers.length} tables`
+    : numbers.toSorted((a, b) => a - b).join(' ');
 }
 
 function conceptOf({ named, size, durableBytes, name }: FileState): Concept {

@@ -7,28 +7,32 @@
 // 3. After each open, the client verifies every key and lists the files that the version does not
 //    need. To classify them, it remembers which tables have ever been part of a version.
 
-import {
-  Batch,
-  type EngineEvent,
-  type EventOf,
-  FaultyFiles,
-  Random,
-  type Scan,
-  Store,
-  text,
-  tracedFiles,
-  utf8,
-} from '../../../kit/engine.ts';
+import type { EngineEvent, EventOf, Scan, Store } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
+import { AcknowledgedWrites } from '../../../kit/worlds/store/acknowledged.ts';
+import {
+  type ClientOperation,
+  cutPower,
+  openStore,
+  prepareStoreWorld,
+  restartDisk,
+  type StoreFigureEvent,
+  type StoreWorld,
+  toBatch,
+} from '../../../kit/worlds/store/world.ts';
 import { numberOf } from './files.ts';
 
 export type Survival = 'nothing' | 'everything';
+
+export type CrashPoint = 'before' | 'after';
 
 export type ManifestAction =
   | { readonly do: 'open' }
   /** Writes a few keys and flushes them, which adds one table. */
   | { readonly do: 'fill' }
   | { readonly do: 'compact' }
+  /** Compacts, cuts the power before or after the compaction's edit, and restarts. */
+  | { readonly do: 'crash'; readonly when: CrashPoint }
   | { readonly do: 'scan' }
   | { readonly do: 'end-scan' }
   /** Closes and reopens the store, which starts a new session. */
@@ -102,37 +106,40 @@ const FILL_KEYS = 5;
 export const KEYS = 24;
 const FILL_STEP = 6;
 
+/** Unwinds the engine's stack after the power cut of a `crash` action. */
+const CRASH = new Error('the power was cut during the compaction');
+
 export class ManifestWorld {
   readonly #context: Context<ManifestEvent>;
-  #disk: FaultyFiles;
-  #store: Store | undefined;
+  readonly #machine: StoreWorld;
+  readonly #writes = new AcknowledgedWrites();
   #scan: Scan | undefined;
   #loaded: EventOf<'manifest.load'> | undefined;
   /** The tables that have ever been part of a version. */
   readonly #known = new Set<number>();
   #fills = 0;
-  /** The expected contents of the store. */
-  readonly #promised = new Map<string, string>();
-  /** The unacknowledged write, which may or may not survive a power cut. */
-  #inFlight: readonly (readonly [string, string])[] = [];
+  /** The type of the event after which a `crash` action cuts the power. */
+  #crashAt: EngineEvent['type'] | undefined;
+  #hasCrashed = false;
 
   constructor(context: Context<ManifestEvent>) {
     this.#context = context;
-    const random = new Random(context.seed).fork('disk');
-    this.#disk = new FaultyFiles({ random, trace: this.#onEvent });
+    const trace = (event: StoreFigureEvent) => this.#onEvent(event as EngineEvent);
+    const options = { compaction: 'none', blockCacheBytes: 0 } as const;
+    this.#machine = prepareStoreWorld({ seed: context.seed, trace }, options);
   }
 
   apply(action: ManifestAction): void {
-    if (action.do === 'open') {
-      if (this.#store === undefined) this.#open();
-    } else if (action.do === 'restart') this.#restart(action.survive);
-    else if (this.#store !== undefined) this.#work(this.#store, action);
+    const { store } = this.#machine;
+    if (action.do === 'restart') this.#restart(action.survive);
+    else if (store !== undefined) this.#work(store, action);
+    else if (action.do === 'open') this.#open();
   }
 
   cut(): void {
-    this.#store = undefined;
     this.#scan = undefined;
-    this.#disk.powerCut();
+    this.#crashAt = undefined;
+    cutPower(this.#machine);
   }
 
   #work(store: Store, action: ManifestAction): void {
@@ -141,8 +148,10 @@ export class ManifestWorld {
         this.#fill(store);
         break;
       case 'compact':
-        store.compactRange();
-        while (store.work());
+        compact(store);
+        break;
+      case 'crash':
+        this.#crash(store, action.when);
         break;
       case 'scan':
         this.#beginScan(store);
@@ -153,7 +162,7 @@ export class ManifestWorld {
       case 'reopen':
         this.#endScan();
         store.close();
-        this.#disk = this.#disk.reopen();
+        this.#machine.disk = this.#machine.disk.reopen();
         this.#open();
         break;
     }
@@ -161,18 +170,26 @@ export class ManifestWorld {
 
   #fill(store: Store): void {
     const first = this.#fills * FILL_STEP;
-    const entries = Array.from({ length: FILL_KEYS }, (_, i): [string, string] => {
+    const entries = Array.from({ length: FILL_KEYS }, (_, i): ClientOperation => {
       return [keyOf((first + i * 3) % KEYS), `fill ${this.#fills}`];
     });
     this.#fills++;
-    const batch = new Batch();
-    for (const [key, value] of entries) batch.put(utf8(key), utf8(value));
-    this.#inFlight = entries;
-    this.#context.trace({ type: 'client.fill', keys: entries.map(([key]) => key) });
-    store.write(batch, 'full');
-    for (const [key, value] of entries) this.#promised.set(key, value);
-    this.#inFlight = [];
+    this.#writes.write(entries, () => {
+      this.#context.trace({ type: 'client.fill', keys: entries.map(([key]) => key) });
+      store.write(toBatch(entries), 'full');
+    });
     store.flush();
+  }
+
+  #crash(store: Store, when: CrashPoint): void {
+    this.#crashAt = when === 'before' ? 'table.finish' : 'manifest.edit';
+    try {
+      compact(store);
+    } catch (error) {
+      if (!this.#hasCrashed) throw error;
+    }
+    this.#hasCrashed = false;
+    this.#restart('everything');
   }
 
   #beginScan(store: Store): void {
@@ -196,24 +213,21 @@ export class ManifestWorld {
 
   #restart(survive: Survival): void {
     this.cut();
-    this.#disk = this.#disk.restart({ policy: survive === 'nothing' ? 'lose-all' : 'keep-all' });
+    this.#machine.disk = restartDisk(this.#machine.disk, survive);
     this.#open();
   }
 
   #open(): void {
     this.#loaded = undefined;
-    const store = Store.open({
-      files: tracedFiles(this.#disk, this.#onEvent),
-      trace: this.#onEvent,
-      seed: this.#context.seed,
-      compaction: 'none',
-      blockCacheBytes: 0,
-    });
-    this.#store = store;
-    this.#check(store);
+    openStore(this.#machine);
+    const store = this.#machine.store as Store;
+    this.#writes.settle(store);
+    const result = this.#writes.verify(store);
+    this.#context.trace({ type: 'client.check', ...result, leftovers: this.#leftovers() });
   }
 
-  readonly #onEvent = (event: EngineEvent): void => {
+  #onEvent(event: EngineEvent): void {
+    if (this.#hasCrashed) return;
     if (event.type === 'manifest.load') {
       this.#loaded = event;
       for (const table of event.tables) this.#known.add(table);
@@ -222,26 +236,15 @@ export class ManifestWorld {
     if (!TRACED_TYPES.has(event.type)) return;
     const file = 'file' in event ? event.file : '';
     if (!file.endsWith('.wal') || OF_LOGS.has(event.type)) this.#context.trace(event);
-  };
-
-  #check(store: Store): void {
-    for (const [key, value] of this.#inFlight) {
-      const found = store.get(utf8(key));
-      if (found !== undefined && text(found) === value) this.#promised.set(key, value);
-    }
-    this.#inFlight = [];
-    let wrong = 0;
-    for (const [key, value] of this.#promised) {
-      const found = store.get(utf8(key));
-      if (found === undefined || text(found) !== value) wrong++;
-    }
-    const keys = this.#promised.size;
-    this.#context.trace({ type: 'client.check', keys, wrong, leftovers: this.#leftovers() });
+    if (event.type !== this.#crashAt) return;
+    this.cut();
+    this.#hasCrashed = true;
+    throw CRASH;
   }
 
   #leftovers(): Leftover[] {
     const { tables = [], manifest = 0, logNumber = 0 } = this.#loaded ?? {};
-    return this.#disk.list().flatMap((file): Leftover[] => {
+    return this.#machine.disk.list().flatMap((file): Leftover[] => {
       const number = numberOf(file);
       if (file.endsWith('.sst') && !tables.includes(number))
         return [{ file, why: this.#known.has(number) ? DROPPED : NEVER }];
@@ -254,7 +257,12 @@ export class ManifestWorld {
   }
 }
 
-export function keyOf(number: number): string {
+function compact(store: Store): void {
+  store.compactRange();
+  while (store.work());
+}
+
+function keyOf(number: number): string {
   return `k${String(number).padStart(2, '0')}`;
 }
 

@@ -1,74 +1,82 @@
 <script lang="ts">
 // The opening stage of the memtable figure. A flush moves entries down from memory to disk, and a
 // get descends its key's column until it meets an entry (see shelves.ts).
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Log from '../../../kit/draw/Log.svelte';
+import Medium from '../../../kit/draw/Medium.svelte';
+import Table from '../../../kit/draw/Table.svelte';
 import { ANSWER_WORDS } from './caption.ts';
-import { isHidden } from './projection.ts';
-import { DELETED_KEY as key, type memtable, noFlush, noRead, noWrite } from './scenario.ts';
+import type { MemtableState } from './projection.ts';
 import { cardsOf, columnsOf, linksOf, type Shelf, shelvesOf } from './shelves.ts';
-import type { MemtableAction } from './world.ts';
+import { partOf } from './story.ts';
 
-let { player }: { player: PlayerOf<typeof memtable> } = $props();
+let { now }: { now: MemtableState } = $props();
 
-/** Room for both memtables and two tables. The shelves shrink to fit more. */
-const SHELVES_MIN = 4;
+/** The first two shelves are in memory. The shelves shrink to fit more than one table. */
+const MEMORY_SHELVES = 2;
+const RECORDS_SHOWN = 6;
 
-const now = $derived(player.state);
 const shelves = $derived(shelvesOf(now));
-/** Shrunken shelves have no room for the labels between the cards. */
-const isCrowded = $derived(shelves.length > SHELVES_MIN + 1);
-const columns = $derived(columnsOf(now));
 const cards = $derived(cardsOf(now));
-const probe = $derived(shelves.findIndex(({ id }) => id === now.lookup?.asked.at(-1)?.place));
-const exists = $derived(
-  shelves.some(({ rows }) =>
-    rows.some((row) => row.key === key && row.value !== null && !isHidden(now, row)),
-  ),
+const records = $derived(
+  now.logs
+    .flatMap((log) =>
+      log.records.map((label, at) => ({ key: `record-${log.number}-${at}`, label })),
+    )
+    .slice(-RECORDS_SHOWN),
 );
-const buttons: readonly (readonly [MemtableAction, string | undefined])[] = $derived([
-  [{ do: 'flush' }, noFlush(now)],
-  [{ do: exists ? 'delete' : 'put', key }, noWrite(now)],
-  [{ do: 'get', key }, noRead(now)],
-]);
 
 const describe = ({ name, rows }: Shelf) =>
   `${name}: ${rows.map((row) => `${row.key} ${row.value ?? 'deleted'}`).join(', ') || 'empty'}.`;
+const topOf = (shelf: number) =>
+  `calc(${shelf} * var(--pitch) + ${shelf < MEMORY_SHELVES ? '0px' : 'var(--between)'})`;
 const at = (column: number, shelf: number) =>
-  `translate(calc(${column} * var(--column)), calc(${shelf} * var(--pitch)))`;
+  `translate(calc(${column} * var(--column)), ${topOf(shelf)})`;
 </script>
 
 <div
   class="shelves"
   role="img"
   aria-label={shelves.map(describe).join(' ')}
-  style:--shelves={Math.max(shelves.length, SHELVES_MIN)}
-  style:--columns={columns.length}
+  style:--shelves={Math.max(shelves.length, MEMORY_SHELVES + 1)}
+  style:--columns={columnsOf(now).length}
 >
-  {#if shelves.length === 2}
-    <p class="disk" style:transform={at(0, 2)}>
-      <b>Disk</b>No tables yet. A flush writes the first one.
-    </p>
-  {/if}
-  {#each shelves as shelf, index (shelf.id)}
-    {@const asked = now.lookup?.asked.find(({ place }) => place === shelf.id)}
-    <p class="shelf" data-moves data-concept={shelf.concept} style:transform={at(0, index)}>
-      <b>{shelf.name}</b>
-      {#if asked}<b class="answer">
-          get: {ANSWER_WORDS[asked.answer]}
-        </b>{:else if !isCrowded || index < 3}<span>{shelf.note}</span>{/if}
-    </p>
+  <Medium kind="memory" isOff={now.phase === 'off'} />
+  <Medium kind="disk" />
+  {#each shelves as { id, name, note, concept }, index (id)}
+    {@const asked = now.lookup?.asked.find(({ place }) => place === id)}
+    <div class="shelf" data-moves style:transform={at(0, index)}>
+      {#if concept && (now.phase !== 'off' || index >= MEMORY_SHELVES)}
+        <Table
+          {name}
+          note={asked ? `get: ${ANSWER_WORDS[asked.answer]}` : note}
+          {concept}
+          part={partOf(id)}
+        >
+          <div class="room"></div>
+        </Table>
+      {:else if now.phase !== 'off'}
+        <p class="ui-note">No memtable is waiting for a flush.</p>
+      {/if}
+    </div>
   {/each}
-  {#each linksOf(cards) as { column, from, to }, index (`${column} ${to}`)}
-    <span class="link" style:transform={at(column, from)} style:--drop={to - from}>
-      {#if index === 0 && !isCrowded}<span>hides</span>{/if}
-    </span>
+  {#if shelves.length === MEMORY_SHELVES}
+    <p class="shelf ui-note" style:transform={at(0, MEMORY_SHELVES)}>No tables yet.</p>
+  {/if}
+  <div class="log"><Log {records} /></div>
+  {#each linksOf(cards) as { column, from, to } (`${column} ${to}`)}
+    <span
+      class="link"
+      style:transform={at(column, from)}
+      style:height="calc({topOf(to)} - {topOf(from)} - var(--card))"
+    ></span>
   {/each}
   {#each cards as card (card.id)}
-    {@const { value, end } = card.newest}
+    {@const { key, value, end, sequence } = card.newest}
     <span
       class="card"
       translate="no"
       data-moves
+      data-part="entry-{sequence}"
       data-concept={shelves[card.shelf]?.concept}
       data-kind={end ? 'range' : value === null ? 'tombstone' : 'value'}
       data-hidden={card.isHidden ? '' : undefined}
@@ -76,132 +84,80 @@ const at = (column: number, shelf: number) =>
       style:transform={at(card.column, card.shelf)}
     >
       {#if end}range delete{:else}
-        <b>{card.newest.key}</b>
+        <b>{key}</b>
         <span>
-          {#if value === null}deleted{:else}= {#if card.older[0]?.value}<s>
-                {card.older[0].value}
-              </s>{/if}
-            {value}{/if}
+          {#if card.older[0]?.value}<s>{card.older[0].value}</s>{/if}
+          {value ?? 'deleted'}
         </span>
       {/if}
     </span>
   {/each}
-  {#if now.lookup}
-    <span
-      class="probe"
-      data-moves
-      style:transform={at(columns.indexOf(now.lookup.key), Math.max(probe, 0))}
-    ></span>
-  {/if}
-</div>
-
-<div class="buttons" role="group" aria-label="Actions">
-  {#each buttons as [action, unavailable], position (position)}
-    <button
-      class="action"
-      type="button"
-      disabled={unavailable !== undefined}
-      title={unavailable}
-      onclick={() => player.act(action)}
-    >
-      {player.scenario.label(action)}
-    </button>
-  {/each}
 </div>
 
 <style>
+/* The frames are empty. The shelves and cards lie on top of them, so that they can move across. */
 .shelves {
-  --height: 21rem;
-  --pitch: calc(var(--height) / var(--shelves));
-  --inset: 4px;
-  --column: calc((100cqw - 2 * var(--inset)) / var(--columns));
-  --label: min(1.5rem, var(--pitch) * 0.3);
-  --card: max(1.75rem, var(--pitch) - var(--label) - 0.875rem);
+  --pitch: max(2.7rem, 16.2rem / var(--shelves));
+  --heading: 1.75rem;
+  --between: calc(var(--heading) + 0.75rem);
+  --card: max(1rem, var(--pitch) - 2.3rem);
+  --column: calc((100cqw - 24px) / var(--columns));
   container-type: inline-size;
   position: relative;
-  height: var(--height);
-  line-height: 1.15;
+  display: grid;
+  grid-template-rows:
+    calc(var(--heading) + 2 * var(--pitch) + 0.25rem)
+    calc(var(--heading) + (var(--shelves) - 2) * var(--pitch) + 3rem);
+  gap: 0.5rem;
 }
 
-.shelves > * {
+.shelf,
+.card,
+.link,
+.log {
   position: absolute;
-  top: 0;
-  left: 0;
-  box-sizing: border-box;
-  margin: 0;
 }
 
 .shelf {
-  display: flex;
-  justify-content: space-between;
-  width: 100%;
-  height: calc(var(--pitch) * 0.92);
-  padding: 0 var(--space-2);
-  background: var(--wash);
-  border: var(--stroke) dashed var(--tone, var(--line));
-  border-radius: var(--radius);
-  font-size: var(--text-label);
-  line-height: max(1em, var(--label) - 2px);
+  inset: var(--heading) 8px auto;
+  text-wrap: nowrap;
 }
 
-.shelf[data-concept='durable'] {
-  border-style: solid;
-}
-
-.shelf span,
-.shelf:not([data-concept]),
-.disk {
-  color: var(--ink-soft);
-}
-
-.answer {
-  color: var(--ink);
-}
-
-.disk {
-  display: grid;
-  gap: var(--space-1);
-  place-content: center;
-  width: 100%;
-  height: calc(var(--pitch) * 1.92);
-  border: var(--stroke) solid var(--c-durable);
-  border-radius: var(--radius);
+.shelf.ui-note,
+.shelf .ui-note {
+  line-height: var(--pitch);
   text-align: center;
 }
 
-.disk b {
-  color: var(--c-durable);
+.room {
+  height: calc(var(--pitch) - 2.3rem);
 }
 
-.card,
-.probe {
-  top: var(--label);
-  left: calc(var(--inset) + 2px);
-  width: calc(var(--width, 1) * var(--column) - 4px);
-  height: var(--card);
-  border-radius: var(--radius);
+.log {
+  inset: auto 8px 8px;
+  overflow: hidden;
+}
+
+.log :global(ol) {
+  flex-wrap: nowrap;
 }
 
 .card {
-  display: grid;
+  top: calc(var(--heading) + var(--pitch) - var(--card) - 0.55rem);
+  left: 14px;
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 0.3em;
   place-content: center;
+  width: calc(var(--width) * var(--column) - 4px);
+  height: var(--card);
   background: var(--surface);
   border: var(--stroke) solid var(--tone);
-  text-align: center;
-  white-space: nowrap;
-}
-
-.card s {
-  margin-inline: 0.15em;
-}
-
-.card[data-concept='durable'] {
-  background: var(--tone);
-  color: var(--on-solid);
+  font-size: var(--text-label);
+  line-height: 1;
 }
 
 .card[data-hidden] {
-  background: var(--surface);
   border-color: var(--c-lost);
   color: var(--ink-soft);
   text-decoration: line-through;
@@ -216,15 +172,13 @@ const at = (column: number, shelf: number) =>
 
 .card[data-kind='range'] {
   z-index: 1;
-  top: calc(var(--label) + var(--card) - 0.875rem);
+  top: calc(var(--heading) + var(--pitch) - 1.3rem);
   height: 1rem;
-  font-size: var(--text-min);
 }
 
 .link {
-  top: calc(var(--label) + var(--card));
-  left: calc(var(--inset) + var(--column) * 0.8);
-  height: calc(var(--drop) * var(--pitch) - var(--card));
+  top: calc(var(--heading) + var(--pitch) - 0.55rem);
+  left: calc(12px + var(--column) * 0.85);
   border-inline-start: 2px solid var(--ink);
 }
 
@@ -235,40 +189,5 @@ const at = (column: number, shelf: number) =>
   content: '';
   border: 6px solid transparent;
   border-top: 8px solid var(--ink);
-}
-
-.link span {
-  position: absolute;
-  bottom: 3px;
-  left: 8px;
-  font-size: var(--text-label);
-  font-weight: 600;
-}
-
-.probe {
-  outline: 3px solid var(--c-current);
-  outline-offset: 1px;
-}
-
-.buttons {
-  display: flex;
-  gap: var(--space-2);
-  margin-top: var(--space-1);
-}
-
-@container figure (width < 40rem) {
-  .shelves {
-    --height: 19.5rem;
-  }
-
-  .card {
-    font-size: var(--text-label);
-  }
-
-  .action {
-    flex: auto;
-    justify-content: center;
-    padding-inline: var(--space-1);
-  }
 }
 </style>

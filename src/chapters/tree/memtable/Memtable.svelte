@@ -1,7 +1,7 @@
 <script lang="ts" module>
 // The memtable figure, which follows puts and deletes from the memtable through a flush to level 0.
 import { prepare } from '../../../kit/play/history.ts';
-import { memtable } from './scenario.ts';
+import { DELETED_KEY, keyButtons, memtable, openingButtons } from './scenario.ts';
 
 await prepare(memtable);
 </script>
@@ -10,7 +10,11 @@ await prepare(memtable);
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import SettingMenu from '../../../kit/ui/SettingMenu.svelte';
 import FlushStage from './FlushStage.svelte';
+import { KEYS } from './world.ts';
+
+let key = $state(DELETED_KEY);
 </script>
 
 <Figure
@@ -19,13 +23,19 @@ import FlushStage from './FlushStage.svelte';
   stageLabel="Flush"
   stageHeight="24rem"
   tabs={[{ id: 'details', label: 'Details', body: details }]}
-  actions="none"
+  actions={({ state, buttons }, tab) =>
+    tab === 'stage' ? openingButtons(state) : [...buttons, ...keyButtons(state, key)]}
 >
   {#snippet stage(player)}
-    <FlushStage {player} />
+    <FlushStage now={player.state} />
+  {/snippet}
+  {#snippet controls(_, tab)}
+    {#if tab !== 'stage'}
+      <SettingMenu label="Key" values={KEYS} value={key} onchoose={(chosen) => (key = chosen)} />
+    {/if}
   {/snippet}
 </Figure>
 
 {#snippet details(player: PlayerOf<typeof memtable>)}
-  <Lazy load={() => import('./MemtableStage.svelte')} props={{ player }} />
+  <Lazy load={() => import('./MemtableStage.svelte')} props={{ now: player.state }} />
 {/snippet}

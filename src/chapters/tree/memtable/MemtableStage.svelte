@@ -1,242 +1,77 @@
 <script lang="ts">
-// The detailed view of the store, with lanes for the memtable, the frozen memtable and level 0.
-// Entries move from left to right, and a lookup checks the lanes in the same order.
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Actions from '../../../kit/ui/Actions.svelte';
-import Place from './Place.svelte';
-import type { Asked, MemoryLane } from './projection.ts';
+// The detailed view of the store: both memtables, and the tables and logs on disk, with the
+// sequence number of each entry. A lookup checks the sources in the order in which they are drawn.
+import Log from '../../../kit/draw/Log.svelte';
+import Medium from '../../../kit/draw/Medium.svelte';
+import Table from '../../../kit/draw/Table.svelte';
+import { capitalize, plural } from '../../../kit/ui/format.ts';
+import { ANSWER_WORDS } from './caption.ts';
+import type { MemtableState } from './projection.ts';
 import Rows from './Rows.svelte';
-import { type memtable, noRead, noWrite } from './scenario.ts';
-import { KEYS, type MemtableAction } from './world.ts';
+import { type Shelf, shelvesOf } from './shelves.ts';
+import { partOf } from './story.ts';
 
-interface Props {
-  player: PlayerOf<typeof memtable>;
-  /** Shows the controls for writing and reading. */
-  open?: boolean;
-}
-let { player, open = true }: Props = $props();
+let { now }: { now: MemtableState } = $props();
 
-const uid = $props.id();
-let key = $state('eel');
-
-const now = $derived(player.state);
-const cannotWrite = $derived(noWrite(now));
-const cannotRead = $derived(noRead(now));
-const current = $derived.by(() => {
-  const event = player.entry?.event;
-  const isEntry = event?.type === 'memtable.insert' || event?.type === 'memtable.range-delete';
-  return isEntry ? event.sequence : undefined;
-});
-const lastAsked = $derived(now.lookup?.value === undefined ? now.lookup?.asked.at(-1) : undefined);
-
-function answerOf(place: string): { turn: number; asked: Asked | undefined; isCurrent: boolean } {
-  const list = now.lookup?.asked ?? [];
-  const index = list.findIndex((asked) => asked.place === place);
-  return { turn: index + 1, asked: list[index], isCurrent: lastAsked?.place === place };
-}
-
-const press = (action: MemtableAction) => player.act(action);
+const shelves = $derived(shelvesOf(now).filter(({ concept }) => concept));
+const asked = $derived(now.lookup?.asked ?? []);
 </script>
 
-{#snippet log(lane: MemoryLane)}
-  {#each now.logs.filter(({ memtable }) => memtable === lane.number) as one (one.number)}
-    <p class="shape log" data-concept={one.durableBytes < one.bytes ? 'volatile' : 'durable'}>
-      log {one.number}<span>{one.records} {one.records === 1 ? 'record' : 'records'}</span>
-    </p>
-  {/each}
+{#snippet sources(kind: string)}
+  <div class="sources">
+    {#each shelves.filter(({ id }) => id.startsWith(kind)) as shelf (shelf.id)}
+      {@render source(shelf)}
+    {/each}
+  </div>
 {/snippet}
 
-{#if open}
-  <form class="knobs" onsubmit={(event) => event.preventDefault()}>
-    <label for="{uid}-key">Key</label>
-    <select class="control control-mono" id="{uid}-key" bind:value={key}>
-      {#each KEYS as name (name)}<option value={name}>{name}</option>{/each}
-    </select>
-    <button
-      class="action"
-      type="button"
-      disabled={cannotWrite !== undefined}
-      title={cannotWrite}
-      onclick={() => press({ do: 'put', key })}
-    >
-      Put
-    </button>
-    <button
-      class="action"
-      type="button"
-      disabled={cannotWrite !== undefined}
-      title={cannotWrite}
-      onclick={() => press({ do: 'delete', key })}
-    >
-      Delete
-    </button>
-    <button
-      class="action"
-      type="button"
-      disabled={cannotRead !== undefined}
-      title={cannotRead}
-      onclick={() => press({ do: 'get', key })}
-    >
-      Get
-    </button>
-    {#if now.snapshot !== undefined}
-      <button class="action" type="button" onclick={() => press({ do: 'get', key, old: true })}>
-        Get as of #{now.snapshot}
-      </button>
-    {/if}
-  </form>
-{/if}
+{#snippet source({ id, name, concept = 'volatile', rows }: Shelf)}
+  {@const turn = asked.findIndex(({ place }) => place === id)}
+  {@const answer = asked[turn]?.answer}
+  {@const isFrozen = id === `memtable ${now.frozen?.number}`}
+  <div role="group" aria-label={name}>
+    <Table name={capitalize(id)} note={isFrozen ? 'frozen' : undefined} {concept} part={partOf(id)}>
+      <Rows {rows} {now} upTo={isFrozen ? now.writing?.upTo : undefined} />
+    </Table>
+    <p class="asked ui-note">{answer && `check ${turn + 1}: ${ANSWER_WORDS[answer]}`}</p>
+  </div>
+{/snippet}
 
-<div class="lanes" data-off={now.phase === 'off' ? '' : undefined}>
-  <div class="lane" role="group" aria-label="Memtable">
-    <p class="title">Accepting writes</p>
-    <Place
-      name="memtable {now.memtable.number}"
-      note="in memory"
-      concept="volatile"
-      {...answerOf(`memtable ${now.memtable.number}`)}
-    />
-    {@render log(now.memtable)}
-    <Rows rows={now.memtable.rows} {now} {current} />
-  </div>
-  <div class="lane" role="group" aria-label="Frozen memtable">
-    <p class="title">Waiting for flush</p>
-    {#if now.frozen}
-      <Place
-        name="memtable {now.frozen.number}"
-        note="frozen"
-        concept="volatile"
-        {...answerOf(`memtable ${now.frozen.number}`)}
-      />
-      {@render log(now.frozen)}
-      <Rows rows={now.frozen.rows} {now} upTo={now.writing?.upTo} />
-    {:else}
-      <p class="none">No frozen memtable.</p>
-    {/if}
-  </div>
-  <div class="lane level" role="group" aria-label="Level 0">
-    <p class="title">Level 0, newest first</p>
-    <div class="tables">
-      {#if now.writing && !now.tables.some(({ number }) => number === now.writing?.table)}
-        <div>
-          <Place
-            name="table {now.writing.table}"
-            note="being written"
-            concept="volatile"
-            turn={0}
-            asked={undefined}
-            isCurrent={false}
-          />
-        </div>
-      {/if}
-      {#each now.tables as table (table.number)}
-        <div data-unnamed={table.isNamed ? undefined : ''}>
-          <Place
-            name="table {table.number}"
-            note={table.isNamed ? `${table.size} B` : 'not live yet'}
-            concept={table.isNamed ? 'durable' : 'volatile'}
-            {...answerOf(`table ${table.number}`)}
-          />
-          <Rows rows={table.rows} {now} />
-        </div>
-      {:else}
-        {#if !now.writing}<p class="none">No table yet.</p>{/if}
+<div class="ui-stack">
+  <Medium kind="memory" isOff={now.phase === 'off'}>{@render sources('memtable')}</Medium>
+  <Medium kind="disk" note="tables in level 0, newest first">
+    <div class="ui-stack">
+      {@render sources('table')}
+      {#each now.logs as { number, records, bytes, durableBytes } (number)}
+        {@const concept = durableBytes < bytes ? 'volatile' : 'durable'}
+        <Log
+          name="Log {number}"
+          records={records.map((label, at) => ({ key: `record-${number}-${at}`, label, concept }))}
+        />
       {/each}
     </div>
-  </div>
+  </Medium>
+  <p class="answer ui-note" role="status">
+    {#if now.refusal}{now.refusal}
+    {:else if now.lookup && now.lookup.value !== undefined}
+      <code>{now.lookup.key}</code>
+      is {now.lookup.value ?? 'not found'}; checked {plural(asked.length, 'source')}.
+    {:else if now.snapshot !== undefined}A snapshot is open and sees entries up to #{now.snapshot}.
+    {:else}Struck-through entries are hidden by newer ones.{/if}
+  </p>
 </div>
-<p class="answer" role="status">
-  {#if now.refusal}{now.refusal}
-  {:else if now.lookup && now.lookup.value !== undefined}
-    <code>{now.lookup.key}</code>{now.lookup.value === null
-      ? ' is not found'
-      : ` is ${now.lookup.value}`}; checked {now.lookup.asked.length}
-    {now.lookup.asked.length === 1 ? 'source' : 'sources'}.
-  {:else if now.snapshot !== undefined}A snapshot is open and sees entries up to #{now.snapshot}.
-  {:else}Struck-through entries are hidden by newer ones.{/if}
-</p>
-{#if open}<Actions {player} />{/if}
 
 <style>
-.knobs {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: center;
-  margin-bottom: var(--space-3);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.lanes {
+.sources {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) minmax(0, 2fr);
-  gap: var(--space-4);
-  align-items: start;
-  min-height: 19.5rem;
+  grid-template-columns: repeat(auto-fill, minmax(min(13rem, 45%), 1fr));
+  gap: 0 var(--space-2);
+  min-height: 8rem;
 }
 
-.lanes[data-off] {
-  opacity: 0.7;
-}
-
-.lane,
-.tables > div {
-  display: grid;
-  gap: var(--space-2);
-  align-content: start;
-  min-width: 0;
-}
-
-.tables {
-  display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--space-3);
-}
-
-.tables > div[data-unnamed] {
-  opacity: 0.85;
-}
-
-.title {
-  font-size: var(--text-label);
+.asked {
+  min-height: 1lh;
   font-weight: 600;
-  color: var(--ink-soft);
-}
-
-p {
-  margin: 0;
-}
-
-.log {
-  display: flex;
-  justify-content: space-between;
-  padding: 0 var(--space-2);
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-  line-height: 1.6;
-}
-
-.none,
-.answer {
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.answer {
-  min-height: 1.5em;
-  margin-top: var(--space-3);
-}
-
-@container figure (width < 40rem) {
-  .lanes {
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1fr);
-    gap: var(--space-3);
-    min-height: 30rem;
-  }
-
-  .level {
-    grid-column: 1 / -1;
-  }
+  color: var(--c-current);
 }
 </style>

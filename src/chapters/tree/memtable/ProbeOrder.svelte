@@ -32,9 +32,7 @@ function name(key: string, place: string): void {
 /** Plays the engine's lookup of the first key with a wrong answer, or else of the last key. */
 function show(): void {
   if (SOUGHT.some((key) => (orders[key] ?? []).length === 0)) return;
-  player.replace(asking(firstMistake(orders) ?? (SOUGHT.at(-1) as string)), 'the engine');
-  player.seek(player.entries.findLastIndex(({ event }) => event.type === 'client.get') + 1);
-  player.play();
+  player.actInstead(asking(firstMistake(orders) ?? (SOUGHT.at(-1) as string)).actions);
 }
 </script>
 
@@ -63,16 +61,14 @@ function show(): void {
 >
   {#snippet arena(judge, changed)}
     <Figure
-      scenario={probeOrder}
       {player}
       question="Which sources does a get check, and in what order?"
-      stageLabel="Lanes"
       stageHeight="28rem"
-      actions="none"
     >
-      {#snippet stage()}<MemtableStage {player} open={false} />{/snippet}
+      {#snippet stage()}<MemtableStage now={player.state} />{/snippet}
     </Figure>
     <form
+      class="ui-stack not-content"
       onsubmit={(event) => {
         event.preventDefault();
         judge(orders);
@@ -80,12 +76,12 @@ function show(): void {
       }}
     >
       {#each SOUGHT as key (key)}
-        <fieldset>
-          <legend>get <code>{key}</code></legend>
+        <fieldset class="ui-row">
+          <legend class="ui-note">get <code>{key}</code></legend>
           {#each places as place (place)}
             {@const turn = (orders[key] ?? []).indexOf(place) + 1}
             <button
-              class="place"
+              class="action"
               type="button"
               aria-pressed={turn > 0}
               aria-label="{place} for {key}{turn > 0 ? `, selected as number ${turn}` : ''}"
@@ -99,66 +95,30 @@ function show(): void {
           {/each}
         </fieldset>
       {/each}
-      <button class="action" type="submit">Check the order</button>
+      <p><button class="action" type="submit">Check the order</button></p>
     </form>
   {/snippet}
 </Exercise>
 
 <style>
-form {
-  display: grid;
-  gap: var(--space-3);
-  justify-items: start;
-  margin-top: var(--space-4);
-}
-
 fieldset {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  margin: 0;
   padding: 0;
   border: 0;
 }
 
-legend {
-  padding: 0 0 var(--space-1);
-  font-size: var(--text-label);
-  color: var(--ink-soft);
-}
-
-.place {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-  min-height: var(--target);
-  padding: 0 var(--space-3) 0 var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  font-family: var(--font-mono);
-  font-size: var(--text-label);
-  color: var(--ink);
-  cursor: pointer;
-}
-
-.place[aria-pressed='true'] {
-  border-color: var(--ink);
-  font-weight: 600;
+fieldset .action {
+  padding-inline: var(--space-2);
 }
 
 .turn {
-  display: grid;
-  place-items: center;
   width: 1.4rem;
   height: 1.4rem;
   border: 2px dotted var(--line-strong);
   border-radius: 50%;
-  font-weight: 700;
+  line-height: 1.15rem;
 }
 
-.place[aria-pressed='true'] .turn {
+[aria-pressed='true'] .turn {
   border: 2px solid var(--c-current);
-  color: var(--c-current);
 }
 </style>

@@ -3,6 +3,7 @@
 import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
+import { type Row, tableFile } from '../../../kit/worlds/store/tables.ts';
 import { DELETED_KEY, memtable } from './scenario.ts';
 import {
   KEYS,
@@ -10,25 +11,26 @@ import {
   type MemtableAction,
   type MemtableFigureEvent,
   MemtableWorld,
-  type Row,
   SLICE_ENTRIES,
 } from './world.ts';
 
 export { DELETED_KEY, MEMTABLE_BYTES, SLICE_ENTRIES };
 
-type Says<T extends MemtableFigureEvent['type']> = Extract<MemtableFigureEvent, { type: T }>;
+type EventOfType<T extends MemtableFigureEvent['type']> = Extract<MemtableFigureEvent, { type: T }>;
 
 const script = run(memtable, scriptOf(memtable));
 
-function said<T extends MemtableFigureEvent['type']>(
+function eventsOf<T extends MemtableFigureEvent['type']>(
   entries: readonly Recorded<MemtableFigureEvent>[],
   type: T,
-): Says<T>[] {
-  return entries.map(({ event }) => event).filter((event): event is Says<T> => event.type === type);
+): EventOfType<T>[] {
+  return entries
+    .map(({ event }) => event)
+    .filter((event): event is EventOfType<T> => event.type === type);
 }
 
-const [freeze] = said(script.entries, 'memtable.freeze') as [EventOf<'memtable.freeze'>];
-const [first, second] = said(script.entries, 'client.contents');
+const [freeze] = eventsOf(script.entries, 'memtable.freeze') as [EventOf<'memtable.freeze'>];
+const [first, second] = eventsOf(script.entries, 'client.contents');
 
 /** The first memtable to be frozen, and the table that it is flushed to. */
 export const FLUSHED = {
@@ -47,11 +49,7 @@ export const LOOKUP_CURSOR = script.entries.length;
 function bytesAfter(actions: readonly MemtableAction[]): string {
   const world = new MemtableWorld({ seed: memtable.seed, trace: () => {}, stamp: () => {} });
   for (const action of actions) world.apply(action);
-  const file = world.store.disk.open(`${String(FLUSHED.table).padStart(6, '0')}.sst`);
-  const bytes = new Uint8Array(file.size);
-  file.read(0, bytes);
-  file.close();
-  return bytes.join(' ');
+  return world.store.disk.bytesOf(tableFile(FLUSHED.table)).join(' ');
 }
 
 /** Reports whether deleting a key and flushing modifies the table that holds its value. */
@@ -66,7 +64,7 @@ export function isTableChanged(): boolean {
 
 /** Returns the rows of the last table that these actions write. */
 export function lastTable(actions: readonly MemtableAction[]): readonly Row[] {
-  return said(madeBy(memtable, actions).entries, 'client.contents').at(-1)?.rows ?? [];
+  return eventsOf(madeBy(memtable, actions).entries, 'client.contents').at(-1)?.rows ?? [];
 }
 
 /** The script's first six writes, with a snapshot taken before a key is overwritten. */

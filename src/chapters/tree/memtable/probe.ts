@@ -4,6 +4,7 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import { type Asked, type MemtableState, NO_LANES } from './projection.ts';
 import { type MemtableScenario, memtable } from './scenario.ts';
 import type { MemtableAction } from './world.ts';
@@ -107,7 +108,7 @@ function mistakeOf(key: string, named: readonly string[]): Caption {
     return [
       'For ',
       code,
-      `, the lookup continues, because it has no result after ${at} ${at === 1 ? 'source' : 'sources'}.`,
+      `, the lookup continues, because it has no result after ${plural(at, 'source')}.`,
     ];
   return ['For ', code, `, source ${at + 1} is not ${named[at]}. The figure shows the lookup.`];
 }

@@ -7,13 +7,15 @@
 
 import type { EventOf, Projection, Recorded } from '../../../kit/engine.ts';
 import { text } from '../../../kit/engine.ts';
-import type { MemtableFigureEvent, Row } from './world.ts';
+import type { Row } from '../../../kit/worlds/store/tables.ts';
+import type { MemtableFigureEvent } from './world.ts';
 
 export interface LogLane {
   readonly number: number;
   /** The number of the memtable whose entries the log holds. */
   readonly memtable: number;
-  readonly records: number;
+  /** A label for each record. */
+  readonly records: readonly string[];
   readonly bytes: number;
   readonly durableBytes: number;
 }
@@ -28,7 +30,6 @@ export interface TableLane {
   readonly number: number;
   readonly rows: readonly Row[];
   readonly size: number;
-  readonly isDurable: boolean;
   /** True once the manifest lists the table, which makes it part of the database. */
   readonly isNamed: boolean;
 }
@@ -38,7 +39,6 @@ export interface Writing {
   readonly table: number;
   /** The last key of the blocks written so far. */
   readonly upTo: string | undefined;
-  readonly isDurable: boolean;
 }
 
 /** A memtable or table that a lookup has checked. */
@@ -69,7 +69,8 @@ export interface MemtableState {
   /** The sequence number of the open snapshot. */
   readonly snapshot: number | undefined;
   readonly lookup: LookupLane | undefined;
-  readonly writes: number;
+  /** A label for each write of the client. */
+  readonly writes: readonly string[];
   readonly refusal: string | undefined;
 }
 
@@ -84,7 +85,7 @@ export const NO_LANES: MemtableState = {
   writing: undefined,
   snapshot: undefined,
   lookup: undefined,
-  writes: 0,
+  writes: [],
   refusal: undefined,
 };
 
@@ -92,20 +93,23 @@ export const projectLanes: Projection<MemtableState, Recorded<MemtableFigureEven
   state,
   { event },
 ) => {
-  if (event.type.startsWith('client.')) return ofClient(state, event as ClientSays);
+  if (event.type.startsWith('client.')) return ofClient(state, event as ClientEvent);
   if (/^(store\.open|power|manifest\.load|wal\.replay)/.test(event.type))
     return ofOpening(state, event);
   if (/^(table|file|manifest|store\.flush)/.test(event.type)) return ofFlush(state, event);
   return ofMemory(state, event);
 };
 
-type ClientSays = Extract<MemtableFigureEvent, { type: `client.${string}` }>;
+type ClientEvent = Extract<MemtableFigureEvent, { type: `client.${string}` }>;
 
-function ofClient(state: MemtableState, event: ClientSays): MemtableState {
+function ofClient(state: MemtableState, event: ClientEvent): MemtableState {
   switch (event.type) {
     case 'client.write':
-    case 'client.delete-range':
-      return { ...state, writes: state.writes + 1, lookup: undefined, refusal: undefined };
+    case 'client.delete-range': {
+      const [key, value] = 'operations' in event ? (event.operations[0] ?? []) : ['range', null];
+      const writes = [...state.writes, `${value === null ? 'delete ' : ''}${key}`];
+      return { ...state, writes, lookup: undefined, refusal: undefined };
+    }
     case 'client.get': {
       const { key, sequence } = event;
       return { ...state, lookup: { key, sequence, asked: [], value: undefined } };
@@ -132,7 +136,7 @@ function ofMemory(state: MemtableState, event: MemtableFigureEvent): MemtableSta
     case 'wal.append':
       return changeLog(state, event.log, (log) => ({
         ...log,
-        records: log.records + 1,
+        records: [...log.records, ...state.writes.slice(-1)],
         bytes: event.offset + event.size,
       }));
     case 'wal.sync':
@@ -144,7 +148,7 @@ function ofMemory(state: MemtableState, event: MemtableFigureEvent): MemtableSta
       return inserted(state, { key: text(start), sequence, value: null, end: text(end) });
     }
     case 'memtable.freeze':
-      return frozen(state);
+      return { ...frozen(state), lookup: undefined };
     case 'lookup.ask':
       return asked(state, event);
     default:
@@ -155,17 +159,14 @@ function ofMemory(state: MemtableState, event: MemtableFigureEvent): MemtableSta
 function ofFlush(state: MemtableState, event: MemtableFigureEvent): MemtableState {
   switch (event.type) {
     case 'store.flush.begin':
-      return { ...state, writing: { table: event.table, upTo: undefined, isDurable: false } };
+      return { ...state, writing: { table: event.table, upTo: undefined } };
     case 'table.block.write':
-      return { ...state, writing: blockOf(event) };
+      return { ...state, writing: { table: event.table, upTo: text(event.lastKey) } };
     case 'table.finish': {
       const { table: number, size } = event;
-      const isDurable = state.writing?.isDurable ?? false;
-      const table = { number, rows: [], size, isDurable, isNamed: false };
+      const table = { number, rows: [], size, isNamed: false };
       return { ...state, tables: [table, ...state.tables] };
     }
-    case 'file.durable':
-      return state.writing ? { ...state, writing: { ...state.writing, isDurable: true } } : state;
     case 'manifest.edit':
       return event.added.reduce(
         (next, number) => changeTable(next, number, (table) => ({ ...table, isNamed: true })),
@@ -197,8 +198,10 @@ function ofOpening(state: MemtableState, event: MemtableFigureEvent): MemtableSt
       return { ...state, tables: named(state.tables, event.tables) };
     case 'wal.replay.end': {
       const { log, records, endBytes } = event;
-      const whole = { records, bytes: endBytes, durableBytes: endBytes, memtable: 1 };
-      return changeLog(state, log, (known) => ({ ...known, ...whole }));
+      const whole = { bytes: endBytes, durableBytes: endBytes, memtable: 1 };
+      return changeLog(state, log, (known) => {
+        return { ...known, ...whole, records: known.records.slice(0, records) };
+      });
     }
     case 'store.open.end':
       return { ...state, phase: 'running', tables: state.tables.filter(({ isNamed }) => isNamed) };
@@ -207,16 +210,12 @@ function ofOpening(state: MemtableState, event: MemtableFigureEvent): MemtableSt
   }
 }
 
-function blockOf({ table, lastKey }: EventOf<'table.block.write'>): Writing {
-  return { table, upTo: text(lastKey), isDurable: false };
-}
-
 function named(tables: readonly TableLane[], numbers: readonly number[]): TableLane[] {
   return tables.map((table) => ({ ...table, isNamed: numbers.includes(table.number) }));
 }
 
 function newLog(number: number, memtable: number): LogLane {
-  return { number, memtable, records: 0, bytes: 0, durableBytes: 0 };
+  return { number, memtable, records: [], bytes: 0, durableBytes: 0 };
 }
 
 function rowOf({ key, value, sequence, kind }: EventOf<'memtable.insert'>): Row {

@@ -1,10 +1,12 @@
 // The scenario of the memtable figure: writes, a flush in slices, and a lookup of a deleted key.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, CUT, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { cutPower, type Survival } from '../../../kit/worlds/store/world.ts';
-import { caption, OPENING } from './caption.ts';
-import { type MemtableState, NO_LANES, projectLanes } from './projection.ts';
+import { cutPower, SURVIVALS } from '../../../kit/worlds/store/world.ts';
+import { caption } from './caption.ts';
+import { isHidden, type MemtableState, NO_LANES, projectLanes } from './projection.ts';
+import { narrateMemtable } from './story.ts';
 import { KEYS, type MemtableAction, type MemtableFigureEvent, MemtableWorld } from './world.ts';
 
 const WRITES_MAX = 30;
@@ -12,10 +14,11 @@ const TABLES_MAX = 4;
 /** The key that the script writes, deletes and then looks up. */
 export const DELETED_KEY = 'eel';
 const RANGE = { do: 'delete-range', start: 'krill', end: 'shrimp' } as const;
-const SURVIVALS: readonly Survival[] = ['everything', 'nothing', 'torn', 'chance'];
+const isKey = oneOf(KEYS);
 
 const put = (key: string): MemtableAction => ({ do: 'put', key });
 const WORK: MemtableAction = { do: 'work' };
+const FLUSH: MemtableAction = { do: 'flush' };
 
 export type MemtableScenario = Scenario<
   MemtableWorld,
@@ -36,7 +39,7 @@ export const memtable: MemtableScenario = {
     WORK,
     WORK,
     put('squid'),
-    { do: 'flush' },
+    FLUSH,
     { do: 'get', key: DELETED_KEY },
   ],
 
@@ -47,17 +50,27 @@ export const memtable: MemtableScenario = {
   initial: NO_LANES,
   project: projectLanes,
 
-  opening: OPENING,
+  opening: ['The store is empty, and a client is about to write.'],
+  narrate: narrateMemtable,
   caption,
   mark,
   label,
   buttons,
-  parse,
+  parse: actionParser<MemtableAction>({
+    put: { key: isKey },
+    delete: { key: isKey },
+    get: { key: isKey, old: optional(oneOf([true])) },
+    'delete-range': { start: isKey, end: isKey },
+    work: {},
+    flush: {},
+    snapshot: {},
+    release: {},
+    restart: { survive: oneOf(SURVIVALS) },
+    cut: CUT,
+  }),
   poster: beforeTheDelete,
   posed: ({ writes }) => [
-    `After ${writes} writes, the memtable is full. Flush it to a table on disk, then delete `,
-    { code: DELETED_KEY },
-    ' and watch what happens to its value.',
+    `After ${writes.length} writes, the memtable is full. Press Flush to a table to move its entries to disk.`,
   ],
 };
 
@@ -118,16 +131,13 @@ function stopped({ phase }: MemtableState): string | undefined {
 }
 
 /** Returns the reason that writing is unavailable, if there is one. */
-export function noWrite(state: MemtableState): string | undefined {
-  const isFull = state.writes >= WRITES_MAX || state.tables.length > TABLES_MAX;
+function noWrite(state: MemtableState): string | undefined {
+  const isFull = state.writes.length >= WRITES_MAX || state.tables.length > TABLES_MAX;
   return stopped(state) ?? (isFull ? 'The figure has no room for more.' : undefined);
 }
 
-/** Returns the reason that reading is unavailable, if there is one. */
-export const noRead = stopped;
-
 /** Returns the reason that flushing is unavailable, if there is one. */
-export function noFlush(state: MemtableState): string | undefined {
+function noFlush(state: MemtableState): string | undefined {
   const isEmpty = state.memtable.rows.length === 0 && !state.frozen;
   return noWrite(state) ?? (isEmpty ? 'There is nothing to flush.' : undefined);
 }
@@ -139,49 +149,43 @@ function buttons(state: MemtableState): ActionButton<MemtableAction>[] {
   const running = state.phase === 'off' ? undefined : 'The machine is running.';
   const snapshot: MemtableAction = { do: state.snapshot === undefined ? 'snapshot' : 'release' };
   return [
-    button(WORK, off ?? idle),
-    button({ do: 'flush' }, noFlush(state)),
-    button(RANGE, full),
-    button(snapshot, off),
-    { ...button({ do: 'cut' }, off), kind: 'fault' },
-    button({ do: 'restart', survive: 'nothing' }, running),
+    { action: WORK, unavailable: off ?? idle },
+    { action: FLUSH, unavailable: noFlush(state), isSuggested: true },
+    { action: RANGE, unavailable: full },
+    { action: snapshot, unavailable: off },
+    { action: { do: 'cut' }, kind: 'fault', unavailable: off },
+    { action: { do: 'restart', survive: 'nothing' }, unavailable: running },
   ];
 }
 
-function button(
-  action: MemtableAction,
-  unavailable: string | undefined,
-): ActionButton<MemtableAction> {
-  return unavailable === undefined ? { action } : { action, unavailable };
+/** Returns the buttons of the first tab, which suggest a flush, a delete and then a get. */
+export function openingButtons(state: MemtableState): ActionButton<MemtableAction>[] {
+  const key = DELETED_KEY;
+  const exists = [state.memtable, state.frozen, ...state.tables].some((source) =>
+    source?.rows.some((row) => row.key === key && row.value !== null && !isHidden(state, row)),
+  );
+  return [
+    { action: FLUSH, unavailable: noFlush(state) },
+    { action: { do: exists ? 'delete' : 'put', key }, unavailable: noWrite(state) },
+    {
+      action: { do: 'get', key },
+      unavailable: stopped(state),
+      isSuggested: !exists && !state.lookup,
+    },
+  ];
 }
 
-function parse(given: unknown): MemtableAction | undefined {
-  const { do: name, key, old, start, end, survive, after } = given as Record<string, unknown>;
-  switch (name) {
-    case 'put':
-    case 'delete':
-      return isKey(key) ? { do: name, key } : undefined;
-    case 'get':
-      if (!isKey(key) || (old !== undefined && old !== true)) return undefined;
-      return old ? { do: name, key, old } : { do: name, key };
-    case 'delete-range':
-      return isKey(start) && isKey(end) ? { do: name, start, end } : undefined;
-    case 'work':
-    case 'flush':
-    case 'snapshot':
-    case 'release':
-      return { do: name };
-    case 'restart':
-      return SURVIVALS.includes(survive as Survival)
-        ? { do: name, survive: survive as Survival }
-        : undefined;
-    case 'cut':
-      return typeof after === 'number' ? { do: name, after } : { do: name };
-    default:
-      return undefined;
-  }
-}
-
-function isKey(given: unknown): given is string {
-  return typeof given === 'string' && KEYS.includes(given);
+/** Returns the buttons that write and read a key of the reader's choice. */
+export function keyButtons(state: MemtableState, key: string): ActionButton<MemtableAction>[] {
+  const noSnapshot = state.snapshot === undefined ? 'No snapshot is held.' : undefined;
+  return [
+    { action: { do: 'put', key }, label: 'Put', unavailable: noWrite(state) },
+    { action: { do: 'delete', key }, label: 'Delete', unavailable: noWrite(state) },
+    { action: { do: 'get', key }, label: 'Get', unavailable: stopped(state) },
+    {
+      action: { do: 'get', key, old: true },
+      label: 'Get as of the snapshot',
+      unavailable: noSnapshot,
+    },
+  ];
 }

@@ -1,12 +1,13 @@
-// Layout of the memtable figure's opening stage. Each memtable or table is a shelf, newest on top,
+// Layout of the memtable figure's stages. Each memtable or table is a shelf, newest on top,
 // and each key has a column, so a tombstone sits directly above the value that it hides.
 //
 //     memtable          .      [deleted]      .
 //     frozen memtable              |
 //     table 2       [crab 5]    [eel 2]   [lobster 3]
 
+import type { Row } from '../../../kit/worlds/store/tables.ts';
 import { isHidden, type MemtableState } from './projection.ts';
-import { KEYS, type Row } from './world.ts';
+import { KEYS } from './world.ts';
 
 /** Keys that always have a column, so that the first writes do not resize the others. */
 const FIRST_KEYS: readonly string[] = ['crab', 'eel', 'lobster', 'ray', 'shrimp'];
@@ -50,14 +51,14 @@ export function shelvesOf({ memtable, frozen, tables, writing }: MemtableState):
     {
       id: `memtable ${memtable.number}`,
       name: 'Memtable',
-      note: 'in memory',
+      note: 'accepts writes',
       concept: 'volatile',
       rows: memtable.rows,
     },
     {
       id: frozen ? `memtable ${frozen.number}` : 'no frozen memtable',
       name: 'Frozen memtable',
-      note: frozen ? 'in memory, read-only' : 'none',
+      note: 'read-only',
       concept: frozen && 'volatile',
       rows: frozen?.rows ?? [],
     },
@@ -65,7 +66,7 @@ export function shelvesOf({ memtable, frozen, tables, writing }: MemtableState):
       ({ number, rows, isNamed }): Shelf => ({
         id: `table ${number}`,
         name: `Table ${number}`,
-        note: isNamed ? 'on disk, immutable' : 'being written',
+        note: isNamed ? 'sorted, immutable' : 'being written',
         concept: isNamed ? 'durable' : 'volatile',
         rows,
       }),

@@ -10,8 +10,9 @@
 // 2. The figure reads each finished table back, so the lanes show the real contents of its file.
 // 3. Events about the manifest's files, the directory, filters and block reads are omitted.
 
-import { Batch, type EngineEvent, type Snapshot, Table, text, utf8 } from '../../../kit/engine.ts';
+import { Batch, type EngineEvent, type Snapshot, text, utf8 } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
+import { type Row, readRows } from '../../../kit/worlds/store/tables.ts';
 import {
   applyStoreAction,
   createStoreWorld,
@@ -48,15 +49,6 @@ export type MemtableAction =
   | { readonly do: 'release' }
   | { readonly do: 'restart'; readonly survive: Survival }
   | Cut;
-
-/** An entry, or a range delete from `key` up to `end`. */
-export interface Row {
-  readonly key: string;
-  readonly sequence: number;
-  /** The value, or null for a delete. */
-  readonly value: string | null;
-  readonly end?: string;
-}
 
 /** Events that this figure adds to those of the shared store simulation. */
 export type LaneEvent =
@@ -151,26 +143,9 @@ export class MemtableWorld {
   #onEvent(event: StoreFigureEvent): void {
     if (!isShown(event)) return;
     this.#trace(event);
-    if (event.type === 'table.finish') this.#readBack(event.table);
-  }
-
-  /** Reads a finished table and traces its rows (see item 2 in the header). */
-  #readBack(number: number): void {
-    const name = `${String(number).padStart(6, '0')}.sst`;
-    const table = Table.open(this.store.disk, name, number);
-    const rows: Row[] = table.rangeDeletes.map(({ start, end, sequence }) => ({
-      key: text(start),
-      sequence,
-      value: null,
-      end: text(end),
-    }));
-    const entries = table.cursor();
-    for (entries.seekToFirst(); entries.valid; entries.next()) {
-      const { key, sequence, kind, value } = entries;
-      rows.push({ key: text(key), sequence, value: kind === 0 ? null : text(value) });
-    }
-    table.close();
-    this.#trace({ type: 'client.contents', table: number, rows });
+    if (event.type !== 'table.finish') return;
+    const { table } = event;
+    this.#trace({ type: 'client.contents', table, rows: readRows(this.store.disk, table) });
   }
 }
 

@@ -23,11 +23,6 @@ export interface LevelTable {
 export interface CompactionState {
   readonly inputs: readonly number[];
   readonly outputLevel: number;
-  readonly reason: string;
-  /** The compaction score as a percentage. A compaction is due at 100. */
-  readonly score: number;
-  /** Output tables that are finished but not yet in the manifest. */
-  readonly outputs: readonly number[];
 }
 
 export interface LevelsState {
@@ -37,14 +32,9 @@ export interface LevelsState {
   readonly waiting: readonly LevelTable[];
   readonly compaction: CompactionState | undefined;
   readonly flushing: boolean;
-  /** Bytes written to the log, by flushes and by compactions. */
-  readonly loggedBytes: number;
-  readonly flushedBytes: number;
+  /** Bytes written by compactions. */
   readonly compactedBytes: number;
-  readonly flushes: number;
-  readonly compactions: number;
   readonly moves: number;
-  readonly stalls: number;
 }
 
 /** Number of levels in a store. */
@@ -55,52 +45,35 @@ export const NO_LEVELS: LevelsState = {
   waiting: [],
   compaction: undefined,
   flushing: false,
-  loggedBytes: 0,
-  flushedBytes: 0,
   compactedBytes: 0,
-  flushes: 0,
-  compactions: 0,
   moves: 0,
-  stalls: 0,
 };
 
 /** Applies one event. Unrelated events leave the state unchanged. */
 export function projectLevels(state: LevelsState, event: EngineEvent): LevelsState {
   switch (event.type) {
-    case 'wal.append':
-      return { ...state, loggedBytes: state.loggedBytes + event.size };
     case 'store.flush.begin':
       return { ...state, flushing: true };
     case 'store.flush.end':
-      return {
-        ...state,
-        flushing: false,
-        flushes: state.flushes + 1,
-        flushedBytes: state.flushedBytes + event.size,
-      };
+      return { ...state, flushing: false };
     case 'table.finish':
       return finished(state, event);
     case 'manifest.edit':
       return edited(state, event);
     case 'manifest.load':
       return placed({ ...state, levels: NO_LEVELS.levels }, event.tables, event.levels, state);
-    case 'compaction.begin': {
-      const { inputs, outputLevel, reason, score } = event;
-      return { ...state, compaction: { inputs, outputLevel, reason, score, outputs: [] } };
-    }
+    case 'compaction.begin':
+      return { ...state, compaction: { inputs: event.inputs, outputLevel: event.outputLevel } };
     case 'compaction.move':
       return { ...state, compaction: undefined, moves: state.moves + 1 };
     case 'compaction.end':
       return {
         ...state,
         compaction: undefined,
-        compactions: state.compactions + 1,
         compactedBytes: state.compactedBytes + event.bytesOut,
       };
     case 'compaction.abandon':
       return { ...state, compaction: undefined, waiting: without(state.waiting, event.tables) };
-    case 'store.stall':
-      return { ...state, stalls: state.stalls + 1 };
     case 'power.cut':
       return { ...state, waiting: [], compaction: undefined, flushing: false };
     default:
@@ -113,10 +86,11 @@ export function liveTables({ levels }: LevelsState): LevelTable[] {
   return levels.flat();
 }
 
-/** Returns the bytes written by the log, flushes and compactions, per byte logged. */
-export function writeAmplification(state: LevelsState): number {
-  const { loggedBytes, flushedBytes, compactedBytes } = state;
-  return loggedBytes === 0 ? 0 : (loggedBytes + flushedBytes + compactedBytes) / loggedBytes;
+/** Returns the numbers of the tables that a read of `key` may have to check. */
+export function tablesFor(state: LevelsState, key: string): number[] {
+  return liveTables(state)
+    .filter(({ smallestKey, largestKey }) => smallestKey <= key && key <= largestKey)
+    .map(({ number }) => number);
 }
 
 /** Returns the number of sorted runs that a lookup may search, including the memtable. */
@@ -126,19 +100,15 @@ export function runCount({ levels }: LevelsState): number {
 }
 
 function finished(state: LevelsState, event: EventOf<'table.finish'>): LevelsState {
-  const { compaction } = state;
   const table: LevelTable = {
     number: event.table,
-    level: compaction?.outputLevel ?? 0,
+    level: state.flushing ? 0 : (state.compaction?.outputLevel ?? 0),
     size: event.size,
     entries: event.entries,
     smallestKey: text(event.smallestKey),
     largestKey: text(event.largestKey),
   };
-  const waiting = [...without(state.waiting, [event.table]), table];
-  if (compaction === undefined || state.flushing) return { ...state, waiting };
-  const outputs = [...compaction.outputs, event.table];
-  return { ...state, waiting, compaction: { ...compaction, outputs } };
+  return { ...state, waiting: [...without(state.waiting, [event.table]), table] };
 }
 
 function edited(state: LevelsState, event: EventOf<'manifest.edit'>): LevelsState {

@@ -110,26 +110,6 @@ export function projectStore(state: StoreState, entry: Recorded<StoreFigureEvent
   return projectEngine(files === state.files ? state : { ...state, files }, event);
 }
 
-/** Returns the writes that were acknowledged as durable and then lost. */
-export function brokenPromises(state: StoreState): WriteState[] {
-  return state.writes.filter(({ promised, fate }) => promised && fate === 'lost');
-}
-
-/** Returns the writes that were acknowledged, as durable or not, and then lost. */
-export function lostAcknowledged(state: StoreState): WriteState[] {
-  return state.writes.filter(({ stage, fate }) => stage === 'acknowledged' && fate === 'lost');
-}
-
-/** Returns the newest memtable entry of each key, omitting deleted keys. */
-export function visibleEntries(state: StoreState): EntryState[] {
-  const newest = new Map<string, EntryState>();
-  for (const entry of [...state.frozen, ...state.memtable]) {
-    const known = newest.get(entry.key);
-    if (known === undefined || known.sequence < entry.sequence) newest.set(entry.key, entry);
-  }
-  return [...newest.values()].filter(({ value }) => value !== null).sort(byKey);
-}
-
 function projectClient(state: StoreState, event: StoreFigureEvent): StoreState {
   switch (event.type) {
     case 'client.write':

@@ -18,9 +18,11 @@ import {
   Store,
   type StoreOptions,
   type SyncMode,
+  text,
   tracedFiles,
   utf8,
 } from '../../engine.ts';
+import { actionParser, CUT, integer, listOf, oneOf, optional } from '../../play/action-schema.ts';
 import type { Context, Cut } from '../../play/scenario.ts';
 
 /** One operation in a batch: a key and its value, or null for a delete. */
@@ -134,12 +136,8 @@ function perform(world: StoreWorld, action: StoreAction): void {
       read(world, action.key);
       break;
     case 'restart':
-      world.store = undefined;
-      world.disk.powerCut();
-      world.disk = world.disk.restart({
-        policy: POLICIES[action.survive],
-        ...(action.luck !== undefined && { random: new Random(action.luck) }),
-      });
+      cutPower(world);
+      world.disk = restartDisk(world.disk, action.survive, action.luck);
       openStore(world, action.recovery);
       break;
     case 'rot':
@@ -150,6 +148,14 @@ function perform(world: StoreWorld, action: StoreAction): void {
   }
 }
 
+/** Restores power to a disk. `luck` seeds the outcome of `chance`. */
+export function restartDisk(disk: FaultyFiles, survive: Survival, luck?: number): FaultyFiles {
+  return disk.restart({
+    policy: POLICIES[survive],
+    ...(luck !== undefined && { random: new Random(luck) }),
+  });
+}
+
 /** Opens the store from the disk's contents, which runs recovery. */
 export function openStore(world: StoreWorld, recovery?: RecoveryMode): void {
   const { trace, options, disk } = world;
@@ -157,95 +163,51 @@ export function openStore(world: StoreWorld, recovery?: RecoveryMode): void {
   world.store = Store.open({ ...options, ...(recovery && { recovery }), files, trace });
 }
 
-function write(world: StoreWorld, operations: readonly ClientOperation[], sync: SyncMode): void {
-  if (world.store === undefined) return;
+export function toBatch(operations: readonly ClientOperation[]): Batch {
   const batch = new Batch();
   for (const [key, value] of operations) {
     if (value === null) batch.delete(utf8(key));
     else batch.put(utf8(key), utf8(value));
   }
-  world.trace({ type: 'client.write', write: world.writes++, operations, sync });
-  world.store.write(batch, sync);
+  return batch;
 }
 
-function read(world: StoreWorld, key: string): void {
+/** Returns the value of a key as text, or null if the key does not exist. */
+export function readText(store: Store, key: string): string | null {
+  const value = store.get(utf8(key));
+  return value === undefined ? null : text(value);
+}
+
+function write(world: StoreWorld, operations: readonly ClientOperation[], sync: SyncMode): void {
   if (world.store === undefined) return;
-  const value = world.store.get(utf8(key));
-  world.trace({
-    type: 'client.read',
-    key,
-    value: value === undefined ? null : new TextDecoder().decode(value),
-  });
+  world.trace({ type: 'client.write', write: world.writes++, operations, sync });
+  world.store.write(toBatch(operations), sync);
 }
 
-const SYNCS: readonly SyncMode[] = ['none', 'normal', 'full'];
-const MODES: readonly RecoveryMode[] = [
-  'tolerate-torn-tail',
-  'absolute',
-  'point-in-time',
-  'skip-corrupt',
-];
+function read({ store, trace }: StoreWorld, key: string): void {
+  if (store !== undefined) trace({ type: 'client.read', key, value: readText(store, key) });
+}
+
+export const SURVIVALS = Object.keys(POLICIES) as Survival[];
 const TEXT_MAX = 200;
 const OPERATIONS_MAX = 20;
 
-/** Validates untrusted input as an action. Returns undefined if it is invalid. */
-export function parseStoreAction(given: unknown): StoreAction | undefined {
-  if (typeof given !== 'object' || given === null) return undefined;
-  const action = given as Record<string, unknown>;
-  switch (action['do']) {
-    case 'write':
-      return parseWrite(action);
-    case 'sync':
-      return { do: 'sync' };
-    case 'flush':
-      return { do: 'flush' };
-    case 'get':
-      return isText(action['key']) ? { do: 'get', key: action['key'] } : undefined;
-    case 'cut':
-      return parseCut(action['after']);
-    case 'restart':
-      return parseRestart(action);
-    case 'rot':
-      return parseRot(action);
-    default:
-      return undefined;
-  }
-}
+export const parseStoreAction = actionParser<StoreAction>({
+  write: { operations: areOperations, sync: oneOf(['none', 'normal', 'full']) },
+  sync: {},
+  flush: {},
+  get: { key: isText },
+  cut: CUT,
+  restart: {
+    survive: oneOf(SURVIVALS),
+    luck: optional(integer()),
+    recovery: optional(oneOf(['tolerate-torn-tail', 'absolute', 'point-in-time', 'skip-corrupt'])),
+  },
+  rot: { file: isText, offset: integer(), bit: integer(0, 7) },
+});
 
-function parseWrite({ operations, sync }: Record<string, unknown>): StoreAction | undefined {
-  if (!Array.isArray(operations) || operations.length === 0 || operations.length > OPERATIONS_MAX)
-    return undefined;
-  if (!operations.every(isOperation) || !SYNCS.includes(sync as SyncMode)) return undefined;
-  return {
-    do: 'write',
-    operations: operations.map(([key, value]) => [key, value]),
-    sync: sync as SyncMode,
-  };
-}
-
-function parseCut(after: unknown): StoreAction | undefined {
-  if (after === undefined) return { do: 'cut' };
-  return isCount(after) && after >= 1 ? { do: 'cut', after } : undefined;
-}
-
-function parseRestart(given: Record<string, unknown>): StoreAction | undefined {
-  const { survive, luck, recovery } = given;
-  if (typeof survive !== 'string' || !Object.hasOwn(POLICIES, survive)) return undefined;
-  if (luck !== undefined && !isCount(luck)) return undefined;
-  const restart = {
-    do: 'restart',
-    survive: survive as Survival,
-    ...(luck !== undefined && { luck }),
-  } as const;
-  if (recovery === undefined) return restart;
-  return MODES.includes(recovery as RecoveryMode)
-    ? { ...restart, recovery: recovery as RecoveryMode }
-    : undefined;
-}
-
-function parseRot({ file, offset, bit }: Record<string, unknown>): StoreAction | undefined {
-  if (!isText(file) || !isCount(offset) || !isCount(bit) || bit > 7) return undefined;
-  return { do: 'rot', file, offset, bit };
+function areOperations(given: unknown): given is ClientOperation[] {
+  return listOf(isOperation, OPERATIONS_MAX)(given) && given.length > 0;
 }
 
 function isOperation(given: unknown): given is ClientOperation {
@@ -259,8 +221,4 @@ function isOperation(given: unknown): given is ClientOperation {
 
 function isText(given: unknown): given is string {
   return typeof given === 'string' && given.length <= TEXT_MAX;
-}
-
-function isCount(given: unknown): given is number {
-  return Number.isInteger(given) && (given as number) >= 0;
 }

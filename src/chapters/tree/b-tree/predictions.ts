@@ -1,26 +1,14 @@
-<script lang="ts">
-// Prediction: how much more does a B-tree write for random keys? The answer comes from the figure's
-// measurements.
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+// The prediction of the B-tree page. Its answer comes from the figure's measurements.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { INSERTED, RATIO } from './facts.ts';
 import { both } from './scenario.ts';
 
-interface Props {
-  /** The ratio of B-tree to LSM bytes written. `cursor` is the point at which it is measured. */
-  ratio: number;
-  cursor: number;
-}
-let { ratio, cursor }: Props = $props();
-
-function answer(): string {
-  if (ratio < 1.5) return 'same';
-  return ratio < 12 ? 'several' : 'fifty';
-}
-</script>
-
-<Prediction
-  id="b-tree/written-at-random"
-  question="Both trees receive the same keys in random order, in durable batches of eight. How many bytes does the B-tree write for each byte that the LSM tree writes?"
-  choices={[
+export const writtenAtRandom: PredictionDeclaration = {
+  id: 'b-tree/written-at-random',
+  question:
+    'Both trees receive the same keys in random order, in durable batches of eight. How many bytes does the B-tree write for each byte that the LSM tree writes?',
+  choices: [
     {
       id: 'same',
       text: 'About one: the LSM tree writes everything to the log and to a table, and then compacts it.',
@@ -36,7 +24,7 @@ function answer(): string {
       text: 'About fifty: every key rewrites the path from its leaf to the root.',
       why: 'That would be closer with one key per batch and 4 KiB pages. Here the pages are small, and the eight keys of a batch share their branches.',
     },
-  ]}
-  {answer}
-  see={{ figure: both.id, cursor }}
-/>
+  ],
+  answer: RATIO < 1.5 ? 'same' : RATIO < 12 ? 'several' : 'fifty',
+  see: { figure: both.id, cursor: INSERTED.cursor },
+};

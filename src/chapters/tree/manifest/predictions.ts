@@ -1,8 +1,8 @@
-<script lang="ts">
-// Prediction: what does recovery find if the power fails before a manifest edit is synced? The
-// answer comes from restarting both with and without the unsynced edit.
-import Prediction from '../../../kit/exercise/Prediction.svelte';
-import { showRun } from '../../../kit/play/show-run.ts';
+// The prediction of the manifest page. Its answer comes from restarting both with and without the
+// unsynced edit.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
 import { afterCut, historyOfCut } from './facts.ts';
 import { manifest } from './scenario.ts';
 
@@ -13,13 +13,11 @@ function answer(): string {
   return String(lost.tables) === String(kept.tables) ? 'inputs' : 'either';
 }
 
-const see = () => showRun(manifest.id, historyOfCut('nothing'));
-</script>
-
-<Prediction
-  id="manifest/edit-not-synced"
-  question="A compaction has written its output table. The power fails after the edit that replaces the three inputs is written, but before it is synced. Which tables does the store use when it reopens?"
-  choices={[
+export const editNotSynced: PredictionDeclaration = {
+  id: 'manifest/edit-not-synced',
+  question:
+    'A compaction has written its output table. The power fails after the edit that replaces the three inputs is written, but before it is synced. Which tables does the store use when it reopens?',
+  choices: [
     {
       id: 'inputs',
       text: 'Always the three inputs, because an unsynced edit is lost.',
@@ -35,7 +33,7 @@ const see = () => showRun(manifest.id, historyOfCut('nothing'));
       text: 'A mixture of inputs and output, so some keys are duplicated or missing.',
       why: 'An edit is a single record with a single checksum, so it applies either completely or not at all.',
     },
-  ]}
-  {answer}
-  onsee={see}
-/>
+  ],
+  answer: answer(),
+  see: linkToRun(manifest.id, historyOfCut('nothing')),
+};

@@ -1,17 +1,14 @@
-<script lang="ts">
-// Prediction: what does a delete do to the table that holds the value? The answer comes from
-// comparing the table's bytes before and after.
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+// The prediction of the memtable page. Its answer comes from comparing the table's bytes before and
+// after the delete.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { DELETED_KEY, FLUSHED, isTableChanged, LOOKUP_CURSOR } from './facts.ts';
 import { memtable } from './scenario.ts';
 
-const answer = () => (isTableChanged() ? 'removed' : 'nothing');
-</script>
-
-<Prediction
-  id="memtable/delete"
-  question="The value of {DELETED_KEY} is in table {FLUSHED.table}. You delete {DELETED_KEY}, and the memtable is flushed. What happens in table {FLUSHED.table}?"
-  choices={[
+export const deleteInTable: PredictionDeclaration = {
+  id: 'memtable/delete',
+  question: `The value of ${DELETED_KEY} is in table ${FLUSHED.table}. You delete ${DELETED_KEY}, and the memtable is flushed. What happens in table ${FLUSHED.table}?`,
+  choices: [
     {
       id: 'removed',
       text: 'The entry is removed.',
@@ -27,7 +24,7 @@ const answer = () => (isTableChanged() ? 'removed' : 'nothing');
       text: 'Nothing.',
       why: 'The delete is a separate entry in a newer table. A lookup finds that entry first and stops.',
     },
-  ]}
-  {answer}
-  see={{ figure: memtable.id, cursor: LOOKUP_CURSOR }}
-/>
+  ],
+  answer: isTableChanged() ? 'removed' : 'nothing',
+  see: { figure: memtable.id, cursor: LOOKUP_CURSOR },
+};

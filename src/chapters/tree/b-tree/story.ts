@@ -1,0 +1,80 @@
+// The steps of the figure that compares an LSM tree and a B-tree.
+
+import { shortBytes } from '../../../kit/draw/level-tree.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { grouped, plural } from '../../../kit/ui/format.ts';
+import { captionOfBoth, measured, WORKLOADS } from './caption.ts';
+import type { BothState } from './projection.ts';
+import type { BothAction, BothEvent } from './world.ts';
+import { writtenBy } from './written.ts';
+
+type BothPassage = Passage<BothAction, BothState, BothEvent>;
+
+const LOAD_MS = 5000;
+/** Keys in order reach at most this many leaves, through splits of the last one. */
+const ADJACENT_LEAVES_MAX = 3;
+
+export function narrateBoth(passage: BothPassage): StepDrafts {
+  const { action, entries, before, after, end } = passage;
+  if (!entries[0]) return [{ caption: 'Nothing changes.' }];
+  if (action.do === 'open') return [{ caption: captionOfBoth(entries[0], after), focus: 'disk' }];
+  const batches = passage.all('client.write');
+  if (batches.length === 1 && action.kind !== 'mixed')
+    return narrateBatch(passage, action.operations);
+  const [from, to] = [before.points.at(-1), after.points.at(-1)];
+  const read = (side: 'lsm' | 'btree') =>
+    shortBytes((to?.[side].readBytes ?? 0) - (from?.[side].readBytes ?? 0));
+  return [
+    {
+      caption: `The client runs the same ${grouped(action.operations)} ${WORKLOADS[action.kind]} on both trees.`,
+      until: end,
+      motionMs: LOAD_MS,
+      focus: 'disk',
+    },
+    {
+      caption:
+        batches.length > 0
+          ? measured(after)
+          : `For these ${action.operations} operations, the LSM tree read ${read('lsm')} from disk and the B-tree ${read('btree')}.`,
+      focus: 'totals',
+    },
+  ];
+}
+
+function narrateBatch(passage: BothPassage, keys: number): StepDrafts {
+  const { after } = passage;
+  const commit = passage.find('btree.commit');
+  const pages = passage.all('btree.page.write').filter(({ index }) => index < (commit?.index ?? 0));
+  const leaves = pages.filter(({ event }) => event.level === 0).length;
+  const branches = pages.length - leaves;
+  const [lsm, btree] = [writtenBy(after, 'lsm'), writtenBy(after, 'btree')];
+  const flush = passage.find('store.flush.end') ? ', and flushes its full memtable' : '';
+  const spread = leaves > ADJACENT_LEAVES_MAX ? 'The keys are scattered, so the' : 'The';
+  const above = branches > 0 ? ` and ${plural(branches, 'branch', 'branches')} above` : '';
+  return [
+    {
+      caption: `The LSM tree appends the ${plural(keys, 'key')} to its log as one record${flush}.`,
+      at: passage.entries.find(({ node }) => node === 2)?.index,
+      focus: 'log',
+    },
+    {
+      caption: `${spread} B-tree has to write ${plural(leaves, 'whole leaf', 'whole leaves')}${above}.`,
+      until: commit,
+      focus: 'pages',
+    },
+    passage.find('btree.vacuum') && {
+      caption: 'Most of the file is garbage by now, so a vacuum copies the tree to a new file.',
+      until: passage.find('btree.vacuum'),
+      focus: 'pages',
+    },
+    {
+      caption: `For this batch, the B-tree wrote ${ratioText(btree.batchBytes, lsm.batchBytes)} times as many bytes, because it writes whole pages. Over all ${grouped(after.keys)} keys, the ratio is ${ratioText(btree.totalBytes, lsm.totalBytes)}.`,
+      focus: 'totals',
+    },
+  ];
+}
+
+function ratioText(bytes: number, otherBytes: number): string {
+  const ratio = bytes / Math.max(otherBytes, 1);
+  return ratio.toFixed(ratio < 10 ? 1 : 0);
+}

@@ -1,0 +1,107 @@
+// The steps of the manifest figure and of its exercise. A change is narrated at each point where a
+// power cut would leave different files behind.
+
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { tablesText } from '../../../kit/worlds/store/caption.ts';
+import { tableNumber } from '../../../kit/worlds/store/tables.ts';
+import { captionOfManifest, readBack } from './caption.ts';
+import type { ManifestState } from './projection.ts';
+import { viewOf } from './view.ts';
+import type { ManifestAction, ManifestEvent } from './world.ts';
+
+type ManifestPassage = Passage<ManifestAction, ManifestState, ManifestEvent>;
+
+const MOMENTS = {
+  before: ' before the manifest is edited',
+  after: ' before the old files are deleted',
+};
+
+const partsOf = (tables: readonly number[]) => tables.map((number) => `table-${number}`);
+
+export function narrateManifest(passage: ManifestPassage): StepDrafts {
+  const steps = [...changeSteps(passage), ...restartSteps(passage)].filter((step) => !!step);
+  const last = passage.entries.at(-1);
+  if (steps.length > 0) return steps;
+  if (!last) return [{ caption: 'There is nothing to do.', focus: 'disk' }];
+  const scan = passage.find('client.scan-end');
+  return [{ caption: captionOfManifest(scan ?? last, passage.after), focus: 'disk' }];
+}
+
+/** Narrates a flush or a compaction, as far as it got. */
+function changeSteps(passage: ManifestPassage): StepDrafts {
+  const written = passage.find('table.finish');
+  if (!written) return [];
+  const { table } = written.event;
+  const inputs = passage.find('compaction.begin')?.event.inputs;
+  const edit = passage.find('manifest.edit', ({ index }) => index > written.index);
+  const isCrash = passage.action.do === 'crash';
+  const edits = edit && viewOf(passage.stateAfter(edit)).current?.edits;
+  return [
+    {
+      caption: inputs
+        ? `A compaction merges ${tablesText(inputs)} into a new file, table ${table}.`
+        : `A flush writes a new file, table ${table}, which the store does not use yet.`,
+      until: written,
+      focus: partsOf([...(inputs ?? []), table]),
+    },
+    !isCrash && newManifestStep(passage, written.index),
+    edit && {
+      caption: inputs
+        ? `A single edit in the manifest adds table ${table} and removes ${tablesText(inputs)}.`
+        : `An edit in the manifest adds table ${table}, which makes the file part of the database.`,
+      at: edit,
+      focus: [`edit-${(edits?.length ?? 0) - 1}`, `table-${table}`],
+    },
+    inputs &&
+      passage.find('compaction.end') && {
+        caption: passage.after.scanned.some((number) => inputs.includes(number))
+          ? 'The open scan still needs its tables, so the store keeps their files until it ends.'
+          : 'The edit is durable, so the store can safely delete the files of the inputs.',
+        focus: partsOf(inputs),
+      },
+  ];
+}
+
+/** The first edit after the store opens goes to a new manifest, before a superblock names it. */
+function newManifestStep(passage: ManifestPassage, from: number): StepDraft | undefined {
+  const created = passage.find('manifest.create', ({ index }) => index > from);
+  const durable = passage.all('file.durable').findLast(({ event }) => event.file.endsWith('.man'));
+  // As a last step, the sentence would appear after the switch that it precedes.
+  if (!created || !durable || !passage.find('manifest.edit')) return undefined;
+  return {
+    caption: `The first edit after a restart goes to a new manifest, ${created.event.manifest}, which no superblock references yet.`,
+    at: durable,
+    focus: 'manifest',
+  };
+}
+
+function restartSteps(passage: ManifestPassage): StepDrafts {
+  const cut = passage.find('power.cut');
+  const loaded = passage.find('manifest.load');
+  const check = passage.find('client.check')?.event;
+  const garbage = check?.leftovers.flatMap(({ file }) => tableNumber(file) ?? []) ?? [];
+  const ignored =
+    garbage.length > 0
+      ? `The store ignores ${tablesText(garbage)}, which the manifest does not list. `
+      : '';
+  const { action } = passage;
+  const moment = action.do === 'crash' ? MOMENTS[action.when] : '';
+  return [
+    cut && {
+      caption: `The power fails${moment}, and the store forgets which tables it was using.`,
+      at: cut,
+      focus: 'memory',
+    },
+    loaded && {
+      caption: `On restart, the store replays the manifest, whose edits leave ${tablesText(loaded.event.tables)} in use.`,
+      at: loaded,
+      motionMs: 600,
+      focus: ['manifest', ...partsOf(loaded.event.tables)],
+    },
+    check && {
+      caption: [ignored, ...readBack(check)],
+      motionMs: 0,
+      focus: garbage.length > 0 ? partsOf(garbage) : 'memory',
+    },
+  ];
+}
