@@ -20,7 +20,7 @@ import { watchForTrouble } from './pages.ts';
 const PAGE = 'tree/b-tree/';
 
 const written = (figure: Locator, side: string) =>
-  figure.locator(`[data-chart="writtenBytes"] [data-line="${side}"] b`);
+  figure.locator(`[data-chart="writtenBytes"] [data-system="${side}"]`);
 
 async function open(page: Page): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -39,11 +39,19 @@ test('random keys rewrite more pages than sequential keys', { tag: '@phone' }, a
   const rewritten = async (name: string) => {
     await press(figure.getByRole('button', { name }), hasTouch);
     await toTheEnd(figure);
-    return figure.locator('rect[data-fresh]').count();
+    return figure.locator('g[data-fresh]').count();
   };
   expect(await rewritten('Add 8 random keys')).toBeGreaterThan(
     await rewritten('Add 8 keys in order'),
   );
+});
+
+test('a larger scale plays a batch that costs the B-tree far more', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'both-trees');
+  await figure.getByRole('radio', { name: '1,000 in 4 KiB pages' }).check();
+  await toTheEnd(figure);
+  await expect(figure.locator('.figure-caption')).toContainText(/wrote [5-9]\d times.*1,008 keys/);
 });
 
 test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
@@ -68,8 +76,9 @@ test('larger pages write more', async ({ page }) => {
   const figure = await open(page);
   await toTheEnd(figure);
   const before = Number.parseFloat((await written(figure, 'btree').textContent()) ?? '');
-  await figure.getByLabel('pages', { exact: true }).selectOption('1024');
-  await expect(figure.locator('.figure-caption')).toContainText('After 374 operations');
+  await figure.getByLabel('Pages', { exact: true }).selectOption('1024');
+  await toTheEnd(figure);
+  await expect(figure.getByText('374 operations')).toBeVisible();
   const after = Number.parseFloat((await written(figure, 'btree').textContent()) ?? '');
   expect(after).toBeGreaterThan(1.5 * before);
 });
@@ -79,9 +88,9 @@ test('by keyboard alone: a load, a step back, the end', async ({ page }) => {
   await figure.getByRole('button', { name: 'Read keys' }).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('End');
-  await expect(figure.locator('.figure-caption')).toContainText('After 416 operations');
+  await expect(figure.locator('.figure-caption')).toContainText('For these 96 operations');
   await page.keyboard.press('ArrowLeft');
-  await expect(figure.locator('.figure-caption')).not.toContainText('After 416 operations');
+  await expect(figure.locator('.figure-caption')).not.toContainText('For these 96 operations');
 });
 
 test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
@@ -94,19 +103,19 @@ test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
   const figure = page.locator('[data-figure="both-trees"]');
   await expect(figure).toHaveAttribute('data-state', 'ready');
   await toTheEnd(figure);
-  await expect(figure.locator('.figure-caption')).toContainText('After 720 operations');
+  await expect(figure.locator('.figure-caption')).toContainText('For these 400 operations');
 });
 
 test('a shared run is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
   await figure.getByRole('button', { name: 'Overwrite', exact: true }).click();
   await toTheEnd(figure);
-  const said = await figure.locator('.figure-caption').textContent();
+  const caption = await figure.locator('.figure-caption').textContent();
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=both-trees\./);
   const other = await openElsewhere(browser, page.url());
   const same = other.locator('[data-figure="both-trees"]');
-  await expect(same.locator('.figure-caption')).toHaveText(said ?? '');
+  await expect(same.locator('.figure-caption')).toHaveText(caption ?? '');
   await other.context().close();
 });
 
@@ -134,15 +143,15 @@ test('the exercise rejects one structure for every job and accepts the right cho
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'b-tree/choose-by-workload');
   const verdict = exercise.locator('.verdict');
-  const doThem = exercise.getByRole('button', { name: 'Run the workloads' });
+  const runJobs = exercise.getByRole('button', { name: 'Run the workloads' });
   for (const job of Object.keys(SOLUTION))
     await exercise.locator(`[data-job="${job}"] select`).selectOption('lsm 16384');
-  await press(doThem, hasTouch);
+  await press(runJobs, hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
   await expect(verdict).toContainText('Catalog reads');
   for (const [job, choice] of Object.entries(SOLUTION))
     await exercise.locator(`[data-job="${job}"] select`).selectOption(choice ?? '');
-  await press(doThem, hasTouch);
+  await press(runJobs, hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.solved')).toBeVisible();
 });

@@ -3,7 +3,7 @@
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
-  moment,
+  captionOf,
   predict,
   press,
   startFigure,
@@ -18,26 +18,26 @@ const PAGE = 'tree/compaction/';
 /** What a tree has cost so far. */
 async function cost(root: Locator, name: string, policy: string): Promise<number> {
   const text = await root
-    .locator(`[data-policy="${policy}"] [data-cost="${name}"] dd`)
+    .locator(`[data-policy="${policy}"] [data-part="${name}"] dd`)
     .textContent();
   return Number(text);
 }
 
-test('one tree and one button: level 0 fills up and is merged', { tag: '@phone' }, async ({
+test('level 0 is merged by the suggested press, and fills up again', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
   await page.goto(PAGE);
   const tree = await startFigure(page, 'one-tree');
-  await expect(tree.locator('[data-role="input"]').first()).toBeVisible();
-  const checked = await tree.locator('.hit').count();
-  await expect(tree.locator('.read')).toContainText(`up to ${checked} tables`);
+  await expect(tree.locator('.hit')).toHaveCount(5);
+  await expect(tree.locator('.read')).toContainText('up to 5 tables');
+  await press(tree.getByRole('button', { name: 'Compact' }), hasTouch);
   await toTheEnd(tree);
-  expect(await tree.locator('.hit').count()).toBeLessThan(checked);
-  const { length } = await moment(tree);
+  await expect(tree.locator('.hit')).toHaveCount(1);
+  await expect(captionOf(tree)).toContainText('now checks 1 table');
   await press(tree.getByRole('button', { name: 'Write more' }), hasTouch);
   await toTheEnd(tree);
-  expect((await moment(tree)).length).toBeGreaterThan(length);
+  await expect(tree.locator('.hit')).toHaveCount(5);
   await expect(tree.locator('[data-role="input"]')).toHaveCount(0);
 });
 
@@ -48,15 +48,17 @@ test('both stores share a scrubber, and changing the settings replays the histor
   await page.goto(PAGE);
   const trees = await startFigure(page, 'compaction');
   const leveled = trees.locator('[data-policy="leveled"]');
-  await expect(leveled.locator('.box[data-input]').first()).toBeVisible();
+  await expect(leveled.locator('.box[data-role="input"]').first()).toBeVisible();
   await expect(leveled.locator('.box[data-concept="volatile"]').first()).toBeVisible();
   await toTheEnd(trees);
-  await expect(leveled.locator('.box[data-input]')).toHaveCount(0);
+  await expect(leveled.locator('.box[data-role="input"]')).toHaveCount(0);
   const before = await cost(trees, 'write', 'tiered');
-  await trees.getByText('change settings').click();
+  await trees.getByText('Settings:').click();
   await trees.getByLabel('Runs allowed').selectOption('10');
+  await toTheEnd(trees);
   await expect.poll(() => cost(trees, 'write', 'tiered')).toBeLessThan(before);
   await trees.getByLabel('Writes').selectOption('sequential');
+  await toTheEnd(trees);
   await expect.poll(() => cost(trees, 'write', 'leveled')).toBeLessThan(2.5);
   await trees.getByRole('tab', { name: 'Costs' }).click();
   await trees.getByText('Show as a table').click();
@@ -70,10 +72,10 @@ test('a snapshot is held and released', async ({ page, hasTouch }) => {
   await toTheEnd(trees);
   await press(trees.getByRole('button', { name: 'Take a snapshot' }), hasTouch);
   await toTheEnd(trees);
-  await expect(trees.locator('.held')).toContainText('A snapshot is held at');
+  await expect(trees.locator('[data-part~="snapshot"]')).toContainText('A snapshot is held at');
   await press(trees.getByRole('button', { name: 'Release' }), hasTouch);
   await toTheEnd(trees);
-  await expect(trees.locator('.held')).toContainText('No snapshot is held');
+  await expect(trees.locator('[data-part~="snapshot"]')).toContainText('No snapshot is held');
 });
 
 test('the inputs survive a power cut during a compaction', { tag: '@phone' }, async ({
@@ -82,12 +84,12 @@ test('the inputs survive a power cut during a compaction', { tag: '@phone' }, as
 }) => {
   await page.goto(PAGE);
   const trees = await startFigure(page, 'compaction');
-  const inputs = trees.locator('[data-policy="leveled"] .box[data-input]');
+  const inputs = trees.locator('[data-policy="leveled"] .box[data-role="input"]');
   const numbers = await inputs.allInnerTexts();
   expect(numbers.length).toBeGreaterThan(2);
   await press(trees.getByRole('button', { name: 'Cut the power' }), hasTouch);
   await toTheEnd(trees);
-  await expect(trees.locator('[data-policy="leveled"] .title')).toContainText('no power');
+  await expect(trees.locator('[data-policy="leveled"]')).toContainText('no power');
   const boxes = await trees.locator('[data-policy="leveled"] .box').allInnerTexts();
   expect(boxes).toEqual(expect.arrayContaining(numbers));
   await press(trees.getByRole('button', { name: 'Power on' }), hasTouch);
@@ -198,6 +200,6 @@ test('tables are picked by the keyboard alone', async ({ page }) => {
   await task.getByRole('button', { name: 'Compact into level 1' }).focus();
   await page.keyboard.press('Enter');
   await toTheEnd(task);
-  await expect(task.locator('.level').nth(1).locator('.box')).toHaveCount(1);
+  await expect(box(task, 4)).toHaveAccessibleName(/^table 4: level 1,/);
   await expect(task.locator('.figure-caption')).toContainText('without being rewritten');
 });

@@ -33,12 +33,14 @@ test('after a power cut, only the listed table is in the database', { tag: '@pho
 }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'manifest');
-  for (const name of ['Cut the power', 'Restart']) {
-    await press(button(figure, name), hasTouch);
-    await seek(figure);
-  }
+  await press(button(figure, 'Crash a compaction'), hasTouch);
+  await seek(figure);
   await expect(figure.locator('li[data-role="live"]')).toHaveText([/table 9/]);
   await expect(figure.locator('li[data-role="garbage"]')).toHaveCount(3);
+  await press(figure.getByRole('radio', { name: 'before the edit' }), hasTouch);
+  await seek(figure);
+  await expect(figure.locator('li[data-role="garbage"]')).toHaveText([/table 9/]);
+  await expect(figure.locator('li[data-role="live"]')).toHaveCount(3);
 });
 
 test('an older version is shown, and says which of its tables are gone', { tag: '@phone' }, async ({
@@ -49,24 +51,25 @@ test('an older version is shown, and says which of its tables are gone', { tag: 
   const figure = await open(page);
   await seek(figure, FACTS.switched - 1);
   const old = figure.getByRole('group', { name: 'Edits of 000001.man' });
-  await press(old.getByRole('button', { name: '+8', exact: true }), hasTouch);
+  await press(old.getByRole('button', { name: 'add 8', exact: true }), hasTouch);
   await expect(figure.getByRole('img', { name: /^table 8:/ })).toBeVisible();
   await expect(figure.getByRole('note')).toContainText(
-    'are deleted, because no reader needs the version anymore',
+    'has deleted tables 4, 6 and 8, because no reader needs the version anymore',
   );
   expect(trouble).toEqual([]);
 });
 
 test('the edits are one tab stop, navigated with the arrow keys', async ({ page }) => {
   const figure = await open(page);
+  await seek(figure, FACTS.deleting);
   const edits = figure.getByRole('group', { name: 'Edits of 000001.man' });
   await expect(edits.locator('[tabindex="0"]')).toHaveCount(1);
   await edits.locator('[tabindex="0"]').focus();
   await page.keyboard.press('ArrowLeft');
-  await expect(edits.locator('[aria-pressed="true"]')).toHaveText('+8');
+  await expect(edits.locator('[aria-pressed="true"]')).toHaveText('add 8');
   await expect(figure.getByText('after edit 4 of 5')).toBeVisible();
   await page.keyboard.press('Home');
-  await expect(edits.locator('[aria-pressed="true"]')).toHaveText('all: nothing');
+  await expect(edits.locator('[aria-pressed="true"]')).toHaveText('start empty');
 });
 
 test('a power cut before the sync restores the input tables', { tag: '@phone' }, async ({
@@ -81,7 +84,7 @@ test('a power cut before the sync restores the input tables', { tag: '@phone' },
   await seek(figure);
   await expect(figure.locator('.figure-caption')).toContainText('keys read back correctly');
   await expect(figure.locator('.figure-caption')).toContainText(
-    '000009.sst (never part of a version)',
+    'ignores table 9, which the manifest does not list',
   );
   await expect(figure.locator('[data-file="000009.sst"]')).toContainText('garbage');
   await expect(figure.locator('[data-file="000004.sst"]')).toContainText('in the version');
@@ -117,12 +120,12 @@ test('a shared cut is the same in a fresh browser', async ({ page, browser }) =>
   await seek(figure);
   await button(figure, 'Restart, unsynced kept').click();
   await seek(figure);
-  const said = await figure.locator('.figure-caption').textContent();
+  const caption = await figure.locator('.figure-caption').textContent();
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=manifest\./);
   const other = await openElsewhere(browser, page.url());
   const same = other.locator('[data-figure="manifest"]');
-  await expect(same.locator('.figure-caption')).toHaveText(said ?? '');
+  await expect(same.locator('.figure-caption')).toHaveText(caption ?? '');
   await other.context().close();
 });
 

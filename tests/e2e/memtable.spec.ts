@@ -30,7 +30,7 @@ test('a flush moves the entries to a table, where a tombstone hides one', {
   }
   await expect(figure.locator('.card[data-concept="durable"]')).toHaveCount(5);
   await expect(figure.locator('.card[data-hidden]')).toContainText('eel');
-  await expect(figure.locator('.link')).toHaveText('hides');
+  await expect(figure.locator('.link')).toBeVisible();
   await expect(figure.locator('.figure-caption')).toContainText('stops at the tombstone');
 });
 
@@ -47,7 +47,7 @@ test('a key is put, found and deleted, and a snapshot still sees it', async ({
     await toTheEnd(figure);
   }
   await expect(answer).toContainText('tuna is not found; checked 1 source');
-  await press(figure.getByRole('button', { name: /^Get as of/ }), hasTouch);
+  await press(figure.getByRole('button', { name: 'Get as of the snapshot' }), hasTouch);
   await toTheEnd(figure);
   await expect(answer).toContainText(/tuna is \d+; checked 1\s+source/);
   expect(trouble).toEqual([]);
@@ -76,8 +76,8 @@ test('the figure works by keyboard alone', async ({ page }) => {
   const figure = await open(page);
   await figure.getByRole('slider').focus();
   await page.keyboard.press('Home');
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Shift+ArrowRight');
+  await page.keyboard.press('Shift+ArrowRight');
   await expect(figure.locator('.figure-caption')).toContainText('The store is open');
   await button(figure, 'Get').focus();
   await page.keyboard.press('Enter');

@@ -2,9 +2,9 @@
 // Draws the levels of an LSM tree, with each table as a box spanning its key range. A compaction's
 // inputs are hatched, and its outputs are dashed until they are installed. A step highlights a box
 // as `table-7`. Set `--levels-height` on an ancestor to fit any number of rows into that height.
-import { cssPercent } from '../ui/format.ts';
+import { cssPercent, sizeText } from '../ui/format.ts';
 import { type LevelsState, type LevelTable, tablesFor } from '../worlds/projections/levels.ts';
-import { layoutLevels, type PlaceOfKey, shortBytes, type TableBox } from './level-tree.ts';
+import { layoutLevels, type PlaceOfKey, type TableBox } from './level-tree.ts';
 
 interface Props {
   state: LevelsState;
@@ -55,7 +55,7 @@ const { lanes, boxes, rows } = $derived(
 
 function fullness(level: number, bytes: number): string {
   const target = targetBytes?.(level);
-  return target ? `${Math.round((bytes * 100) / target)}% full` : shortBytes(bytes);
+  return target ? `${Math.round((bytes * 100) / target)}% full` : sizeText(bytes);
 }
 
 const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: TableBox) =>
@@ -140,13 +140,17 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
 .box {
   top: 3px;
   display: grid;
-  place-items: center;
+  place-items: center start;
   height: calc(var(--pitch) - 5px);
   padding: 0;
   container: table / inline-size;
   box-shadow: 0 0 0 1px var(--surface);
   font-weight: 600;
   white-space: nowrap;
+}
+
+.box > span {
+  padding-inline: min(0.4em, 8cqw);
 }
 
 button.box {
@@ -162,7 +166,6 @@ button.box {
 }
 
 [data-role='input'] > span {
-  padding-inline: 0.25em;
   background: var(--tone);
 }
 

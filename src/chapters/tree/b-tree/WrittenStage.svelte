@@ -38,8 +38,10 @@ const topOf = (depth: number) => (depth * (100 - PAGE_HEIGHT)) / Math.max(depths
           {/each}
         </div>
       </Log>
-      <div class="row">
-        {#each liveTables(now.levels) as { number } (number)}<Table name={String(number)} />{/each}
+      <div class="row tables">
+        {#each liveTables(now.levels) as { number, entries } (number)}
+          <Table name={String(number)}><span class="ui-note">{entries} keys</span></Table>
+        {/each}
       </div>
     </div>
   </Medium>
@@ -66,7 +68,7 @@ const topOf = (depth: number) => (depth * (100 - PAGE_HEIGHT)) / Math.max(depths
   <span class="ui-note">in total</span>
   {#each bars as { title, batchBytes, totalBytes } (title)}
     <span>{title}</span>
-    <b>{shortBytes(batchBytes)}</b>
+    <b>{batchBytes > 0 ? shortBytes(batchBytes) : '–'}</b>
     <i data-fresh data-moves style:transform="scaleX({batchBytes / mostBytes})"></i>
     <span class="ui-note">{shortBytes(totalBytes)}</span>
   {/each}
@@ -82,6 +84,15 @@ const topOf = (depth: number) => (depth * (100 - PAGE_HEIGHT)) / Math.max(depths
   display: flex;
   gap: 3px;
   height: 1.4rem;
+  overflow: hidden;
+}
+
+.tables {
+  height: 3.4rem;
+  white-space: nowrap;
+}
+
+.tables :global(*) {
   overflow: hidden;
 }
 

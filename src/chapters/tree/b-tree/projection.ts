@@ -55,6 +55,8 @@ export interface BothState {
   readonly tree: TreeState;
   readonly points: readonly Point[];
   readonly keys: number;
+  /** Set while a load of a single batch is in progress, and its cost is not known yet. */
+  readonly isWritingBatch: boolean;
   /** The number of batches in the LSM tree's log since its last flush. */
   readonly logged: number;
   /** The table or page that the current event reads or writes. */
@@ -78,6 +80,7 @@ export const NOTHING: BothState = {
   tree: NO_TREE,
   points: [],
   keys: 0,
+  isWritingBatch: false,
   logged: 0,
   table: undefined,
   page: undefined,
@@ -110,13 +113,14 @@ function projectClient(state: BothState, event: ClientEvent): BothState {
     case 'client.write':
       return {
         ...state,
+        isWritingBatch: event.keys === state.load?.operations,
         logged: state.logged + 1,
         tree: { ...state.tree, fresh: [] },
       };
     case 'client.measure': {
       const { operations, keys, counted } = event;
       const point = { operations, lsm: counted[0], btree: counted[1] };
-      return { ...state, keys, points: [...state.points, point] };
+      return { ...state, keys, isWritingBatch: false, points: [...state.points, point] };
     }
     default:
       return state;

@@ -44,12 +44,15 @@ export function pageBoxes({ live, fresh }: TreeState): PageBox[] {
 
 export interface Written {
   readonly totalBytes: number;
-  /** The part of the total that the latest completed batch wrote. */
+  /** The part of the total that the latest batch wrote, or 0 until it is measured. */
   readonly batchBytes: number;
 }
 
-export function writtenBy({ points }: BothState, side: SideName): Written {
+export function writtenBy({ points, isWritingBatch }: BothState, side: SideName): Written {
   const totalBytes = points.at(-1)?.[side].writtenBytes ?? 0;
   const before = points.findLast((point) => point[side].writtenBytes < totalBytes);
-  return { totalBytes, batchBytes: before ? totalBytes - before[side].writtenBytes : 0 };
+  return {
+    totalBytes,
+    batchBytes: before && !isWritingBatch ? totalBytes - before[side].writtenBytes : 0,
+  };
 }

@@ -13,6 +13,8 @@ let { now }: { now: MemtableState } = $props();
 
 /** The first two shelves are in memory. The shelves shrink to fit more than one table. */
 const MEMORY_SHELVES = 2;
+/** More shelves than this leave room for only one line on a card. */
+const UNCROWDED_MAX = 4;
 const RECORDS_SHOWN = 6;
 
 const shelves = $derived(shelvesOf(now));
@@ -86,6 +88,7 @@ const at = (column: number, shelf: number) =>
       {#if end}range delete{:else}
         <b>{key}</b>
         <span>
+          {value === null || shelves.length > UNCROWDED_MAX ? '' : '='}
           {#if card.older[0]?.value}<s>{card.older[0].value}</s>{/if}
           {value ?? 'deleted'}
         </span>
@@ -153,7 +156,7 @@ const at = (column: number, shelf: number) =>
   height: var(--card);
   background: var(--surface);
   border: var(--stroke) solid var(--tone);
-  font-size: var(--text-label);
+  font-size: clamp(var(--text-min), 3.7cqw, var(--text-ui));
   line-height: 1;
 }
 

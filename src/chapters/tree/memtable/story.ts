@@ -77,8 +77,8 @@ function flushSteps(passage: MemtablePassage): StepDrafts {
         dropped > 0
           ? `A flush writes ${rows.length} of the ${entries} entries to disk in key order, and drops ${dropped} that no reader can see.`
           : `A flush writes ${plural(entries, 'entry', 'entries')} to disk in key order.`,
-      at: written,
-      motionMs: 600,
+      until: written,
+      motionMs: 1200,
       focus,
     },
     passage.find('file.delete', ({ index }) => index > written.index) && {

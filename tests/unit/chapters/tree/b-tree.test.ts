@@ -14,15 +14,23 @@ import {
   INSERTED,
   RATIO,
 } from '../../../../src/chapters/tree/b-tree/facts.ts';
-import { both, loadOf, SIZES } from '../../../../src/chapters/tree/b-tree/scenario.ts';
+import {
+  atScale,
+  both,
+  loadOf,
+  SCALES,
+  SIZES,
+} from '../../../../src/chapters/tree/b-tree/scenario.ts';
 import { BTreeSide, LsmSide } from '../../../../src/chapters/tree/b-tree/sides.ts';
 import { readShare } from '../../../../src/chapters/tree/b-tree/sweeps.ts';
 import { KINDS, Workload } from '../../../../src/chapters/tree/b-tree/workload.ts';
 import type { BothAction } from '../../../../src/chapters/tree/b-tree/world.ts';
+import { writtenBy } from '../../../../src/chapters/tree/b-tree/written.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { historyAt, measureAll, placesOf } from '../../../../src/kit/sweep/sweep.ts';
+import { sentencesAfter } from './sentences.ts';
 
 const OPEN: BothAction = { do: 'open', ...SIZES };
 const after = (...actions: BothAction[]) => madeBy(both, [OPEN, ...actions]).state;
@@ -33,6 +41,24 @@ describe('the figure of both trees', () => {
       ...scriptOf(both),
       actions: [OPEN, loadOf('inserts', 48), loadOf('reads', 8)],
     });
+  });
+
+  test('the suggested press follows one batch into both trees', () => {
+    expect(sentencesAfter(both, loadOf('inserts', 8))).toEqual([
+      'The LSM tree appends the 8 keys to its log as one record.',
+      'The keys are scattered, so the B-tree has to write 10 whole leaves and 1 branch above.',
+      'For this batch, the B-tree wrote 14 times as many bytes, because it writes whole pages. Over all 328 keys, the ratio is 4.8.',
+    ]);
+  });
+
+  test('the difference for one batch grows with the scale', () => {
+    const [small, medium, large] = SCALES.map((scale) => {
+      const { state } = madeBy(both, atScale(scale));
+      return writtenBy(state, 'btree').batchBytes / writtenBy(state, 'lsm').batchBytes;
+    });
+    expect(small).toBeLessThan(8);
+    expect(medium).toBeGreaterThan(10);
+    expect(large).toBeGreaterThan(50);
   });
 
   test('the drawing matches the statistics of the tree', () => {

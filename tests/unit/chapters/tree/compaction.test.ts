@@ -45,6 +45,7 @@ import {
   placesOf,
 } from '../../../../src/kit/sweep/sweep.ts';
 import { liveTables } from '../../../../src/kit/worlds/projections/levels.ts';
+import { sentencesAfter } from './sentences.ts';
 
 const BURST: TreesAction = { do: 'burst', batches: BURST_BATCHES, hurried: false };
 const history = (actions: readonly TreesAction[]) => ({ ...scriptOf(compaction), actions });
@@ -53,10 +54,25 @@ const small = treesAfter({ keys: 256, levelBytes: 4096 }, BURST_BATCHES);
 describe('the figure of one tree', () => {
   test('rewinds', () => checkRewind(oneTree));
 
-  test('shows one store, which is compacting at the poster frame', () => {
-    const { entries } = run(oneTree, scriptOf(oneTree));
+  test('shows one store, whose level 0 is full and not being merged', () => {
+    const { entries, state } = madeBy(oneTree, oneTree.script);
     expect(new Set(entries.map(({ node }) => node))).toEqual(new Set([0, 1]));
-    expect(entries[(oneTree.poster?.(entries) ?? 0) - 1]?.event.type).toBe('compaction.begin');
+    expect(state.leveled.tree.levels[0]).toHaveLength(4);
+    expect(state.leveled.tree.compaction).toBeUndefined();
+  });
+
+  test('the suggested press merges level 0 and stops on the cheaper read', () => {
+    expect(sentencesAfter(oneTree, { do: 'compact' })).toEqual([
+      'A read of key 440 has to check up to 5 tables.',
+      'Compaction merges level 0 into level 1, and keeps only the newest value of each key.',
+      'The same read now checks 1 table. The merge rewrote 13 KiB.',
+    ]);
+  });
+
+  test('writing more fills level 0 again, and does not merge it', () => {
+    expect(sentencesAfter(oneTree, { do: 'compact' }, { do: 'fill' }).at(-1)).toBe(
+      'Level 0 has 4 tables, and a read of key 440 has to check up to 5 tables in all.',
+    );
   });
 });
 

@@ -8,8 +8,9 @@ import { betweenSteps, manifest } from '../../../../src/chapters/tree/manifest/s
 import { viewOf } from '../../../../src/chapters/tree/manifest/view.ts';
 import type { ManifestAction } from '../../../../src/chapters/tree/manifest/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
-import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { checkCuts, checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesAfter } from './sentences.ts';
 
 const stateAfter = (actions: readonly ManifestAction[]) => madeBy(manifest, actions).state;
 
@@ -18,6 +19,36 @@ describe('the figure of the manifest', () => {
     checkRewind(manifest);
     checkRewind(betweenSteps);
     checkRewind(damage);
+  });
+
+  test('the suggested press crashes a compaction after its edit, and recovers the output', () => {
+    expect(sentencesAfter(manifest, { do: 'crash', when: 'after' })).toEqual([
+      'A compaction merges tables 4, 6 and 8 into a new file, table 9.',
+      'A single edit in the manifest adds table 9 and removes tables 4, 6 and 8.',
+      'The power fails before the old files are deleted, and the store forgets which tables it was using.',
+      'On restart, the store replays the manifest, whose edits leave table 9 in use.',
+      'The store ignores tables 4, 6 and 8, which the manifest does not list. All 8 keys read back correctly.',
+    ]);
+  });
+
+  test('a crash before the edit recovers the inputs', () => {
+    expect(sentencesAfter(manifest, { do: 'crash', when: 'before' }).at(-1)).toBe(
+      'The store ignores table 9, which the manifest does not list. All 8 keys read back correctly.',
+    );
+  });
+
+  test('a power cut inside a crash leaves the power off, and loses nothing', () => {
+    const crash: ManifestAction[] = [
+      ...manifest.script.slice(0, 4),
+      { do: 'crash', when: 'after' },
+    ];
+    for (let after = 1; after <= 28; after++) {
+      const actions: ManifestAction[] = [...crash, { do: 'cut', after }];
+      checkSteps(manifest, run(manifest, { ...scriptOf(manifest), actions }));
+      expect(stateAfter(actions).phase, `cut after ${after}`).toBe('off');
+      const { check } = stateAfter([...actions, { do: 'restart', survive: 'nothing' }]);
+      expect(check, `cut after ${after}`).toMatchObject({ keys: 8, wrong: 0 });
+    }
   });
 
   test('rewinds after a power cut at any event of a compaction', () =>
@@ -49,10 +80,10 @@ describe('the figure of the manifest', () => {
       state = manifest.project(state, entry);
       const { current } = viewOf(state);
       if (!current) continue;
-      const tree = treeOf(versionAfter(current.edits, current.edits.length), state.waiting);
+      const tree = treeOf(versionAfter(current.edits, current.edits.length), state.tree.waiting);
       const drawn = [...tree.levels.flat(), ...tree.waiting].map(({ number }) => number);
       expect(new Set(drawn).size, `after event ${entry.index}`).toBe(drawn.length);
-      if (state.waiting.length > tree.waiting.length) between++;
+      if (state.tree.waiting.length > tree.waiting.length) between++;
     }
     expect(between, 'the moment occurs').toBeGreaterThan(0);
   });
@@ -177,13 +208,8 @@ describe('the figure of damage', () => {
   });
 
   test('no file is falsely reported missing, and undetectable damage is explained', () => {
-    const captions = (...actions: DamageAction[]) => {
-      const { entries, state } = madeBy(damage, [{ do: 'begin' }, ...actions]);
-      const caption = damage.caption(entries.at(-1)!, state);
-      return caption
-        .map((part) => (typeof part === 'string' ? part : Object.values(part)[0]))
-        .join('');
-    };
+    const begun = { ...damage, script: [{ do: 'begin' }], poster: () => Number.POSITIVE_INFINITY };
+    const captions = (...actions: DamageAction[]) => sentencesAfter(begun, ...actions).join(' ');
     const files = damaged().here.map(({ name }) => name);
     for (const file of files.filter((name) => /man$|superblock/.test(name)))
       expect(captions({ do: 'rot', file }, { do: 'repair' }), file).toMatch(
