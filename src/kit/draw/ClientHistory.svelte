@@ -4,6 +4,7 @@
 //
 //     <ClientHistory picture={liveHistory(state.operations, state.clients, nowTicks, 500_000)} />
 //     <ClientHistory picture={drawHistory(history, verdict)} />
+import { cssPercent } from '../ui/format.ts';
 import { barText, type HistoryShape, isFlushRight, layoutBars } from './client-history.ts';
 
 let { picture }: { picture: HistoryShape } = $props();
@@ -12,7 +13,6 @@ let widthPx = $state(0);
 
 const NAME_PX = 32;
 const boxes = $derived(layoutBars(picture, widthPx > 0 ? widthPx - NAME_PX : undefined));
-const percent = (part: number) => `${(part * 100).toFixed(2)}%`;
 </script>
 
 <div class="history" bind:clientWidth={widthPx}>
@@ -22,11 +22,12 @@ const percent = (part: number) => `${(part * 100).toFixed(2)}%`;
       <ul class="lane" aria-label="Client {name}">
         {#each boxes.filter(({ bar }) => bar.lane === lane) as { bar, left, width, point, label } (bar.id)}
           <li
+            data-part="operation-{bar.id}"
             data-outcome={bar.outcome}
             data-mark={bar.mark}
             data-open={bar.toTicks === undefined ? '' : undefined}
-            style:left={percent(left)}
-            style:width={percent(width)}
+            style:left={cssPercent(left)}
+            style:width={cssPercent(width)}
             title={barText(bar)}
           >
             <span class="sr-only">{barText(bar)}</span>
@@ -43,7 +44,7 @@ const percent = (part: number) => `${(part * 100).toFixed(2)}%`;
             {#if point !== undefined}
               <span
                 class="point"
-                style:left={percent(Math.min(1, Math.max(0, (point - left) / width)))}
+                style:left={cssPercent(Math.min(1, Math.max(0, (point - left) / width)))}
               >
                 <b>{bar.point?.number}</b>
               </span>
@@ -77,7 +78,6 @@ const percent = (part: number) => `${(part * 100).toFixed(2)}%`;
   place-items: center;
   width: 1.6rem;
   height: 1.6rem;
-  margin: 0;
   border: var(--stroke) solid var(--ink);
   font-family: var(--font-mono);
   font-size: var(--text-label);
@@ -87,17 +87,13 @@ const percent = (part: number) => `${(part * 100).toFixed(2)}%`;
 .lane {
   position: relative;
   height: 4.2rem;
-  margin: 0;
-  padding: 0;
   overflow: hidden;
-  list-style: none;
 }
 
 li {
   position: absolute;
   inset-block-end: 0.85rem;
   height: 1.2rem;
-  margin: 0;
   background: color-mix(in srgb, var(--s-committed) 22%, var(--surface));
   border: var(--stroke) solid var(--s-committed);
 }
@@ -163,7 +159,6 @@ li:is([data-mark='core'], [data-mark='stuck']) {
 .axis {
   display: flex;
   justify-content: space-between;
-  margin: 0;
   padding: var(--space-1) 0 0 2rem;
   font-family: var(--font-mono);
   color: var(--ink-soft);

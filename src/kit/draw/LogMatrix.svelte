@@ -37,6 +37,7 @@ function spoken(cell: LogCell): string {
   <tbody>
     {#each layout.rows as { node, cells, progress } (node.id)}
       <tr
+        data-part="node-{node.id} snapshot-{node.id}"
         data-machine={node.machine}
         data-leader={node.role === 'leader' && node.machine !== 'down' ? '' : undefined}
       >

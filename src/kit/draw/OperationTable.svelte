@@ -20,7 +20,7 @@ function outcomeText({ outcome, value, result }: OperationView): string {
 }
 </script>
 
-<table class="ledger">
+<table class="ui-table">
   <caption class="sr-only">Client operations, newest first</caption>
   <thead>
     <tr>
@@ -34,11 +34,11 @@ function outcomeText({ outcome, value, result }: OperationView): string {
   <tbody>
     {#each rows as one (`${one.client}:${one.request}`)}
       <tr data-outcome={one.outcome}>
-        <td class="mono">{letterOf(one.client)}</td>
-        <td class="mono">{operationText(one)}</td>
-        <td class="mono">{one.attempts.map(({ to }) => letterOf(to)).join(' ')}</td>
+        <td class="ui-mono">{letterOf(one.client)}</td>
+        <td class="ui-mono">{operationText(one)}</td>
+        <td class="ui-mono">{one.attempts.map(({ to }) => letterOf(to)).join(' ')}</td>
         <td>{outcomeText(one)}</td>
-        <td class="mono">
+        <td class="ui-mono">
           {one.returnedAtTicks === undefined
             ? ''
             : msText(one.returnedAtTicks - one.invokedAtTicks)}
@@ -51,43 +51,13 @@ function outcomeText({ outcome, value, result }: OperationView): string {
 </table>
 
 <style>
-table {
-  display: table;
-  width: 100%;
-  margin: 0;
-  border-collapse: collapse;
-  font-size: var(--text-label);
-}
-
-th,
-td {
-  padding: 0.35rem var(--space-2);
-  border: 0;
-  border-block-end: 1px solid var(--line);
-  text-align: start;
-}
-
-th {
-  font-weight: 600;
-  color: var(--ink-soft);
-}
-
-.mono {
-  font-family: var(--font-mono);
-}
-
-td:last-child {
-  white-space: nowrap;
+[data-outcome='unknown'] td {
+  color: var(--x-intent);
 }
 
 @container figure (width < 28rem) {
-  th,
-  td {
+  :is(th, td) {
     padding-inline: var(--space-1);
   }
-}
-
-[data-outcome='unknown'] td {
-  color: var(--x-intent);
 }
 </style>

@@ -1,7 +1,6 @@
 <script lang="ts">
-// Draws servers on a ring, with messages traveling between them. Each role has a symbol (crown,
-// question ring, dotted ring), and a timer is a shrinking arc. Dragging a line across the ring
-// partitions the servers on either side.
+// Draws servers on a ring, with messages traveling between them. Dragging a line across the ring
+// partitions the servers on either side. Links and messages are SVG, and the machines lie above it.
 //
 //     <Ring state={player.state} nowTicks={player.nowTicks} bind:selected onpartition={...} />
 //
@@ -10,12 +9,15 @@
 import '../styles/cluster.css';
 import type { ClusterState } from '../worlds/projections/cluster.ts';
 import type { MessageView } from '../worlds/projections/cluster-network.ts';
+import type { NodeView } from '../worlds/projections/cluster-node.ts';
 import type { Selection } from './cluster-selection.ts';
-import { letterOf, MESSAGE_SHAPES, messageText } from './nodes.ts';
-import RingServer from './RingServer.svelte';
+import { letterOf, MESSAGE_SHAPES, messageText, nodeText } from './nodes.ts';
+import RaftClient from './RaftClient.svelte';
+import RaftServer from './RaftServer.svelte';
 import {
   chordsOf,
   groupsOf,
+  labelSide,
   type Point,
   partitionByLine,
   placeMessage,
@@ -23,6 +25,7 @@ import {
   progressOf,
   RING_HEIGHT,
   RING_WIDTH,
+  spotOf,
   translate,
   wallOf,
 } from './ring.ts';
@@ -36,13 +39,24 @@ interface Props {
   onselect?: ((selection: Selection | undefined) => void) | undefined;
   /** If absent, the reader cannot draw a partition. */
   onpartition?: ((groups: readonly (readonly number[])[]) => void) | undefined;
+  /** Precedes the names by which a step highlights a node, in a figure with several rings. */
+  partPrefix?: string;
 }
-let { state: cluster, nowTicks, selected, onselect, onpartition }: Props = $props();
+let {
+  state: cluster,
+  nowTicks,
+  selected,
+  onselect,
+  onpartition,
+  partPrefix = '',
+}: Props = $props();
 
 /** Time for which a dropped message stays visible. */
 const LOST_TICKS = 30_000;
+const TIMER_STEP_TICKS = 3000;
 const WALL_PX_MIN = 80;
 
+let frame: HTMLElement | undefined = $state();
 let svg: SVGSVGElement | undefined = $state();
 let stop = $state('');
 let cutFrom: Point | undefined = $state.raw();
@@ -63,12 +77,20 @@ const lost = $derived(
     ({ fate, endedAtTicks = 0 }) => fate === 'dropped' && nowTicks - endedAtTicks < LOST_TICKS,
   ),
 );
+/** All timers advance together in steps of a pixel or two, so most frames redraw none. */
+const timerTicks = $derived(nowTicks - (nowTicks % TIMER_STEP_TICKS));
 const stops = $derived([...servers.map((id) => `n${id}`), ...flying.map(({ id }) => `m${id}`)]);
 const stopNow = $derived(stops.includes(stop) ? stop : stops[0]);
 
 function lostAt(message: MessageView): Point | undefined {
   const way = progressOf(message, message.endedAtTicks ?? message.sentAtTicks);
   return placeMessage(places, message, Math.max(way, 0.22));
+}
+
+function voteText({ machine, role, vote, votes, votesNeeded }: NodeView): string {
+  if (machine === 'down' || role === 'leader') return '';
+  if (role !== 'follower' && votesNeeded > 0) return `${votes} of ${votesNeeded} votes`;
+  return vote ? `voted for ${letterOf(vote)}` : '';
 }
 
 const isSelected = (kind: Selection['kind'], id: number) =>
@@ -82,7 +104,7 @@ function onkeydown(event: KeyboardEvent, kind: Selection['kind'], id: number): v
   if (event.key === 'Enter' || event.key === ' ') {
     event.preventDefault();
     select(kind, id);
-  } else rove(event, svg, 'row', '[data-stop]');
+  } else rove(event, frame, 'row', '[data-stop]');
 }
 
 /** Converts a pointer position to SVG coordinates. */
@@ -111,14 +133,55 @@ function endCut(): void {
 }
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_element_interactions (drawing a line has buttons that do the same) -->
-<div class="frame" style:aspect-ratio="{RING_WIDTH} / {RING_HEIGHT}">
+<div
+  class="frame"
+  role="group"
+  aria-label="Servers and messages in flight"
+  style:aspect-ratio="{RING_WIDTH} / {RING_HEIGHT}"
+  bind:this={frame}
+>
+  {#each clients as id (id)}
+    <RaftClient
+      {id}
+      operations={cluster.operations}
+      spot={spotOf(places.get(id))}
+      part="{partPrefix}node-{id}"
+    />
+  {/each}
+  {#each cluster.nodes as node (node.id)}
+    <RaftServer
+      {node}
+      spot={spotOf(places.get(node.id))}
+      nowTicks={timerTicks}
+      part="{partPrefix}node-{node.id}"
+      isCompact
+      isSelected={isSelected('node', node.id)}
+      data-stop={onselect ? '' : undefined}
+      role={onselect ? 'button' : 'img'}
+      tabindex={onselect && stopNow === `n${node.id}` ? 0 : -1}
+      aria-label={nodeText(node)}
+      aria-pressed={onselect ? isSelected('node', node.id) : undefined}
+      onclick={() => select('node', node.id)}
+      onfocus={() => (stop = `n${node.id}`)}
+      onkeydown={(event) => onkeydown(event, 'node', node.id)}
+    >
+      {node.machine === 'down' ? 'down' : `term ${node.term}`}
+      <span
+        class="vote"
+        class:unsure={!node.votePersisted}
+        data-side={labelSide(places.get(node.id))}
+      >
+        {voteText(node)}
+      </span>
+    </RaftServer>
+  {/each}
+  <!-- svelte-ignore a11y_no_noninteractive_element_interactions (drawing a line has buttons that do the same) -->
   <svg
     class="ring"
     class:cuttable={onpartition}
     viewBox="0 0 {RING_WIDTH} {RING_HEIGHT}"
     role="group"
-    aria-label="Servers and messages in flight"
+    aria-label="Messages"
     bind:this={svg}
     onpointerdown={beginCut}
     onpointermove={(event) => cutFrom && (cutTo = pointOf(event))}
@@ -136,17 +199,7 @@ function endCut(): void {
       <path class="wall" d="M{wall[0].x} {wall[0].y}L{wall[1].x} {wall[1].y}" />
     {/if}
 
-    {#each clients as id (id)}
-      {@const place = places.get(id)}
-      <g transform={translate(place)}>
-        <rect class="client" x="-17" y="-17" width="34" height="34" />
-        <text class="letter" data-client>{letterOf(id)}</text>
-        <text class="role" y="35">client</text>
-      </g>
-    {/each}
-
     {#if onselect}
-      <!-- Drawn below the servers, so a departing message does not intercept their clicks. -->
       <g>
         {#each flying as message (message.id)}
           <!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events (a wider target for the button that is drawn above) -->
@@ -158,19 +211,6 @@ function endCut(): void {
         {/each}
       </g>
     {/if}
-
-    {#each cluster.nodes as node (node.id)}
-      <RingServer
-        {node}
-        place={places.get(node.id)}
-        {nowTicks}
-        isSelected={isSelected('node', node.id)}
-        isStop={stopNow === `n${node.id}`}
-        onpick={onselect && (() => select('node', node.id))}
-        onfocus={() => (stop = `n${node.id}`)}
-        onkeydown={(event) => onkeydown(event, 'node', node.id)}
-      />
-    {/each}
 
     <g>
       {#each lost as message (message.id)}
@@ -209,32 +249,40 @@ function endCut(): void {
 
 <style>
 .frame {
+  --server-width: max(46px, 14.5cqw);
+  --server-height: max(44px, 11cqw);
+  --client-width: max(54px, 16cqw);
+  --machine-text: var(--text-min);
+
   width: 100%;
   max-width: 30rem;
   margin-inline: auto;
   container: ring / inline-size;
+  font-size: var(--text-min);
+  user-select: none;
   contain: strict; /* the ring repaints every frame; its surroundings need not */
 }
 
-/* The drawing scales with its container, but its text stays at least 11px. */
-.ring {
-  --words: 13px;
-
-  width: 100%;
-  font-family: var(--font-ui);
-  user-select: none;
+.vote {
+  position: absolute;
+  inset: calc(100% + 5px) auto auto 50%;
+  translate: -50%;
+  pointer-events: none;
+  color: var(--ink-soft);
 }
 
-@container ring (width < 24rem) {
-  .ring {
-    --words: 17px;
-  }
+.vote[data-side='above'] {
+  inset-block: auto calc(100% + 1.2em);
 }
 
-@container ring (width < 19rem) {
-  .ring {
-    --words: 20px;
-  }
+.vote[data-side='right'] {
+  inset: 30% auto auto calc(100% + 8px);
+  translate: none;
+}
+
+/* A vote that is not on disk yet. */
+.unsure {
+  text-decoration: underline dashed var(--c-volatile);
 }
 
 .cuttable {
@@ -273,31 +321,6 @@ function endCut(): void {
 [data-stop] {
   cursor: pointer;
   outline: none;
-}
-
-.client {
-  fill: var(--surface);
-  stroke: var(--ink);
-  stroke-width: var(--stroke);
-}
-
-.ring .letter {
-  fill: var(--on-solid);
-  font-family: var(--font-mono);
-  font-size: 20px;
-  font-weight: 700;
-  text-anchor: middle;
-  dominant-baseline: central;
-}
-
-.ring .letter[data-client] {
-  fill: var(--ink);
-  font-size: 18px;
-}
-
-.ring .role {
-  font-size: max(14px, var(--words) - 1px);
-  text-anchor: middle;
 }
 
 .cross {

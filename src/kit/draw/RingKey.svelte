@@ -1,5 +1,5 @@
 <script lang="ts">
-// The legend for Ring: message shapes and server symbols.
+// The legend for Ring: the shapes of messages.
 import '../styles/cluster.css';
 import { MESSAGE_SHAPES } from './nodes.ts';
 
@@ -16,7 +16,7 @@ let { kinds = ['election', 'entries', 'heartbeat', 'client'] }: { kinds?: readon
   $props();
 </script>
 
-<p class="key">
+<p class="ui-row ui-note">
   {#each kinds as kind (kind)}
     <span>
       <svg
@@ -36,48 +36,17 @@ let { kinds = ['election', 'entries', 'heartbeat', 'client'] }: { kinds?: readon
       <path class="mark" d={MESSAGE_SHAPES.entries} />
     </svg>hollow: a response
   </span>
-  <span>
-    <svg class="server" viewBox="-9 -9 18 18" width="18" height="18" aria-hidden="true">
-      <circle class="track" r="7" /><path d="M0-7A7 7 0 1 1-7 0" />
-    </svg>arc: election timeout
-  </span>
-  <span>
-    <svg class="server" viewBox="-9 -9 18 18" width="18" height="18" aria-hidden="true">
-      <circle r="7.5" /><text y="4">A</text>
-    </svg>its vote
-  </span>
+  <span>bar in a server: its election timer</span>
 </p>
 
 <style>
-.key {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 var(--space-3);
-  margin: 0;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
+p {
+  --gap: 0 var(--space-3);
 }
 
 span {
   display: inline-flex;
   align-items: center;
   gap: 0.3em;
-}
-
-.server :is(circle, path) {
-  fill: none;
-  stroke: var(--ink-soft);
-  stroke-width: 2;
-}
-
-.server .track {
-  stroke: var(--line);
-}
-
-.server text {
-  font-family: var(--font-mono);
-  font-size: 11px;
-  font-weight: 700;
-  text-anchor: middle;
 }
 </style>

@@ -13,6 +13,14 @@ interface Props {
   warning?: string | undefined;
   isDown?: boolean;
   isLeader?: boolean;
+  isCandidate?: boolean;
+  isLearner?: boolean;
+  /** The remaining part of the election timeout, from 0 to 1, drawn as a bar below the panel. */
+  timerLeft?: number | undefined;
+  /** Set for a machine as narrow as 44 px, which has smaller text and no vents. */
+  isCompact?: boolean;
+  /** The name by which a step highlights the machine. Defaults to `node-1` for node 1. */
+  part?: string | undefined;
   /** Undefined if selecting the machine opens no menu. */
   isSelected?: boolean | undefined;
   /** Makes the machine a button, with `description` as its accessible name. */
@@ -27,20 +35,30 @@ let {
   warning,
   isDown = false,
   isLeader = false,
+  isCandidate = false,
+  isLearner = false,
+  timerLeft,
+  isCompact = false,
+  part = `node-${node}`,
   isSelected,
   onselect,
   description,
   children,
 }: Props = $props();
+
+/** Only the Raft servers A to G have a hue (see concepts.css). */
+const HUED_NODE_MAX = 7;
 </script>
 
 <div
   class="machine"
   class:down={isDown}
   class:leader={isLeader}
+  class:learner={isLearner}
+  class:compact={isCompact}
   class:selected={isSelected}
   data-node={node}
-  data-part="node-{node}"
+  data-part={part}
 >
   {#if onselect}
     <button
@@ -56,13 +74,18 @@ let {
     <svg class="crown" viewBox="0 0 24 14" aria-hidden="true">
       <path d="M2 14L0 2l7 5 5-7 5 7 7-5-2 12z" />
     </svg>
+  {:else if isCandidate}
+    <span class="question" aria-hidden="true">?</span>
   {/if}
   <div class="panel">
-    <b>{name}</b>
+    <b class:hued={node <= HUED_NODE_MAX && !isDown}>{name}</b>
     {#if label}<span>{label}</span>{/if}
     <i class="vents"></i>
     <i class="light"></i>
   </div>
+  {#if timerLeft !== undefined}
+    <div class="timer"><i style:scale="{timerLeft.toFixed(2)} 1"></i></div>
+  {/if}
   <div class="contents">{@render children?.()}</div>
   {#if isDown}
     <span class="tag off">
@@ -132,6 +155,15 @@ b {
   font-size: 1.1em;
 }
 
+.hued {
+  min-width: 1.25em;
+  padding-inline: 0.3em;
+  background: var(--tone);
+  border-radius: 1em;
+  color: var(--on-solid);
+  text-align: center;
+}
+
 .vents {
   flex: 1;
   height: 0.7em;
@@ -147,6 +179,18 @@ b {
   border-radius: 50%;
 }
 
+.timer {
+  flex: none;
+  background: var(--line);
+}
+
+.timer i {
+  display: block;
+  height: 0.4em;
+  background: var(--tone);
+  transform-origin: left;
+}
+
 .contents {
   flex: 1;
   min-height: 0;
@@ -157,7 +201,7 @@ b {
   color: var(--on-solid);
 }
 
-.leader .light {
+.leader :is(.light, .hued) {
   box-shadow: 0 0 0 1.5px var(--on-solid);
 }
 
@@ -168,6 +212,32 @@ b {
   width: 22px;
   height: 13px;
   fill: var(--r-leader);
+}
+
+.question {
+  position: absolute;
+  inset: auto auto 100% 0.6em;
+  font-size: 1.35em;
+  font-weight: 700;
+  line-height: 1;
+  color: var(--r-candidate);
+}
+
+.learner {
+  border-style: dotted;
+}
+
+.compact {
+  --machine-text: var(--text-min);
+  --panel-height: 1.65em;
+}
+
+.compact .panel {
+  padding-inline: 0.25em;
+}
+
+.compact .vents {
+  background: none;
 }
 
 .down {

@@ -83,11 +83,7 @@ const sheets = $derived(directions.map(sheetOf));
 const layouts = $derived(sheets.map((sheet) => new MessageLayout(sheet)));
 
 /** The time interval that is laid out. It changes rarely. */
-const stretch = $derived.by(() => {
-  const half = windowTicks / 2;
-  const first = Math.floor((nowTicks - NOW_AT * windowTicks) / half);
-  return first;
-});
+const stretch = $derived(Math.floor((nowTicks - NOW_AT * windowTicks) / (windowTicks / 2)));
 const fromTicks = $derived(Math.max(0, (stretch * windowTicks) / 2));
 const toTicks = $derived(fromTicks + windowTicks * 1.75);
 
@@ -126,6 +122,7 @@ $effect(() =>
             class:node={!isClient(id)}
             class:client={isClient(id)}
             data-node={isClient(id) ? undefined : id}
+            data-part="node-{id}"
             data-down={node?.machine === 'down' ? '' : undefined}
             style:--at="{lanePlace(sheet, id)}px"
           >

@@ -66,10 +66,7 @@ function outcome(term: TermView): string {
   position: relative;
   display: flex;
   gap: 2px;
-  margin: 0;
-  padding: 0;
   overflow: hidden;
-  list-style: none;
   font-size: var(--text-label);
 }
 
@@ -80,7 +77,6 @@ li {
   gap: 0.15rem;
   min-width: 0;
   min-height: 6.1rem;
-  margin: 0;
   padding: 0.35rem 0.5rem;
   background: var(--band);
   border-block-start: 4px dashed var(--r-candidate);

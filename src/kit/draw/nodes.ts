@@ -1,5 +1,6 @@
 // Labels, descriptions and shapes for nodes and messages, shared by all cluster drawings.
 
+import { listText } from '../ui/format.ts';
 import type { MessageView } from '../worlds/projections/cluster-network.ts';
 import type { NodeView } from '../worlds/projections/cluster-node.ts';
 
@@ -18,6 +19,11 @@ export function letterOf(id: number): string {
   return id < STORAGE_FROM ? String.fromCharCode(64 + id) : `S${id - STORAGE_FROM + 1}`;
 }
 
+/** Formats nodes as `A`, `A and B` or `A, B and C`. */
+export function lettersText(ids: readonly number[]): string {
+  return listText(ids.map(letterOf));
+}
+
 export function nameOf(id: number): string {
   return isClient(id) ? `client ${letterOf(id)}` : `server ${letterOf(id)}`;
 }
@@ -30,6 +36,24 @@ export function msText(ticks: number): string {
 /** Reports whether the node is a non-voting learner in its own latest configuration. */
 export function isLearner({ id, configuration }: NodeView): boolean {
   return configuration?.learners.includes(id) ?? false;
+}
+
+/** Names the server's most serious fault other than a crash, if it has one. */
+export function faultText(node: NodeView): string | undefined {
+  if (node.machine === 'paused') return 'paused';
+  if (node.diskStuck) return 'disk hangs';
+  if (node.diskLies) return 'disk lies';
+  if (node.slowTicks > 0) return 'slow';
+  if (node.diskSlowTicks > 0) return 'slow disk';
+  if (node.ratePpm === 0) return undefined;
+  return `clock ${node.ratePpm > 0 ? '+' : '−'}${Math.abs(node.ratePpm) / 10_000}%`;
+}
+
+/** Returns the remaining part of the election timeout, from 0 to 1, if the timer is running. */
+export function timerLeft({ timer }: NodeView, nowTicks: number): number | undefined {
+  if (!timer) return undefined;
+  const left = (timer.endsAtTicks - nowTicks) / (timer.endsAtTicks - timer.setAtTicks || 1);
+  return Math.min(1, Math.max(0, left));
 }
 
 /** Describes a node for screen readers. */

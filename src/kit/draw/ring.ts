@@ -16,12 +16,12 @@ export interface Point {
 
 export const RING_WIDTH = 460;
 export const RING_HEIGHT = 396;
-export const NODE_RADIUS = 25;
-export const TIMER_RADIUS = 33;
-const CENTER: Point = { x: RING_WIDTH / 2, y: 200 };
-const RING_RADIUS = 128;
+/** Half the width of a server. */
+export const SERVER_RADIUS = 33;
+const CENTER: Point = { x: RING_WIDTH / 2, y: 198 };
+const RING_RADIUS = 138;
 /** Distance of a message from the center of a node (EDGE) and from its chord (ASIDE). */
-const EDGE = 40;
+const EDGE = 48;
 const ASIDE = 6;
 
 /** Returns an SVG `transform`. An undefined point is placed off screen. */
@@ -39,7 +39,7 @@ export function placeNodes(servers: readonly number[], clients: readonly number[
   clients.forEach((id, i) => {
     const isLeft = i % 2 === 0;
     const row = Math.floor(i / 2);
-    places.set(id, { x: isLeft ? 30 : RING_WIDTH - 30, y: RING_HEIGHT - 38 - row * 62 });
+    places.set(id, { x: isLeft ? 44 : RING_WIDTH - 44, y: RING_HEIGHT - 42 - row * 76 });
   });
   return places;
 }
@@ -50,13 +50,15 @@ function onRing(turn: number, radius: number): Point {
   return { x: CENTER.x + radius * Math.cos(angle), y: CENTER.y + radius * Math.sin(angle) };
 }
 
-/** Returns the position and alignment of a node's label. */
-export function labelPlace({ x, y }: Point): Point & { readonly anchor: 'start' | 'middle' } {
-  const isTop = y < CENTER.y - RING_RADIUS * 0.9;
-  if (isTop) return { x: x + 40, y: y - 20, anchor: 'start' };
-  return y < CENTER.y + RING_RADIUS * 0.2
-    ? { x, y: y - 54, anchor: 'middle' }
-    : { x, y: y + 50, anchor: 'middle' };
+/** Returns a point in percent of the drawing's width and height. */
+export function spotOf({ x, y }: Point = CENTER): [x: number, y: number] {
+  return [(100 * x) / RING_WIDTH, (100 * y) / RING_HEIGHT];
+}
+
+/** Returns the side of a server that faces away from the links, where its label fits. */
+export function labelSide({ y }: Point = CENTER): 'right' | 'above' | 'below' {
+  if (y < CENTER.y - RING_RADIUS * 0.9) return 'right';
+  return y < CENTER.y + RING_RADIUS * 0.2 ? 'above' : 'below';
 }
 
 /** Returns a message's progress from 0 (sent) to 1 (arrived), where it stays until delivered. */

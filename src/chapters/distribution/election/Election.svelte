@@ -8,17 +8,15 @@ await prepare(election);
 
 <script lang="ts">
 import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
-import { Player } from '../../../kit/play/player.svelte.ts';
+import { buttonsOf } from './story.ts';
 import VoteScene from './VoteScene.svelte';
-
-const player = new Player(election);
 </script>
 
 <ClusterFigure
   scenario={election}
-  {player}
   openingLabel="Votes"
+  openingButtons={buttonsOf}
   question="How do five servers choose a leader?"
 >
-  {#snippet opening()}<VoteScene {player} />{/snippet}
+  {#snippet opening(player)}<VoteScene state={player.state} nowTicks={player.nowTicks} />{/snippet}
 </ClusterFigure>

@@ -1,15 +1,14 @@
 <script lang="ts">
 // Exercise: cause three split votes in a row by changing only the timing.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import ClusterExercise from '../../../kit/worlds/raft/ClusterExercise.svelte';
 import { SOLUTION, splitsThrice } from './check.ts';
 import { threeSplits } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<ClusterExercise
   id="election/three-splits"
   {label}
   title="Three terms without a leader"
@@ -25,14 +24,6 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'When messages take 150 to 300 ms, heartbeats, vote requests and responses all arrive late. Another server times out before a candidate can collect a majority.',
   }}
+  question="Can you keep five healthy servers from electing a leader?"
   {children}
->
-  {#snippet arena(player)}
-    <ClusterFigure
-      scenario={threeSplits}
-      {player}
-      id="three-splits"
-      question="Can you keep five healthy servers from electing a leader?"
-    />
-  {/snippet}
-</HistoryExercise>
+/>

@@ -1,15 +1,12 @@
 // Scenarios for the election figures. All run real Raft servers, with different options.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
-
+import { ms } from '../../../kit/worlds/time.ts';
 import { narrate } from './story.ts';
-
-const ms = (count: number) => count * TICKS_PER_MS;
 
 /** The leader of the first term with this seed. A test verifies it. */
 export const FIRST_LEADER = 4;
@@ -36,9 +33,9 @@ export const election = clusterScenario({
   poster: (entries) =>
     entries.findIndex(({ event }) => event.type === 'raft.role' && event.role === 'leader') + 1,
   posed: () => [
-    `${letterOf(FIRST_LEADER)} has counted three of the five votes. That majority makes it the `,
+    `${letterOf(FIRST_LEADER)} has three of the five votes, which makes it the `,
     { concept: 'leader' },
-    '. Crash it to see the others elect a replacement.',
+    '. Crash the leader to see the others replace it.',
   ],
 });
 

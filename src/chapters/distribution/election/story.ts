@@ -1,25 +1,30 @@
-// The captions and message labels of the election drawing.
+// The buttons and the narration of the election drawing.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import { majority, type WorldEvent } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import type { ActionButton } from '../../../kit/play/scenario.ts';
+import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import type { Narration } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
-import {
-  hasLabeledMessage,
-  type Labeler,
-  listText,
-  voteLabel,
-} from '../../../kit/worlds/raft/scene.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { type ClusterPassage, eventSteps } from '../../../kit/worlds/raft/narrate.ts';
+import { restartButton } from '../../../kit/worlds/raft/scene.ts';
+import { partsOf, troubleOf } from '../../../kit/worlds/raft/situation.ts';
+import { ms, msText } from '../../../kit/worlds/time.ts';
 
-export const labelOf: Labeler = (message) =>
-  voteLabel(message) ?? (message.isReply ? undefined : '');
+/** Enough for a timeout and an election, even after one split vote. */
+const FOR_TICKS = ms(600);
 
-/** Returns the candidates of the newest term. */
-export function candidatesOf({ nodes, terms }: ClusterState): NodeView[] {
-  return nodes.filter(({ role, term }) => role === 'candidate' && term === terms.at(-1)?.term);
+export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
+  const [leader] = leadersOf(state);
+  return [
+    {
+      label: 'Crash the leader',
+      action: { do: 'crash', node: leader?.id ?? 0, forTicks: FOR_TICKS },
+      kind: 'fault',
+      unavailable: leader ? undefined : 'There is currently no leader.',
+    },
+    restartButton(state, FOR_TICKS),
+  ];
 }
 
 /** Lists the servers whose votes a candidate has counted in its term. */
@@ -28,71 +33,49 @@ export function votersOf({ terms }: ClusterState, { id, term }: NodeView): numbe
   return votes.filter(([, candidate]) => candidate === id).map(([voter]) => voter);
 }
 
-export const narration: Narration<ClusterState, WorldEvent> = {
-  caption: ({ state }) => situationOf(state),
-  isSlow: (state) => hasLabeledMessage(state, labelOf),
-};
-
-export function narrate(passage: Passage<unknown, ClusterState, WorldEvent>): StepDrafts {
-  const crash = passage.find('node.crash');
-  const won = passage.find('raft.role', ({ event }) => event.role === 'leader');
-  const ran = passage
-    .all('raft.role')
-    .findLast(({ event, node }) => event.role === 'candidate' && node === won?.node);
-  const name = letterOf(won?.node ?? 0);
-  return [
-    crash && {
-      caption: `${letterOf(crash.node)} crashes and its heartbeats stop, so the other servers’ timers run down.`,
-      until: ran?.index ?? crash,
-      focus: `node-${crash.node}`,
-    },
-    ran &&
-      won && {
-        caption: `${name} times out first and asks the others for their votes.`,
-        until: won.index,
-        focus: `node-${won.node}`,
-      },
-    won && {
-      caption: `${name} has a majority of the votes, so it becomes the leader.`,
-      at: won,
-      focus: `node-${won.node}`,
-    },
-    { caption: situationOf(passage.after) },
-  ];
+export function narrate(passage: ClusterPassage): StepDrafts {
+  const steps = failoverSteps(passage) ?? eventSteps(passage);
+  const trouble = troubleOf(passage.after);
+  if (trouble) return [...steps, trouble];
+  const { id } = leadersOf(passage.after)[0] as NodeView;
+  const followers = passage.after.nodes.filter((node) => node.leader === id && node.id !== id);
+  const caption =
+    followers.length > 0
+      ? `${letterOf(id)}’s heartbeats keep resetting its followers’ timers, so they start no further election.`
+      : `${letterOf(id)} must now send heartbeats before another server times out.`;
+  return [...steps, { caption, until: passage.end, focus: partsOf([id]) }];
 }
 
-function situationOf(state: ClusterState): Caption {
-  const { nodes, terms } = state;
-  const needed = majority(nodes.length);
-  const down = nodes.filter(({ machine }) => machine === 'down').map(({ id }) => id);
-  const [leader] = leadersOf(state);
-  const candidates = candidatesOf(state);
-  const [candidate] = candidates;
-  if (nodes.length - down.length < needed)
-    return [
-      `${listText(down)} are down. The rest can’t collect ${needed} votes, so no election can succeed until a server restarts.`,
-    ];
-  if (candidates.length > 1 && !leader)
-    return [
-      `${listText(candidates.map(({ id }) => id))} are competing in the same term. Each server votes only once, so at most one of them can win.`,
-    ];
-  if (candidate && candidate.term > (leader?.term ?? 0))
-    return [
-      `${letterOf(candidate.id)} timed out and became a `,
-      { concept: 'candidate' },
-      ` in term ${candidate.term}. It has counted ${votersOf(state, candidate).length} of the ${needed} votes that it needs.`,
-    ];
-  if (leader)
-    return [
-      `${letterOf(leader.id)} won a majority and is the `,
-      { concept: 'leader' },
-      ` in term ${leader.term}. Its heartbeats reset the followers’ timers, which prevents another election.`,
-    ];
-  return terms.some((term) => term.leader > 0)
-    ? [
-        'There is no leader to send heartbeats, so the timers run down. The first server to time out starts an election.',
-      ]
-    : [
-        'Each server waits for a random timeout, drawn as an arc. The first server to time out starts an election.',
-      ];
+/** Tells how a crashed leader was replaced, if that took only one candidate and one term. */
+function failoverSteps(passage: ClusterPassage): StepDraft[] | undefined {
+  const crash = passage.find('node.crash');
+  const [ran, rival] = passage.all('raft.role').filter(({ event }) => event.role === 'candidate');
+  const won = passage.find('raft.role', ({ event }) => event.role === 'leader');
+  const wasLeader = crash?.node === leadersOf(passage.before)[0]?.id;
+  if (!crash || !wasLeader || !ran || rival || won?.node !== ran.node) return undefined;
+  const name = letterOf(won.node);
+  const focus = partsOf([won.node]);
+  const elected = passage.stateAfter(won);
+  const votes = votersOf(elected, leadersOf(elected)[0] as NodeView).length;
+  return [
+    {
+      caption: `${letterOf(crash.node)} crashes and its heartbeats stop, so the other servers’ timers run down.`,
+      until: ran.index,
+      focus: partsOf([crash.node]),
+    },
+    {
+      caption: `${name} times out first, starts term ${ran.event.term} and asks the others for their votes.`,
+      until: won.index,
+      focus,
+    },
+    {
+      caption: [
+        `With ${votes} of the 5 votes, ${name} has a majority and becomes the `,
+        { concept: 'leader' },
+        `, ${msText(won.timeTicks - crash.timeTicks)} after the crash.`,
+      ],
+      at: won,
+      focus: [...focus, 'tally'],
+    },
+  ];
 }

@@ -1,26 +1,43 @@
 <script lang="ts">
 // Figure: an editable client history, checked for linearizability.
-
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import type { ActionButton } from '../../../kit/play/scenario.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import Details from '../../../kit/worlds/raft/Details.svelte';
+import { moved } from './calls.ts';
 import OneCopy from './OneCopy.svelte';
-import { bench } from './scenario.ts';
+import { type BenchAction, type BenchState, bench } from './scenario.ts';
+
+/** One step makes the two reads of the initial history overlap. */
+const STEP_MS = 3;
+
+function buttonsOf({ calls, verdict }: BenchState): ActionButton<BenchAction>[] {
+  const call = calls.findLastIndex(({ kind }) => kind === 'get');
+  const move = (byMs: number, word: string): ActionButton<BenchAction> => ({
+    label: `${calls[call]?.client ?? 'c'} starts ${word}`,
+    action: { do: 'move', call, end: 'call', byMs },
+    unavailable: moved(calls, call, 'call', byMs) ? undefined : `The read can’t start any ${word}.`,
+  });
+  return [
+    { action: { do: 'check' }, unavailable: verdict && 'This history has been checked.' },
+    move(-STEP_MS, 'earlier'),
+    move(STEP_MS, 'later'),
+  ];
+}
 </script>
 
 <Figure
   scenario={bench}
   question="Could a single copy have returned these results?"
   stageLabel="History"
-  stageHeight="23rem"
+  stageHeight="20rem"
   tabs={[{ id: 'edit', label: 'Edit', body: editor }]}
-  actions="none"
+  actions={({ state, buttons }, tab) => (tab === 'stage' ? buttonsOf(state) : buttons)}
   source={false}
 >
-  {#snippet stage(player)}<OneCopy {player} />{/snippet}
+  {#snippet stage({ state })}<OneCopy {state} />{/snippet}
 </Figure>
 
 {#snippet editor(player: PlayerOf<typeof bench>)}
-  <Details {player}><Lazy load={() => import('./BenchStage.svelte')} props={{ player }} /></Details>
+  <Lazy load={() => import('./BenchStage.svelte')} props={{ player }} />
 {/snippet}

@@ -75,19 +75,19 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
 {/snippet}
 
 <VerdictStamp verdict={now.verdict} />
-<div class="history">
+<div class="history" data-part="history copy">
   <ClientHistory picture={bars} />
 </div>
 
-<ul class="calls" bind:this={list}>
+<ul bind:this={list}>
   {#each now.calls as call, index (index)}
-    <li>
-      <p>
+    <li class="ui-row">
+      <p class="ui-mono ui-row">
         <b>{call.client}</b>
         {#if call.kind === 'put'}
           put x = {call.value}
         {:else}
-          <label>
+          <label class="ui-field">
             get x →
             <select
               class="control control-mono"
@@ -105,13 +105,13 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
       </p>
       {#each ENDS as end (end)}
         {@const ms = endMs(call, end)}
-        <div class="end" role="group" aria-label="{END_LABELS[end]} of {nameOf(call)}">
+        <div class="ui-field" role="group" aria-label="{END_LABELS[end]} of {nameOf(call)}">
           <span>{END_LABELS[end]}</span>
           {#if ms === null}
-            <span class="never">never</span>
+            <span class="ui-mono">never</span>
           {:else}
             {@render step(index, end, -1, `${END_LABELS[end]} of ${nameOf(call)} earlier`)}
-            <output>{ms}</output>
+            <output class="ui-mono">{ms}</output>
             {@render step(index, end, 1, `${END_LABELS[end]} of ${nameOf(call)} later`)}
           {/if}
         </div>
@@ -125,90 +125,39 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
   min-height: 15rem;
 }
 
-.calls {
-  margin: var(--space-2) 0 0;
-  padding: 0;
-  list-style: none;
+li {
+  --gap: var(--space-1) var(--space-3);
+
+  justify-content: space-between;
+  padding-block: var(--space-1);
   border-block-start: 1px solid var(--line);
 }
 
-li {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) auto auto;
-  gap: var(--space-1) var(--space-6);
-  align-items: center;
-  margin: 0;
-  padding-block: var(--space-1);
-  border-block-end: 1px solid var(--line);
-}
-
 p {
-  margin: 0;
-  font-family: var(--font-mono);
+  flex: 1 1 18rem;
 }
 
-label {
-  display: inline-flex;
-  gap: var(--space-2);
-  align-items: center;
+li > div {
+  --gap: var(--space-1);
+
+  min-width: 9rem;
 }
 
-.end {
-  display: flex;
-  gap: var(--space-2);
-  align-items: center;
-  justify-content: flex-end;
-}
-
-.end > span {
-  color: var(--ink-soft);
-}
-
-.end .action {
+.action {
   justify-content: center;
   min-width: var(--target);
   padding: 0;
 }
 
-.end .action[aria-disabled='true'] {
+.action[aria-disabled='true'] {
   border-color: var(--line);
   color: var(--ink-soft);
   background: none;
   cursor: not-allowed;
 }
 
-output,
-.never {
+output {
   min-width: 2ch;
-  font-family: var(--font-mono);
   text-align: center;
-}
-
-.never {
-  min-width: 8rem;
-}
-
-@container figure (width < 40rem) {
-  li {
-    grid-template-columns: auto auto;
-    column-gap: var(--space-2);
-    justify-content: space-between;
-  }
-
-  .end {
-    gap: var(--space-1);
-  }
-
-  p {
-    grid-column: 1 / -1;
-  }
-
-  .end {
-    justify-content: flex-start;
-  }
-
-  .never {
-    min-width: 0;
-  }
 }
 </style>

@@ -2,8 +2,7 @@
 // Exercise: get a stale read from a cluster that uses lease reads.
 import type { Snippet } from 'svelte';
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import ClusterExercise from '../../../kit/worlds/raft/ClusterExercise.svelte';
 import { breaksLease, SOLUTION } from './check.ts';
 import Judgment from './Judgment.svelte';
 import { breakLease } from './lease-scenario.ts';
@@ -14,7 +13,7 @@ const FROM_TICKS = 450_000;
 const TO_TICKS = 2_200_000;
 </script>
 
-<HistoryExercise
+<ClusterExercise
   id="linearizability/break-a-lease"
   {label}
   title="Break a lease"
@@ -30,24 +29,16 @@ const TO_TICKS = 2_200_000;
     message:
       'Slow the leader’s clock, and then isolate it. The other servers elect a new leader and commit a write. When m reads from the old leader, the slow clock shows that its lease is still valid.',
   }}
+  question="Can you cause a stale read?"
+  figure={{ forTicks: 450_000 }}
   {children}
 >
-  {#snippet arena(player)}
-    <ClusterFigure
-      scenario={breakLease}
-      {player}
-      id="break-a-lease"
-      question="Can you cause a stale read?"
-      forTicks={450_000}
-    >
-      {#snippet beside(player)}
-        <Judgment
-          entries={player.entries.slice(0, player.cursor)}
-          lanes={player.state.clients.map(letterOf)}
-          fromTicks={FROM_TICKS}
-          toTicks={TO_TICKS}
-        />
-      {/snippet}
-    </ClusterFigure>
+  {#snippet beside(player)}
+    <Judgment
+      entries={player.entries.slice(0, player.cursor)}
+      lanes={player.state.clients.map(letterOf)}
+      fromTicks={FROM_TICKS}
+      toTicks={TO_TICKS}
+    />
   {/snippet}
-</HistoryExercise>
+</ClusterExercise>

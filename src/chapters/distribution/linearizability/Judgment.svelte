@@ -32,20 +32,15 @@ const picture = $derived.by(() => {
 });
 </script>
 
-<div class="judgment">
+<div>
   <VerdictStamp verdict={judged.operations.length > 0 ? judged.verdict : undefined} />
   <ClientHistory {picture} />
   <p><CaptionText caption={verdictCaption(judged.verdict, judged.operations)} /></p>
 </div>
 
 <style>
-.judgment {
-  min-width: 0;
-}
-
 p {
   min-height: 4.2em;
-  margin: var(--space-2) 0 0;
-  font-size: var(--text-ui);
+  margin-block-start: var(--space-2);
 }
 </style>

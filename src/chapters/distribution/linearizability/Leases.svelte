@@ -7,27 +7,16 @@ await prepare(leases);
 </script>
 
 <script lang="ts">
-import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import PairFigure from '../../../kit/worlds/raft/PairFigure.svelte';
-import type { PairScenario, Side } from '../../../kit/worlds/raft/pair.ts';
+import { eventsOf } from '../../../kit/worlds/raft/pair.ts';
 import Judgment from './Judgment.svelte';
 
 const FROM_TICKS = 450_000;
 const TO_TICKS = 2_000_000;
-
-/** Returns the events of one cluster up to the cursor. */
-function saidBy(player: PlayerOf<PairScenario>, side: Side): Recorded<WorldEvent>[] {
-  return player.entries
-    .slice(0, player.cursor)
-    .flatMap((entry) =>
-      entry.event.side === side ? [{ ...entry, event: entry.event.event }] : [],
-    );
-}
 </script>
 
-<div style:--ring="18rem">
+<div style:--ring="21rem">
   <PairFigure
     scenario={leases}
     names={['Lease reads', 'ReadIndex reads']}
@@ -36,7 +25,7 @@ function saidBy(player: PlayerOf<PairScenario>, side: Side): Recorded<WorldEvent
   >
     {#snippet below(player, side, { clients })}
       <Judgment
-        entries={saidBy(player, side)}
+        entries={eventsOf(player.entries.slice(0, player.cursor), side)}
         lanes={clients.map(letterOf)}
         fromTicks={FROM_TICKS}
         toTicks={TO_TICKS}

@@ -4,67 +4,45 @@
 
 import { barText } from '../../../kit/draw/client-history.ts';
 import { drawHistory } from '../../../kit/engine.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
-import { moved } from './calls.ts';
-import type { BenchScenario } from './scenario.ts';
+import { cssPercent } from '../../../kit/ui/format.ts';
+import type { BenchState } from './scenario.ts';
 import { copyOf, NOT_CHECKED } from './single-copy.ts';
 import VerdictStamp from './VerdictStamp.svelte';
 
-let { player }: { player: PlayerOf<BenchScenario> } = $props();
+let { state: now }: { state: BenchState } = $props();
 
-/** One step makes the two reads of the initial history overlap. */
-const STEP_MS = 3;
+/** The distance between the lines of the time scale. */
+const RULE_TICKS = 2000;
 
-const now = $derived(player.state);
 const lanes = $derived([...new Set(now.calls.map(({ client }) => client))]);
 const bars = $derived(drawHistory(now.operations, now.verdict ?? NOT_CHECKED, { all: true }).bars);
 const endTicks = $derived(1000 * (Math.max(13, ...now.calls.map(({ toMs }) => toMs ?? 15)) + 1));
 const { points, values } = $derived(copyOf(bars, now.operations, endTicks));
-const percent = (ticks: number) => `${((100 * ticks) / endTicks).toFixed(2)}%`;
+const percent = (ticks: number) => cssPercent(ticks, endTicks);
 const laneOf = (id: number) =>
   lanes.indexOf(now.operations.find((one) => one.id === id)?.client ?? '');
-
-const lastRead = $derived(now.calls.findLastIndex(({ kind }) => kind === 'get'));
-
-function move(byMs: number, word: string): Button {
-  return {
-    label: `${now.calls[lastRead]?.client ?? 'c'} starts ${word}`,
-    action: () => {
-      player.act({ do: 'move', call: lastRead, end: 'call', byMs });
-      player.seek(player.length);
-    },
-    unavailable: moved(now.calls, lastRead, 'call', byMs)
-      ? undefined
-      : `The read can’t start any ${word}.`,
-  };
-}
-
-const buttons: Button[] = $derived([
-  {
-    label: 'Check',
-    action: () => player.moveByEvents(1),
-    unavailable: now.verdict ? 'This history has been checked.' : undefined,
-  },
-  move(-STEP_MS, 'earlier'),
-  move(STEP_MS, 'later'),
-]);
 </script>
 
 <VerdictStamp verdict={now.verdict} />
-<div class="sheet" style:--lanes={lanes.length}>
+<div class="sheet" data-part="history" style:--lanes={lanes.length}>
   {#each lanes as name, lane (name)}<p class="name" style:--lane={lane}>
       client <b>{name}</b>
     </p>{/each}
   <p class="name" style:--lane={lanes.length}><b>single copy</b></p>
   <div class="time">
+    {#each { length: Math.ceil(endTicks / RULE_TICKS) }, at}
+      <span class="rule" style:left={percent(at * RULE_TICKS)}>
+        {(at * RULE_TICKS) / 1000}{at === 0 ? ' ms' : ''}
+      </span>
+    {/each}
     {#each points as { id, ticks } (id)}
       <span class="point" style:--lane={laneOf(id)} style:left={percent(ticks)}></span>
     {/each}
     {#each bars as bar (bar.id)}
       <p
         class="bar"
-        class:blamed={bar.mark !== 'none'}
+        data-part="operation-{bar.id}"
+        class:blamed={bar.mark === 'stuck'}
         class:open={bar.toTicks === undefined}
         style:--lane={laneOf(bar.id)}
         style:left={percent(bar.fromTicks)}
@@ -74,7 +52,7 @@ const buttons: Button[] = $derived([
         <span class="sr-only">Client {lanes[laneOf(bar.id)]}, {barText(bar)}</span>
       </p>
     {/each}
-    <div class="copy" class:blamed={now.verdict?.verdict === 'not linearizable'}>
+    <div class="copy" data-part="copy" class:blamed={now.verdict?.verdict === 'not linearizable'}>
       {#each values as { value, fromTicks, toTicks }, at (at)}
         <b class="value" style:left={percent(fromTicks)} style:width={percent(toTicks - fromTicks)}>
           {value}
@@ -85,8 +63,6 @@ const buttons: Button[] = $derived([
     </div>
   </div>
 </div>
-<p class="axis">Each bar lasts from request to response. Time →</p>
-<Actions {player} {buttons} />
 
 <style>
 .sheet {
@@ -95,11 +71,8 @@ const buttons: Button[] = $derived([
 
   position: relative;
   height: 15rem;
+  margin-block-end: 1.25rem;
   font-size: var(--text-label);
-}
-
-p {
-  margin: 0;
 }
 
 .name {
@@ -117,7 +90,6 @@ p {
 .bar {
   position: absolute;
   inset-block-start: calc(var(--lane) * var(--row) + 1.4rem);
-  box-sizing: border-box;
   height: var(--bar);
   background: color-mix(in srgb, var(--s-committed) 20%, transparent);
   border: 2px solid var(--s-committed);
@@ -159,6 +131,7 @@ p {
   display: grid;
   place-items: center;
   height: 2.5rem;
+  background: var(--surface);
   border: 1.5px dashed var(--line-strong);
 }
 
@@ -179,11 +152,15 @@ p {
   border: 2.5px solid var(--c-corrupt);
 }
 
-.axis {
-  padding-block-start: var(--space-1);
+.rule {
+  position: absolute;
+  inset-block: 0 -1.25rem;
+  align-content: end;
+  padding-inline-start: 3px;
+  border-inline-start: 1px solid var(--line);
   font-size: var(--text-min);
   color: var(--ink-soft);
-  text-align: end;
+  white-space: nowrap;
 }
 
 @container figure (width >= 40rem) {

@@ -1,9 +1,10 @@
 // Numbers quoted on the page, computed at build time by running the checker and the clusters.
 
 import { msText } from '../../../kit/draw/nodes.ts';
-import { checkLinearizable, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
+import { checkLinearizable } from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { eventsOf } from '../../../kit/worlds/raft/pair.ts';
 import { historyOf, NAMED, NAMES } from './calls.ts';
 import { judge } from './judged.ts';
 import { leases, READ_AGAIN, RIGHT_CLOCKS } from './lease-scenario.ts';
@@ -11,11 +12,8 @@ import { leases, READ_AGAIN, RIGHT_CLOCKS } from './lease-scenario.ts';
 export { RIGHT_CLOCKS } from './lease-scenario.ts';
 
 /** Runs the actions on both clusters and returns the events of one of them. */
-function side(actions: readonly ClusterAction[], which: 0 | 1): Recorded<WorldEvent>[] {
-  const { entries } = run(leases, { ...scriptOf(leases), actions });
-  return entries.flatMap((entry) =>
-    entry.event.side === which ? [{ ...entry, event: entry.event.event }] : [],
-  );
+function side(actions: readonly ClusterAction[], which: 0 | 1) {
+  return eventsOf(run(leases, { ...scriptOf(leases), actions }).entries, which);
 }
 
 export const verdictOf = (actions: readonly ClusterAction[], which: 0 | 1) =>

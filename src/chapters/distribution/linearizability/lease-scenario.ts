@@ -7,9 +7,9 @@
 // For comparison, a second cluster confirms leadership with a majority before serving a read.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
+import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
-import { type PairEvent, pairScenario } from '../../../kit/worlds/raft/pair.ts';
+import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
 
 const MS = TICKS_PER_MS;
@@ -51,30 +51,27 @@ const pair = pairScenario({
   script: [...BEGUN, SKEW, ...DEPOSED],
   opening: ['These two clusters differ only in how they serve reads.'],
   posed: () => [
-    'x is now 2. Client m sends a read to C, which is partitioned but still considers itself leader.',
+    'x is now 2, but C is partitioned and still considers itself the leader. Press “m gets x” to read from C.',
   ],
   sides: [
     { name: 'leases', ...setup, raft: { leaseReads: true } },
     { name: 'ReadIndex', ...setup },
   ],
   buttons: [
-    { do: 'run', ticks: 300 * MS },
-    { do: 'put', client: K, key: 'x', value: '3', forTicks: 350 * MS },
     { do: 'get', client: L, key: 'x', forTicks: 350 * MS },
+    { do: 'put', client: K, key: 'x', value: '3', forTicks: 350 * MS },
+    { do: 'run', ticks: 300 * MS },
     { do: 'heal', forTicks: 400 * MS },
   ],
 });
 
-export const leases: typeof pair = { ...pair, label, poster: (entries) => lastAsked(entries) };
-
-/** Returns the cursor just after the last read is invoked in both clusters. */
-function lastAsked(entries: readonly Recorded<PairEvent>[]): number {
-  return (
-    entries.findLastIndex(
-      ({ event: { side, event } }) => side === 1 && event.type === 'client.invoke',
-    ) + 1
-  );
-}
+export const leases: typeof pair = {
+  ...pair,
+  label,
+  /** Opens just before the last read. */
+  poster: (entries) =>
+    entries.findLastIndex(({ event }) => event.side === 0 && event.type === 'client.invoke'),
+};
 
 /** The same run without the slow clock, so the lease's assumption holds. */
 export const RIGHT_CLOCKS: readonly ClusterAction[] = [...BEGUN, ...DEPOSED];

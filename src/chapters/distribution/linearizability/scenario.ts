@@ -7,8 +7,10 @@ import {
   type Recorded,
   type Verdict,
 } from '../../../kit/engine.ts';
+import { actionParser, integer, matching, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import {
   answered,
   callText,
@@ -21,10 +23,13 @@ import {
   NAMED,
   NAMES,
 } from './calls.ts';
-import { verdictCaption } from './verdict.ts';
+import { verdictCaption, verdictSteps } from './verdict.ts';
 
 export type BenchAction =
   | { readonly do: 'pick'; readonly name: HistoryName }
+  /** Selects a history like `pick`, but leaves it unchecked. */
+  | { readonly do: 'load'; readonly name: HistoryName }
+  | { readonly do: 'check' }
   /** Moves one end of the call with the given index. */
   | { readonly do: 'move'; readonly call: number; readonly end: End; readonly byMs: number }
   /** Changes the result of a read. */
@@ -61,16 +66,21 @@ export class Bench {
   }
 
   apply(action: BenchAction): void {
-    const event = this.#edit(action);
-    if (event === undefined) return;
-    this.#calls = event.calls;
-    this.#trace(event);
+    if (action.do !== 'check') {
+      const event = this.#edit(action);
+      if (event === undefined) return;
+      this.#calls = event.calls;
+      this.#trace(event);
+    }
+    if (action.do === 'load') return;
     this.#trace({ type: 'check.verdict', verdict: checkLinearizable(historyOf(this.#calls)) });
   }
 
   /** Applies an edit, and ignores an invalid one. */
-  #edit(action: BenchAction): Exclude<BenchEvent, { type: 'check.verdict' }> | undefined {
-    if (action.do === 'pick')
+  #edit(
+    action: Exclude<BenchAction, { do: 'check' }>,
+  ): Exclude<BenchEvent, { type: 'check.verdict' }> | undefined {
+    if (action.do === 'pick' || action.do === 'load')
       return { type: 'history.pick', name: action.name, calls: NAMED[action.name] };
     if (action.do === 'answer') {
       const calls = answered(this.#calls, action.call, action.value);
@@ -91,9 +101,9 @@ export const bench: BenchScenario = {
   version: 1,
   seed: 1,
   script: [
-    { do: 'pick', name: 'New, then old' },
-    { do: 'move', call: 3, end: 'call', byMs: -2 },
-    { do: 'move', call: 3, end: 'call', byMs: -1 },
+    { do: 'load', name: 'New, then old' },
+    { do: 'check' },
+    { do: 'move', call: 3, end: 'call', byMs: -3 },
   ],
   create: (context) => new Bench(context),
   apply: (world, action) => world.apply(action),
@@ -101,12 +111,22 @@ export const bench: BenchScenario = {
   project,
   opening: ['This history shows the operations of three clients and their results.'],
   caption,
+  narrate,
   label,
   buttons: () => NAMES.map((name) => ({ action: { do: 'pick', name } })),
-  parse,
+  parse: actionParser<BenchAction>({
+    pick: { name: oneOf(NAMES) },
+    load: { name: oneOf(NAMES) },
+    check: {},
+    move: { call: integer(0, 9), end: oneOf(['call', 'answer']), byMs: integer(-LINE_MS, LINE_MS) },
+    answer: {
+      call: integer(0, 9),
+      value: (value): value is string | null => value === null || matching(/^\w{1,4}$/)(value),
+    },
+  }),
   poster: () => 1,
   posed: () => [
-    'While a is writing 2, b reads the new value, and then c reads the old one. Press Check to search for an order that explains both reads.',
+    'While a is writing 2, b reads the new value, and then c reads the old one. Press “Check” to search for an order that explains both reads.',
   ],
 };
 
@@ -141,27 +161,16 @@ function caption({ event }: Recorded<BenchEvent>, state: BenchState): Caption {
 }
 
 function label(action: BenchAction): string {
-  if (action.do === 'pick') return action.name === 'No answer' ? 'No response' : action.name;
+  if (action.do === 'check') return 'Check';
+  if ('name' in action) return action.name === 'No answer' ? 'No response' : action.name;
   if (action.do === 'answer') return `Call ${action.call + 1} returns ${action.value ?? 'nothing'}`;
   return `Call ${action.call + 1} ${action.end === 'call' ? 'starts' : 'ends'} ${action.byMs < 0 ? 'earlier' : 'later'}`;
 }
 
-function parse(given: unknown): BenchAction | undefined {
-  if (typeof given !== 'object' || given === null) return undefined;
-  const { do: verb, name, call, end, byMs, value } = given as Record<string, unknown>;
-  if (verb === 'pick') {
-    const known = NAMES.find((one) => one === name);
-    return known && { do: verb, name: known };
-  }
-  if (!isWithin(call, 0, 9)) return undefined;
-  if (verb === 'move' && (end === 'call' || end === 'answer') && isWithin(byMs, -LINE_MS, LINE_MS))
-    return { do: verb, call, end, byMs };
-  const isValue = value === null || (typeof value === 'string' && /^\w{1,4}$/.test(value));
-  return verb === 'answer' && isValue
-    ? { do: verb, call, value: value as string | null }
-    : undefined;
-}
-
-function isWithin(value: unknown, min: number, max: number): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= min && (value as number) <= max;
+function narrate(passage: Passage<BenchAction, BenchState, BenchEvent>): StepDrafts {
+  const edit = passage.entries.find(({ event }) => event.type !== 'check.verdict');
+  const { verdict, operations } = passage.after;
+  const edited = edit && { caption: caption(edit, passage.after), at: edit, focus: 'history' };
+  if (!verdict) return [edited ?? { caption: 'The history is unchanged.', focus: 'history' }];
+  return [edited, ...verdictSteps(verdict, operations)];
 }

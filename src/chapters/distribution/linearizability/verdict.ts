@@ -1,8 +1,9 @@
-// Formats the checker's verdict and its proof as a caption.
+// Formats the checker's verdict and its proof as a caption, or as steps.
 
 import { msText } from '../../../kit/draw/nodes.ts';
 import type { Operation, Verdict } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import type { StepDraft } from '../../../kit/play/steps.ts';
 
 export function verdictCaption(verdict: Verdict, operations: readonly Operation[]): Caption {
   if (verdict.verdict === 'not linearizable')
@@ -19,6 +20,59 @@ export function verdictCaption(verdict: Verdict, operations: readonly Operation[
     { concept: 'committed', text: 'Linearizable' },
     `: the operations could have taken effect at the marked points, in the order ${clients.join(', ')}.`,
   ];
+}
+
+/** Explains a verdict. Its last step shows it, and any earlier ones point at the evidence. */
+export function verdictSteps(verdict: Verdict, operations: readonly Operation[]): StepDraft[] {
+  if (verdict.verdict !== 'not linearizable')
+    return [{ caption: verdictCaption(verdict, operations), focus: 'copy' }];
+  const { core, coreLongest } = verdict.contradiction;
+  const read = (coreLongest[0]?.stuck[0] ?? core.at(-1)) as Operation;
+  const old = shownBy(read);
+  const witness = core.findLast((one) => isBefore(one, read) && shownBy(one) !== old);
+  const conclude = (text: string): StepDraft => ({
+    caption: [{ concept: 'corrupt', text: 'Not linearizable' }, `: ${text}`],
+    focus: ['copy', partOf(read)],
+  });
+  if (!witness)
+    return [
+      conclude(
+        `no order of the operations on a single copy explains ${read.client}’s result of ${old} as well as the others.`,
+      ),
+    ];
+  const seen = shownBy(witness);
+  const writersOf = (value: string) =>
+    operations.filter((one) => one.call.kind === 'put' && shownBy(one) === value);
+  const isReplaced = writersOf(old).every(
+    (write) => isBefore(write, witness) || writersOf(seen).every((later) => isBefore(write, later)),
+  );
+  return [
+    {
+      caption: `${witness.client}’s ${witness.call.kind === 'get' ? 'read returns' : 'write of'} ${seen}${witness.call.kind === 'get' ? '' : ' is acknowledged'} at ${msOf(witness.returnedTicks)}, so x must have become ${seen} by then.`,
+      focus: partOf(witness),
+    },
+    {
+      caption: `${read.client}’s read starts later, at ${msOf(read.invokedTicks)}, but returns ${old}.`,
+      focus: partOf(read),
+    },
+    conclude(
+      isReplaced
+        ? `no write sets x back to ${old} in between, so a single copy couldn’t give both results.`
+        : 'no order of the operations on a single copy explains both results as well as the others.',
+    ),
+  ];
+}
+
+const partOf = ({ id }: Operation) => `operation-${id}`;
+const msOf = (ticks = 0) => `${ticks / 1000} ms`;
+
+/** Returns the value that an operation wrote or read. */
+function shownBy({ call, result }: Operation): string {
+  return String((call.kind === 'put' ? call.value : result) ?? 'nothing');
+}
+
+function isBefore(a: Operation, b: Operation): boolean {
+  return a.returnedOrder !== undefined && a.returnedOrder < b.invokedOrder;
 }
 
 /** Converts the ticks in the checker's message to milliseconds. */

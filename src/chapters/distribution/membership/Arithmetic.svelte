@@ -30,9 +30,9 @@ const sideOf = (id: number) =>
   <header class="figure-head">
     <p class="figure-question" id="{uid}-question">Can an old and a new majority be disjoint?</p>
   </header>
-  <div class="figure-stage">
+  <div class="figure-stage ui-stack">
     {#snippet row(name: string, list: number[], choose: (next: number[]) => void)}
-      <div class="row" role="group" aria-label="Members {name}">
+      <div class="ui-row" style:--gap="var(--space-1)" role="group" aria-label="Members {name}">
         <span class="name">{name}</span>
         {#each SERVERS as id (id)}
           <button
@@ -48,7 +48,7 @@ const sideOf = (id: number) =>
     {/snippet}
     {@render row('before', before, (next) => (before = next))}
     {@render row('after', after, (next) => (after = next))}
-    <dl aria-live="polite">
+    <dl class="ui-stack" aria-live="polite">
       {#if isEmpty}
         <div>
           <dt>Members</dt>
@@ -85,14 +85,6 @@ const sideOf = (id: number) =>
 </section>
 
 <style>
-.row {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-1);
-  align-items: center;
-  margin-block-end: var(--space-2);
-}
-
 .name {
   width: 4.5rem;
   color: var(--ink-soft);
@@ -105,7 +97,6 @@ button {
   border: var(--stroke) dashed var(--line);
   border-radius: var(--radius);
   color: var(--ink-soft);
-  font: inherit;
   cursor: pointer;
 }
 
@@ -126,22 +117,15 @@ button[data-side='b'] {
 
 dl {
   min-height: 5rem;
-  margin: var(--space-4) 0 0;
 }
 
 dl div {
   display: grid;
   grid-template-columns: 4.5rem minmax(0, 1fr);
-  gap: var(--space-1);
-  margin-block-end: var(--space-2);
 }
 
 dt {
   color: var(--ink-soft);
-}
-
-dd {
-  margin: 0;
 }
 
 @container figure (width < 30rem) {

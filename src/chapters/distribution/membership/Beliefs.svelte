@@ -41,7 +41,7 @@ const SPOKEN = {
 </script>
 
 <table class="beliefs">
-  <caption>Each server’s configuration</caption>
+  <caption class="ui-note">Each server’s configuration</caption>
   <thead>
     <tr>
       <th scope="col"><span class="sr-only">Server</span></th>
@@ -70,16 +70,11 @@ const SPOKEN = {
 .beliefs {
   width: auto;
   min-height: 12rem;
-  margin: 0;
   border-collapse: collapse;
-  font-size: var(--text-ui);
 }
 
 caption {
-  padding-block-end: var(--space-1);
   text-align: start;
-  color: var(--ink-soft);
-  font-size: var(--text-label);
 }
 
 th,
@@ -108,7 +103,6 @@ tr[data-leads] .needed {
 
 .sign {
   display: block;
-  box-sizing: border-box;
   width: 1.25rem;
   height: 1.25rem;
   border: 1px solid var(--line);

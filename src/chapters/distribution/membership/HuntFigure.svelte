@@ -86,8 +86,8 @@ function show(): void {
   <header class="figure-head">
     <p class="figure-question" id="{uid}-question">Does any message order elect two leaders?</p>
   </header>
-  <div class="figure-stage">
-    <label>
+  <div class="figure-stage ui-stack">
+    <label class="ui-field">
       <span>Change</span>
       <select
         class="control"
@@ -107,12 +107,12 @@ function show(): void {
     {#if phase === 'running'}
       <button class="action" type="button" onclick={cancel}>Cancel</button>
     {:else}
-      <button class="action" type="button" onclick={search}>Search</button>
+      <button class="action" type="button" data-primary onclick={search}>Search</button>
     {/if}
     {#if report?.moves}
       <button class="action" type="button" onclick={show}>Show it in the figure</button>
     {/if}
-    <p class="status" role="status">{status}</p>
+    <p class="ui-note" role="status">{status}</p>
   </div>
   <ShareWithoutRun name="two-leaders" />
 </section>
@@ -122,25 +122,8 @@ function show(): void {
   min-height: 5rem;
 }
 
-label {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--space-2);
-  color: var(--ink-soft);
-}
-
 ol {
-  margin: var(--space-3) 0 0;
   padding-inline-start: 1.6rem;
-}
-
-.figure-actions {
-  align-items: center;
-}
-
-.status {
-  margin: 0;
-  color: var(--ink-soft);
+  list-style: decimal;
 }
 </style>

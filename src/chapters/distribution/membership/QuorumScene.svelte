@@ -2,26 +2,23 @@
 // Draws a membership change: an outline around the old voters and another around the new voters,
 // with the leader's progress toward a majority of each.
 import { isLearner } from '../../../kit/draw/nodes.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
-import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import RaftServer from '../../../kit/draw/RaftServer.svelte';
+import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import Scene from '../../../kit/worlds/raft/Scene.svelte';
-import SceneServer from '../../../kit/worlds/raft/SceneServer.svelte';
-import type { Spots } from '../../../kit/worlds/raft/scene.ts';
+import { confirmsEntries, type Labeler, type Spots } from '../../../kit/worlds/raft/scene.ts';
 import Tally from '../../../kit/worlds/raft/Tally.svelte';
-import type { ClusterScenario } from '../../../kit/worlds/raft/world.ts';
-import { configure } from './scenario.ts';
-import { changeOf, labelOf } from './story.ts';
+import { changeOf } from './story.ts';
 
-let { player }: { player: PlayerOf<ClusterScenario> } = $props();
+let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();
 
 /** The spots form a convex polygon in ID order, so an outline encloses only its own servers. */
-const SPOTS: Spots = { 1: [40, 22], 2: [14, 50], 3: [40, 80], 4: [86, 72], 5: [86, 28] };
-/** Stops before A and B time out, while the change is still blocked. */
-const CUT_TICKS = 100_000;
+const SPOTS: Spots = { 1: [42, 23], 2: [16, 51], 3: [42, 79], 4: [84, 79], 5: [84, 23] };
 
-const now = $derived(player.state);
+const labelOf: Labeler = (message, state) => {
+  if (message.name === 'append') return state.operations.length > 0 ? 'change' : 'entry';
+  return confirmsEntries(message, state) ? 'stored' : undefined;
+};
+
 const { old, next, isCommitted } = $derived(changeOf(now));
 const leader = $derived(leadersOf(now)[0]?.id);
 const members = $derived([...new Set([...next.voters, ...(old?.voters ?? [])])]);
@@ -40,46 +37,22 @@ const outlines = $derived(
         .toSorted()
         .map((id) => SPOTS[id] ?? [50, 50])
         .join('L')}Z`,
-      widthPx: 84 - 20 * depth,
+      widthPx: 104 - 18 * depth,
       isOuter: depth === 0 && voters.length > 3,
     })),
 );
-
-const isGrown = $derived(next.voters.includes(4) && next.voters.includes(5));
-const buttons: Button<ClusterAction>[] = $derived([
-  now.network.severed.length > 0
-    ? { label: 'Heal the network', action: { do: 'heal', forTicks: 700_000 } }
-    : {
-        label: 'Cut off A and B',
-        action: {
-          do: 'partition',
-          groups: [
-            [1, 2],
-            [3, 4, 5],
-          ],
-          forTicks: CUT_TICKS,
-        },
-        kind: 'fault',
-      },
-  {
-    label: isGrown ? 'Remove D and E' : 'Add D and E',
-    action: configure({ voters: isGrown ? [1, 2, 3] : [1, 2, 3, 4, 5] }),
-    unavailable:
-      isCommitted && !old ? undefined : 'A change needs a leader and no change in progress.',
-  },
-]);
 </script>
 
 <div class="quorums">
   <div class="tallies">
-    {#if old}
-      <div data-set="old">
-        <Tally label="Old voters" counted={old.counted} needed={old.needed} />
-      </div>
-    {/if}
-    <div data-set="new"><Tally label={nextName} counted={next.counted} needed={next.needed} /></div>
+    {#if old}<div data-set="old">
+        <Tally label="Old voters" part="old" counted={old.counted} needed={old.needed} />
+      </div>{/if}
+    <div data-set="new">
+      <Tally label={nextName} part="new" counted={next.counted} needed={next.needed} />
+    </div>
   </div>
-  <Scene state={now} nowTicks={player.nowTicks} spots={SPOTS} {links} {labelOf}>
+  <Scene state={now} {nowTicks} spots={SPOTS} {links} {labelOf}>
     {#snippet ground()}
       {#each outlines as { set, path, widthPx } (set)}
         <g data-set={set}>
@@ -94,17 +67,19 @@ const buttons: Button<ClusterAction>[] = $derived([
       </b>
     {/each}
     {#each now.nodes as node (node.id)}
-      <SceneServer {node} spot={SPOTS[node.id]}>
-        {#if !members.includes(node.id)}{isLearner(node) ? 'learner' : 'not a voter'}{/if}
-      </SceneServer>
+      <RaftServer {node} spot={SPOTS[node.id]} isCompact>
+        {members.includes(node.id) ? 'voter' : isLearner(node) ? 'learner' : 'no vote'}
+      </RaftServer>
     {/each}
   </Scene>
 </div>
-<Actions {player} {buttons} />
 
 <style>
 .quorums {
-  --scene-height: 15rem;
+  --scene-height: 16rem;
+  --scene-height-wide: 18rem;
+  --server-width: 3.4rem;
+  --server-height: 2.6rem;
 
   max-width: 36rem;
   margin-inline: auto;
@@ -122,6 +97,10 @@ const buttons: Button<ClusterAction>[] = $derived([
   display: grid;
   grid-template-rows: 1fr 1fr;
   gap: 2px;
+}
+
+.tallies [data-set='new'] {
+  grid-row: 2;
 }
 
 .edge,
@@ -143,7 +122,7 @@ const buttons: Button<ClusterAction>[] = $derived([
 
 .name {
   position: absolute;
-  inset: 42% auto auto 35%;
+  inset: 28% auto auto 16%;
   padding-inline: 0.4em;
   translate: -50% -50%;
   background: var(--tally);
@@ -153,6 +132,6 @@ const buttons: Button<ClusterAction>[] = $derived([
 }
 
 .outer {
-  inset: 22% auto auto 65%;
+  inset: 4% auto auto 66%;
 }
 </style>

@@ -1,8 +1,7 @@
 <script lang="ts">
 // Exercise: elect two leaders in one term by choosing the order of events.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import ClusterExercise from '../../../kit/worlds/raft/ClusterExercise.svelte';
 import Beliefs from './Beliefs.svelte';
 import { SOLUTION, twoLeaders } from './check.ts';
 import { MOVE_TICKS } from './moves.ts';
@@ -11,7 +10,7 @@ import { byHand } from './scenario.ts';
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<ClusterExercise
   id="membership/two-leaders"
   {label}
   title="Two leaders in one term"
@@ -27,20 +26,9 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'A and D time out. A’s request reaches B, D’s requests reach C and E, and then the responses arrive. A has two votes out of three, and D has three out of five.',
   }}
+  question="Can two candidates win the same term?"
+  figure={{ tabs: ['ring', 'logs'], forTicks: MOVE_TICKS }}
   {children}
 >
-  {#snippet arena(player)}
-    <ClusterFigure
-      scenario={byHand}
-      {player}
-      id={byHand.id}
-      tabs={['ring', 'logs']}
-      forTicks={MOVE_TICKS}
-      question="Can two candidates win the same term?"
-    >
-      {#snippet beside(own)}
-        <Beliefs state={own.state} />
-      {/snippet}
-    </ClusterFigure>
-  {/snippet}
-</HistoryExercise>
+  {#snippet beside(player)}<Beliefs state={player.state} />{/snippet}
+</ClusterExercise>

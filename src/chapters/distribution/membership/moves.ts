@@ -7,9 +7,8 @@
 // 3. A message is delivered early with the simulator's `fire`, as in the search.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import { TICKS_PER_MS, type World } from '../../../kit/engine.ts';
-
-const ms = (count: number) => count * TICKS_PER_MS;
+import type { World } from '../../../kit/engine.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 
 /** Options for a cluster that advances only by moves. */
 export const STILL = {

@@ -6,8 +6,6 @@ import {
   FIRST_CLIENT,
   type Recorded,
   type ReplicaView,
-  TICKS_PER_MS,
-  type WorldAction,
   type WorldEvent,
 } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
@@ -17,13 +15,16 @@ import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actio
 import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
+import { narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import { foundersOf, STEPS } from './founders.ts';
 import { SEED, START_TICKS } from './hunt.ts';
 import { currentOf, type Members, nextSteps } from './members.ts';
 import { allMoves, doMove, type Move, moveLabel, moveName, STILL } from './moves.ts';
+import { narrateChange, narrateMove } from './story.ts';
 
-const ms = (count: number) => count * TICKS_PER_MS;
+const FIVE = [1, 2, 3, 4, 5] as const;
 const SETTLE_TICKS = ms(700);
 
 /** Requests a membership change and waits for it to succeed or fail. */
@@ -47,25 +48,39 @@ function untilLed(machine: ClusterMachine): void {
 
 const REMOVE = 'Remove the leader';
 
-const LIVE = clusterScenario({
+const PARTITIONED = 'Add during a partition';
+
+/** Stops before A and B time out, while the change is still blocked. */
+export const addPartitioned: ClusterAction = { do: 'stage', stage: PARTITIONED, forTicks: ms(100) };
+
+/** Requests five voters, and cuts off A and B as soon as the leader has started the change. */
+function partitionDuringChange(machine: ClusterMachine): void {
+  const [leader = 0] = machine.leaders();
+  const lastIndex = () => machine.logOf(leader)?.lastIndex ?? 0;
+  const before = lastIndex();
+  request(machine, { voters: FIVE });
+  machine.run(SETTLE_TICKS, () => lastIndex() > before);
+  machine.act({ do: 'partition', groups: [FIVE.slice(0, 2), FIVE.slice(2)] });
+}
+
+function request(machine: ClusterMachine, members: Members): void {
+  machine.act({ do: 'command', node: FIRST_CLIENT, command: { call: 'configure', ...members } });
+}
+
+const LIVE: ClusterScenario = clusterScenario({
   id: 'membership',
   seed: 4,
   servers: 3,
   spares: 2,
-  stages: { 'A leader': untilLed, [REMOVE]: dropLeader },
+  stages: { 'A leader': untilLed, [REMOVE]: dropLeader, [PARTITIONED]: partitionDuringChange },
   watch: raftInvariants(),
   script: [{ do: 'stage', stage: 'A leader' }, configure({ voters: [1, 2, 3, 4, 5] })],
   opening: ['A, B and C form a cluster. D and E are running, but are not members yet.'],
   caption: ({ event, node }, state) => captionOf(event, node, state),
-  /** Opens when the joint configuration is on the leader's disk and in flight to the others. */
-  poster: (entries) => {
-    const joint = entries.findIndex(
-      ({ event }) => event.type === 'raft.configuration' && event.configuration.outgoing.length > 0,
-    );
-    return entries.findIndex(({ event }, at) => at > joint && event.type === 'raft.persisted') + 1;
-  },
+  narrate: (passage) => narrateChange(passage) ?? narrateCluster(passage, LIVE.caption),
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.invoke'),
   posed: () => [
-    'D and E are joining. The change needs a majority of the old voters and of the new voters. Press Play, or cut off A and B first.',
+    'A, B and C are the voters, so any 2 of them are a majority. Press “Add D and E” to grow the cluster to five.',
   ],
 });
 
@@ -96,8 +111,7 @@ function dropLeader(machine: ClusterMachine): void {
   const now = raft?.status().configuration;
   if (now === undefined) return;
   const voters = now.voters.filter((id) => id !== leader);
-  const { forTicks: _, ...action } = configure({ voters, learners: now.learners });
-  machine.act(action as WorldAction);
+  request(machine, { voters, learners: now.learners });
 }
 
 function labelOf(action: ClusterAction): string {
@@ -133,7 +147,6 @@ function captionOf(event: WorldEvent, node: number, state: ClusterState): Captio
     : undefined;
 }
 
-const FIVE = [1, 2, 3, 4, 5] as const;
 const NAIVE = STEPS['at once'];
 
 const stageOf = (move: Move): ClusterAction => ({ do: 'stage', stage: moveName(move) });
@@ -175,7 +188,9 @@ function still(id: string, opening: string): ClusterScenario {
     script: started,
     ticksPerMs: 16,
     opening: [opening],
+    posed: () => [opening],
     caption: stillCaption,
+    narrate: narrateMove,
   });
   return { ...scenario, buttons: movesFrom, label: (action) => moveLabel(scenario.label(action)) };
 }

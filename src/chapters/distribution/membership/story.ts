@@ -1,19 +1,16 @@
-// The majorities that the leader needs for a membership change, and the captions and message labels
-// of the drawing that outlines them.
+// The majorities that the leader needs for a membership change, and the narration of the
+// membership figures.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
-import { majority, type WorldEvent } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
+import { majority } from '../../../kit/engine.ts';
+import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
-import type { Narration } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
-import {
-  confirmedBy,
-  confirmsEntries,
-  hasLabeledMessage,
-  type Labeler,
-  listText,
-} from '../../../kit/worlds/raft/scene.ts';
+import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
+import { causeStep } from '../../../kit/worlds/raft/key-events.ts';
+import { type ClusterPassage, narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
+import { confirmedBy } from '../../../kit/worlds/raft/scene.ts';
+import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
 import { currentOf } from './members.ts';
 
 export interface Quorum {
@@ -48,38 +45,87 @@ export function changeOf(state: ClusterState): Change {
   };
 }
 
-export const labelOf: Labeler = (message, state) => {
-  if (message.name === 'append') return state.operations.length > 0 ? 'change' : 'entry';
-  return confirmsEntries(message, state) ? 'stored' : undefined;
-};
+const isReached = ({ counted, needed }: Quorum) => counted.length >= needed;
 
-export const narration: Narration<ClusterState, WorldEvent> = {
-  caption: ({ state }) => situationOf(state),
-  isSlow: (state) => !changeOf(state).isCommitted && hasLabeledMessage(state, labelOf),
-};
-
-function situationOf(state: ClusterState): Caption {
-  const [leader] = leadersOf(state);
-  if (!leader) return ['There is no leader, so the membership can’t change until one is elected.'];
-  const { old, next, isCommitted } = changeOf(state);
-  const isReached = ({ counted, needed }: Quorum) => counted.length >= needed;
-  if (old && isReached(next) && !isReached(old))
-    return [
-      `${listText(next.counted)} are a majority of the new voters, but that isn’t enough. The other old voters could elect their own leader, so the change waits.`,
-    ];
-  if (old && isReached(old) && !isReached(next))
-    return [
-      `${listText(old.counted)} are a majority of the old voters, but the change also needs ${next.needed} of the ${next.voters.length} new voters.`,
-    ];
-  if (old)
-    return [
-      `${letterOf(leader.id)} replicates a joint configuration. It needs both majorities, so neither group can make a decision alone.`,
-    ];
-  if (!isCommitted)
-    return [
-      `${letterOf(leader.id)} now replicates the new configuration by itself, which needs only a majority of the new voters.`,
-    ];
+/** Narrates a change by joint consensus, unless the action also replaced the leader. */
+export function narrateChange(passage: ClusterPassage): StepDrafts | undefined {
+  const [leader] = leadersOf(passage.before);
+  const [survivor] = leadersOf(passage.after);
+  if (!leader || survivor?.term !== leader.term || passage.after.violation) return undefined;
+  const name = letterOf(leader.id);
+  const changes = passage.all('raft.configuration').filter(({ node }) => node === leader.id);
+  const joint = changes.find(({ event }) => event.configuration.outgoing.length > 0);
+  if (!joint && !changeOf(passage.before).old) return undefined;
+  const left = changes.find(({ event }) => event.configuration.outgoing.length === 0);
+  if (joint && left && left.index < joint.index) return undefined;
+  const isJoint = ({ index }: { index: number }) =>
+    index > (joint?.index ?? -1) && index < (left?.index ?? passage.end);
+  const counts = passage
+    .all('raft.progress')
+    .filter(isJoint)
+    .map((at) => ({ at, ...changeOf(passage.stateAfter(at)) }));
+  const half = counts.find(({ old, next }) => old && isReached(old) !== isReached(next));
+  const cut = passage.find(
+    'net.links',
+    (at) => isJoint(at) && at.index < (half?.at.index ?? passage.end),
+  );
+  const commit =
+    left && passage.all('raft.commit').findLast((at) => at.node === leader.id && isJoint(at));
   return [
-    `The voters are ${listText(next.voters)}. Elections and commits need ${next.needed} of these ${next.voters.length}.`,
+    joint && {
+      caption: `${name} appends a joint configuration. Until it commits, decisions need a majority of both the old and the new voters.`,
+      at: joint,
+      focus: ['old', 'new'],
+    },
+    cut && {
+      ...causeStep(cut, passage.stateAfter(cut), clusterCaption(cut, passage.stateAfter(cut))),
+      at: cut,
+    },
+    left && half && !(joint && cut) && { ...resultOf(half), at: half.at },
+    commit && {
+      caption: `Both majorities have stored the joint configuration, so ${name} commits it and can switch to the new voters alone.`,
+      at: commit,
+      focus: ['old', 'new'],
+    },
+    resultOf(changeOf(passage.after)),
   ];
+}
+
+function resultOf({ old, next, isCommitted }: Change): StepDraft {
+  if (!old)
+    return {
+      caption: isCommitted
+        ? `The voters are now ${lettersText(next.voters)}, and a majority is ${next.needed} of ${next.voters.length}. At no point could two separate majorities decide.`
+        : 'The leader replicates the new configuration, which needs only a majority of the new voters.',
+      focus: 'new',
+    };
+  if (isReached(old) === isReached(next))
+    return {
+      caption:
+        'The joint configuration is still in effect, so neither group of voters can decide alone.',
+      focus: ['old', 'new'],
+    };
+  const [has, lacks] = isReached(old) ? (['old', 'new'] as const) : (['new', 'old'] as const);
+  const [reached, missing] = isReached(old) ? [old, next] : [next, old];
+  return {
+    caption: `A majority of the ${has} voters has stored the change (${lettersText(reached.counted.toSorted())}), but it must wait for ${missing.needed} of the ${missing.voters.length} ${lacks} voters as well.`,
+    focus: lacks,
+  };
+}
+
+/** Narrates one manual move by the most significant event that it causes. */
+export function narrateMove(passage: ClusterPassage): StepDrafts {
+  if (passage.action.do !== 'stage') return narrateCluster(passage);
+  const entry =
+    passage.find('raft.role', ({ event }) => event.role !== 'follower') ??
+    passage.find('raft.vote') ??
+    passage.find('raft.tally') ??
+    passage.find('raft.role') ??
+    passage.find('net.deliver');
+  const step = entry && {
+    caption: clusterCaption(entry, passage.stateAfter(entry)),
+    at: entry,
+    focus: partsOf([entry.node]),
+  };
+  return [step, (!step || passage.after.violation) && situationOf(passage.after)];
 }

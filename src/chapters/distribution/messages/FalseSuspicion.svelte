@@ -1,15 +1,15 @@
 <script lang="ts">
 // Exercise: make a server suspect a peer that is up.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
+import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { SOLUTION, suspectsLiveServer } from './check.ts';
-import Messages from './Messages.svelte';
+import Stage from './Stage.svelte';
 import { falseSuspicion } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="messages/false-suspicion"
   {label}
   title="Cause a false suspicion"
@@ -25,9 +25,10 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'B is paused for longer than the timeout. It could resume at any time, but its peers receive no heartbeats from it.',
   }}
+  question="Can a healthy server be suspected?"
+  stageLabel="Space-time"
+  stageHeight="32rem"
   {children}
 >
-  {#snippet arena(player)}
-    <Messages {player} id="false-suspicion" question="Can a healthy server be suspected?" />
-  {/snippet}
-</HistoryExercise>
+  {#snippet stage(player)}<Stage {player} fixedTimeout />{/snippet}
+</FigureExercise>

@@ -1,7 +1,6 @@
 <script lang="ts">
 // One server's view of C, drawn like a heart monitor: a spike for each heartbeat received, and a bar
 // that compares the current silence with the timeout.
-import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { MessagesState } from './projection.ts';
 import { C, suspectsOf } from './story.ts';
 
@@ -25,8 +24,8 @@ const silentTicks = $derived(heardTicks === undefined ? 0 : nowTicks - heardTick
 const isSuspected = $derived(suspectsOf(now, by).includes(C));
 </script>
 
-<div class="monitor" data-suspected={isSuspected ? '' : undefined}>
-  <p>What {letterOf(by)} hears from C</p>
+<div class="monitor" data-part="monitor-{by}" data-suspected={isSuspected ? '' : undefined}>
+  <p>Heard from C</p>
   <svg viewBox="0 0 {WINDOW_MS} 48" preserveAspectRatio="none" aria-hidden="true">
     <path d="M0 34H{WINDOW_MS}" />
     <path d={spikes} transform="translate({(WINDOW_MS - nowTicks / 1000).toFixed(1)})" />
@@ -34,28 +33,18 @@ const isSuspected = $derived(suspectsOf(now, by).includes(C));
   <div class="bar">
     <span style:transform="scaleX({Math.min(1, silentTicks / now.timeoutTicks).toFixed(2)})"></span>
   </div>
-  <p class="scale"><span>silence</span><span>max {now.timeoutTicks / 1000} ms</span></p>
+  <p class="scale ui-spread"><span>silence</span><span>max {now.timeoutTicks / 1000} ms</span></p>
   <p><b>{isSuspected ? '“C has crashed”' : '“C is alive”'}</b></p>
 </div>
 
 <style>
 .monitor {
-  --trace: var(--n-3);
-
-  padding: var(--space-1) var(--space-2);
-  border: 1.5px solid var(--line-strong);
-  border-radius: 8px;
-  text-align: center;
-  white-space: nowrap;
+  width: calc(47cqw - 12px);
+  padding: var(--space-1);
 }
 
 [data-suspected] {
   background: var(--c-corrupt-wash);
-  border: 1.5px dashed var(--c-corrupt);
-}
-
-p {
-  margin: 0;
 }
 
 b {
@@ -69,7 +58,7 @@ svg {
 
 path {
   fill: none;
-  stroke: var(--trace);
+  stroke: var(--n-3);
   stroke-width: 2;
   stroke-linejoin: round;
   vector-effect: non-scaling-stroke;
@@ -94,16 +83,8 @@ path {
 }
 
 .scale {
-  display: flex;
-  justify-content: space-between;
-  gap: var(--space-1);
-  font-size: var(--text-min);
-}
+  --gap: 0;
 
-@container figure (width < 21.5rem) {
-  .monitor {
-    padding-inline: 3px;
-    font-size: var(--text-min);
-  }
+  font-size: var(--text-min);
 }
 </style>

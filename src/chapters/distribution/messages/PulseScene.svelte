@@ -1,71 +1,56 @@
 <script lang="ts">
 // Draws C's heartbeats traveling to A and B, and what each of them concludes.
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
-import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
+import { lettersText } from '../../../kit/draw/nodes.ts';
+import RaftServer from '../../../kit/draw/RaftServer.svelte';
 import Scene from '../../../kit/worlds/raft/Scene.svelte';
-import SceneServer from '../../../kit/worlds/raft/SceneServer.svelte';
-import { type Labeler, listText, type Spots } from '../../../kit/worlds/raft/scene.ts';
-import { labelMessages } from './actions.ts';
-import { serverActions } from './lines.ts';
+import type { Labeler, Spots } from '../../../kit/worlds/raft/scene.ts';
 import Monitor from './Monitor.svelte';
-import type { MessagesScenario } from './scenario.ts';
+import type { MessagesState } from './projection.ts';
 import { C, conditionOf, suspectsOf } from './story.ts';
 
-let { player }: { player: PlayerOf<MessagesScenario> } = $props();
+let { state: now, nowTicks }: { state: MessagesState; nowTicks: number } = $props();
 
-const SPOTS: Spots = { 1: [24, 50], 2: [76, 50], [C]: [50, 9] };
+const SPOTS: Spots = { 1: [24, 74], 2: [76, 74], [C]: [50, 13] };
+/** Where the links meet A and B, on their top edges. */
+const PORTS: Spots = { ...SPOTS, 1: [24, 54], 2: [76, 54] };
 const LINKS = [
   [1, C],
   [2, C],
 ] as const;
-const labelOf: Labeler = ({ from }) => (from === C ? 'heartbeat' : undefined);
-
-const now = $derived(player.state);
-const buttons: Button[] = $derived(
-  serverActions(nodeOf(now.cluster, C) as NodeView).map(({ action, isFault, unavailable }) => ({
-    label: labelMessages(action),
-    action,
-    kind: isFault ? 'fault' : undefined,
-    unavailable,
-  })),
-);
+const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
 </script>
 
 <div class="pulse">
-  <Scene state={now.cluster} nowTicks={player.nowTicks} spots={SPOTS} links={LINKS} {labelOf}>
+  <Scene state={now.cluster} {nowTicks} spots={PORTS} links={LINKS} {labelOf}>
+    <p class="ui-note">heartbeats</p>
     {#each now.cluster.nodes as node (node.id)}
-      {@const suspects = suspectsOf(now, node.id)}
-      <SceneServer {node} spot={SPOTS[node.id]} side={node.id === 1 ? 'left' : 'right'}>
-        {#if node.id === C}
-          Actually <b>{conditionOf(node)}</b>
-          {#if suspects.length > 0}<br />suspects {listText(suspects)}{/if}
-        {:else if conditionOf(node) !== 'healthy'}
-          {conditionOf(node)}
-        {/if}
-      </SceneServer>
+      {#if node.id === C}
+        {@const suspects = suspectsOf(now, C)}
+        <RaftServer {node} spot={SPOTS[C]} --server-width="10em" --server-height="4.7em">
+          <span>Actually <b>{conditionOf(node)}</b></span>
+          {#if suspects.length > 0}suspects {lettersText(suspects)}{/if}
+        </RaftServer>
+      {:else}
+        <RaftServer {node} spot={SPOTS[node.id]} --server-width="47%" --server-height="50%">
+          <Monitor state={now} {nowTicks} by={node.id} />
+        </RaftServer>
+      {/if}
     {/each}
-    <div class="monitors">
-      {#each [1, 2] as by (by)}<Monitor state={now} nowTicks={player.nowTicks} {by} />{/each}
-    </div>
   </Scene>
 </div>
-<Actions {player} {buttons} />
 
 <style>
 .pulse {
-  --scene-height: 19rem;
+  --scene-height: 20rem;
+  --scene-height-wide: 22rem;
 
-  max-width: 44rem;
+  max-width: 40rem;
   margin-inline: auto;
 }
 
-.monitors {
+p {
   position: absolute;
-  inset: calc(50% + 26px) 0 auto;
-  display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: 4%;
+  inset: 38% auto auto 50%;
+  translate: -50%;
 }
 </style>

@@ -2,10 +2,12 @@
 
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import { TICKS_PER_MS, type WorldAction } from '../../../kit/engine.ts';
+import { actionParser, integer } from '../../../kit/play/action-schema.ts';
 import {
   clusterLabel,
   parseClusterAction,
-  shortenCluster,
+  type Timed,
+  withTiming,
 } from '../../../kit/worlds/raft/actions.ts';
 
 /** The simulator actions that apply to a world without disks or clients. */
@@ -28,59 +30,32 @@ const VERBS = [
   'network',
 ] as const;
 
-interface Timed {
-  /** The virtual time to run after the action. */
-  readonly forTicks?: number;
-  /** Stops after the step that reaches this many events. */
-  readonly events?: number;
-}
-
 export type MessagesAction = (
   | Extract<WorldAction, { do: Exclude<(typeof VERBS)[number], 'run'> }>
   | { readonly do: 'run'; readonly ticks: number }
+  | DetectorAction
+) &
+  Timed;
+
+type DetectorAction =
   /** Sets the servers' suspicion timeout. */
   | { readonly do: 'timeout'; readonly timeoutTicks: number }
   /** Crashes and restarts server C repeatedly, as a workload for measurements. */
-  | { readonly do: 'trial'; readonly crashes: number }
-) &
-  Timed;
+  | { readonly do: 'trial'; readonly crashes: number };
 
 const TIMEOUT_TICKS_MAX = 10_000 * TICKS_PER_MS;
 const CRASHES_MAX = 20;
 
+const parseDetectorAction = actionParser<DetectorAction>({
+  timeout: { timeoutTicks: integer(1, TIMEOUT_TICKS_MAX) },
+  trial: { crashes: integer(1, CRASHES_MAX) },
+});
+
 /** Validates untrusted input as an action. */
 export function parseMessages(given: unknown): MessagesAction | undefined {
-  if (typeof given !== 'object' || given === null) return undefined;
-  const { do: verb, timeoutTicks, crashes, ...rest } = given as Record<string, unknown>;
-  if (verb === 'timeout') {
-    const timed = timedOf(rest);
-    return timed && isWithin(timeoutTicks, TIMEOUT_TICKS_MAX)
-      ? { do: verb, timeoutTicks, ...timed }
-      : undefined;
-  }
-  if (verb === 'trial') {
-    const timed = timedOf(rest);
-    return timed && isWithin(crashes, CRASHES_MAX) ? { do: verb, crashes, ...timed } : undefined;
-  }
-  const isKnown = VERBS.some((known) => known === verb);
-  return isKnown ? (parseClusterAction(given) as MessagesAction | undefined) : undefined;
-}
-
-/** Parses `forTicks` and `events`, which every action can have. */
-function timedOf(fields: Record<string, unknown>): Timed | undefined {
-  const { forTicks, events } = fields;
-  const parsed = parseClusterAction({ do: 'heal', forTicks, events });
-  if (parsed === undefined) return undefined;
-  const { do: _, ...timed } = parsed;
-  return timed as Timed;
-}
-
-function isWithin(value: unknown, max: number): value is number {
-  return Number.isSafeInteger(value) && (value as number) > 0 && (value as number) <= max;
-}
-
-export function shortenMessages(action: MessagesAction, events: number): MessagesAction {
-  return shortenCluster(action as Parameters<typeof shortenCluster>[0], events) as MessagesAction;
+  const action = parseClusterAction(given);
+  if (VERBS.some((verb) => verb === action?.do)) return action as MessagesAction;
+  return withTiming(parseDetectorAction(given), given);
 }
 
 export function labelMessages(action: MessagesAction): string {

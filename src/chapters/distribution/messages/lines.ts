@@ -5,7 +5,7 @@
 //             ╌╌╌╌╌╌╌ C?          under the suspecting server's lane, for the suspicion's duration
 
 import { lanePlace, type Sheet } from '../../../kit/draw/space-time.ts';
-import type { MessageView } from '../../../kit/worlds/projections/cluster-network.ts';
+import type { ActionButton } from '../../../kit/play/scenario.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { MessagesAction } from './actions.ts';
 import type { MessagesState } from './projection.ts';
@@ -54,58 +54,34 @@ export function suspicionLines(
   });
 }
 
-export interface NamedAction {
-  readonly label: string;
-  readonly action: MessagesAction;
-  readonly isFault: boolean;
-  readonly unavailable?: string;
-}
-
 /** The duration of each step of a slow server, which is too long for it to keep up. */
 const SLOW_STEP_TICKS = 60_000;
 const SLOW_FOR_TICKS = 2 * FOR_TICKS;
-const DELAY_TICKS = 100_000;
 
-/** Lists the actions available for a server. */
-export function serverActions({ id: node, machine, slowTicks }: NodeView): NamedAction[] {
+/** Lists the buttons for a server. */
+export function serverButtons({
+  id: node,
+  machine,
+  slowTicks,
+}: NodeView): ActionButton<MessagesAction>[] {
   const forTicks = FOR_TICKS;
-  const down = machine === 'down' ? { unavailable: 'The server is down.' } : {};
+  const fault = {
+    kind: 'fault',
+    unavailable: machine === 'down' ? 'The server is down.' : undefined,
+  } as const;
   return [
     machine === 'paused'
-      ? { label: 'Resume', action: { do: 'resume', node, forTicks }, isFault: false }
-      : { label: 'Pause', action: { do: 'pause', node, forTicks }, isFault: true, ...down },
+      ? { action: { do: 'resume', node, forTicks } }
+      : { action: { do: 'pause', node, forTicks }, ...fault },
     slowTicks > 0
-      ? { label: 'Fast', action: { do: 'slow', node, stepTicks: 0, forTicks }, isFault: false }
+      ? { action: { do: 'slow', node, stepTicks: 0, forTicks } }
       : {
-          label: 'Slow',
           action: { do: 'slow', node, stepTicks: SLOW_STEP_TICKS, forTicks: SLOW_FOR_TICKS },
-          isFault: true,
-          ...down,
+          ...fault,
         },
     machine === 'down'
-      ? { label: 'Restart', action: { do: 'restart', node, forTicks }, isFault: false }
-      : { label: 'Crash', action: { do: 'crash', node, forTicks }, isFault: true },
-  ];
-}
-
-/** Lists the actions available for a message. */
-export function messageActions({
-  id: message,
-  fate,
-  sentAtTicks,
-  endedAtTicks,
-}: MessageView): NamedAction[] {
-  const forTicks = FOR_TICKS;
-  const never = fate === 'dropped' && endedAtTicks === sentAtTicks;
-  const why = never ? { unavailable: 'The message was dropped as soon as it was sent.' } : {};
-  return [
-    { label: 'Drop it', action: { do: 'drop', message, forTicks }, isFault: true, ...why },
-    {
-      label: 'Delay it by 100 ms',
-      action: { do: 'delay', message, ticks: DELAY_TICKS, forTicks },
-      isFault: true,
-      ...why,
-    },
+      ? { action: { do: 'restart', node, forTicks } }
+      : { action: { do: 'crash', node, forTicks }, ...fault },
   ];
 }
 

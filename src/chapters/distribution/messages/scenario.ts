@@ -4,10 +4,12 @@
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { type Recorded, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
-import { labelMessages, type MessagesAction, parseMessages, shortenMessages } from './actions.ts';
+import { shortenCluster } from '../../../kit/worlds/raft/actions.ts';
+import { labelMessages, type MessagesAction, parseMessages } from './actions.ts';
 import { messagesCaption } from './caption.ts';
 import { type MessagesEvent, MessagesMachine } from './machine.ts';
 import { type MessagesState, NOTHING_SENT, projectMessages } from './projection.ts';
+import { narrate } from './story.ts';
 
 export type MessagesScenario = Scenario<
   MessagesMachine,
@@ -32,20 +34,21 @@ export const messages: MessagesScenario = {
   ],
   create: (context) => new MessagesMachine(context),
   apply: (machine, action) => machine.apply(action),
-  shorten: shortenMessages,
+  shorten: shortenCluster,
   atOnce: (action) => action.do !== 'run',
   ticksPerMs: TICKS_PER_PLAYED_MS,
   initial: NOTHING_SENT,
   project: projectMessages,
   opening: ['Three servers are about to start sending heartbeats to each other.'],
   caption: messagesCaption,
+  narrate,
   mark,
   label: labelMessages,
   buttons: () => [{ action: { do: 'run', ticks: FOR_TICKS } }],
   parse: parseMessages,
-  poster: (entries) => entries.findIndex(({ event }) => event.type === 'node.resume'),
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'node.pause'),
   posed: () => [
-    'C has stopped sending heartbeats, so A and B suspect a crash. In fact, C is only paused.',
+    'A and B know about C only through its heartbeats. Press “Pause C” to see what they conclude.',
   ],
 };
 

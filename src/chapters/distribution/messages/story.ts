@@ -1,12 +1,14 @@
-// The captions of the heartbeat drawing, which contrasts C's actual state with what its peers see.
+// The narration of the failure detector, which contrasts a server's state with what its peers see.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import type { Narration } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
-import { listText } from '../../../kit/worlds/raft/scene.ts';
-import type { MessagesEvent } from './machine.ts';
+import { partsOf } from '../../../kit/worlds/raft/situation.ts';
+import { msText } from '../../../kit/worlds/time.ts';
+import { labelMessages, type MessagesAction } from './actions.ts';
+import { messagesCaption } from './caption.ts';
+import { type MessagesEvent, SERVERS } from './machine.ts';
 import type { MessagesState } from './projection.ts';
 
 /** The server that the drawing watches. */
@@ -26,32 +28,88 @@ export function suspectsOf({ opinions }: MessagesState, id: number): number[] {
     .map(({ of }) => of);
 }
 
-export const narration: Narration<MessagesState, MessagesEvent> = {
-  caption: ({ state }) => situationOf(state),
-};
+type MessagesPassage = Passage<MessagesAction, MessagesState, MessagesEvent>;
 
-function situationOf(state: MessagesState): Caption {
-  const condition = conditionOf(nodeOf(state.cluster, C) as NodeView);
-  const accusers = [1, 2].filter((id) => suspectsOf(state, id).includes(C));
-  const suspect = `${listText(accusers)} ${accusers.length === 1 ? 'suspects' : 'suspect'}`;
-  if (accusers.length > 0 && condition === 'crashed')
-    return [
-      `${suspect} C, which really has crashed. The evidence is the same as for a pause: the heartbeats stopped.`,
-    ];
-  if (accusers.length > 0)
-    return [
-      `${suspect} that C has crashed, but C is ${condition === 'healthy' ? '' : 'only '}${condition}. Missing heartbeats don’t reveal their cause.`,
-    ];
-  if (condition === 'crashed' || condition === 'paused')
-    return [
-      `C ${condition === 'paused' ? 'is' : 'has'} ${condition} and sends nothing. A and B won’t notice until the ${state.timeoutTicks / 1000} ms timeout expires.`,
-    ];
-  const doubter = [C, 1, 2].find((id) => suspectsOf(state, id).length > 0);
-  if (doubter)
-    return [
-      `${letterOf(doubter)} suspects ${listText(suspectsOf(state, doubter))}, because it has processed no heartbeat from there within the timeout.`,
-    ];
-  if (condition === 'slow')
-    return ['C is slow, but its heartbeats still arrive in time, so A and B see nothing wrong.'];
-  return ['C’s heartbeats arrive before the timeout expires, so A and B consider it alive.'];
+export function narrate(passage: MessagesPassage): StepDrafts {
+  const suspicion = passage.find('peer.suspect');
+  const trust = passage.all('peer.trust').at(-1);
+  const steps = [
+    suspicion && {
+      caption: suspicionText(
+        suspicion.node,
+        suspicion.event,
+        passage.action.do === 'resume' && passage.action.node === suspicion.node,
+      ),
+      at: suspicion,
+      focus: [
+        `node-${suspicion.node}`,
+        ...(suspicion.event.peer === C ? [`monitor-${suspicion.node}`] : []),
+      ],
+    },
+    trust && {
+      caption: `${letterOf(trust.node)} hears from ${letterOf(trust.event.peer)} again, so it withdraws its suspicion.`,
+      at: trust,
+      focus: partsOf([trust.node]),
+    },
+  ].filter((step) => step !== undefined);
+  steps.sort((a, b) => a.at.index - b.at.index);
+  return [causeOf(passage, steps[0]?.at.index ?? passage.end), ...steps, resultOf(passage.after)];
+}
+
+/** Describes the action itself. The silence that follows a pause or a crash lasts to `quietEnd`. */
+function causeOf(passage: MessagesPassage, quietEnd: number): StepDraft | undefined {
+  const { action } = passage;
+  const first = passage.find('node.crash') ?? passage.entries[0];
+  if (action.do === 'run' || action.do === 'trial') return undefined;
+  const focus = partsOf('node' in action ? [action.node] : SERVERS);
+  if (action.do === 'timeout' || action.do === 'network')
+    return {
+      caption: `The servers continue with a new setting: “${labelMessages(action)}”.`,
+      focus,
+    };
+  if (!first) return undefined;
+  if (first.event.type !== 'node.pause' && first.event.type !== 'node.crash')
+    return { caption: messagesCaption(first, passage.stateAfter(first)), at: first, focus };
+  const what = first.event.type === 'node.pause' ? 'is paused' : 'crashes';
+  return {
+    caption: `${letterOf(first.node)} ${what}, so its heartbeats stop and its peers hear only silence.`,
+    until: quietEnd,
+    focus,
+  };
+}
+
+function suspicionText(
+  by: number,
+  { peer, silentTicks }: { peer: number; silentTicks: number },
+  isResumed: boolean,
+): string {
+  const silence = `processed no heartbeat from ${letterOf(peer)} for ${msText(silentTicks)}`;
+  return isResumed
+    ? `${letterOf(by)} doesn’t know that it was paused. It has ${silence}, so it suspects ${letterOf(peer)}.`
+    : `${letterOf(by)} has ${silence}, so its timeout expires and it suspects a crash.`;
+}
+
+function resultOf(state: MessagesState): StepDraft {
+  const { nodes } = state.cluster;
+  const accusersOf = (id: number) =>
+    nodes.map((node) => node.id).filter((by) => suspectsOf(state, by).includes(id));
+  const suspect = nodes.findLast(({ id }) => accusersOf(id).length > 0);
+  const silent = nodes.findLast(({ machine }) => machine !== 'up');
+  const node = suspect ?? silent ?? (nodeOf(state.cluster, C) as NodeView);
+  const name = letterOf(node.id);
+  const condition = conditionOf(node);
+  const step = (caption: string) => ({ caption, focus: partsOf([node.id]) });
+  if (!suspect)
+    return step(
+      silent
+        ? `${name} sends nothing, but its peers can’t notice until the ${msText(state.timeoutTicks)} timeout expires.`
+        : 'Every server has heard from its peers within the timeout, so no server is suspected.',
+    );
+  const accusers = accusersOf(node.id);
+  const subject = `${lettersText(accusers)} ${accusers.length === 1 ? 'suspects' : 'suspect'}`;
+  return step(
+    condition === 'crashed'
+      ? `${subject} ${name}, which really has crashed. The evidence is the same as for a pause: the heartbeats stopped.`
+      : `${subject} that ${name} has crashed, but it is ${condition === 'healthy' ? '' : 'only '}${condition}. Missing heartbeats don’t reveal their cause.`,
+  );
 }

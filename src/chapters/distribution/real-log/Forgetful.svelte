@@ -4,7 +4,7 @@ import PairFigure from '../../../kit/worlds/raft/PairFigure.svelte';
 import { DISK_NAMES, forgetful } from './scenario.ts';
 </script>
 
-<div style:--ring="20rem">
+<div style:--ring="21rem">
   <PairFigure
     scenario={forgetful}
     names={DISK_NAMES}

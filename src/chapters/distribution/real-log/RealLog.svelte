@@ -1,27 +1,44 @@
 <script lang="ts" module>
 // Figure: a Raft server holds back its vote until the vote is on disk.
 import { prepare } from '../../../kit/play/history.ts';
-import { B, realLog } from './scenario.ts';
+import { B, crash, finishSync, realLog, restart } from './scenario.ts';
 
 await prepare(realLog);
 </script>
 
 <script lang="ts">
 import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
-import { NarratedPlayer } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
+import { scriptOf } from '../../../kit/play/history.ts';
+import { Player } from '../../../kit/play/player.svelte.ts';
+import type { Button } from '../../../kit/ui/Actions.svelte';
+import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import DiskScene from './DiskScene.svelte';
-import { narration } from './story.ts';
+import { heldBy, voterIn } from './story.ts';
 
-const player = new NarratedPlayer(realLog, narration);
+const player = new Player(realLog);
+/** The cursor at which B's vote waits for the disk. */
+const voteCursor = player.posterCursor;
+
+function buttonsOf(state: ClusterState): Button<ClusterAction>[] {
+  const voter = voterIn(state);
+  return [
+    voter.machine === 'down' ? { action: restart } : { action: crash, kind: 'fault' },
+    heldBy(voter) === 'vote'
+      ? { label: 'Let the fsync finish', action: finishSync }
+      : { label: 'Back to the vote', action: () => player.visit(scriptOf(realLog), voteCursor) },
+  ];
+}
 </script>
 
 <ClusterFigure
   scenario={realLog}
   {player}
   openingLabel="Vote"
+  openingButtons={buttonsOf}
   tabs={['bytes', 'ring', 'space-time', 'logs']}
   pick={B}
   question="Why hasn’t B sent its vote yet?"
 >
-  {#snippet opening()}<DiskScene {player} />{/snippet}
+  {#snippet opening(player)}<DiskScene state={player.state} nowTicks={player.nowTicks} />{/snippet}
 </ClusterFigure>

@@ -1,15 +1,14 @@
 <script lang="ts">
 // Exercise: elect two leaders in one term. The election safety invariant checks the result.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import ClusterExercise from '../../../kit/worlds/raft/ClusterExercise.svelte';
 import { SOLUTION, twoInOneTerm } from './check.ts';
 import { twoLeaders } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<ClusterExercise
   id="real-log/two-leaders"
   {label}
   title="Two leaders in one term"
@@ -25,14 +24,6 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'Isolate C, and let A and B elect a leader. Crash B, whose disk has persisted nothing. Isolate A so that B can’t learn about the first election, and restart B. B and C are now both in their initial state, so they elect a second leader in the same term.',
   }}
+  question="Can B be made to vote twice?"
   {children}
->
-  {#snippet arena(player)}
-    <ClusterFigure
-      scenario={twoLeaders}
-      {player}
-      id="two-leaders"
-      question="Can B be made to vote twice?"
-    />
-  {/snippet}
-</HistoryExercise>
+/>

@@ -7,7 +7,7 @@ import { B, forgetful, realLog } from './scenario.ts';
 type Entries = readonly Recorded<WorldEvent>[];
 
 /** Measures B's writes and the delay between granting a vote and sending the reply. */
-export function voteOf(entries: Entries) {
+function voteOf(entries: Entries) {
   const mine = entries.filter(({ node }) => node === B);
   const from = mine.findIndex(({ event }) => event.type === 'raft.vote' && !event.pre);
   const to = mine.findIndex(

@@ -1,14 +1,14 @@
 // Scenarios for Raft's persistent state, with reliable disks and with a disk that ignores fsync.
 
-import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
+import { FIRST_CLIENT } from '../../../kit/engine.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+import { narrate, VOTER } from './story.ts';
 
-const ms = (count: number) => count * TICKS_PER_MS;
-
-export const [A, B, C] = [1, 2, 3] as const;
+export const [A, B, C] = [1, VOTER, 3] as const;
 
 /** Longer than any election timeout, so a clock jump of this size starts an election. */
 const CLOCK_JUMP_TICKS = ms(300);
@@ -31,6 +31,8 @@ const put = (value: string, forTicks: number): ClusterAction => ({
 const lie: ClusterAction = { do: 'disk', node: B, fault: 'lie' };
 export const crash: ClusterAction = { do: 'crash', node: B, survive: 'nothing', forTicks: ms(60) };
 export const restart: ClusterAction = { do: 'restart', node: B, forTicks: ms(250) };
+/** Long enough for an fsync to finish and for the vote to reach A. */
+export const finishSync: ClusterAction = { do: 'run', ticks: ms(20) };
 
 /** A vote, an entry and a crash, with the bytes on B's disk. */
 export const realLog = clusterScenario({
@@ -42,6 +44,7 @@ export const realLog = clusterScenario({
   script: [hurry(A), put('1', ms(120)), crash, restart],
   opening: ['A requests votes. What does B do before it responds?'],
   buttons: ['put', 'run', lie, crash, restart],
+  narrate,
   poster: (entries) => {
     const told = entries.findIndex(
       ({ node, event }) => node === B && event.type === 'raft.persisted',
@@ -54,7 +57,7 @@ export const realLog = clusterScenario({
   posed: () => [
     'B’s vote is still ',
     { concept: 'volatile' },
-    ', so B holds back its response. Let the fsync finish, or crash B first and see what it remembers.',
+    ', so B holds back its response. Press “Crash B” before the fsync finishes to see why.',
   ],
 });
 
@@ -105,5 +108,6 @@ export const twoLeaders = clusterScenario({
   watch,
   script: [lie],
   opening: ['B’s disk ignores fsync. Elect two leaders in one term.'],
+  posed: () => twoLeaders.opening,
   buttons: ['run', crash, restart, 'isolate leader', 'heal'],
 });

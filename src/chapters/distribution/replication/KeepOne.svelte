@@ -1,15 +1,14 @@
 <script lang="ts">
 // Exercise: try to lose an acknowledged write.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import ClusterExercise from '../../../kit/worlds/raft/ClusterExercise.svelte';
 import { KEEP_SOLUTION, keepsOne } from './keep-check.ts';
 import { keepOne } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<ClusterExercise
   id="replication/keep-one"
   {label}
   title="Try to lose an acknowledged write"
@@ -24,14 +23,6 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'Crash the leader and then its successor, restart one server, and crash another. Any three servers include one that has the entry, and only a server with the entry can win their votes.',
   }}
+  question="Can an acknowledged write be lost?"
   {children}
->
-  {#snippet arena(player)}
-    <ClusterFigure
-      scenario={keepOne}
-      {player}
-      id="keep-one"
-      question="Can an acknowledged write be lost?"
-    />
-  {/snippet}
-</HistoryExercise>
+/>

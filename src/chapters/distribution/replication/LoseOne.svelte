@@ -1,15 +1,14 @@
 <script lang="ts">
 // Exercise: lose an entry that is durable on one server but not committed.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import ClusterExercise from '../../../kit/worlds/raft/ClusterExercise.svelte';
 import { LOSE_SOLUTION, losesOne } from './lose-check.ts';
 import { LOSE_STEP_TICKS, loseOne } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<ClusterExercise
   id="replication/lose-one"
   {label}
   title="Lose an entry"
@@ -25,15 +24,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'Isolate the leader and write, so that the entry reaches only the leader’s disk. The other servers elect a new leader, whose first entry has the same index. When the network heals, the old leader sees the higher term and replaces its conflicting entry.',
   }}
+  question="What can a leader lose?"
+  figure={{ forTicks: LOSE_STEP_TICKS }}
   {children}
->
-  {#snippet arena(player)}
-    <ClusterFigure
-      scenario={loseOne}
-      {player}
-      id="lose-one"
-      forTicks={LOSE_STEP_TICKS}
-      question="What can a leader lose?"
-    />
-  {/snippet}
-</HistoryExercise>
+/>

@@ -8,19 +8,16 @@ await prepare(replication);
 
 <script lang="ts">
 import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
-import { NarratedPlayer } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
 import CopyScene from './CopyScene.svelte';
-import { narration } from './story.ts';
-
-const player = new NarratedPlayer(replication, narration);
+import { buttonsOf } from './story.ts';
 </script>
 
 <ClusterFigure
   scenario={replication}
-  {player}
   openingLabel="Copies"
+  openingButtons={buttonsOf}
   tabs={['logs', 'ring', 'space-time', 'clients']}
   question="When is a write safe to acknowledge?"
 >
-  {#snippet opening()}<CopyScene {player} />{/snippet}
+  {#snippet opening(player)}<CopyScene state={player.state} nowTicks={player.nowTicks} />{/snippet}
 </ClusterFigure>

@@ -16,8 +16,17 @@
 // clock so that a chosen server times out first. Each append carries one entry, so that (c) is
 // visible.
 
-import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
+import { lettersText } from '../../../kit/draw/nodes.ts';
+import { FIRST_CLIENT, majority, TICKS_PER_MS } from '../../../kit/engine.ts';
+import type { StepDrafts } from '../../../kit/play/steps.ts';
+import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
+import {
+  type ClusterPassage,
+  eventSteps,
+  narrateCluster,
+} from '../../../kit/worlds/raft/narrate.ts';
+import { partsOf } from '../../../kit/worlds/raft/situation.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
 const ALL = [A, B, C, D, E];
@@ -78,6 +87,38 @@ export const FIGURE_EIGHT = {
 } satisfies Readonly<Record<string, Stage>>;
 
 export type FigureEightStage = keyof typeof FIGURE_EIGHT;
+
+/** Ends each stage on the fate of the term 1 entry at index 2. */
+export function narrateEight(passage: ClusterPassage): StepDrafts {
+  const { nodes } = passage.after;
+  const holders = nodes.filter(({ log }) => entryAt(log, 2)?.term === 1);
+  if (passage.action.do !== 'stage' || holders.length === 0) return narrateCluster(passage);
+  const ids = holders.map(({ id }) => id);
+  const isOverwritten = nodes.some(
+    ({ log }) => log.commitIndex >= 2 || log.entries.some(({ replacedTerm }) => replacedTerm === 1),
+  );
+  const fate = holders.some(({ log }) => log.commitIndex >= 2)
+    ? 'and it is committed, because a majority also has a later entry from the leader’s term'
+    : isOverwritten
+      ? 'because the other servers hold a different entry at its index'
+      : ids.length >= majority(ALL.length)
+        ? 'which is a majority, but it isn’t committed, because it is from an earlier term'
+        : 'which is not a majority, so it isn’t committed';
+  return [
+    ...eventSteps(
+      passage,
+      undefined,
+      ({ topic }) => !['retry', 'client.return', 'partition'].includes(topic),
+    ),
+    {
+      caption: [
+        { code: 'x=old' },
+        ` is stored by ${lettersText(ids)}${ids.length === 1 ? ' alone' : ''}, ${fate}.`,
+      ],
+      focus: partsOf(ids),
+    },
+  ];
+}
 
 /** Advances a server's clock until it becomes leader. Its first term may already be taken. */
 function hurry(machine: ClusterMachine, node: number): void {

@@ -1,35 +1,26 @@
 // Scenarios for the log replication figures, in which followers converge on the leader's log.
 
-import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
-import { FIGURE_EIGHT, type FigureEightStage } from './figure-eight.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+import { FIGURE_EIGHT, type FigureEightStage, narrateEight } from './figure-eight.ts';
+import { narrate, put } from './story.ts';
 
-const ms = (count: number) => count * TICKS_PER_MS;
-const put = (value: string) => ({ do: 'put', client: FIRST_CLIENT, key: 'x', value }) as const;
+/** Longer than a write takes on the other disks, but shorter than an election timeout. */
+const SLOW_SYNC_TICKS = ms(60);
+const slowDisk = (node: number) =>
+  ({ do: 'disk', node, fault: 'slow', syncTicks: SLOW_SYNC_TICKS }) as const;
 
-/** Three writes, each replicated to a majority. */
+/** A write that is acknowledged while two slow disks are still storing it. */
 export const replication = clusterScenario({
   id: 'replication',
   seed: 3,
-  script: [
-    { do: 'run', ticks: ms(330) },
-    { ...put('1'), forTicks: ms(70) },
-    { ...put('2'), forTicks: ms(70) },
-    { ...put('3'), forTicks: ms(120) },
-  ],
+  script: [{ do: 'run', ticks: ms(330) }, slowDisk(4), slowDisk(5), put('1')],
   opening: ['A client is about to write.'],
   buttons: ['put', 'run', 'isolate leader', 'divergent logs', 'heal'],
-  /** Opens when the last write is on the leader's disk and in flight to the followers. */
-  poster: (entries) => {
-    const invoked = entries.findLastIndex(({ event }) => event.type === 'client.invoke');
-    return (
-      entries.findIndex(({ event }, at) => at > invoked && event.type === 'raft.persisted') + 1
-    );
-  },
+  narrate,
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.invoke'),
   posed: () => [
-    'Only the leader has stored ',
-    { code: 'x = 3' },
-    ', so one failure could lose it and the client must wait. Press Play, or crash followers first.',
+    'C is the leader, and D and E have slow disks. Press “Put x = 1” to see how many copies the client has to wait for.',
   ],
 });
 
@@ -43,6 +34,7 @@ export const figureEight = clusterScenario({
   clientTimeoutTicks: ms(20),
   clientGiveUpTicks: ms(150),
   stages: FIGURE_EIGHT,
+  narrate: narrateEight,
   script: [
     stage('(a) A leads'),
     stage('(b) E leads'),

@@ -1,8 +1,10 @@
-// The captions and message labels of the replication drawing, which follows the latest write.
+// The buttons, message labels and narration of the replication drawing, which follows the latest write.
 
-import { letterOf } from '../../../kit/draw/nodes.ts';
-import { majority, type WorldEvent } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
+import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
+import type { ActionButton } from '../../../kit/play/scenario.ts';
+import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import {
   type ClusterState,
   type CommandView,
@@ -11,13 +13,20 @@ import {
 import type { OperationView } from '../../../kit/worlds/projections/cluster-clients.ts';
 import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import type { Narration } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import {
+  type ClusterPassage,
+  eventSteps,
+  narrateCluster,
+} from '../../../kit/worlds/raft/narrate.ts';
 import {
   confirmedBy,
   confirmsEntries,
-  hasLabeledMessage,
   type Labeler,
+  restartButton,
 } from '../../../kit/worlds/raft/scene.ts';
+import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 
 export interface Write {
   /** For example, `x = 3`. */
@@ -65,58 +74,115 @@ export const labelOf: Labeler = (message, state) => {
   return write?.entry?.index === last ? write.text : 'entry';
 };
 
-export const narration: Narration<ClusterState, WorldEvent> = {
-  caption: ({ state }) => situationOf(state),
-  isSlow: (state) =>
-    hasLabeledMessage(state, (message) =>
-      state.nodes.some(({ id, machine }) => id === message.to && machine === 'down')
-        ? undefined
-        : labelOf(message, state),
-    ),
-};
+/** A write that stops at its acknowledgment, so that the figure rests on the copies it needed. */
+export function put(value: string): ClusterAction {
+  return {
+    do: 'put',
+    client: FIRST_CLIENT,
+    key: 'x',
+    value,
+    stopsAtResponse: true,
+    forTicks: ms(200),
+  };
+}
 
-function situationOf(state: ClusterState): Caption {
-  const write = latestWrite(state);
-  const [leader] = leadersOf(state);
-  const needed = majority(state.nodes.length);
-  const up = state.nodes.filter(({ machine }) => machine === 'up').length;
-  if (up < needed && write?.operation.outcome !== 'open')
-    return [`Fewer than ${needed} servers are up, so no new write can reach a majority.`];
-  if (!write)
-    return [
-      leader
-        ? `${letterOf(leader.id)} is the leader, and is ready for writes.`
-        : 'The servers must elect a leader before they can accept a write.',
-    ];
-  const { text, operation, entry, confirmed } = write;
-  const code = { code: text };
-  if (operation.outcome === 'ok')
-    return [
-      'The client has its acknowledgment. A majority stored ',
-      code,
-      ', so the write survives the loss of any two servers.',
-    ];
-  if (operation.outcome !== 'open')
-    return ['The client gave up on ', code, ' without an acknowledgment.'];
-  if (entry?.isApplied)
-    return [
-      'A majority has stored ',
-      code,
-      ', so it is ',
-      { concept: 'committed' },
-      '. The leader responds without waiting for the others.',
-    ];
-  if (up < needed)
-    return [
-      `Fewer than ${needed} servers are up, so `,
-      code,
-      ' can’t reach a majority. The client gets no acknowledgment.',
-    ];
-  if (!leader) return ['There is no leader, so ', code, ' must wait for an election.'];
-  if (!entry) return ['The client sends ', code, ' to the leader and waits.'];
+export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
+  const { nodes, operations } = state;
+  const victim = nodes.findLast(({ role, machine }) => role !== 'leader' && machine === 'up');
+  const isWaiting = operations.some(({ outcome }) => outcome === 'open');
+  const isStalled =
+    isWaiting && nodes.filter(({ machine }) => machine === 'up').length < majority(nodes.length);
   return [
-    'The leader replicates ',
-    code,
-    `. It has confirmed ${confirmed.length} of the ${needed} copies that it needs, so the client keeps waiting.`,
+    {
+      action: put(String(operations.length + 1)),
+      unavailable: isStalled ? 'The client is still waiting for its previous write.' : undefined,
+    },
+    {
+      label: 'Crash a follower',
+      // Brief, so that the reader can crash several followers during one write.
+      action: { do: 'crash', node: victim?.id ?? 0, forTicks: ms(50) },
+      kind: 'fault',
+      unavailable: victim ? undefined : 'All followers are down.',
+    },
+    restartButton(state, ms(600)),
   ];
+}
+
+export function narrate(passage: ClusterPassage): StepDrafts {
+  const { action, before, after } = passage;
+  const write = latestWrite(after);
+  const earlier = latestWrite(before)?.operation;
+  const wasDone = earlier?.request === write?.operation.request && earlier?.outcome !== 'open';
+  if (!write || wasDone || action.do === 'tell') return narrateCluster(passage);
+  const steps =
+    writeSteps(passage, write) ??
+    eventSteps(passage, undefined, ({ topic }) => topic !== 'client.return');
+  return [...steps, resultOf(after, write)];
+}
+
+/** Follows a write from the client to its commit, if it went straight to the leader. */
+function writeSteps(
+  passage: ClusterPassage,
+  { text, entry, operation }: Write,
+): StepDraft[] | undefined {
+  const appended = passage.find('raft.append', ({ event }) => event.firstIndex === entry?.index);
+  const isOnly = passage.all('client.invoke').length === 1 && operation.attempts.length === 1;
+  if (passage.action.do !== 'put' || !appended || !isOnly) return undefined;
+  const leader = letterOf(appended.node);
+  const commit = passage.find(
+    'raft.commit',
+    ({ event }) => event.index >= appended.event.firstIndex,
+  );
+  const confirmed = (commit && latestWrite(passage.stateAfter(commit))?.confirmed) ?? [];
+  const steps: StepDraft[] = [
+    {
+      caption: ['The client sends ', { code: text }, ` to the leader, ${leader}, and waits.`],
+      until: appended,
+      focus: partsOf([FIRST_CLIENT]),
+    },
+    {
+      caption: `${leader} sends the entry to its followers. Each one confirms it only when it is on disk.`,
+      until: commit?.index ?? passage.end,
+      focus: partsOf([appended.node]),
+    },
+  ];
+  if (confirmed.length === 0) return steps;
+  const caption = `${lettersText(confirmed)} have the entry on disk. That is a majority, so the write is `;
+  return [
+    ...steps,
+    {
+      caption: [caption, { concept: 'committed' }, '.'],
+      at: commit,
+      focus: ['tally', ...partsOf(confirmed)],
+    },
+  ];
+}
+
+function resultOf(state: ClusterState, { text, operation, entry }: Write): StepDraft {
+  const needed = majority(state.nodes.length);
+  const stored = state.nodes.filter((node) => copyOn(node, entry) === 'durable');
+  const missing = state.nodes.filter((node) => !stored.includes(node)).map(({ id }) => id);
+  const focus = partsOf([FIRST_CLIENT]);
+  const code = { code: text };
+  if (operation.outcome === 'ok') {
+    const early = missing.length > 0 ? ` without waiting for ${lettersText(missing)}` : '';
+    return {
+      caption: `The client gets its acknowledgment${early}. With ${stored.length} copies on disk, the write survives any two failures.`,
+      focus,
+    };
+  }
+  if (operation.outcome !== 'open')
+    return { caption: ['The client gave up on ', code, ' without an acknowledgment.'], focus };
+  if (leadersOf(state).length === 0) return situationOf(state);
+  const caption =
+    stored.length < needed
+      ? [
+          code,
+          ` is on ${plural(stored.length, 'disk')} and needs ${needed}, so the client gets no acknowledgment yet.`,
+        ]
+      : [
+          code,
+          ` is on ${stored.length} disks, but the acknowledgment hasn’t reached the client yet.`,
+        ];
+  return { caption, focus: [...focus, 'tally'] };
 }

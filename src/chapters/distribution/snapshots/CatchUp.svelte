@@ -1,15 +1,14 @@
 <script lang="ts">
 // Exercise: catch a server up with half the bytes that log replication would send.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
+import ClusterExercise from '../../../kit/worlds/raft/ClusterExercise.svelte';
 import { catchesUpCheaply, SOLUTION } from './check.ts';
 import { catchUp } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<ClusterExercise
   id="snapshots/catch-up"
   {label}
   title="Catch up cheaply"
@@ -25,16 +24,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     message:
       'Overwrite x many times, and then heal the network. The log contains every value that x has had, but the snapshot contains only one.',
   }}
+  question="What does it cost to bring C up to date?"
+  figure={{ stage: 'logs', tabs: ['logs', 'ring', 'space-time', 'clients'] }}
   {children}
->
-  {#snippet arena(player)}
-    <ClusterFigure
-      scenario={catchUp}
-      {player}
-      id="catch-up"
-      stage="logs"
-      tabs={['logs', 'ring', 'space-time', 'clients']}
-      question="What does it cost to bring C up to date?"
-    />
-  {/snippet}
-</HistoryExercise>
+/>

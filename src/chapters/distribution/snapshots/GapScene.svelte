@@ -1,28 +1,28 @@
 <script lang="ts">
 // Draws the leader's log above C's, aligned by index, with the snapshot that fills C's gap.
-import { letterOf } from '../../../kit/draw/nodes.ts';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import Actions, { type Button } from '../../../kit/ui/Actions.svelte';
-import { plural } from '../../../kit/ui/format.ts';
-import { type LogView, lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import Scene from '../../../kit/worlds/raft/Scene.svelte';
-import type { Spots } from '../../../kit/worlds/raft/scene.ts';
-import type { ClusterScenario } from '../../../kit/worlds/raft/world.ts';
-import { away, C, heal } from './scenario.ts';
-import { stage } from './stages.ts';
-import { catchUpOf, labelOf } from './story.ts';
 
-let { player }: { player: PlayerOf<ClusterScenario> } = $props();
+import Log from '../../../kit/draw/Log.svelte';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import RaftServer from '../../../kit/draw/RaftServer.svelte';
+import { cssPercent, plural } from '../../../kit/ui/format.ts';
+import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
+import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
+import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
+import Scene from '../../../kit/worlds/raft/Scene.svelte';
+import type { Labeler, Spots } from '../../../kit/worlds/raft/scene.ts';
+import { C, CHUNK_BYTES } from './scenario.ts';
+import { catchUpOf, chunkOf } from './story.ts';
+
+let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();
 
 const COLUMNS_MIN = 9;
 /** The width of a snapshot or a gap of any length, in entries. */
 const BLOCK_WIDTH = 5;
 
-const { source, follower, isCut, needsSnapshot, transfer } = $derived(catchUpOf(player.state));
+const { source, follower, isCut, needsSnapshot, transfer } = $derived(catchUpOf(now));
 const has = $derived(lastIndex(follower.log));
 const last = $derived(Math.max(lastIndex(source.log), has));
-const spots: Spots = $derived({ [source.id]: [36, 20], [C]: [36, 70] });
+const spots: Spots = $derived({ [source.id]: [50, 22], [C]: [50, 82] });
 const columns = $derived(
   Array.from(
     { length: Math.max(COLUMNS_MIN, last) },
@@ -40,18 +40,21 @@ function widthOf(index: number): number {
   return index > has && index <= base ? BLOCK_WIDTH / (base - has) : 1;
 }
 
-const buttons: Button<ClusterAction>[] = $derived([
-  isCut
-    ? { label: 'Reconnect C', action: heal }
-    : { label: 'Isolate C', action: away, kind: 'fault' },
-  { label: 'Write x eight times', action: stage('Write x eight times', 100_000) },
-]);
+const labelOf: Labeler = (message) => {
+  if (isCut || (message.from !== C && message.to !== C)) return undefined;
+  const chunk = chunkOf(message);
+  if (chunk)
+    return `snapshot chunk ${Math.floor(chunk.from / CHUNK_BYTES) + 1} of ${Math.ceil(chunk.total / CHUNK_BYTES)}`;
+  if (message.name === 'snapshot-reply') return 'received';
+  const entries = message.name === 'append' ? /entr\w+ [\d.]+/.exec(message.note) : null;
+  return entries?.[0].replace('..', ' to ');
+};
 </script>
 
-{#snippet cells({ base, entries }: LogView)}
+{#snippet cells({ id, log: { base, entries } }: NodeView)}
   {#if base > 0}
-    <p class="snapshot" data-what="snapshot" style:grid-column={span(1, base)}>
-      <b>snapshot</b> replaces {range(1, base)}
+    <p class="snapshot" data-part="snapshot-{id}" style:grid-column={span(1, base)}>
+      <b>snapshot</b> of {range(1, base)}
     </p>
   {/if}
   {#each entries as { index, persisted } (index)}
@@ -66,95 +69,66 @@ const buttons: Button<ClusterAction>[] = $derived([
 {/snippet}
 
 <div class="gap" style:--columns={columns}>
-  <Scene state={player.state} nowTicks={player.nowTicks} {spots} links={[[source.id, C]]} {labelOf}>
-    <div class="row">
-      <p class="name">
-        <span class="node" data-node={source.id}>{letterOf(source.id)}</span>
-        {source.role === 'leader' ? 'Leader’s log' : 'Log'}
-      </p>
-      <div class="log">{@render cells(source.log)}</div>
-    </div>
-    {#if isCut}<p class="cut">link cut</p>{/if}
-    <div class="row follower">
-      <div class="log">
-        {@render cells(follower.log)}
-        {#if needsSnapshot}
-          <p class="missing discarded" style:grid-column={span(has + 1, source.log.base)}>
-            <span
-              class="fill"
-              style:transform="scaleX({transfer
-                ? transfer.receivedBytes / transfer.totalBytes
-                : 0})"
-            ></span>
-            <b>{range(has + 1, source.log.base)} missing</b>
-            <span>
+  <Scene state={now} {nowTicks} {spots} links={[[source.id, C]]} {labelOf}>
+    <RaftServer node={source} spot={spots[source.id]}>
+      <Log><div class="cells">{@render cells(source)}</div></Log>
+    </RaftServer>
+    <p class="lag">
+      {#if isCut}<b class="ui-bad">link cut</b>{/if}
+      <span>
+        C is {has < last ? `${plural(last - has, 'entry', 'entries')} behind` : 'up to date'}
+      </span>
+    </p>
+    <RaftServer node={follower} spot={spots[C]}>
+      <Log>
+        <div class="cells">
+          {@render cells(follower)}
+          {#if needsSnapshot}
+            <p
+              class="discarded"
+              data-part="gap"
+              style:grid-column={span(has + 1, source.log.base)}
+              style:--filled={transfer && cssPercent(transfer.receivedBytes, transfer.totalBytes)}
+            >
+              <b>{range(has + 1, source.log.base)} missing</b>
               {transfer?.receivedBytes
                 ? `${transfer.receivedBytes} of ${transfer.totalBytes} bytes`
                 : `not in ${letterOf(source.id)}’s log`}
-            </span>
-          </p>
-        {/if}
-        {#each source.log.entries.filter(({ index }) => index > has) as { index } (index)}
-          <p class="missing" style:grid-column={span(index, index)}>{index}</p>
-        {/each}
-      </div>
-      <p class="name">
-        <span class="node" data-node={C}>C</span>
-        Follower’s log:
-        <b>{has < last ? `${plural(last - has, 'entry', 'entries')} behind` : 'up to date'}</b>
-      </p>
-    </div>
+            </p>
+          {/if}
+          {#each source.log.entries.filter(({ index }) => index > has) as { index } (index)}
+            <p class="missing" style:grid-column={span(index, index)}>{index}</p>
+          {/each}
+        </div>
+      </Log>
+    </RaftServer>
   </Scene>
 </div>
-<Actions {player} {buttons} />
 
 <style>
 .gap {
-  max-width: 46rem;
+  --scene-height: 18rem;
+  --scene-height-wide: 18.5rem;
+  --server-width: 100%;
+  --server-height: 34%;
+
+  max-width: 44rem;
   margin-inline: auto;
 }
 
-p {
-  margin: 0;
-}
-
-.row {
-  position: absolute;
-  inset: 0 0 auto;
-  display: grid;
-  gap: var(--space-2);
-}
-
-.follower {
-  inset-block-start: 68%;
-}
-
-.name {
-  display: flex;
-  gap: 0.4em;
-  align-items: center;
-  font-size: var(--text-ui);
-}
-
-.node {
-  font-size: 1em;
-}
-
-.log {
+.cells {
   display: grid;
   grid-template-columns: var(--columns);
-  height: 4.4em;
-  background: var(--surface);
+  gap: 2px;
+  width: calc(100cqw - 4.6em);
+  height: 3.4em;
 }
 
-.log p {
-  position: relative;
+.cells p {
   display: grid;
   grid-row: 1;
   place-content: center;
-  margin-inline: 1px;
   overflow: hidden;
-  text-align: center;
 }
 
 .snapshot {
@@ -163,28 +137,20 @@ p {
   border-radius: 8px;
 }
 
-.missing {
+.missing,
+.discarded {
   border: 1.5px dotted var(--ink-soft);
-  color: var(--ink-soft);
 }
 
 .discarded {
-  isolation: isolate;
-  color: var(--ink);
-  border: 2px dashed var(--c-current);
+  background: linear-gradient(90deg, var(--c-durable-wash) var(--filled, 0%), transparent 0);
 }
 
-.fill {
+.lag {
   position: absolute;
-  inset: 0;
-  z-index: -1;
-  background: color-mix(in srgb, var(--c-durable) 28%, var(--surface));
-  transform-origin: left;
-}
-
-.cut {
-  position: absolute;
-  inset: 45% auto auto calc(36% + var(--space-3));
-  font-weight: 700;
+  inset: 52% 0 auto auto;
+  display: grid;
+  justify-items: end;
+  translate: 0 -50%;
 }
 </style>

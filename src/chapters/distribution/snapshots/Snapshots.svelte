@@ -1,27 +1,37 @@
 <script lang="ts" module>
 // Figure: a lagging server catches up from a snapshot.
 import { prepare } from '../../../kit/play/history.ts';
-import { C, snapshots } from './scenario.ts';
+import { away, C, heal, snapshots } from './scenario.ts';
 
 await prepare(snapshots);
 </script>
 
 <script lang="ts">
 import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
-import { NarratedPlayer } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
+import type { ActionButton } from '../../../kit/play/scenario.ts';
+import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
+import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import GapScene from './GapScene.svelte';
-import { narration } from './story.ts';
+import { stage } from './stages.ts';
+import { catchUpOf } from './story.ts';
 
-const player = new NarratedPlayer(snapshots, narration);
+function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
+  return [
+    catchUpOf(state).isCut
+      ? { label: 'Reconnect C', action: heal }
+      : { action: away, kind: 'fault' },
+    { action: stage('Write x eight times', 100_000) },
+  ];
+}
 </script>
 
 <ClusterFigure
   scenario={snapshots}
-  {player}
   openingLabel="Gap"
+  openingButtons={buttonsOf}
   tabs={['logs', 'ring', 'space-time', 'bytes']}
   pick={C}
   question="C needs entries that were discarded. How does it catch up?"
 >
-  {#snippet opening()}<GapScene {player} />{/snippet}
+  {#snippet opening(player)}<GapScene state={player.state} nowTicks={player.nowTicks} />{/snippet}
 </ClusterFigure>

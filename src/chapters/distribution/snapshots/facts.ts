@@ -27,7 +27,7 @@ const afterwards = entries.find(
 );
 
 /** Returns the lost chunk and the chunk that was sent next. */
-export function lostAndNext(run: Entries) {
+function lostAndNext(run: Entries) {
   const drop = run.findIndex(
     ({ event }) => event.type === 'net.drop' && event.reason === 'dropped by hand',
   );

@@ -1,15 +1,14 @@
 // Scenarios for the snapshot figures: a server reconnects after the leader has compacted the
 // entries that it missed.
 
-import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { type ClusterOptions, clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { ms } from '../../../kit/worlds/time.ts';
 import { STAGES, stage } from './stages.ts';
+import { LAGGARD, narrate } from './story.ts';
 
-const ms = (count: number) => count * TICKS_PER_MS;
-
-export const [A, B, C] = [1, 2, 3] as const;
+export const [A, B, C] = [1, 2, LAGGARD] as const;
 
 /** The number of entries between snapshots, scaled down for the figure. */
 export const SNAPSHOT_ENTRIES = 6;
@@ -42,11 +41,11 @@ export const snapshots = clusterScenario({
     stage('Heal and lose a chunk', ms(500)),
     'run',
   ],
-  /** Opens when the first chunk leaves the leader. */
-  poster: (entries) =>
-    entries.findIndex(({ event }) => event.type === 'net.send' && event.name === 'snapshot') + 1,
+  narrate,
+  /** Opens just before the network heals. */
+  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'net.links'),
   posed: () => [
-    'C needs entry 2 next, but A has replaced that part of its log with a snapshot. Press Play to see A send the snapshot instead.',
+    'C was cut off and missed 8 writes. A has since replaced entries 1 to 6 with a snapshot. Press “Reconnect C”.',
   ],
 });
 
@@ -64,6 +63,7 @@ const catching: ClusterOptions = {
   opening: [
     'C is partitioned. Write, heal the network, and see how many bytes C needs to catch up.',
   ],
+  narrate,
   posed: () => catchUp.opening,
   buttons: [
     stage('Write x eight times', ms(100)),

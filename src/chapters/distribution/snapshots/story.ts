@@ -1,15 +1,21 @@
-// The progress of C's catch-up, and the captions and message labels of its drawing.
+// The progress of C's catch-up, and its narration.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import type { WorldEvent } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { MessageView } from '../../../kit/worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import type { Narration } from '../../../kit/worlds/raft/narrated-player.svelte.ts';
-import { hasLabeledMessage, type Labeler } from '../../../kit/worlds/raft/scene.ts';
-import { A, C, CHUNK_BYTES } from './scenario.ts';
+import {
+  type ClusterPassage,
+  eventSteps,
+  narrateCluster,
+} from '../../../kit/worlds/raft/narrate.ts';
+import { partsOf } from '../../../kit/worlds/raft/situation.ts';
+
+/** The server that falls behind. */
+export const LAGGARD = 3;
 
 export interface CatchUp {
   /** The leader, or A if no other server leads. */
@@ -18,14 +24,12 @@ export interface CatchUp {
   readonly isCut: boolean;
   /** Set if the source has discarded the next entry that C needs. */
   readonly needsSnapshot: boolean;
-  /** Set if the latest chunk was dropped. */
-  readonly isChunkLost: boolean;
   /** Undefined unless a snapshot is being sent. */
   readonly transfer: { readonly receivedBytes: number; readonly totalBytes: number } | undefined;
 }
 
 /** Parses the note of a snapshot message. */
-function chunkOf({ name, note }: MessageView) {
+export function chunkOf({ name, note }: MessageView) {
   const match = name === 'snapshot' ? /to (\d+), bytes (\d+)\.\.(\d+) of (\d+)/.exec(note) : null;
   if (!match) return undefined;
   const [index = 0, from = 0, to = 0, total = 0] = match.slice(1).map(Number);
@@ -33,18 +37,17 @@ function chunkOf({ name, note }: MessageView) {
 }
 
 export function catchUpOf(state: ClusterState): CatchUp {
-  const follower = nodeOf(state, C) as NodeView;
-  const source = leadersOf(state).find(({ id }) => id !== C) ?? (nodeOf(state, A) as NodeView);
+  const follower = nodeOf(state, LAGGARD) as NodeView;
+  const source = leadersOf(state).find(({ id }) => id !== LAGGARD) ?? (state.nodes[0] as NodeView);
   const { messages, severed } = state.network;
-  const last = messages.findLast(({ name, to }) => name === 'snapshot' && to === C);
+  const last = messages.findLast(({ name, to }) => name === 'snapshot' && to === LAGGARD);
   const chunk = last && chunkOf(last);
   const isPending = chunk && chunk.index > lastIndex(follower.log);
   return {
     source,
     follower,
-    isCut: severed.some((link) => link.includes(C) && link.includes(source.id)),
+    isCut: severed.some((link) => link.includes(LAGGARD) && link.includes(source.id)),
     needsSnapshot: lastIndex(follower.log) < source.log.base,
-    isChunkLost: last?.fate === 'dropped',
     transfer: isPending
       ? {
           receivedBytes: last.fate === 'delivered' ? chunk.to : chunk.from,
@@ -54,54 +57,94 @@ export function catchUpOf(state: ClusterState): CatchUp {
   };
 }
 
-export const labelOf: Labeler = (message) => {
-  if (message.from !== C && message.to !== C) return undefined;
-  const chunk = chunkOf(message);
-  if (chunk)
-    return `snapshot chunk ${Math.floor(chunk.from / CHUNK_BYTES) + 1} of ${Math.ceil(chunk.total / CHUNK_BYTES)}`;
-  if (message.name === 'snapshot-reply') return 'received';
-  const entries = message.name === 'append' ? /entr\w+ [\d.]+/.exec(message.note) : null;
-  return entries?.[0].replace('..', ' to ');
-};
+export function narrate(passage: ClusterPassage): StepDrafts {
+  const { action, after } = passage;
+  const { source } = catchUpOf(after);
+  if (after.violation || source.role !== 'leader') return narrateCluster(passage);
+  const isWrite = action.do === 'stage' && action.stage.startsWith('Write');
+  const steps =
+    transferSteps(passage) ?? (isWrite ? writeSteps(passage, source.id) : eventSteps(passage));
+  return [...steps, resultOf(catchUpOf(after))];
+}
 
-export const narration: Narration<ClusterState, WorldEvent> = {
-  caption: ({ state }) => situationOf(catchUpOf(state)),
-  isSlow: (state) => {
-    const { isCut, transfer } = catchUpOf(state);
-    return !isCut && transfer !== undefined && hasLabeledMessage(state, labelOf);
-  },
-};
+/** Tells how the leader's log grew, and how a snapshot replaced part of it. */
+function writeSteps(passage: ClusterPassage, leader: number): StepDrafts {
+  const compacted = passage.all('raft.compact').findLast(({ node }) => node === leader);
+  const name = letterOf(leader);
+  return [
+    {
+      caption: `The client writes, and each write adds an entry to ${name}’s log.`,
+      until: compacted?.index ?? passage.end,
+      focus: partsOf([leader]),
+    },
+    compacted && {
+      caption: `${name} saves its data in a snapshot, and discards the entries up to ${compacted.event.firstIndex - 1}.`,
+      at: compacted,
+      focus: `snapshot-${leader}`,
+    },
+  ];
+}
 
-function situationOf(catchUp: CatchUp): Caption {
-  const { source, follower, isCut, needsSnapshot, isChunkLost, transfer } = catchUp;
+/** Tells how a whole snapshot reached C, if one did. */
+function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
+  const install = passage.find('raft.snapshot.install', ({ node }) => node === LAGGARD);
+  const chunks = passage
+    .all('raft.snapshot.send')
+    .filter(({ event }) => event.to === LAGGARD && event.index === install?.event.index);
+  const [first] = chunks;
+  if (!install || !first || first.index > install.index) return undefined;
+  const { follower, source } = catchUpOf(passage.stateAfter(first));
+  const name = letterOf(first.node);
+  const count = new Set(chunks.map(({ event }) => event.offsetBytes)).size;
+  const isLost = passage.find('net.drop', ({ event }) => event.reason === 'dropped by hand');
+  const how =
+    isLost && count < chunks.length
+      ? 'and repeats a chunk that is lost'
+      : `in ${plural(count, 'chunk')}`;
+  return [
+    {
+      caption: `C needs entry ${lastIndex(follower.log) + 1} next, but ${name}’s log now starts after entry ${source.log.base}.`,
+      at: first.index,
+      focus: 'gap',
+    },
+    {
+      caption: `${name} sends its ${first.event.totalBytes}-byte snapshot instead${first.event.offsetBytes > 0 ? ', from where it left off' : `, ${how}`}.`,
+      until: install.index,
+      focus: `snapshot-${first.node}`,
+      motionMs: 3500,
+    },
+    {
+      caption: `C installs the complete snapshot, which stands in for entries 1 to ${install.event.index}.`,
+      at: install,
+      focus: `snapshot-${LAGGARD}`,
+    },
+  ];
+}
+
+function resultOf({ source, follower, isCut, needsSnapshot, transfer }: CatchUp): StepDraft {
   const leader = letterOf(source.id);
   const has = lastIndex(follower.log);
-  if (transfer && !isCut && isChunkLost)
-    return [
-      'A chunk is ',
-      { concept: 'lost' },
-      `. C keeps the ${transfer.receivedBytes} bytes that it has, and ${leader} resumes from there after its next heartbeat.`,
-    ];
+  const behind = lastIndex(source.log) - has;
+  const step = (caption: string) => ({ caption, focus: partsOf([LAGGARD]) });
   if (transfer && !isCut)
-    return [
-      `${leader} sends its snapshot one chunk at a time. C has ${transfer.receivedBytes} of ${transfer.totalBytes} bytes, and can use the snapshot only when it is complete.`,
-    ];
+    return step(
+      `C has ${transfer.receivedBytes} of the snapshot’s ${transfer.totalBytes} bytes, and can’t use it until it is complete.`,
+    );
   if (needsSnapshot)
-    return [
-      `C needs entry ${has + 1} next, but ${leader} has replaced entries 1 to ${source.log.base} with a snapshot. The log alone can’t catch C up.`,
-    ];
+    return step(
+      `C needs entry ${has + 1} next, but ${leader} has replaced entries 1 to ${source.log.base} with a snapshot, so the log alone can’t catch C up.`,
+    );
   if (isCut)
-    return [
-      `C is cut off and misses every new write. So far, ${leader} hasn’t discarded any entry that C needs.`,
-    ];
-  if (has < lastIndex(source.log))
-    return [
-      `${leader} still has the entries after ${has} in its log, so it sends them by normal replication.`,
-    ];
-  if (has === 0) return ['The logs are empty until a leader is elected.'];
-  return follower.log.base > 0
-    ? [
-        `C is up to date. Its snapshot stands in for entries 1 to ${follower.log.base}, and its log holds the rest.`,
-      ]
-    : [`C is up to date, with the same log as ${leader}.`];
+    return step(
+      `C is cut off and misses every new write. So far, ${leader} has kept every entry that C needs.`,
+    );
+  if (behind > 0)
+    return step(
+      `C is ${plural(behind, 'entry', 'entries')} behind, and ${leader}’s log still holds everything that C needs.`,
+    );
+  return step(
+    follower.log.base > 0
+      ? `C is up to date: its snapshot covers entries 1 to ${follower.log.base}, and anything later arrives by normal replication.`
+      : `C is up to date, with the same log as ${leader}.`,
+  );
 }

@@ -8,7 +8,7 @@ import { EMPTY_LOG, type LogView } from './cluster-log.ts';
 
 export type Machine = 'off' | 'up' | 'paused' | 'down';
 
-/** An election timer, drawn as a shrinking arc. Times are simulation time, not the node's clock. */
+/** An election timer, drawn as a shrinking bar. Times are simulation time, not the node's clock. */
 export interface ElectionTimer {
   readonly setAtTicks: number;
   /** The expiry time, assuming that the node's clock rate does not change. */
@@ -31,6 +31,13 @@ export interface NodeSpan {
   readonly term: number;
 }
 
+/** Raft's persistent state. */
+export interface SavedView {
+  readonly term: number;
+  readonly vote: number;
+  readonly lastIndex: number;
+}
+
 export interface NodeView {
   readonly id: number;
   readonly machine: Machine;
@@ -41,6 +48,8 @@ export interface NodeView {
   readonly vote: number;
   /** Set if the term and vote are on disk. */
   readonly votePersisted: boolean;
+  /** The state that a crash would leave. It excludes whatever a lying disk has acknowledged. */
+  readonly saved: SavedView;
   /** The leader according to this node, or 0. */
   readonly leader: number;
   /** Votes received as a candidate. `votesNeeded` is the quorum. */
@@ -77,6 +86,7 @@ export function newNode(id: number): NodeView {
     term: 0,
     vote: 0,
     votePersisted: true,
+    saved: { term: 0, vote: 0, lastIndex: 0 },
     leader: 0,
     votes: 0,
     votesNeeded: 0,

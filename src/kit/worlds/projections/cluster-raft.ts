@@ -38,8 +38,10 @@ export function projectRaft(
     case 'raft.truncate':
       return { ...node, log: cutOff(log, event.lastIndex) };
     case 'raft.persisted': {
-      const isVote = event.term === node.term && event.vote === node.vote;
-      return { ...node, log: persist(log, event.lastIndex), votePersisted: isVote };
+      const { term, vote, lastIndex } = event;
+      const votePersisted = term === node.term && vote === node.vote;
+      const saved = node.diskLies ? node.saved : { term, vote, lastIndex };
+      return { ...node, log: persist(log, lastIndex), votePersisted, saved };
     }
     case 'raft.progress':
       return { ...node, peers: withPeer(node.peers, event) };
@@ -69,6 +71,7 @@ function started(
     term,
     vote,
     votePersisted: true,
+    saved: { term, vote, lastIndex: firstIndex + terms.length - 1 },
     leader: 0,
     log,
     configuration,

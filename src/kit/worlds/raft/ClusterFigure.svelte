@@ -9,8 +9,8 @@ export type TabId = 'ring' | 'space-time' | 'logs' | 'clients' | 'bytes';
 //
 //     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
 //
-// A chapter's first figure passes `opening`, a simpler drawing with its own buttons. The tabs and
-// the full row of actions then move to the other tabs.
+// A chapter's first figure passes `opening`, a simpler drawing, and a few `openingButtons`. The
+// scenario's full row of buttons then appears with the other tabs.
 //
 // Keyboard shortcuts, anywhere in the figure:
 //     1 2 3      the preset states that the scenario offers, in order
@@ -23,11 +23,12 @@ import LogMatrix from '../../draw/LogMatrix.svelte';
 import RingKey from '../../draw/RingKey.svelte';
 import Ring from '../../draw/Ring.svelte';
 import TermTape from '../../draw/TermTape.svelte';
+import type { Button } from '../../ui/Actions.svelte';
 import Figure from '../../ui/Figure.svelte';
 import Lazy from '../../ui/Lazy.svelte';
 import { Player, type PlayerOf } from '../../play/player.svelte.ts';
+import type { ClusterState } from '../projections/cluster.ts';
 import type { ClusterAction } from './actions.ts';
-import Details from './Details.svelte';
 import { beforeActing, buttonsFor } from './picked.ts';
 import Picked from './Picked.svelte';
 import Violation from './Violation.svelte';
@@ -40,7 +41,7 @@ interface Props {
   question: string;
   id?: string;
   player?: ClusterPlayer;
-  /** The tab shown on the stage. The others are tabs. */
+  /** The first tab. */
   stage?: TabId;
   /** Defaults to all tabs that apply to the scenario. */
   tabs?: readonly TabId[];
@@ -54,8 +55,9 @@ interface Props {
   /** A drawing that replaces `stage` as the first tab, and the label of that tab. */
   opening?: Snippet<[ClusterPlayer]>;
   openingLabel?: string;
+  openingButtons?: (state: ClusterState, player: ClusterPlayer) => readonly Button<ClusterAction>[];
   /** Content next to the ring, above the selection. Defaults to the term tape. */
-  beside?: Snippet<[ClusterPlayer]>;
+  beside?: Snippet<[ClusterPlayer]> | undefined;
 }
 let {
   scenario,
@@ -68,7 +70,8 @@ let {
     : ['ring', 'space-time', 'logs'],
   opening,
   openingLabel = 'Overview',
-  stageHeight = opening ? '23rem' : '28.6rem',
+  openingButtons,
+  stageHeight = opening ? '20rem' : '28.6rem',
   windowTicks = 160_000,
   forTicks = 400_000,
   pick,
@@ -104,15 +107,15 @@ function onselect(selection: Selection | undefined): void {
 
 /** Performs an action at the cursor, or just after the send if its message has already arrived. */
 function act(action: ClusterAction): void {
-  const cursor = beforeActing(player, action);
+  const cursor = beforeActing(player.state, player.cursor, action);
   if (cursor !== player.cursor) player.seek(cursor);
   player.act(action);
 }
 
 function actionOf(key: string): ClusterAction | undefined {
-  const telling = player.buttons.filter(({ action }) => action.do === 'tell');
+  const presets = player.buttons.filter(({ action }) => action.do === 'tell');
   const button =
-    telling[Number(key) - 1] ??
+    presets[Number(key) - 1] ??
     buttonsFor(player.state, selected, forTicks).find((one) => one.key === key);
   return button?.unavailable === undefined ? button?.action : undefined;
 }
@@ -143,70 +146,70 @@ const otherTabs = $derived(
 </script>
 
 <!-- svelte-ignore a11y_no_static_element_interactions (only hears keys that nothing inside has used) -->
-<div class="cluster" {onkeydown}>
+<div {onkeydown}>
   <Figure
-    {scenario}
     {player}
     {id}
     {question}
     {stageHeight}
     stageLabel={opening ? openingLabel : LABELS[stage]}
     stage={opening ?? bodies[stage]}
-    actions={opening ? 'none' : 'row'}
+    actions={(_, tab) =>
+      tab === 'stage' && openingButtons ? openingButtons(player.state, player) : player.buttons}
     tabs={otherTabs}
     source={false}
   />
 </div>
 
 {#snippet ring(player: ClusterPlayer)}
-  <Details {player} hasActions={opening !== undefined}>
-    <div class="ring-and-words">
-      <Ring
+  <div class="ring-and-words">
+    <Ring
+      state={player.state}
+      nowTicks={player.nowTicks}
+      {selected}
+      {onselect}
+      onpartition={(groups) => act({ do: 'partition', groups, forTicks })}
+    />
+    <div class="beside">
+      {@render violation(player)}
+      {#if beside}{@render beside(player)}{:else}<TermTape
+          terms={player.state.terms}
+          nodes={player.state.nodes}
+          shown={4}
+        />{/if}
+      <Picked
+        {player}
         state={player.state}
-        nowTicks={player.nowTicks}
         {selected}
-        {onselect}
-        onpartition={(groups) => act({ do: 'partition', groups, forTicks })}
+        {forTicks}
+        {act}
+        advice="Select a server or a message to act on it. Draw a line across the ring to partition the network."
       />
-      <div class="beside">
-        {@render violation(player)}
-        {#if beside}{@render beside(player)}{:else}<TermTape
-            terms={player.state.terms}
-            nodes={player.state.nodes}
-            shown={4}
-          />{/if}
-        <Picked state={player.state} {selected} {forTicks} {act} canCut />
-        <RingKey {kinds} />
-      </div>
+      <RingKey {kinds} />
     </div>
-  </Details>
+  </div>
 {/snippet}
 
 {#snippet spaceTime(player: ClusterPlayer)}
-  <Details {player} hasActions={opening !== undefined}>
-    <Lazy
-      load={() => import('../../draw/SpaceTime.svelte')}
-      props={{ state: player.state, nowTicks: player.nowTicks, windowTicks, selected, onselect }}
-    />
-    <Picked state={player.state} {selected} {forTicks} {act} />
-  </Details>
+  <Lazy
+    load={() => import('../../draw/SpaceTime.svelte')}
+    props={{ state: player.state, nowTicks: player.nowTicks, windowTicks, selected, onselect }}
+  />
+  <Picked {player} state={player.state} {selected} {forTicks} {act} />
 {/snippet}
 
 {#snippet logs(player: ClusterPlayer)}
-  <Details {player} hasActions={opening !== undefined}>
+  <div class="ui-stack">
     <TermTape terms={player.state.terms} nodes={player.state.nodes} />
-    <div class="small gap"></div>
     <LogMatrix state={player.state} />
-  </Details>
+  </div>
 {/snippet}
 
 {#snippet bytes(player: ClusterPlayer)}
-  <Details {player} hasActions={opening !== undefined}>
-    {@const onserver = (id: number) => onselect({ kind: 'node', id })}
-    {@render violation(player)}
-    {@const props = { state: player.state, entry: player.entry, server, onserver }}
-    <Lazy load={() => import('./ServerBytes.svelte')} {props} />
-  </Details>
+  {@const onserver = (id: number) => onselect({ kind: 'node', id })}
+  {@render violation(player)}
+  {@const props = { state: player.state, entry: player.entry, server, onserver }}
+  <Lazy load={() => import('./ServerBytes.svelte')} {props} />
 {/snippet}
 
 {#snippet violation(player: ClusterPlayer)}
@@ -215,15 +218,14 @@ const otherTabs = $derived(
 {/snippet}
 
 {#snippet clients(player: ClusterPlayer)}
-  <Details {player} hasActions={opening !== undefined}>
-    {@const { operations, clients: all, nowTicks } = player.state}
+  {@const { operations, clients: all, nowTicks } = player.state}
+  <div class="ui-stack">
     <Lazy
       load={() => import('../../draw/ClientHistory.svelte')}
       props={{ picture: liveHistory(operations, all, nowTicks, 1_000_000) }}
     />
-    <div class="gap"></div>
     <Lazy load={() => import('../../draw/OperationTable.svelte')} props={{ operations }} />
-  </Details>
+  </div>
 {/snippet}
 
 <style>
@@ -239,14 +241,6 @@ const otherTabs = $derived(
   grid-template-columns: minmax(0, 1fr);
   gap: var(--space-4);
   isolation: isolate; /* painted once and reused while the ring animates */
-}
-
-.gap {
-  height: var(--space-4);
-}
-
-.small {
-  height: var(--space-2);
 }
 
 @container figure (width < 46rem) {

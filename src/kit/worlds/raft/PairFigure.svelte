@@ -41,14 +41,18 @@ const termOf = (player: PairPlayer, side: number) =>
   Math.max(0, ...(player.state.sides[side]?.nodes ?? []).map(({ term }) => term));
 </script>
 
-<Figure {scenario} {player} {question} stageLabel="Side by side" {stageHeight} source={false}>
+<Figure {player} {question} stageLabel="Side by side" {stageHeight} source={false}>
   {#snippet stage(player)}
-    <div class="pair">
+    <div class="ui-columns">
       {#each SIDES as side (side)}
         {@const state = player.state.sides[side]}
-        <section aria-label={names[side]}>
-          <p class="name"><b>{names[side]}</b><span>highest term {termOf(player, side)}</span></p>
-          <div class="ring"><Ring {state} nowTicks={player.nowTicks} /></div>
+        <section class="ui-stack" aria-label={names[side]}>
+          <p class="ui-spread" data-part="side-{side}">
+            <b>{names[side]}</b><span class="ui-note">highest term {termOf(player, side)}</span>
+          </p>
+          <div class="ring">
+            <Ring {state} nowTicks={player.nowTicks} partPrefix="side-{side}-" />
+          </div>
           {@render below(player, side, state)}
         </section>
       {/each}
@@ -68,28 +72,6 @@ const termOf = (player: PairPlayer, side: number) =>
 {/snippet}
 
 <style>
-.pair {
-  display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--space-6);
-}
-
-section {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-2);
-  align-content: start;
-  min-width: 0;
-}
-
-.name {
-  display: flex;
-  justify-content: space-between;
-  gap: var(--space-2);
-  margin: 0;
-  font-size: var(--text-body);
-}
-
 .ring {
   width: 100%;
   max-width: var(--ring, none);
@@ -98,17 +80,5 @@ section {
 
 .broken {
   min-height: 4.8rem;
-}
-
-.name span {
-  font-variant-numeric: tabular-nums;
-  color: var(--ink-soft);
-}
-
-@container figure (width < 40rem) {
-  .pair {
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--space-4);
-  }
 }
 </style>

@@ -2,20 +2,29 @@
 // A panel that describes the selected server or message and offers its actions.
 import type { Selection } from '../../draw/cluster-selection.ts';
 import { letterOf, msText, nodeText } from '../../draw/nodes.ts';
+import type { AnyPlayer } from '../../play/player.svelte.ts';
+import Actions from '../../ui/Actions.svelte';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import type { ClusterAction } from './actions.ts';
-import Offers from './Offers.svelte';
 import { buttonsFor } from './picked.ts';
 
 interface Props {
+  player: AnyPlayer;
   state: ClusterState;
   selected: Selection | undefined;
   forTicks: number;
   act: (action: ClusterAction) => void;
-  /** Whether the reader can partition the cluster by drawing a line across it. */
-  canCut?: boolean;
+  /** Shown while nothing is selected. */
+  advice?: string;
 }
-let { state: cluster, selected, forTicks, act, canCut = false }: Props = $props();
+let {
+  player,
+  state: cluster,
+  selected,
+  forTicks,
+  act,
+  advice = 'Select a server or a message to act on it.',
+}: Props = $props();
 
 const node = $derived(selected?.kind === 'node' ? nodeOf(cluster, selected.id) : undefined);
 const message = $derived(
@@ -23,7 +32,9 @@ const message = $derived(
     ? cluster.network.messages.find(({ id }) => id === selected.id)
     : undefined,
 );
-const buttons = $derived(buttonsFor(cluster, selected, forTicks));
+const buttons = $derived(
+  buttonsFor(cluster, selected, forTicks).map((one) => ({ ...one, action: () => act(one.action) })),
+);
 const fate = $derived(
   message?.fate === 'flying'
     ? `arrives at ${msText(message.arrivesAtTicks)}`
@@ -49,12 +60,9 @@ const fate = $derived(
       {msText(message.sentAtTicks)}, {fate}.
     </p>
   {:else}
-    <p class="advice">
-      Select a server or a message to act on it.{#if canCut}{' '}Draw a line across the ring to
-        partition the network.{/if}
-    </p>
+    <p class="ui-note">{advice}</p>
   {/if}
-  <Offers {buttons} {act} />
+  {#if buttons.length > 0}<Actions {player} {buttons} isSecondary />{/if}
 </div>
 
 <style>
@@ -62,14 +70,5 @@ const fate = $derived(
   min-height: 6.5rem;
   padding-block-start: var(--space-2);
   border-block-start: 1px solid var(--line);
-  font-size: var(--text-ui);
-}
-
-p {
-  margin: 0 0 var(--space-2);
-}
-
-.advice {
-  color: var(--ink-soft);
 }
 </style>

@@ -116,7 +116,9 @@ svg {
 
 @container figure (width >= 40rem) {
   .scene {
-    height: 22rem;
+    --machine-text: var(--text-ui);
+
+    height: var(--scene-height-wide, 21rem);
     font-size: var(--text-ui);
   }
 

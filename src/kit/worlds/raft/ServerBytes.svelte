@@ -7,6 +7,7 @@ import HexGrid from '../../draw/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../draw/hex-grid.ts';
 import { letterOf } from '../../draw/nodes.ts';
 import { describeServerFile, type Span } from '../../engine.ts';
+import RadioRow from '../../ui/RadioRow.svelte';
 import { bytesOf, conceptAt } from '../projections/files.ts';
 import { type BytesProps, bytesNow, filesOn } from './server-bytes.ts';
 
@@ -49,22 +50,22 @@ function spansOf(name: string | undefined, all: Uint8Array | undefined): readonl
 }
 </script>
 
-<div class="server-bytes">
-  <div class="servers" role="group" aria-label="Disk to inspect">
-    {#each cluster.nodes as { id } (id)}
-      <button
-        class="action"
-        type="button"
-        aria-pressed={id === server}
-        onclick={() => onserver(id)}
-      >
-        Disk of {letterOf(id)}
-      </button>
-    {/each}
+<div class="server-bytes ui-stack">
+  <div class="ui-row">
+    <RadioRow
+      label="Disk of"
+      options={cluster.nodes.map(({ id }) => [id, letterOf(id)] as const)}
+      value={server}
+      onchoose={onserver}
+    />
     {#if files.length > 1}
-      <label>
+      <label class="ui-field">
         file
-        <select value={file?.name} onchange={(event) => (chosen = event.currentTarget.value)}>
+        <select
+          class="control control-mono"
+          value={file?.name}
+          onchange={(event) => (chosen = event.currentTarget.value)}
+        >
           {#each files.toReversed() as { name, id } (id)}<option value={name}>{name}</option>{/each}
         </select>
       </label>
@@ -89,61 +90,24 @@ function spansOf(name: string | undefined, all: Uint8Array | undefined): readonl
       rowsMax={8}
       bind:selected
     />
-    <p class="doc" role="note">
-      {#if field}<b>{field.path}</b>: {field.span.doc}{/if}
+    <p class="doc ui-note" role="note">
+      {#if field}<b class="ui-mono">{field.path}</b>: {field.span.doc}{/if}
     </p>
   {:else}
-    <p class="doc" data-empty role="note">
+    <p class="doc ui-note" data-empty role="note">
       {letterOf(server)} has not written anything yet, or its data was lost.
     </p>
   {/if}
 </div>
 
 <style>
-.server-bytes {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr);
-  gap: var(--space-3);
-  align-content: start;
-}
-
 .server-bytes :global(.lanes) {
   --lane: 1.75rem;
   --gap: 0.4rem;
 }
 
-.servers {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  align-items: center;
-  font-size: var(--text-ui);
-}
-
-.servers [aria-pressed='true'] {
-  background: var(--ink);
-  color: var(--surface);
-}
-
-.servers p {
-  margin: 0 0 0 auto;
-}
-
-select {
-  min-height: var(--target);
-  padding: 0 var(--space-2);
-  background: var(--surface);
-  border: var(--stroke) solid var(--line-strong);
-  border-radius: var(--radius);
-  font-family: var(--font-mono);
-  color: var(--ink);
-}
-
 .doc {
   min-height: 2.8em;
-  margin: 0;
-  font-size: var(--text-label);
-  color: var(--ink-soft);
 }
 
 /* Reserves the height of the hex view. */
@@ -155,11 +119,5 @@ select {
   .doc[data-empty] {
     min-height: 38rem;
   }
-}
-
-.doc b {
-  font-family: var(--font-mono);
-  font-weight: 600;
-  color: var(--ink);
 }
 </style>

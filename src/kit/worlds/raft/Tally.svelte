@@ -6,13 +6,15 @@ interface Props {
   label: string;
   counted: readonly number[];
   needed: number;
+  /** The name by which a step highlights the tally. */
+  part?: string;
 }
-let { label, counted, needed }: Props = $props();
+let { label, counted, needed, part = 'tally' }: Props = $props();
 
 const missing = $derived(Math.max(0, needed - counted.length));
 </script>
 
-<p class="tally" data-reached={missing === 0 ? '' : undefined}>
+<p class="tally" data-part={part} data-reached={missing === 0 ? '' : undefined}>
   <b>{label}</b>
   <span class="slots">
     {#each counted as id (id)}<span class="node" data-node={id}>{letterOf(id)}</span>{/each}
@@ -26,7 +28,6 @@ const missing = $derived(Math.max(0, needed - counted.length));
   display: flex;
   gap: var(--space-2);
   align-items: center;
-  box-sizing: border-box;
   max-width: 28rem;
   height: 1.875rem;
   margin: 0 auto;
@@ -44,7 +45,6 @@ const missing = $derived(Math.max(0, needed - counted.length));
 
 .node,
 .slot {
-  box-sizing: border-box;
   width: 1.6em;
   height: 1.6em;
   font-size: 1em;

@@ -11,10 +11,10 @@ interface Props {
 let { violation, onshow }: Props = $props();
 </script>
 
-<div class="violation" role="status">
+<div class="violation ui-stack" role="status">
   <p><b>Violation of <i>{violation.invariant}</i>:</b> {withLetters(violation.message)}.</p>
   {#if violation.entries.length > 0}
-    <div class="events">
+    <div class="ui-row">
       {#each violation.entries as entry, i (entry)}
         <button class="action" type="button" onclick={() => onshow(entry)}>
           Event {i + 1} of {violation.entries.length}
@@ -30,17 +30,5 @@ let { violation, onshow }: Props = $props();
   padding: var(--space-3);
   border: 1px solid var(--c-corrupt);
   border-inline-start-width: 4px;
-  font-size: var(--text-ui);
-}
-
-p {
-  margin: 0;
-}
-
-.events {
-  display: flex;
-  flex-wrap: wrap;
-  gap: var(--space-2);
-  margin-block-start: var(--space-2);
 }
 </style>

@@ -7,28 +7,38 @@
 
 import { letterOf } from '../../draw/nodes.ts';
 import { isLinkWord, type LatencyTable, parseWorldAction, type WorldAction } from '../../engine.ts';
+import { actionParser, boolean, integer, oneOf, optional } from '../../play/action-schema.ts';
+import type { ActionButton, AnyAction } from '../../play/scenario.ts';
+import { capitalize } from '../../ui/format.ts';
 
 export type ClientCall =
-  | { readonly do: 'put'; readonly client: number; readonly key: string; readonly value: string }
+  | {
+      readonly do: 'put';
+      readonly client: number;
+      readonly key: string;
+      readonly value: string;
+      /** Ends the action as soon as a client has its response, even before `forTicks`. */
+      readonly stopsAtResponse?: boolean;
+    }
   | { readonly do: 'get'; readonly client: number; readonly key: string };
 
 /** The preset states. See presets.ts. */
 export const PRESET_STATES = ['split vote', 'stale leader', 'divergent logs'] as const;
 export type PresetState = (typeof PRESET_STATES)[number];
 
-export type ClusterAction = (
-  | Exclude<WorldAction, { do: 'run' }>
+export type ClusterAction = (Exclude<WorldAction, { do: 'run' }> | FigureAction) & Timed;
+
+/** The actions that a figure adds to those of the simulator. */
+type FigureAction =
   | { readonly do: 'run'; readonly ticks: number }
   /** Partitions a server from all other servers. Clients can still reach it. */
   | { readonly do: 'isolate'; readonly node: number }
   | ClientCall
   | { readonly do: 'tell'; readonly state: PresetState }
   /** Runs a figure's custom action by name. See `stages` in machine.ts. */
-  | { readonly do: 'stage'; readonly stage: string }
-) &
-  Timed;
+  | { readonly do: 'stage'; readonly stage: string };
 
-interface Timed {
+export interface Timed {
   /** The virtual time to run after the action. */
   readonly forTicks?: number;
   /** Stops after the step that reaches this many events. */
@@ -38,59 +48,40 @@ interface Timed {
 /** One minute, which is enough for any figure. */
 const TICKS_MAX = 60_000_000;
 
-type Fields = Readonly<Record<string, unknown>>;
+const count = integer(0, TICKS_MAX);
+const word = (value: unknown): value is string => typeof value === 'string' && isLinkWord(value);
+
+const parseFigureAction = actionParser<FigureAction>({
+  run: { ticks: count },
+  isolate: { node: count },
+  put: { client: count, key: word, value: word, stopsAtResponse: optional(boolean) },
+  get: { client: count, key: word },
+  tell: { state: oneOf(PRESET_STATES) },
+  stage: { stage: word },
+});
 
 /** Validates untrusted input as an action. */
 export function parseClusterAction(given: unknown): ClusterAction | undefined {
-  if (typeof given !== 'object' || given === null) return undefined;
-  const fields = given as Fields;
-  const timed = parseTimed(fields);
-  const action = timed && parseVerb(fields);
-  return action && ({ ...action, ...timed } as ClusterAction);
+  // The simulator has a `run` action too, with other limits.
+  const isRun = (given as AnyAction | undefined)?.do === 'run';
+  const action = parseFigureAction(given) ?? (isRun ? undefined : parseWorldAction(given));
+  return withTiming(action as ClusterAction | undefined, given);
 }
 
-function parseTimed({ forTicks, events }: Fields): Timed | undefined {
-  if (forTicks !== undefined && !isCount(forTicks)) return undefined;
-  if (events !== undefined && !isCount(events)) return undefined;
+/** Adds the `Timed` fields of untrusted input to its action. Returns undefined if one is invalid. */
+export function withTiming<A>(action: A | undefined, given: unknown): (A & Timed) | undefined {
+  if (!action) return undefined;
+  const { forTicks, events } = given as Record<string, unknown>;
+  if (!optional(count)(forTicks) || !optional(count)(events)) return undefined;
   return {
-    ...(forTicks === undefined ? {} : { forTicks }),
-    ...(events === undefined ? {} : { events }),
+    ...action,
+    ...(forTicks !== undefined && { forTicks }),
+    ...(events !== undefined && { events }),
   };
 }
 
-function parseVerb(fields: Fields): ClusterAction | undefined {
-  const { do: verb, node, client, key, value, ticks, state, stage } = fields;
-  switch (verb) {
-    case 'run':
-      return isCount(ticks) ? { do: verb, ticks } : undefined;
-    case 'isolate':
-      return isCount(node) ? { do: verb, node } : undefined;
-    case 'put':
-      if (!isCount(client) || !isWord(key) || !isWord(value)) return undefined;
-      return { do: verb, client, key, value };
-    case 'get':
-      return isCount(client) && isWord(key) ? { do: verb, client, key } : undefined;
-    case 'stage':
-      return isWord(stage) ? { do: verb, stage } : undefined;
-    case 'tell': {
-      const known = PRESET_STATES.find((one) => one === state);
-      return known && { do: verb, state: known };
-    }
-    default:
-      return parseWorldAction(fields) as ClusterAction | undefined;
-  }
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0 && (value as number) <= TICKS_MAX;
-}
-
-function isWord(value: unknown): value is string {
-  return typeof value === 'string' && isLinkWord(value);
-}
-
 /** Returns the action, cut short after the given number of events. */
-export function shortenCluster(action: ClusterAction, events: number): ClusterAction {
+export function shortenCluster<A extends Timed>(action: A, events: number): A {
   return { ...action, events };
 }
 
@@ -100,6 +91,13 @@ export function shortenCluster(action: ClusterAction, events: number): ClusterAc
  */
 export function isAtOnce({ do: verb }: ClusterAction): boolean {
   return verb !== 'run' && verb !== 'tell' && verb !== 'stage';
+}
+
+const HARMLESS = ['run', 'put', 'get', 'heal', 'restart', 'resume', 'mend', 'stage'];
+
+/** Returns an action's button, which is marked if the action injects a fault. */
+export function buttonOf(action: ClusterAction): ActionButton<ClusterAction> {
+  return HARMLESS.includes(action.do) ? { action } : { action, kind: 'fault' };
 }
 
 /** The message shown when an invariant violation has stopped the simulation. */
@@ -115,7 +113,7 @@ export function clusterLabel(action: ClusterAction): string {
     case 'get':
       return `Get ${action.key}`;
     case 'tell':
-      return (action.state[0] as string).toUpperCase() + action.state.slice(1);
+      return capitalize(action.state);
     case 'stage':
       return action.stage;
     case 'heal':
@@ -135,7 +133,7 @@ export function clusterLabel(action: ClusterAction): string {
     case 'delay':
     case 'duplicate':
     case 'corrupt':
-      return `${action.do[0]?.toUpperCase()}${action.do.slice(1)} message ${action.message}`;
+      return `${capitalize(action.do)} message ${action.message}`;
     case 'sever':
     case 'mend':
       return `${action.do === 'sever' ? 'Cut' : 'Restore'} ${letterOf(action.from)} to ${letterOf(action.to)}`;
@@ -144,7 +142,7 @@ export function clusterLabel(action: ClusterAction): string {
     case 'command':
       return `Command ${letterOf(action.node)}`;
     default:
-      return `${action.do[0]?.toUpperCase()}${action.do.slice(1)} ${letterOf(action.node)}`;
+      return `${capitalize(action.do)} ${letterOf(action.node)}`;
   }
 }
 

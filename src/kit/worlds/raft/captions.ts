@@ -10,7 +10,7 @@ import type {
   WorldEvent,
 } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
-import { plural } from '../../ui/format.ts';
+import { capitalize, plural } from '../../ui/format.ts';
 import type { ClusterState } from '../projections/cluster.ts';
 import { fileCaption } from './file-captions.ts';
 import { withLetters } from './violation-text.ts';
@@ -93,18 +93,16 @@ function nameIn({ network }: ClusterState, id: number): string {
 }
 
 function linksText({ severed }: Of<'net.links'>, { nodes }: ClusterState): Caption {
-  if (severed.length === 0)
-    return ['The network has healed, and all servers can reach each other.'];
+  if (severed.length === 0) return ['The network heals, so every link works again.'];
   const deaf = nodes.filter(({ id }) => severed.some(([from]) => from === id)).length;
   const links = severed.length === 1 ? 'link is' : 'links are';
   return [
-    `${severed.length} one-way ${links} cut, so ${plural(deaf, 'server', 'servers')} can’t reach every peer.`,
+    `${severed.length} one-way ${links} cut, so ${plural(deaf, 'server')} can’t reach every peer.`,
   ];
 }
 
 function ofMachine(event: SimEvent, node: number): Caption {
-  const who = nameOf(node);
-  const Who = who[0]?.toUpperCase() + who.slice(1);
+  const Who = capitalize(nameOf(node));
   switch (event.type) {
     case 'node.start':
       return event.boot > 1 ? [`${Who} restarts and recovers from its disk.`] : [`${Who} starts.`];

@@ -67,6 +67,7 @@ export class ClusterMachine implements ClusterControls {
   #found: Violation | undefined;
   #eventCount = 0;
   #eventCountMax = Number.POSITIVE_INFINITY;
+  #stopsAtResponse = false;
   #speaker = 0;
   #speakerTicks = 0;
 
@@ -94,6 +95,7 @@ export class ClusterMachine implements ClusterControls {
     const { forTicks = 0, events, ...plain } = action;
     this.#eventCount = 0;
     this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
+    this.#stopsAtResponse = action.do === 'put' && action.stopsAtResponse === true;
     this.#do(plain as ClusterAction);
     if (forTicks > 0) this.run(forTicks);
   }
@@ -185,6 +187,7 @@ export class ClusterMachine implements ClusterControls {
     const { type } = event;
     if (type === 'raft.role') this.#roles.set(node, { role: event.role, term: event.term });
     else if (type === 'node.crash' || type === 'node.fail') this.#roles.delete(node);
+    else if (type === 'client.return' && this.#stopsAtResponse) this.#eventCountMax = 0;
     this.#trace(event);
     this.#found ??= this.#watch?.(event, node, this.#speakerTicks);
   }

@@ -20,6 +20,7 @@ import { run } from '../../play/history.ts';
 import type { Context, Mark, Scenario } from '../../play/scenario.ts';
 import { type ClusterState, clusterProjection } from '../projections/cluster.ts';
 import {
+  buttonOf,
   type ClusterAction,
   clusterLabel,
   isAtOnce,
@@ -29,6 +30,7 @@ import {
 } from './actions.ts';
 import { clusterCaption } from './captions.ts';
 import { ClusterMachine, type ClusterSetup } from './machine.ts';
+import { narratePair } from './narrate-pair.ts';
 import { clusterMark } from './world.ts';
 
 /** 0 is the left cluster, and 1 is the right. */
@@ -63,17 +65,12 @@ export interface PairOptions {
 export type PairScenario = Scenario<PairMachine, ClusterAction, PairState, PairEvent>;
 
 const TICKS_PER_PLAYED_MS = 80;
-const GENTLE = new Set<string>(['run', 'put', 'get', 'heal', 'restart', 'resume', 'mend']);
 
 export function pairScenario(options: PairOptions): PairScenario {
   const { id, version = BEHAVIOR_VERSION, seed, script, opening, sides, posed } = options;
   const projections = sides.map((side) =>
     clusterProjection({ servers: serversOf(side), clients: clientsOf(side) }),
   ) as [ReturnType<typeof clusterProjection>, ReturnType<typeof clusterProjection>];
-  const inner = (entry: Recorded<PairEvent>): Recorded<WorldEvent> => ({
-    ...entry,
-    event: entry.event.event,
-  });
   const scenario: PairScenario = {
     id,
     version,
@@ -101,15 +98,24 @@ export function pairScenario(options: PairOptions): PairScenario {
     ],
     mark: (entry): Mark | undefined => clusterMark(inner(entry)),
     label: clusterLabel,
-    buttons: () =>
-      options.buttons.map((action) => ({
-        action,
-        ...(GENTLE.has(action.do) ? {} : { kind: 'fault' as const }),
-      })),
+    buttons: () => options.buttons.map(buttonOf),
+    narrate: (passage) => narratePair(passage, [sides[0].name, sides[1].name]),
     parse: parseClusterAction,
-    ...(posed ? { posed } : {}),
+    ...(posed && { posed }),
   };
   return scenario;
+}
+
+/** Returns the events of one of the two clusters. */
+export function eventsOf(
+  entries: readonly Recorded<PairEvent>[],
+  side: Side,
+): Recorded<WorldEvent>[] {
+  return entries.filter(({ event }) => event.side === side).map(inner);
+}
+
+function inner(entry: Recorded<PairEvent>): Recorded<WorldEvent> {
+  return { ...entry, event: entry.event.event };
 }
 
 /** Advances both worlds in lockstep. */

@@ -1,14 +1,13 @@
 // The actions available for the selected server or message.
 
 import type { Selection } from '../../draw/cluster-selection.ts';
-import type { Player } from '../../play/player.svelte.ts';
 import type { ActionButton } from '../../play/scenario.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import type { MessageView } from '../projections/cluster-network.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
 import { type ClusterAction, VIOLATED } from './actions.ts';
 
-export interface NamedOffer extends ActionButton<ClusterAction> {
+export interface KeyedButton extends ActionButton<ClusterAction> {
   /** Shorter than the action's own label, because the panel already names the target. */
   readonly label: string;
   /** The keyboard shortcut. */
@@ -20,7 +19,7 @@ const FAST_PPM = 200_000;
 const DELAY_TICKS = 50_000;
 const FAULT = { kind: 'fault' } as const;
 
-function nodeOffers({ id: node, machine, ratePpm }: NodeView, forTicks: number): NamedOffer[] {
+function nodeButtons({ id: node, machine, ratePpm }: NodeView, forTicks: number): KeyedButton[] {
   const isUp = machine === 'up' || machine === 'paused';
   const down = isUp ? {} : { unavailable: 'The server is down.' };
   return [
@@ -43,7 +42,7 @@ function nodeOffers({ id: node, machine, ratePpm }: NodeView, forTicks: number):
   ];
 }
 
-function messageOffers(message: MessageView, forTicks: number): NamedOffer[] {
+function messageButtons(message: MessageView, forTicks: number): KeyedButton[] {
   const { id, fate, endedAtTicks, sentAtTicks } = message;
   const never = fate === 'dropped' && endedAtTicks === sentAtTicks;
   const why = never ? { unavailable: 'The message was dropped as soon as it was sent.' } : {};
@@ -71,14 +70,13 @@ function messageOffers(message: MessageView, forTicks: number): NamedOffer[] {
  * message that has already arrived; then it is just after the send.
  */
 export function beforeActing(
-  // biome-ignore lint/suspicious/noExplicitAny: a player is invariant in its world
-  player: Player<any, ClusterAction, ClusterState, any>,
+  { network: { messages } }: ClusterState,
+  cursor: number,
   action: ClusterAction,
 ): number {
-  if (!('message' in action)) return player.cursor;
-  const { messages } = player.state.network;
+  if (!('message' in action)) return cursor;
   const message = messages.find(({ id }) => id === action.message);
-  return message && message.fate !== 'flying' ? message.entry + 1 : player.cursor;
+  return message && message.fate !== 'flying' ? message.entry + 1 : cursor;
 }
 
 /** Lists the actions for the selection. There are none once a violation has stopped the world. */
@@ -86,22 +84,22 @@ export function buttonsFor(
   state: ClusterState,
   selected: Selection | undefined,
   forTicks: number,
-): NamedOffer[] {
-  const buttons = allOffersFor(state, selected, forTicks);
+): KeyedButton[] {
+  const buttons = allButtonsFor(state, selected, forTicks);
   return state.violation
     ? buttons.map((button) => ({ ...button, unavailable: VIOLATED }))
     : buttons;
 }
 
-function allOffersFor(
+function allButtonsFor(
   state: ClusterState,
   selected: Selection | undefined,
   forTicks: number,
-): NamedOffer[] {
+): KeyedButton[] {
   if (selected?.kind === 'node') {
     const node = nodeOf(state, selected.id);
-    return node ? nodeOffers(node, forTicks) : [];
+    return node ? nodeButtons(node, forTicks) : [];
   }
   const message = state.network.messages.find(({ id }) => id === selected?.id);
-  return message ? messageOffers(message, forTicks) : [];
+  return message ? messageButtons(message, forTicks) : [];
 }

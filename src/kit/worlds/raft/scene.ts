@@ -1,10 +1,12 @@
 // Pure helpers for Scene.svelte and for the opening drawings that use it.
 
 import { letterOf } from '../../draw/nodes.ts';
+import type { ActionButton } from '../../play/scenario.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import { entryAt } from '../projections/cluster-log.ts';
 import type { MessageView } from '../projections/cluster-network.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
+import type { ClusterAction } from './actions.ts';
 
 /** A position, in percent of the scene's width and height. */
 export type Spot = readonly [x: number, y: number];
@@ -13,11 +15,17 @@ export type Spots = Readonly<Record<number, Spot>>;
 /** Returns a message's label, an empty string to draw it as a dot, or undefined to hide it. */
 export type Labeler = (message: MessageView, state: ClusterState) => string | undefined;
 
-/** Reports whether a message with a label is in flight. */
-export function hasLabeledMessage(state: ClusterState, labelOf: Labeler): boolean {
-  return state.network.messages.some(
-    (one) => one.fate === 'flying' && one.arrivesAtTicks >= state.nowTicks && labelOf(one, state),
-  );
+/** Returns the button that restarts the first crashed server. */
+export function restartButton(
+  { nodes }: ClusterState,
+  forTicks: number,
+): ActionButton<ClusterAction> {
+  const down = nodes.find(({ machine }) => machine === 'down');
+  return {
+    label: down ? `Restart ${letterOf(down.id)}` : 'Restart',
+    action: { do: 'restart', node: down?.id ?? 0, forTicks },
+    unavailable: down ? undefined : 'All servers are up.',
+  };
 }
 
 /** Lists every pair of the given nodes. */
@@ -47,11 +55,4 @@ export function confirmedBy(leader: NodeView, index: number): number[] {
   const peers = leader.peers.filter(({ matchIndex }) => matchIndex >= index);
   const own = entryAt(leader.log, index)?.persisted ? [leader.id] : [];
   return [...own, ...peers.map(({ peer }) => peer)];
-}
-
-/** Formats nodes as `A`, `A and B` or `A, B and C`. */
-export function listText(ids: readonly number[]): string {
-  const letters = ids.map(letterOf);
-  const last = letters.pop() ?? '';
-  return letters.length > 0 ? `${letters.join(', ')} and ${last}` : last;
 }

@@ -9,7 +9,7 @@
 //       opening: ['Five servers are about to be switched on.'],
 //       servers: 5, clients: 0,
 //       raft: { preVote: false },                // any Raft option
-//       offers: ['run', 'split vote', 'heal'],   // buttons below the figure; server and message
+//       buttons: ['run', 'split vote', 'heal'],  // buttons below the figure; server and message
 //     });                                        //   actions appear with the selection
 //
 //     // Election.svelte
@@ -25,7 +25,7 @@
 // 1. The state is always a `ClusterState`, whichever part of it the figure shows.
 // 2. Playback follows virtual time, at `ticksPerMs` ticks per real millisecond.
 // 3. An action in the middle of a run forks the run at that exact step.
-// 4. Custom buttons are actions (`offers: [{ do: 'crash', node: 1, forTicks: 300_000 }]`).
+// 4. Custom buttons are actions (`buttons: [{ do: 'crash', node: 1, forTicks: 300_000 }]`).
 //    `forTicks` is the virtual time that runs afterward, so that the effect is visible.
 
 import { letterOf } from '../../draw/nodes.ts';
@@ -43,6 +43,7 @@ import { run } from '../../play/history.ts';
 import type { ActionButton, Mark, Scenario } from '../../play/scenario.ts';
 import { type ClusterState, clusterProjection } from '../projections/cluster.ts';
 import {
+  buttonOf,
   type ClusterAction,
   clusterLabel,
   isAtOnce,
@@ -53,6 +54,7 @@ import {
 } from './actions.ts';
 import { clusterCaption } from './captions.ts';
 import { ClusterMachine, type ClusterSetup } from './machine.ts';
+import { narrateCluster } from './narrate.ts';
 
 export type ClusterScenario = Scenario<ClusterMachine, ClusterAction, ClusterState, WorldEvent>;
 
@@ -76,6 +78,7 @@ export interface ClusterOptions extends ClusterSetup {
   readonly forTicks?: number;
   /** Overrides an event's caption. Returning undefined keeps the standard caption. */
   readonly caption?: (entry: Recorded<WorldEvent>, state: ClusterState) => Caption | undefined;
+  /** Replaces the default narration, whose parts it can reuse (narrate.ts). */
   readonly narrate?: ClusterScenario['narrate'];
   readonly mark?: (entry: Recorded<WorldEvent>) => Mark | undefined;
   readonly poster?: ClusterScenario['poster'];
@@ -84,7 +87,7 @@ export interface ClusterOptions extends ClusterSetup {
 
 const FOR_TICKS = 400 * TICKS_PER_MS;
 const TICKS_PER_PLAYED_MS = 60;
-const OFFERS = ['run', 'put', 'get', 'isolate leader', 'heal'] as const;
+const BUTTONS = ['run', 'put', 'get', 'isolate leader', 'heal'] as const;
 
 export function clusterScenario(options: ClusterOptions): ClusterScenario {
   const { id, versionMin = 1, seed, script, opening, poster, posed, caption } = options;
@@ -112,11 +115,11 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     caption: (entry, state) => caption?.(entry, state) ?? clusterCaption(entry, state),
     mark: options.mark ?? clusterMark,
     label: clusterLabel,
-    buttons: (state) => (options.buttons ?? OFFERS).map((one) => offerOf(one, state, options)),
+    buttons: (state) => (options.buttons ?? BUTTONS).map((one) => namedButton(one, state, options)),
     parse: parseClusterAction,
-    ...(options.narrate && { narrate: options.narrate }),
-    ...(poster ? { poster } : {}),
-    ...(posed ? { posed } : {}),
+    narrate: options.narrate ?? ((passage) => narrateCluster(passage, scenario.caption)),
+    ...(poster && { poster }),
+    ...(posed && { posed }),
   };
   return scenario;
 }
@@ -143,12 +146,12 @@ export function clusterMark({ event, node }: Recorded<WorldEvent>): Mark | undef
   }
 }
 
-function offerOf(
+function namedButton(
   button: ButtonName | ClusterAction,
   state: ClusterState,
   options: ClusterOptions,
 ): ActionButton<ClusterAction> {
-  if (typeof button !== 'string') return { action: button, ...(isFault(button) ? FAULT : {}) };
+  if (typeof button !== 'string') return buttonOf(button);
   const { forTicks = FOR_TICKS } = options;
   const [client = 0] = state.clients;
   switch (button) {
@@ -161,31 +164,21 @@ function offerOf(
     case 'get':
       return { action: { do: 'get', client, key: 'x', forTicks } };
     case 'heal': {
-      const isWhole = state.network.severed.length === 0;
-      const why = isWhole ? { unavailable: 'No link is cut.' } : {};
-      return { action: { do: 'heal', forTicks }, ...why };
+      const unavailable = state.network.severed.length === 0 ? 'No link is cut.' : undefined;
+      return { action: { do: 'heal', forTicks }, unavailable };
     }
     case 'isolate leader':
       return isolateLeader(state, forTicks);
     default:
-      return { action: { do: 'tell', state: button, forTicks }, ...FAULT };
+      return buttonOf({ do: 'tell', state: button, forTicks });
   }
 }
 
 function isolateLeader(state: ClusterState, forTicks: number): ActionButton<ClusterAction> {
   const leaders = state.nodes.filter(({ role, machine }) => role === 'leader' && machine === 'up');
   const newest = leaders.sort((a, b) => b.term - a.term)[0];
-  const action: ClusterAction = { do: 'isolate', node: newest?.id ?? 1, forTicks };
   return {
-    action,
-    ...FAULT,
-    ...(newest ? {} : { unavailable: 'There is currently no leader.' }),
+    ...buttonOf({ do: 'isolate', node: newest?.id ?? 1, forTicks }),
+    unavailable: newest ? undefined : 'There is currently no leader.',
   };
-}
-
-const FAULT = { kind: 'fault' } as const;
-const KIND = new Set<string>(['run', 'put', 'get', 'heal', 'restart', 'resume', 'mend', 'stage']);
-
-function isFault({ do: verb }: ClusterAction): boolean {
-  return !KIND.has(verb);
 }

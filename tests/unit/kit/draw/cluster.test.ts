@@ -9,7 +9,7 @@ import {
   placeNodes,
   RING_HEIGHT,
   RING_WIDTH,
-  TIMER_RADIUS,
+  SERVER_RADIUS,
   wallOf,
 } from '../../../../src/kit/draw/ring.ts';
 import { bandsOf, lanePlace, MessageLayout, ticksOf } from '../../../../src/kit/draw/space-time.ts';
@@ -74,7 +74,7 @@ test.each([3, 4, 5])(
       const length = Math.hypot(to.x - from.x, to.y - from.y);
       for (const { x, y } of ring.values()) {
         const cross = (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
-        expect(Math.abs(cross) / length).toBeGreaterThan(TIMER_RADIUS);
+        expect(Math.abs(cross) / length).toBeGreaterThan(SERVER_RADIUS);
       }
       expect(
         partitionByLine(ring, all, from, to)

@@ -1,20 +1,17 @@
-<script lang="ts">
-// Prediction: is the history in the figure above linearizable? The checker supplies the answer.
+// Is the history in the opening figure linearizable? The checker supplies the answer.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { bench } from './scenario.ts';
 
-/** The history as selected, before any edits. */
-const PICKED = bench.script.slice(0, 1);
-const answer = () =>
-  madeBy(bench, PICKED).state.verdict?.verdict === 'linearizable' ? 'yes' : 'no';
-</script>
+/** The history as loaded and checked, before any edits. */
+const { state, entries } = madeBy(bench, bench.script.slice(0, 2));
 
-<Prediction
-  id="linearizability/new-then-old"
-  question="While a’s put of 2 is in flight, b reads 2. After that, but before the put returns, c reads 1. Is that allowed?"
-  choices={[
+export const newThenOld: PredictionDeclaration = {
+  id: 'linearizability/new-then-old',
+  question:
+    'While a’s put of 2 is in flight, b reads 2. After that, but before the put returns, c reads 1. Is that allowed?',
+  choices: [
     {
       id: 'yes',
       text: 'Yes: the put hasn’t finished, so a read may return either value.',
@@ -30,7 +27,7 @@ const answer = () =>
       text: 'It depends on whether b and c communicate.',
       why: 'The store can’t know whether its clients communicate through another channel, so it must assume that they do.',
     },
-  ]}
-  {answer}
-  see={{ figure: bench.id, cursor: 2 }}
-/>
+  ],
+  answer: state.verdict?.verdict === 'linearizable' ? 'yes' : 'no',
+  see: { figure: bench.id, cursor: entries.length },
+};

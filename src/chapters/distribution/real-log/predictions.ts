@@ -1,30 +1,20 @@
-<script lang="ts">
-// Prediction: what is on a server's disk when it sends its vote? A run supplies the answer.
+// What is on a server's disk when it sends its vote? A run supplies the answer.
+
 import { madeBy } from '../../../kit/exercise/history.ts';
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
-import { showRun } from '../../../kit/play/show-run.ts';
-import { voteOf } from './facts.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
+import { FACTS } from './facts.ts';
 import { B, realLog } from './scenario.ts';
 
-function answer(): string {
-  const { persisted } = voteOf(madeBy(realLog, realLog.script).entries);
-  if (persisted === undefined) return 'nothing';
-  return persisted.vote > 0 ? 'both' : 'term';
-}
+const stored = madeBy(realLog, realLog.script).entries.findIndex(
+  ({ node, event }) => node === B && event.type === 'raft.persisted',
+);
 
-/** Opens the figure at the point where the vote is on disk. */
-function see(): void {
-  const { entries } = madeBy(realLog, realLog.script);
-  const at = entries.findIndex(({ node, event }) => node === B && event.type === 'raft.persisted');
-  showRun(realLog.id, scriptOf(realLog), at + 1);
-}
-</script>
-
-<Prediction
-  id="real-log/before-a-vote"
-  question="What must be on B’s disk before it sends its vote for A?"
-  choices={[
+export const beforeAVote: PredictionDeclaration = {
+  id: 'real-log/before-a-vote',
+  question: 'What must be on B’s disk before it sends its vote for A?',
+  choices: [
     {
       id: 'nothing',
       text: 'Nothing. If B crashes, the term just has one fewer voter.',
@@ -45,7 +35,7 @@ function see(): void {
       text: 'The candidate’s log, so that B can follow it.',
       why: 'B receives log entries later, from the elected leader. At this point, it only needs to persist the term and its vote.',
     },
-  ]}
-  {answer}
-  onsee={see}
-/>
+  ],
+  answer: FACTS.persisted === undefined ? 'nothing' : FACTS.persisted.vote > 0 ? 'both' : 'term',
+  see: linkToRun(realLog.id, scriptOf(realLog), stored + 1),
+};

@@ -1,23 +1,16 @@
-<script lang="ts">
-// Prediction: which of five servers with equal timeouts wins? A run supplies the answer.
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+// Which of five servers with equal timeouts wins? A run supplies the answer.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
-import { showRun } from '../../../kit/play/show-run.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
 import { FACTS } from './facts.ts';
 import { equalTimeouts } from './scenario.ts';
 
-function answer(): string {
-  if (FACTS.leaders === 0) return 'nobody';
-  return FACTS.splits > 0 ? 'later' : 'first';
-}
-
-const see = () => showRun(equalTimeouts.id, scriptOf(equalTimeouts));
-</script>
-
-<Prediction
-  id="election/equal-timeouts"
-  question="Five servers have the same election timeout, and only the network latency varies. What happens in the first 700 milliseconds?"
-  choices={[
+export const equalWinner: PredictionDeclaration = {
+  id: 'election/equal-timeouts',
+  question:
+    'Five servers have the same election timeout, and only the network latency varies. What happens in the first 700 milliseconds?',
+  choices: [
     {
       id: 'first',
       text: 'The server whose vote requests arrive first wins the first term.',
@@ -33,7 +26,7 @@ const see = () => showRun(equalTimeouts.id, scriptOf(equalTimeouts));
       text: 'Every vote is split, and no leader is elected.',
       why: 'All five servers become candidates at almost the same time, so each gets only its own vote. Their next timeouts are also equal, so the split vote repeats.',
     },
-  ]}
-  {answer}
-  onsee={see}
-/>
+  ],
+  answer: FACTS.leaders === 0 ? 'nobody' : FACTS.splits > 0 ? 'later' : 'first',
+  see: linkToRun(equalTimeouts.id, scriptOf(equalTimeouts)),
+};

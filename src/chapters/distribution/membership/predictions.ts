@@ -1,22 +1,18 @@
-<script lang="ts">
-// Prediction: how many leaders can one term have? The answer covers every way to cast five votes.
-import Prediction from '../../../kit/exercise/Prediction.svelte';
+// How many leaders can one term have? The answer covers every way to cast five votes.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
-import { showRun } from '../../../kit/play/show-run.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
 import { SOLUTION } from './check.ts';
 import { foundersOf, STEPS } from './founders.ts';
 import { leadersMax } from './quorum-pairs.ts';
 import { naive } from './scenario.ts';
 
-const answer = () => String(leadersMax([1, 2, 3, 4, 5], foundersOf(STEPS['at once'])));
-
-const see = () => showRun(naive.id, { ...scriptOf(naive), actions: SOLUTION });
-</script>
-
-<Prediction
-  id="membership/how-many-leaders"
-  question="A, B and C still use the three-server configuration, while D and E use the five-server one. Each server votes once per term. How many leaders can one term have?"
-  choices={[
+export const howManyLeaders: PredictionDeclaration = {
+  id: 'membership/how-many-leaders',
+  question:
+    'A, B and C still use the three-server configuration, while D and E use the five-server one. Each server votes once per term. How many leaders can one term have?',
+  choices: [
     {
       id: '1',
       text: 'One, because each server has only one vote.',
@@ -32,7 +28,7 @@ const see = () => showRun(naive.id, { ...scriptOf(naive), actions: SOLUTION });
       text: 'Three.',
       why: 'Two leaders use up all five votes, so none is left for a third.',
     },
-  ]}
-  {answer}
-  onsee={see}
-/>
+  ],
+  answer: String(leadersMax([1, 2, 3, 4, 5], foundersOf(STEPS['at once']))),
+  see: linkToRun(naive.id, { ...scriptOf(naive), actions: SOLUTION }),
+};

@@ -1,0 +1,32 @@
+// Which offset does the leader send after a chunk is lost? A run supplies the answer.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { scriptOf } from '../../../kit/play/history.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
+import { FACTS } from './facts.ts';
+import { LOSE_A_CHUNK, snapshots } from './scenario.ts';
+
+export const lostChunk: PredictionDeclaration = {
+  id: 'snapshots/lost-chunk',
+  question:
+    'A snapshot is sent in chunks, and the second chunk is lost. What does the leader send next?',
+  choices: [
+    {
+      id: 'first',
+      text: 'The first chunk, because the transfer must restart.',
+      why: 'C has already acknowledged the first chunk. Restarting a large transfer because of one lost message would be wasteful.',
+    },
+    {
+      id: 'next',
+      text: 'The third chunk, and the second one when C asks for it.',
+      why: 'C accepts chunks only in order, and the leader has only one chunk in flight at a time.',
+    },
+    {
+      id: 'same',
+      text: 'The second chunk, after a delay.',
+      why: 'Each response from C gives the next offset that it expects. If no response arrives, the leader resends the same chunk after a heartbeat.',
+    },
+  ],
+  answer: FACTS.next === 0 ? 'first' : FACTS.next === FACTS.lost ? 'same' : 'next',
+  see: linkToRun(snapshots.id, { ...scriptOf(snapshots), actions: LOSE_A_CHUNK }),
+};

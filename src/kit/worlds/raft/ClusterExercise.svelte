@@ -1,0 +1,25 @@
+<script lang="ts">
+// A HistoryExercise that is solved in a ClusterFigure.
+import type { ComponentProps } from 'svelte';
+import type { WorldEvent } from '../../engine.ts';
+import HistoryExercise from '../../exercise/HistoryExercise.svelte';
+import type { ClusterState } from '../projections/cluster.ts';
+import type { ClusterAction } from './actions.ts';
+import ClusterFigure from './ClusterFigure.svelte';
+import type { ClusterMachine } from './machine.ts';
+
+type Exercise = typeof HistoryExercise<ClusterMachine, ClusterAction, ClusterState, WorldEvent>;
+type FigureProps = ComponentProps<typeof ClusterFigure>;
+
+interface Props
+  extends Omit<ComponentProps<Exercise>, 'arena'>, Pick<FigureProps, 'question' | 'beside'> {
+  figure?: Pick<FigureProps, 'stage' | 'tabs' | 'forTicks'>;
+}
+let { question, beside, figure, ...exercise }: Props = $props();
+</script>
+
+<HistoryExercise {...exercise}>
+  {#snippet arena(player)}
+    <ClusterFigure scenario={exercise.scenario} {player} {question} {beside} {...figure} />
+  {/snippet}
+</HistoryExercise>

@@ -1,0 +1,62 @@
+// The narration of two clusters on one timeline: their common cause, the key events of either one,
+// and a comparison of the results.
+
+import { letterOf } from '../../draw/nodes.ts';
+import type { Recorded } from '../../engine.ts';
+import { captionOf } from '../../play/caption.ts';
+import type { Passage, StepDraft } from '../../play/steps.ts';
+import { capitalize } from '../../ui/format.ts';
+import { type ClusterState, leadersOf } from '../projections/cluster.ts';
+import type { ClusterAction } from './actions.ts';
+import { clusterCaption } from './captions.ts';
+import { causeStep, isCause, keyEventOf } from './key-events.ts';
+import { callIn, outcomeText, stepsAfter } from './narrate.ts';
+import type { PairEvent, PairState, Side } from './pair.ts';
+
+type PairPassage = Passage<ClusterAction, PairState, PairEvent>;
+
+export function narratePair(passage: PairPassage, names: readonly string[]): StepDraft[] {
+  const { action, entries, after } = passage;
+  // The action is applied to the right cluster last, so both show its effect from then on.
+  const at = entries.find(({ event }) => event.side === 1 && isCause(action, event.event));
+  const steps = stepsAfter(at && commonCause(passage, at), passage, (entry) => {
+    if (entry.index <= (at?.index ?? -1)) return undefined;
+    const { side, event } = entry.event;
+    const key = keyEventOf(
+      { ...entry, event },
+      {
+        stateBefore: (one) => passage.stateBefore(one).sides[side],
+        stateAfter: (one) => passage.stateAfter(one).sides[side],
+      },
+    );
+    if (!key || event.type === 'client.return') return undefined;
+    const caption = [`${capitalize(names[side] ?? '')}: `, ...captionOf(key.caption)];
+    return { ...key, topic: `${side} ${key.topic}`, caption, focus: focusOn([side], key) };
+  });
+  const results = after.sides.map(
+    (state, side) => `${capitalize(names[side] ?? '')}: ${resultText(action, state)}.`,
+  );
+  return [...steps, { caption: results.join(' '), focus: ['side-0', 'side-1'] }];
+}
+
+function commonCause(passage: PairPassage, at: Recorded<PairEvent>): StepDraft {
+  const entry = { ...at, event: at.event.event };
+  const state = passage.stateAfter(at).sides[1];
+  const step = causeStep(entry, state, clusterCaption(entry, state));
+  return { ...step, at, focus: focusOn([0, 1], step) };
+}
+
+function focusOn(sides: readonly Side[], { focus = [] }: StepDraft): string[] {
+  return sides.flatMap((side) => [focus].flat().map((part) => `side-${side}-${part}`));
+}
+
+function resultText(action: ClusterAction, state: ClusterState): string {
+  if (state.violation) return `${state.violation.invariant} is violated`;
+  const call = callIn(action, state);
+  if (call) return outcomeText(call);
+  const [leader] = leadersOf(state);
+  if (!leader) return 'there is no leader';
+  const newest = Math.max(...state.nodes.map(({ term }) => term));
+  const ahead = newest > leader.term ? `, but term ${newest} has begun` : '';
+  return `${letterOf(leader.id)} leads term ${leader.term}${ahead}`;
+}

@@ -1,0 +1,85 @@
+// The default narration of a cluster figure. An action is told in three parts:
+//
+//     the cause       "Server D loses power, and its in-memory state is lost."
+//     key events      elections, commits, snapshots and so on (key-events.ts)
+//     the result      a client's outcome, or else the cluster's situation (situation.ts)
+//
+// Every sentence describes an event that occurred or the state that it left, so the narration
+// remains true after any history.
+
+import { letterOf } from '../../draw/nodes.ts';
+import type { Recorded, WorldEvent } from '../../engine.ts';
+import { keySteps, type Passage, STEPS_MAX, type StepDraft } from '../../play/steps.ts';
+import type { ClusterState } from '../projections/cluster.ts';
+import type { OperationView } from '../projections/cluster-clients.ts';
+import { msText } from '../time.ts';
+import { type ClusterAction, clusterLabel } from './actions.ts';
+import { clusterCaption } from './captions.ts';
+import { causeStep, isCause, type KeyEvent, keyEventOf } from './key-events.ts';
+import { partsOf, situationOf } from './situation.ts';
+
+export type ClusterPassage = Passage<ClusterAction, ClusterState, WorldEvent>;
+
+export function narrateCluster(passage: ClusterPassage, caption = clusterCaption): StepDraft[] {
+  const call = callIn(passage.action, passage.after);
+  const isDone = call?.outcome === 'ok' && !passage.after.violation;
+  const steps = eventSteps(passage, caption, (key) => !isDone || key.topic !== 'client.return');
+  if (!isDone) return [...steps, situationOf(passage.after)];
+  const because = call.call === 'put' ? ', because a majority has stored it' : '';
+  const result = `Client ${outcomeText(call)}${because}.`;
+  return [...steps, { caption: result, focus: partsOf([call.client]) }];
+}
+
+/** Returns the steps that precede an action's result: its cause and its key events. */
+export function eventSteps(
+  passage: ClusterPassage,
+  caption = clusterCaption,
+  isWanted: (key: KeyEvent) => boolean = () => true,
+): StepDraft[] {
+  const { action, entries } = passage;
+  const at = entries.find(({ event }) => isCause(action, event));
+  const state = at && passage.stateAfter(at);
+  const cause = at && state && { ...causeStep(at, state, caption(at, state)), at };
+  const first =
+    action.do === 'network' ? { caption: `${clusterLabel(action)} from now on.` } : cause;
+  return stepsAfter(first, passage, (entry) => {
+    const key = entry.index > (at?.index ?? -1) ? keyEventOf(entry, passage) : undefined;
+    return key && isWanted(key) ? key : undefined;
+  });
+}
+
+/** Returns `first` and the weightiest key events, leaving room for the step with the result. */
+export function stepsAfter<S, E extends { readonly type: string }>(
+  first: StepDraft | undefined,
+  passage: Passage<unknown, S, E>,
+  keyEventAt: (entry: Recorded<E>) => KeyEvent | undefined,
+): StepDraft[] {
+  const byTopic = new Map<string, [index: number, key: KeyEvent]>();
+  for (const entry of passage.entries) {
+    const key = keyEventAt(entry);
+    if (key) byTopic.set(key.topic, [entry.index, key]);
+  }
+  const byIndex = new Map(byTopic.values());
+  const lead = first ? [first] : [];
+  return [
+    ...lead,
+    ...keySteps(passage, ({ index }) => byIndex.get(index), STEPS_MAX - 1 - lead.length),
+  ];
+}
+
+/** Returns the operation that a put or a get has started, unless its client is still busy. */
+export function callIn(action: ClusterAction, state: ClusterState): OperationView | undefined {
+  if (action.do !== 'put' && action.do !== 'get') return undefined;
+  const call = state.operations.findLast(({ client }) => client === action.client);
+  return call?.call === action.do ? call : undefined;
+}
+
+/** Describes an operation's outcome: "k’s get returns 1 after 20 ms". */
+export function outcomeText(operation: OperationView): string {
+  const { client, call, outcome, result, invokedAtTicks, returnedAtTicks = 0 } = operation;
+  const subject = `${letterOf(client)}’s ${call}`;
+  if (outcome === 'open') return `${subject} is still pending`;
+  if (outcome !== 'ok') return `${subject} ${outcome === 'failed' ? 'failed' : 'timed out'}`;
+  const verb = call === 'get' ? `returns ${result ?? 'nothing'}` : 'is acknowledged';
+  return `${subject} ${verb} after ${msText(returnedAtTicks - invokedAtTicks)}`;
+}
