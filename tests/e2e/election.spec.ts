@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import { election } from '../../src/chapters/distribution/election/scenario.ts';
 import { run, scriptOf } from '../../src/kit/play/history.ts';
 import {
+  captionOf,
   type Hooked,
   moment,
   predict,
@@ -29,7 +30,7 @@ test('one press crashes the leader, and a new term elects another', { tag: '@pho
   await toTheEnd(figure);
   await expect(figure.locator('.server[data-node="4"]')).toContainText('down');
   await expect(figure.locator('.tally')).toContainText('Term 2');
-  await expect(figure.locator('.figure-caption')).toContainText('won a majority');
+  await expect(captionOf(figure)).toContainText('no further election');
 });
 
 test('the leader is crashed mid-run, and another server takes over', { tag: '@phone' }, async ({

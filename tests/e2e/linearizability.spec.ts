@@ -21,8 +21,10 @@ test('overlapping reads fit a single copy', { tag: '@phone' }, async ({ page, ha
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
   await press(root.getByRole('button', { name: 'Check' }), hasTouch);
+  await toTheEnd(root);
   await expect(root.locator('.copy')).toContainText('No order');
   await press(root.getByRole('button', { name: 'c starts earlier' }), hasTouch);
+  await toTheEnd(root);
   await expect(root.locator('.value')).toHaveText(['x = 1', 'x = 2']);
 });
 
@@ -35,7 +37,7 @@ test('an edit reverses the verdict, and a link reproduces it', {
   await root.getByRole('tab', { name: 'Edit' }).click();
   await expect(stamp(root)).toHaveText('not checked yet');
   await root.getByRole('slider').focus();
-  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Shift+ArrowRight');
   await expect(stamp(root)).toHaveText('not linearizable');
   await expect(root.locator('.figure-caption')).toContainText('c read x = 1');
 
@@ -70,7 +72,7 @@ test('histories and results can be changed by keyboard', async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(root.getByRole('group', { name: 'end of c get x' }).last()).toContainText('13');
   await root.getByRole('slider').focus();
-  for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft');
+  for (let i = 0; i < 4; i++) await page.keyboard.press('Shift+ArrowLeft');
   await expect(stamp(root)).toHaveText('linearizable');
   expect(trouble).toEqual([]);
 });

@@ -14,7 +14,7 @@ test('a majority of the new voters alone can’t commit the change', { tag: '@ph
 }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'membership');
-  await press(root.getByRole('button', { name: 'Cut off A and B' }), hasTouch);
+  await press(root.getByRole('button', { name: 'Add them, but cut off A and B' }), hasTouch);
   await toTheEnd(root);
   await expect(root.locator('[data-set="new"] .tally')).toContainText('majority');
   await expect(root.locator('[data-set="old"] .tally')).toContainText('has 1, needs 2');
@@ -27,6 +27,7 @@ test('a joint configuration completes, the leader is removed, and a link reprodu
   await page.goto(PAGE);
   const root = await startFigure(page, 'membership');
   await root.getByRole('tab', { name: 'Ring' }).click();
+  await root.getByRole('button', { name: 'Step forward' }).click();
   await expect(needs(root).filter({ hasText: '2 of 3 and 3 of 5' }).first()).toBeVisible();
   await toTheEnd(root);
   await expect(needs(root)).toHaveText(Array(5).fill('3 of 5'));

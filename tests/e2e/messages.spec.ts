@@ -3,6 +3,7 @@
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
+  captionOf,
   predict,
   press,
   seek,
@@ -28,6 +29,9 @@ test('a pause and a crash look the same to the other servers', { tag: '@phone' }
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
   const suspicious = root.locator('.monitor[data-suspected]');
+  await expect(suspicious).toHaveCount(0);
+  await press(root.getByRole('button', { name: 'Pause C' }), hasTouch);
+  await toTheEnd(root);
   await expect(suspicious).toHaveCount(2);
   await press(root.getByRole('button', { name: 'Resume C' }), hasTouch);
   await toTheEnd(root);
@@ -45,7 +49,6 @@ test('a paused server is suspected, and a link reproduces the run', {
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
   await root.getByRole('tab', { name: 'Space-time' }).click();
-  await expect(root.locator('[data-suspected]')).toHaveCount(2);
   await toTheEnd(root);
   await expect(root.locator('[data-suspected]')).toHaveCount(0);
   await press(root.getByRole('button', { name: 'Pause B' }), hasTouch);
@@ -56,18 +59,14 @@ test('a paused server is suspected, and a link reproduces the run', {
   expect(trouble).toEqual([]);
 });
 
-test('the initial caption describes the scene, and each step describes its event', async ({
-  page,
-}) => {
+test('the initial caption describes the scene, and a step replaces it', async ({ page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
   await root.getByRole('tab', { name: 'Space-time' }).click();
-  const caption = root.locator('.figure-caption');
-  await expect(caption).toContainText('C has stopped sending heartbeats');
-  await root.getByRole('button', { name: 'Step back' }).click();
-  await expect(caption).not.toContainText('C has stopped sending heartbeats');
+  const caption = captionOf(root);
+  await expect(caption).toContainText('only through its heartbeats');
   await root.getByRole('button', { name: 'Step forward' }).click();
-  await expect(caption).toContainText('C has stopped sending heartbeats');
+  await expect(caption).toContainText('C is paused');
 });
 
 test('by keyboard alone a heartbeat is picked and dropped', async ({ page }) => {
@@ -76,8 +75,8 @@ test('by keyboard alone a heartbeat is picked and dropped', async ({ page }) => 
   await root.getByRole('tab', { name: 'Space-time' }).click();
   await toTheEnd(root);
   await heartbeat(root, 8, 'A', 'B').press('Enter');
-  await expect(root.locator('.picked')).toContainText('A to B, number 8');
-  await root.getByRole('button', { name: 'Drop it' }).press('Enter');
+  await expect(root.locator('.picked')).toContainText('A to B: number 8');
+  await root.getByRole('button', { name: 'Drop', exact: true }).press('Enter');
   await toTheEnd(root);
   await expect(root.locator('.picked')).toContainText('dropped by hand');
   await root.getByLabel('Suspect after').selectOption('60');
@@ -137,7 +136,7 @@ test('two servers are made to disagree by dropping two heartbeats', async ({ pag
   await toTheEnd(root);
   for (const number of [7, 8]) {
     await heartbeat(root, number, 'C', 'A').press('Enter');
-    await root.getByRole('button', { name: 'Drop it' }).click();
+    await root.getByRole('button', { name: 'Drop', exact: true }).click();
     await toTheEnd(root);
   }
   await expect(verdictOf(page, 'messages/disagree')).toHaveAttribute('data-verdict', 'right');

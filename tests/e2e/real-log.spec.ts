@@ -43,11 +43,8 @@ test('the bytes of each server are one press away, and a link reproduces the run
   await root.getByRole('tab', { name: 'Bytes' }).click();
   await expect(root.locator('.server-bytes')).toContainText('vote for A');
   await expect(root.locator('.doc')).toContainText('record');
-  await press(root.getByRole('button', { name: 'Disk of A' }), hasTouch);
-  await expect(root.getByRole('button', { name: 'Disk of A' })).toHaveAttribute(
-    'aria-pressed',
-    'true',
-  );
+  await press(root.getByRole('radio', { name: 'A', exact: true }), hasTouch);
+  await expect(root.locator('.server-bytes .node')).toHaveText('A');
   await toTheEnd(root);
   await press(root.getByRole('button', { name: 'B’s disk lies' }), hasTouch);
   await toTheEnd(root);

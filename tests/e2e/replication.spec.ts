@@ -22,11 +22,14 @@ test('the client waits until a majority has the write', { tag: '@phone' }, async
 }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'replication');
-  await expect(figure.locator('.tally')).toContainText('has 1, needs 3');
-  await expect(figure.locator('.client')).toContainText('waiting');
-  await act(figure, 'Crash a follower', hasTouch);
-  await expect(figure.locator('.tally')).toContainText('majority');
+  await expect(figure.locator('.tally')).toContainText('has 0, needs 3');
+  await act(figure, 'Put x = 1', hasTouch);
+  await expect(figure.locator('.tally .node')).toHaveCount(3);
   await expect(figure.locator('.client')).toContainText('done');
+  for (let crashes = 0; crashes < 3; crashes++) await act(figure, 'Crash a follower', hasTouch);
+  await act(figure, 'Put x = 2', hasTouch);
+  await expect(figure.locator('.tally')).toContainText('has 2, needs 3');
+  await expect(figure.locator('.client')).toContainText('waiting');
 });
 
 test('a write in the middle of the run starts a new branch', { tag: '@phone' }, async ({
@@ -37,7 +40,7 @@ test('a write in the middle of the run starts a new branch', { tag: '@phone' }, 
   await page.goto(PAGE);
   const figure = await startFigure(page, 'replication');
   const { length, hash } = await moment(figure);
-  await seek(figure, Math.floor(length / 2));
+  await seek(figure, length - 20);
   await act(figure, /^Put x = /, hasTouch);
   expect((await moment(figure)).hash).not.toBe(hash);
   await press(figure.getByRole('tab', { name: 'Clients' }), hasTouch);
@@ -54,8 +57,12 @@ test('diverged logs are reconciled, by keyboard', async ({ page }) => {
   await figure.getByRole('slider', { name: 'Event' }).press('1');
   await toTheEnd(figure);
   await act(figure, 'Heal the network', false);
-  await figure.getByRole('tab', { name: 'Events' }).click();
-  await expect(figure.getByRole('tabpanel')).toContainText('raft.');
+  const rows = await figure.locator('.matrix tbody tr').all();
+  const logs = await Promise.all(
+    rows.map((row) => row.locator('[data-what="entry"] b').allTextContents()),
+  );
+  expect(logs[0]?.length).toBeGreaterThan(2);
+  expect(new Set(logs.map(String)).size).toBe(1);
   expect(trouble).toEqual([]);
 });
 

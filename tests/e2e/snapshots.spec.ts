@@ -22,16 +22,17 @@ test('the snapshot fills C’s gap, and a new outage opens another', { tag: '@ph
   await page.goto(PAGE);
   const root = await startFigure(page, 'snapshots');
   await expect(root.locator('.discarded')).toContainText('2 to 6 missing');
+  await press(root.getByRole('button', { name: 'Reconnect C' }), hasTouch);
   await toTheEnd(root);
-  await expect(root.locator('.follower')).toContainText('up to date');
+  await expect(root.locator('.lag')).toContainText('up to date');
   await press(root.getByRole('button', { name: 'Isolate C' }), hasTouch);
   await toTheEnd(root);
   await press(root.getByRole('button', { name: 'Write x eight times' }), hasTouch);
   await toTheEnd(root);
-  await expect(root.locator('.follower')).toContainText('8 entries behind');
+  await expect(root.locator('.lag')).toContainText('8 entries behind');
   await press(root.getByRole('button', { name: 'Reconnect C' }), hasTouch);
   await toTheEnd(root);
-  await expect(root.locator('.follower')).toContainText('up to date');
+  await expect(root.locator('.lag')).toContainText('up to date');
 });
 
 test('C catches up from an inspectable snapshot, and a link reproduces the run', {
@@ -40,7 +41,7 @@ test('C catches up from an inspectable snapshot, and a link reproduces the run',
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'snapshots');
-  await expect(root.locator('[data-what="snapshot"]').first()).toBeAttached();
+  await expect(root.locator('.snapshot').first()).toBeAttached();
   await toTheEnd(root);
   await press(root.getByRole('tab', { name: 'Bytes' }), hasTouch);
   const files = root.getByRole('combobox', { name: 'file' });

@@ -28,7 +28,7 @@ test('a chosen size and seed give the same run as in Node', { tag: '@phone' }, a
   await page.goto(PAGE);
   await show(page, 'world-3', 11, hasTouch === true);
   const figure = await startFigure(page, 'world-3');
-  await expect(figure.locator('g.server')).toHaveCount(3);
+  await expect(figure.locator('.server')).toHaveCount(3);
   const world = worldOf(3);
   expect((await moment(figure)).hash).toBe(run(world, { ...scriptOf(world), seed: 11 }).hash);
   expect(await overflowPx(page)).toBe(0);

@@ -12,6 +12,7 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+import { sentencesOf } from './cluster-sentences.ts';
 
 describe('the figures of the page on elections', () => {
   test('rewind', () => {
@@ -94,5 +95,36 @@ describe('the exercise: elect nobody, three times running', () => {
     const led = { ...term, term: 2, leader: 1, candidates: [1] };
     expect(longestRun([split, split, led, split, led])).toBe(2);
     expect(longestRun([split, split])).toBe(1); // the last one may still be won
+  });
+});
+
+describe('the narration', () => {
+  const crash = (node: number) => ({ do: 'crash', node, forTicks: 600_000 });
+
+  test('of the suggested press tells how the leader is replaced', () => {
+    expect(sentencesOf(election, crash(FIRST_LEADER))).toEqual([
+      'D crashes and its heartbeats stop, so the other servers’ timers run down.',
+      'A times out first, starts term 2 and asks the others for their votes.',
+      'With 3 of the 5 votes, A has a majority and becomes the leader, 215 ms after the crash.',
+      'A’s heartbeats keep resetting its followers’ timers, so they start no further election.',
+    ]);
+  });
+
+  test('explains why a minority elects no leader', () => {
+    expect(sentencesOf(election, crash(4), crash(1), crash(2)).at(-1)).toContain(
+      'No majority of the voters is running',
+    );
+  });
+
+  test('reports a split vote, and no winner', () => {
+    const text = sentencesOf(equalTimeouts, { do: 'run', ticks: 400_000 }).join(' ');
+    expect(text).toMatch(/The vote in term \d was split/);
+    expect(text).not.toContain('wins');
+  });
+
+  test('compares two clusters in its last step', () => {
+    expect(sentencesOf(preVote, { do: 'run', ticks: 100_000 }).at(-1)).toMatch(
+      /^Without pre-vote: . leads term \d+\. With pre-vote: . leads term 1\.$/,
+    );
   });
 });

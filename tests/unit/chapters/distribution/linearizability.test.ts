@@ -31,6 +31,7 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { sentencesOf } from './cluster-sentences.ts';
 
 const verdictAfter = (...actions: BenchAction[]) => madeBy(bench, actions).state.verdict?.verdict;
 
@@ -64,7 +65,7 @@ describe('the bench', () => {
 
   test('the script ends with a linearizable history: two calls that touch overlap', () => {
     expect(verdictAfter(...bench.script)).toBe('linearizable');
-    expect(verdictAfter(...bench.script.slice(0, 1))).toBe('not linearizable');
+    expect(verdictAfter(...bench.script.slice(0, 2))).toBe('not linearizable');
   });
 
   test('each history has a change that reverses the verdict', () => {
@@ -158,5 +159,22 @@ describe('the exercise "break a lease"', () => {
   test('the slowed server is the leader', () => {
     const { state } = madeBy(breakLease, breakLease.script);
     expect(state.nodes.find(({ role }) => role === 'leader')?.id).toBe(LEADER_THERE);
+  });
+});
+
+describe('the narration', () => {
+  test('of the suggested press points at the two reads that conflict', () => {
+    expect(sentencesOf(bench, { do: 'check' })).toEqual([
+      'b’s read returns 2 at 8 ms, so x must have become 2 by then.',
+      'c’s read starts later, at 10 ms, but returns 1.',
+      'Not linearizable: no write sets x back to 1 in between, so a single copy couldn’t give both results.',
+    ]);
+  });
+
+  test('of the leases compares what the two reads return', () => {
+    const read = { do: 'get', client: 101, key: 'x', forTicks: 350_000 };
+    expect(sentencesOf(leases, read).at(-1)).toMatch(
+      /^Leases: m’s get returns 1 .* ReadIndex: m’s get returns 2 /,
+    );
   });
 });

@@ -9,6 +9,7 @@ import {
   quorumsOf,
 } from '../../../../src/chapters/distribution/membership/quorum-pairs.ts';
 import {
+  addPartitioned,
   byHand,
   configure,
   historyOf,
@@ -20,6 +21,7 @@ import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { leadersOf, nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import { sentencesOf } from './cluster-sentences.ts';
 
 const grown = (...actions: ClusterAction[]) =>
   madeBy(membership, [...membership.script, ...actions]);
@@ -36,11 +38,11 @@ describe('the live cluster', () => {
     checkRewind(membership, { ...scriptOf(membership), actions });
   });
 
-  test('the poster shows a joint configuration, and the script ends in the new one', () => {
+  test('the poster precedes the change, which passes through a joint configuration', () => {
     const { entries, state } = grown();
-    const before = entries.slice(0, membership.poster?.(entries));
-    const poster = before.findLast(({ event }) => event.type === 'raft.configuration');
-    expect(poster?.event).toMatchObject({
+    const first = entries.find(({ event }) => event.type === 'raft.configuration');
+    expect(first?.index).toBeGreaterThan(membership.poster?.(entries) ?? Number.NaN);
+    expect(first?.event).toMatchObject({
       configuration: { voters: [1, 2, 3, 4, 5], outgoing: [1, 2, 3] },
     });
     for (const { configuration } of state.nodes)
@@ -147,5 +149,22 @@ describe('the direct membership change', () => {
       expect(madeBy(naive, [...SOLUTION.slice(0, 4), action]).entries.length).toBeGreaterThan(
         entries.length,
       );
+  });
+});
+
+describe('the narration', () => {
+  test('of the suggested press counts both majorities', () => {
+    expect(sentencesOf(membership, configure({ voters: [1, 2, 3, 4, 5] }))).toEqual([
+      'C appends a joint configuration. Until it commits, decisions need a majority of both the old and the new voters.',
+      'A majority of the old voters has stored the change (B and C), but it must wait for 3 of the 5 new voters as well.',
+      'Both majorities have stored the joint configuration, so C commits it and can switch to the new voters alone.',
+      'The voters are now A, B, C, D and E, and a majority is 3 of 5. At no point could two separate majorities decide.',
+    ]);
+  });
+
+  test('ends on the missing majority if A and B are cut off', () => {
+    expect(sentencesOf(membership, addPartitioned).at(-1)).toContain(
+      '(C, D and E), but it must wait for 2 of the 3 old voters',
+    );
   });
 });

@@ -32,6 +32,7 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { measureAt } from '../../../../src/kit/sweep/sweep.ts';
+import { sentencesOf } from './cluster-sentences.ts';
 
 const MS = 1000;
 const history = (actions: readonly MessagesAction[]) => ({ ...scriptOf(messages), actions });
@@ -168,4 +169,14 @@ describe('the sweeps', () => {
 test('the figures of the exercises rewind', () => {
   checkRewind(falseSuspicion);
   checkRewind(twoOpinions);
+});
+
+describe('the narration', () => {
+  test('of the suggested press ends on the false suspicion', () => {
+    expect(sentencesOf(messages, { do: 'pause', node: 3, forTicks: 300 * MS })).toEqual([
+      'C is paused, so its heartbeats stop and its peers hear only silence.',
+      'B has processed no heartbeat from C for 120 ms, so its timeout expires and it suspects a crash.',
+      'A and B suspect that C has crashed, but it is only paused. Missing heartbeats don’t reveal their cause.',
+    ]);
+  });
 });

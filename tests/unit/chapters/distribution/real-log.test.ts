@@ -5,6 +5,7 @@ import {
   A,
   B,
   C,
+  finishSync,
   forgetful,
   realLog,
   twoLeaders,
@@ -18,6 +19,7 @@ import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import type { ClusterMachine } from '../../../../src/kit/worlds/raft/machine.ts';
 import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
 import { withLetters } from '../../../../src/kit/worlds/raft/violation-text.ts';
+import { sentencesOf } from './cluster-sentences.ts';
 
 vi.stubGlobal('requestAnimationFrame', () => 1);
 
@@ -149,4 +151,20 @@ test('a violation names servers by letter', () => {
   expect(withLetters('restarted with term 0 and a vote for 0')).toBe(
     'restarted with term 0 and a vote for no server',
   );
+});
+
+describe('the narration', () => {
+  test('of the suggested press tells why the lost vote is harmless', () => {
+    expect(sentencesOf(realLog, crash('nothing'))).toEqual([
+      'B loses power before the fsync finishes, so its vote for A is lost.',
+      'The disk has no record of that vote, so after a restart B could vote again in term 1.',
+      'That is safe only because B never sent the vote: A can’t have counted it, so no vote counts twice.',
+    ]);
+  });
+
+  test('tells that a stored vote survives a crash', () => {
+    expect(sentencesOf(realLog, finishSync, crash('nothing')).at(-1)).toContain(
+      'B’s vote for A is on its disk',
+    );
+  });
 });

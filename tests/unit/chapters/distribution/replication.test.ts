@@ -7,9 +7,11 @@ import {
   loseOne,
   replication,
 } from '../../../../src/chapters/distribution/replication/scenario.ts';
+import { put } from '../../../../src/chapters/distribution/replication/story.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import { sentencesOf } from './cluster-sentences.ts';
 
 /** Terms of each server's log, and its commit index, after so many stages of figure 8. */
 function logsAfter(actions: readonly ClusterAction[]) {
@@ -68,5 +70,36 @@ describe('the figures of the page on replication', () => {
 
   test('figure 8 loses a command', () => {
     expect(lostCommand(madeBy(figureEight, figureEight.script).entries)).toBeDefined();
+  });
+});
+
+describe('the narration', () => {
+  test('of the suggested press stops when a majority has the write', () => {
+    expect(sentencesOf(replication, put('1'))).toEqual([
+      'The client sends x = 1 to the leader, C, and waits.',
+      'C sends the entry to its followers. Each one confirms it only when it is on disk.',
+      'C, A and B have the entry on disk. That is a majority, so the write is committed.',
+      'The client gets its acknowledgment without waiting for D and E. With 3 copies on disk, the write survives any two failures.',
+    ]);
+  });
+
+  test('explains why a minority gets no acknowledgment', () => {
+    expect(
+      sentencesOf<ClusterAction>(
+        replication,
+        ...[5, 4, 2].map((node) => ({ do: 'crash', node }) as const),
+        put('1'),
+      ).at(-1),
+    ).toContain('x = 1 is on 2 disks and needs 3');
+  });
+
+  test('of an exercise names the cause, the key events and the result', () => {
+    expect(sentencesOf(keepOne, { do: 'isolate', node: 3, forTicks: 400_000 })).toEqual([
+      'A partition separates C from A, B, D and E.',
+      'D’s election timer has expired, so D asks for votes in term 2.',
+      'D wins a majority and becomes leader in term 2.',
+      'C has lost contact with a majority, so it steps down as leader.',
+      'D is the leader in term 2 and can reach 4 of the 5 voters, so it can commit writes.',
+    ]);
   });
 });

@@ -5,6 +5,7 @@ import {
   C,
   CHUNK_BYTES,
   catchUp,
+  heal,
   LOSE_A_CHUNK,
   snapshots,
 } from '../../../../src/chapters/distribution/snapshots/scenario.ts';
@@ -12,6 +13,7 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
+import { sentencesOf } from './cluster-sentences.ts';
 
 describe('the figures of the page on snapshots', () => {
   test('rewind', () => {
@@ -19,15 +21,15 @@ describe('the figures of the page on snapshots', () => {
     checkRewind(catchUp);
   }, 60_000);
 
-  test('the poster shows the first chunk, with the entries that C needs already discarded', () => {
+  test('the poster precedes the heal, with the entries that C needs already discarded', () => {
     const { entries } = run(snapshots, scriptOf(snapshots));
     const cursor = snapshots.poster?.(entries) ?? 0;
     const healing = snapshots.script.slice(0, -1);
     const { state } = madeBy(snapshots, [...healing, { do: 'heal' }]);
-    expect(entries[cursor - 1]?.event).toMatchObject({ type: 'net.send', name: 'snapshot' });
+    expect(entries[cursor]?.event).toEqual({ type: 'net.links', severed: [] });
     const [a, b, c] = state.nodes;
     const lastOfC = c?.log.entries.at(-1)?.index ?? 0;
-    expect(a?.log.base).toBeGreaterThan(lastOfC);
+    expect([lastOfC, a?.log.base, a?.log.entries.at(-1)?.index]).toEqual([1, 6, 9]);
     expect(b?.log.base).toBeGreaterThan(lastOfC);
     expect(c?.log.base).toBe(0);
   });
@@ -49,5 +51,16 @@ describe('the figures of the page on snapshots', () => {
     expect(FACTS.lost).toBe(CHUNK_BYTES);
     expect(FACTS.next).toBe(FACTS.lost);
     expect(isCaughtUp(state)).toBe(true);
+  });
+});
+
+describe('the narration', () => {
+  test('of the suggested press follows the snapshot to C', () => {
+    expect(sentencesOf(snapshots, heal)).toEqual([
+      'C needs entry 2 next, but A’s log now starts after entry 6.',
+      'A sends its 136-byte snapshot instead, in 3 chunks.',
+      'C installs the complete snapshot, which stands in for entries 1 to 6.',
+      'C is up to date: its snapshot covers entries 1 to 6, and anything later arrives by normal replication.',
+    ]);
   });
 });
