@@ -25,8 +25,8 @@ function onchange(event: Event): void {
 }
 </script>
 
-<div class="editor" role="group" aria-label="Byte {offset}">
-  <label>
+<div class="editor ui-row" role="group" aria-label="Byte {offset}">
+  <label class="ui-field">
     <span>byte {hexOffset(offset)} =</span>
     <input
       type="text"
@@ -59,17 +59,8 @@ function onchange(event: Event): void {
 
 <style>
 .editor {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: var(--space-2) var(--space-6);
+  column-gap: var(--space-6);
   padding-block: var(--space-2);
-}
-
-label {
-  display: flex;
-  align-items: center;
-  gap: var(--space-2);
 }
 
 .bits {

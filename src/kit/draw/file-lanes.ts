@@ -38,8 +38,6 @@ export interface Lane {
   readonly nameTitle: string;
   readonly size: number;
   readonly durableBytes: number;
-  /** The durability watermark, as a fraction of the lane's width. */
-  readonly watermark: number;
   readonly boxes: readonly LaneBox[];
 }
 
@@ -125,8 +123,7 @@ function layoutLane(
     label: label(segment),
     title: `bytes ${segment.offset} to ${segment.offset + segment.size - 1}: ${wordOf(segment)}`,
   }));
-  const watermark = durableBytes / wholeBytes;
-  return { key: id, name, nameConcept, nameTitle, size, durableBytes, watermark, boxes };
+  return { key: id, name, nameConcept, nameTitle, size, durableBytes, boxes };
 }
 
 function wordOf({ state }: Segment): string {

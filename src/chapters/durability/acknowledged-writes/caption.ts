@@ -2,6 +2,8 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE, LOST, VOLATILE } from '../../../kit/play/concepts.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import {
   clientWrites,
@@ -10,24 +12,21 @@ import {
   writesWithVerdict,
 } from './projection.ts';
 
-export const DURABLE = { concept: 'durable' } as const;
-export const VOLATILE = { concept: 'volatile' } as const;
-
 export const OPENING: Caption = ['The store is open. A client is about to write orders.'];
 export const POWER_CUT: Caption = ['The power fails. Restart to see which orders survive.'];
 
 export function caption({ event }: Recorded<PromiseEvent>, state: PromiseState): Caption {
   switch (event.type) {
     case 'client.write':
-      return [`A client writes order ${event.write} with sync `, { code: event.sync }, '.'];
+      return sentence`A client writes order ${event.write} with sync ${code(event.sync)}.`;
     case 'client.refused':
-      return ['The store returns the error ', { code: event.code }, '.'];
+      return sentence`The store returns the error ${code(event.code)}.`;
     case 'store.write.begin':
       return [`The store assigns sequence number ${event.firstSequence} to the write.`];
     case 'store.write.acknowledge':
       return event.durable
-        ? ['The store acknowledges the order as ', DURABLE, ', so it must survive a crash.']
-        : ['The store acknowledges the order as written, but it is still ', VOLATILE, '.'];
+        ? sentence`The store acknowledges the order as ${DURABLE}, so it must survive a crash.`
+        : sentence`The store acknowledges the order as written, but it is still ${VOLATILE}.`;
     case 'store.open.begin':
       return ['The store reopens with empty memory and must recover from its files.'];
     case 'store.open.end': {
@@ -61,33 +60,29 @@ function ofDisk(event: PromiseEvent, { lies }: PromiseState): Caption {
   switch (event.type) {
     case 'disk.habit':
       return lies
-        ? ['The disk now lies: it reports data as ', DURABLE, ' without writing it.']
-        : ['The disk is now honest: it writes data before reporting it as ', DURABLE, '.'];
+        ? sentence`The disk now lies: it reports data as ${DURABLE} without writing it.`
+        : sentence`The disk is now honest: it writes data before reporting it as ${DURABLE}.`;
     case 'disk.plan':
       return ['The next sync will fail with a disk error.'];
     case 'disk.error':
       return [`The ${event.call} call fails, so the store can’t know what reached the disk.`];
     case 'file.create':
-      return ['The store creates a new log, ', { code: event.file }, '.'];
+      return sentence`The store creates a new log, ${code(event.file)}.`;
     case 'file.append':
-      return [`${event.bytes.length} bytes are in the page cache, where they are `, VOLATILE, '.'];
+      return sentence`${event.bytes.length} bytes are in the page cache, where they are ${VOLATILE}.`;
     case 'file.sync':
       return [`The store syncs the first ${event.size} bytes of the log and waits for the disk.`];
     case 'file.durable':
-      return [
-        `The disk ${lies ? 'falsely ' : ''}reports ${event.durableBytes} bytes as `,
-        DURABLE,
-        '.',
-      ];
+      return sentence`The disk ${lies ? 'falsely ' : ''}reports ${event.durableBytes} bytes as ${DURABLE}.`;
     case 'directory.sync':
       return ['The store syncs the directory, which holds the names of its files.'];
     case 'directory.durable':
-      return ['The disk reports that the file names are ', DURABLE, '.'];
+      return sentence`The disk reports that the file names are ${DURABLE}.`;
     case 'power.cut':
       return POWER_CUT;
     case 'power.file':
       return event.outcome === 'vanished'
-        ? ['The log’s file name is ', { concept: 'lost' }, ', and its contents with it.']
+        ? sentence`The log’s file name is ${LOST}, and its contents with it.`
         : [
             `The unsynced sectors are, in order: ${event.sectors.map(({ fate }) => fate).join(', ') || 'none'}.`,
           ];

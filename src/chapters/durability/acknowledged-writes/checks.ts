@@ -4,7 +4,8 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import type { CaptionPart } from '../../../kit/play/caption.ts';
+import { DURABLE, LOST } from '../../../kit/play/concepts.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { StoreState } from '../../../kit/worlds/projections/store.ts';
 import {
   acknowledgmentOf,
@@ -17,9 +18,6 @@ import type { Proof } from './prove.ts';
 import type { PromiseAction } from './scenario.ts';
 
 type Made = HistoryResult<PromiseAction, PromiseState, PromiseEvent>;
-
-const DURABLE: CaptionPart = { concept: 'durable' };
-const LOST: CaptionPart = { concept: 'lost' };
 
 /** Setup opens the store once, so only a second open is a restart. */
 const wasRestarted = ({ opens }: StoreState) => opens > 1;
@@ -86,11 +84,7 @@ export function losesPromised({ state: { store } }: Made): Verdict {
   if (lost === undefined) return { verdict: 'wrong', message: nothingMissing(store) };
   return {
     verdict: 'wrong',
-    message: [
-      `Order ${lost.id} is lost, but it was never acknowledged as `,
-      DURABLE,
-      '. Lose an order that was.',
-    ],
+    message: sentence`Order ${lost.id} is lost, but it was never acknowledged as ${DURABLE}. Lose an order that was.`,
   };
 }
 

@@ -1,11 +1,13 @@
 // The steps of the acknowledged-writes figure.
 
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize, listText } from '../../../kit/ui/format.ts';
 import { numbered } from '../../../kit/ui/numbered.ts';
 import type { StoreState, WriteState } from '../../../kit/worlds/projections/store.ts';
-import { caption, DURABLE, POWER_CUT, VOLATILE } from './caption.ts';
+import { caption, POWER_CUT } from './caption.ts';
 import {
   clientWrites,
   type PromiseEvent,
@@ -44,11 +46,7 @@ function written(passage: PromisePassage): StepDrafts {
     appended
       ? {
           at: appended,
-          caption: [
-            `The store appends ${order} to its log. The record is in memory, in the page cache, so it is `,
-            VOLATILE,
-            '.',
-          ],
+          caption: sentence`The store appends ${order} to its log. The record is in memory, in the page cache, so it is ${VOLATILE}.`,
         }
       : { caption: `A client sends ${order} to the store.` },
     write.stage === 'refused' && {
@@ -87,13 +85,7 @@ function restarted(passage: PromisePassage): StepDrafts {
     return [
       erased,
       {
-        caption: [
-          'Recovery finds that ',
-          DURABLE,
-          ' data is missing, so the store refuses to open with ',
-          { code: refusal.code },
-          '.',
-        ],
+        caption: sentence`Recovery finds that ${DURABLE} data is missing, so the store refuses to open with ${code(refusal.code)}.`,
         focus: 'disk',
       },
     ];

@@ -2,6 +2,8 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { type GroupEvent, TICKS_PER_MS } from './machine.ts';
 import { type GroupState, type SyncState, waitingCount } from './projection.ts';
@@ -31,11 +33,7 @@ export function caption({ event }: Recorded<GroupEvent>, state: GroupState): Cap
     case 'client.arrive':
       return arrival(event.client, state);
     case 'client.answer':
-      return [
-        `The store acknowledges client ${event.client}’s write as `,
-        { concept: 'durable' },
-        ` after ${msText(event.waitedTicks)}.`,
-      ];
+      return sentence`The store acknowledges client ${event.client}’s write as ${DURABLE} after ${msText(event.waitedTicks)}.`;
     case 'store.write.begin':
       return [
         `The store commits a group of ${plural(event.count, 'write')} with one append and one sync.`,
@@ -44,11 +42,7 @@ export function caption({ event }: Recorded<GroupEvent>, state: GroupState): Cap
           : '',
       ];
     case 'wal.append':
-      return [
-        `Client ${state.records.at(-1)?.client ?? '?'}’s write is in log ${event.log}, but still `,
-        { concept: 'volatile' },
-        '.',
-      ];
+      return sentence`Client ${state.records.at(-1)?.client ?? '?'}’s write is in log ${event.log}, but still ${VOLATILE}.`;
     case 'memtable.insert':
       return ['The write is now in the memtable and visible to readers, but not yet acknowledged.'];
     default:
@@ -72,13 +66,9 @@ function arrival(client: number, state: GroupState): Caption {
 function diskCaption(event: GroupEvent, state: GroupState): Caption {
   switch (event.type) {
     case 'file.create':
-      return ['The log is full, so the store creates ', { code: event.file }, '.'];
+      return sentence`The log is full, so the store creates ${code(event.file)}.`;
     case 'file.append':
-      return [
-        `The store writes ${event.bytes.length} bytes to `,
-        { code: event.file },
-        ' in one append.',
-      ];
+      return sentence`The store writes ${event.bytes.length} bytes to ${code(event.file)} in one append.`;
     case 'file.sync':
       return syncAsked(state.syncs.at(-1), { code: event.file }, state);
     case 'directory.sync':
@@ -90,17 +80,11 @@ function diskCaption(event: GroupEvent, state: GroupState): Caption {
     case 'wal.sync':
       return [`The store waits for the disk to confirm ${event.size} bytes of log ${event.log}.`];
     case 'file.durable':
-      return [
-        `The sync completes: ${event.durableBytes} bytes of `,
-        { code: event.file },
-        ' are ',
-        { concept: 'durable' },
-        '.',
-      ];
+      return sentence`The sync completes: ${event.durableBytes} bytes of ${code(event.file)} are ${DURABLE}.`;
     case 'directory.durable':
-      return ['The sync completes: the new log’s name is ', { concept: 'durable' }, '.'];
+      return sentence`The sync completes: the new log’s name is ${DURABLE}.`;
     case 'store.write.acknowledge':
-      return ['The store is now ', { concept: 'durable' }, ` up to write ${event.lastSequence}.`];
+      return sentence`The store is now ${DURABLE} up to write ${event.lastSequence}.`;
     default:
       return [event.type];
   }

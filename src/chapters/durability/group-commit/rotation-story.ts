@@ -2,6 +2,8 @@
 
 import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE } from '../../../kit/play/concepts.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import type { StoreState } from '../../../kit/worlds/projections/store.ts';
@@ -57,7 +59,7 @@ export function caption({ event }: Recorded<StoreFigureEvent>, state: StoreState
     case 'store.write.begin':
       return [`The store assigns sequence number ${event.firstSequence} to the write.`];
     case 'store.write.acknowledge':
-      return ['The store acknowledges the write as ', { concept: 'durable' }, '.'];
+      return sentence`The store acknowledges the write as ${DURABLE}.`;
     case 'memtable.insert':
       return ['The write is in the memtable, where readers can see it.'];
     case 'wal.create':
@@ -85,7 +87,7 @@ function recordCount({ logs }: StoreState, log: number): number {
 function fileCaption(event: StoreFigureEvent, state: StoreState): Caption {
   switch (event.type) {
     case 'file.create':
-      return ['The store creates ', { code: event.file }, '.'];
+      return sentence`The store creates ${code(event.file)}.`;
     case 'file.append':
       return [
         event.offset === 0
@@ -95,19 +97,13 @@ function fileCaption(event: StoreFigureEvent, state: StoreState): Caption {
         '.',
       ];
     case 'file.sync':
-      return ['The store syncs ', { code: event.file }, '.'];
+      return sentence`The store syncs ${code(event.file)}.`;
     case 'file.durable':
-      return [
-        `${event.durableBytes} bytes of `,
-        { code: event.file },
-        ' are ',
-        { concept: 'durable' },
-        '.',
-      ];
+      return sentence`${event.durableBytes} bytes of ${code(event.file)} are ${DURABLE}.`;
     case 'file.delete':
-      return [{ code: event.file }, ' is deleted.'];
+      return sentence`${code(event.file)} is deleted.`;
     case 'store.obsolete':
-      return [{ code: event.file }, ' is obsolete, because its writes are now in a table.'];
+      return sentence`${code(event.file)} is obsolete, because its writes are now in a table.`;
     default:
       return flushCaption(event, state);
   }

@@ -8,6 +8,8 @@ import {
   type Recorded,
 } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE } from '../../../kit/play/concepts.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { keptWrites, verdictLabel, writeText } from './outcome.ts';
 import { caseOf, type LogBytesState, logOf } from './projection.ts';
@@ -18,13 +20,7 @@ export const CHECKSUM = { field: 'checksum', text: 'checksum' } as const;
 export function caption({ event }: Recorded<LogEvent>, state: LogBytesState): Caption {
   switch (event.type) {
     case 'log.write':
-      return [
-        `Write ${event.write + 1}: `,
-        { code: writeText(event.write) },
-        ', with sync ',
-        { code: event.sync },
-        '.',
-      ];
+      return sentence`Write ${event.write + 1}: ${code(writeText(event.write))}, with sync ${code(event.sync)}.`;
     case 'file.append':
       return appendCaption(event);
     case 'wal.create':
@@ -32,11 +28,11 @@ export function caption({ event }: Recorded<LogEvent>, state: LogBytesState): Ca
     case 'wal.append':
       return appendedCaption(event);
     case 'wal.sync':
-      return [`All ${event.size} bytes of the log are now `, { concept: 'durable' }, '.'];
+      return sentence`All ${event.size} bytes of the log are now ${DURABLE}.`;
     case 'log.change':
       return changeCaption(event, state);
     case 'log.open':
-      return ['The engine opens a store on this log with ', { code: event.case }, '.'];
+      return sentence`The engine opens a store on this log with ${code(event.case)}.`;
     case 'log.outcome':
       return outcomeCaption(event, state);
     default:
@@ -70,7 +66,8 @@ function changeCaption(
   state: LogBytesState,
 ): Caption {
   const { written } = logOf(state, sync);
-  const of: Caption = state.logs.length === 1 ? [''] : [' of the log with sync ', { code: sync }];
+  const of: Caption =
+    state.logs.length === 1 ? [''] : sentence` of the log with sync ${code(sync)}`;
   if (bytes.length === 0) return ['The file', ...of, ` now ends at byte ${size}.`];
   if (offset >= written.length)
     return [`${bytes.length} bytes are appended to the file`, ...of, ` at offset ${offset}.`];
@@ -92,9 +89,9 @@ function changeCaption(
 
 const REASONS: Record<BadRecordReason, Caption> = {
   'header cut short': ['the file ends inside the frame'],
-  'header checksum': ['the frame’s ', CHECKSUM, ' doesn’t match'],
+  'header checksum': sentence`the frame’s ${CHECKSUM} doesn’t match`,
   'payload cut short': ['the file ends inside the payload'],
-  'payload checksum': ['the payload’s ', CHECKSUM, ' doesn’t match'],
+  'payload checksum': sentence`the payload’s ${CHECKSUM} doesn’t match`,
   'payload refused': ['the checksums match, but the payload is malformed'],
   'file header': ['the file header is damaged'],
   'file missing': ['the file is missing'],
@@ -106,11 +103,7 @@ function replayCaption(event: LogEvent, state: LogBytesState): Caption {
       return [`Recovery reads log ${event.log} (${event.size} bytes) from the beginning.`];
     case 'wal.replay.record': {
       const what = writeAt(state, event.offset);
-      return [
-        `The record at offset ${event.offset} is valid, so recovery replays `,
-        { code: what },
-        '.',
-      ];
+      return sentence`The record at offset ${event.offset} is valid, so recovery replays ${code(what)}.`;
     }
     case 'wal.replay.bad':
       return [
@@ -144,7 +137,7 @@ function outcomeCaption(
   const result = error
     ? 'refuses to open'
     : `opens with ${keptWrites(each, log)} of ${log.records.length} writes`;
-  return ['With ', { code: id }, `, the store ${result}.`];
+  return sentence`With ${code(id)}, the store ${result}.`;
 }
 
 /** Describes the write that was logged at `offset` in the case being recovered. */

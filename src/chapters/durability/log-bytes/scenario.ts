@@ -9,6 +9,7 @@ import {
 } from '../../../kit/engine.ts';
 import { actionParser, integer } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import { CHECKSUM, caption } from './caption.ts';
 import { writeText } from './outcome.ts';
 import { initialState, type LogBytesState, type LogState, projectLogBytes } from './projection.ts';
@@ -40,11 +41,8 @@ export const logBytes: LogScenario = {
     'log-bytes',
     MODES.map((mode) => ({ id: mode, sync: 'full', mode })),
   ),
-  posed: () => [
-    'Every record matches its ',
-    CHECKSUM,
-    ', so recovery replays all five writes. Flip a bit to simulate a faulty disk.',
-  ],
+  posed: () =>
+    sentence`Every record matches its ${CHECKSUM}, so recovery replays all five writes. Flip a bit to simulate a faulty disk.`,
 };
 
 /** Two logs with the same writes, one always synced and one never, in the default recovery mode. */

@@ -3,13 +3,12 @@
 
 import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
+import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
 import type { CrashState } from './projection.ts';
 import type { CrashEvent, DiskChoice } from './world.ts';
-
-const DURABLE = { concept: 'durable' } as const;
-const VOLATILE = { concept: 'volatile' } as const;
 
 type Says = {
   readonly [T in CrashEvent['type']]?: (
@@ -47,8 +46,8 @@ const SENTENCES: Says = {
   ],
   'store.write.acknowledge': ({ durable }) =>
     durable
-      ? ['The store acknowledges the write as ', DURABLE, ', so it must survive a crash.']
-      : ['The store acknowledges the write, although it is still ', VOLATILE, '.'],
+      ? sentence`The store acknowledges the write as ${DURABLE}, so it must survive a crash.`
+      : sentence`The store acknowledges the write, although it is still ${VOLATILE}.`,
   'store.get': ({ key, found }) => [
     'The store looks up ',
     { code: text(key) },
@@ -88,7 +87,7 @@ const SENTENCES: Says = {
     DURABLE,
     ' when it was written.',
   ],
-  'wal.sync': ({ log, size }) => [`Log ${log} is `, DURABLE, ` up to byte ${size}.`],
+  'wal.sync': ({ log, size }) => sentence`Log ${log} is ${DURABLE} up to byte ${size}.`,
   'wal.replay.begin': ({ log, size }) => [
     `Log ${log} hasn’t been flushed to a table, so recovery reads all ${size} bytes of it.`,
   ],
@@ -191,13 +190,13 @@ const SENTENCES: Says = {
     ' is deleted. Until the directory is synced, a power cut may bring it back.',
   ],
   'directory.sync': () => ['The store syncs the directory, which holds the file names.'],
-  'directory.durable': () => ['All file names are now ', DURABLE, '.'],
+  'directory.durable': () => sentence`All file names are now ${DURABLE}.`,
   'disk.error': ({ call, code }) => [`The ${call} call fails with ${code}.`],
   'disk.rot': ({ file, offset }) => ['A bit flips in ', { code: file }, ` at byte ${offset}.`],
   'power.cut': (_event, state) =>
     state.cutShort > 0 && state.outcomes.length > 1
       ? ['The power fails again during recovery, and everything in memory is lost.']
-      : ['The power fails. Memory is lost, and ', VOLATILE, ' file data may or may not survive.'],
+      : sentence`The power fails. Memory is lost, and ${VOLATILE} file data may or may not survive.`,
   'power.file': ofPowerCut,
   'power.restored': () => ['Power is restored. The store must recover from its files.'],
 };
@@ -219,14 +218,14 @@ export function operationsText(
 }
 
 function ofDisk({ keeps, lies }: DiskChoice): Caption {
-  if (lies) return ['This disk lies: it reports data as ', DURABLE, ' without writing it.'];
+  if (lies) return sentence`This disk lies: it reports data as ${DURABLE} without writing it.`;
   const kept = {
     nothing: 'is lost',
     torn: 'is torn in half',
     chance: 'is kept, lost or torn at random',
     everything: 'survives',
   }[keeps];
-  return ['When the power fails, ', VOLATILE, ` data on this disk ${kept}.`];
+  return sentence`When the power fails, ${VOLATILE} data on this disk ${kept}.`;
 }
 
 function entryCode({ key, kind, value }: EventOf<'memtable.insert'>): CaptionPart {

@@ -1,6 +1,7 @@
 // The steps of the recovery figures.
 
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
@@ -9,8 +10,6 @@ import { type CrashState, livingWrites, promisedCount } from './projection.ts';
 import type { CrashAction, CrashEvent } from './world.ts';
 
 type CrashPassage = Passage<CrashAction, CrashState, CrashEvent>;
-
-const DURABLE = { concept: 'durable' } as const;
 
 /** Narrates the figure that draws the writes. */
 export function narrateWrites(passage: CrashPassage): StepDrafts {

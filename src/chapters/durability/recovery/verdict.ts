@@ -2,16 +2,16 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE } from '../../../kit/play/concepts.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Outcome } from './outcome.ts';
 import { type CrashState, durableCount, livingWrites, promisedCount } from './projection.ts';
-
-const DURABLE = { concept: 'durable' } as const;
 
 /** Describes which writes survived and whether they include every write acknowledged as durable. */
 export function verdictOf(outcome: Outcome, { disk }: CrashState): Verdict {
   const { survived, promised, kept, error } = outcome;
   if (survived === undefined)
-    return { verdict: 'wrong', message: ['The store refuses to open. ', { code: error ?? '' }] };
+    return { verdict: 'wrong', message: sentence`The store refuses to open. ${code(error ?? '')}` };
   if (kept)
     return { verdict: 'right', message: [...prefixOf(outcome, survived), ...promiseOf(outcome)] };
   const message: Caption = [
@@ -34,9 +34,9 @@ function prefixOf({ asked }: Outcome, survived: number): Caption {
 
 function promiseOf({ asked, promised }: Outcome): Caption {
   if (asked === 0) return [];
-  if (promised === 0) return [' No write had been acknowledged as ', DURABLE, '.'];
+  if (promised === 0) return sentence` No write had been acknowledged as ${DURABLE}.`;
   const upTo = promised === 1 ? 'write 1' : `writes 1 to ${promised}`;
-  return [' That includes everything acknowledged as ', DURABLE, `: ${upTo}.`];
+  return sentence` That includes everything acknowledged as ${DURABLE}: ${upTo}.`;
 }
 
 /** Write counts at every position of a run. */

@@ -2,6 +2,8 @@
 
 import { type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE, LOST, VOLATILE } from '../../../kit/play/concepts.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize, plural } from '../../../kit/ui/format.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
@@ -10,8 +12,6 @@ import type { CrashAction } from './scenario.ts';
 
 type CrashPassage = Passage<CrashAction, CrashState, StoreFigureEvent>;
 
-const DURABLE = { concept: 'durable' } as const;
-const LOST = { concept: 'lost' } as const;
 const TORN = { concept: 'corrupt', text: 'torn' } as const;
 
 export function narrate(passage: CrashPassage): StepDrafts {
@@ -93,19 +93,15 @@ export function caption({ event }: Recorded<StoreFigureEvent>, state: CrashState
     case 'client.write':
       return [`A customer sends ${order} and waits for a confirmation.`];
     case 'wal.append':
-      return [
-        `The store appends ${order} to its log. The record is `,
-        { concept: 'volatile' },
-        ' until the disk confirms it.',
-      ];
+      return sentence`The store appends ${order} to its log. The record is ${VOLATILE} until the disk confirms it.`;
     case 'file.sync':
       return [
         `The store calls fsync to force ${isRecovering ? 'the recovered log' : order} to disk.`,
       ];
     case 'file.durable':
       return isRecovering
-        ? ['The log is ', DURABLE, ' up to its last complete record.']
-        : [`The disk confirms that ${order} is `, DURABLE, ', so it would survive a power cut.'];
+        ? sentence`The log is ${DURABLE} up to its last complete record.`
+        : sentence`The disk confirms that ${order} is ${DURABLE}, so it would survive a power cut.`;
     case 'memtable.insert':
       return [`The store adds ${text(event.key)} to memory, where reads can find it quickly.`];
     case 'store.write.acknowledge':
@@ -115,7 +111,7 @@ export function caption({ event }: Recorded<StoreFigureEvent>, state: CrashState
     case 'power.file':
       return event.sectors.every(({ fate }) => fate === 'kept')
         ? ['All of the log reached the disk before the power failed.']
-        : ['The unsynced end of the log is ', LOST, ' or ', TORN, '.'];
+        : sentence`The unsynced end of the log is ${LOST} or ${TORN}.`;
     case 'power.restored':
       return ['The power is back. Memory is empty, so the store must rebuild it from the log.'];
     case 'store.open.begin':

@@ -3,6 +3,8 @@
 import type { EngineEvent } from '../../engine.ts';
 import type { Verdict } from '../../exercise/check.ts';
 import type { HistoryResult } from '../../exercise/history.ts';
+import { DURABLE } from '../../play/concepts.ts';
+import { code, sentence } from '../../play/sentence.ts';
 import type { FilesState } from '../projections/files.ts';
 import { FILE_NAME } from './machine.ts';
 import type { DiskAction } from './scenario.ts';
@@ -30,24 +32,14 @@ export function losesSynced({ entries }: Made): Verdict {
     };
   return {
     verdict: 'wrong',
-    message: [
-      `${synced} bytes were synced, and they survived because the file name `,
-      { code: FILE_NAME },
-      ' was also on disk.',
-    ],
+    message: sentence`${synced} bytes were synced, and they survived because the file name ${code(FILE_NAME)} was also on disk.`,
   };
 }
 
 function lost(synced: number): Verdict {
   return {
     verdict: 'right',
-    message: [
-      `${synced} bytes were `,
-      { concept: 'durable' },
-      ' but are lost, because the file name ',
-      { code: FILE_NAME },
-      ' was never synced.',
-    ],
+    message: sentence`${synced} bytes were ${DURABLE} but are lost, because the file name ${code(FILE_NAME)} was never synced.`,
   };
 }
 

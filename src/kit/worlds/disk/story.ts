@@ -2,6 +2,8 @@
 
 import type { EngineEvent, EventOf, Recorded } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
+import { DURABLE, LOST, VOLATILE } from '../../play/concepts.ts';
+import { sentence } from '../../play/sentence.ts';
 import type { Passage, StepDrafts } from '../../play/steps.ts';
 import { listText } from '../../ui/format.ts';
 import { numbered } from '../../ui/numbered.ts';
@@ -12,9 +14,6 @@ import type { DiskAction } from './scenario.ts';
 type DiskPassage = Passage<DiskAction, FilesState, EngineEvent>;
 
 const NAME = { code: FILE_NAME };
-const DURABLE = { concept: 'durable' } as const;
-const VOLATILE = { concept: 'volatile' } as const;
-const LOST = { concept: 'lost' } as const;
 
 export function narrate(passage: DiskPassage): StepDrafts {
   /** Returns a step that shows an event's caption, unless a power cut prevented the event. */
@@ -52,11 +51,7 @@ function withoutPower({ files }: FilesState): string {
 
 function survivors(passage: DiskPassage): Caption {
   if (passage.find('power.file')?.event.outcome === 'vanished')
-    return [
-      'After the restart, there is no ',
-      NAME,
-      ' file to open, because the directory was never synced.',
-    ];
+    return sentence`After the restart, there is no ${NAME} file to open, because the directory was never synced.`;
   const size = passage.after.files[0]?.size ?? 0;
   const synced = passage.before.files[0]?.durableBytes ?? 0;
   return size === synced
@@ -71,23 +66,19 @@ function survivors(passage: DiskPassage): Caption {
 export function caption({ event }: Recorded<EngineEvent>, { appends }: FilesState): Caption {
   switch (event.type) {
     case 'file.create':
-      return ['The name ', NAME, ' is ', VOLATILE, ' until the directory is synced.'];
+      return sentence`The name ${NAME} is ${VOLATILE} until the directory is synced.`;
     case 'file.append':
-      return [
-        `Order ${letterOf(appends - 1)} is in the page cache, where it is readable but `,
-        VOLATILE,
-        '.',
-      ];
+      return sentence`Order ${letterOf(appends - 1)} is in the page cache, where it is readable but ${VOLATILE}.`;
     case 'file.sync':
       return [`The program syncs the first ${event.size} bytes and waits for the disk.`];
     case 'file.durable':
-      return [`The disk confirms that ${event.durableBytes} bytes are `, DURABLE, '.'];
+      return sentence`The disk confirms that ${event.durableBytes} bytes are ${DURABLE}.`;
     case 'directory.sync':
       return ['The program syncs the directory, which holds the names of its files.'];
     case 'directory.durable':
-      return ['The name ', NAME, ' is ', DURABLE, ', so the file will exist after a crash.'];
+      return sentence`The name ${NAME} is ${DURABLE}, so the file will exist after a crash.`;
     case 'power.cut':
-      return ['The power fails. Restart to see whether any ', VOLATILE, ' data reached the disk.'];
+      return sentence`The power fails. Restart to see whether any ${VOLATILE} data reached the disk.`;
     case 'power.file':
       return afterPowerCut(event);
     default:
@@ -97,7 +88,7 @@ export function caption({ event }: Recorded<EngineEvent>, { appends }: FilesStat
 
 function afterPowerCut({ outcome, sectors }: EventOf<'power.file'>): Caption {
   if (outcome === 'vanished')
-    return ['The name ', NAME, ' is ', LOST, ', so even synced contents are unreachable.'];
+    return sentence`The name ${NAME} is ${LOST}, so even synced contents are unreachable.`;
   const fates = sectors.map(({ fate }) => fate);
   return fates.length === 0
     ? ['The file had no unsynced sectors.']

@@ -113,7 +113,7 @@ describe('file lanes', () => {
       [0, 0.25, 1],
       [0.25, 0.25, 0.5],
     ]);
-    expect(layoutLanes(state, 512, () => '').lanes[0]?.watermark).toBe(0.5);
+    expect(layoutLanes(state, 512, () => '').lanes[0]?.boxes[0]?.width).toBe(0.5);
   });
 
   test('ticks fall on sector boundaries, and the number of labels is bounded', () => {
