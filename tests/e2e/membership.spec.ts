@@ -14,7 +14,7 @@ test('a majority of the new voters alone can’t commit the change', { tag: '@ph
 }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'membership');
-  await press(root.getByRole('button', { name: 'Add them, but cut off A and B' }), hasTouch);
+  await press(root.getByRole('button', { name: 'Add during a partition' }), hasTouch);
   await toTheEnd(root);
   await expect(root.locator('[data-set="new"] .tally')).toContainText('majority');
   await expect(root.locator('[data-set="old"] .tally')).toContainText('has 1, needs 2');

@@ -96,9 +96,7 @@ function spoken(cell: LogCell): string {
 
 <style>
 .matrix {
-  display: table;
   width: 100%;
-  margin: 0;
   table-layout: fixed;
   border-collapse: separate;
   border-spacing: 3px 0;
@@ -108,7 +106,6 @@ function spoken(cell: LogCell): string {
 th,
 td {
   padding: 0;
-  border: 0;
   text-align: center;
   vertical-align: top;
 }

@@ -57,7 +57,6 @@ const TIMER_STEP_TICKS = 3000;
 const WALL_PX_MIN = 80;
 
 let frame: HTMLElement | undefined = $state();
-let svg: SVGSVGElement | undefined = $state();
 let stop = $state('');
 let cutFrom: Point | undefined = $state.raw();
 let cutTo: Point | undefined = $state.raw();
@@ -108,18 +107,17 @@ function onkeydown(event: KeyboardEvent, kind: Selection['kind'], id: number): v
 }
 
 /** Converts a pointer position to SVG coordinates. */
-function pointOf({ clientX, clientY }: PointerEvent): Point | undefined {
-  const matrix = svg?.getScreenCTM();
-  if (!matrix) return undefined;
-  const { x, y } = new DOMPoint(clientX, clientY).matrixTransform(matrix.inverse());
-  return { x, y };
+function pointOf({ clientX, clientY, currentTarget }: PointerEvent): Point {
+  const { left, top, width } = (currentTarget as Element).getBoundingClientRect();
+  const scale = RING_WIDTH / width;
+  return { x: (clientX - left) * scale, y: (clientY - top) * scale };
 }
 
 function beginCut(event: PointerEvent): void {
   if (!onpartition || (event.target as Element).closest('[data-stop], .reach')) return;
   cutFrom = pointOf(event);
   cutTo = cutFrom;
-  svg?.setPointerCapture(event.pointerId);
+  (event.currentTarget as Element).setPointerCapture(event.pointerId);
 }
 
 function endCut(): void {
@@ -182,7 +180,6 @@ function endCut(): void {
     viewBox="0 0 {RING_WIDTH} {RING_HEIGHT}"
     role="group"
     aria-label="Messages"
-    bind:this={svg}
     onpointerdown={beginCut}
     onpointermove={(event) => cutFrom && (cutTo = pointOf(event))}
     onpointerup={endCut}

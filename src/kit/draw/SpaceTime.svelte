@@ -173,9 +173,6 @@ $effect(() =>
 }
 
 @container space-time (width < 560px) {
-  .sheet[data-direction='down'] {
-    display: grid;
-  }
   .sheet[data-direction='across']:not([data-sole]) {
     display: none;
   }

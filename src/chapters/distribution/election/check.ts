@@ -1,19 +1,15 @@
 // The check for the split-vote exercise: three consecutive terms must end in a split vote, with
 // every server and link up at the end.
 
-import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { isSplit, type TermView } from '../../../kit/worlds/projections/cluster-terms.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import { latency, threeSplits } from './scenario.ts';
 
 export const SPLITS_WANTED = 3;
 
-export function splitsThrice({
-  state,
-}: HistoryResult<ClusterAction, ClusterState, WorldEvent>): Verdict {
+export function splitsThrice({ state }: ClusterResult): Verdict {
   const run = longestRun(state.terms);
   const isBroken =
     state.network.severed.length > 0 || state.nodes.some(({ machine }) => machine !== 'up');

@@ -1,6 +1,7 @@
 // Numbers quoted on the page, computed by running its figures.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
+import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { isSplit } from '../../../kit/worlds/projections/cluster-terms.ts';
 import { equalTimeouts, preVote } from './scenario.ts';
 
@@ -13,18 +14,14 @@ function splitsOf(): { splits: number; leaders: number } {
   };
 }
 
-/** Returns the final term and the number of elected leaders, without and with pre-vote. */
-function absence() {
-  const { sides } = madeBy(preVote, preVote.script).state;
-  return sides.map(({ nodes, terms }) => ({
+/** The final term and the number of elected leaders, without and with pre-vote. */
+function outcomeOf({ nodes, terms }: ClusterState) {
+  return {
     term: Math.max(...nodes.map(({ term }) => term)),
     leaders: terms.filter(({ leader }) => leader > 0).length,
-  }));
+  };
 }
 
-const [without, withIt] = absence() as [
-  ReturnType<typeof absence>[0],
-  ReturnType<typeof absence>[0],
-];
+const { sides } = madeBy(preVote, preVote.script).state;
 
-export const FACTS = { ...splitsOf(), without, withIt };
+export const FACTS = { ...splitsOf(), without: outcomeOf(sides[0]), withIt: outcomeOf(sides[1]) };

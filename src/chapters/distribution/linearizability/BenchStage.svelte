@@ -4,30 +4,15 @@
 
 import ClientHistory from '../../../kit/draw/ClientHistory.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
-import { drawHistory } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { answersOf, type EditableCall, type End, LINE_MS, rangeOf } from './calls.ts';
+import { answersOf, type EditableCall, type End, moved } from './calls.ts';
 import type { BenchAction, BenchScenario } from './scenario.ts';
-import { NOT_CHECKED } from './single-copy.ts';
+import { pictureOf } from './single-copy.ts';
 import VerdictStamp from './VerdictStamp.svelte';
 
 let { player }: { player: PlayerOf<BenchScenario> } = $props();
 
 const now = $derived(player.state);
-const picture = $derived({
-  ...drawHistory(now.operations, now.verdict ?? NOT_CHECKED, { all: true }),
-  lanes: [...new Set(now.calls.map(({ client }) => client))],
-  fromTicks: 0,
-  toTicks: LINE_MS * 1000,
-});
-const bars = $derived({
-  ...picture,
-  // Keep the lane order fixed while calls move past each other.
-  bars: picture.bars.map((bar) => ({
-    ...bar,
-    lane: picture.lanes.indexOf(now.operations.find(({ id }) => id === bar.id)?.client ?? ''),
-  })),
-});
 const answers = $derived(answersOf(now.calls));
 const ENDS: readonly End[] = ['call', 'answer'];
 const END_LABELS: Readonly<Record<End, string>> = { call: 'start', answer: 'end' };
@@ -41,13 +26,6 @@ function endMs({ fromMs, toMs }: EditableCall, end: End): number | null {
   return end === 'call' ? fromMs : toMs;
 }
 
-function canMove(index: number, end: End, byMs: number): boolean {
-  const ms = endMs(now.calls[index] as EditableCall, end);
-  if (ms === null) return false;
-  const [low, high] = rangeOf(now.calls, index, end);
-  return ms + byMs >= low && ms + byMs <= high;
-}
-
 // The buttons of all rows share one tab stop, and the arrow keys move between them.
 let list: HTMLElement;
 let stop = $state('0-call-1');
@@ -59,7 +37,7 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
 
 {#snippet step(index: number, end: End, byMs: number, name: string)}
   {@const key = `${index}-${end}-${byMs}`}
-  {@const isPossible = canMove(index, end, byMs)}
+  {@const isPossible = moved(now.calls, index, end, byMs) !== undefined}
   <button
     class="action"
     type="button"
@@ -76,7 +54,7 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
 
 <VerdictStamp verdict={now.verdict} />
 <div class="history" data-part="history copy">
-  <ClientHistory picture={bars} />
+  <ClientHistory picture={pictureOf(now)} />
 </div>
 
 <ul bind:this={list}>

@@ -3,10 +3,9 @@
 // an order, each operation drops a line to the instant at which it takes effect on that copy.
 
 import { barText } from '../../../kit/draw/client-history.ts';
-import { drawHistory } from '../../../kit/engine.ts';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import type { BenchState } from './scenario.ts';
-import { copyOf, NOT_CHECKED } from './single-copy.ts';
+import { copyOf, pictureOf } from './single-copy.ts';
 import VerdictStamp from './VerdictStamp.svelte';
 
 let { state: now }: { state: BenchState } = $props();
@@ -14,13 +13,10 @@ let { state: now }: { state: BenchState } = $props();
 /** The distance between the lines of the time scale. */
 const RULE_TICKS = 2000;
 
-const lanes = $derived([...new Set(now.calls.map(({ client }) => client))]);
-const bars = $derived(drawHistory(now.operations, now.verdict ?? NOT_CHECKED, { all: true }).bars);
+const { lanes, bars } = $derived(pictureOf(now));
 const endTicks = $derived(1000 * (Math.max(13, ...now.calls.map(({ toMs }) => toMs ?? 15)) + 1));
 const { points, values } = $derived(copyOf(bars, now.operations, endTicks));
 const percent = (ticks: number) => cssPercent(ticks, endTicks);
-const laneOf = (id: number) =>
-  lanes.indexOf(now.operations.find((one) => one.id === id)?.client ?? '');
 </script>
 
 <VerdictStamp verdict={now.verdict} />
@@ -35,8 +31,8 @@ const laneOf = (id: number) =>
         {(at * RULE_TICKS) / 1000}{at === 0 ? ' ms' : ''}
       </span>
     {/each}
-    {#each points as { id, ticks } (id)}
-      <span class="point" style:--lane={laneOf(id)} style:left={percent(ticks)}></span>
+    {#each points as { id, lane, ticks } (id)}
+      <span class="point" style:--lane={lane} style:left={percent(ticks)}></span>
     {/each}
     {#each bars as bar (bar.id)}
       <p
@@ -44,12 +40,12 @@ const laneOf = (id: number) =>
         data-part="operation-{bar.id}"
         class:blamed={bar.mark === 'stuck'}
         class:open={bar.toTicks === undefined}
-        style:--lane={laneOf(bar.id)}
+        style:--lane={bar.lane}
         style:left={percent(bar.fromTicks)}
         style:width={percent((bar.toTicks ?? endTicks) - bar.fromTicks)}
       >
         <span class="label" aria-hidden="true">{bar.label.replace(' -> ', ' → ')}</span>
-        <span class="sr-only">Client {lanes[laneOf(bar.id)]}, {barText(bar)}</span>
+        <span class="sr-only">Client {lanes[bar.lane]}, {barText(bar)}</span>
       </p>
     {/each}
     <div class="copy" data-part="copy" class:blamed={now.verdict?.verdict === 'not linearizable'}>
@@ -103,7 +99,7 @@ const laneOf = (id: number) =>
 
 .label {
   position: absolute;
-  inset: auto auto calc(100% + 3px) 50%;
+  inset: auto auto calc(100% + 6px) 50%;
   translate: -50%;
   background: var(--surface);
   font-weight: 600;

@@ -9,7 +9,10 @@ let { verdict }: { verdict: Verdict | undefined } = $props();
 const STAMPS = { linearizable: 'right', 'not linearizable': 'wrong', unknown: 'open' } as const;
 </script>
 
-<Stamp
-  verdict={verdict ? STAMPS[verdict.verdict] : 'open'}
-  word={verdict?.verdict ?? 'not checked yet'}
-/>
+<!-- The stamps differ in their borders, so their height is reserved. -->
+<div style:height="2rem">
+  <Stamp
+    verdict={verdict ? STAMPS[verdict.verdict] : 'open'}
+    word={verdict?.verdict ?? 'not checked yet'}
+  />
+</div>

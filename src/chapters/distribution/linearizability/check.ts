@@ -1,18 +1,15 @@
 // The check for the "break a lease" exercise, which uses the linearizability checker.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import { judge } from './judged.ts';
 import { breakLease, SLOW_PPM } from './lease-scenario.ts';
 import { verdictCaption } from './verdict.ts';
 
-type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
-
-export function breaksLease({ entries, state }: Made): Verdict {
+export function breaksLease({ entries, state }: ClusterResult): Verdict {
   const { verdict, operations } = judge(entries);
   if (verdict.verdict === 'not linearizable')
     return { verdict: 'right', message: verdictCaption(verdict, operations) };

@@ -1,14 +1,34 @@
-// Converts the checker's order into the values of a single copy over time.
+// Lays out the edited history, and converts the checker's order into the values of a single copy.
 
-import type { HistoryBar } from '../../../kit/draw/client-history.ts';
-import type { Operation } from '../../../kit/engine.ts';
+import type { HistoryBar, HistoryShape } from '../../../kit/draw/client-history.ts';
+import { drawHistory, type Operation } from '../../../kit/engine.ts';
+import { LINE_MS } from './calls.ts';
+import type { BenchState } from './scenario.ts';
 
 /** A stand-in verdict for drawing a history that hasn't been checked. */
-export const NOT_CHECKED = { verdict: 'unknown', keys: [], steps: 0 } as const;
+const NOT_CHECKED = { verdict: 'unknown', keys: [], steps: 0 } as const;
+
+/** Returns the history's bars, in lanes whose order stays fixed while calls move past each other. */
+export function pictureOf({ calls, operations, verdict }: BenchState): HistoryShape {
+  const lanes = [...new Set(calls.map(({ client }) => client))];
+  const laneOf = (id: number) =>
+    lanes.indexOf(operations.find((one) => one.id === id)?.client ?? '');
+  const { bars } = drawHistory(operations, verdict ?? NOT_CHECKED, { all: true });
+  return {
+    lanes,
+    bars: bars.map((bar) => ({ ...bar, lane: laneOf(bar.id) })),
+    fromTicks: 0,
+    toTicks: LINE_MS * 1000,
+  };
+}
 
 export interface SingleCopy {
   /** The linearization points, in order. Empty unless the history is linearizable. */
-  readonly points: readonly { readonly id: number; readonly ticks: number }[];
+  readonly points: readonly {
+    readonly id: number;
+    readonly lane: number;
+    readonly ticks: number;
+  }[];
   readonly values: readonly { value: string; fromTicks: number; toTicks: number }[];
 }
 
@@ -19,11 +39,11 @@ export function copyOf(
 ): SingleCopy {
   if (bars.some(({ mark }) => mark !== 'none')) return { points: [], values: [] };
   const placed = bars
-    .flatMap(({ id, point, fromTicks, toTicks = endTicks }) =>
-      point ? [{ id, fromTicks, toTicks, ...point }] : [],
+    .flatMap(({ id, lane, point, fromTicks, toTicks = endTicks }) =>
+      point ? [{ id, lane, fromTicks, toTicks, ...point }] : [],
     )
     .sort((a, b) => a.number - b.number);
-  const points = placed.map((one) => ({ id: one.id, ticks: spread(one, placed) }));
+  const points = placed.map((one) => ({ id: one.id, lane: one.lane, ticks: spread(one, placed) }));
   const writes = points.flatMap(({ id, ticks }) => {
     const call = operations.find((one) => one.id === id)?.call;
     return call?.kind === 'put' ? [{ value: `${call.key} = ${call.value}`, fromTicks: ticks }] : [];

@@ -6,6 +6,7 @@ import { onMount } from 'svelte';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { showRun } from '../../../kit/play/show-run.ts';
 import { WorkerJob } from '../../../kit/play/worker-job.ts';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import ShareWithoutRun from '../../../kit/ui/ShareWithoutRun.svelte';
 import { STEPS, type StepName } from './founders.ts';
 import { DEPTH_MAX, type Hunt, type HuntReport } from './hunt.ts';
@@ -87,16 +88,13 @@ function show(): void {
     <p class="figure-question" id="{uid}-question">Does any message order elect two leaders?</p>
   </header>
   <div class="figure-stage ui-stack">
-    <label class="ui-field">
-      <span>Change</span>
-      <select
-        class="control"
-        value={step}
-        onchange={({ currentTarget }) => choose(currentTarget.value as StepName)}
-      >
-        {#each names as name (name)}<option value={name}>{STEPS[name].name}</option>{/each}
-      </select>
-    </label>
+    <SelectField
+      label="Change"
+      options={names}
+      value={step}
+      textOf={(name) => STEPS[name].name}
+      onchoose={choose}
+    />
     {#if report?.moves}
       <ol>
         {#each report.moves as move, i (i)}<li>{moveLabel(moveName(move))}</li>{/each}

@@ -30,7 +30,6 @@ function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
     state.network.severed.length > 0
       ? { action: { do: 'heal', forTicks: 700_000 } }
       : {
-          label: 'Add them, but cut off A and B',
           action: addPartitioned,
           kind: 'fault',
           unavailable: isGrown ? 'D and E are already voters.' : busy,

@@ -97,6 +97,7 @@ const outlines = $derived(
   display: grid;
   grid-template-rows: 1fr 1fr;
   gap: 2px;
+  margin-block-end: var(--space-2);
 }
 
 .tallies [data-set='new'] {

@@ -1,17 +1,14 @@
 // The check for the two-leaders exercise, which uses the engine's election safety invariant.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import type { Move } from './moves.ts';
 import { historyOf } from './scenario.ts';
 
-export function twoLeaders({
-  state,
-}: HistoryResult<ClusterAction, ClusterState, WorldEvent>): Verdict {
+export function twoLeaders({ state }: ClusterResult): Verdict {
   const leaders = leadersOf(state);
   const contested = state.terms.find(({ rivals }) => rivals.length > 0);
   if (contested && state.violation?.invariant === 'election safety')

@@ -14,9 +14,9 @@ import {
   type ExploreProgress,
   Explorer,
   type ExploreVerdict,
-  RaftInvariants,
   type World,
 } from '../../../kit/engine.ts';
+import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { foundersOf, STEPS, type StepName } from './founders.ts';
 import { doMove, type Move, STILL } from './moves.ts';
 
@@ -42,8 +42,8 @@ export interface HuntReport {
 /** Creates a world in which both candidates are waiting for votes. */
 export function makeWorld(name: StepName): World {
   const step = STEPS[name];
-  const invariants = new RaftInvariants();
-  const seen = { index: 0, node: 0, timeTicks: 0 };
+  const watch = raftInvariants()();
+  const seen = { node: 0, timeTicks: 0 };
   let broken: World['violation'];
   const world: World = clusterWorld({
     ...STILL,
@@ -53,8 +53,7 @@ export function makeWorld(name: StepName): World {
     hashes: true,
     stamp: (node, timeTicks) => Object.assign(seen, { node, timeTicks }),
     trace: (event) => {
-      broken ??= invariants.see({ ...seen, event });
-      seen.index++;
+      broken ??= watch(event, seen.node, seen.timeTicks);
     },
     onStep: () => broken && world.violate(broken),
   });

@@ -2,6 +2,7 @@
 
 import { type ConfigurationView, majority } from '../../../kit/engine.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 
 /** The membership that a client requests. */
 export interface Members {
@@ -14,8 +15,7 @@ const NOBODY: ConfigurationView = { voters: [], outgoing: [], learners: [] };
 /** Returns the newest leader's configuration or, without a leader, that of the longest log. */
 export function currentOf(state: ClusterState): ConfigurationView {
   const [leader] = leadersOf(state);
-  const last = ({ log }: ClusterState['nodes'][number]) => log.base + log.entries.length;
-  const longest = state.nodes.toSorted((a, b) => last(b) - last(a))[0];
+  const longest = state.nodes.toSorted((a, b) => lastIndex(b.log) - lastIndex(a.log))[0];
   return (leader ?? longest)?.configuration ?? NOBODY;
 }
 

@@ -108,7 +108,7 @@ function resultOf({ old, next, isCommitted }: Change): StepDraft {
   const [has, lacks] = isReached(old) ? (['old', 'new'] as const) : (['new', 'old'] as const);
   const [reached, missing] = isReached(old) ? [old, next] : [next, old];
   return {
-    caption: `A majority of the ${has} voters has stored the change (${lettersText(reached.counted.toSorted())}), but it must wait for ${missing.needed} of the ${missing.voters.length} ${lacks} voters as well.`,
+    caption: `With ${lettersText(reached.counted.toSorted())}, a majority of the ${has} voters has the change. It also needs ${missing.needed} of the ${missing.voters.length} ${lacks} voters, so it waits.`,
     focus: lacks,
   };
 }

@@ -24,7 +24,7 @@ const silentTicks = $derived(heardTicks === undefined ? 0 : nowTicks - heardTick
 const isSuspected = $derived(suspectsOf(now, by).includes(C));
 </script>
 
-<div class="monitor" data-part="monitor-{by}" data-suspected={isSuspected ? '' : undefined}>
+<div class="monitor" data-suspected={isSuspected ? '' : undefined}>
   <p>Heard from C</p>
   <svg viewBox="0 0 {WINDOW_MS} 48" preserveAspectRatio="none" aria-hidden="true">
     <path d="M0 34H{WINDOW_MS}" />

@@ -8,6 +8,7 @@ import type { Sheet } from '../../../kit/draw/space-time.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Actions from '../../../kit/ui/Actions.svelte';
 import { plural } from '../../../kit/ui/format.ts';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import Picked from '../../../kit/worlds/raft/Picked.svelte';
 import { beforeActing } from '../../../kit/worlds/raft/picked.ts';
@@ -28,9 +29,6 @@ const TIMEOUTS_MS = [60, 80, 100, 120, 160, 200, 300];
 let selected: Selection | undefined = $state.raw();
 
 const now = $derived(player.state);
-const timeouts = $derived(
-  [...new Set([...TIMEOUTS_MS, now.timeoutTicks / 1000])].sort((a, b) => a - b),
-);
 
 function onselect(selection: Selection | undefined): void {
   player.pause();
@@ -103,21 +101,13 @@ function act(action: ClusterAction): void {
 
 <div class="ui-row">
   {#if !fixedTimeout}
-    <label class="ui-field">
-      Suspect after
-      <select
-        class="control control-mono"
-        value={now.timeoutTicks / 1000}
-        onchange={({ currentTarget }) =>
-          player.act({
-            do: 'timeout',
-            timeoutTicks: Number(currentTarget.value) * 1000,
-            forTicks: FOR_TICKS,
-          })}
-      >
-        {#each timeouts as ms (ms)}<option value={ms}>{ms} ms</option>{/each}
-      </select>
-    </label>
+    <SelectField
+      label="Suspect after"
+      options={TIMEOUTS_MS}
+      value={now.timeoutTicks / 1000}
+      textOf={(ms) => `${ms} ms`}
+      onchoose={(ms) => player.act({ do: 'timeout', timeoutTicks: ms * 1000, forTicks: FOR_TICKS })}
+    />
   {/if}
   <p class="ui-note">
     {plural(now.falseCount, 'false suspicion')} so far (the suspected server had not crashed).

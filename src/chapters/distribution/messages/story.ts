@@ -41,10 +41,7 @@ export function narrate(passage: MessagesPassage): StepDrafts {
         passage.action.do === 'resume' && passage.action.node === suspicion.node,
       ),
       at: suspicion,
-      focus: [
-        `node-${suspicion.node}`,
-        ...(suspicion.event.peer === C ? [`monitor-${suspicion.node}`] : []),
-      ],
+      focus: partsOf([suspicion.node]),
     },
     trust && {
       caption: `${letterOf(trust.node)} hears from ${letterOf(trust.event.peer)} again, so it withdraws its suspicion.`,

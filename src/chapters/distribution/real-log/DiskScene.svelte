@@ -80,14 +80,9 @@ const held = $derived(heldBy(voter));
 
 .inside {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) 3.6em minmax(0, 1fr);
+  grid-template-columns: minmax(0, 1fr) 4.2em minmax(0, 1fr);
   align-items: center;
   width: calc(100cqw - 2 * var(--space-2));
-}
-
-.inside :global(.ui-note) {
-  overflow: hidden;
-  text-overflow: ellipsis;
 }
 
 .record,
@@ -122,5 +117,12 @@ const held = $derived(heldBy(voter));
   background: var(--accent-wash);
   border: 2px dashed var(--c-current);
   border-radius: 1em;
+}
+
+/* A phone has no room for the note of the erased memory. */
+@container figure (width < 40rem) {
+  .inside :global(.ui-note) {
+    display: none;
+  }
 }
 </style>

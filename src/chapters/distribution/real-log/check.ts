@@ -2,17 +2,13 @@
 // uses the engine's invariant.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { withLetters } from '../../../kit/worlds/raft/violation-text.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import { A, B, C, twoLeaders } from './scenario.ts';
 
-type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
-
-export function twoInOneTerm({ entries, state }: Made): Verdict {
+export function twoInOneTerm({ entries, state }: ClusterResult): Verdict {
   const { violation, terms } = state;
   const liars = new Set(
     entries.filter(({ event }) => event.type === 'node.disk' && event.lies).map(({ node }) => node),

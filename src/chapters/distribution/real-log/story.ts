@@ -45,6 +45,7 @@ function lostVote(passage: ClusterPassage): StepDraft[] | undefined {
   if (!crash || machine !== 'down' || (saved.vote === vote && saved.term === term))
     return undefined;
   const candidate = letterOf(vote);
+  const hasWon = passage.after.terms.some((one) => one.term === term && one.leader === vote);
   return [
     {
       caption: [
@@ -60,7 +61,7 @@ function lostVote(passage: ClusterPassage): StepDraft[] | undefined {
       focus: 'disk',
     },
     {
-      caption: `That is safe only because B never sent the vote: ${candidate} can’t have counted it, so no vote counts twice.`,
+      caption: `That is safe only because B never sent the vote: ${candidate} ${hasWon ? 'won without it' : 'hasn’t counted it'}, so no vote counts twice.`,
       focus: partsOf([vote]),
     },
   ];

@@ -3,20 +3,17 @@
 //     put x = 1 ──ok   fault   fault   fault   get x ── 1      passes: the read follows the faults
 //     put x = 1 ──ok   get x ── 1   fault   fault   fault      incomplete: no read after the faults
 
-import { FIRST_CLIENT, type WorldEvent } from '../../../kit/engine.ts';
+import { FIRST_CLIENT } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import type { HistoryResult } from '../../../kit/exercise/history.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { OperationView } from '../../../kit/worlds/projections/cluster-clients.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import { keepOne } from './scenario.ts';
-
-type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
 
 /** The number of crashes or link cuts required between the write and the read. */
 export const FAULTS_WANTED = 3;
 
-export function keepsOne({ entries, state }: Made): Verdict {
+export function keepsOne({ entries, state }: ClusterResult): Verdict {
   const answered = state.operations.filter(({ outcome }) => outcome === 'ok');
   const reads = answered.filter(({ call }) => call === 'get');
   const stale = reads.find((read) => !mayRead(read, state.operations));
@@ -49,7 +46,7 @@ export function keepsOne({ entries, state }: Made): Verdict {
 }
 
 /** Returns the times at which a server crashed or a working link was cut. */
-function faultTimes(entries: Made['entries']): number[] {
+function faultTimes(entries: ClusterResult['entries']): number[] {
   let severed = new Set<string>();
   const ticks: number[] = [];
   for (const { event, timeTicks } of entries) {

@@ -3,15 +3,13 @@
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { FIRST_CLIENT, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import { LOSE_STEP_TICKS, loseOne } from './scenario.ts';
 
-type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
-
-export function losesOne({ entries, state }: Made): Verdict {
+export function losesOne({ entries, state }: ClusterResult): Verdict {
   const lost = lostCommand(entries);
   if (lost !== undefined)
     return {
@@ -34,7 +32,10 @@ export function losesOne({ entries, state }: Made): Verdict {
 }
 
 /** Returns the last leader to step down for lack of a quorum, if all its entries were committed. */
-function gaveUpWithNothing(entries: Made['entries'], state: ClusterState): number | undefined {
+function gaveUpWithNothing(
+  entries: ClusterResult['entries'],
+  state: ClusterState,
+): number | undefined {
   const last = entries.findLast(
     ({ event }) =>
       event.type === 'raft.role' && (event.role === 'leader' || event.reason === 'lost quorum'),

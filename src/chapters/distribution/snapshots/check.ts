@@ -2,21 +2,19 @@
 // would send. The baseline is measured by running the same actions on a cluster that never compacts
 // its log.
 
-import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { type HistoryResult, madeBy } from '../../../kit/exercise/history.ts';
+import { madeBy } from '../../../kit/exercise/history.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import { catchUpEvents, costFor } from './cost.ts';
 import { byLog, C, catchUp } from './scenario.ts';
 import { stage } from './stages.ts';
 
-type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
-
 export const COST_MAX_PERCENT = 50;
 
-export function catchesUpCheaply({ entries, state, history }: Made): Verdict {
+export function catchesUpCheaply({ entries, state, history }: ClusterResult): Verdict {
   const isWhole = state.network.severed.length === 0;
   if (!isWhole) return { verdict: 'open', message: 'C is still partitioned.' };
   if (!isCaughtUp(state)) return { verdict: 'open', message: 'C isn’t up to date yet.' };
@@ -41,7 +39,7 @@ export function catchesUpCheaply({ entries, state, history }: Made): Verdict {
 }
 
 /** Explains why the snapshot of this run was smaller than its log. */
-function savingOf(entries: Made['entries']): string {
+function savingOf(entries: ClusterResult['entries']): string {
   const keys = entries.flatMap(({ event }) => (event.type === 'client.invoke' ? [event.key] : []));
   return new Set(keys).size < keys.length
     ? 'the overwritten values weren’t sent'
@@ -49,7 +47,7 @@ function savingOf(entries: Made['entries']): string {
 }
 
 /** Returns the bytes sent with snapshots and with log replication alone. */
-export function costs(entries: Made['entries'], actions: readonly ClusterAction[]) {
+export function costs(entries: ClusterResult['entries'], actions: readonly ClusterAction[]) {
   const { bytes } = costFor(entries, C);
   return { bytes, log: costFor(madeBy(byLog, actions).entries, C).bytes };
 }

@@ -26,12 +26,12 @@ const missing = $derived(Math.max(0, needed - counted.length));
 <style>
 .tally {
   display: flex;
-  gap: var(--space-2);
+  gap: clamp(4px, 2cqw - 2px, 8px);
   align-items: center;
   max-width: 28rem;
   height: 1.875rem;
   margin: 0 auto;
-  padding-inline: var(--space-2);
+  padding-inline: clamp(4px, 2cqw - 2px, 8px);
   background: var(--band);
   border-inline-start: 4px solid var(--tally, transparent);
   font-size: var(--text-label);
@@ -61,13 +61,6 @@ const missing = $derived(Math.max(0, needed - counted.length));
 
 [data-reached] .count {
   font-weight: 700;
-}
-
-@container figure (width < 21.5rem) {
-  .tally {
-    gap: var(--space-1);
-    padding-inline: var(--space-1);
-  }
 }
 
 @container figure (width >= 40rem) {

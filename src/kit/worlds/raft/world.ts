@@ -38,6 +38,7 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../engine.ts';
+import type { HistoryResult } from '../../exercise/history.ts';
 import type { Caption } from '../../play/caption.ts';
 import { run } from '../../play/history.ts';
 import type { ActionButton, Mark, Scenario } from '../../play/scenario.ts';
@@ -57,6 +58,9 @@ import { ClusterMachine, type ClusterSetup } from './machine.ts';
 import { narrateCluster } from './narrate.ts';
 
 export type ClusterScenario = Scenario<ClusterMachine, ClusterAction, ClusterState, WorldEvent>;
+
+/** The run that an exercise's check receives. */
+export type ClusterResult = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
 
 /** The name of a standard button. A figure can also offer its own actions. */
 export type ButtonName = 'run' | 'put' | 'get' | 'heal' | 'isolate leader' | PresetState;

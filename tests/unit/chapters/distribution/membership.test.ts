@@ -156,7 +156,7 @@ describe('the narration', () => {
   test('of the suggested press counts both majorities', () => {
     expect(sentencesOf(membership, configure({ voters: [1, 2, 3, 4, 5] }))).toEqual([
       'C appends a joint configuration. Until it commits, decisions need a majority of both the old and the new voters.',
-      'A majority of the old voters has stored the change (B and C), but it must wait for 3 of the 5 new voters as well.',
+      'With B and C, a majority of the old voters has the change. It also needs 3 of the 5 new voters, so it waits.',
       'Both majorities have stored the joint configuration, so C commits it and can switch to the new voters alone.',
       'The voters are now A, B, C, D and E, and a majority is 3 of 5. At no point could two separate majorities decide.',
     ]);
@@ -164,7 +164,7 @@ describe('the narration', () => {
 
   test('ends on the missing majority if A and B are cut off', () => {
     expect(sentencesOf(membership, addPartitioned).at(-1)).toContain(
-      '(C, D and E), but it must wait for 2 of the 3 old voters',
+      'With C, D and E, a majority of the new voters has the change. It also needs 2 of the 3 old',
     );
   });
 });
