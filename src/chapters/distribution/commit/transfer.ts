@@ -133,13 +133,14 @@ export const transfer = databaseScenario({
 
 function narrate(passage: DatabasePassage): StepDrafts {
   const { action, before, after } = passage;
-  const setup = SETUP.findIndex((one) => JSON.stringify(one) === JSON.stringify(action));
+  const whole = JSON.stringify({ ...action, events: undefined });
+  const setup = SETUP.findIndex((one) => JSON.stringify(one) === whole);
   if (setup === SETUP.length - 1)
     return [{ caption: 'Ann’s account is on S1 and S2, and Bob’s is on S3 and S4.' }];
   if (setup >= 0) return [];
   const steps = narrateDatabase(passage).slice(0, -1);
   if (action.do !== 'command') return [...steps, { caption: statusOf(after), focus: 'total' }];
-  if (action.node === PAYER) {
+  if (whole === JSON.stringify({ ...PAY, forTicks: action.forTicks })) {
     const caption = `Client ${letterOf(PAYER)} starts to transfer ${AMOUNT} from Ann to Bob.`;
     const begun = { caption, at: passage.first + 1, focus: 'log' };
     return [begun, ...steps.slice(1), { caption: statusOf(after), focus: 'total' }];
