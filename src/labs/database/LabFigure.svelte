@@ -13,6 +13,8 @@ import Lazy from '../../kit/ui/Lazy.svelte';
 import SelectField from '../../kit/ui/SelectField.svelte';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
+import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
+import { beforeActing } from '../../kit/worlds/raft/picked.ts';
 import Violation from '../../kit/worlds/raft/Violation.svelte';
 import Picked from './Picked.svelte';
 import { buttonsOf, clusterButtons, FOR_TICKS, messageSentence } from './picked.ts';
@@ -40,9 +42,9 @@ function onselect(selection: Selection | undefined): void {
   selected = selection;
 }
 
-/** Performs an action at the cursor. An action on a message is applied just after the send. */
+/** Performs an action at the cursor. An action on a message that has arrived precedes the arrival. */
 function act(action: DatabaseAction): void {
-  const cursor = message && 'message' in action ? message.entry + 1 : player.cursor;
+  const cursor = beforeActing(player.state.cluster, player.cursor, action as ClusterAction);
   if (cursor !== player.cursor) player.seek(cursor);
   player.act(action);
 }

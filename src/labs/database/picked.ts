@@ -19,7 +19,6 @@ export interface PickedButton extends ActionButton<DatabaseAction> {
 
 /** The virtual time that runs after each action. */
 export const FOR_TICKS = 300_000;
-const forTicks = FOR_TICKS;
 const SLOW_TICKS = 60_000;
 
 /** Lists the actions that need no selection. */
@@ -27,7 +26,7 @@ export function clusterButtons({ cluster }: DatabaseState): ActionButton<Databas
   return [
     { action: { do: 'run', ticks: FOR_TICKS } },
     {
-      action: { do: 'heal', forTicks },
+      action: { do: 'heal', forTicks: FOR_TICKS },
       unavailable: cluster.network.severed.length === 0 ? 'No link is cut.' : undefined,
     },
   ];
@@ -36,7 +35,7 @@ export function clusterButtons({ cluster }: DatabaseState): ActionButton<Databas
 /** Lists the actions for the selection. There are none once a violation has stopped the world. */
 export function buttonsOf(state: DatabaseState, selected: Selection | undefined): PickedButton[] {
   // Clock faults matter only to the Raft figures.
-  const common = buttonsFor(state.cluster, selected, forTicks).filter(({ key }) => key !== 'k');
+  const common = buttonsFor(state.cluster, selected, FOR_TICKS).filter(({ key }) => key !== 'k');
   const node = selected?.kind === 'node' ? nodeOf(state.cluster, selected.id) : undefined;
   const buttons = [...(common as PickedButton[]), ...(node ? nodeButtons(node, state) : [])];
   if (!state.cluster.violation) return buttons;
@@ -47,6 +46,7 @@ function nodeButtons(
   { id: node, diskSlowTicks }: NodeView,
   { storage, drained }: DatabaseState,
 ): PickedButton[] {
+  const forTicks = FOR_TICKS;
   const buttons: PickedButton[] = [
     diskSlowTicks > 0
       ? { key: 's', label: 'Fix disk', action: { do: 'disk', node, fault: 'well', forTicks } }

@@ -188,7 +188,7 @@ export interface Balance {
 
 /** Returns an account's balance on each of its replicas, as of that replica's applied version. */
 export function balancesOf(state: DatabaseState, key: string): readonly Balance[] {
-  const range = state.ranges.findLast(({ start }) => start <= key);
+  const range = rangeAt(state.ranges, key);
   const nodes = (range?.copies ?? []).map(({ node }) => node).sort((a, b) => a - b);
   return storageIn(state)
     .filter(({ node }) => nodes.includes(node))

@@ -119,7 +119,7 @@ function project(state: MovingState, { event }: Recorded<MovingEvent>): MovingSt
   }
 }
 
-export const LOAD_NAMES: Readonly<Record<LoadName, string>> = {
+const LOAD_NAMES: Readonly<Record<LoadName, string>> = {
   products: 'reads and writes of products',
   orders: 'new orders, sequential keys',
   'hashed orders': 'new orders, with a hash prefix',

@@ -17,8 +17,8 @@ import type { KeyRange } from '../../../kit/worlds/database/key-line.ts';
 import { SmallWorld } from '../../../kit/worlds/database/small-world.ts';
 
 /** The reading client and the writing client. */
-export const READER = FIRST_CLIENT;
-export const WRITER = FIRST_CLIENT + 1;
+const READER = FIRST_CLIENT;
+const WRITER = FIRST_CLIENT + 1;
 
 export const KEYS = ['ant', 'bee', 'cod', 'dab', 'eel', 'fly', 'gnu', 'hen', 'jay'] as const;
 /** The key that the figure follows. */

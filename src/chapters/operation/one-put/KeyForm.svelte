@@ -23,6 +23,7 @@ function put(event: SubmitEvent): void {
     class="control control-mono"
     type="text"
     size="9"
+    style:font-size="1rem"
     placeholder={key}
     maxlength="8"
     pattern="[A-Za-z0-9]+"

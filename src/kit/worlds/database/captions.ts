@@ -88,7 +88,7 @@ function applied({ version }: Of<'coordinator.apply'>, node: number, state: Data
 }
 
 /** Summarizes the log entry at a version. */
-export function versionCaption(entry: VersionView, state: DatabaseState): Caption {
+function versionCaption(entry: VersionView, state: DatabaseState): Caption {
   const { record, outcome, writes, transaction } = entry;
   if (record !== 'commit') return [`${RECORDS[record] ?? record}${OUTCOMES[outcome] ?? ''}`];
   if (outcome !== 'done')

@@ -24,12 +24,9 @@ import {
 } from '../../engine.ts';
 import type { Context } from '../../play/scenario.ts';
 import type { DatabaseAction } from './actions.ts';
+import type { KeyRange } from './key-line.ts';
 
-/** The keys from `start` up to but excluding `end`. An undefined `end` is unbounded. */
-export interface KeysView {
-  readonly start: string;
-  readonly end: string | undefined;
-}
+type KeysView = Pick<KeyRange, 'start' | 'end'>;
 
 export interface RangeView extends KeysView {
   /** The version at which the range last changed. */
