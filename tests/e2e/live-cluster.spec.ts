@@ -91,6 +91,22 @@ test('a server is added, and a range is dragged onto it', { tag: '@phone' }, asy
   await expect(replica).toHaveCount(0);
 });
 
+test('a dragged range stays under the pointer in a zoomed figure', async ({ page }) => {
+  const figure = await open(page);
+  await figure.evaluate((root) => root.style.setProperty('zoom', '1.5'));
+  const replica = button(figure, 'Replica of Ann and Bob on S1');
+  await replica.scrollIntoViewIfNeeded();
+  const from = (await replica.boundingBox())!;
+  const to = (await button(figure, 'Storage server S4').boundingBox())!;
+  await page.mouse.move(from.x + 20, from.y + 20);
+  await page.mouse.down();
+  await page.mouse.move(to.x + 20, from.y + 20, { steps: 3 });
+  expect(Math.abs((await replica.boundingBox())!.x - to.x)).toBeLessThan(2);
+  await page.mouse.up();
+  await advance(figure, 1_500);
+  await expect(button(figure, 'Replica of Ann and Bob on S4')).toBeVisible();
+});
+
 test('a cable is cut and reconnected by pressing it', { tag: '@phone' }, async ({
   page,
   hasTouch,

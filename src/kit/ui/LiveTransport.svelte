@@ -99,6 +99,10 @@ function rewind(): void {
   padding-inline: var(--space-1);
 }
 
+.transport-count {
+  padding-inline-end: var(--space-3);
+}
+
 .transport-button b {
   font: var(--text-ui) / 18px var(--font-mono);
 }
@@ -117,7 +121,6 @@ function rewind(): void {
 
   .transport-count {
     order: -1;
-    padding-inline-end: var(--space-3);
   }
 }
 </style>

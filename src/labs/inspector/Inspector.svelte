@@ -176,8 +176,10 @@ async function look(): Promise<void> {
 </Panel>
 
 <style>
-.sources {
-  --column: 16rem;
+@container figure (width >= 44rem) {
+  .sources {
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1.8fr) minmax(0, 1fr);
+  }
 }
 
 .sources div > .action {
@@ -185,7 +187,7 @@ async function look(): Promise<void> {
 }
 
 .control {
-  flex: 1 1 6rem;
+  flex: 1 1 4rem;
   width: 0;
   font-size: 1rem; /* iOS zooms into smaller fields */
 }

@@ -21,7 +21,7 @@ function takeOpening(): ReactiveRun {
 import { onMount, tick, untrack } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
-import { moneyIn, type TransactionName } from '../../kit/worlds/database/state.ts';
+import { moneyIn } from '../../kit/worlds/database/state.ts';
 import Icon from '../../kit/ui/Icon.svelte';
 import Lazy from '../../kit/ui/Lazy.svelte';
 import { CaptionPacer } from '../../kit/play/caption-pacer.ts';
@@ -37,8 +37,7 @@ import LiveChart from '../../kit/draw/cluster/LiveChart.svelte';
 import LiveMap from './view/LiveMap.svelte';
 import LiveTransport from '../../kit/ui/LiveTransport.svelte';
 import { narrate } from './view/narration.ts';
-
-type Closeup = { readonly node: number } | { readonly transaction: TransactionName | undefined };
+import type { ZoomPath } from './zoom/instant.ts';
 
 const SETUPS: readonly LiveSetup[] = [SANDBOX, ...INCIDENTS.map(({ setup }) => setup)];
 
@@ -55,7 +54,7 @@ let root = $state() as HTMLElement;
 let ready = $state(false);
 let hasStarted = $state(false);
 let showsHousekeeping = $state(false);
-let closeup: Closeup | undefined = $state.raw();
+let closeup: ZoomPath | undefined = $state.raw();
 let notice = $state('');
 let sharedUrl = $state('');
 
@@ -139,15 +138,14 @@ async function share(): Promise<void> {
   }
 }
 
-async function zoomIn(to: Closeup): Promise<void> {
+async function zoomIn(to: ZoomPath): Promise<void> {
   player.pause();
   await player.settle();
   closeup = to;
 }
 
 async function zoomOut(): Promise<void> {
-  const opener =
-    closeup && 'node' in closeup ? `[data-machine="${closeup.node}"]` : '[data-follow]';
+  const opener = closeup?.node ? `[data-machine="${closeup.node}"]` : '[data-follow]';
   closeup = undefined;
   await tick();
   root.querySelector<HTMLElement>(opener)?.focus();
@@ -190,22 +188,10 @@ function branchName({ history }: LiveMoment): string {
   </header>
   {#if closeup}
     <div class="figure-stage">
-      {#if 'node' in closeup}
-        <Lazy
-          load={() => import('./zoom/Zoom.svelte')}
-          props={{ run, node: closeup.node, revision: run.revision, onclose: zoomOut }}
-        />
-      {:else}
-        <Lazy
-          load={() => import('./zoom/Follow.svelte')}
-          props={{
-            run,
-            transaction: closeup.transaction,
-            revision: run.revision,
-            onclose: zoomOut,
-          }}
-        />
-      {/if}
+      <Lazy
+        load={() => import('./zoom/Zoom.svelte')}
+        props={{ run, path: closeup, revision: run.revision, onclose: zoomOut }}
+      />
     </div>
   {/if}
   <!-- An incident's panel stays mounted during a close-up, because it tracks the reader's attempt. -->
@@ -257,12 +243,7 @@ function branchName({ history }: LiveMoment): string {
         <LiveChart {samples} index={player.index} sampleTicks={setup.sampleTicks} actions={marks} />
       </div>
       <div class="live-tools ui-spread">
-        <button
-          class="action"
-          type="button"
-          data-follow
-          onclick={() => zoomIn({ transaction: undefined })}
-        >
+        <button class="action" type="button" data-follow onclick={() => zoomIn({})}>
           Follow a transfer
         </button>
         <label class="ui-field">

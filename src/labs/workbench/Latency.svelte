@@ -100,6 +100,11 @@ const drawn = $derived(OPERATIONS.filter((name) => reading.totals[name].count > 
 </div>
 
 <style>
+th,
+td {
+  padding-inline: var(--space-1) 0;
+}
+
 td {
   white-space: nowrap;
 }

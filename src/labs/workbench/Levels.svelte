@@ -70,6 +70,10 @@ th,
 }
 
 @container figure (width < 40rem) {
+  :is(th, td) {
+    padding-inline: var(--space-1);
+  }
+
   :is(th, td):nth-child(4) {
     display: none;
   }

@@ -23,6 +23,7 @@ const { panels }: { panels: readonly Panel[] } = $props();
 <style>
 .series {
   --column: 20rem;
+  --gap: var(--space-6);
   --chart-height: 6.5rem;
   --scale-width: 4rem;
 }

@@ -48,11 +48,6 @@ export class LivePlayer extends LivePlayback {
     return this.#ahead ?? { samples: this.run.samples, frames: this.run.frames };
   }
 
-  /** True while the reader is looking at the past. */
-  get isRewound(): boolean {
-    return this.#ahead !== undefined;
-  }
-
   scrub(index: number): void {
     const { timeline } = this;
     const frame = timeline.frames[index];
