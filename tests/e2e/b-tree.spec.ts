@@ -19,8 +19,9 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/b-tree/';
 
-const written = (figure: Locator, side: string) =>
-  figure.locator(`[data-chart="writtenBytes"] [data-system="${side}"]`);
+/** The legend lists the LSM tree first. */
+const writtenByBTree = (figure: Locator) =>
+  figure.locator('[data-chart="writtenBytes"] b.ui-mono').nth(1);
 
 async function open(page: Page): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -66,7 +67,7 @@ test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
   await press(figure.getByRole('button', { name: 'Insert in order' }), hasTouch);
   await toTheEnd(figure);
   await expect(figure.locator('.figure-caption')).toContainText('After 480 operations');
-  await expect(figure.getByRole('img', { name: /^Level 0: \d+ leaves/ })).toBeVisible();
+  await expect(figure.getByRole('img', { name: /^A tree of \d+ pages/ })).toBeVisible();
   await figure.getByText('Show as a table').click();
   await expect(figure.getByRole('row')).not.toHaveCount(0);
   expect(trouble).toEqual([]);
@@ -75,11 +76,11 @@ test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
 test('larger pages write more', async ({ page }) => {
   const figure = await open(page);
   await toTheEnd(figure);
-  const before = Number.parseFloat((await written(figure, 'btree').textContent()) ?? '');
-  await figure.getByLabel('Pages', { exact: true }).selectOption('1024');
+  const before = Number.parseFloat((await writtenByBTree(figure).textContent()) ?? '');
+  await figure.getByRole('combobox', { name: 'Pages' }).selectOption('1024');
   await toTheEnd(figure);
   await expect(figure.getByText('374 operations')).toBeVisible();
-  const after = Number.parseFloat((await written(figure, 'btree').textContent()) ?? '');
+  const after = Number.parseFloat((await writtenByBTree(figure).textContent()) ?? '');
   expect(after).toBeGreaterThan(1.5 * before);
 });
 

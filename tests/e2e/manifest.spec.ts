@@ -156,7 +156,7 @@ test('after a table is deleted, open fails, verify names it, and repair recovers
   await seek(figure);
   await press(button(figure, 'Read all keys'), hasTouch);
   await seek(figure);
-  await expect(figure.locator('[data-part="refused"] dd')).toHaveText(/^0 of/);
+  await expect(figure.locator('.sums div', { hasText: 'failed' }).locator('dd')).toHaveText('0');
 });
 
 test('the exercise: the wrong step, then two right ones', { tag: '@phone' }, async ({

@@ -41,7 +41,7 @@ test('a key is put, found and deleted, and a snapshot still sees it', async ({
   const trouble = watchForTrouble(page);
   const figure = await open(page);
   const answer = figure.locator('.answer');
-  await figure.getByLabel('Key', { exact: true }).selectOption('tuna');
+  await figure.getByRole('combobox', { name: 'Key' }).selectOption('tuna');
   for (const name of ['Put', 'Take a snapshot', 'Delete', 'Get']) {
     await press(button(figure, name), hasTouch);
     await toTheEnd(figure);
@@ -66,7 +66,7 @@ test('a power cut in the middle of a flush loses nothing', { tag: '@phone' }, as
   await expect(figure.getByRole('group', { name: 'Memtable', exact: true })).toContainText(
     'krill up to shrimp',
   );
-  await figure.getByLabel('Key', { exact: true }).selectOption('lobster');
+  await figure.getByRole('combobox', { name: 'Key' }).selectOption('lobster');
   await press(button(figure, 'Get'), hasTouch);
   await toTheEnd(figure);
   await expect(figure.locator('.answer')).toContainText('lobster is not found; checked 1 source');
@@ -87,7 +87,7 @@ test('the figure works by keyboard alone', async ({ page }) => {
 
 test('a shared state is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
-  await figure.getByLabel('Key', { exact: true }).selectOption('krill');
+  await figure.getByRole('combobox', { name: 'Key' }).selectOption('krill');
   await button(figure, 'Put').click();
   await toTheEnd(figure);
   await figure.getByRole('button', { name: /share/i }).click();

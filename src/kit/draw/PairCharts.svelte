@@ -2,8 +2,7 @@
 // Small charts that compare two systems over a run, one chart for each measure, with their data as
 // a table. The axes span the whole run, and the lines extend to the current position.
 import { axisTicks, scaleOf } from '../sweep/scale.ts';
-import ChartFrame from './ChartFrame.svelte';
-import ChartKey from './ChartKey.svelte';
+import ChartPanel from './ChartPanel.svelte';
 
 type Named = readonly [id: string, name: string];
 
@@ -29,31 +28,23 @@ const percentOf = (point: P) => (100 * xOf(point)) / xMax;
 
 function chartOf(measure: string) {
   const scale = scaleOf(all.flatMap((point) => systems.map(([id]) => yOf(point, id, measure))));
-  const lines = systems.map(([id]) =>
-    points
-      .map((point, at) => {
-        const y = 100 - 100 * scale.place(yOf(point, id, measure));
-        return `${at === 0 ? 'M' : 'L'}${percentOf(point)} ${y}`;
-      })
-      .join(''),
-  );
+  const lines = systems.map(([id, label]) => {
+    const path = points.map(
+      (point) => `${percentOf(point)} ${100 - 100 * scale.place(yOf(point, id, measure))}`,
+    );
+    return {
+      label,
+      last: last ? format(yOf(last, id, measure)) : '',
+      path: last ? `M${path.join('L')}` : '',
+    };
+  });
   return { lines, ticks: axisTicks(scale, (tick) => format(tick).replace('.0', '')) };
 }
 </script>
 
 <div class="charts ui-columns">
   {#each measures as [measure, title] (measure)}
-    <div class="ui-stack" data-chart={measure}>
-      <p class="ui-row ui-note">
-        <strong>{title}</strong>
-        {#each systems as [id, name], line (id)}
-          <ChartKey {line}>
-            {name} <b data-system={id}>{last ? format(yOf(last, id, measure)) : '–'}</b>
-          </ChartKey>
-        {/each}
-      </p>
-      <ChartFrame {...chartOf(measure)} columns={last ? [percentOf(last)] : []} />
-    </div>
+    <div data-chart={measure}><ChartPanel {title} {...chartOf(measure)} /></div>
   {/each}
 </div>
 <details bind:open={isTableOpen}>
@@ -90,11 +81,6 @@ function chartOf(measure: string) {
   --column: 14rem;
   --chart-height: 6rem;
   --scale-width: 3.4rem;
-}
-
-strong {
-  flex-basis: 100%;
-  color: var(--ink);
 }
 
 summary {

@@ -1,15 +1,18 @@
 <script lang="ts">
 // The detailed tab of the comparison figure: both trees and their settings, above charts of their
 // costs so far.
+
 import LevelTree from '../../../kit/draw/LevelTree.svelte';
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
 import PairCharts from '../../../kit/draw/PairCharts.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { rerunWith } from '../../../kit/play/rerun.ts';
 import { sizeText } from '../../../kit/ui/format.ts';
-import SettingMenu from '../../../kit/ui/SettingMenu.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import type { Counted } from './counted-files.ts';
-import Pages from './Pages.svelte';
+import PageFile from './PageFile.svelte';
+import PageTree from './PageTree.svelte';
 import { BATCH, BATCHES, type both, MEMTABLE_SIZES, PAGE_SIZES, SIZES } from './scenario.ts';
 import { SIDE_TITLES, type SideName, type Sizes } from './sides.ts';
 
@@ -27,34 +30,29 @@ function placeOf(key: string): number {
   const part = Number(key.slice(1)) / 10_000_000;
   return key.startsWith('z') ? 0.85 + Math.min(part * 10_000, 1) * 0.15 : part * 0.85;
 }
-
-/** Reruns the history with other values in every action of one kind. */
-function change(verb: 'open' | 'load', values: Partial<Sizes> | { batch: number }): void {
-  player.actInstead(actions.map((one) => (one.do === verb ? { ...one, ...values } : one)));
-}
 </script>
 
 <div class="ui-stack">
   <div class="ui-row">
-    <SettingMenu
+    <SelectField
       label="Keys per durable batch"
-      values={BATCHES}
+      options={BATCHES}
       value={batch}
-      onchoose={(batch) => change('load', { batch })}
+      onchoose={(batch) => rerunWith(player, 'load', { batch })}
     />
-    <SettingMenu
+    <SelectField
       label="Memtable"
-      values={MEMTABLE_SIZES}
+      options={MEMTABLE_SIZES}
       value={sizes.memtableBytes}
-      format={sizeText}
-      onchoose={(memtableBytes) => change('open', { memtableBytes })}
+      textOf={sizeText}
+      onchoose={(memtableBytes) => rerunWith(player, 'open', { memtableBytes })}
     />
-    <SettingMenu
+    <SelectField
       label="Pages"
-      values={PAGE_SIZES}
+      options={PAGE_SIZES}
       value={sizes.pageBytes}
-      format={sizeText}
-      onchoose={(pageBytes) => change('open', { pageBytes })}
+      textOf={sizeText}
+      onchoose={(pageBytes) => rerunWith(player, 'open', { pageBytes })}
     />
   </div>
   <div class="ui-columns">
@@ -66,7 +64,12 @@ function change(verb: 'open' | 'load', values: Partial<Sizes> | { batch: number 
         current={state.table === undefined ? [] : [state.table]}
       />
     </Medium>
-    <Medium kind="disk" name="B-tree"><Pages tree={state.tree} current={state.page} /></Medium>
+    <Medium kind="disk" name="B-tree">
+      <PageTree tree={state.tree} current={state.page} /><PageFile
+        tree={state.tree}
+        current={state.page}
+      />
+    </Medium>
   </div>
   <p class="ui-note">
     {state.points.at(-1)?.operations ?? 0} operations, {state.keys} keys. Each tree has

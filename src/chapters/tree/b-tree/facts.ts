@@ -1,8 +1,8 @@
 // Numbers and link targets for the B-tree page, computed at build time by running the engine.
 
+import { madeBy } from '../../../kit/exercise/history.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { measureAll, type Values } from '../../../kit/sweep/sweep.ts';
-import type { BothState } from './projection.ts';
 import { BATCH, BATCHES, both, loadAt, loadOf, SIZES } from './scenario.ts';
 import { VACUUM_AT } from './sides.ts';
 import { readShare } from './sweeps.ts';
@@ -15,11 +15,7 @@ export const KNOWN_SHARE: readonly Values[] = measureAll(readShare);
 
 const whole = run(both, scriptOf(both));
 
-function stateAt(cursor: number): BothState {
-  return whole.entries.slice(0, cursor).reduce(both.project, both.initial);
-}
-
-const inserted = stateAt(loadAt(whole.entries, 1));
+const inserted = madeBy(both, both.script.slice(0, 2)).state;
 const last = inserted.points.at(-1);
 
 /** Measurements taken after the script's inserts. */
@@ -64,10 +60,7 @@ export const IN_ORDER = writtenBy([loadOf('in order', INSERTED.operations)]);
 export const AT_RANDOM = writtenBy([loadOf('inserts', INSERTED.operations)]);
 
 function writtenBy(loads: readonly BothAction[]): { lsm: number; btree: number } {
-  const actions: BothAction[] = [{ do: 'open', ...SIZES }, ...loads];
-  const { entries } = run(both, { ...scriptOf(both), actions });
-  const { points } = entries.reduce(both.project, both.initial);
-  const end = points.at(-1);
+  const end = madeBy(both, [{ do: 'open', ...SIZES }, ...loads]).state.points.at(-1);
   return { lsm: end?.lsm.writtenBytes ?? 0, btree: end?.btree.writtenBytes ?? 0 };
 }
 

@@ -36,7 +36,7 @@ export function narrateBoth(passage: BothPassage): StepDrafts {
         batches.length > 0
           ? measured(after)
           : `For these ${action.operations} operations, the LSM tree read ${read('lsm')} from disk and the B-tree ${read('btree')}.`,
-      focus: 'totals',
+      focus: ['totals', 'disk'],
     },
   ];
 }

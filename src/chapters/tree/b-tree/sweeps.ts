@@ -2,12 +2,11 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
-import type { Counted } from './counted-files.ts';
 import { both, loadOf, MEMTABLE_SIZES, PAGE_SIZES, SIZES } from './scenario.ts';
 import type { BothEvent } from './world.ts';
 
 const PRELOADED = 320;
-export const MIXED = 400;
+const MIXED = 400;
 
 const bytes = (value: number) => `${Math.round(value)} B`;
 const LSM: Measure = { id: 'lsm', label: 'LSM tree', show: bytes };
@@ -54,37 +53,16 @@ export const readShare: Sweep = {
 
 /** Computes the bytes written and read per operation during the last load. */
 export function measureBoth(entries: readonly Recorded<BothEvent>[]): Values {
-  const at = entries.findLastIndex(({ event }) => event.type === 'client.load');
-  const counts = (from: number, to: number) =>
-    entries
-      .slice(from, to)
-      .flatMap(({ event }) => (event.type === 'client.measure' ? [event] : []))
-      .at(-1);
-  const before = counts(0, at);
-  const after = counts(at, entries.length);
+  const start = entries.findLastIndex(({ event }) => event.type === 'client.load');
+  const [before, after] = [entries.slice(0, start), entries].map((part) =>
+    part.map(({ event }) => event).findLast((event) => event.type === 'client.measure'),
+  );
   if (before === undefined || after === undefined) return {};
-  const operations = after.operations - before.operations;
-  const [lsm, btree] = ([0, 1] as const).map((side) =>
-    less(after.counted[side], before.counted[side], operations),
-  ) as [Cost, Cost];
-  return {
-    lsm: lsm.written + lsm.read,
-    btree: btree.written + btree.read,
-    lsmWritten: lsm.written,
-    lsmRead: lsm.read,
-    btreeWritten: btree.written,
-    btreeRead: btree.read,
-  };
-}
-
-interface Cost {
-  readonly written: number;
-  readonly read: number;
-}
-
-function less(after: Counted, before: Counted, operations: number): Cost {
-  return {
-    written: (after.writtenBytes - before.writtenBytes) / operations,
-    read: (after.readBytes - before.readBytes) / operations,
-  };
+  const cost = (side: 0 | 1, bytes: 'writtenBytes' | 'readBytes') =>
+    (after.counted[side][bytes] - before.counted[side][bytes]) /
+    (after.operations - before.operations);
+  const [lsmWritten, lsmRead] = [cost(0, 'writtenBytes'), cost(0, 'readBytes')];
+  const [btreeWritten, btreeRead] = [cost(1, 'writtenBytes'), cost(1, 'readBytes')];
+  const [lsm, btree] = [lsmWritten + lsmRead, btreeWritten + btreeRead];
+  return { lsm, btree, lsmWritten, lsmRead, btreeWritten, btreeRead };
 }

@@ -1,8 +1,10 @@
 <script lang="ts">
 // Controls for the workload and for the options of both stores. A change reruns the history.
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { rerunWith } from '../../../kit/play/rerun.ts';
 import { sizeText } from '../../../kit/ui/format.ts';
-import SettingMenu from '../../../kit/ui/SettingMenu.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import { CHOICES, type ChoiceName, type compaction, SETUP } from './scenario.ts';
 import { WORKLOADS, type Workload } from './workload.ts';
 import type { Setup } from './world.ts';
@@ -25,9 +27,7 @@ const KNOBS: readonly (readonly [ChoiceName, string, (value: number) => string])
 const { actions } = $derived(player.run.history);
 const setup: Setup = $derived(actions.find((action) => action.do === 'open') ?? SETUP);
 
-function change(part: Partial<Setup>): void {
-  player.actInstead(actions.map((one) => (one.do === 'open' ? { ...one, ...part } : one)));
-}
+const change = (part: Partial<Setup>) => rerunWith(player, 'open', part);
 </script>
 
 <details>
@@ -35,19 +35,19 @@ function change(part: Partial<Setup>): void {
     Settings: {NAMES[setup.workload]}, {setup.keys} keys, {setup.runs} runs allowed
   </summary>
   <div class="ui-row">
-    <SettingMenu
+    <SelectField
       label="Writes"
-      values={WORKLOADS}
+      options={WORKLOADS}
       value={setup.workload}
-      format={(workload) => NAMES[workload]}
+      textOf={(workload) => NAMES[workload]}
       onchoose={(workload) => change({ workload })}
     />
     {#each KNOBS as [name, label, format] (name)}
-      <SettingMenu
+      <SelectField
         {label}
-        values={CHOICES[name]}
+        options={CHOICES[name]}
         value={setup[name]}
-        {format}
+        textOf={format}
         onchoose={(value) => change({ [name]: value })}
       />
     {/each}

@@ -1,9 +1,11 @@
 <script lang="ts">
 // The stage of the "Beat the picker" exercise: a tree with selectable tables, and buttons that
 // compact the selection into a level.
+
 import LevelTree from '../../../kit/draw/LevelTree.svelte';
-import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { sizeText } from '../../../kit/ui/format.ts';
+import Sums from '../../../kit/ui/Sums.svelte';
 import { liveTables } from '../../../kit/worlds/projections/levels.ts';
 import { BYTES_MAX, RUNS_LEFT_MAX } from './picker-check.ts';
 import {
@@ -37,11 +39,11 @@ function compact(level: number): void {
   player.act({ do: 'compact', tables, level });
 }
 
-const sums = $derived([
-  ['writes', `${now.writes} of ${WRITES.length}`],
-  ['runs', `${now.runs}, limit ${RUNS_MAX}, final limit ${RUNS_LEFT_MAX}`],
-  ['rewritten', `${shortBytes(now.tree.compactedBytes)}, limit ${shortBytes(BYTES_MAX)}`],
-]);
+const sums = $derived({
+  writes: `${now.writes} of ${WRITES.length}`,
+  runs: `${now.runs}, limit ${RUNS_MAX}, final limit ${RUNS_LEFT_MAX}`,
+  rewritten: `${sizeText(now.tree.compactedBytes)}, limit ${sizeText(BYTES_MAX)}`,
+});
 </script>
 
 <div class="ui-stack">
@@ -79,12 +81,5 @@ const sums = $derived([
       {/each}
     </span>
   </div>
-  <dl class="sums">
-    {#each sums as [name, value] (name)}
-      <div data-part={name}>
-        <dt>{name}</dt>
-        <dd>{value}</dd>
-      </div>
-    {/each}
-  </dl>
+  <div data-part="writes rewritten"><Sums {sums} /></div>
 </div>

@@ -2,10 +2,9 @@
 // The stage of the main compaction figure: both trees over the same key space, each above its
 // costs.
 import LevelTree from '../../../kit/draw/LevelTree.svelte';
-import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { capitalize, plural } from '../../../kit/ui/format.ts';
+import { capitalize, plural, sizeText } from '../../../kit/ui/format.ts';
 import { factor } from './caption.ts';
 import {
   bytesOf,
@@ -67,7 +66,7 @@ function activityOf({ tree: { compaction, flushing } }: SideState): string {
       </Medium>
       <p class="ui-spread ui-note" data-part="entries">
         <span>{entriesIn(side)} entries for {now.liveKeys} keys</span>
-        {#if garbageBytes > 0}<span>{shortBytes(garbageBytes)} of garbage</span>{/if}
+        {#if garbageBytes > 0}<span>{sizeText(garbageBytes)} of garbage</span>{/if}
       </p>
       <dl>
         {#each COST_NAMES as cost (cost)}

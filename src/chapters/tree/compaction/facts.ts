@@ -1,9 +1,10 @@
 // Numbers and link targets for the compaction page, computed at build time by running the engine.
 
+import { madeBy } from '../../../kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
 import { measureAll, type Values } from '../../../kit/sweep/sweep.ts';
 import { factor } from './caption.ts';
-import { entriesIn, NO_TREES, projectTrees, type TreesState } from './projection.ts';
+import { entriesIn, type TreesState } from './projection.ts';
 import { BURST_BATCHES, CHOICES, compaction, treesAfter } from './scenario.ts';
 import { againstFanout, againstRuns } from './sweeps.ts';
 import { BATCH_ENTRIES } from './workload.ts';
@@ -16,11 +17,7 @@ const { script } = compaction;
 const BURST: TreesAction = { do: 'burst', batches: BURST_BATCHES, hurried: false };
 const HURRIED: TreesAction = { ...BURST, hurried: true };
 
-function outcome(actions: readonly TreesAction[]) {
-  const history = { ...scriptOf(compaction), actions };
-  const { entries } = run(compaction, history);
-  return { entries, state: entries.reduce(projectTrees, NO_TREES) };
-}
+const outcome = (actions: readonly TreesAction[]) => madeBy(compaction, actions);
 
 /** Formats a policy's final write amplification: `4.2`. */
 const writeOf = ({ points }: TreesState, policy: 'leveled' | 'tiered') =>

@@ -5,6 +5,7 @@ import type { Recorded } from '../../../kit/engine.ts';
 import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import type { Judged, KeyEntry } from './retention-model.ts';
@@ -156,11 +157,7 @@ function narrate({
 }
 
 function decisionOn({ key, sequence, isDelete, isKept, why }: Judged): Caption {
-  return [
-    `The ${isDelete ? 'tombstone' : 'value'} for `,
-    { code: key },
-    ` at ${sequence} is ${isKept ? 'kept' : 'dropped'}, because ${why}.`,
-  ];
+  return sentence`The ${isDelete ? 'tombstone' : 'value'} for ${code(key)} at ${sequence} is ${isKept ? 'kept' : 'dropped'}, because ${why}.`;
 }
 
 function caption({ event }: Recorded<RetentionEvent>): Caption {

@@ -118,27 +118,21 @@ function mark({ event, node }: Recorded<TreesEvent>): Mark | undefined {
   }
 }
 
+const LABELS = {
+  open: 'change settings',
+  burst: 'Write a burst',
+  fill: 'Write more',
+  compact: 'Compact',
+  'delete-range': 'Delete a range',
+  snapshot: 'Take a snapshot',
+  release: 'Release',
+  cut: 'Cut the power',
+  restart: 'Power on',
+} as const;
+
 function label(action: TreesAction): string {
-  switch (action.do) {
-    case 'open':
-      return 'change settings';
-    case 'burst':
-      return action.hurried ? `${action.batches} fast batches` : 'Write a burst';
-    case 'fill':
-      return 'Write more';
-    case 'compact':
-      return 'Compact';
-    case 'delete-range':
-      return 'Delete a range';
-    case 'snapshot':
-      return 'Take a snapshot';
-    case 'release':
-      return 'Release';
-    case 'cut':
-      return 'Cut the power';
-    case 'restart':
-      return 'Power on';
-  }
+  if (action.do === 'burst' && action.hurried) return `${action.batches} fast batches`;
+  return LABELS[action.do];
 }
 
 function buttons({ isOff, snapshots }: TreesState): ActionButton<TreesAction>[] {

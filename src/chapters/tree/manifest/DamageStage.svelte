@@ -6,6 +6,7 @@ import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import Sums from '../../../kit/ui/Sums.svelte';
 import type { damage } from './damage.ts';
 
 let { player }: { player: PlayerOf<typeof damage> } = $props();
@@ -36,19 +37,16 @@ const CONCEPTS: Record<string, string> = {
 const conceptOf = (name: string, found: string) =>
   CONCEPTS[found] ?? (now.damaged.includes(name) ? 'corrupt' : 'durable');
 const reading = $derived(now.reading);
-const all = $derived(
-  reading ? reading.right + reading.older + reading.missing + reading.refused : 0,
-);
 const TOOLS = [
   ['rot', 'flip a bit', 'Flip a bit of'],
   ['delete', 'delete', 'Delete'],
 ] as const;
-const PARTS = [
-  ['right', 'correct'],
-  ['older', 'stale'],
-  ['missing', 'missing'],
-  ['refused', 'failed'],
-] as const;
+const sums = $derived({
+  'keys correct': reading?.right ?? '–',
+  stale: reading?.older ?? '–',
+  missing: reading?.missing ?? '–',
+  failed: reading?.refused ?? '–',
+});
 </script>
 
 <div class="ui-columns">
@@ -89,14 +87,7 @@ const PARTS = [
     </ul>
   </Medium>
 </div>
-<dl class="sums" data-part="reading">
-  {#each PARTS as [part, name] (part)}
-    <div data-part={part}>
-      <dt>{name}</dt>
-      <dd>{reading ? `${reading[part]} of ${all}` : '–'}</dd>
-    </div>
-  {/each}
-</dl>
+<div data-part="reading"><Sums {sums} /></div>
 <ul class="problems ui-note" aria-label="Problems found">
   {#if reading?.message}<li>{reading.message}</li>{/if}
   {#each now.problems as { message }, i (i)}<li>{message}</li>{/each}

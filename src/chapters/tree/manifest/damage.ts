@@ -1,11 +1,9 @@
-// The scenario of the damage figure, with its state and captions.
+// The scenario of the damage figure, with its state.
 
 import type { Recorded, RepairedFile, VerifiedFile } from '../../../kit/engine.ts';
 import { actionParser, matching } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
+import { caption, narrate } from './damage-story.ts';
 import {
   type DamageAction,
   type DamageEvent,
@@ -62,7 +60,7 @@ export const damage: Scenario<DamageWorld, DamageAction, DamageState, DamageEven
   opening: ['There are two empty directories, one for a database and one for its backup.'],
   narrate,
   caption,
-  mark,
+  mark: ({ event }) => MARKS[event.type],
   label,
   buttons,
   parse: actionParser<DamageAction>({
@@ -113,155 +111,28 @@ function forgotten(state: DamageState): DamageState {
   return { ...state, verified: new Map(), problems: [], reading: undefined };
 }
 
-const FOCUS: Partial<Record<DamageAction['do'], string>> = {
-  read: 'reading',
-  checkpoint: 'backup',
+const MARKS: Partial<Record<DamageEvent['type'], Mark>> = {
+  'client.checkpoint': { kind: 'sync', label: 'a checkpoint completes' },
+  'client.damage': { kind: 'crash', label: 'damage' },
+  'client.verify': { kind: 'fork', label: 'a verification' },
+  'client.read': { kind: 'fork', label: 'a read of all keys' },
+  'client.repair': { kind: 'write', label: 'a repair' },
+  'client.restore': { kind: 'write', label: 'a restore' },
 };
 
-function narrate(passage: Passage<DamageAction, DamageState, DamageEvent>): StepDrafts {
-  const { action, entries, after } = passage;
-  const last = entries.at(-1);
-  if (!last) return [{ caption: 'Nothing changes.' }];
-  if (action.do === 'begin')
-    return [{ caption: 'The client writes four tables and a log.', focus: 'database' }];
-  const files = 'file' in action ? [action.file] : after.problems.map(({ file }) => file);
-  const focus = FOCUS[action.do] ?? (files.length > 0 ? files : 'database');
-  const blindSpot = action.do === 'verify' ? unnoticed(after) : undefined;
-  return [
-    ...(action.do === 'checkpoint' ? entries : [last]).map((at) => {
-      return { caption: caption(at), at, focus };
-    }),
-    blindSpot && { caption: blindSpot, focus: after.damaged },
-  ];
-}
-
-function caption({ event }: Recorded<DamageEvent>): Caption {
-  switch (event.type) {
-    case 'client.write':
-      return [
-        event.copying
-          ? `The client writes ${event.keys} keys while the checkpoint is running. The checkpoint won’t include them.`
-          : `The client writes ${event.keys} keys.`,
-      ];
-    case 'client.checkpoint': {
-      const { copiedTables, copiedBytes, keptTables } = event.report;
-      return [
-        `The checkpoint is complete. It copied ${copiedTables} tables (${copiedBytes} bytes), reused ${keptTables}, and is already ${event.behind} writes behind.`,
-      ];
-    }
-    case 'client.damage':
-      return event.how === 'rot'
-        ? [
-            'A bit in the middle of ',
-            { code: event.file },
-            ' is ',
-            { concept: 'corrupt', text: 'flipped' },
-            '. Nothing has detected the corruption yet.',
-          ]
-        : [{ code: event.file }, ' is ', { concept: 'lost', text: 'deleted' }, ' by mistake.'];
-    case 'client.read':
-      return readText(event.reading);
-    case 'client.verify':
-      return verifyText(event.report.problems, event.report.entries);
-    case 'client.repair':
-      return repairText(event.report.files, event.report.entries);
-    case 'client.restore':
-      return [`The ${event.files} files from the backup replace the database’s files.`];
-    case 'client.refused':
-      return ['The store rejects the request: ', { code: event.code }, '.'];
-    default:
-      return [event.type];
-  }
-}
-
-function readText({ right, older, missing, refused, code }: Reading): Caption {
-  const all = right + older + missing + refused;
-  if (refused === all && all > 0) return ['The store fails to open: ', { code }, '.'];
-  if (right === all) return [`All ${all} keys read back correctly.`];
-  const parts = [`${right} of ${all} keys are correct`];
-  if (older > 0) parts.push(`${older} have an older value`);
-  if (missing > 0) parts.push(`${missing} are missing`);
-  if (refused > 0) parts.push(`${refused} fail with an error`);
-  return [`${parts.join(', ')}.`];
-}
-
-function verifyText(problems: DamageState['problems'], entries: number): Caption {
-  if (problems.length === 0)
-    return [
-      `Verification read every byte, including ${entries} table entries, and found no problems.`,
-    ];
-  return [
-    'Verification reads every byte, and finds ',
-    { concept: 'corrupt', text: plural(problems.length, 'problem') },
-    ` in ${filesText(problems.map(({ file }) => file))}.`,
-  ];
-}
-
-/** Explains why verification cannot detect damage to the newest log. */
-function unnoticed({ damaged, here, problems }: DamageState): Caption | undefined {
-  const log = damaged.find((file) => file.endsWith('.wal'));
-  if (log === undefined || problems.length > 0) return undefined;
-  return here.some(({ name }) => name === log)
-    ? ['The end of ', { code: log }, ' is unreadable, but that looks like an ordinary torn write.']
-    : [
-        'The loss of ',
-        { code: log },
-        ' goes undetected, because no file references the newest log.',
-      ];
-}
-
-function repairText(files: readonly RepairedFile[], entries: number): Caption {
-  const bad = files.filter(({ state }) => state !== 'sound').map(({ name }) => name);
-  return [
-    bad.length === 0
-      ? `Repair recovered everything and wrote ${entries} entries to one table.`
-      : `Repair rebuilt the database as one table of ${entries} entries, without the unreadable data of ${filesText(bad)}.`,
-  ];
-}
-
-function filesText(files: readonly string[]): string {
-  const names = [...new Set(files)];
-  return names.length > 2 ? `${names.length} files` : listText(names) || 'the directory';
-}
-
-function mark({ event }: Recorded<DamageEvent>): Mark | undefined {
-  switch (event.type) {
-    case 'client.checkpoint':
-      return { kind: 'sync', label: 'a checkpoint completes' };
-    case 'client.damage':
-      return { kind: 'crash', label: 'damage' };
-    case 'client.verify':
-    case 'client.read':
-      return { kind: 'fork', label: 'a check' };
-    case 'client.repair':
-    case 'client.restore':
-      return { kind: 'write', label: 'a repair' };
-    default:
-      return undefined;
-  }
-}
+const LABELS = {
+  begin: 'Create a database',
+  write: 'Write',
+  checkpoint: 'Checkpoint',
+  read: 'Read all keys',
+  verify: 'Verify',
+  repair: 'Repair',
+  restore: 'Restore the backup',
+} as const;
 
 function label(action: DamageAction): string {
-  switch (action.do) {
-    case 'begin':
-      return 'Create a database';
-    case 'write':
-      return 'Write';
-    case 'checkpoint':
-      return 'Checkpoint';
-    case 'rot':
-      return `Flip a bit of ${action.file}`;
-    case 'delete':
-      return `Delete ${action.file}`;
-    case 'read':
-      return 'Read all keys';
-    case 'verify':
-      return 'Verify';
-    case 'repair':
-      return 'Repair';
-    case 'restore':
-      return 'Restore the backup';
-  }
+  if ('file' in action) return `${action.do === 'rot' ? 'Flip a bit of' : 'Delete'} ${action.file}`;
+  return LABELS[action.do];
 }
 
 function buttons(state: DamageState): ActionButton<DamageAction>[] {

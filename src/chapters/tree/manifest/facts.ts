@@ -1,5 +1,6 @@
 // Numbers and link targets for the manifest page, computed by running the figure's scenario.
 
+import { madeBy } from '../../../kit/exercise/history.ts';
 import { type History, run, scriptOf } from '../../../kit/play/history.ts';
 import { manifest } from './scenario.ts';
 import type { ManifestAction, Survival } from './world.ts';
@@ -30,14 +31,8 @@ export function historyOfCut(survive: Survival): History<ManifestAction> {
 
 /** Returns the tables that recovery finds after a power cut there, and the count of wrong keys. */
 export function afterCut(survive: Survival): { tables: readonly number[]; wrong: number } {
-  const { entries } = run(manifest, historyOfCut(survive));
-  let tables: readonly number[] = [];
-  let wrong = 0;
-  for (const { event } of entries) {
-    if (event.type === 'manifest.load') tables = event.tables;
-    if (event.type === 'client.check') wrong += event.wrong;
-  }
-  return { tables, wrong };
+  const { version, check } = madeBy(manifest, historyOfCut(survive).actions).state;
+  return { tables: version, wrong: check?.wrong ?? 0 };
 }
 
 const edits = whole.entries.flatMap(({ event }) =>

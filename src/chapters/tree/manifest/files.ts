@@ -7,6 +7,7 @@ import {
   FileHeader,
   type PlacedEdit,
   readEdits,
+  text,
   type Version,
 } from '../../../kit/engine.ts';
 import type { LevelsState, LevelTable } from '../../../kit/worlds/projections/levels.ts';
@@ -50,17 +51,9 @@ export function versionAfter(edits: readonly PlacedEdit[], count: number): Versi
  *   drawn as part of the version even though the store has not reported the edit yet.
  */
 export function treeOf({ tables }: Version, waiting: readonly LevelTable[] = []): LevelsState {
-  const decoder = new TextDecoder();
   const all = tables.map(({ number, level, sizeBytes: size, entries, ...keys }) => {
-    const smallestKey = decoder.decode(keys.smallestKey);
-    return {
-      number,
-      level,
-      size,
-      entries,
-      smallestKey,
-      largestKey: decoder.decode(keys.largestKey),
-    };
+    const [smallestKey, largestKey] = [text(keys.smallestKey), text(keys.largestKey)];
+    return { number, level, size, entries, smallestKey, largestKey };
   });
   const levels = NO_LEVELS.levels.map((_, level) => all.filter((table) => table.level === level));
   const unnamed = waiting.filter(({ number }) => !all.some((table) => table.number === number));

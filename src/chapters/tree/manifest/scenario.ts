@@ -1,6 +1,5 @@
 // The scenarios of the manifest figure and of its exercise.
 
-import type { Recorded } from '../../../kit/engine.ts';
 import { actionParser, CUT, oneOf } from '../../../kit/play/action-schema.ts';
 import type { ActionButton, Mark, Scenario } from '../../../kit/play/scenario.ts';
 import { captionOfManifest } from './caption.ts';
@@ -44,7 +43,7 @@ const store: ManifestScenario = {
   ],
   narrate: narrateManifest,
   caption: captionOfManifest,
-  mark,
+  mark: ({ event }) => MARKS[event.type],
   label,
   buttons,
   parse: actionParser<ManifestAction>({
@@ -81,72 +80,47 @@ export const betweenSteps: ManifestScenario = {
   ],
 };
 
-function mark({ event }: Recorded<ManifestEvent>): Mark | undefined {
-  switch (event.type) {
-    case 'manifest.edit':
-      return { kind: 'sync', label: 'an edit is durable' };
-    case 'superblock.write':
-      return { kind: 'fork', label: 'the superblocks are switched' };
-    case 'compaction.begin':
-      return { kind: 'write', label: 'a compaction' };
-    case 'client.fill':
-      return { kind: 'write', label: 'the client writes' };
-    case 'power.cut':
-      return { kind: 'crash', label: 'the power is cut' };
-    default:
-      return undefined;
-  }
-}
+const MARKS: Partial<Record<ManifestEvent['type'], Mark>> = {
+  'manifest.edit': { kind: 'sync', label: 'an edit is durable' },
+  'superblock.write': { kind: 'fork', label: 'the superblocks are switched' },
+  'compaction.begin': { kind: 'write', label: 'a compaction' },
+  'client.fill': { kind: 'write', label: 'the client writes' },
+  'power.cut': { kind: 'crash', label: 'the power is cut' },
+};
+
+const LABELS = {
+  open: 'Open the store',
+  fill: 'Write and flush',
+  compact: 'Compact',
+  crash: 'Crash a compaction',
+  scan: 'Begin a scan',
+  'end-scan': 'End the scan',
+  reopen: 'Close and reopen',
+  cut: 'Cut the power',
+} as const;
 
 function label(action: ManifestAction): string {
-  switch (action.do) {
-    case 'open':
-      return 'Open the store';
-    case 'fill':
-      return 'Write and flush';
-    case 'compact':
-      return 'Compact';
-    case 'crash':
-      return 'Crash a compaction';
-    case 'scan':
-      return 'Begin a scan';
-    case 'end-scan':
-      return 'End the scan';
-    case 'reopen':
-      return 'Close and reopen';
-    case 'cut':
-      return 'Cut the power';
-    case 'restart':
-      return action.survive === 'nothing' ? 'Restart, unsynced lost' : 'Restart, unsynced kept';
-  }
+  if (action.do === 'restart')
+    return `Restart, unsynced ${action.survive === 'nothing' ? 'lost' : 'kept'}`;
+  return LABELS[action.do];
 }
 
 /** As many as the picture has room for. */
 const FILLS_MAX = 12;
 
 function buttons(state: ManifestState): ActionButton<ManifestAction>[] {
-  const on = state.phase === 'running';
-  const off = on ? {} : { unavailable: 'The machine has no power.' };
-  const running = { unavailable: 'The machine is running.' };
-  const full = state.fills < FILLS_MAX ? off : { unavailable: 'The figure has no room for more.' };
-  const restart = (survive: Survival): ActionButton<ManifestAction> => {
-    return { action: { do: 'restart', survive }, ...(state.phase === 'off' ? {} : running) };
-  };
+  const { phase, fills, isScanning } = state;
+  const off = phase === 'running' ? undefined : 'The machine has no power.';
+  const running = phase === 'off' ? undefined : 'The machine is running.';
   return [
-    { action: { do: 'fill' }, ...full },
-    { action: { do: 'compact' }, ...off },
-    {
-      action: { do: 'scan' },
-      ...(state.isScanning ? { unavailable: 'A scan is already open.' } : off),
-    },
-    {
-      action: { do: 'end-scan' },
-      ...(state.isScanning ? off : { unavailable: 'No scan is open.' }),
-    },
-    { action: { do: 'reopen' }, ...off },
-    { action: { do: 'cut' }, kind: 'fault', ...(state.phase === 'off' ? off : {}) },
-    restart('nothing'),
-    restart('everything'),
+    { action: FILL, unavailable: fills < FILLS_MAX ? off : 'The figure has no room for more.' },
+    { action: { do: 'compact' }, unavailable: off },
+    { action: { do: 'scan' }, unavailable: isScanning ? 'A scan is already open.' : off },
+    { action: { do: 'end-scan' }, unavailable: isScanning ? off : 'No scan is open.' },
+    { action: { do: 'reopen' }, unavailable: off },
+    { action: { do: 'cut' }, kind: 'fault', unavailable: running ? undefined : off },
+    { action: { do: 'restart', survive: 'nothing' }, unavailable: running },
+    { action: { do: 'restart', survive: 'everything' }, unavailable: running },
   ];
 }
 

@@ -10,7 +10,7 @@ await prepare(memtable);
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import SettingMenu from '../../../kit/ui/SettingMenu.svelte';
+import SelectField from '../../../kit/ui/SelectField.svelte';
 import FlushStage from './FlushStage.svelte';
 import { KEYS } from './world.ts';
 
@@ -31,7 +31,7 @@ let key = $state(DELETED_KEY);
   {/snippet}
   {#snippet controls(_, tab)}
     {#if tab !== 'stage'}
-      <SettingMenu label="Key" values={KEYS} value={key} onchoose={(chosen) => (key = chosen)} />
+      <SelectField label="Key" options={KEYS} value={key} onchoose={(chosen) => (key = chosen)} />
     {/if}
   {/snippet}
 </Figure>

@@ -32,7 +32,7 @@ function name(key: string, place: string): void {
 /** Plays the engine's lookup of the first key with a wrong answer, or else of the last key. */
 function show(): void {
   if (SOUGHT.some((key) => (orders[key] ?? []).length === 0)) return;
-  player.actInstead(asking(firstMistake(orders) ?? (SOUGHT.at(-1) as string)).actions);
+  player.actInstead(asking(firstMistake(orders) ?? (SOUGHT.at(-1) as string)));
 }
 </script>
 

@@ -2,6 +2,7 @@
 
 import { type EngineEvent, type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { captionOfStore } from '../../../kit/worlds/store/caption.ts';
 import type { Asked, MemtableState } from './projection.ts';
@@ -28,22 +29,14 @@ type Captions = {
 };
 
 const SENTENCES: Captions = {
-  'client.write': ({ operations: [operation] }) =>
-    operation?.[1] === null
-      ? ['The client deletes ', { code: operation[0] }, '. The store treats a delete as a write.']
-      : ['The client writes ', { code: operation?.[0] ?? '' }, ` = ${operation?.[1]}.`],
-  'client.delete-range': ({ start, end }) => [
-    'The client deletes all keys from ',
-    { code: start },
-    ' up to ',
-    { code: end },
-    ' with one range delete.',
-  ],
-  'client.get': ({ key, sequence }) => [
-    'The client gets ',
-    { code: key },
-    `. The lookup sees entries with sequence numbers up to ${sequence}.`,
-  ],
+  'client.write': ({ operations: [[key, value] = ['', null]] }) =>
+    value === null
+      ? ['The client deletes ', { code: key }, '. The store treats a delete as a write.']
+      : ['The client writes ', { code: key }, ` = ${value}.`],
+  'client.delete-range': ({ start, end }) =>
+    sentence`The client deletes all keys from ${code(start)} up to ${code(end)} with one range delete.`,
+  'client.get': ({ key, sequence }) =>
+    sentence`The client gets ${code(key)}. The lookup sees entries with sequence numbers up to ${sequence}.`,
   'client.read': ofRead,
   'client.snapshot': ({ sequence }) => [
     `The client takes a snapshot at #${sequence}. The current values stay readable until the snapshot is released.`,
@@ -63,11 +56,8 @@ const SENTENCES: Captions = {
     previousLog === 0
       ? [`The store creates log ${log}, its first write-ahead log.`]
       : [`The store creates log ${log} for the writes to the next memtable.`],
-  'wal.append': ({ log, size }) => [
-    `The write goes to the log first. The ${size} bytes appended to log ${log} are still `,
-    VOLATILE,
-    '.',
-  ],
+  'wal.append': ({ log, size }) =>
+    sentence`The write goes to the log first. The ${size} bytes appended to log ${log} are still ${VOLATILE}.`,
   'wal.sync': ({ log, size }) => [`Log ${log} is `, DURABLE, ` up to byte ${size}.`],
   'wal.replay.end': ({ log, records }) => [
     `Replaying log ${log} restores ${plural(records, 'record')} to memory.`,
@@ -85,34 +75,18 @@ const SENTENCES: Captions = {
 
   'lookup.ask': ofAsk,
 
-  'table.block.write': ({ table, entries, firstKey, lastKey }) => [
-    `The flush writes a block of table ${table} with ${entries} entries, from `,
-    { code: text(firstKey) },
-    ' to ',
-    { code: text(lastKey) },
-    '.',
-  ],
-  'file.durable': ({ file, durableBytes }) => [
-    `All ${durableBytes} bytes of `,
-    { code: file },
-    ' are ',
-    DURABLE,
-    '.',
-  ],
-  'file.delete': ({ file }) => [
-    'The entries are safe in a sorted table on disk, so the store deletes their log, ',
-    { code: file },
-    '.',
-  ],
+  'table.block.write': ({ table, entries, firstKey, lastKey }) =>
+    sentence`The flush writes a block of table ${table} with ${entries} entries, from ${code(text(firstKey))} to ${code(text(lastKey))}.`,
+  'file.durable': ({ file, durableBytes }) =>
+    sentence`All ${durableBytes} bytes of ${code(file)} are ${DURABLE}.`,
+  'file.delete': ({ file }) =>
+    sentence`The entries are safe in a sorted table on disk, so the store deletes their log, ${code(file)}.`,
 
   'store.open.end': ({ tables, records }) => [
     `The store is open, with ${plural(tables, 'table')} and ${plural(records, 'write')} replayed from the logs.`,
   ],
-  'store.write.acknowledge': () => [
-    'The store acknowledges the write, which is in the memtable and ',
-    DURABLE,
-    ' in the log.',
-  ],
+  'store.write.acknowledge': () =>
+    sentence`The store acknowledges the write, which is in the memtable and ${DURABLE} in the log.`,
 };
 
 export function caption({ event }: Recorded<MemtableFigureEvent>, state: MemtableState): Caption {
@@ -131,20 +105,12 @@ function ofRead(
     return [{ code: key }, ` is ${value}. The get stopped at its newest entry, in ${last?.place}.`];
   if (!last?.ends) return ['The get finds no entry, so ', { code: key }, ' does not exist.'];
   const marker = last.answer === 'delete' ? 'tombstone' : 'range delete';
-  return [
-    `The get stops at the ${marker} and ignores anything older, so `,
-    { code: key },
-    ' does not exist.',
-  ];
+  return sentence`The get stops at the ${marker} and ignores anything older, so ${code(key)} does not exist.`;
 }
 
 function ofInsert({ key, kind, sequence }: EventOf<'memtable.insert'>): Caption {
   if (kind === 'delete')
-    return [
-      'Instead of removing anything, the store adds a tombstone for ',
-      { code: text(key) },
-      ` with sequence number ${sequence}.`,
-    ];
+    return sentence`Instead of removing anything, the store adds a tombstone for ${code(text(key))} with sequence number ${sequence}.`;
   return [{ code: text(key) }, ` enters the memtable as #${sequence} and is now visible to reads.`];
 }
 

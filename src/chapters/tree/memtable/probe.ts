@@ -2,10 +2,10 @@
 // compared with the engine's trace of each get.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { madeBy } from '../../../kit/exercise/history.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import { run, scriptOf } from '../../../kit/play/history.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { type Asked, type MemtableState, NO_LANES } from './projection.ts';
+import type { Asked } from './projection.ts';
 import { type MemtableScenario, memtable } from './scenario.ts';
 import type { MemtableAction } from './world.ts';
 
@@ -47,27 +47,19 @@ export const probeOrder: MemtableScenario = {
 /** The reader's probe order for each key. */
 export type Orders = Readonly<Record<string, readonly string[]>>;
 
-/** Returns the history that looks up `key` after the setup. */
-export function asking(key: string) {
-  const actions: readonly MemtableAction[] = [...SETUP, { do: 'get', key }];
-  return { ...scriptOf(probeOrder), actions };
-}
-
-function stateOf(key?: string): MemtableState {
-  const history = key === undefined ? scriptOf(probeOrder) : asking(key);
-  return run(probeOrder, history).entries.reduce(probeOrder.project, NO_LANES);
-}
+/** Returns the actions that look up `key` after the setup. */
+export const asking = (key: string): MemtableAction[] => [...SETUP, { do: 'get', key }];
 
 /** Lists all memtables and tables, sorted by name so that the order gives no hint. */
 export function allPlaces(): string[] {
-  const { memtable: active, frozen, tables } = stateOf();
+  const { memtable: active, frozen, tables } = madeBy(probeOrder, SETUP).state;
   const memtables = [active, ...(frozen ? [frozen] : [])].map(({ number }) => `memtable ${number}`);
   return [...memtables, ...tables.map(({ number }) => `table ${number}`)].sort();
 }
 
 /** Returns the memtables and tables that the engine checks for `key`, in order. */
 export function askedFor(key: string): readonly Asked[] {
-  return stateOf(key).lookup?.asked ?? [];
+  return madeBy(probeOrder, asking(key)).state.lookup?.asked ?? [];
 }
 
 /** Returns the first key whose probe order differs from the engine's, if any. */

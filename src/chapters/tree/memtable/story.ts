@@ -1,6 +1,7 @@
 // The steps of the memtable figure and of its exercise.
 
 import type { Recorded } from '../../../kit/engine.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { caption } from './caption.ts';
@@ -110,20 +111,12 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   );
   return [
     {
-      caption: [
-        `A delete is a write: the store adds a ${marker} for `,
-        { code: end ? `${key} up to ${end}` : key },
-        ' to the log and the memtable.',
-      ],
+      caption: sentence`A delete is a write: the store adds a ${marker} for ${code(end ? `${key} up to ${end}` : key)} to the log and the memtable.`,
       at,
       focus,
     },
     hidden[0] && {
-      caption: [
-        'The old value of ',
-        { code: hidden[0].key },
-        ` stays in table ${hidden[0].table}, because tables are immutable. The ${marker} hides it.`,
-      ],
+      caption: sentence`The old value of ${code(hidden[0].key)} stays in table ${hidden[0].table}, because tables are immutable. The ${marker} hides it.`,
       focus: hidden.map((old) => `entry-${old.sequence}`),
     },
   ];

@@ -7,7 +7,7 @@
 // The state separates what the client was told from what survives a crash. A write that was
 // acknowledged as durable and then lost is a "broken promise".
 
-import type { BadRecordReason, EventOf, LogVerdict, Recorded } from '../../engine.ts';
+import type { EventOf, LogVerdict, Recorded } from '../../engine.ts';
 import { text } from '../../engine.ts';
 import type { ClientOperation, StoreFigureEvent } from '../store/world.ts';
 import { type FilesState, NO_FILES, projectFiles } from './files.ts';
@@ -46,7 +46,6 @@ export interface LogState {
   readonly records: readonly RecordState[];
   /** Recovery's verdict on the log. */
   readonly verdict: LogVerdict | undefined;
-  readonly bad: { readonly offset: number; readonly reason: BadRecordReason } | undefined;
 }
 
 /** One version of a key, in the memtable. */
@@ -54,15 +53,12 @@ export interface EntryState {
   readonly key: string;
   readonly value: string | null;
   readonly sequence: number;
-  readonly height: number;
 }
 
 export interface TableState {
   readonly number: number;
   readonly entries: number;
   readonly size: number;
-  readonly smallestKey: string;
-  readonly largestKey: string;
   /** Set if the manifest lists the table. */
   readonly live: boolean;
 }
@@ -82,7 +78,6 @@ export interface StoreState {
   readonly opens: number;
   /** The store's most recent error. */
   readonly refusal: { readonly code: string; readonly message: string } | undefined;
-  readonly lastRead: { readonly key: string; readonly value: string | null } | undefined;
 }
 
 export const NO_STORE: StoreState = {
@@ -96,7 +91,6 @@ export const NO_STORE: StoreState = {
   lastSequence: 0,
   opens: 0,
   refusal: undefined,
-  lastRead: undefined,
 };
 
 /** A pure fold over the events of a store and its client. */
@@ -119,8 +113,6 @@ function projectClient(state: StoreState, event: StoreFigureEvent): StoreState {
       const phase = state.phase === 'recovering' ? 'refused' : state.phase;
       return { ...state, phase, writes: refused(state.writes), refusal: { code, message } };
     }
-    case 'client.read':
-      return { ...state, lastRead: { key: event.key, value: event.value } };
     default:
       return state;
   }
@@ -149,7 +141,6 @@ function projectEngine(state: StoreState, event: StoreFigureEvent): StoreState {
     case 'wal.append':
     case 'wal.replay.begin':
     case 'wal.replay.record':
-    case 'wal.replay.bad':
     case 'wal.replay.end':
       return projectLog(state, event);
     case 'memtable.insert':
@@ -234,14 +225,9 @@ function acknowledged(
 }
 
 function inserted(state: StoreState, event: EventOf<'memtable.insert'>): StoreState {
-  const { sequence, kind, height } = event;
+  const { sequence, kind } = event;
   const key = text(event.key);
-  const entry: EntryState = {
-    key,
-    sequence,
-    height,
-    value: kind === 'put' ? text(event.value) : null,
-  };
+  const entry: EntryState = { key, sequence, value: kind === 'put' ? text(event.value) : null };
   const memtable = [...state.memtable, entry].sort(byKey);
   const writes = state.writes.map((write) =>
     write.stage === 'logged' && write.lastSequence === sequence
@@ -283,16 +269,10 @@ function projectLog(state: StoreState, event: LogEvent): StoreState {
       return changeLog(state, event.log, (log) => ({
         ...log,
         verdict: undefined,
-        bad: undefined,
         records: unreplayed(log),
       }));
     case 'wal.replay.record':
       return changeLog(state, event.log, (log) => ({ ...log, records: replayed(log, event) }));
-    case 'wal.replay.bad':
-      return changeLog(state, event.log, (log) => ({
-        ...log,
-        bad: log.bad ?? { offset: event.offset, reason: event.reason },
-      }));
     case 'wal.replay.end':
       return changeLog(state, event.log, (log) => ({ ...log, verdict: event.verdict }));
     default:
@@ -301,7 +281,7 @@ function projectLog(state: StoreState, event: LogEvent): StoreState {
 }
 
 function newLog({ log, previousLog }: EventOf<'wal.create'>): LogState {
-  return { number: log, previousLog, records: [], verdict: undefined, bad: undefined };
+  return { number: log, previousLog, records: [], verdict: undefined };
 }
 
 function appended(state: StoreState, { log, offset, size }: EventOf<'wal.append'>): StoreState {
@@ -332,16 +312,8 @@ function replayed(log: LogState, { offset }: EventOf<'wal.replay.record'>): Reco
   );
 }
 
-function finishedTable(event: EventOf<'table.finish'>): TableState {
-  const { table: number, entries, size } = event;
-  return {
-    number,
-    entries,
-    size,
-    smallestKey: text(event.smallestKey),
-    largestKey: text(event.largestKey),
-    live: false,
-  };
+function finishedTable({ table, entries, size }: EventOf<'table.finish'>): TableState {
+  return { number: table, entries, size, live: false };
 }
 
 /** Removes a table by number. The number of a table lost in a power cut may be reused. */

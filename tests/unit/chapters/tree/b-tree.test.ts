@@ -30,7 +30,7 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { historyAt, measureAll, placesOf } from '../../../../src/kit/sweep/sweep.ts';
-import { sentencesAfter } from './sentences.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 const OPEN: BothAction = { do: 'open', ...SIZES };
 const after = (...actions: BothAction[]) => madeBy(both, [OPEN, ...actions]).state;
@@ -44,7 +44,7 @@ describe('the figure of both trees', () => {
   });
 
   test('the suggested press follows one batch into both trees', () => {
-    expect(sentencesAfter(both, loadOf('inserts', 8))).toEqual([
+    expect(sentencesAfter(both, (player) => player.act(loadOf('inserts', 8)))).toEqual([
       'The LSM tree appends the 8 keys to its log as one record.',
       'The keys are scattered, so the B-tree has to write 10 whole leaves and 1 branch above.',
       'For this batch, the B-tree wrote 14 times as many bytes, because it writes whole pages. Over all 328 keys, the ratio is 4.8.',

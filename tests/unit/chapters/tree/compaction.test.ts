@@ -45,7 +45,7 @@ import {
   placesOf,
 } from '../../../../src/kit/sweep/sweep.ts';
 import { liveTables } from '../../../../src/kit/worlds/projections/levels.ts';
-import { sentencesAfter } from './sentences.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 const BURST: TreesAction = { do: 'burst', batches: BURST_BATCHES, hurried: false };
 const history = (actions: readonly TreesAction[]) => ({ ...scriptOf(compaction), actions });
@@ -62,7 +62,7 @@ describe('the figure of one tree', () => {
   });
 
   test('the suggested press merges level 0 and stops on the cheaper read', () => {
-    expect(sentencesAfter(oneTree, { do: 'compact' })).toEqual([
+    expect(sentencesAfter(oneTree, (player) => player.act({ do: 'compact' }))).toEqual([
       'A read of key 440 has to check up to 5 tables.',
       'Compaction merges level 0 into level 1, and keeps only the newest value of each key.',
       'The same read now checks 1 table. The merge rewrote 13 KiB.',
@@ -70,9 +70,12 @@ describe('the figure of one tree', () => {
   });
 
   test('writing more fills level 0 again, and does not merge it', () => {
-    expect(sentencesAfter(oneTree, { do: 'compact' }, { do: 'fill' }).at(-1)).toBe(
-      'Level 0 has 4 tables, and a read of key 440 has to check up to 5 tables in all.',
-    );
+    expect(
+      sentencesAfter(oneTree, (player) => {
+        player.act({ do: 'compact' });
+        player.act({ do: 'fill' });
+      }).at(-1),
+    ).toBe('Level 0 has 4 tables, and a read of key 440 has to check up to 5 tables in all.');
   });
 });
 

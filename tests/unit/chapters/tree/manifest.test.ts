@@ -10,7 +10,7 @@ import type { ManifestAction } from '../../../../src/chapters/tree/manifest/worl
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkCuts, checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { sentencesAfter } from './sentences.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 const stateAfter = (actions: readonly ManifestAction[]) => madeBy(manifest, actions).state;
 
@@ -22,7 +22,9 @@ describe('the figure of the manifest', () => {
   });
 
   test('the suggested press crashes a compaction after its edit, and recovers the output', () => {
-    expect(sentencesAfter(manifest, { do: 'crash', when: 'after' })).toEqual([
+    expect(
+      sentencesAfter(manifest, (player) => player.act({ do: 'crash', when: 'after' })),
+    ).toEqual([
       'A compaction merges tables 4, 6 and 8 into a new file, table 9.',
       'A single edit in the manifest adds table 9 and removes tables 4, 6 and 8.',
       'The power fails before the old files are deleted, and the store forgets which tables it was using.',
@@ -32,7 +34,9 @@ describe('the figure of the manifest', () => {
   });
 
   test('a crash before the edit recovers the inputs', () => {
-    expect(sentencesAfter(manifest, { do: 'crash', when: 'before' }).at(-1)).toBe(
+    expect(
+      sentencesAfter(manifest, (player) => player.act({ do: 'crash', when: 'before' })).at(-1),
+    ).toBe(
       'The store ignores table 9, which the manifest does not list. All 8 keys read back correctly.',
     );
   });
@@ -208,8 +212,10 @@ describe('the figure of damage', () => {
   });
 
   test('no file is falsely reported missing, and undetectable damage is explained', () => {
-    const begun = { ...damage, script: [{ do: 'begin' }], poster: () => Number.POSITIVE_INFINITY };
-    const captions = (...actions: DamageAction[]) => sentencesAfter(begun, ...actions).join(' ');
+    const captions = (...actions: DamageAction[]) =>
+      sentencesAfter(damage, (player) => player.actInstead([{ do: 'begin' }, ...actions])).join(
+        ' ',
+      );
     const files = damaged().here.map(({ name }) => name);
     for (const file of files.filter((name) => /man$|superblock/.test(name)))
       expect(captions({ do: 'rot', file }, { do: 'repair' }), file).toMatch(

@@ -23,7 +23,7 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { sentencesAfter } from './sentences.ts';
+import { sentencesAfter } from '../sentences.ts';
 
 const stateAfter = (actions: readonly MemtableAction[]) => madeBy(memtable, actions).state;
 const history = (actions: readonly MemtableAction[]) => ({ ...scriptOf(memtable), actions });
@@ -38,7 +38,7 @@ describe('the figure of three lanes', () => {
   });
 
   test('the suggested press freezes the memtable, flushes it and deletes its log', () => {
-    expect(sentencesAfter(memtable, { do: 'flush' })).toEqual([
+    expect(sentencesAfter(memtable, (player) => player.act({ do: 'flush' }))).toEqual([
       'The store freezes the memtable, and starts an empty one for new writes.',
       'A flush writes 5 of the 6 entries to disk in key order, and drops 1 that no reader can see.',
       'The entries are safe in table 4, so the store frees the frozen memtable and deletes its log.',
@@ -46,8 +46,12 @@ describe('the figure of three lanes', () => {
   });
 
   test('a delete after the flush leaves the value in its table', () => {
-    const actions: MemtableAction[] = [{ do: 'flush' }, { do: 'delete', key: DELETED_KEY }];
-    expect(sentencesAfter(memtable, ...actions).at(-1)).toBe(
+    const actions: MemtableAction[] = [
+      ...memtable.script.slice(0, 6),
+      { do: 'flush' },
+      { do: 'delete', key: DELETED_KEY },
+    ];
+    expect(sentencesAfter(memtable, (player) => player.actInstead(actions)).at(-1)).toBe(
       'The old value of eel stays in table 4, because tables are immutable. The tombstone hides it.',
     );
   });
