@@ -141,7 +141,7 @@ button {
 }
 
 .files {
-  --column: 9.5rem;
+  --column: 9rem;
   --gap: var(--space-2);
   min-height: 7.5rem;
 }

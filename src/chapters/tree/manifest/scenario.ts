@@ -10,7 +10,6 @@ import {
   type ManifestAction,
   type ManifestEvent,
   ManifestWorld,
-  type Survival,
 } from './world.ts';
 
 export type ManifestScenario = Scenario<
@@ -77,6 +76,11 @@ export const betweenSteps: ManifestScenario = {
   script: [...THREE_TABLES, { do: 'reopen' }, { do: 'compact' }],
   opening: [
     'The store is about to write three tables and compact them. Choose where to cut the power.',
+  ],
+  buttons: (state) =>
+    buttons(state).map((one) => ({ ...one, isSuggested: one.action.do === 'cut' })),
+  posed: () => [
+    'The compaction has finished. Go back to one of its steps, and press Cut the power.',
   ],
 };
 

@@ -18,6 +18,7 @@ const UNCROWDED_MAX = 4;
 const RECORDS_SHOWN = 6;
 
 const shelves = $derived(shelvesOf(now));
+const isCrowded = $derived(shelves.length > UNCROWDED_MAX);
 const cards = $derived(cardsOf(now));
 const records = $derived(
   now.logs
@@ -85,10 +86,10 @@ const at = (column: number, shelf: number) =>
       style:--width={card.width}
       style:transform={at(card.column, card.shelf)}
     >
-      {#if end}range delete{:else}
+      {#if end}range delete{:else if value === null && isCrowded}deleted{:else}
         <b>{key}</b>
         <span>
-          {value === null || shelves.length > UNCROWDED_MAX ? '' : '='}
+          {value === null || isCrowded ? '' : '='}
           {#if card.older[0]?.value}<s>{card.older[0].value}</s>{/if}
           {value ?? 'deleted'}
         </span>
