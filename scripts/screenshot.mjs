@@ -1,7 +1,6 @@
 // node scripts/screenshot.mjs [address]      default http://localhost:4321/ferrisdb/
 //
-// Takes the README's screenshot from a running site: the home page during recovery from a power
-// cut.
+// Takes the README's screenshot from a running site: the home page after a power cut.
 
 import { chromium } from 'playwright';
 import { launchOptions } from './browsers.mjs';
@@ -16,11 +15,8 @@ const page = await browser.newPage({
 await page.goto(address);
 const figure = page.locator('[data-figure="crash"][data-state="ready"]');
 await figure.scrollIntoViewIfNeeded();
-await figure.getByRole('button', { name: 'Cut the power' }).click();
-await figure.getByRole('button', { name: 'Turn it on again' }).click();
-await figure.getByText('Recovered: all').waitFor();
-const moment = figure.getByText('Order 2 is in memory again.');
-while (!(await moment.isVisible())) await figure.getByRole('button', { name: 'Step back' }).click();
+await figure.locator('[data-primary]').click();
+await figure.getByRole('button', { name: 'Replay' }).waitFor();
 await page.mouse.move(0, 0);
 await page.evaluate(() => window.scrollTo(0, 0));
 await page.screenshot({ path: 'docs/screenshot.png' });

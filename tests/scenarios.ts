@@ -36,11 +36,21 @@ import { logBytes, sameFlip } from '../src/chapters/durability/log-bytes/scenari
 import { crashAnywhere, recoverySteps } from '../src/chapters/durability/recovery/scenario.ts';
 import { hashTable } from '../src/chapters/memory/key-value-store/scenario.ts';
 import { order } from '../src/chapters/memory/order/scenario.ts';
+import { comparingKeys } from '../src/chapters/memory/typescript/compare.ts';
 import { burst } from '../src/chapters/operation/load/burst.ts';
 import { load } from '../src/chapters/operation/load/scenario.ts';
-import { onePut } from '../src/chapters/operation/one-put/scenario.ts';
+import { onePut, whenToAnswer } from '../src/chapters/operation/one-put/scenario.ts';
 import { twins } from '../src/chapters/operation/simulation/twins.ts';
 import { decisions } from '../src/chapters/operation/where-next/scenario.ts';
+import { ownOrders, shipping } from '../src/chapters/sql/conflicts/scenario.ts';
+import { indexes } from '../src/chapters/sql/indexes/scenario.ts';
+import { roundTrips } from '../src/chapters/sql/joins/scenario.ts';
+import { deadlock } from '../src/chapters/sql/locks/scenario.ts';
+import { threeTransfers } from '../src/chapters/sql/locks/three.ts';
+import { indexBuild } from '../src/chapters/sql/migrations/build.ts';
+import { rename } from '../src/chapters/sql/migrations/rename.ts';
+import { pagination } from '../src/chapters/sql/pagination/scenario.ts';
+import { rows } from '../src/chapters/sql/rows/scenario.ts';
 import { crashHero } from '../src/chapters/start/home/scenario.ts';
 import { anomalies, isolation } from '../src/chapters/transactions/isolation/scenario.ts';
 import { asOf } from '../src/chapters/transactions/mvcc/as-of.ts';
@@ -147,4 +157,16 @@ export const scenarios: readonly AnyScenario[] = [
   load,
   burst,
   twins,
+  rows,
+  pagination,
+  indexBuild,
+  rename,
+  deadlock,
+  threeTransfers,
+  roundTrips,
+  indexes,
+  ownOrders,
+  shipping,
+  whenToAnswer,
+  comparingKeys,
 ];
