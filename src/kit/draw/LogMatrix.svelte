@@ -3,6 +3,7 @@
 // term's leader. See log-matrix.ts for the notation.
 //
 //     <LogMatrix state={player.state} />
+import '../styles/cluster.css';
 import type { ClusterState } from '../worlds/projections/cluster.ts';
 import { type LogCell, layoutMatrix } from './log-matrix.ts';
 import { letterOf } from './nodes.ts';
@@ -143,12 +144,6 @@ tbody th {
 [data-leader] .role {
   font-weight: 700;
   color: var(--ink);
-}
-
-th [data-down] {
-  outline: 2px dashed var(--c-lost);
-  background: var(--surface);
-  color: var(--ink-soft);
 }
 
 .entry {

@@ -216,12 +216,6 @@ $effect(() =>
   line-height: 1;
 }
 
-.names [data-down] {
-  outline: 2px dashed var(--c-lost);
-  background: var(--surface);
-  color: var(--ink-soft);
-}
-
 .view {
   position: relative;
   overflow: hidden;

@@ -6,23 +6,20 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import { moved } from './calls.ts';
 import OneCopy from './OneCopy.svelte';
-import { type BenchAction, type BenchState, bench } from './scenario.ts';
+import { type BenchAction, type BenchState, bench, checkButton } from './scenario.ts';
 
 /** One step makes the two reads of the initial history overlap. */
 const STEP_MS = 3;
 
-function buttonsOf({ calls, verdict }: BenchState): ActionButton<BenchAction>[] {
+function buttonsOf(state: BenchState): ActionButton<BenchAction>[] {
+  const { calls } = state;
   const call = calls.findLastIndex(({ kind }) => kind === 'get');
   const move = (byMs: number, word: string): ActionButton<BenchAction> => ({
     label: `${calls[call]?.client ?? 'c'} starts ${word}`,
     action: { do: 'move', call, end: 'call', byMs },
     unavailable: moved(calls, call, 'call', byMs) ? undefined : `The read can’t start any ${word}.`,
   });
-  return [
-    { action: { do: 'check' }, unavailable: verdict && 'This history has been checked.' },
-    move(-STEP_MS, 'earlier'),
-    move(STEP_MS, 'later'),
-  ];
+  return [checkButton(state), move(-STEP_MS, 'earlier'), move(STEP_MS, 'later')];
 }
 </script>
 

@@ -9,7 +9,8 @@ import {
 } from '../../../kit/engine.ts';
 import { actionParser, integer, matching, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import type { ActionButton, Context, Scenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import {
   answered,
@@ -113,7 +114,10 @@ export const bench: BenchScenario = {
   caption,
   narrate,
   label,
-  buttons: () => NAMES.map((name) => ({ action: { do: 'pick', name } })),
+  buttons: (state) => [
+    checkButton(state),
+    ...NAMES.map((name) => ({ action: { do: 'pick', name } }) as const),
+  ],
   parse: actionParser<BenchAction>({
     pick: { name: oneOf(NAMES) },
     load: { name: oneOf(NAMES) },
@@ -129,6 +133,10 @@ export const bench: BenchScenario = {
     'While a is writing 2, b reads the new value, and then c reads the old one. Press “Check” to search for an order that explains both reads.',
   ],
 };
+
+export function checkButton({ verdict }: BenchState): ActionButton<BenchAction> {
+  return { action: { do: 'check' }, unavailable: verdict && 'This history has been checked.' };
+}
 
 function project(state: BenchState, { event }: Recorded<BenchEvent>): BenchState {
   if (event.type === 'check.verdict') return { ...state, verdict: event.verdict };
@@ -150,11 +158,7 @@ function caption({ event }: Recorded<BenchEvent>, state: BenchState): Caption {
       return [{ code: callText(call) }, ` now ${what} at ${ms} ms.`];
     }
     case 'history.answer':
-      return [
-        'The read now has a different result: ',
-        { code: callText(event.calls[event.call] as EditableCall) },
-        '.',
-      ];
+      return sentence`The read now has a different result: ${code(callText(event.calls[event.call] as EditableCall))}.`;
     case 'check.verdict':
       return verdictCaption(event.verdict, state.operations);
   }

@@ -3,14 +3,12 @@
 import { msText } from '../../../kit/draw/nodes.ts';
 import type { Operation, Verdict } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { StepDraft } from '../../../kit/play/steps.ts';
 
 export function verdictCaption(verdict: Verdict, operations: readonly Operation[]): Caption {
   if (verdict.verdict === 'not linearizable')
-    return [
-      { concept: 'corrupt', text: 'Not linearizable' },
-      `: ${inMs(verdict.contradiction.reason)}`,
-    ];
+    return sentence`${{ concept: 'corrupt', text: 'Not linearizable' }}: ${inMs(verdict.contradiction.reason)}`;
   if (verdict.verdict === 'unknown')
     return ['The checker gave up because there are too many orders to try.'];
   const points = verdict.witnesses.flatMap((witness) => witness.points);

@@ -143,6 +143,8 @@ ul {
 }
 
 li {
+  --gap: var(--space-1);
+
   padding-block: var(--space-1);
   border-block-end: 1px solid var(--line);
 }
@@ -159,6 +161,7 @@ li > :global(.figure-actions) {
 
 .opinion {
   min-width: 13ch;
+  font-size: var(--text-min);
   padding-inline: 3px;
   border: var(--stroke) solid transparent;
 }

@@ -3,6 +3,7 @@
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
 import type { MessagesEvent } from './machine.ts';
@@ -22,11 +23,7 @@ export function messagesCaption(entry: Recorded<MessagesEvent>, state: MessagesS
         `${who} hears from ${letterOf(event.peer)} again, after suspecting it for ${msText(event.suspectedTicks)}.`,
       ];
     case 'heartbeat.refused':
-      return [
-        `${who} ignores a `,
-        { concept: 'corrupt' },
-        ` message from ${letterOf(event.from)}.`,
-      ];
+      return sentence`${who} ignores a ${{ concept: 'corrupt' }} message from ${letterOf(event.from)}.`;
     case 'detector.timeout':
       return [`${who} sets its timeout to ${msText(event.timeoutTicks)}.`];
     default:

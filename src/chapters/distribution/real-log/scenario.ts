@@ -1,6 +1,8 @@
 // Scenarios for Raft's persistent state, with reliable disks and with a disk that ignores fsync.
 
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
+import { LOST, VOLATILE } from '../../../kit/play/concepts.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
@@ -54,11 +56,8 @@ export const realLog = clusterScenario({
       .findLastIndex(({ node, event }) => node === B && event.type === 'file.sync');
     return asked + 1;
   },
-  posed: () => [
-    'B’s vote is still ',
-    { concept: 'volatile' },
-    ', so B holds back its response. Press “Crash B” before the fsync finishes to see why.',
-  ],
+  posed: () =>
+    sentence`B’s vote is still ${VOLATILE}, so B holds back its response. Press “Crash B” before the fsync finishes to see why.`,
 });
 
 export const DISK_NAMES = ['honest disks', 'disks that lie'] as const;
@@ -86,11 +85,8 @@ export const forgetful = pairScenario({
   ],
   script: TWICE,
   opening: ['B votes for A, loses power, and then receives another vote request.'],
-  posed: () => [
-    'B voted for A before it crashed. On the disk that lied, that vote is ',
-    { concept: 'lost' },
-    ', so B votes for C in the same term.',
-  ],
+  posed: () =>
+    sentence`B voted for A before it crashed. On the disk that lied, that vote is ${LOST}, so B votes for C in the same term.`,
   buttons: [
     { do: 'run', ticks: ms(400) },
     { do: 'restart', node: B, forTicks: ms(400) },

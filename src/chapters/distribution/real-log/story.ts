@@ -1,6 +1,8 @@
 // The response that B holds back, and the narration of the drawing that shows its memory and disk.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { LOST, VOLATILE } from '../../../kit/play/concepts.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
@@ -48,11 +50,7 @@ function lostVote(passage: ClusterPassage): StepDraft[] | undefined {
   const hasWon = passage.after.terms.some((one) => one.term === term && one.leader === vote);
   return [
     {
-      caption: [
-        `B loses power before the fsync finishes, so its vote for ${candidate} is `,
-        { concept: 'lost' },
-        '.',
-      ],
+      caption: sentence`B loses power before the fsync finishes, so its vote for ${candidate} is ${LOST}.`,
       at: crash,
       focus: 'memory',
     },
@@ -104,11 +102,7 @@ function resultOf(passage: ClusterPassage): StepDraft {
     );
   if (held)
     return {
-      caption: [
-        `B’s ${held === 'vote' ? 'vote' : 'new log entry'} is still `,
-        { concept: 'volatile' },
-        ', so B holds back its response until the fsync finishes.',
-      ],
+      caption: sentence`B’s ${held === 'vote' ? 'vote' : 'new log entry'} is still ${VOLATILE}, so B holds back its response until the fsync finishes.`,
       focus: 'memory',
     };
   if (!vote)

@@ -18,6 +18,7 @@
 
 import { lettersText } from '../../../kit/draw/nodes.ts';
 import { FIRST_CLIENT, majority, TICKS_PER_MS } from '../../../kit/engine.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../../kit/play/steps.ts';
 import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
@@ -111,10 +112,7 @@ export function narrateEight(passage: ClusterPassage): StepDrafts {
       ({ topic }) => !['retry', 'client.return', 'partition'].includes(topic),
     ),
     {
-      caption: [
-        { code: 'x=old' },
-        ` is stored by ${lettersText(ids)}${ids.length === 1 ? ' alone' : ''}, ${fate}.`,
-      ],
+      caption: sentence`${code('x=old')} is stored by ${lettersText(ids)}${ids.length === 1 ? ' alone' : ''}, ${fate}.`,
       focus: partsOf(ids),
     },
   ];

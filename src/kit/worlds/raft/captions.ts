@@ -10,6 +10,8 @@ import type {
   WorldEvent,
 } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
+import { DURABLE, VOLATILE } from '../../play/concepts.ts';
+import { code, sentence } from '../../play/sentence.ts';
 import { capitalize, plural } from '../../ui/format.ts';
 import type { ClusterState } from '../projections/cluster.ts';
 import { fileCaption } from './file-captions.ts';
@@ -34,18 +36,10 @@ function ofNetwork(event: SimEvent, state: ClusterState, nowTicks: number): Capt
       const { from, to, name, note, arrivesAtTicks } = event;
       const when =
         arrivesAtTicks === undefined ? '' : `, to arrive in ${msText(arrivesAtTicks - nowTicks)}`;
-      return [
-        `${letterOf(from)} sends `,
-        { code: note ? `${name} (${note})` : name },
-        ` to ${letterOf(to)}${when}.`,
-      ];
+      return sentence`${letterOf(from)} sends ${code(note ? `${name} (${note})` : name)} to ${letterOf(to)}${when}.`;
     }
     case 'net.deliver':
-      return [
-        `${letterOf(event.to)} receives `,
-        { code: nameIn(state, event.message) },
-        ` from ${letterOf(event.from)}.`,
-      ];
+      return sentence`${letterOf(event.to)} receives ${code(nameIn(state, event.message))} from ${letterOf(event.from)}.`;
     case 'net.drop':
       return [
         'The message ',
@@ -55,24 +49,11 @@ function ofNetwork(event: SimEvent, state: ClusterState, nowTicks: number): Capt
         ` because ${DROPPED[event.reason]}.`,
       ];
     case 'net.duplicate':
-      return [
-        `${letterOf(event.to)} will receive `,
-        { code: nameIn(state, event.message) },
-        ' a second time.',
-      ];
+      return sentence`${letterOf(event.to)} will receive ${code(nameIn(state, event.message))} a second time.`;
     case 'net.delay':
-      return [
-        { code: nameIn(state, event.message) },
-        ` is delayed until ${msText(event.arrivesAtTicks)}.`,
-      ];
+      return sentence`${code(nameIn(state, event.message))} is delayed until ${msText(event.arrivesAtTicks)}.`;
     case 'net.corrupt':
-      return [
-        'One bit of ',
-        { code: nameIn(state, event.message) },
-        ' is ',
-        { concept: 'corrupt', text: 'flipped' },
-        ' in transit.',
-      ];
+      return sentence`One bit of ${code(nameIn(state, event.message))} is ${{ concept: 'corrupt', text: 'flipped' }} in transit.`;
     case 'net.links':
       return linksText(event, state);
     default:
@@ -122,11 +103,7 @@ function ofMachine(event: SimEvent, node: number): Caption {
       return [`${Who}’s clock ${clockText(event)}.`];
     case 'node.disk':
       if (event.lies)
-        return [
-          `${Who}’s disk starts to lie: it reports writes as `,
-          { concept: 'durable' },
-          ' without persisting them.',
-        ];
+        return sentence`${Who}’s disk starts to lie: it reports writes as ${DURABLE} without persisting them.`;
       if (event.stuck) return [`${Who}’s disk hangs, so no fsync completes.`];
       return event.syncTicks > 0
         ? [`${Who}’s disk now takes ${msText(event.syncTicks)} per fsync.`]
@@ -136,10 +113,7 @@ function ofMachine(event: SimEvent, node: number): Caption {
         `${Who}’s disk is replaced with ${event.files === 0 ? 'an empty one' : 'an older copy'}.`,
       ];
     case 'sim.violation':
-      return [
-        { concept: 'corrupt', text: 'Violation' },
-        ` of ${event.invariant}: ${withLetters(event.message)}.`,
-      ];
+      return sentence`${{ concept: 'corrupt', text: 'Violation' }} of ${event.invariant}: ${withLetters(event.message)}.`;
     default:
       return [event.type];
   }
@@ -177,11 +151,7 @@ function ofRaft(event: RaftEvent, node: number): Caption {
         ` ${plural(event.removed, 'entry', 'entries')} after index ${event.lastIndex} because of a conflict with the leader’s log.`,
       ];
     case 'raft.persisted':
-      return [
-        `${who}’s term (${event.term}), vote and log up to index ${event.lastIndex} are now `,
-        { concept: 'durable' },
-        '.',
-      ];
+      return sentence`${who}’s term (${event.term}), vote and log up to index ${event.lastIndex} are now ${DURABLE}.`;
     case 'raft.reject':
       return [
         `${who} rejects the append because it has no entry from term ${event.previousTerm} at index ${event.previousIndex}. It asks the leader to retry from index ${event.conflictIndex}.`,
@@ -189,11 +159,7 @@ function ofRaft(event: RaftEvent, node: number): Caption {
     case 'raft.progress':
       return progressText(event, who);
     case 'raft.commit':
-      return [
-        `${who} learns that all entries up to index ${event.index} are `,
-        { concept: 'committed' },
-        '.',
-      ];
+      return sentence`${who} learns that all entries up to index ${event.index} are ${{ concept: 'committed' }}.`;
     default:
       return ofMembers(event, who);
   }
@@ -203,11 +169,7 @@ function roleText({ role, term, leader, reason }: Of<'raft.role'>, who: string):
   if (role === 'leader')
     return [`${who} wins a majority and becomes `, { concept: 'leader' }, ` in term ${term}.`];
   if (role === 'candidate')
-    return [
-      `${who} starts an election for term ${term}. It becomes a `,
-      { concept: 'candidate' },
-      ' and votes for itself.',
-    ];
+    return sentence`${who} starts an election for term ${term}. It becomes a ${{ concept: 'candidate' }} and votes for itself.`;
   if (role === 'pre-candidate')
     return [`${who} times out and starts a pre-vote to find out whether it could win an election.`];
   const led = leader ? ` of ${letterOf(leader)}` : '';
@@ -218,11 +180,7 @@ function roleText({ role, term, leader, reason }: Of<'raft.role'>, who: string):
     'pre-vote refused': ', because it lost the pre-vote',
     removed: ', because it was removed from the cluster',
   };
-  return [
-    `${who} becomes a `,
-    { concept: 'follower' },
-    `${led} in term ${term}${because[reason] ?? ''}.`,
-  ];
+  return sentence`${who} becomes a ${{ concept: 'follower' }}${led} in term ${term}${because[reason] ?? ''}.`;
 }
 
 function tallyText(event: Of<'raft.tally'>, who: string, node: number): Caption {
@@ -266,11 +224,7 @@ function appendText({ firstIndex, terms, kinds }: Of<'raft.append'>, who: string
         : 'a configuration'
       : plural(terms.length, 'entry', 'entries');
   const where = firstIndex === last ? `at index ${last}` : `at indexes ${firstIndex} to ${last}`;
-  return [
-    `${who} appends ${what} ${where}. The write is `,
-    { concept: 'volatile' },
-    ' until it is synced.',
-  ];
+  return sentence`${who} appends ${what} ${where}. The write is ${VOLATILE} until it is synced.`;
 }
 
 function progressText(
@@ -310,11 +264,7 @@ function ofMembers(event: RaftEvent, who: string): Caption {
       ];
     }
     case 'raft.amnesia':
-      return [
-        `${letterOf(event.peer)} has lost entry ${event.index}, which it had reported as `,
-        { concept: 'durable' },
-        `, so ${who} tells it to shut down.`,
-      ];
+      return sentence`${letterOf(event.peer)} has lost entry ${event.index}, which it had reported as ${DURABLE}, so ${who} tells it to shut down.`;
     case 'raft.compact':
       return [
         `${who} discards the entries before index ${event.firstIndex}, which its snapshot now covers.`,
@@ -332,11 +282,7 @@ function ofMembers(event: RaftEvent, who: string): Caption {
           : `${who} has confirmed the read index, and can serve the read once it has applied entry ${event.index}.`,
       ];
     case 'raft.drop':
-      return [
-        `${who} ignores `,
-        { code: event.message },
-        ` from ${letterOf(event.from)} because ${IGNORED[event.reason] ?? event.reason}.`,
-      ];
+      return sentence`${who} ignores ${code(event.message)} from ${letterOf(event.from)} because ${IGNORED[event.reason] ?? event.reason}.`;
     default:
       return [event.type];
   }
@@ -361,11 +307,7 @@ function ofStore(event: ReplicaEvent, node: number, state: ClusterState): Captio
         ? [
             `${who} skips entry ${event.index} because it has already applied request ${event.request} from ${nameOf(event.client)}.`,
           ]
-        : [
-            `${who} applies entry ${event.index}, `,
-            { code: event.call },
-            event.client ? ` from ${nameOf(event.client)}.` : '.',
-          ];
+        : sentence`${who} applies entry ${event.index}, ${code(event.call)}${event.client ? ` from ${nameOf(event.client)}.` : '.'}`;
     case 'replica.full':
       return [`${who}’s disk is full, so it suspends itself and will retry later.`];
     case 'replica.snapshot':

@@ -4,6 +4,7 @@ import { letterOf, lettersText } from '../../draw/nodes.ts';
 import { groupsOf } from '../../draw/ring.ts';
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
+import { sentence } from '../../play/sentence.ts';
 import type { StepDraft } from '../../play/steps.ts';
 import { listText } from '../../ui/format.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
@@ -102,11 +103,11 @@ export function keyEventOf(entry: Entry, timeline: Timeline): KeyEvent | undefin
     case 'raft.commit': {
       const { role, log } = nodeOf(timeline.stateAfter(entry), node) ?? {};
       if (role !== 'leader' || !log || entryAt(log, event.index)?.kind === 'noop') return undefined;
-      return step('commit', 4, [
-        `A majority has stored entry ${event.index}, so ${who} marks it as `,
-        { concept: 'committed' },
-        '.',
-      ]);
+      return step(
+        'commit',
+        4,
+        sentence`A majority has stored entry ${event.index}, so ${who} marks it as ${{ concept: 'committed' }}.`,
+      );
     }
     case 'raft.configuration':
       return nodeOf(timeline.stateAfter(entry), node)?.role === 'leader'

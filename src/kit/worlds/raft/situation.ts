@@ -2,6 +2,7 @@
 
 import { letterOf, lettersText } from '../../draw/nodes.ts';
 import { majority } from '../../engine.ts';
+import { sentence } from '../../play/sentence.ts';
 import type { StepDraft } from '../../play/steps.ts';
 import { type ClusterState, leadersOf, type ViolationView } from '../projections/cluster.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
@@ -28,11 +29,7 @@ export function situationOf(state: ClusterState): StepDraft {
   const { reached, voters } = reachOf(state, leader);
   const count = reached === voters ? 'every voter' : `${reached} of the ${voters} voters`;
   return {
-    caption: [
-      `${letterOf(leader.id)} is the `,
-      { concept: 'leader' },
-      ` in term ${leader.term} and can reach ${count}, so it can commit writes.`,
-    ],
+    caption: sentence`${letterOf(leader.id)} is the ${{ concept: 'leader' }} in term ${leader.term} and can reach ${count}, so it can commit writes.`,
     focus: partsOf([leader.id]),
   };
 }
