@@ -4,6 +4,7 @@ import type { Snippet } from 'svelte';
 import Server from '../../../kit/draw/Server.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
+import Actions from '../../../kit/ui/Actions.svelte';
 import { rename, SOLUTION, staysCorrect } from './rename.ts';
 import type { OrderView } from './rename-world.ts';
 
@@ -34,6 +35,7 @@ function isStale(order: OrderView, column: (typeof COLUMNS)[number]): boolean {
   }}
   question="Does every read return the latest value?"
   stageHeight="15rem"
+  actions="none"
   {children}
 >
   {#snippet stage(player)}
@@ -66,4 +68,14 @@ function isStale(order: OrderView, column: (typeof COLUMNS)[number]): boolean {
       {/each}
     </div>
   {/snippet}
+  {#snippet controls(player)}
+    <!-- No step is suggested, because choosing their order is the exercise. -->
+    <div class="steps"><Actions {player} isSecondary /></div>
+  {/snippet}
 </FigureExercise>
+
+<style>
+.steps :global(.figure-actions) {
+  padding: 0;
+}
+</style>

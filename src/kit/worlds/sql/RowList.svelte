@@ -67,9 +67,13 @@ const percent = (position: number) => cssPercent(fractionOf(list, position));
 <style>
 .list {
   flex-basis: 0;
-  min-width: 0;
   background: var(--surface);
   font-size: var(--text-label);
+  white-space: nowrap;
+}
+
+/* A title of two lines would misalign the arrows between lists. */
+.list :global(p) {
   white-space: nowrap;
 }
 
