@@ -62,22 +62,22 @@ test('keys are looked up by button and by typing; a block is read, or nothing', 
 
 test('the tree is one tab stop, and says what each part is', async ({ page }) => {
   const figure = await open(page);
-  await figure.locator('[data-node="footer"]').focus();
+  await figure.locator('[data-part="footer"]').focus();
   await expect(figure.getByRole('note')).toContainText('footer: 64 bytes at');
   await page.keyboard.press('End');
   await expect(figure.getByRole('note')).toContainText('squid:giant');
-  await expect(figure.locator('.figure-stage svg rect.lit').first()).toBeAttached();
+  await expect(figure.locator('.map .lit').first()).toBeAttached();
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowDown');
-  await expect(figure.locator('[data-node="filter"]')).toBeFocused();
+  await expect(figure.locator('[data-part="filter"]')).toBeFocused();
   await expect(figure.locator('.tree [tabindex="0"]')).toHaveCount(1);
 });
 
 test('hovering over the map highlights the tree', async ({ page }) => {
   const figure = await open(page);
-  await figure.locator('.figure-stage svg').hover({ position: { x: 4, y: 4 } });
+  await figure.locator('.map').hover({ position: { x: 4, y: 4 } });
   await expect(figure.getByRole('note')).toContainText('header: 64 bytes at 0');
-  await figure.locator('[data-node="block:2"]').hover();
+  await figure.locator('[data-part="block:2"]').hover();
   await expect(figure.getByRole('note')).toContainText('block 2');
 });
 

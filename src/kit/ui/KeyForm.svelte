@@ -35,3 +35,10 @@ function onsubmit(event: SubmitEvent): void {
   </label>
   <button class="action" {disabled}>{verb}</button>
 </form>
+
+<style>
+/* A smaller font makes iOS zoom in when the input has the focus. */
+input.control {
+  font-size: 1rem;
+}
+</style>

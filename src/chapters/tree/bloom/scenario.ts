@@ -60,7 +60,7 @@ export const reachOnePercent: FilterScenario = {
   opening: ['A thousand keys are about to be added to a filter.'],
   poster: ({ length }) => length, // shows the false positive rate that the reader must reduce
   posed: ({ bitsPerKey, falsePositives, missingAsked }) => [
-    `At ${bitsPerKey} bits per key, the false positive rate is ${percentText(falsePositives, missingAsked)}.`,
+    `At ${bitsPerKey} bits per key, the false positive rate is ${percentText(falsePositives, missingAsked)}. Choose another number of bits per key.`,
   ],
 };
 

@@ -121,12 +121,10 @@ export interface TableState {
   readonly number: number;
   readonly blocks: readonly BlockState[];
   readonly fileBytes: number;
-  readonly readBytes: number;
 }
 
 export interface TablesState {
   readonly values: ValueKind;
-  readonly blockBytes: number;
   readonly tables: readonly TableState[];
   readonly lookups: number;
   readonly key: string | undefined;
@@ -135,11 +133,10 @@ export interface TablesState {
   readonly read: readonly number[];
 }
 
-const EMPTY: TableState = { number: 0, blocks: [], fileBytes: 0, readBytes: 0 };
+const EMPTY: TableState = { number: 0, blocks: [], fileBytes: 0 };
 
 export const NO_TABLES: TablesState = {
   values: 'mixed',
-  blockBytes: 1024,
   tables: [PLAIN, PACKED].map((number) => ({ ...EMPTY, number })),
   lookups: 0,
   key: undefined,
@@ -149,10 +146,8 @@ export const NO_TABLES: TablesState = {
 
 function project(state: TablesState, { event }: Recorded<TablesEvent>): TablesState {
   switch (event.type) {
-    case 'client.write': {
-      const { values, blockBytes } = event;
-      return { ...NO_TABLES, values, blockBytes };
-    }
+    case 'client.write':
+      return { ...NO_TABLES, values: event.values };
     case 'client.get':
       return { ...state, key: event.key, verdict: undefined, read: [], lookups: state.lookups + 1 };
     case 'table.block.write':
@@ -175,10 +170,7 @@ function blockOf({ offset, size, entries }: EventOf<'table.block.write'>): Block
 function readBlock(state: TablesState, event: EventOf<'table.block.read'>): TablesState {
   const { blocks = [] } = state.tables.find(({ number }) => number === event.table) ?? {};
   const block = blocks.findIndex(({ offset }) => offset === event.offset);
-  const counted = change(state, event.table, ({ readBytes }) => ({
-    readBytes: readBytes + event.size,
-  }));
-  return { ...counted, read: [...state.read, block] };
+  return { ...state, read: [...state.read, block] };
 }
 
 function change(

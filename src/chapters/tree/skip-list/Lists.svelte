@@ -82,7 +82,7 @@ const depths = $derived(
   {/each}
   {#each rows as level (level)}
     <span
-      class="cell end-of ui-mono"
+      class="cell head shape ui-mono"
       data-part="head"
       style="grid-row:{levels - level};grid-column:1"
       title="level {level}"
@@ -92,9 +92,10 @@ const depths = $derived(
     {#each columns as { name, height, tone }, index (name)}
       {#if height > level}
         <span
-          class="cell ui-mono"
+          class="cell shape ui-mono"
           data-part={name}
           data-tone={tone}
+          data-concept={tone === 'lost' ? tone : undefined}
           style="grid-row:{levels - level};grid-column:{index + 2}"
         >
           {name}
@@ -137,7 +138,6 @@ const depths = $derived(
 }
 
 .link[data-low] {
-  align-self: start;
   height: calc(0.1rem + var(--depth) * 0.32rem);
   margin-top: 3.05rem;
   border: solid var(--line-strong);
@@ -170,11 +170,9 @@ const depths = $derived(
   place-self: center;
   width: min(78%, 2.6rem);
   height: 2.1rem;
-  background: var(--surface);
-  border: var(--stroke) solid var(--ink);
 }
 
-.end-of {
+.head {
   color: var(--ink-soft);
   background: var(--band);
   border-color: var(--line-strong);
@@ -203,15 +201,7 @@ const depths = $derived(
 }
 
 .cell[data-tone='unlinked'] {
-  background: var(--surface);
   border: 2px dashed var(--c-volatile);
-}
-
-.cell[data-tone='lost'] {
-  text-decoration: line-through;
-  color: var(--c-lost);
-  background: var(--surface);
-  border: 2px dashed var(--c-lost);
 }
 
 .nothing {
@@ -222,7 +212,6 @@ const depths = $derived(
 }
 
 .feet {
-  align-items: start;
   margin-top: var(--space-2);
 }
 

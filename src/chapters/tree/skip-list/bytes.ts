@@ -5,56 +5,33 @@ import type { ListNode } from './world.ts';
 
 const WORD = 4;
 
+type Field = readonly [name: string, kind: Span['kind'], doc: string];
+
+const LINK_DOC = 'Word address of the next node on this level, or 0 at the end of the list.';
+/** The words that follow a node's links. The figure's keys and values fit in one word each. */
+const FIELDS: readonly Field[] = [
+  ['key bytes', 'length', 'Length of the key. This word’s address is the address of the node.'],
+  ['sequence, low', 'sequence', 'Low 32 bits of the sequence number.'],
+  [
+    'sequence high, height, kind',
+    'type',
+    'High 24 bits of the sequence number, 4 bits of height and 4 bits of entry kind.',
+  ],
+  ['value bytes', 'length', 'Length of the value.'],
+  ['key', 'key', 'The key, padded with zeros to whole words.'],
+  ['value', 'value', 'The value, padded with zeros to whole words.'],
+];
+
 /** Returns the fields of the node at `offset` in `memory`, with offsets relative to the node. */
 export function spansOf({ key, height }: ListNode, memory: Uint8Array, offset: number): Span[] {
   const view = new DataView(memory.buffer, memory.byteOffset + offset);
-  const word = (index: number) => view.getUint32(index * WORD, true);
-  const span = (
-    index: number,
-    name: string,
-    kind: Span['kind'],
-    doc: string,
-    value = word(index),
-  ) => ({ name, kind, offset: index * WORD, size: WORD, value, doc }) as const;
-  const links = Array.from({ length: height }, (_, i) =>
-    span(
-      i,
-      `link ${height - 1 - i}`,
-      'header',
-      'Word address of the next node on this level, or 0 at the end of the list.',
-    ),
+  const texts: Record<string, string> = { key, value: key.toUpperCase() };
+  const links = Array.from(
+    { length: height },
+    (_, i): Field => [`link ${height - 1 - i}`, 'header', LINK_DOC],
   );
-  return [
-    ...links,
-    span(
-      height,
-      'key bytes',
-      'length',
-      'Length of the key. This word’s address is the address of the node.',
-    ),
-    span(height + 1, 'sequence, low', 'sequence', 'Low 32 bits of the sequence number.'),
-    span(
-      height + 2,
-      'sequence high, height, kind',
-      'type',
-      'High 24 bits of the sequence number, 4 bits of height and 4 bits of entry kind.',
-    ),
-    span(height + 3, 'value bytes', 'length', 'Length of the value.'),
-    {
-      name: 'key',
-      kind: 'key',
-      offset: (height + 4) * WORD,
-      size: WORD,
-      value: key,
-      doc: 'The key, padded with zeros to whole words.',
-    },
-    {
-      name: 'value',
-      kind: 'value',
-      offset: (height + 5) * WORD,
-      size: WORD,
-      value: key.toUpperCase(),
-      doc: 'The value, padded with zeros to whole words.',
-    },
-  ];
+  return [...links, ...FIELDS].map(([name, kind, doc], index) => {
+    const value = texts[name] ?? view.getUint32(index * WORD, true);
+    return { name, kind, doc, offset: index * WORD, size: WORD, value };
+  });
 }

@@ -1,10 +1,11 @@
-// The check for the "Insert by hand" exercise. It finds the links that an insert changes by
-// comparing every link of a real list before and after the insert.
+// The check for the "Insert by hand" exercise. It compares the reader's links with those that an
+// insert changes in a real list.
 
-import { KIND_PUT, NO_NODE, SharedSkipList, text, utf8 } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { madeBy } from '../../../kit/exercise/history.ts';
 import type { Tower } from './projection.ts';
-import { END, HEAD, KEYS, LEVELS } from './world.ts';
+import { skipList } from './scenario.ts';
+import { KEYS, LEVELS } from './world.ts';
 
 const HEIGHTS: readonly number[] = [2, 1, 3, 1, 2, 1, 1, 4, 1, 2, 1, 2];
 
@@ -29,36 +30,15 @@ export const NO_ANSWERS: Answers = Array.from({ length: LEVELS }, () => ({}));
 
 /** Performs the insert with the engine and returns the change on each level. */
 export function realAnswers(): Answer[] {
-  const all = [...TOWERS, COMING];
-  const heights = (nth: number) => (all[nth] as Tower).height;
-  const list = SharedSkipList.create(4096, { levels: LEVELS, heights, shared: false });
-  for (const [i, { name }] of TOWERS.entries()) list.insert(utf8(name), i + 1, KIND_PUT, utf8(''));
-  const before = linksOfAll(list);
-  const node = list.insert(utf8(COMING.name), all.length, KIND_PUT, utf8(''));
-  const after = linksOfAll(list);
+  const { entries } = madeBy(skipList, [
+    { do: 'build', heights: HEIGHTS },
+    { do: 'insert', key: COMING.name, height: COMING.height },
+  ]);
+  const links = entries.flatMap(({ event }) => (event.type === 'list.link' ? [event] : []));
   return Array.from({ length: LEVELS }, (_, level) => {
-    const found = [...(before[level] as Map<string, string>)].find(
-      ([from, to]) => after[level]?.get(from) !== to,
-    );
-    if (!found) return { from: NOTHING, to: NOTHING };
-    return { from: found[0], to: nameOf(list, list.next(node, level)) };
+    const { from = NOTHING, to = NOTHING } = links[level] ?? {};
+    return { from, to };
   });
-}
-
-/** Returns each node's successor on each level. */
-function linksOfAll(list: SharedSkipList): Map<string, string>[] {
-  const { head } = list.entries;
-  return Array.from({ length: LEVELS }, (_, level) => {
-    const links = new Map<string, string>();
-    for (let node = head; node !== NO_NODE; node = list.next(node, level))
-      links.set(nameOf(list, node), nameOf(list, list.next(node, level)));
-    return links;
-  });
-}
-
-function nameOf(list: SharedSkipList, node: number): string {
-  if (node === NO_NODE) return END;
-  return node === list.entries.head ? HEAD : text(list.entries.key(node));
 }
 
 export function checkInsert(given: Answers): Verdict {

@@ -10,15 +10,13 @@ import {
   type InsertPhase,
   KIND_PUT,
   LookupResult,
-  NO_NODE,
   SEQUENCE_MAX,
   type SharedInsert,
   SharedSkipList,
-  text,
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { END, HEAD } from './world.ts';
+import { HEAD, nameOf } from './world.ts';
 
 export const THREAD_LEVELS = 2;
 export const THREADS = ['A', 'B'] as const;
@@ -193,8 +191,6 @@ export class ThreadsWorld {
   }
 
   #name(node: number): string {
-    const { entries } = this.#list;
-    if (node === NO_NODE) return END;
-    return node === entries.head ? HEAD : text(entries.key(node));
+    return nameOf(this.#list, node);
   }
 }

@@ -81,6 +81,12 @@ export type ListEvent =
   | { readonly type: 'large.level'; readonly level: number; readonly compared: number }
   | { readonly type: 'large.end' };
 
+/** Returns a node's key, or the name of one of the list's ends. */
+export function nameOf({ entries }: SharedSkipList, node: number): string {
+  if (node === NO_NODE) return END;
+  return node === entries.head ? HEAD : text(entries.key(node));
+}
+
 export class ListWorld {
   readonly #trace: (event: ListEvent) => void;
   #list: SharedSkipList;
@@ -169,9 +175,7 @@ export class ListWorld {
   }
 
   #name(node: number): string {
-    const { entries } = this.#list;
-    if (node === NO_NODE) return END;
-    return node === entries.head ? HEAD : text(entries.key(node));
+    return nameOf(this.#list, node);
   }
 
   #nodes(): ListNode[] {

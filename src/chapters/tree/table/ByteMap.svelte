@@ -2,159 +2,104 @@
 // A map of every byte in a table file, 32 per row, colored by field type. It is not keyboard
 // focusable, because Tree.svelte presents the same information as text.
 import { leavesOf, tintOf } from '../../../kit/draw/hex-grid.ts';
-import { bytesOfId, idAt, type TableShape } from './shape.ts';
+import { bytesOfId, idAt } from './shape.ts';
+import { STOCK_SHAPE as shape } from './world.ts';
 
 interface Props {
-  shape: TableShape;
   /** The ID of the part under the pointer, in this map or in the tree. */
   lit: string | undefined;
   /** The parts that the current event refers to. `read` lists the parts read from the file. */
   current: readonly string[];
   read: readonly string[];
-  narrow: boolean;
-  onpoint: (id: string | undefined) => void;
 }
-let { shape, lit, current, read, narrow, onpoint }: Props = $props();
+let { lit = $bindable(), current, read }: Props = $props();
 
-const CELL = 10;
 const COLUMNS = 32;
 
-/** Narrow screens scale the drawing down, so rows are shorter and labels relatively larger. */
-const rowPx = $derived(narrow ? 14 : 16);
-const labelsPx = $derived(narrow ? 96 : 84);
-const rows = $derived(Math.ceil(shape.bytes.length / COLUMNS));
+const rowOf = (offset: number) => Math.floor(offset / COLUMNS);
 
-interface Run {
-  readonly row: number;
-  readonly column: number;
-  readonly count: number;
+/** Splits a byte range into one grid area per row. */
+function areasOf({ from = 0, to = 0 } = {}): { at: number; area: string }[] {
+  if (from >= to) return [];
+  const end = Math.min(to, (rowOf(from) + 1) * COLUMNS);
+  const area = `${rowOf(from) + 1} / ${(from % COLUMNS) + 1} / auto / span ${end - from}`;
+  return [{ at: from, area }, ...areasOf({ from: end, to })];
 }
 
-/** Splits a byte range into one piece per row. */
-function runsOf(from: number, to: number): Run[] {
-  const runs: Run[] = [];
-  for (let at = from; at < to;) {
-    const row = Math.floor(at / COLUMNS);
-    const end = Math.min(to, (row + 1) * COLUMNS);
-    runs.push({ row, column: at - row * COLUMNS, count: end - at });
-    at = end;
-  }
-  return runs;
-}
-
-const tinted = $derived(
-  leavesOf(shape.regions.map(({ span }) => span)).flatMap(({ span }) =>
-    runsOf(span.offset, span.offset + span.size).map((run) => ({
-      ...run,
-      tint: tintOf(span.kind),
-    })),
-  ),
+const fields = leavesOf(shape.regions.map(({ span }) => span)).flatMap(({ span }) =>
+  areasOf({ from: span.offset, to: span.offset + span.size }).map((piece) => ({
+    ...piece,
+    tint: tintOf(span.kind),
+  })),
 );
-const runsOfIds = (ids: readonly string[]) =>
-  ids.flatMap((id) => {
-    const range = bytesOfId(shape, id);
-    return range ? runsOf(range.from, range.to) : [];
-  });
 
-/** Places each region's label at the free row nearest to its start. */
-const labels = $derived.by(() => {
-  const taken = new Set<number>();
-  return shape.regions.map(({ id, name, span }) => {
-    let row = Math.round(span.offset / COLUMNS);
-    while (taken.has(row)) row++;
-    taken.add(row);
-    return { id, name, row };
-  });
+/** Each region's label takes the free row nearest to its start. */
+let row = -1;
+const labels = shape.regions.map(({ id, name, span }) => {
+  row = Math.max(row + 1, Math.round(span.offset / COLUMNS));
+  return { id, name, area: `${row + 1} / ${COLUMNS + 1}` };
 });
-
-function onpointermove(event: PointerEvent): void {
-  const box = (event.currentTarget as Element).getBoundingClientRect();
-  const scale = box.width / (COLUMNS * CELL + labelsPx);
-  const column = Math.floor((event.clientX - box.left) / scale / CELL);
-  const row = Math.floor((event.clientY - box.top) / scale / rowPx);
-  onpoint(column < COLUMNS ? idAt(shape, row * COLUMNS + column) : labelAt(row));
-}
-
-const labelAt = (row: number) => labels.find((label) => label.row === row)?.id;
 </script>
 
-{#snippet outlines(runs: readonly Run[], name: string)}
-  {#each runs as { row, column, count }, at (at)}
-    <rect class={name} x={column * CELL} y={row * rowPx} width={count * CELL} height={rowPx - 1} />
+{#snippet overlay(name: string, ids: readonly string[])}
+  {#each ids.flatMap((id) => areasOf(bytesOfId(shape, id))) as { area }, at (at)}
+    <span class={name} style:grid-area={area}></span>
   {/each}
 {/snippet}
 
-<!-- svelte-ignore a11y_no_static_element_interactions (the tree beside it is the way for the keyboard) -->
-<svg
-  viewBox="0 0 {COLUMNS * CELL + labelsPx} {rows * rowPx}"
-  data-narrow={narrow ? '' : undefined}
+<div
+  class="map ui-mono"
   aria-hidden="true"
-  {onpointermove}
-  onpointerleave={() => onpoint(undefined)}
+  style:--columns={COLUMNS}
+  onpointerleave={() => (lit = undefined)}
 >
-  {#each tinted as { row, column, count, tint } (`${row}:${column}`)}
-    <rect
-      class="bytes"
+  {#each fields as { at, area, tint } (at)}
+    <i
       data-field={tint}
-      x={column * CELL}
-      y={row * rowPx}
-      width={count * CELL - 1}
-      height={rowPx - 1}
-    />
+      style:grid-area={area}
+      role="none"
+      onpointerenter={() => (lit = idAt(shape, at))}
+    ></i>
   {/each}
-  {@render outlines(runsOfIds(read), 'read')}
-  {@render outlines(lit ? runsOfIds([lit]) : [], 'lit')}
-  {@render outlines(runsOfIds(current), 'current')}
-  {#each labels as { id, name, row } (id)}
-    <text x={COLUMNS * CELL + 8} y={row * rowPx + 12} data-lit={id === lit ? '' : undefined}>
-      {name}
-    </text>
+  {#each labels as { id, name, area } (id)}
+    <p style:grid-area={area} onpointerenter={() => (lit = id)}>{name}</p>
   {/each}
-</svg>
+  {@render overlay('read', read)}
+  {@render overlay('lit', lit ? [lit] : [])}
+  {@render overlay('current', current)}
+</div>
 
 <style>
-svg {
-  width: 100%;
-  max-width: 26rem; /* keeps the labels the same size as the surrounding text */
+.map {
+  display: grid;
+  grid-template-columns: repeat(var(--columns), minmax(0, 1fr)) auto;
+  grid-auto-rows: 0.875rem;
+  font-size: var(--text-min);
+  line-height: 1;
   cursor: crosshair;
 }
 
-.bytes {
-  fill: var(--tint);
-  stroke: var(--tint-ink);
-  stroke-width: 0.6;
+i {
+  background: var(--tint);
+  border: solid var(--tint-ink);
+  border-width: 0 1px 1px 0;
 }
 
-.read {
-  fill: none;
-  stroke: var(--ink);
-  stroke-width: 1.6;
+p {
+  padding-inline-start: var(--space-2);
+}
+
+span {
+  border: var(--stroke) solid var(--ink);
+  pointer-events: none;
 }
 
 .lit {
-  fill: var(--ink);
-  fill-opacity: 0.28;
-  stroke: var(--ink);
-  stroke-width: 1;
+  background: color-mix(in srgb, var(--ink) 28%, transparent);
 }
 
 .current {
-  fill: var(--c-current);
-  fill-opacity: 0.3;
-  stroke: var(--c-current);
-  stroke-width: 2;
-}
-
-text {
-  font-family: var(--font-mono) !important;
-  font-size: 12px !important;
-}
-
-[data-narrow] text {
-  font-size: 14px !important;
-}
-
-text[data-lit] {
-  font-weight: 700;
+  background: color-mix(in srgb, var(--c-current) 30%, transparent);
+  border: 2px solid var(--c-current);
 }
 </style>

@@ -37,22 +37,8 @@ const TINTS = ['key', 'value', 'length', 'sequence', 'type', 'checksum', 'header
 
 <div class="ui-stack" bind:clientWidth={widthPx}>
   <div class="ui-columns" style:--column="25rem">
-    <ByteMap
-      {shape}
-      {lit}
-      {current}
-      {read}
-      narrow={widthPx < NARROW_PX}
-      onpoint={(id) => (lit = id)}
-    />
-    <Tree
-      {shape}
-      {lit}
-      {current}
-      seen={moment.seen}
-      block={moment.block}
-      onpoint={(id) => (lit = id)}
-    />
+    <ByteMap bind:lit {current} {read} />
+    <Tree bind:lit {current} now={moment} isNarrow={widthPx < NARROW_PX} />
   </div>
   <p class="ui-note" role="note">
     {#if lit}<b>{docOf(shape, lit).name}</b>: {docOf(shape, lit).doc}{:else}Point at a byte to see

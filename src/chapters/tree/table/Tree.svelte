@@ -1,120 +1,83 @@
 <script lang="ts">
 // A table file as a tree of footer, index, blocks, restart points and entries. The tree is one tab
 // stop; Up and Down move between nodes, and Home and End go to the first and last.
-
-import { orderOfSeen } from './order-word.ts';
-import type { Seen } from './projection.ts';
-import type { BlockShape, TableShape } from './shape.ts';
+import { rove } from '../../../kit/draw/roving.ts';
+import type { TableState } from './projection.ts';
+import type { EntryShape } from './shape.ts';
+import { STOCK_SHAPE as shape } from './world.ts';
 
 interface Props {
-  shape: TableShape;
+  now: TableState;
   lit: string | undefined;
   current: readonly string[];
-  seen: readonly Seen[];
-  /** The index of the block that the lookup has read. */
-  block: number | undefined;
-  onpoint: (id: string | undefined) => void;
+  /** Set to list the entries of only the block that the lookup has read. */
+  isNarrow: boolean;
 }
-let { shape, lit, current, seen, block, onpoint }: Props = $props();
+let { now, lit = $bindable(), current, isNarrow }: Props = $props();
 
-let root: HTMLElement;
+/** How an examined part compares with the lookup key, as a sign and in words. */
+const ORDERS = {
+  before: ['<', 'before the key'],
+  here: ['=', 'the key'],
+  after: ['>', 'after the key'],
+};
+
+let root: HTMLElement | undefined = $state();
 /** The ID of the node that is the tab stop. */
 let stop = $state('footer');
 
-const verdicts = $derived(new Map(seen.map(({ id, order }) => [id, order])));
-const sizeOf = (id: string) => shape.regions.find((region) => region.id === id)?.span;
+const orders = $derived(new Map(now.seen.map(({ id, order }) => [id, order])));
 
-function onkeydown(event: KeyboardEvent): void {
-  const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
-  if (step === undefined || event.shiftKey) return;
-  event.preventDefault();
-  // Skip hidden nodes. On narrow screens only the block being read is expanded.
-  const nodes = [...root.querySelectorAll<HTMLElement>('[data-node]')].filter(
-    (node) => node.offsetParent !== null,
-  );
-  const now = nodes.findIndex((node) => node.dataset.node === stop);
-  nodes[Math.min(Math.max(now + step, 0), nodes.length - 1)]?.focus();
-}
-
-function onfocus(id: string): void {
-  stop = id;
-  onpoint(id);
-}
-
-/** Groups a block's entries by restart point. */
-function groupsOf(shown: BlockShape) {
-  return shown.restarts.map((first, restart) => ({
-    restart,
-    entries: shown.entries
-      .slice(first, shown.restarts[restart + 1])
-      .map((entry, place) => ({ entry, isFirst: place === 0 })),
-  }));
+function verdictOf(id: string): string[] {
+  const order = orders.get(id);
+  if (order === undefined || order === 'read') return [];
+  return id === 'filter' ? [order === 'here' ? 'maybe' : 'no'] : ORDERS[order];
 }
 </script>
 
-{#snippet node(id: string, content: import('svelte').Snippet)}
-  {@const verdict = verdicts.get(id)}
-  {@const order = orderOfSeen(id, verdict)}
+{#snippet node(id: string, text: string, entry?: EntryShape)}
+  {@const [sign, words = sign] = verdictOf(id)}
   <button
     type="button"
-    class="node-button"
-    data-node={id}
+    class:lit={id === lit}
+    class:seen={orders.has(id)}
     data-part={id}
-    data-lit={id === lit ? '' : undefined}
-    data-seen={verdict}
     aria-current={current.includes(id) ? 'step' : undefined}
     tabindex={id === stop ? 0 : -1}
-    onfocus={() => onfocus(id)}
-    onblur={() => onpoint(undefined)}
-    onpointerenter={() => onpoint(id)}
-    onpointerleave={() => onpoint(undefined)}
-    onclick={() => onfocus(id)}
+    onfocus={() => (lit = stop = id)}
+    onclick={() => (lit = stop = id)}
+    onblur={() => (lit = undefined)}
+    onpointerenter={() => (lit = id)}
+    onpointerleave={() => (lit = undefined)}
+    onkeydown={(event) => rove(event, root, 'column')}
   >
-    {@render content()}{#if order}<span class="order" title={order.word} aria-hidden="true">
-        {order.sign}
-      </span><span class="sr-only">{order.word}</span>{/if}
+    <span class:entry><u>{entry?.key.slice(0, entry.shared)}</u>{text}</span>
+    {entry?.value}
+    {#if sign}<b title={words} aria-hidden="true">{sign}</b><span class="sr-only">
+        {words}
+      </span>{/if}
   </button>
 {/snippet}
 
-<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <div
   class="tree ui-stack ui-mono"
   role="group"
   aria-label="The table as a tree"
   translate="no"
   bind:this={root}
-  {onkeydown}
 >
   <div class="ui-row">
-    {#snippet footer()}footer <small>{sizeOf('footer')?.size} B, read on open</small>{/snippet}
-    {@render node('footer', footer)}
-  </div>
-  <div class="ui-row">
-    {#snippet filter()}filter{/snippet}
-    {@render node('filter', filter)}
-    {#snippet index()}index{/snippet}
-    {@render node('index', index)}
-    {#snippet properties()}properties{/snippet}
-    {@render node('properties', properties)}
+    {#each ['footer', 'filter', 'index', 'properties'] as id (id)}{@render node(id, id)}{/each}
   </div>
   <div class="ui-columns" style:--column="9.1rem" style:--gap="var(--space-2)">
-    {#each shape.blocks as each, at (each.id)}
-      <div class="block" data-open={at === block ? '' : undefined}>
-        {#snippet separator()}<span class="field" data-field="key">{each.separator || '“”'}</span> ≤{/snippet}
-        {@render node(`separator:${at}`, separator)}
-        {#snippet heading()}block {at} <small>{each.span.size} B</small>{/snippet}
-        {@render node(each.id, heading)}
-        {#each groupsOf(each) as { restart, entries } (restart)}
-          <div class="group">
-            {#snippet point()}<small>restart {restart}</small>{/snippet}
-            {@render node(`restart:${at}:${restart}`, point)}
-            {#each entries as { entry, isFirst } (entry.id)}
-              {#snippet row()}<span class="key" data-whole={isFirst ? '' : undefined}>
-                  <span class="shared">{entry.key.slice(0, entry.shared)}</span>{entry.tail}
-                </span><span class="value">{entry.value}</span>{/snippet}
-              {@render node(entry.id, row)}
-            {/each}
-          </div>
+    {#each shape.blocks as { id, separator, span, entries, restarts }, at (id)}
+      <div class="block">
+        {@render node(`separator:${at}`, `“${separator}” ≤`)}
+        {@render node(id, `block ${at}, ${span.size} B`)}
+        {#each isNarrow && at !== now.block ? [] : entries as entry, place (entry.id)}
+          {@const restart = restarts.indexOf(place)}
+          {#if restart >= 0}{@render node(`restart:${at}:${restart}`, `restart ${restart}`)}{/if}
+          {@render node(entry.id, entry.tail, entry)}
         {/each}
       </div>
     {/each}
@@ -122,101 +85,51 @@ function groupsOf(shown: BlockShape) {
 </div>
 
 <style>
-.tree {
-  font-size: var(--text-min);
-}
-
 .block {
   display: grid;
-  min-width: 0;
   align-content: start;
   border-block-start: 2px solid var(--line-strong);
 }
 
-.block[data-open] {
-  border-color: var(--c-current);
-}
-
-.group {
-  display: grid;
-  padding-inline-start: var(--space-2);
-  border-inline-start: 1px solid var(--line);
-}
-
-.node-button {
+button {
   display: flex;
   gap: var(--space-1);
-  align-items: baseline;
-  min-height: 1.375rem;
+  align-items: center;
+  min-height: 1.5rem;
   padding: 0 var(--space-1);
   background: none;
-  border: 1px solid transparent;
+  border: 0;
+  font-size: var(--text-min);
   text-align: start;
   cursor: pointer;
 }
 
-.ui-row .node-button {
-  border-color: var(--line);
+button > :first-child {
+  flex: 1;
 }
 
-.node-button[data-seen] {
-  background: var(--band);
-}
-
-.node-button[data-lit],
-.node-button:hover {
-  background: var(--accent-wash);
-}
-
-.node-button[aria-current] {
-  outline: 2px solid var(--c-current);
-  outline-offset: -1px;
-  background: var(--accent-wash);
-}
-
-small,
-.order {
-  font-size: var(--text-min);
-  color: var(--ink-soft);
-}
-
-.order {
-  margin-inline-start: auto;
-  font-weight: 700;
-  color: var(--ink);
-}
-
-.key {
-  white-space: pre;
-}
-
-.key[data-whole] {
+.entry {
+  padding-inline-start: var(--space-2);
   font-weight: 600;
 }
 
 /* The prefix shared with the previous key, which is not stored. */
-.shared {
+u {
+  font-weight: 400;
   color: var(--ink-soft);
-  text-decoration: underline;
   text-decoration-style: dotted;
-  text-decoration-thickness: 1px;
-  text-underline-offset: 3px;
 }
 
-.value {
-  margin-inline-start: auto;
-  color: var(--f-value-ink);
+.seen {
+  background: var(--band);
 }
 
-@container figure (width < 40rem) {
-  .block:not([data-open]) .group {
-    display: none;
-  }
+.lit,
+[aria-current] {
+  background: var(--accent-wash);
 }
 
-@media (pointer: coarse) {
-  .node-button {
-    min-height: 1.75rem;
-  }
+[aria-current] {
+  box-shadow: inset 0 0 0 2px var(--c-current);
 }
 </style>

@@ -205,8 +205,8 @@ describe('the figure of compressed blocks', () => {
     const [plain, packed] = found.tables;
     expect(found.read).toHaveLength(2);
     expect(found.read[0]).toBe(found.read[1]);
-    expect(packed?.readBytes).toBeLessThan(plain?.readBytes ?? 0);
-    expect(plain?.readBytes).toBe(plain?.blocks[found.read[0] ?? -1]?.size);
+    const block = found.read[0] ?? -1;
+    expect(packed?.blocks[block]?.size).toBeLessThan(plain?.blocks[block]?.size ?? 0);
     const missing = madeBy(blocks, [write, { do: 'get', key: 'ghost 1' }]).state;
     expect([missing.read.length, missing.verdict]).toEqual([0, 'no']);
   });

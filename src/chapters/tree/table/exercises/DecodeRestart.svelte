@@ -70,7 +70,7 @@ let typed: Record<keyof Typed, string> = $state({
 
 <style>
 form {
-  --column: 9.5rem;
+  --column: 8rem;
   align-items: end;
   margin-top: var(--space-4);
 }
