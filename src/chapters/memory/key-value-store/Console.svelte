@@ -33,6 +33,14 @@ function put(event: SubmitEvent): void {
         Delete
       </button>
       <button class="action" type="button" onclick={() => player.act({ do: 'list' })}>List</button>
+      <button
+        class="action"
+        type="button"
+        data-kind="fault"
+        onclick={() => player.act({ do: 'cut' })}
+      >
+        Restart the program
+      </button>
     </div>
   </form>
   <ol class="ledger calls" aria-label="Calls and results">

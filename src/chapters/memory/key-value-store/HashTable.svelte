@@ -1,27 +1,23 @@
 <script lang="ts">
 // The hash table figure, which shows how a key is assigned to a bucket and found again.
 import { Player } from '../../../kit/play/player.svelte.ts';
-import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { hashCount } from '../../../kit/worlds/projections/hash.ts';
 import Console from './Console.svelte';
 import LookupStage from './LookupStage.svelte';
-import { type HashAction, hashTable } from './scenario.ts';
+import { hashTable } from './scenario.ts';
 
 const player = new Player(hashTable);
 
 /** Each button offers the next key, so it must take a press that is still playing into account. */
-function buttons(tab: string): readonly Button<HashAction>[] {
-  const all = hashTable.buttons(player.playing ? player.stateAt(player.length) : player.state);
-  return tab === 'console' ? all.filter(({ kind }) => kind === 'fault') : all;
-}
+const coming = $derived(player.playing ? player.stateAt(player.length) : player.state);
 </script>
 
 <Figure
   {player}
   question="How does a hash table find a key?"
   stageLabel="Lookup"
-  actions={(_, tab) => buttons(tab)}
+  actions={(_, tab) => (tab === 'console' ? [] : hashTable.buttons(coming))}
   tabs={[{ id: 'console', label: 'Console', body: consoleView }]}
 >
   {#snippet stage()}<LookupStage state={player.state} />{/snippet}

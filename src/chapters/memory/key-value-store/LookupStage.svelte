@@ -132,7 +132,7 @@ mark {
 
   /* Two rows of buckets take the place of one, without the wire and the values. */
   .large {
-    --slot: 1.125rem;
+    --slot: 1.3125rem;
   }
 
   .large .hash {

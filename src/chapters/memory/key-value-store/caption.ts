@@ -2,6 +2,7 @@
 
 import { type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { bitsOf, bitText, hashCount } from '../../../kit/worlds/projections/hash.ts';
@@ -90,13 +91,7 @@ export function caption({ event }: Recorded<HashFigureEvent>, state: HashFigureS
 
 function picked({ key, hash, buckets }: EventOf<'hash.pick'>): Caption {
   const bits = bitsOf(buckets);
-  return [
-    'The hash of ',
-    keyPart(key),
-    ` ends in `,
-    { code: bitText(hash, bits) },
-    `. These ${bits} bits select one of the ${buckets} buckets.`,
-  ];
+  return sentence`The hash of ${keyPart(key)} ends in ${code(bitText(hash, bits))}. These ${bits} bits select one of the ${buckets} buckets.`;
 }
 
 function probed({ key, bucket, position, found }: EventOf<'hash.probe'>): Caption {
@@ -108,12 +103,7 @@ function probed({ key, bucket, position, found }: EventOf<'hash.probe'>): Captio
 function put({ key, value, isNew }: EventOf<'hash.put'>): Caption {
   const shown: CaptionPart = { field: 'value', text: text(value) };
   if (!isNew) return [keyPart(key), ' already exists, so its value is replaced with ', shown, '.'];
-  return [
-    keyPart(key),
-    ' is added to its bucket. It is ',
-    { concept: 'volatile' },
-    ', because it exists only in memory.',
-  ];
+  return sentence`${keyPart(key)} is added to its bucket. It is ${{ concept: 'volatile' }}, because it exists only in memory.`;
 }
 
 function got({ key, value }: EventOf<'hash.get'>, { table }: HashFigureState): Caption {
@@ -123,40 +113,19 @@ function got({ key, value }: EventOf<'hash.get'>, { table }: HashFigureState): C
     return ['The table is empty, so ', keyPart(key), ' is not found.'];
   if (value === undefined)
     return ['The bucket has no match, so ', keyPart(key), ` isn’t in the table. ${cost}`];
-  return [
-    'The value of ',
-    keyPart(key),
-    ' is ',
-    { field: 'value', text: text(value) },
-    `. ${cost}`,
-  ];
+  return sentence`The value of ${keyPart(key)} is ${{ field: 'value', text: text(value) }}. ${cost}`;
 }
 
 function moved({ key, from, to }: EventOf<'hash.move'>, { table }: HashFigureState): Caption {
   const half = table.buckets.length / 2;
-  const bits = bitsOf(half);
-  const count = `The table now uses ${bits + 1} bits of each hash. The new bit for `;
-  const now = ' is ';
-  return to === from
-    ? [count, keyPart(key), now, { code: '0' }, `, so it stays in bucket ${from}.`]
-    : [
-        count,
-        keyPart(key),
-        now,
-        { code: '1' },
-        `, so it moves to bucket ${to} (${from} + ${half}).`,
-      ];
+  const bit = to === from ? 0 : 1;
+  const outcome = bit ? `moves to bucket ${to} (${from} + ${half})` : `stays in bucket ${from}`;
+  return ['The new bit for ', keyPart(key), ` is ${bit}, so it ${outcome}.`];
 }
 
 function restarted({ table }: HashFigureState): Caption {
   const count = hashCount(table);
   if (count === 0) return ['The program restarts. Its table was already empty.'];
   const [was, is] = count === 1 ? ['was', 'is'] : ['were', 'are'];
-  return [
-    `The program restarts with empty memory. The table’s ${entries(count)} ${was} `,
-    { concept: 'volatile' },
-    ` and ${is} now `,
-    { concept: 'lost' },
-    '.',
-  ];
+  return sentence`The program restarts with empty memory. The table’s ${entries(count)} ${was} ${{ concept: 'volatile' }} and ${is} now ${{ concept: 'lost' }}.`;
 }

@@ -2,9 +2,9 @@
 
 import { type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
-import { hashCount } from '../../../kit/worlds/projections/hash.ts';
 import { RANGE } from './keys.ts';
 import { checkedIn, type OrderState } from './projection.ts';
 import type { OrderAction, OrderEvent } from './world.ts';
@@ -84,46 +84,22 @@ export function narrate(passage: Passage<OrderAction, OrderState, OrderEvent>): 
   ];
 }
 
-export function caption({ event }: Recorded<OrderEvent>, state: OrderState): Caption {
+export function caption({ event }: Recorded<OrderEvent>): Caption {
   switch (event.type) {
     case 'client.call':
       return event.range
-        ? [
-            'The client requests every key from ',
-            name(event.range.from),
-            ' up to ',
-            name(event.range.to),
-            ', in order: ',
-            { code: event.call },
-            '.',
-          ]
+        ? sentence`The client requests every key from ${name(event.range.from)} up to ${name(event.range.to)}, in order: ${code(event.call)}.`
         : ['The client calls ', { code: event.call }, ' on both structures.'];
     case 'hash.pick':
       return [HASH, 'the hash of ', keyOf(event.key), ` selects bucket ${event.bucket}.`];
     case 'hash.probe':
-      return [
-        HASH,
-        'the chain contains ',
-        keyOf(event.key),
-        event.found ? ', which matches.' : ', which doesn’t match.',
-      ];
+      return [HASH, keyOf(event.key), event.found ? ' matches.' : ' doesn’t match.'];
     case 'hash.put':
-      return [
-        HASH,
-        keyOf(event.key),
-        ` goes into bucket ${event.bucket}, regardless of its sort order.`,
-      ];
+      return [HASH, keyOf(event.key), ` goes into bucket ${event.bucket}.`];
     case 'hash.get':
-      return [
-        HASH,
-        keyOf(event.key),
-        event.value ? ' is found.' : ' is not in its bucket, so it isn’t in the table.',
-      ];
+      return [HASH, keyOf(event.key), event.value ? ' is found.' : ' is not in its bucket.'];
     case 'hash.visit':
-      return [
-        HASH,
-        `bucket ${event.bucket} has ${entries(event.entries)}. Any bucket could hold keys in the range.`,
-      ];
+      return [HASH, `bucket ${event.bucket} has ${entries(event.entries)}.`];
     case 'sorted.compare':
       return compared(event);
     case 'memtable.insert':
@@ -131,10 +107,7 @@ export function caption({ event }: Recorded<OrderEvent>, state: OrderState): Cap
     case 'client.look':
       return looked(event);
     case 'client.sort':
-      return [
-        HASH,
-        `all ${hashCount(state.hash)} entries were checked. The client now sorts the matches (${event.keys.length}).`,
-      ];
+      return [HASH, `the client sorts the matches (${event.keys.length}).`];
     case 'client.answer':
       return answered(event);
     case 'scale.begin':

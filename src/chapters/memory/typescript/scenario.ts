@@ -5,6 +5,7 @@ import { hex, isFerrisError, type Recorded, readVarint } from '../../../kit/engi
 import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { INPUTS } from './inputs.ts';
 import { ENGINE } from './ports.ts';
@@ -104,7 +105,11 @@ export const readingVarint: Scenario<
     return event.type === 'varint.refused' ? { kind: 'error', label: event.message } : undefined;
   },
   label: ({ hex: digits }) => `Read ${INPUTS.find((one) => one.hex === digits)?.label}`,
-  buttons: () => INPUTS.map(({ hex: digits }) => ({ action: { do: 'read', hex: digits } })),
+  buttons: () =>
+    INPUTS.map((input) => ({
+      action: { do: 'read', hex: input.hex },
+      isSuggested: input.label === '2147483648',
+    })),
   parse: actionParser<ReadAction>({ read: { hex: oneOf(INPUTS.map((input) => input.hex)) } }),
 };
 
@@ -129,11 +134,7 @@ function caption({ event }: Recorded<ReadEvent>): Caption {
       const share = shareOf(event.value, event.at);
       const more =
         event.value < 128 ? 'It is the last byte' : 'Its high bit means that another byte follows';
-      return [
-        `Byte ${event.at} is `,
-        { code: digits },
-        `. ${more}, and its low seven bits contribute ${share}.`,
-      ];
+      return sentence`Byte ${event.at} is ${code(digits)}. ${more}, and its low seven bits contribute ${share}.`;
     }
     case 'varint.value':
       return [`The engine returns ${event.value}, the sum of the bytes’ contributions.`];

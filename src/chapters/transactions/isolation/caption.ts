@@ -2,6 +2,7 @@
 
 import { type Isolation, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize, listText } from '../../../kit/ui/format.ts';
 import type { IsolationPassage, IsolationState } from './scenario.ts';
@@ -30,7 +31,7 @@ export function narrateSchedule(passage: IsolationPassage): StepDrafts {
     const { at, end } = ended.event;
     const steps = passage.all('client.step').filter(({ node }) => node === ended.node);
     const program = clients[at.client]?.program() ?? [];
-    const ran = steps.map(({ event }) => `“${program[event.at.step]?.text}” (${event.said})`);
+    const ran = steps.map(({ event }) => `“${program[event.at.step]?.text}” (${event.result})`);
     const conflict = passage.find('transaction.conflict', ({ node }) => node === ended.node);
     const name = capitalize(clients[at.client]?.name ?? '');
     return {
@@ -57,14 +58,10 @@ export function isolationCaption(
   const name = capitalize(clients[node - 1]?.name ?? '');
   switch (event.type) {
     case 'schedule.begin':
-      return [
-        `${plan.order.length} steps run in this order, at isolation level `,
-        { code: plan.isolation },
-        '.',
-      ];
+      return sentence`${plan.order.length} steps run in this order, at isolation level ${code(plan.isolation)}.`;
     case 'client.step': {
       const step = clients[event.at.client]?.program()[event.at.step];
-      return [`${name}: `, { code: step?.text ?? '' }, ` → ${event.said}.`];
+      return [`${name}: `, { code: step?.text ?? '' }, ` → ${event.result}.`];
     }
     case 'transaction.commit':
       return [`${name} can commit. ${COMPARED[plan.isolation]}`];

@@ -3,13 +3,13 @@
 
 import type { Isolation, Recorded, SerializableVerdict } from '../../../kit/engine.ts';
 import { actionParser, matching, oneOf } from '../../../kit/play/action-schema.ts';
-import type { Scenario } from '../../../kit/play/scenario.ts';
+import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import type { Passage } from '../../../kit/play/steps.ts';
 import { isolationCaption, narrateSchedule } from './caption.ts';
 import { narrateDoctors } from './doctors.ts';
 import { isOrderOf, serialOrder } from './schedule.ts';
 import { type Finding, STORIES, STORY_NAMES } from './stories.ts';
-import { type End, type IsolationAction, type IsolationEvent, IsolationWorld } from './world.ts';
+import { type End, type IsolationAction, type IsolationEvent, runSchedule } from './world.ts';
 
 /** From weakest to strongest. */
 export const LEVELS: readonly Isolation[] = ['read committed', 'snapshot', 'serializable'];
@@ -25,7 +25,7 @@ export interface IsolationState {
 }
 
 export type IsolationScenario = Scenario<
-  IsolationWorld,
+  Context<IsolationEvent>,
   IsolationAction,
   IsolationState,
   IsolationEvent
@@ -41,8 +41,8 @@ function isolationScenario(id: string, plan: IsolationAction): IsolationScenario
     version: 1,
     seed: 1,
     script: [plan],
-    create: (context) => new IsolationWorld(context),
-    apply: (world, action) => world.run(action),
+    create: (context) => context,
+    apply: runSchedule,
     initial: begun(plan),
     project,
     opening: ['Each column is a program in a transaction. The steps run from top to bottom.'],
@@ -95,7 +95,7 @@ function project(state: IsolationState, { event }: Recorded<IsolationEvent>): Is
     case 'schedule.begin':
       return begun(event.plan);
     case 'client.step':
-      return { ...state, results: [...state.results, event.said] };
+      return { ...state, results: [...state.results, event.result] };
     case 'client.end': {
       const ends = { ...state.ends, [event.at.client]: event.end };
       return { ...state, results: [...state.results, endLabel(event.end)], ends };

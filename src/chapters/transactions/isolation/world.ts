@@ -39,7 +39,7 @@ export interface IsolationAction {
 /** The figure's own events, in addition to the engine's commit events. */
 export type IsolationEvent =
   | { readonly type: 'schedule.begin'; readonly plan: IsolationAction }
-  | { readonly type: 'client.step'; readonly at: PlacedStep; readonly said: string }
+  | { readonly type: 'client.step'; readonly at: PlacedStep; readonly result: string }
   | { readonly type: 'client.end'; readonly at: PlacedStep; readonly end: End }
   | ({ readonly type: 'rule.check' } & Finding)
   | { readonly type: 'check.verdict'; readonly verdict: SerializableVerdict }
@@ -54,66 +54,55 @@ interface Running {
   record?: TransactionRecord;
 }
 
-export class IsolationWorld {
-  readonly #trace: (event: IsolationEvent) => void;
-  readonly #stamp: Context<IsolationEvent>['stamp'];
-
-  constructor({ trace, stamp }: Context<IsolationEvent>) {
-    this.#trace = trace;
-    this.#stamp = stamp;
+/** Runs a schedule on a fresh store, so that each value is written only once. */
+export function runSchedule(
+  { trace, stamp }: Context<IsolationEvent>,
+  plan: IsolationAction,
+): void {
+  const story = storyOf(plan.story);
+  stamp(0, 0);
+  trace({ type: 'schedule.begin', plan });
+  const store = Store.open({ files: new MemoryFiles() });
+  const committer = new Committer(store, (event) => {
+    if (event.type === 'transaction.commit' || event.type === 'transaction.conflict') trace(event);
+  });
+  const before = prepare(store, story);
+  const running = story.clients.map((client): Running => ({ client, steps: client.program() }));
+  for (const [place, at] of placed(plan.order).entries()) {
+    stamp(at.client + 1, place + 1);
+    const one = running[at.client] as Running;
+    const began = { id: at.client + 1, client: one.client.name, beganOrder: 2 * place + 2 };
+    one.session ??= new Session(store, committer, plan.isolation, began);
+    trace(runStep(one, one.session, at, 2 * place + 3));
   }
+  stamp(0, plan.order.length + 1);
+  const records = [before, ...running.flatMap(({ record }) => record ?? [])];
+  trace({ type: 'rule.check', ...judge(story, store, records) });
+  trace({ type: 'check.verdict', verdict: checkSerializable(records) });
+  store.close();
+}
 
-  /** Runs a schedule on a fresh store, so that each value is written only once. */
-  run(plan: IsolationAction): void {
-    const story = storyOf(plan.story);
-    this.#stamp(0, 0);
-    this.#trace({ type: 'schedule.begin', plan });
-    const store = Store.open({ files: new MemoryFiles() });
-    const committer = new Committer(store, (event) => this.#onEvent(event));
-    const before = prepare(store, story);
-    const running = story.clients.map((client): Running => ({ client, steps: client.program() }));
-    for (const [place, at] of placed(plan.order).entries()) {
-      this.#stamp(at.client + 1, place + 1);
-      const one = running[at.client] as Running;
-      one.session ??= new Session(store, committer, plan.isolation, {
-        id: at.client + 1,
-        client: one.client.name,
-        beganOrder: 2 * place + 2,
-      });
-      this.#do(one, one.session, at, 2 * place + 3);
-    }
-    this.#stamp(0, plan.order.length + 1);
-    this.#judge(story, store, [before, ...running.flatMap(({ record }) => record ?? [])]);
-    store.close();
-  }
+function runStep(
+  one: Running,
+  session: Session,
+  at: PlacedStep,
+  endedOrder: number,
+): IsolationEvent {
+  const step = one.steps[at.step];
+  if (step) return { type: 'client.step', at, result: step.run(session) };
+  const isCommit = one.client.end === 'commit';
+  one.record = isCommit ? session.commit(endedOrder) : session.rollBack(endedOrder);
+  const end = one.record.outcome === 'ok' ? 'committed' : isCommit ? 'refused' : 'rolled back';
+  return { type: 'client.end', at, end };
+}
 
-  #do(one: Running, session: Session, at: PlacedStep, endedOrder: number): void {
-    const step = one.steps[at.step];
-    if (step !== undefined) {
-      this.#trace({ type: 'client.step', at, said: step.run(session) });
-      return;
-    }
-    const isCommit = one.client.end === 'commit';
-    one.record = isCommit ? session.commit(endedOrder) : session.rollBack(endedOrder);
-    const end = one.record.outcome === 'ok' ? 'committed' : isCommit ? 'refused' : 'rolled back';
-    this.#trace({ type: 'client.end', at, end });
-  }
-
-  #judge(story: Story, store: Store, records: readonly TransactionRecord[]): void {
-    const of = (client: string) => records.find((record) => record.client === client);
-    const finding = story.judge({
-      value: (key) => text(store.get(utf8(key)) ?? utf8('nothing')),
-      committed: (client) => of(client)?.outcome === 'ok',
-      read: (client, key) => lastRead(of(client), key),
-    });
-    this.#trace({ type: 'rule.check', ...finding });
-    this.#trace({ type: 'check.verdict', verdict: checkSerializable(records) });
-  }
-
-  #onEvent(event: EngineEvent): void {
-    if (event.type === 'transaction.commit' || event.type === 'transaction.conflict')
-      this.#trace(event);
-  }
+function judge(story: Story, store: Store, records: readonly TransactionRecord[]): Finding {
+  const of = (client: string) => records.find((record) => record.client === client);
+  return story.judge({
+    value: (key) => text(store.get(utf8(key)) ?? utf8('nothing')),
+    committed: (client) => of(client)?.outcome === 'ok',
+    read: (client, key) => lastRead(of(client), key),
+  });
 }
 
 /** Writes the initial values in a separate transaction. */

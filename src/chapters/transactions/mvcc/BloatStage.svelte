@@ -17,7 +17,7 @@ const highest = $derived(
 );
 </script>
 
-<div class="ui-stack" style:--rounds={ROUNDS_MAX}>
+<div class="ui-stack" style:--gap="var(--space-3)" style:--rounds={ROUNDS_MAX}>
   {#each RULES as rule (rule)}
     {@const [title, keeps] = TITLES[rule]}
     <div data-part={rule}>

@@ -3,11 +3,45 @@
 // answer.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
-import ReadersStage from './ReadersStage.svelte';
-import { readers } from './readers.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { listText, plural } from '../../../kit/ui/format.ts';
+import { type ReadersState, readers } from './readers.ts';
 import { knowsWhatMayGo, SOLUTION } from './readers-check.ts';
+import VersionGrid from './VersionGrid.svelte';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+/** The number of writes in the script, and their keys. There are no other writes. */
+const COLUMNS = 10;
+const WRITTEN = ['crab', 'eel', 'ray'];
+
+let chosen: readonly number[] = $state.raw([]);
+
+/** The reader may rewind, so a chosen version may not exist at this position. */
+const markedIn = ({ versions, dropped }: ReadersState) =>
+  chosen.filter((sequence) => sequence <= versions.length && !dropped.includes(sequence));
+
+const columnsOf = ({ held }: ReadersState) =>
+  [...new Set(held)].map((at) => ({
+    at,
+    label: plural(held.filter((version) => version === at).length, 'reader'),
+  }));
+
+function toggle(sequence: number): void {
+  chosen = chosen.includes(sequence)
+    ? chosen.filter((other) => other !== sequence)
+    : [...chosen, sequence].sort((a, b) => a - b);
+}
+
+function buttons(player: PlayerOf<typeof readers>) {
+  function compact(): void {
+    player.act({ do: 'compact', marked: markedIn(player.state) });
+    chosen = [];
+  }
+  const unavailable =
+    player.state.versions.length < COLUMNS ? 'Writes are still to come.' : undefined;
+  return [{ label: 'Compact', action: compact, unavailable }, ...player.buttons];
+}
 </script>
 
 <FigureExercise
@@ -27,11 +61,25 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       'Drop versions 1, 4 and 8 of crab, because each was overwritten before the next reader started. Closing one of the two readers at 3 frees nothing.',
   }}
   question="Which versions are invisible to every reader?"
-  stageLabel="Versions"
-  stageHeight="18rem"
+  stageHeight="15rem"
+  actions={buttons}
   {children}
 >
-  {#snippet stage(player)}
-    <ReadersStage {player} />
+  {#snippet stage({ state: now })}
+    {@const marked = markedIn(now)}
+    <VersionGrid
+      versions={now.versions}
+      keys={WRITTEN}
+      columns={COLUMNS}
+      columnsShown={columnsOf(now)}
+      dropped={now.dropped}
+      {marked}
+      onmark={toggle}
+    />
+    <p class="ui-note">
+      {marked.length > 0
+        ? `To be dropped: ${listText(marked)}`
+        : 'Select the versions that can be dropped.'}
+    </p>
   {/snippet}
 </FigureExercise>

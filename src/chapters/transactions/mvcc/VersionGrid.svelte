@@ -149,10 +149,11 @@ function describe(version: Version): string {
 
 .bar {
   display: grid;
-  place-items: center safe center;
+  align-items: center;
   height: 2.1rem;
   margin-inline: 1px;
-  padding: 0;
+  padding: 0 0 0 min(0.4rem, 5%);
+  text-align: start;
   overflow: hidden;
   white-space: nowrap;
 }

@@ -7,6 +7,7 @@ import { Batch, MemoryFiles, type Recorded, Store, text, utf8 } from '../../../k
 import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Context, Scenario } from '../../../kit/play/scenario.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { KEYS, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 
@@ -120,11 +121,7 @@ function narrate(passage: Passage<AsOfAction, AsOfState, AsOfEvent>): StepDrafts
 function caption({ event }: Recorded<AsOfEvent>): Caption {
   const { key, sequence, value } = event.version;
   const effect = value === null ? `marks ${key} as deleted` : `sets ${key} to $${value}`;
-  return [
-    `Write ${sequence} adds a `,
-    { concept: 'version' },
-    ` that ${effect}. It overwrites nothing.`,
-  ];
+  return sentence`Write ${sequence} adds a ${{ concept: 'version' }} that ${effect}. It overwrites nothing.`;
 }
 
 function buttons({ versions }: AsOfState): ActionButton<AsOfAction>[] {

@@ -4,6 +4,7 @@ import type { Recorded } from '../../../kit/engine.ts';
 import { actionParser, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import {
@@ -152,19 +153,11 @@ function caption({ event }: Recorded<CrowdEvent>, state: CrowdState): Caption {
   if (event.type === 'crowd.end') {
     const total = `After one second, the counter is ${event.counter}. `;
     if (state.refused === 0) return [total, 'No attempt conflicted, so no work was wasted.'];
-    return [
-      `${total}Of all attempts, ${wastedPercent(state)}% `,
-      { concept: 'aborted' },
-      ', because another client committed after their read.',
-    ];
+    return sentence`${total}Of all attempts, ${wastedPercent(state)}% ${{ concept: 'aborted' }}, because another client committed after their read.`;
   }
   const { client, beganMs, endedMs, isCommitted, number } = event;
   const who = `Client ${client + 1}, attempt ${number}, from ${beganMs.toFixed(1)} to ${endedMs.toFixed(1)} ms: `;
   return isCommitted
     ? [who, { concept: 'version', text: 'committed' }, '.']
-    : [
-        who,
-        { concept: 'aborted', text: 'aborted' },
-        ', because the counter changed after the read.',
-      ];
+    : sentence`${who}${{ concept: 'aborted', text: 'aborted' }}, because the counter changed after the read.`;
 }

@@ -4,7 +4,7 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import { actionParser, listOf, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
-import type { Scenario } from '../../../kit/play/scenario.ts';
+import type { Context, Scenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
 import {
@@ -17,22 +17,22 @@ import {
   spanText,
   WANTED_HOUR,
 } from './reads.ts';
-import { type ValidationAction, type ValidationEvent, ValidationWorld } from './world.ts';
+import { runPlan, type ValidationAction, type ValidationEvent } from './world.ts';
 
 export interface ValidationState {
   readonly plan: ValidationAction;
   /** The read version. Undefined before the transaction begins. */
-  readonly since: number | undefined;
+  readonly since?: number;
   readonly spans: readonly HourSpan[];
   readonly others: readonly { readonly hour: number; readonly version: number }[];
   readonly hasAsked: boolean;
-  readonly result: 'committed' | 'refused' | undefined;
+  readonly result?: 'committed' | 'refused';
   /** The hour in the read set that another transaction wrote. */
-  readonly conflictHour: number | undefined;
+  readonly conflictHour?: number;
 }
 
 export type ValidationScenario = Scenario<
-  ValidationWorld,
+  Context<ValidationEvent>,
   ValidationAction,
   ValidationState,
   ValidationEvent
@@ -45,8 +45,8 @@ export const validation: ValidationScenario = {
   version: 1,
   seed: 1,
   script: [SCRIPT],
-  create: (context) => new ValidationWorld(context),
-  apply: (world, action) => world.run(action),
+  create: (context) => context,
+  apply: runPlan,
   initial: planned(SCRIPT),
   project,
   opening: ['Ann is about to check a room’s calendar and book 10:00.'],
@@ -76,15 +76,7 @@ export function annsBooking({ result }: ValidationState) {
 }
 
 function planned(plan: ValidationAction): ValidationState {
-  return {
-    plan,
-    since: undefined,
-    spans: [],
-    others: [],
-    hasAsked: false,
-    result: undefined,
-    conflictHour: undefined,
-  };
+  return { plan, spans: [], others: [], hasAsked: false };
 }
 
 function project(state: ValidationState, { event }: Recorded<ValidationEvent>): ValidationState {

@@ -46,36 +46,27 @@ export type ValidationEvent =
   | { readonly type: 'client.ask' }
   | Decision;
 
-export class ValidationWorld {
-  readonly #trace: (event: ValidationEvent) => void;
-
-  constructor({ trace }: Context<ValidationEvent>) {
-    this.#trace = trace;
+/** Runs a plan on a fresh calendar. */
+export function runPlan({ trace }: Context<ValidationEvent>, plan: ValidationAction): void {
+  const { read, others } = plan;
+  const store = calendar();
+  const committer = new Committer(store, (event) => {
+    if (event.type.startsWith('transaction.')) trace(event as Decision);
+  });
+  const transaction = new StoreTransaction(store, committer);
+  trace({ type: 'client.begin', plan, since: transaction.since });
+  const found = READS[read](transaction);
+  trace({ type: 'client.read', found, spans: spansOf(read) });
+  for (const hour of others) {
+    const other = new StoreTransaction(store, new Committer(store));
+    other.writes.put(utf8(keyOf(hour)), utf8('another'));
+    other.commit();
+    trace({ type: 'client.other', hour, version: store.lastSequence });
   }
-
-  /** Runs a plan on a fresh calendar. */
-  run(plan: ValidationAction): void {
-    const { read, others } = plan;
-    const store = calendar();
-    const transaction = new StoreTransaction(store, new Committer(store, this.#onEvent));
-    this.#trace({ type: 'client.begin', plan, since: transaction.since });
-    const found = READS[read](transaction);
-    this.#trace({ type: 'client.read', found, spans: spansOf(read) });
-    for (const hour of others) {
-      const other = new StoreTransaction(store, new Committer(store));
-      other.writes.put(utf8(keyOf(hour)), utf8('another'));
-      other.commit();
-      this.#trace({ type: 'client.other', hour, version: store.lastSequence });
-    }
-    transaction.writes.put(utf8(keyOf(WANTED_HOUR)), utf8('ann'));
-    this.#trace({ type: 'client.ask' });
-    transaction.commit();
-    store.close();
-  }
-
-  readonly #onEvent = (event: EngineEvent): void => {
-    if (event.type.startsWith('transaction.')) this.#trace(event as Decision);
-  };
+  transaction.writes.put(utf8(keyOf(WANTED_HOUR)), utf8('ann'));
+  trace({ type: 'client.ask' });
+  transaction.commit();
+  store.close();
 }
 
 function calendar(): Store {
