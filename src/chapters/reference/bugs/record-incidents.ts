@@ -191,7 +191,7 @@ const WIPED_COORDINATOR: Script = {
     },
     {
       action: `Read k ${READS} times`,
-      caption: 'The client reads k after B has lost its disk and all three servers have restarted.',
+      caption: 'The client reads k after all three servers have restarted.',
       mark: 'write',
       run: countStaleReads,
     },
