@@ -192,7 +192,8 @@ function buttons({ store, lies, syncWillFail }: PromiseState): ActionButton<Prom
   const isOff = store.phase === 'off';
   const off = isOff ? 'The machine has no power.' : undefined;
   const unable = off ?? (store.phase === 'refused' ? 'The store could not be opened.' : undefined);
-  const full = clientWrites(store).length >= WRITES_MAX ? 'The figure is full.' : undefined;
+  const written = clientWrites(store).length;
+  const full = written >= WRITES_MAX ? 'The figure is full.' : undefined;
   const running = isOff ? undefined : 'The machine is running.';
   const failing = syncWillFail ? 'The next sync will fail.' : undefined;
   return [
@@ -202,7 +203,7 @@ function buttons({ store, lies, syncWillFail }: PromiseState): ActionButton<Prom
     })),
     { action: { do: 'lie', lies: !lies }, kind: 'fault', unavailable: off },
     { action: { do: 'fail-sync' }, kind: 'fault', unavailable: off ?? failing },
-    { action: { do: 'cut' }, kind: 'fault', unavailable: off },
+    { action: { do: 'cut' }, kind: 'fault', unavailable: off, isSuggested: written > 0 },
     { action: { do: 'restart', survive: 'everything' }, unavailable: running },
     { action: { do: 'restart', survive: 'nothing' }, unavailable: running },
     { action: { do: 'restart', survive: 'torn' }, unavailable: running },

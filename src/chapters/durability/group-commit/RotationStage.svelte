@@ -37,7 +37,7 @@ const tables = $derived(now.tables.filter(({ live }) => live));
   <Medium kind="disk" part="logs">
     <ol class="ui-stack">
       {#each logs as { number, name, size, linkA, linkB, records } (name)}
-        <li>
+        <li class="ui-stack" style:--gap="var(--space-1)">
           <p class="ui-spread ui-note">
             <span data-part="header-{number}">
               <span class="field" data-field="header">header</span>

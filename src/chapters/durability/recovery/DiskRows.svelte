@@ -85,6 +85,11 @@ th {
   font-weight: 400;
 }
 
+/* The newest log has room for a second line, with recovery's note. */
+tr:last-child {
+  height: 3.75rem;
+}
+
 td + td {
   width: 50%;
 }

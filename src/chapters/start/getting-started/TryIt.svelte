@@ -210,6 +210,16 @@ input {
   font-size: 1rem;
 }
 
+.action {
+  flex: auto;
+  justify-content: center;
+  padding-inline-end: var(--space-2);
+}
+
+.action:not([data-kind]) {
+  padding-inline-start: var(--space-2);
+}
+
 .sides {
   min-height: 13rem;
   margin-top: var(--space-4);
