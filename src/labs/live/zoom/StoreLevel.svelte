@@ -129,6 +129,7 @@ function openTable(number: number): void {
       place={keyScaleOf(tables)}
       deepest={1}
       level0Rows={2}
+      levelRows={1}
       current={found?.table ? [found.table.number] : []}
       onpick={openTable}
       slim
@@ -170,17 +171,6 @@ ol {
 
 .tables :global(.levels[data-slim]) {
   --box: 1.75rem;
-}
-
-/* The second row of a sorted level is for unfinished tables, which the manifest does not list. */
-.tables :global(.level + .level .strip) {
-  height: calc(var(--box) + 2px);
-}
-
-@container table (width > 12ch) {
-  .tables :global(.number::before) {
-    content: 'SSTable ';
-  }
 }
 
 .tables .label span :global(a) {
