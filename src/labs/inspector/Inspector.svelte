@@ -82,7 +82,7 @@ async function look(): Promise<void> {
 
 <Panel
   aria-label="File inspector"
-  style={over ? 'outline: 3px dashed var(--accent)' : undefined}
+  data-over={over ? '' : undefined}
   ondragover={(event) => {
     event.preventDefault();
     over = true;
@@ -176,6 +176,11 @@ async function look(): Promise<void> {
 </Panel>
 
 <style>
+:global(.figure[data-over]) {
+  outline: 3px dashed var(--accent);
+  outline-offset: -6px;
+}
+
 @container figure (width >= 44rem) {
   .sources {
     grid-template-columns: minmax(0, 1fr) minmax(0, 1.8fr) minmax(0, 1fr);
