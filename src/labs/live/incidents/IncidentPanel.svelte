@@ -47,7 +47,7 @@ function onHint({ currentTarget }: Event, count: number): void {
 }
 </script>
 
-<section class="ui-stack" aria-label="Incident">
+<section class="incident ui-stack" aria-label="Incident">
   {#if report}
     <div class="ui-columns">
       <Servers {report} />
