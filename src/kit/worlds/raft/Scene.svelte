@@ -50,7 +50,6 @@ function transformOf(message: MessageView): string {
       <path class="link" class:cut={isCut(a, b)} d="M{spots[a]}L{spots[b]}" />
     {/each}
   </svg>
-  {@render children()}
   <div aria-hidden="true">
     {#each flying as { message, label } (message.id)}
       <span
@@ -63,6 +62,7 @@ function transformOf(message: MessageView): string {
       </span>
     {/each}
   </div>
+  {@render children()}
 </div>
 
 <style>

@@ -14,6 +14,7 @@ import { clusterCaption } from './captions.ts';
 import { partsOf, reachOf } from './situation.ts';
 
 type Entry = Recorded<WorldEvent>;
+type RoleEvent = Extract<WorldEvent, { type: 'raft.role' }>;
 
 export interface KeyEvent extends StepDraft {
   /** Of the events of one action that share a topic, only the last is narrated. */
@@ -65,31 +66,8 @@ export function keyEventOf(entry: Entry, timeline: Timeline): KeyEvent | undefin
     focus: partsOf([node]),
   });
   switch (event.type) {
-    case 'raft.role': {
-      const before = timeline.stateBefore(entry);
-      const previous = before.terms.at(-1);
-      if (event.role === 'leader') return step(`leader ${event.term} ${node}`, 6);
-      if (nodeOf(before, node)?.role === 'leader')
-        return step(`deposed ${node}`, 5, stepDownText(who, event));
-      if (event.role !== 'candidate') return undefined;
-      if (previous?.term === event.term && previous.candidates.length > 0)
-        return step(
-          'rival',
-          2,
-          `${who} also asks for votes in term ${event.term}, but each server can vote only once.`,
-        );
-      return previous?.term === event.term - 1 && !previous.leader && previous.candidates.length > 1
-        ? step(
-            'split',
-            5,
-            `The vote in term ${previous.term} was split among ${lettersText(previous.candidates.toSorted())}, so ${who} times out and starts term ${event.term}.`,
-          )
-        : step(
-            'candidate',
-            3,
-            `${who}’s election timer has expired, so ${who} asks for votes in term ${event.term}.`,
-          );
-    }
+    case 'raft.role':
+      return roleEvent(event, node, timeline.stateBefore(entry), step);
     case 'raft.append': {
       const state = timeline.stateAfter(entry);
       const server = nodeOf(state, node);
@@ -147,7 +125,38 @@ export function keyEventOf(entry: Entry, timeline: Timeline): KeyEvent | undefin
   }
 }
 
-function stepDownText(who: string, { reason, term }: Extract<WorldEvent, { type: 'raft.role' }>) {
+function roleEvent(
+  event: RoleEvent,
+  node: number,
+  before: ClusterState,
+  step: (topic: string, weight: number, caption?: string) => KeyEvent,
+): KeyEvent | undefined {
+  const who = letterOf(node);
+  const previous = before.terms.at(-1);
+  if (event.role === 'leader') return step(`leader ${event.term} ${node}`, 6);
+  if (nodeOf(before, node)?.role === 'leader')
+    return step(`deposed ${node}`, 5, stepDownText(who, event));
+  if (event.role !== 'candidate') return undefined;
+  if (previous?.term === event.term && previous.candidates.length > 0)
+    return step(
+      'rival',
+      2,
+      `${who} also asks for votes in term ${event.term}, but each server can vote only once.`,
+    );
+  return previous?.term === event.term - 1 && !previous.leader && previous.candidates.length > 1
+    ? step(
+        'split',
+        5,
+        `The vote in term ${previous.term} was split among ${lettersText(previous.candidates.toSorted())}, so ${who} times out and starts term ${event.term}.`,
+      )
+    : step(
+        'candidate',
+        3,
+        `${who}’s election timer has expired, so ${who} asks for votes in term ${event.term}.`,
+      );
+}
+
+function stepDownText(who: string, { reason, term }: RoleEvent) {
   const causes: Partial<Record<typeof reason, string>> = {
     'lost quorum': 'has lost contact with a majority',
     'disk hangs': 'can’t write to its disk',
