@@ -168,7 +168,7 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
   test("a reader's progress, and the code they had typed", async () => {
     const parsed = parseProgress(read('progress.txt').toString());
     if (parsed.kind !== 'progress') throw new Error(parsed.kind);
-    const sources = globSync('{content,src}/**/*.{mdx,svelte}', { cwd: ROOT });
+    const sources = globSync('{content,src}/**/{*.mdx,*.svelte,predictions.ts}', { cwd: ROOT });
     const site = sources.map((name) => readFileSync(join(ROOT, name), 'utf8')).join('\n');
     for (const [id, { attempts, hints, solved, answer, draft }] of parsed.progress) {
       expect({ attempts, hints, solved, answer }, id).toEqual({
@@ -177,7 +177,8 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
         solved: '2026-01-02',
         answer: 'an answer',
       });
-      expect(site.includes(`id="${id}"`), `the exercise ${id} is still there`).toBe(true);
+      const isDeclared = site.includes(`id="${id}"`) || site.includes(`id: '${id}'`);
+      expect(isDeclared, `the exercise ${id} is still there`).toBe(true);
       if (draft === undefined) continue;
       const { harness } = (await importFrom(ROOT, HARNESSES[id]!)) as { harness: Harness };
       expect(await byCode(harness)(draft), id).toMatchObject({ verdict: 'right' });

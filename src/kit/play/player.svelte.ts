@@ -354,7 +354,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   }
 
   get #position(): Step | number {
-    return typeof this.#narrated === 'object' ? this.#narrated : this.#cursor;
+    return this.#step ?? this.#cursor;
   }
 
   #captionAt(cursor: number, state: S): Caption {

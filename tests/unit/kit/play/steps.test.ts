@@ -93,6 +93,16 @@ test('Step and Back visit the same steps, including those without events', () =>
   }
 });
 
+test('Back after a seek visits the other steps that end at the same event', () => {
+  const player = new Player({
+    ...ledger,
+    narrate: ({ end }) => [{ caption: 'The motion.', until: end }, { caption: 'The result.' }],
+  });
+  player.seek(5);
+  player.back();
+  expect([player.cursor, textOf(player)]).toEqual([5, 'The motion.']);
+});
+
 test('quick presses of Step each count', () => {
   const player = new Player(narrated);
   player.seek(0);
