@@ -58,11 +58,11 @@ const labels = shape.regions.map(({ id, name, span }) => {
       data-field={tint}
       style:grid-area={area}
       role="none"
-      onpointerenter={() => (lit = idAt(shape, at))}
+      onpointermove={() => (lit = idAt(shape, at))}
     ></i>
   {/each}
   {#each labels as { id, name, area } (id)}
-    <p style:grid-area={area} onpointerenter={() => (lit = id)}>{name}</p>
+    <p style:grid-area={area} onpointermove={() => (lit = id)}>{name}</p>
   {/each}
   {@render overlay('read', read)}
   {@render overlay('lit', lit ? [lit] : [])}

@@ -47,8 +47,8 @@ function verdictOf(id: string): string[] {
     onfocus={() => (lit = stop = id)}
     onclick={() => (lit = stop = id)}
     onblur={() => (lit = undefined)}
-    onpointerenter={() => (lit = id)}
-    onpointerleave={() => (lit = undefined)}
+    onpointermove={() => (lit = id)}
+    onpointerleave={() => (lit = lit === id ? undefined : lit)}
     onkeydown={(event) => rove(event, root, 'column')}
   >
     <span class:entry><u>{entry?.key.slice(0, entry.shared)}</u>{text}</span>
