@@ -100,7 +100,7 @@ const STAGES = {
   ],
   lint: [
     { name: 'biome', run: 'biome check --error-on-warnings' },
-    { name: 'prettier', run: 'prettier --check --cache "src/**/*.{svelte,astro}"' },
+    { name: 'prettier', run: 'prettier --check --cache src' },
   ],
   quick: [vitest('quick', 'quick', ['node', 'isolated'])],
   node: [vitest('node', 'default', ['node', 'isolated'])],

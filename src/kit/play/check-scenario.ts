@@ -65,7 +65,7 @@ export function checkSteps<W, A extends AnyAction, S, E extends AnyEvent>(
     const where = `action ${action} ${JSON.stringify(played.history.actions[action])}`;
     if (drafts.length > STEPS_MAX) fail(scenario, `${where} has ${drafts.length} steps`);
     const isLast = action === played.spans.length - 1 && action >= 0;
-    if (isLast && scenario.narrate && drafts.length === 0) fail(scenario, `${where} has no step`);
+    if (isLast && drafts.length === 0) fail(scenario, `${where} has no step`);
     const ends = drafts.flatMap((draft) => endOfDraft(draft) ?? []);
     if (ends.some((end, index) => end < (ends[index - 1] ?? 0)))
       fail(scenario, `${where} has steps out of order: ${ends}`);

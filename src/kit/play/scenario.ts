@@ -117,7 +117,7 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   /** The caption before the first event, which poses the question. */
   readonly opening: Caption;
   /** Divides one action into at most five steps, of which the last states the result (steps.ts). */
-  narrate?(passage: Passage<A, State, E>): StepDrafts;
+  narrate(passage: Passage<A, State, E>): StepDrafts;
   /** Narrates the events that `create` emits. By default they have no steps. */
   prologue?(passage: Passage<undefined, State, E>): StepDrafts;
   /** Returns the caption for a single event. `state` is the state after the event. */

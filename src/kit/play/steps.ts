@@ -151,7 +151,7 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
     const drafts =
       action < 0
         ? this.#scenario.prologue?.(passageOf(undefined))
-        : this.#scenario.narrate?.(passageOf(history.actions[action] as A));
+        : this.#scenario.narrate(passageOf(history.actions[action] as A));
     return (drafts ?? []).filter((draft) => typeof draft === 'object');
   }
 

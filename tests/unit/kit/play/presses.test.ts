@@ -96,7 +96,6 @@ const isLike = (one: AnyAction) => (other: AnyAction) => one.do === other.do;
 test.each([...scenarios, readingVarint].map((scenario) => [scenario.id, scenario] as const))(
   '%s: every button plays one to five steps, and counts when it is pressed twice',
   (_, scenario: AnyScenario) => {
-    expect(scenario.narrate ?? scenario.prologue).toBeDefined();
     checkSteps(scenario, new Player(scenario).run);
     const buttons = new Player(scenario).buttons.filter(({ unavailable }) => !unavailable);
     for (const { action } of buttons) {
