@@ -36,10 +36,10 @@ test('the reader’s key ends up in six files, and the timeline’s bar fits', a
 test('two changes, by pointer and by keyboard, lead to FoundationDB', async ({ page }) => {
   await page.goto('operation/where-next/');
   const figure = await startFigure(page, 'decisions');
-  await figure.getByRole('button', { name: 'B-tree' }).press('Enter');
+  await figure.getByRole('button', { name: 'B-tree', exact: true }).press('Enter');
   await expect(figure).toContainText('Your design is closest to FoundationDB');
   await page.keyboard.press('ArrowDown');
-  const server = figure.getByRole('button', { name: 'on a server' });
+  const server = figure.getByRole('button', { name: 'on a server', exact: true });
   await expect(server).toBeFocused();
   await server.click();
   await expect(figure).toContainText('You have designed FoundationDB');
