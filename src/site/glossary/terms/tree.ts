@@ -181,7 +181,7 @@ export const tree: readonly Term[] = [
     word: 'block cache',
     text: 'An in-memory cache of recently read blocks. Its size is limited, so adding a block may evict another.',
     page: CACHE,
-    see: { figure: 'read-path', event: 'cache.hit' },
+    see: { figure: 'block-cache', event: 'cache.hit' },
   },
   {
     word: 'LRU',

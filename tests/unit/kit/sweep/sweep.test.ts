@@ -26,6 +26,7 @@ const counter: Scenario<(event: Counted) => void, Count, number, Counted> = {
   initial: 0,
   project: (_, { event }) => event.value,
   opening: ['Nothing is counted.'],
+  narrate: () => [],
   caption: ({ event }): [string] => [String(event.value)],
   mark: (): Mark | undefined => undefined,
   label: ({ to }) => `to ${to}`,
