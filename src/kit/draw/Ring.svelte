@@ -279,7 +279,9 @@ function endCut(): void {
 
 /* A vote that is not on disk yet. */
 .unsure {
-  text-decoration: underline dashed var(--c-volatile);
+  text-decoration: underline;
+  text-decoration-style: dashed;
+  text-decoration-color: var(--c-volatile);
 }
 
 .cuttable {

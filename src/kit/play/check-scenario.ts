@@ -64,8 +64,9 @@ export function checkSteps<W, A extends AnyAction, S, E extends AnyEvent>(
     const drafts = narration.draftsOf(action);
     const where = `action ${action} ${JSON.stringify(played.history.actions[action])}`;
     if (drafts.length > STEPS_MAX) fail(scenario, `${where} has ${drafts.length} steps`);
-    const isLast = action === played.spans.length - 1 && action >= 0;
-    if (isLast && drafts.length === 0) fail(scenario, `${where} has no step`);
+    const isLast = action === played.spans.length - 1;
+    const { first = 0, end = 0 } = played.spans[action] ?? {};
+    if (isLast && first < end && drafts.length === 0) fail(scenario, `${where} has no step`);
     const ends = drafts.flatMap((draft) => endOfDraft(draft) ?? []);
     if (ends.some((end, index) => end < (ends[index - 1] ?? 0)))
       fail(scenario, `${where} has steps out of order: ${ends}`);

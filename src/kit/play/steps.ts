@@ -228,6 +228,8 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
     const { spans, entries } = this.#run;
     const entry = entries.at(-1);
     if (action < spans.length - 1 || !entry) return undefined;
+    const { first, end } = this.#spanOf(action);
+    if (first === end) return { caption: 'That action changes nothing here.' };
     return { caption: this.#scenario.caption(entry, this.#stateAt(entries.length)) };
   }
 }

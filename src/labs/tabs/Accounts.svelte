@@ -36,7 +36,8 @@ const full = $derived(Math.max(FULL_MIN, ...(bank?.accounts ?? [])));
 <style>
 .wrong {
   color: var(--wrong);
-  text-decoration: underline wavy;
+  text-decoration: underline;
+  text-decoration-style: wavy;
 }
 
 ol {

@@ -18,7 +18,7 @@ const components = import.meta.glob<string>('../../../src/**/*.svelte', {
 });
 
 const ids = Object.values(components).flatMap((text) =>
-  /<(?:Code|Figure|History)?Exercise\b/.test(text)
+  /<(?:Cluster|Code|Figure|History)?Exercise\b/.test(text)
     ? [...text.matchAll(/\bid(?:=|: )["']([a-z-]+\/[a-z0-9-]+)["']/g)].map(([, id = '']) => id)
     : [],
 );

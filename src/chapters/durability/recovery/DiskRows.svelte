@@ -104,7 +104,10 @@ td + td {
 }
 
 [data-named='volatile'] th {
-  text-decoration: underline dashed var(--c-volatile) 1.5px;
+  text-decoration: underline;
+  text-decoration-style: dashed;
+  text-decoration-color: var(--c-volatile);
+  text-decoration-thickness: 1.5px;
   text-underline-offset: 0.25em;
 }
 

@@ -123,7 +123,8 @@ fieldset {
 
 .over dd {
   color: var(--wrong);
-  text-decoration: underline wavy;
+  text-decoration: underline;
+  text-decoration-style: wavy;
 }
 
 [data-fits='true'] {

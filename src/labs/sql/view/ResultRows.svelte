@@ -75,7 +75,8 @@ p.ui-mono {
 mark {
   background: var(--wrong);
   color: var(--on-solid);
-  text-decoration: underline wavy;
+  text-decoration: underline;
+  text-decoration-style: wavy;
 }
 
 .null {

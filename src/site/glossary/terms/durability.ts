@@ -119,7 +119,13 @@ export const durability: readonly Term[] = [
     word: 'group commit',
     text: 'A technique that makes the writes of many clients durable with a single sync. The slower the disk, the more writes share each sync.',
     page: GROUP,
-    see: { figure: 'group-commit', event: 'file.sync', nth: 2 },
+    see: {
+      figure: 'group-commit',
+      actions: [
+        { do: 'rules', syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: 1_048_576 },
+        { do: 'serve', clients: 24, everyTicks: 6, even: false },
+      ],
+    },
   },
   {
     word: 'percentile',

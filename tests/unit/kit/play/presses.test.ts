@@ -75,12 +75,10 @@ test('a stopped run accepts no more actions, and the buttons explain why', () =>
   expect(player.ended).toBeUndefined();
 });
 
-test('an action without events stops the current playback', () => {
-  const player = atTheEnd();
-  player.seek(0);
-  player.play();
+test('an action without events still gets a sentence', () => {
+  const player = new Player({ ...ledger, narrate: () => [] });
   player.act({ do: 'quiet' });
-  expect(player.playing).toBe(false);
+  expect(player.stepsAhead()).toMatchObject([{ caption: ['That action changes nothing here.'] }]);
 });
 
 test('an action during another is queued after it, and is refused if it is invalid by then', () => {
