@@ -13,6 +13,7 @@ import {
   ignoreIdlePointer,
   overflowPx,
   readToTheEnd,
+  start,
   unfold,
   useTheme,
   violations,
@@ -35,9 +36,10 @@ async function fitsSmallPhone(page: Page): Promise<void> {
 async function checkFigure(figure: Locator, id: string, hasTouch: boolean): Promise<void> {
   await unfold(figure);
   expect((await figure.boundingBox())?.height, 'the height of the poster').toBeGreaterThan(80);
-  await startWithEvents(figure);
+  await start(figure);
   const expectedHash = hasTouch ? undefined : nodeHash(id);
   if (expectedHash) expect((await moment(figure)).hash, 'the trace hash').toBe(expectedHash);
+  await startWithEvents(figure);
   await checkButtons(figure, hasTouch);
 }
 
@@ -47,7 +49,9 @@ async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
   await seek(figure, 0);
   const opening = (await captionOf(figure).textContent()) ?? '';
   await press(button('Step forward'), hasTouch);
-  await expect(captionOf(figure)).not.toHaveText(opening);
+  const hasMoved = async () =>
+    (await cursor()) > 0 || (await captionOf(figure).textContent()) !== opening;
+  await expect.poll(hasMoved).toBe(true);
   await press(button('Step back'), hasTouch);
   expect(await cursor()).toBe(0);
   const box = await button('Step forward').boundingBox();

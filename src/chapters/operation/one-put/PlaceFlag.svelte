@@ -33,26 +33,28 @@ const answerAt = (piece: PieceId) => [{ do: 'answer', key: FIRST_KEY, piece }] a
   {children}
 >
   {#snippet stage(player)}
-    <table class="ui-table">
-      <tbody>
-        {#each PLACES as { piece, label: place } (piece)}
-          {@const at = player.state.began[piece]}
-          <tr data-part="place-{piece}">
-            <td>{place}</td>
-            <td class="number" style:width="4.5rem">{at === undefined ? '' : msText(at)}</td>
-            <td style:width="0">
-              <button
-                class="action"
-                type="button"
-                aria-label="Ack when {place}"
-                onclick={() => player.actInstead(answerAt(piece))}
-              >
-                Ack
-              </button>
-            </td>
-          </tr>
-        {/each}
-      </tbody>
-    </table>
+    <div role="group" aria-label="Actions">
+      <table class="ui-table">
+        <tbody>
+          {#each PLACES as { piece, label: place } (piece)}
+            {@const at = player.state.began[piece]}
+            <tr data-part="place-{piece}">
+              <td>{place}</td>
+              <td class="number" style:width="4.5rem">{at === undefined ? '' : msText(at)}</td>
+              <td style:width="0">
+                <button
+                  class="action"
+                  type="button"
+                  aria-label="Ack when {place}"
+                  onclick={() => player.actInstead(answerAt(piece))}
+                >
+                  Ack
+                </button>
+              </td>
+            </tr>
+          {/each}
+        </tbody>
+      </table>
+    </div>
   {/snippet}
 </FigureExercise>

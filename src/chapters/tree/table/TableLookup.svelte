@@ -13,6 +13,12 @@ import { getStored, tableLookup } from './scenario.ts';
 import { STOCK } from './world.ts';
 
 const SIZES = [STOCK.length, ...LARGE_SIZES].map((size) => [size, grouped(size)] as const);
+
+/** The first tab suggests one lookup at a time: a stored key, and then a missing one. */
+function actions({ buttons, state }: PlayerOf<typeof tableLookup>, tab: string) {
+  const next = state.answer?.value === undefined ? 0 : 1;
+  return tab === 'stage' ? buttons.slice(next, next + 1) : buttons;
+}
 </script>
 
 <Figure
@@ -20,6 +26,7 @@ const SIZES = [STOCK.length, ...LARGE_SIZES].map((size) => [size, grouped(size)]
   question="How much does a lookup read?"
   stageLabel="Blocks"
   stageHeight="24rem"
+  {actions}
   tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
 >
   {#snippet stage(player)}<BlocksStage {player} />{/snippet}
