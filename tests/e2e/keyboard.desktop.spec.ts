@@ -41,8 +41,8 @@ for (const { path, id, tabsToTheRing } of FIGURES)
     await test.step('steps and plays', async () => {
       await tabTo(figure.getByRole('slider', { name: 'Event' }));
       await keyboard.press('Home');
-      await keyboard.press('ArrowRight');
-      await keyboard.press('ArrowRight');
+      await keyboard.press('Shift+ArrowRight');
+      await keyboard.press('Shift+ArrowRight');
       expect(await cursorOf(figure)).toBe(2);
       await keyboard.press('Space');
       await expect(button('Pause')).toBeVisible();
@@ -50,7 +50,7 @@ for (const { path, id, tabsToTheRing } of FIGURES)
       await keyboard.press('Space');
       await expect(button('Play')).toBeVisible();
       await keyboard.press('End');
-      await keyboard.press('Shift+ArrowLeft'); // in the middle, so that an action makes a branch
+      await keyboard.press('Shift+ArrowLeft'); // before the end, so that an action makes a branch
     });
 
     await test.step('crashes a server, and keeps the focus', async () => {
@@ -72,20 +72,19 @@ for (const { path, id, tabsToTheRing } of FIGURES)
 
     await test.step('goes back to the first branch', async () => {
       const branches = figure.getByRole('group', { name: 'Branches' });
-      await expect(branches).toBeVisible();
+      await expect(branches).toBeHidden();
       await tabTo(figure.getByRole('slider', { name: 'Event' }));
       await keyboard.press('End');
-      await downTo(figure.locator('[data-control="branches"]'));
+      await downTo(figure.locator('[data-control="more"]'));
       await keyboard.press('Enter');
-      await expect(branches).toBeHidden();
-      await keyboard.press('Enter');
+      await expect(branches).toBeVisible();
       await tabTo(branches.getByRole('button', { name: 'script' }));
       await keyboard.press('Enter');
       await expect(figure.locator('.server[data-node="2"]')).toHaveAttribute('data-machine', 'up');
     });
 
     await test.step('shares its moment', async () => {
-      await keyboard.press('Shift+Tab');
+      for (let presses = 0; presses < 4; presses++) await keyboard.press('Shift+Tab');
       await downTo(figure.locator('[data-control="share"]'));
       await keyboard.press('Enter');
       await expect(page).toHaveURL(new RegExp(`#f=${id}\\.`));
@@ -97,20 +96,22 @@ for (const { path, id, tabsToTheRing } of FIGURES)
     expect(trouble).toEqual([]);
   });
 
-test('a focused button is not hidden by the transport of a figure taller than the window', async ({
+test('a focused control is not hidden by the caption of a figure taller than the window', async ({
   page,
 }) => {
-  await page.goto('distribution/messages/');
-  const figure = await startFigure(page, 'false-suspicion');
+  await page.setViewportSize({ width: 390, height: 600 });
+  await page.goto('tree/table/');
+  const figure = await startFigure(page, 'table-lookup');
+  await figure.getByRole('tab', { name: 'Bytes' }).click();
+  await expect(figure.getByRole('textbox')).toBeAttached();
   await expect(figure).toHaveAttribute('data-tall', '');
-  await figure.getByRole('button', { name: 'Crash C' }).focus();
-  await page.keyboard.press('Tab');
-  const run = figure.getByRole('button', { name: 'Run 300 ms' });
-  await expect(run).toBeFocused();
+  await figure.evaluate((root) => root.scrollIntoView());
+  const stops = figure.locator('.figure-stage :is(button, input, [tabindex="0"]):visible');
+  await stops.last().focus();
   const isSeen = () =>
-    run.evaluate((button) => {
-      const { x, y, width, height } = button.getBoundingClientRect();
-      return document.elementFromPoint(x + width / 2, y + height / 2) === button;
+    stops.last().evaluate((control) => {
+      const { x, y, width, height } = control.getBoundingClientRect();
+      return control.contains(document.elementFromPoint(x + width / 2, y + height / 2));
     });
   await expect.poll(isSeen).toBe(true);
 });

@@ -1,13 +1,20 @@
 // Tests that a figure handles every press: buttons during playback, links that were already
 // followed, the Back button, and the very first press.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
-import { moment, press, seek, startFigure, startSweep, toTheEnd } from './figure.ts';
+import { expect, type Page, test } from '@playwright/test';
+import {
+  captionOf,
+  moment,
+  openTools,
+  press,
+  seek,
+  startFigure,
+  startSweep,
+  toTheEnd,
+} from './figure.ts';
 import { ignoreIdlePointer, watchForTrouble } from './pages.ts';
 
 const TABLE = 'memory/key-value-store/';
-
-const captionOf = (figure: Locator) => figure.locator('.figure-caption');
 
 /** The link in the text that leads into this figure, by its words. */
 const linkTo = (page: Page, figure: string, words: string) =>
@@ -46,7 +53,7 @@ test('four tables are written by four presses, without a new branch', async ({ p
   }
   await toTheEnd(figure);
   expect((await moment(figure)).length - length).toBeGreaterThanOrEqual(4 * (one - 2));
-  await expect(figure.getByRole('button', { name: 'Branches: 1' })).toHaveCount(1);
+  await expect((await openTools(figure)).locator('.branch')).toHaveCount(1);
 });
 
 test('a link into a figure works repeatedly, and Back returns', { tag: '@phone' }, async ({
@@ -191,7 +198,7 @@ test('no button appears disabled only because its scripts have not loaded', asyn
   }
 });
 
-test('the transport and caption stay visible while scrolling through a tall figure', {
+test('the caption stays visible while scrolling through a tall figure', {
   tag: '@phone',
 }, async ({ page }) => {
   await page.goto('tree/table/');
@@ -199,10 +206,8 @@ test('the transport and caption stay visible while scrolling through a tall figu
   await figure.getByRole('tab', { name: 'Bytes' }).click();
   await expect(figure.getByRole('note')).toBeAttached();
   await figure.evaluate((root) => root.scrollIntoView());
-  const forward = figure.getByRole('button', { name: 'Step forward' });
   for (const byPx of [0, 150]) {
     await page.evaluate((by) => scrollBy(0, by), byPx);
-    await expect(forward).toBeInViewport({ ratio: 1 });
     await expect(captionOf(figure)).toBeInViewport({ ratio: 0.9 });
   }
 });

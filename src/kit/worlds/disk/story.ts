@@ -92,5 +92,5 @@ function afterPowerCut({ outcome, sectors }: EventOf<'power.file'>): Caption {
   const fates = sectors.map(({ fate }) => fate);
   return fates.length === 0
     ? ['The file had no unsynced sectors.']
-    : [`Each unsynced sector may be kept, lost or torn. Here the outcome is: ${listText(fates)}.`];
+    : [`Each unsynced sector may be kept, lost or torn. These were ${listText(fates)}.`];
 }

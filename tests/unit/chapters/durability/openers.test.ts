@@ -46,7 +46,7 @@ test('a file keeps its synced bytes, and some others by chance', () => {
   cutAndRestart(player, { do: 'restart', luck: 'any' });
   expect(sentences(player)).toEqual([
     'The power cut erased the page cache, and the program had not synced orders C and D.',
-    'Each unsynced sector may be kept, lost or torn. Here the outcome is: torn and lost.',
+    'Each unsynced sector may be kept, lost or torn. These were torn and lost.',
     'The file has 904 bytes: the 768 that were synced, and 136 that remain by chance. Only a sync makes data durable.',
   ]);
 });
