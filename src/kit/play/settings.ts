@@ -1,4 +1,5 @@
-// Helpers for a figure whose run is a single action that holds all of its settings.
+// Applies changed settings to the run that a figure shows. `rerunWith` works on any run. The other
+// functions are for a run that is a single action, which holds all of the settings.
 
 import { EVENTS_MAX, scriptOf } from './history.ts';
 import type { Player } from './player.svelte.ts';
@@ -28,4 +29,14 @@ export function showWith<W, A extends AnyAction, S, E extends AnyEvent>(
   const { scenario } = player;
   const action = { ...settingsOf(player), ...changed };
   player.replace({ ...scriptOf(scenario), actions: [action] }, scenario.label(action), EVENTS_MAX);
+}
+
+/** Changes fields of every action with the given verb, and plays the last action again. */
+export function rerunWith<W, A extends AnyAction, S, E extends AnyEvent, V extends A['do']>(
+  player: Player<W, A, S, E>,
+  verb: V,
+  change: Partial<Extract<A, { readonly do: V }>>,
+): void {
+  const { actions } = player.run.history;
+  player.actInstead(actions.map((one) => (one.do === verb ? { ...one, ...change } : one)));
 }

@@ -6,46 +6,36 @@
 // The page sends a list of points. The worker measures them in order and posts each result as soon
 // as it is available. The page terminates the worker.
 
+import { progressPoster, serveCalls } from '../play/worker-calls.ts';
 import { type Coordinates, measureAt, type Sweep, type Values } from './sweep.ts';
 
-/** A message from the worker to the page. */
-export type SweepMessage =
-  | { readonly kind: 'measured'; readonly index: number; readonly values: Values }
-  | { readonly kind: 'end' }
-  | { readonly kind: 'failed'; readonly message: string };
-
-interface Port {
-  postMessage(message: SweepMessage): void;
-  onmessage: ((event: MessageEvent<SweepRequest>) => void) | null;
+/** The measurements of one point. */
+export interface Measured {
+  readonly index: number;
+  readonly values: Values;
 }
 
-/** A request to measure points. It names the sweep, because one worker can serve several. */
-export interface SweepRequest {
-  readonly sweep: string;
-  readonly places: readonly Coordinates[];
+export interface SweepCalls {
+  /** The request names the sweep, because one worker can serve several. */
+  measure(request: { readonly id: string; readonly places: readonly Coordinates[] }): void;
 }
 
 /** Handles measurement requests for the given sweeps. */
 export function serveSweep(...sweeps: readonly Sweep[]): void {
-  const port = self as unknown as Port;
-  port.onmessage = ({ data }) => {
-    const sweep = sweeps.find(({ id }) => id === data.sweep);
-    if (sweep) answer(sweep, data.places, (message) => port.postMessage(message));
-    else port.postMessage({ kind: 'failed', message: `unknown sweep ${data.sweep}` });
-  };
+  serveCalls<SweepCalls>({
+    measure({ id, places }) {
+      const sweep = sweeps.find((one) => one.id === id);
+      if (!sweep) throw new Error(`unknown sweep ${id}`);
+      measureEach(sweep, places, progressPoster<Measured>());
+    },
+  });
 }
 
 /** Measures the points in order and reports each result. */
-export function answer(
+export function measureEach(
   sweep: Sweep,
   places: readonly Coordinates[],
-  report: (message: SweepMessage) => void,
+  report: (measured: Measured) => void,
 ): void {
-  try {
-    for (const [index, place] of places.entries())
-      report({ kind: 'measured', index, values: measureAt(sweep, place) });
-    report({ kind: 'end' });
-  } catch (error) {
-    report({ kind: 'failed', message: (error as Error).message });
-  }
+  for (const [index, place] of places.entries()) report({ index, values: measureAt(sweep, place) });
 }

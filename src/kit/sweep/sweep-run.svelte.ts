@@ -7,8 +7,8 @@
 // Each run has its own worker, which is terminated when the run ends or is canceled, when the
 // settings change, and when the component unmounts.
 
-import { WorkerJob } from '../play/worker-job.ts';
-import type { SweepMessage, SweepRequest } from './serve.ts';
+import { WorkerClient, type WorkerError } from '../play/worker-client.ts';
+import type { Measured, SweepCalls } from './serve.ts';
 import { type Coordinates, initialSettings, placesOf, type Sweep, type Values } from './sweep.ts';
 
 export type SweepPhase = 'known' | 'running' | 'done' | 'cancelled' | 'failed';
@@ -16,7 +16,7 @@ export type SweepPhase = 'known' | 'running' | 'done' | 'cancelled' | 'failed';
 export class SweepRun {
   readonly sweep: Sweep;
   readonly #known: readonly Values[];
-  readonly #job: WorkerJob<SweepRequest, SweepMessage>;
+  readonly #worker: WorkerClient<SweepCalls, Measured>;
   #settings: Coordinates = $state.raw({});
   #values: readonly (Values | undefined)[] = $state.raw([]);
   #phase: SweepPhase = $state('known');
@@ -26,11 +26,9 @@ export class SweepRun {
   constructor(sweep: Sweep, known: readonly Values[], createWorker: () => Worker) {
     this.sweep = sweep;
     this.#known = known;
-    this.#job = new WorkerJob<SweepRequest, SweepMessage>(
-      createWorker,
-      (message) => this.#onMessage(message),
-      () => this.#fail('The worker could not be started.'),
-    );
+    this.#worker = new WorkerClient(createWorker, ({ index, values }) => {
+      this.#values = this.#values.with(index, values);
+    });
     this.#settings = initialSettings(sweep);
     this.#values = known;
   }
@@ -61,7 +59,7 @@ export class SweepRun {
 
   /** Changes a setting, and measures again unless the build-time results apply. */
   choose(setting: string, value: number): void {
-    this.#job.stop();
+    this.#worker.stop();
     this.#settings = { ...this.#settings, [setting]: value };
     if (this.#isInitial(this.#settings)) this.#showKnown();
     else this.start();
@@ -76,42 +74,30 @@ export class SweepRun {
   start(): void {
     this.#values = this.places.map(() => undefined);
     this.#phase = 'running';
-    try {
-      const places = this.places.map((place) => ({ ...place }));
-      this.#job.start({ sweep: this.sweep.id, places });
-    } catch (error) {
-      this.#fail((error as Error).message);
-    }
+    const places = this.places.map((place) => ({ ...place }));
+    this.#worker.stop();
+    this.#worker.call('measure', { id: this.sweep.id, places }).then(
+      () => this.#end('done'),
+      ({ kind, message }: WorkerError) => {
+        if (kind === 'stopped') return;
+        this.#failure = kind === 'thrown' ? message : 'The worker could not be started.';
+        this.#end('failed');
+      },
+    );
   }
 
   cancel(): void {
-    this.#job.stop();
-    this.#phase = 'cancelled';
+    this.#end('cancelled');
   }
 
   /** Terminates the worker. */
   destroy(): void {
-    this.#job.stop();
+    this.#worker.stop();
   }
 
-  #onMessage(message: SweepMessage): void {
-    switch (message.kind) {
-      case 'measured':
-        this.#values = this.#values.with(message.index, message.values);
-        break;
-      case 'failed':
-        this.#fail(message.message);
-        break;
-      case 'end':
-        this.#job.stop();
-        this.#phase = 'done';
-    }
-  }
-
-  #fail(message: string): void {
-    this.#job.stop();
-    this.#failure = message;
-    this.#phase = 'failed';
+  #end(phase: SweepPhase): void {
+    this.#worker.stop();
+    this.#phase = phase;
   }
 
   #isInitial(settings: Coordinates): boolean {

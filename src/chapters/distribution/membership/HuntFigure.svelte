@@ -5,11 +5,12 @@
 import { onMount } from 'svelte';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { showRun } from '../../../kit/play/show-run.ts';
-import { WorkerJob } from '../../../kit/play/worker-job.ts';
+import { WorkerClient, type WorkerError } from '../../../kit/play/worker-client.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import ShareWithoutRun from '../../../kit/ui/ShareWithoutRun.svelte';
 import { STEPS, type StepName } from './founders.ts';
-import { DEPTH_MAX, type Hunt, type HuntReport } from './hunt.ts';
+import { DEPTH_MAX, type HuntReport } from './hunt.ts';
+import type { Calls } from './hunt-worker.ts';
 import { moveLabel, moveName } from './moves.ts';
 import { historyOf, naive } from './scenario.ts';
 
@@ -20,39 +21,43 @@ let step: StepName = $state('at once');
 let phase: 'ready' | 'running' | 'cancelled' | 'over' | 'failed' = $state('ready');
 let report: HuntReport | undefined = $state.raw();
 let ready = $state(false);
-const job = new WorkerJob<Hunt, HuntReport>(
+const worker = new WorkerClient<Calls, HuntReport>(
   () => new Worker(new URL('./hunt-worker.ts', import.meta.url), { type: 'module' }),
   onReport,
-  () => {
-    phase = 'failed';
-  },
 );
 
 onMount(() => {
   ready = true;
-  return () => job.stop();
+  return () => worker.stop();
 });
 
 function search(): void {
   report = undefined;
   phase = 'running';
-  job.start({ step });
+  worker.stop();
+  worker.call('search', { step }).then(onReport, onError);
+}
+
+function onError({ kind }: WorkerError): void {
+  if (kind === 'stopped') return;
+  worker.stop();
+  phase = 'failed';
 }
 
 function onReport(latest: HuntReport): void {
   report = latest;
   if (latest.verdict === 'under way') return;
-  job.stop();
+  worker.stop();
   phase = 'over';
 }
 
 function cancel(): void {
-  job.stop();
+  worker.stop();
   phase = 'cancelled';
 }
 
 function choose(name: StepName): void {
-  job.stop();
+  worker.stop();
   step = name;
   report = undefined;
   phase = 'ready';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Menus for the load, the disk and the rules of group commit. A change reruns the same clients.
-import { rerunWith } from '../../../kit/play/rerun.ts';
+import { rerunWith } from '../../../kit/play/settings.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import { msText } from './caption.ts';
 import type { Rules } from './machine.ts';

@@ -7,7 +7,7 @@ import { shortBytes } from '../../../kit/draw/level-tree.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
 import PairCharts from '../../../kit/draw/PairCharts.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { rerunWith } from '../../../kit/play/rerun.ts';
+import { rerunWith } from '../../../kit/play/settings.ts';
 import { sizeText } from '../../../kit/ui/format.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import type { Counted } from './counted-files.ts';

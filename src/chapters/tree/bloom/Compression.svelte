@@ -2,7 +2,7 @@
 // The compression figure, which compares an uncompressed and a compressed table.
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { rerunWith } from '../../../kit/play/rerun.ts';
+import { rerunWith } from '../../../kit/play/settings.ts';
 import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import CompressionStage from './CompressionStage.svelte';

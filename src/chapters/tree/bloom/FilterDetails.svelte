@@ -1,7 +1,7 @@
 <script lang="ts">
 // A Bloom filter with its statistics, its parameters, and queries of any key.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { rerunWith } from '../../../kit/play/rerun.ts';
+import { rerunWith } from '../../../kit/play/settings.ts';
 import KeyForm from '../../../kit/ui/KeyForm.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import Sums from '../../../kit/ui/Sums.svelte';

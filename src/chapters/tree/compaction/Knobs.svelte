@@ -2,7 +2,7 @@
 // Controls for the workload and for the options of both stores. A change reruns the history.
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { rerunWith } from '../../../kit/play/rerun.ts';
+import { rerunWith } from '../../../kit/play/settings.ts';
 import { sizeText } from '../../../kit/ui/format.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import { CHOICES, type ChoiceName, type compaction, SETUP } from './scenario.ts';

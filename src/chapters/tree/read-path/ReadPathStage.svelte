@@ -2,7 +2,7 @@
 // The Details tab of the read path figure: the levels with a read's statistics, the cache's queues,
 // and the store's options.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { rerunWith } from '../../../kit/play/rerun.ts';
+import { rerunWith } from '../../../kit/play/settings.ts';
 import KeyForm from '../../../kit/ui/KeyForm.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import Sums from '../../../kit/ui/Sums.svelte';

@@ -4,7 +4,7 @@
 
 import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { rerunWith } from '../../../kit/play/rerun.ts';
+import { rerunWith } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import Lists from './Lists.svelte';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Mark, Scenario } from '../../../../src/kit/play/scenario.ts';
 import { scaleOf } from '../../../../src/kit/sweep/scale.ts';
-import { answer, type SweepMessage } from '../../../../src/kit/sweep/serve.ts';
+import { type Measured, measureEach } from '../../../../src/kit/sweep/serve.ts';
 import {
   historyAt,
   initialSettings,
@@ -64,22 +64,20 @@ describe('a sweep', () => {
     });
   });
 
-  test('a worker reports each point as it is measured, then finishes', () => {
-    const said: SweepMessage[] = [];
-    answer(sweep, placesOf(sweep, { more: 0 }).slice(0, 2), (message) => said.push(message));
+  test('a worker reports each point as it is measured', () => {
+    const said: Measured[] = [];
+    measureEach(sweep, placesOf(sweep, { more: 0 }).slice(0, 2), (message) => said.push(message));
     expect(said).toEqual([
-      { kind: 'measured', index: 0, values: { events: 10 } },
-      { kind: 'measured', index: 1, values: { events: 20 } },
-      { kind: 'end' },
+      { index: 0, values: { events: 10 } },
+      { index: 1, values: { events: 20 } },
     ]);
   });
 
   test('a failing run ends the sweep with the reason and keeps earlier measurements', () => {
-    const said: SweepMessage[] = [];
-    answer(sweep, placesOf(sweep, { more: 50 }), (message) => said.push(message));
-    const kinds = said.map(({ kind }) => kind);
-    expect(kinds).toEqual([...Array(5).fill('measured'), 'failed']);
-    expect(said.at(-1)).toMatchObject({ message: expect.stringContaining('too far') });
+    const said: Measured[] = [];
+    const places = placesOf(sweep, { more: 50 });
+    expect(() => measureEach(sweep, places, (message) => said.push(message))).toThrow('too far');
+    expect(said.map(({ index }) => index)).toEqual([0, 1, 2, 3, 4]);
   });
 });
 
