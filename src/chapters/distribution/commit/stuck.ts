@@ -5,6 +5,7 @@ import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { WorldEvent } from '../../../kit/engine.ts';
 import type { Check } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { listText } from '../../../kit/ui/format.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
@@ -29,27 +30,20 @@ export const blocksTwoPhase: Check<HistoryResult<TwoPhaseAction, TwoPhaseState, 
   const down = cluster.nodes.filter(({ machine }) => machine === 'down').map(({ id }) => id);
   const holdersDown = HOLDERS.filter((id) => down.includes(id));
   const waiting = inDoubt(state);
-  if (down.length === 0)
-    return { verdict: 'wrong', message: `Every server is up. ${outcomeOf(state)}` };
+  if (down.length === 0) return incorrect(`Every server is up. ${outcomeOf(state)}`);
   if (holdersDown.length > 0)
-    return {
-      verdict: 'wrong',
-      message: `${areDown(holdersDown)}. The goal is to block the participants while they are still up.`,
-    };
+    return incorrect(
+      `${areDown(holdersDown)}. The goal is to block the participants while they are still up.`,
+    );
   if (waiting.length === HOLDERS.length)
-    return {
-      verdict: 'right',
-      message: `${list(waiting)} are up and have voted yes. They can neither commit nor abort, because only ${list(down)} can know the decision. Both accounts stay locked.`,
-    };
+    return correct(
+      `${list(waiting)} are up and have voted yes. They can neither commit nor abort, because only ${list(down)} can know the decision. Both accounts stay locked.`,
+    );
   if (waiting.length > 0)
-    return {
-      verdict: 'wrong',
-      message: `Only ${list(waiting)} is waiting for a decision. Crash the coordinator after both participants have voted, but before either learns the decision.`,
-    };
-  return {
-    verdict: 'wrong',
-    message: `No participant is waiting for ${list(down)}. ${outcomeOf(state)}`,
-  };
+    return incorrect(
+      `Only ${list(waiting)} is waiting for a decision. Crash the coordinator after both participants have voted, but before either learns the decision.`,
+    );
+  return incorrect(`No participant is waiting for ${list(down)}. ${outcomeOf(state)}`);
 };
 
 /** Describes the latest transfer as its client sees it, which is also what the figure shows. */
@@ -101,30 +95,27 @@ export const stopsLog: Check<HistoryResult<DatabaseAction, DatabaseState, Databa
   state,
 }) => {
   const down = SERVERS.filter((id) => isDown(state, id));
-  if (down.length === 0) return { verdict: 'open', message: 'Every server is up.' };
+  if (down.length === 0) return undecided('Every server is up.');
   const latest = entries.findLast(({ event }) =>
     ['node.crash', 'node.start', 'transaction.begin'].includes(event.type),
   );
   const last = transfersIn(state).at(-1);
   if (last === undefined || latest?.event.type !== 'transaction.begin')
-    return { verdict: 'open', message: `${areDown(down)}. Now try a transfer.` };
+    return undecided(`${areDown(down)}. Now try a transfer.`);
   if (last.outcome === 'committed')
-    return { verdict: 'wrong', message: `${areDown(down)}, but ${resultOf(state, last)}.` };
+    return incorrect(`${areDown(down)}, but ${resultOf(state, last)}.`);
   const cause = blockedBy(state);
   if (cause === undefined)
-    return {
-      verdict: 'open',
-      message: `${areDown(down)}. This attempt hasn’t committed, but enough servers are up. Try another transfer.`,
-    };
+    return undecided(
+      `${areDown(down)}. This attempt hasn’t committed, but enough servers are up. Try another transfer.`,
+    );
   if (down.length > CRASHES_MIN)
-    return {
-      verdict: 'wrong',
-      message: `The transfer is blocked because ${cause}, but ${down.length} servers are down. Fewer are enough, so restart some and try again.`,
-    };
-  return {
-    verdict: 'right',
-    message: `It took ${down.length} crashes: without ${list(down)}, ${cause}, so the transfer is blocked. No account is locked.`,
-  };
+    return incorrect(
+      `The transfer is blocked because ${cause}, but ${down.length} servers are down. Fewer are enough, so restart some and try again.`,
+    );
+  return correct(
+    `It took ${down.length} crashes: without ${list(down)}, ${cause}, so the transfer is blocked. No account is locked.`,
+  );
 };
 
 /** Describes a transfer that finished. One that Ann can't afford only reads, so it has no entry. */

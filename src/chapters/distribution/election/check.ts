@@ -2,6 +2,7 @@
 // every server and link up at the end.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
 import { isSplit, type TermView } from '../../../kit/worlds/projections/cluster-terms.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
@@ -14,19 +15,16 @@ export function splitsThrice({ state }: ClusterResult): Verdict {
   const isBroken =
     state.network.severed.length > 0 || state.nodes.some(({ machine }) => machine !== 'up');
   if (run >= SPLITS_WANTED && isBroken)
-    return {
-      verdict: 'open',
-      message:
-        'You caused three split votes in a row, but at the end a server is down or a link is cut. Finish with a healthy cluster.',
-    };
+    return undecided(
+      'You caused three split votes in a row, but at the end a server is down or a link is cut. Finish with a healthy cluster.',
+    );
   if (run >= SPLITS_WANTED)
-    return {
-      verdict: 'right',
-      message: `${run} consecutive terms ended without a leader, and all servers and links are up.`,
-    };
+    return correct(
+      `${run} consecutive terms ended without a leader, and all servers and links are up.`,
+    );
   const most =
     run === 0 ? 'No term has ended in a split vote' : `Consecutive split votes so far: ${run}`;
-  return { verdict: 'open', message: `${most}. You need three in a row.` };
+  return undecided(`${most}. You need three in a row.`);
 }
 
 /** Returns the longest sequence of consecutive terms that ended in a split vote. */

@@ -2,6 +2,7 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
@@ -11,17 +12,10 @@ import { verdictCaption } from './verdict.ts';
 
 export function breaksLease({ entries, state }: ClusterResult): Verdict {
   const { verdict, operations } = judge(entries);
-  if (verdict.verdict === 'not linearizable')
-    return { verdict: 'right', message: verdictCaption(verdict, operations) };
+  if (verdict.verdict === 'not linearizable') return correct(verdictCaption(verdict, operations));
   if (verdict.verdict === 'unknown')
-    return {
-      verdict: 'open',
-      message: 'There are too many operations to check. Start over with fewer.',
-    };
-  return {
-    verdict: 'wrong',
-    message: `All ${operations.length} operations fit into one order. ${why(state)}`,
-  };
+    return undecided('There are too many operations to check. Start over with fewer.');
+  return incorrect(`All ${operations.length} operations fit into one order. ${why(state)}`);
 }
 
 /** Explains what is still missing for a stale read. */

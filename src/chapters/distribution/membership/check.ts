@@ -2,6 +2,7 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
@@ -12,24 +13,20 @@ export function twoLeaders({ state }: ClusterResult): Verdict {
   const leaders = leadersOf(state);
   const contested = state.terms.find(({ rivals }) => rivals.length > 0);
   if (contested && state.violation?.invariant === 'election safety')
-    return {
-      verdict: 'right',
-      message: `${[...contested.rivals, contested.leader].map(letterOf).join(' and ')} were both elected in term ${contested.term}. Each had a majority of its own configuration.`,
-    };
+    return correct(
+      `${[...contested.rivals, contested.leader].map(letterOf).join(' and ')} were both elected in term ${contested.term}. Each had a majority of its own configuration.`,
+    );
   const [leader] = leaders;
   if (leader)
-    return {
-      verdict: 'open',
-      message: `${letterOf(leader.id)} is the leader in term ${leader.term}. Which other server can still get votes in this term?`,
-    };
+    return undecided(
+      `${letterOf(leader.id)} is the leader in term ${leader.term}. Which other server can still get votes in this term?`,
+    );
   const asks = state.nodes.filter(({ role }) => role === 'candidate');
-  return {
-    verdict: 'open',
-    message:
-      asks.length > 0
-        ? 'A candidate has requested votes. Deliver its messages.'
-        : 'No server has requested votes yet.',
-  };
+  return undecided(
+    asks.length > 0
+      ? 'A candidate has requested votes. Deliver its messages.'
+      : 'No server has requested votes yet.',
+  );
 }
 
 /** A wins B's vote, and D wins the votes of C and E. */

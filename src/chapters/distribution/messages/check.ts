@@ -4,6 +4,7 @@ import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import type { MessagesAction } from './actions.ts';
 import { PERIOD_TICKS, TIMEOUT_TICKS } from './detector.ts';
 import type { MessagesEvent } from './machine.ts';
@@ -16,19 +17,17 @@ type Made = HistoryResult<MessagesAction, MessagesState, MessagesEvent>;
 export function suspectsLiveServer({ entries, state }: Made): Verdict {
   const crash = entries.find(({ event }) => event.type === 'node.crash');
   if (crash)
-    return {
-      verdict: 'wrong',
-      message: `${letterOf(crash.node)} crashed, so its peers are right to suspect it. Do it without a crash.`,
-    };
+    return incorrect(
+      `${letterOf(crash.node)} crashed, so its peers are right to suspect it. Do it without a crash.`,
+    );
   if (state.timeoutTicks !== TIMEOUT_TICKS)
-    return { verdict: 'wrong', message: `The timeout must stay at ${msText(TIMEOUT_TICKS)}.` };
+    return incorrect(`The timeout must stay at ${msText(TIMEOUT_TICKS)}.`);
   const found = state.suspicions.find(({ isFalse }) => isFalse);
-  if (!found) return { verdict: 'wrong', message: `${closest(state)} No server was suspected.` };
+  if (!found) return incorrect(`${closest(state)} No server was suspected.`);
   const { by, of, silentTicks } = found;
-  return {
-    verdict: 'right',
-    message: `${letterOf(by)} suspected ${letterOf(of)} after ${msText(silentTicks)} without a heartbeat, although ${letterOf(of)} never crashed.`,
-  };
+  return correct(
+    `${letterOf(by)} suspected ${letterOf(of)} after ${msText(silentTicks)} without a heartbeat, although ${letterOf(of)} never crashed.`,
+  );
 }
 
 /** Reports the reader's progress as the longest current wait for a heartbeat. */
@@ -44,26 +43,20 @@ export function disagree(made: Made): Verdict {
   const touched = made.history.actions.find(
     (action) => 'node' in action || action.do === 'timeout',
   );
-  if (touched)
-    return {
-      verdict: 'wrong',
-      message: 'This time, leave the servers alone: only drop or delay messages.',
-    };
+  if (touched) return incorrect('This time, leave the servers alone: only drop or delay messages.');
   const found = made.state.suspicions.find((one) => isAlone(one, made.state));
   if (!found) {
     const none = made.state.falseCount === 0;
-    return {
-      verdict: 'wrong',
-      message: none
+    return incorrect(
+      none
         ? `No server is suspected.${lost(made.state)}`
         : 'Both peers suspect the same server, so they agree.',
-    };
+    );
   }
   const third = 6 - found.by - found.of;
-  return {
-    verdict: 'right',
-    message: `${letterOf(found.by)} suspects ${letterOf(found.of)}, but ${letterOf(third)} doesn’t. Each view is consistent with the heartbeats that the server received.`,
-  };
+  return correct(
+    `${letterOf(found.by)} suspects ${letterOf(found.of)}, but ${letterOf(third)} doesn’t. Each view is consistent with the heartbeats that the server received.`,
+  );
 }
 
 /** Names the dropped heartbeats, because their lines are hard to tell apart in the diagram. */

@@ -3,6 +3,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { PER_SECOND } from './load.ts';
 import { balance, type MovingState, requestRates } from './scenario.ts';
@@ -28,10 +29,10 @@ export function balances({
   const before = entries.slice(0, turned).reduce(balance.project, balance.initial);
   if (!isBalanced(before))
     return (
-      overBudget(before) ?? {
-        verdict: 'wrong',
-        message: `You switched the workload too early. The busiest server had ${busiest(before)} requests per second, and the goal is at most ${LIMIT}. Rewind and try again.`,
-      }
+      overBudget(before) ??
+      incorrect(
+        `You switched the workload too early. The busiest server had ${busiest(before)} requests per second, and the goal is at most ${LIMIT}. Rewind and try again.`,
+      )
     );
   const orderSplits = entries
     .slice(turned)
@@ -46,30 +47,25 @@ function overBudget({ splits, moves }: MovingState): Verdict | undefined {
     ...(moves > MOVES ? [plural(moves - MOVES, 'move')] : []),
   ];
   if (excess.length === 0) return undefined;
-  return {
-    verdict: 'wrong',
-    message: `You used ${excess.join(' and ')} too many. The limit is ${SPLITS} splits and ${MOVES} moves, so rewind and try again.`,
-  };
+  return incorrect(
+    `You used ${excess.join(' and ')} too many. The limit is ${SPLITS} splits and ${MOVES} moves, so rewind and try again.`,
+  );
 }
 
 function beforeTheTurn(state: MovingState): Verdict {
   const { splits, moves } = state;
   const most = busiest(state);
   if (isBalanced(state))
-    return {
-      verdict: 'open',
-      message: `The busiest server has ${most} requests per second. Now switch the workload to new orders, and split their range.`,
-    };
+    return undecided(
+      `The busiest server has ${most} requests per second. Now switch the workload to new orders, and split their range.`,
+    );
   if (splits === SPLITS && moves === MOVES)
-    return {
-      verdict: 'wrong',
-      message: `After ${splits} splits and ${moves} moves, one server has ${most} requests per second. Rewind a few steps and split somewhere else.`,
-    };
+    return incorrect(
+      `After ${splits} splits and ${moves} moves, one server has ${most} requests per second. Rewind a few steps and split somewhere else.`,
+    );
   return (
-    overBudget(state) ?? {
-      verdict: 'open',
-      message: `One server has ${most} requests per second, more than ${LIMIT}.`,
-    }
+    overBudget(state) ??
+    undecided(`One server has ${most} requests per second, more than ${LIMIT}.`)
   );
 }
 
@@ -77,20 +73,16 @@ function beforeTheTurn(state: MovingState): Verdict {
 function afterTheTurn(state: MovingState, splits: number): Verdict {
   const most = busiest(state);
   if (splits < SPLITS_IN_VAIN)
-    return {
-      verdict: 'open',
-      message: `One server has ${most} requests per second again. Split the range of the new orders at two or more order keys. So far: ${splits}.`,
-    };
+    return undecided(
+      `One server has ${most} requests per second again. Split the range of the new orders at two or more order keys. So far: ${splits}.`,
+    );
   if (most < ALL_OF_IT)
-    return {
-      verdict: 'open',
-      message:
-        'During this second, the orders crossed from one range into the next. Wait another second.',
-    };
-  return {
-    verdict: 'right',
-    message: `After ${splits} splits between orders, one server still has ${most} requests per second, because consecutive orders go to the same range.`,
-  };
+    return undecided(
+      'During this second, the orders crossed from one range into the next. Wait another second.',
+    );
+  return correct(
+    `After ${splits} splits between orders, one server still has ${most} requests per second, because consecutive orders go to the same range.`,
+  );
 }
 
 function isBalanced(state: MovingState): boolean {

@@ -2,6 +2,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { holderIn, type RangesState, unchecked } from './scenario.ts';
 import type { RangesAction, RangesEvent } from './world.ts';
 
@@ -10,24 +11,17 @@ export function readsOldValue({
   state,
 }: HistoryResult<RangesAction, RangesState, RangesEvent>): Verdict {
   if (entries.some(({ event }) => event.type === 'client.read' && event.isOld))
-    return {
-      verdict: 'right',
-      message:
-        'Client k read from the server in its cached map. That server had missed the write and didn’t check whether it still owned the range.',
-    };
+    return correct(
+      'Client k read from the server in its cached map. That server had missed the write and didn’t check whether it still owned the range.',
+    );
   if (entries.at(-1)?.event.type !== 'client.read')
-    return { verdict: 'open', message: 'Client k has to read to see a value.' };
+    return undecided('Client k has to read to see a value.');
   const isAskedStill = state.asked.at(-1)?.node === holderIn(state.ranges);
   return isAskedStill
-    ? {
-        verdict: 'wrong',
-        message: 'Client k got the latest value, because it asked the server that owns the range.',
-      }
-    : {
-        verdict: 'wrong',
-        message:
-          'Client k got the latest value, but from a server that no longer owns the range. What would that server miss?',
-      };
+    ? incorrect('Client k got the latest value, because it asked the server that owns the range.')
+    : incorrect(
+        'Client k got the latest value, but from a server that no longer owns the range. What would that server miss?',
+      );
 }
 
 export const SOLUTION: readonly RangesAction[] = [

@@ -3,6 +3,7 @@
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { withLetters } from '../../../kit/worlds/raft/violation-text.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
@@ -14,31 +15,27 @@ export function twoInOneTerm({ entries, state }: ClusterResult): Verdict {
     entries.filter(({ event }) => event.type === 'node.disk' && event.lies).map(({ node }) => node),
   );
   if (violation?.invariant === 'election safety' && liars.size > 1)
-    return { verdict: 'open', message: `You used ${liars.size} lying disks, but one is enough.` };
+    return undecided(`You used ${liars.size} lying disks, but one is enough.`);
   if (violation?.invariant === 'election safety') {
     const first = entries[violation.entries[0] ?? -1];
     const last = entries[violation.entries.at(-1) ?? -1];
     const term = last?.event.type === 'raft.role' ? last.event.term : 0;
-    return {
-      verdict: 'right',
-      message: `${letterOf(first?.node ?? 0)} and ${letterOf(last?.node ?? 0)} were both elected in term ${term}, because B was part of both majorities.`,
-    };
+    return correct(
+      `${letterOf(first?.node ?? 0)} and ${letterOf(last?.node ?? 0)} were both elected in term ${term}, because B was part of both majorities.`,
+    );
   }
   if (violation)
-    return {
-      verdict: 'open',
-      message: `That violates a different invariant, ${violation.invariant}: ${withLetters(violation.message)}. You need two leaders in one term.`,
-    };
+    return undecided(
+      `That violates a different invariant, ${violation.invariant}: ${withLetters(violation.message)}. You need two leaders in one term.`,
+    );
   const leaders = terms
     .filter(({ leader }) => leader > 0)
     .map(({ term, leader }) => `${letterOf(leader)} in term ${term}`);
-  return {
-    verdict: 'open',
-    message:
-      leaders.length === 0
-        ? 'No leader has been elected yet.'
-        : `Leaders so far: ${leaders.join(', ')}.`,
-  };
+  return undecided(
+    leaders.length === 0
+      ? 'No leader has been elected yet.'
+      : `Leaders so far: ${leaders.join(', ')}.`,
+  );
 }
 
 export const SOLUTION: readonly ClusterAction[] = [

@@ -5,6 +5,7 @@
 
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { OperationView } from '../../../kit/worlds/projections/cluster-clients.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
@@ -18,10 +19,9 @@ export function keepsOne({ entries, state }: ClusterResult): Verdict {
   const reads = answered.filter(({ call }) => call === 'get');
   const stale = reads.find((read) => !mayRead(read, state.operations));
   if (stale !== undefined)
-    return {
-      verdict: 'wrong',
-      message: `The read returned ${stale.result}, although a newer value had been acknowledged. You have found a bug: please report this link.`,
-    };
+    return incorrect(
+      `The read returned ${stale.result}, although a newer value had been acknowledged. You have found a bug: please report this link.`,
+    );
   const blowTicks = faultTimes(entries);
   const blowsBetween = (fromTicks = 0, toTicks = Number.POSITIVE_INFINITY) =>
     blowTicks.filter((ticks) => ticks >= fromTicks && ticks <= toTicks).length;
@@ -29,20 +29,19 @@ export function keepsOne({ entries, state }: ClusterResult): Verdict {
     const written = answered.find((put) => isWriteOf(put, read));
     const blows = written ? blowsBetween(written.returnedAtTicks, read.invokedAtTicks) : 0;
     if (blows >= FAULTS_WANTED)
-      return {
-        verdict: 'right',
-        message: `After ${blows} failures, the read still returns ${read.result}. Every leader needed votes from a majority, and every majority includes a server that has the entry.`,
-      };
+      return correct(
+        `After ${blows} failures, the read still returns ${read.result}. Every leader needed votes from a majority, and every majority includes a server that has the entry.`,
+      );
   }
   const written = answered.findLast(({ call }) => call === 'put');
   if (written === undefined)
-    return { verdict: 'open', message: 'Write something first, and wait for the acknowledgment.' };
+    return undecided('Write something first, and wait for the acknowledgment.');
   const blows = blowsBetween(written.returnedAtTicks);
   const message =
     blows < FAULTS_WANTED
       ? `${written.key} = ${written.value} is acknowledged. Failures since then: ${blows} of ${FAULTS_WANTED}. Crash servers and cut links.`
       : 'Now let a majority of the servers communicate, and read the key.';
-  return { verdict: 'open', message };
+  return undecided(message);
 }
 
 /** Returns the times at which a server crashed or a working link was cut. */

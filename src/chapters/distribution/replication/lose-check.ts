@@ -3,6 +3,7 @@
 import { letterOf } from '../../../kit/draw/nodes.ts';
 import { FIRST_CLIENT, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
@@ -12,23 +13,20 @@ import { LOSE_STEP_TICKS, loseOne } from './scenario.ts';
 export function losesOne({ entries, state }: ClusterResult): Verdict {
   const lost = lostCommand(entries);
   if (lost !== undefined)
-    return {
-      verdict: 'right',
-      message: `${letterOf(lost.node)} discarded a durable command at index ${lost.index}, because the leader of a later term had a different entry at that index.`,
-    };
+    return correct(
+      `${letterOf(lost.node)} discarded a durable command at index ${lost.index}, because the leader of a later term had a different entry at that index.`,
+    );
   const gaveUp = gaveUpWithNothing(entries, state);
   if (gaveUp !== undefined)
-    return {
-      verdict: 'open',
-      message: `${letterOf(gaveUp)} stepped down after losing its quorum, and it had no entry to lose. Go back and write sooner after isolating it.`,
-    };
+    return undecided(
+      `${letterOf(gaveUp)} stepped down after losing its quorum, and it had no entry to lose. Go back and write sooner after isolating it.`,
+    );
   const cut = entries.some(({ event }) => event.type === 'net.links' && event.severed.length > 0);
-  return {
-    verdict: 'open',
-    message: cut
+  return undecided(
+    cut
       ? 'No entry has been discarded yet. The leader needs an entry that the others don’t have before they elect a new leader. It must then hear from the new leader.'
       : 'So far, everything that was appended is still there.',
-  };
+  );
 }
 
 /** Returns the last leader to step down for lack of a quorum, if all its entries were committed. */

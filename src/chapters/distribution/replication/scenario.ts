@@ -1,5 +1,6 @@
 // Scenarios for the log replication figures, in which followers converge on the leader's log.
 
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { FIGURE_EIGHT, type FigureEightStage, narrateEight } from './figure-eight.ts';
@@ -42,12 +43,8 @@ export const figureEight = clusterScenario({
     stage('(d) A is gone again'),
   ],
   opening: ['Watch the entry at index 2 in A’s log. How many servers have it?'],
-  posed: () => [
-    { code: 'x=old' },
-    ' was on a majority: A, B and C. E is now the leader, and B and C have had to ',
-    { concept: 'lost', text: 'discard' },
-    ' it.',
-  ],
+  posed: () =>
+    sentence`${code('x=old')} was on a majority: A, B and C. E is now the leader, and B and C have had to ${{ concept: 'lost', text: 'discard' }} it.`,
   buttons: [stage('(e) A stays'), 'run'],
 });
 

@@ -4,6 +4,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
@@ -16,26 +17,19 @@ export const COST_MAX_PERCENT = 50;
 
 export function catchesUpCheaply({ entries, state, history }: ClusterResult): Verdict {
   const isWhole = state.network.severed.length === 0;
-  if (!isWhole) return { verdict: 'open', message: 'C is still partitioned.' };
-  if (!isCaughtUp(state)) return { verdict: 'open', message: 'C isn’t up to date yet.' };
+  if (!isWhole) return undecided('C is still partitioned.');
+  if (!isCaughtUp(state)) return undecided('C isn’t up to date yet.');
   const { bytes, log } = costs(entries, history.actions);
-  if (bytes === 0) return { verdict: 'open', message: 'C hasn’t missed anything.' };
+  if (bytes === 0) return undecided('C hasn’t missed anything.');
   const percent = Math.round((100 * bytes) / log);
   const numbers = `${bytes} bytes, or ${percent}% of the ${log} bytes needed without snapshots`;
   const bySnapshot = catchUpEvents(entries, C).some(
     ({ node, event }) => node === C && event.type === 'raft.snapshot.install',
   );
-  if (!bySnapshot)
-    return { verdict: 'wrong', message: `C caught up from the log, which took ${numbers}.` };
+  if (!bySnapshot) return incorrect(`C caught up from the log, which took ${numbers}.`);
   return percent <= COST_MAX_PERCENT
-    ? {
-        verdict: 'right',
-        message: `Catching up took ${numbers}, because ${savingOf(entries)}.`,
-      }
-    : {
-        verdict: 'wrong',
-        message: `Catching up took ${numbers}. The target is at most ${COST_MAX_PERCENT}%.`,
-      };
+    ? correct(`Catching up took ${numbers}, because ${savingOf(entries)}.`)
+    : incorrect(`Catching up took ${numbers}. The target is at most ${COST_MAX_PERCENT}%.`);
 }
 
 /** Explains why the snapshot of this run was smaller than its log. */

@@ -4,6 +4,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { DURABLE, LOST } from '../../../kit/play/concepts.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import type { StoreState } from '../../../kit/worlds/projections/store.ts';
@@ -33,10 +34,7 @@ function hasLied({ history }: Made): boolean {
 
 function tooEarly(store: StoreState): Verdict | undefined {
   if (store.phase !== 'off' && wasRestarted(store)) return undefined;
-  return {
-    verdict: 'open',
-    message: 'Nothing is lost yet. Cut the power and restart the store.',
-  };
+  return undecided('Nothing is lost yet. Cut the power and restart the store.');
 }
 
 /** Passes if an acknowledged write was lost although the disk never lied. */
@@ -45,22 +43,16 @@ export function losesUnsynced(made: Made): Verdict {
   const early = tooEarly(store);
   if (early) return early;
   if (hasLied(made))
-    return {
-      verdict: 'wrong',
-      message: 'The disk lied in this run. This exercise requires an honest disk.',
-    };
+    return incorrect('The disk lied in this run. This exercise requires an honest disk.');
   const [lost] = writesWithVerdict(store, 'lost');
-  if (lost === undefined) return { verdict: 'wrong', message: nothingMissing(store) };
-  return {
-    verdict: 'right',
-    message: [
-      `Order ${lost.id} was acknowledged and then `,
-      LOST,
-      '. With sync ',
-      { code: lost.sync },
-      ', the acknowledgment meant only that it was in the page cache.',
-    ],
-  };
+  if (lost === undefined) return incorrect(nothingMissing(store));
+  return correct([
+    `Order ${lost.id} was acknowledged and then `,
+    LOST,
+    '. With sync ',
+    { code: lost.sync },
+    ', the acknowledgment meant only that it was in the page cache.',
+  ]);
 }
 
 /** Passes if a write that was acknowledged as durable was lost. */
@@ -69,23 +61,17 @@ export function losesPromised({ state: { store } }: Made): Verdict {
   if (early) return early;
   const [broken] = writesWithVerdict(store, 'broken');
   if (broken !== undefined)
-    return {
-      verdict: 'right',
-      message: [
-        `Order ${broken.id} was acknowledged as `,
-        DURABLE,
-        store.phase === 'refused'
-          ? ', but the store can no longer be opened.'
-          : ', but it is gone.',
-        ' The disk confirmed a sync that it hadn’t performed.',
-      ],
-    };
+    return correct([
+      `Order ${broken.id} was acknowledged as `,
+      DURABLE,
+      store.phase === 'refused' ? ', but the store can no longer be opened.' : ', but it is gone.',
+      ' The disk confirmed a sync that it hadn’t performed.',
+    ]);
   const [lost] = writesWithVerdict(store, 'lost');
-  if (lost === undefined) return { verdict: 'wrong', message: nothingMissing(store) };
-  return {
-    verdict: 'wrong',
-    message: sentence`Order ${lost.id} is lost, but it was never acknowledged as ${DURABLE}. Lose an order that was.`,
-  };
+  if (lost === undefined) return incorrect(nothingMissing(store));
+  return incorrect(
+    sentence`Order ${lost.id} is lost, but it was never acknowledged as ${DURABLE}. Lose an order that was.`,
+  );
 }
 
 function nothingMissing(store: StoreState): string {
@@ -102,23 +88,18 @@ export const PROOF_ORDERS_MIN = 3;
 /** Passes if no acknowledged write was lost at any crash point. */
 export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: Proof): Verdict {
   if (orders < PROOF_ORDERS_MIN)
-    return {
-      verdict: 'open',
-      message: `Only ${orders} acknowledged ${orders === 1 ? 'order' : 'orders'}: write at least ${PROOF_ORDERS_MIN}, then run the test.`,
-    };
+    return undecided(
+      `Only ${orders} acknowledged ${orders === 1 ? 'order' : 'orders'}: write at least ${PROOF_ORDERS_MIN}, then run the test.`,
+    );
   if (loss !== undefined)
-    return {
-      verdict: 'wrong',
-      message: [
-        `In ${runs} runs, ${lost} acknowledged orders were `,
-        LOST,
-        `. The first was order ${loss.write}, acknowledged as “${loss.told}”.`,
-      ],
-    };
-  return {
-    verdict: 'right',
-    message: `In ${runs} runs at ${cuts} crash points, all ${acknowledged} acknowledged orders survived.`,
-  };
+    return incorrect([
+      `In ${runs} runs, ${lost} acknowledged orders were `,
+      LOST,
+      `. The first was order ${loss.write}, acknowledged as “${loss.told}”.`,
+    ]);
+  return correct(
+    `In ${runs} runs at ${cuts} crash points, all ${acknowledged} acknowledged orders survived.`,
+  );
 }
 
 // Solutions.

@@ -2,6 +2,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import { msText } from './caption.ts';
 import type { GroupEvent } from './machine.ts';
 import { type GroupState, latenciesOf, percentile, syncsDone } from './projection.ts';
@@ -21,22 +22,19 @@ function isTask({ history }: HistoryResult<GroupAction, GroupState, GroupEvent>)
 
 export function meetsP99(made: HistoryResult<GroupAction, GroupState, GroupEvent>): Verdict {
   if (!isTask(made))
-    return {
-      verdict: 'wrong',
-      message: 'The disk or the workload differs from the exercise. Start over.',
-    };
+    return incorrect('The disk or the workload differs from the exercise. Start over.');
   const latencies = latenciesOf(made.state);
   const p99 = percentile(latencies, 99) ?? 0;
   const syncs = syncsDone(made.state);
   const found = `The p99 is ${msText(p99)}, with ${syncs} syncs.`;
   const slow = p99 > P99_TICKS_MAX;
   const costly = syncs > SYNCS_MAX;
-  if (!slow && !costly) return { verdict: 'right', message: found };
+  if (!slow && !costly) return correct(found);
   const faults = [
     ...(slow ? [`the p99 must be at most ${msText(P99_TICKS_MAX)}`] : []),
     ...(costly ? [`you may use at most ${SYNCS_MAX} syncs`] : []),
   ];
-  return { verdict: 'wrong', message: `${found} However, ${faults.join(', and ')}.` };
+  return incorrect(`${found} However, ${faults.join(', and ')}.`);
 }
 
 /** Settings that meet both limits. */

@@ -4,6 +4,7 @@
 import type { RecoveryMode } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { keptWrites } from './outcome.ts';
 import { type CaseState, caseOf, type LogBytesState, logOf } from './projection.ts';
 import type { LogAction, LogEvent } from './world.ts';
@@ -23,19 +24,18 @@ function outcome(state: LogBytesState, mode: RecoveryMode): Outcome {
   return { each, kept: keptWrites(each, log), all: log.records.length };
 }
 
-const wrong = (message: string): Verdict => ({ verdict: 'wrong', message });
-const open = (message: string): Verdict => ({ verdict: 'open', message });
-
 /** Returns a verdict unless the log has all five writes and 1 to `bytesMax` changed bytes. */
 function tooEarly({ state, error }: Made, bytesMax = Number.POSITIVE_INFINITY) {
-  if (error !== undefined) return open(`The run stopped: ${error.message}`);
+  if (error !== undefined) return undecided(`The run stopped: ${error.message}`);
   const { records, bytes, written } = logOf(state, 'full');
-  if (records.length < 5) return open('This log doesn’t contain all five writes yet.');
+  if (records.length < 5) return undecided('This log doesn’t contain all five writes yet.');
   const longer = bytes.length > written.length ? bytes : written;
   const changed = longer.reduce((sum, _, at) => sum + (bytes[at] === written[at] ? 0 : 1), 0);
-  if (changed === 0) return open('The log is undamaged. Change a byte.');
+  if (changed === 0) return undecided('The log is undamaged. Change a byte.');
   if (changed <= bytesMax) return undefined;
-  return wrong(`${changed} bytes differ, but you may change only one. Restore all bytes first.`);
+  return incorrect(
+    `${changed} bytes differ, but you may change only one. Restore all bytes first.`,
+  );
 }
 
 /** Passes if the default mode fails to open but 'skip-corrupt' recovers every write. */
@@ -45,14 +45,14 @@ export function losesNothing(made: Made): Verdict {
   const usual = outcome(made.state, 'tolerate-torn-tail');
   const skip = outcome(made.state, 'skip-corrupt');
   if (usual.each.phase === 'opened')
-    return wrong(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
+    return incorrect(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
   if (skip.kept < skip.all)
-    return wrong(
+    return incorrect(
       `skip-corrupt recovers ${skip.kept} of ${skip.all} writes, so a record is damaged.`,
     );
   const cautious = outcome(made.state, 'point-in-time');
   const message = `The default mode refuses to open, skip-corrupt recovers all ${skip.kept} writes, and point-in-time recovers ${cautious.kept === 0 ? 'none' : cautious.kept}. Only the file header is damaged.`;
-  return { verdict: 'right', message };
+  return correct(message);
 }
 
 /** Passes if 'skip-corrupt' loses exactly one write and so resurrects a deleted key. */
@@ -62,16 +62,14 @@ export function raisesTheDead(made: Made): Verdict {
   const usual = outcome(made.state, 'tolerate-torn-tail');
   const skip = outcome(made.state, 'skip-corrupt');
   if (usual.each.phase === 'opened')
-    return wrong(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
+    return incorrect(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
   if (skip.kept !== skip.all - 1)
-    return wrong(`skip-corrupt loses ${skip.all - skip.kept} writes, not one.`);
+    return incorrect(`skip-corrupt loses ${skip.all - skip.kept} writes, not one.`);
   if (!skip.each.entries.some(([key]) => key === 'eel'))
-    return wrong(`skip-corrupt loses one write, but eel is still deleted.`);
-  return {
-    verdict: 'right',
-    message:
-      'Only the delete is lost, so eel reappears. The store was never in this state, which is why the default mode refuses to open.',
-  };
+    return incorrect(`skip-corrupt loses one write, but eel is still deleted.`);
+  return correct(
+    'Only the delete is lost, so eel reappears. The store was never in this state, which is why the default mode refuses to open.',
+  );
 }
 
 /** Passes if the default mode opens without the last two writes and the file size is unchanged. */
@@ -81,20 +79,19 @@ export function losesTheLastTwo(made: Made): Verdict {
   const { each, kept, all } = outcome(made.state, 'tolerate-torn-tail');
   const { bytes, written } = logOf(made.state, 'full');
   if (each.phase === 'refused' && each.bad[0]?.reason === 'file header')
-    return wrong('The default mode refuses to open, because the file header is damaged.');
+    return incorrect('The default mode refuses to open, because the file header is damaged.');
   if (each.phase === 'refused')
-    return wrong(
+    return incorrect(
       `The default mode refuses to open, because a record after byte ${each.bad[0]?.offset} still shows that the damaged bytes were durable.`,
     );
-  if (kept !== all - 2) return wrong(`The default mode opens with ${kept} of ${all} writes.`);
+  if (kept !== all - 2) return incorrect(`The default mode opens with ${kept} of ${all} writes.`);
   if (bytes.length !== written.length)
-    return wrong(
+    return incorrect(
       `Three writes are recovered, but the file has ${bytes.length} bytes instead of ${written.length}. Don’t truncate it or append to it.`,
     );
-  return {
-    verdict: 'right',
-    message: `Two durable writes are lost without an error, because the frame of record 5, which showed that record 4 was durable, is also damaged.`,
-  };
+  return correct(
+    `Two durable writes are lost without an error, because the frame of record 5, which showed that record 4 was durable, is also damaged.`,
+  );
 }
 
 /** Actions that pass each check. The offsets refer to the script's log. */

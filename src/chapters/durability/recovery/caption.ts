@@ -59,13 +59,8 @@ const SENTENCES: Says = {
   'store.flush.end': ({ table }) => [
     `The flush is complete, and reads now find the flushed entries in table ${table}.`,
   ],
-  'store.obsolete': ({ file }) => [
-    'The store no longer needs ',
-    { code: file },
-    ', because the manifest edit that makes it obsolete is ',
-    DURABLE,
-    '.',
-  ],
+  'store.obsolete': ({ file }) =>
+    sentence`The store no longer needs ${{ code: file }}, because the manifest edit that makes it obsolete is ${DURABLE}.`,
   'store.close': () => ['The store is closed.'],
 
   'memtable.insert': (event, state) =>
@@ -153,12 +148,8 @@ const SENTENCES: Says = {
     logNumber === 0 ? 'All logs must be replayed.' : `Replay starts at log ${logNumber}.`,
   ],
 
-  'file.create': ({ file }) => [
-    { code: file },
-    ' is created. Its name is ',
-    VOLATILE,
-    ' until the directory is synced.',
-  ],
+  'file.create': ({ file }) =>
+    sentence`${{ code: file }} is created. Its name is ${VOLATILE} until the directory is synced.`,
   'file.append': ({ file, offset, bytes }) => [
     `The store appends ${bytes.length} bytes to `,
     { code: file },
@@ -174,21 +165,15 @@ const SENTENCES: Says = {
   'file.sync': ({ file, size }, state) =>
     state.step === undefined
       ? ['The store syncs ', { code: file }, ` up to byte ${size} and waits for the disk.`]
-      : [
-          'The recovered data may be only in the page cache, and new writes will depend on it, so the store syncs ',
-          { code: file },
-          '.',
-        ],
+      : sentence`The recovered data may be only in the page cache, and new writes will depend on it, so the store syncs ${{ code: file }}.`,
   'file.durable': ({ file, durableBytes }) => [
     { code: file },
     ' is ',
     DURABLE,
     ` up to byte ${durableBytes}.`,
   ],
-  'file.delete': ({ file }) => [
-    { code: file },
-    ' is deleted. Until the directory is synced, a power cut may bring it back.',
-  ],
+  'file.delete': ({ file }) =>
+    sentence`${{ code: file }} is deleted. Until the directory is synced, a power cut may bring it back.`,
   'directory.sync': () => ['The store syncs the directory, which holds the file names.'],
   'directory.durable': () => sentence`All file names are now ${DURABLE}.`,
   'disk.error': ({ call, code }) => [`The ${call} call fails with ${code}.`],
@@ -247,13 +232,7 @@ function verdictOnLog({ records, endBytes, verdict }: EventOf<'wal.replay.end'>)
         ? ['Recovery ignores this log, because the next log links to an earlier one.']
         : [`The log ends at byte ${endBytes}, after ${found}, as the next log’s header specifies.`];
     case 'corrupt':
-      return [
-        'Bytes that were already ',
-        DURABLE,
-        ' are ',
-        { concept: 'corrupt', text: 'damaged' },
-        ', which a power cut can’t cause.',
-      ];
+      return sentence`Bytes that were already ${DURABLE} are ${{ concept: 'corrupt', text: 'damaged' }}, which a power cut can’t cause.`;
     case 'dropped':
       return ['Recovery drops this log, because it comes after the end of the recovered history.'];
   }

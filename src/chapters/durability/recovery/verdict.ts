@@ -1,6 +1,7 @@
 // The verdict on a power cut as a sentence, and the data for the chart of all crash points.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { DURABLE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
@@ -11,16 +12,15 @@ import { type CrashState, durableCount, livingWrites, promisedCount } from './pr
 export function verdictOf(outcome: Outcome, { disk }: CrashState): Verdict {
   const { survived, promised, kept, error } = outcome;
   if (survived === undefined)
-    return { verdict: 'wrong', message: sentence`The store refuses to open. ${code(error ?? '')}` };
-  if (kept)
-    return { verdict: 'right', message: [...prefixOf(outcome, survived), ...promiseOf(outcome)] };
+    return incorrect(sentence`The store refuses to open. ${code(error ?? '')}`);
+  if (kept) return correct([...prefixOf(outcome, survived), ...promiseOf(outcome)]);
   const message: Caption = [
     `Guarantee broken: the writes up to ${promised} were acknowledged as `,
     DURABLE,
     `, but ${survived === 0 ? 'none' : `only ${survived}`} of them survived.`,
     disk.lies ? ' The disk lied.' : '',
   ];
-  return { verdict: 'wrong', message };
+  return incorrect(message);
 }
 
 function prefixOf({ asked }: Outcome, survived: number): Caption {

@@ -27,11 +27,7 @@ export function narrate(passage: Passage<OrderAction, OrderState, OrderEvent>): 
     if (action.do === 'put')
       return [
         {
-          caption: [
-            'The hash table stores ',
-            key,
-            ' by its hash, and the sorted list between its neighbors.',
-          ],
+          caption: sentence`The hash table stores ${key} by its hash, and the sorted list between its neighbors.`,
           focus: `key-${action.key}`,
         },
       ];
@@ -69,11 +65,7 @@ export function narrate(passage: Passage<OrderAction, OrderState, OrderEvent>): 
       focus: 'hash',
     },
     {
-      caption: [
-        'The sorted list searches for ',
-        name(action.do === 'back' ? to : from),
-        ', and then reads adjacent keys until it leaves the range.',
-      ],
+      caption: sentence`The sorted list searches for ${name(action.do === 'back' ? to : from)}, and then reads adjacent keys until it leaves the range.`,
       until: end,
       focus: 'sorted',
     },

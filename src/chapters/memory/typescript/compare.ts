@@ -5,6 +5,7 @@ import { compareBytes, type Recorded, utf8 } from '../../../kit/engine.ts';
 import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Context, Scenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { PAIRS } from './inputs.ts';
 import { watchReads } from './watch-reads.ts';
@@ -77,22 +78,12 @@ function narrate(passage: Passage<CompareAction, CompareState, CompareEvent>): S
   const [a, b] = keysOf(after.pair);
   return [
     {
-      caption: [
-        'A type follows its name: both keys are byte arrays, or ',
-        { code: 'Uint8Array' },
-        ', and the result is a ',
-        { code: 'number' },
-        '.',
-      ],
+      caption: sentence`A type follows its name: both keys are byte arrays, or ${code('Uint8Array')}, and the result is a ${code('number')}.`,
       at: passage.entries[0],
       focus: 'code',
     },
     {
-      caption: [
-        'The loop subtracts each pair of bytes. ',
-        { code: 'as number' },
-        ' is only for the type checker, and converts nothing.',
-      ],
+      caption: sentence`The loop subtracts each pair of bytes. ${code('as number')} is only for the type checker, and converts nothing.`,
       until: passage.all('compare.bytes').at(-1),
       focus: 'code',
     },

@@ -3,6 +3,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import {
   type LoadAction,
   type LoadEvent,
@@ -31,27 +32,15 @@ export const burst = loadScenario('burst', SCRIPT, [
 export function survives({ state }: HistoryResult<LoadAction, LoadState, LoadEvent>): Verdict {
   const { perSecond, burstPerSecond } = state.setup;
   if (perSecond !== SCRIPT.perSecond || burstPerSecond !== SCRIPT.burstPerSecond)
-    return {
-      verdict: 'open',
-      message: 'This run has a different load. Start over to get the burst.',
-    };
+    return undecided('This run has a different load. Start over to get the burst.');
   const p99 = p99Of(state);
   const { length: answered } = state.answers;
   const numbers = `${answered} requests completed, with a p99 of ${shortMs(p99)}`;
   if (p99 > LIMIT_MS)
-    return {
-      verdict: 'wrong',
-      message: `${numbers}. That is too slow, so accept fewer requests at a time.`,
-    };
+    return incorrect(`${numbers}. That is too slow, so accept fewer requests at a time.`);
   if (answered < ANSWERED_MIN)
-    return {
-      verdict: 'wrong',
-      message: `${numbers}. That is fast enough, but too few were accepted.`,
-    };
-  return {
-    verdict: 'right',
-    message: `${numbers}. Another ${state.refused} were rejected immediately.`,
-  };
+    return incorrect(`${numbers}. That is fast enough, but too few were accepted.`);
+  return correct(`${numbers}. Another ${state.refused} were rejected immediately.`);
 }
 
 export const SOLUTION: readonly LoadAction[] = [{ ...SCRIPT, queueMax: 5 }];

@@ -2,6 +2,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import type { PieceId } from './pieces.ts';
 import type { PutAction, PutState } from './scenario.ts';
@@ -22,21 +23,16 @@ export function isAnsweredInTime({ state }: HistoryResult<PutAction, PutState, P
   const { majority = 0 } = began;
   const ackTicks = flag && began[flag];
   if (ackTicks === undefined || found === undefined)
-    return { verdict: 'open', message: 'Choose a point at which to acknowledge the write.' };
+    return undecided('Choose a point at which to acknowledge the write.');
   const acknowledged = `k received its acknowledgment after ${msText(ackTicks)}`;
   if (found === 'nothing')
-    return {
-      verdict: 'wrong',
-      message: [`Client ${acknowledged}, but its write is `, { concept: 'lost' }, '.'],
-    };
+    return incorrect([`Client ${acknowledged}, but its write is `, { concept: 'lost' }, '.']);
   if (flag === 'majority')
-    return {
-      verdict: 'right',
-      message: `Client ${acknowledged}, and the write survived the loss of a server and its disk.`,
-    };
+    return correct(
+      `Client ${acknowledged}, and the write survived the loss of a server and its disk.`,
+    );
   const waitedTicks = ackTicks - majority;
-  return {
-    verdict: 'wrong',
-    message: `Nothing is lost, but client ${acknowledged}. The leader knew that the write was safe ${msText(waitedTicks)} earlier.`,
-  };
+  return incorrect(
+    `Nothing is lost, but client ${acknowledged}. The leader knew that the write was safe ${msText(waitedTicks)} earlier.`,
+  );
 }

@@ -2,6 +2,7 @@
 // from FerrisDB, and the guarantee that each change breaks.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { type DecisionId, differing, FERRIS, type Product } from './products.ts';
 
 /** The guarantee that each decision provides in FerrisDB, and that is lost if it changes. */
@@ -34,29 +35,26 @@ const count = (ids: readonly DecisionId[]) => (ids.length === 1 ? 'one' : String
 
 export function flipsRight({ product, flips, broken }: Flips): Verdict {
   if (flips.length !== 2)
-    return { verdict: 'open', message: `Select two decisions. You have selected ${count(flips)}.` };
+    return undecided(`Select two decisions. You have selected ${count(flips)}.`);
   if (broken.length !== 2)
-    return {
-      verdict: 'open',
-      message: `Select the two guarantees that you would lose. You have selected ${count(broken)}.`,
-    };
+    return undecided(
+      `Select the two guarantees that you would lose. You have selected ${count(broken)}.`,
+    );
   const differs = differing(FERRIS.choices, product.choices);
   const same = flips.filter((id) => !differs.some((one) => one.id === id));
   if (same.length > 0)
-    return {
-      verdict: 'wrong',
-      message: `${product.name} and FerrisDB make the same choice for ${same.length === 2 ? 'both' : 'one'} of these decisions.`,
-    };
+    return incorrect(
+      `${product.name} and FerrisDB make the same choice for ${same.length === 2 ? 'both' : 'one'} of these decisions.`,
+    );
   const kept = broken.filter((id) => !flips.includes(id));
   if (kept.length > 0) {
     const promise = PROMISES.find(({ id }) => id === kept[0])?.text ?? '';
-    return { verdict: 'wrong', message: `Neither decision affects this guarantee: “${promise}”` };
+    return incorrect(`Neither decision affects this guarantee: “${promise}”`);
   }
   const left = differs.length - 2;
   const rest =
     left === 0 ? 'The other five decisions already match.' : `Remaining differences: ${left}.`;
-  return {
-    verdict: 'right',
-    message: `These two changes bring FerrisDB closer to ${product.name}, and give up those guarantees. ${rest}`,
-  };
+  return correct(
+    `These two changes bring FerrisDB closer to ${product.name}, and give up those guarantees. ${rest}`,
+  );
 }

@@ -2,6 +2,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import { keysRead } from '../../../kit/worlds/sql/events.ts';
 import { type RaceAction, race } from './scenario.ts';
 import { ordersText, overlaps, type RaceState } from './state.ts';
@@ -17,19 +18,16 @@ export function bothCommit({ state }: HistoryResult<RaceAction, RaceState, RaceE
   const scans = Ann.reads.filter(({ kind }) => kind === 'scan');
   const scanned = keysRead(scans);
   if (Ann.outcome === 'committed')
-    return {
-      verdict: 'right',
-      message: `Both commit. Ann scans ${scanned} index entries, and changes ${ordersText(Ann.writes)}.`,
-    };
+    return correct(
+      `Both commit. Ann scans ${scanned} index entries, and changes ${ordersText(Ann.writes)}.`,
+    );
   const conflict = ordersText(overlaps(state));
   if (scans.some(({ source }) => source.kind === 'index'))
-    return {
-      verdict: 'wrong',
-      message: `Ann aborts. Her index scan covers ${scanned} orders, including Bob’s ${conflict}, which her statement then discards.`,
-    };
+    return incorrect(
+      `Ann aborts. Her index scan covers ${scanned} orders, including Bob’s ${conflict}, which her statement then discards.`,
+    );
   const why = columns.length === 0 ? 'There is no index' : 'Her statement cannot use this index';
-  return {
-    verdict: 'wrong',
-    message: `Ann aborts. ${why}, so she scans all ${scanned} orders, including Bob’s ${conflict}.`,
-  };
+  return incorrect(
+    `Ann aborts. ${why}, so she scans all ${scanned} orders, including Bob’s ${conflict}.`,
+  );
 }

@@ -2,6 +2,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import type { ReadEvent } from '../../../kit/worlds/sql/events.ts';
@@ -42,11 +43,7 @@ export function caption({ event }: Recorded<RaceEvent>, state: RaceState): Capti
       if (event.conflict) return abortCaption(state);
       return event.who === 'Bob'
         ? ['Bob commits first, so nothing that he read can have changed.']
-        : [
-            'Both transactions are ',
-            { concept: 'committed' },
-            ', because Bob wrote nothing inside the ranges that Ann read.',
-          ];
+        : sentence`Both transactions are ${{ concept: 'committed' }}, because Bob wrote nothing inside the ranges that Ann read.`;
   }
 }
 

@@ -4,6 +4,7 @@ import type { PlanNode } from '../../../../engine/sql/index.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { customerRows, orderRows } from '../../../kit/worlds/sql/shop.ts';
 import { type QueryResult, ShopCluster, type Traffic } from './shop-cluster.ts';
@@ -36,7 +37,7 @@ export function attempt(script: string): Attempt {
   try {
     return measure(script);
   } catch (error) {
-    return { verdict: wrong(`The SQL failed: ${(error as Error).message}`) };
+    return { verdict: incorrect(`The SQL failed: ${(error as Error).message}`) };
   }
 }
 
@@ -44,9 +45,9 @@ function measure(script: string): Attempt {
   const indexes = parseScript(script);
   const select = indexes.pop();
   if (select?.kind !== 'select' || indexes.some(({ kind }) => kind !== 'create-index'))
-    return { verdict: wrong('Write one SELECT, with only CREATE INDEX statements before it.') };
+    return { verdict: incorrect('Write one SELECT, with only CREATE INDEX statements before it.') };
   if (indexes.length > INDEXES_MAX)
-    return { verdict: wrong(`Create at most ${INDEXES_MAX} indexes.`) };
+    return { verdict: incorrect(`Create at most ${INDEXES_MAX} indexes.`) };
 
   const textOf = ({ span }: Statement) => script.slice(span.offset, span.end);
   const cluster = new ShopCluster(1);
@@ -54,7 +55,7 @@ function measure(script: string): Attempt {
   for (const index of indexes) cluster.query(textOf(index));
   const plan = cluster.query(`EXPLAIN ${textOf(select)}`).plan as PlanNode;
   // Joins multiply rows in memory, so several could block the page for minutes.
-  if (joinCount(plan) > 1) return { verdict: wrong('The query needs only one join.'), plan };
+  if (joinCount(plan) > 1) return { verdict: incorrect('The query needs only one join.'), plan };
   const traffic = cluster.measure();
   const { rows } = cluster.query(textOf(select));
   return { verdict: checkRows(rows) ?? checkBudget(traffic), plan };
@@ -73,11 +74,15 @@ function checkRows(rows: QueryResult['rows']): Verdict | undefined {
     .filter(([, customerId]) => customerId >= FIRST_CUSTOMER && customerId <= LAST_CUSTOMER)
     .map(([id, customerId]) => `${id}, ${names.get(customerId)}`);
   if (rows.length !== expected.length)
-    return wrong(`The query returns ${plural(rows.length, 'row')} instead of ${expected.length}.`);
+    return incorrect(
+      `The query returns ${plural(rows.length, 'row')} instead of ${expected.length}.`,
+    );
   const returned = new Set(rows.map((row) => row.join(', ')));
   const missing = expected.find((row) => !returned.has(row));
   if (missing === undefined) return undefined;
-  return wrong(`The row (${missing}) is missing. Return the order’s ID and the customer’s name.`);
+  return incorrect(
+    `The row (${missing}) is missing. Return the order’s ID and the customer’s name.`,
+  );
 }
 
 function checkBudget({ trips, keyCount }: Traffic): Verdict {
@@ -87,10 +92,6 @@ function checkBudget({ trips, keyCount }: Traffic): Verdict {
     ...(trips.length > BUDGET.roundTrips ? [`${BUDGET.roundTrips} round trips`] : []),
   ];
   return excess.length === 0
-    ? { verdict: 'right', message: `${cost}, which is within the budget.` }
-    : wrong(`${cost}, but the budget is ${excess.join(' and ')}.`);
-}
-
-function wrong(message: string): Verdict {
-  return { verdict: 'wrong', message };
+    ? correct(`${cost}, which is within the budget.`)
+    : incorrect(`${cost}, but the budget is ${excess.join(' and ')}.`);
 }

@@ -3,6 +3,7 @@
 
 import { type DeadlockSearch, searchDeadlocks } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { actionParser, integer } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
@@ -93,19 +94,19 @@ export const threeTransfers: Scenario<ThreeWorld, ThreeAction, ThreeState, Three
 
 export function neverDeadlocks({ state }: { readonly state: ThreeState }): Verdict {
   const { search, deadlock, programs } = state;
-  if (search === undefined) return { verdict: 'open', message: 'Check every interleaving.' };
+  if (search === undefined) return undecided('Check every interleaving.');
   const late = programs.findIndex(readsAfterUpdate);
   if (late >= 0) {
     const message = `${nameOf(late)} updates Ann’s row before it has checked her credit. Keep the SELECT before that UPDATE.`;
-    return { verdict: 'wrong', message };
+    return incorrect(message);
   }
-  if (deadlock === undefined) return { verdict: 'right', message: `${searchText(search)}.` };
+  if (deadlock === undefined) return correct(`${searchText(search)}.`);
   const upgrades = state.waiting.filter(({ transaction, row }) =>
     state.held.some((lock) => lock.transaction === transaction && lock.row === row),
   );
   const cause = upgrades.length > 1 ? ', because both need to upgrade their shared locks' : '';
   const message = `${searchText(search)}. In the shortest, ${cycleText(deadlock)}${cause}.`;
-  return { verdict: 'wrong', message };
+  return incorrect(message);
 }
 
 function narrate(passage: Passage<ThreeAction, ThreeState, ThreeEvent>): StepDrafts {

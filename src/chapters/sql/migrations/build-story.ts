@@ -2,6 +2,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import type { BuildState } from './build.ts';
 import type { BuildAction, BuildEvent } from './build-world.ts';
@@ -57,17 +58,11 @@ export function caption({ event }: Recorded<BuildEvent>, state: BuildState): Cap
         ', together with the position of the build.',
       ];
     case 'batch.abort':
-      return [
-        { concept: 'corrupt', text: 'The batch aborts' },
-        ' instead of committing, because an order that it read has changed.',
-      ];
+      return sentence`${{ concept: 'corrupt', text: 'The batch aborts' }} instead of committing, because an order that it read has changed.`;
     case 'build.crash':
       return crashCaption(state);
     case 'build.resume':
-      return [
-        { code: 'CREATE INDEX' },
-        ' runs again, finds the unfinished index, and continues at the saved position.',
-      ];
+      return sentence`${code('CREATE INDEX')} runs again, finds the unfinished index, and continues at the saved position.`;
     case 'build.publish':
       return ['Every order has one correct entry, and the index is now readable by queries.'];
     case 'writer.start':

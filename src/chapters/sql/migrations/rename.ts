@@ -3,8 +3,10 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { Scenario } from '../../../kit/play/scenario.ts';
+import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { FIRST_RELEASE, type RenameEvent, RenameWorld, STEPS, type Step } from './rename-world.ts';
@@ -32,22 +34,12 @@ const STEP_CAPTIONS: Readonly<Record<Step, Caption>> = {
   add: ['The table gets the column ', { code: 'amount' }, ', which is NULL in every row.'],
   first: ['Server 1 now writes both columns.'],
   second: ['Server 2 now writes both columns.'],
-  backfill: [
-    'The backfill copies ',
-    { code: 'total' },
-    ' to ',
-    { code: 'amount' },
-    ' in every row.',
-  ],
+  backfill: sentence`The backfill copies ${code('total')} to ${code('amount')} in every row.`,
   read: ['Both servers now read ', { code: 'amount' }, '.'],
   stop: ['Both servers now write only ', { code: 'amount' }, '.'],
 };
 
-const OPENING: Caption = [
-  'Both servers read and write ',
-  { code: 'total' },
-  '. Choose the first step.',
-];
+const OPENING: Caption = sentence`Both servers read and write ${code('total')}. Choose the first step.`;
 
 export const steps = (...names: Step[]): RenameAction[] => names.map((name) => ({ do: name }));
 export const SOLUTION = steps('add', 'first', 'second', 'backfill', 'read', 'stop');
@@ -148,15 +140,11 @@ export function staysCorrect({
   entries,
 }: HistoryResult<RenameAction, RenameState, RenameEvent>): Verdict {
   const { done, last } = state;
-  if (isFailure(last))
-    return { verdict: 'wrong', message: [...caption({ event: last }), causeOf(last, entries)] };
+  if (isFailure(last)) return incorrect([...caption({ event: last }), causeOf(last, entries)]);
   const left = STEPS.length - done.length;
   return left > 0
-    ? {
-        verdict: 'open',
-        message: `Every read has been correct so far, with ${plural(left, 'step')} to go.`,
-      }
-    : { verdict: 'right', message: 'The column is replaced, and every read was correct.' };
+    ? undecided(`Every read has been correct so far, with ${plural(left, 'step')} to go.`)
+    : correct('The column is replaced, and every read was correct.');
 }
 
 /** Explains a wrong read by the last write of that order. */

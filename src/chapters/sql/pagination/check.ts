@@ -2,6 +2,7 @@
 
 import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct } from '../../../kit/exercise/verdicts.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { keysRead } from '../../../kit/worlds/sql/events.ts';
 import { planOf } from '../../../kit/worlds/sql/recorded-connection.ts';
@@ -49,7 +50,7 @@ export function tryNextPage(text: string): Verdict {
       keysMost = Math.max(keysMost, checkPage(trial, query, number));
     }
     const message = `All ${pageCount} pages are correct despite the inserts, and none read more than ${keysMost} keys.`;
-    return { verdict: 'right', message };
+    return correct(message);
   });
 }
 

@@ -1,6 +1,7 @@
 // Judges a table definition: it must accept every order and store each customer's orders together.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { incorrect } from '../../../kit/exercise/verdicts.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import {
   type KeyRange,
@@ -46,11 +47,11 @@ export function tryTable(text: string): KeyAttempt {
   return trial.judge((): KeyAttempt => {
     trial.runAnswer(text, 'create-table', 1);
     const table = storedTable(trial.store, 'orders');
-    if (table === undefined) return wrong('The table must be named orders.');
+    if (table === undefined) return incorrect('The table must be named orders.');
     if (table.indexes.length > 0)
-      return wrong('A UNIQUE constraint creates an index. Use only the primary key.');
+      return incorrect('A UNIQUE constraint creates an index. Use only the primary key.');
     const customers = insertOrders(trial);
-    if (typeof customers === 'string') return wrong(customers);
+    if (typeof customers === 'string') return incorrect(customers);
 
     const { result, reads } = trial.query(QUERY);
     const keyCount = keysRead(readsIn(reads, table.name));
@@ -74,8 +75,4 @@ function insertOrders(trial: Trial): Map<string, string> | string {
     for (const { key } of writes) customers.set(key.hex, String(order[1]));
   }
   return customers;
-}
-
-function wrong(message: string): Verdict {
-  return { verdict: 'wrong', message };
 }

@@ -12,6 +12,7 @@ import type { Recorded, Snapshot } from '../../../kit/engine.ts';
 import { actionParser } from '../../../kit/play/action-schema.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { ActionButton, Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import { OneRunStore } from './one-run-store.ts';
 
 export const RULES = ['none', 'exact', 'oldest'] as const;
@@ -156,11 +157,7 @@ function caption({ event }: Recorded<BloatEvent>, { rounds }: BloatState): Capti
   if (event.type !== 'client.round') {
     return event.type === 'reader.open'
       ? [`A reader opens at version ${event.version}, and its program forgets to close it.`]
-      : [
-          'The reader is closed, so the next compaction drops the old ',
-          { concept: 'version', text: 'versions' },
-          '.',
-        ];
+      : sentence`The reader is closed, so the next compaction drops the old ${{ concept: 'version', text: 'versions' }}.`;
   }
   const { none, exact, oldest } = event.versions;
   const round = `After round ${rounds.length} and its compaction, `;

@@ -3,6 +3,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { listText } from '../../../kit/ui/format.ts';
 import {
   type Compacted,
@@ -20,9 +21,9 @@ export function knowsWhatMayGo({
 }: HistoryResult<ReadersAction, ReadersState, ReadersEvent>): Verdict {
   const wrong = compactions.map(mistakeIn).find((message) => message !== undefined);
   if (wrong !== undefined)
-    return { verdict: 'wrong', message: `${wrong} Rewind to before the compaction and try again.` };
+    return incorrect(`${wrong} Rewind to before the compaction and try again.`);
   const last = compactions.at(-1);
-  if (last === undefined) return { verdict: 'open', message: 'Mark versions, then press Compact.' };
+  if (last === undefined) return undecided('Mark versions, then press Compact.');
   const readersOf = (at: readonly number[]) => at.filter((version) => version === TWICE).length;
   const right =
     last.dropped.length === 0 ? 'Correct: nothing.' : `Correct: ${listText(last.dropped)}.`;
@@ -31,18 +32,12 @@ export function knowsWhatMayGo({
       readersOf(last.held) === 1
         ? `Closing one reader at ${TWICE} freed nothing, because the other needed the same versions.`
         : `The versions at ${TWICE} were needed until both of their readers had closed.`;
-    return { verdict: 'right', message: `${right} ${why}` };
+    return correct(`${right} ${why}`);
   }
   if (readersOf(held) === 0)
-    return {
-      verdict: 'open',
-      message: `Both readers at ${TWICE} are closed. Rewind and close only one.`,
-    };
+    return undecided(`Both readers at ${TWICE} are closed. Rewind and close only one.`);
   const next = readersOf(held) === 2 ? `Now close one reader at ${TWICE}, mark` : 'Now mark';
-  return {
-    verdict: 'open',
-    message: `${right} ${next} any versions that this frees, and compact again.`,
-  };
+  return undecided(`${right} ${next} any versions that this frees, and compact again.`);
 }
 
 /** Describes a version that was marked but kept, or dropped but not marked. */

@@ -2,6 +2,7 @@
 // the chosen structure.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { Counted } from './counted-files.ts';
 import { BTreeSide, LsmSide, type SideName, type Sizes } from './sides.ts';
 import { type Load, Workload } from './workload.ts';
@@ -89,21 +90,16 @@ export function resultOf(job: Job, choice: ChoiceName): JobResult {
 export function meetsAll(results: readonly JobResult[]): Verdict {
   const done = results.filter(({ fits }) => fits);
   if (results.length < JOBS.length)
-    return { verdict: 'open', message: `Choose a structure for all ${JOBS.length} workloads.` };
-  if (done.length === JOBS.length)
-    return {
-      verdict: 'right',
-      message: 'All three workloads ran within their limits.',
-    };
+    return undecided(`Choose a structure for all ${JOBS.length} workloads.`);
+  if (done.length === JOBS.length) return correct('All three workloads ran within their limits.');
   const { job, writtenBytes, readBytes } = results.find(({ fits }) => !fits) as JobResult;
   const what =
     writtenBytes > job.writtenMax
       ? `writes ${writtenBytes} bytes, but the limit is ${job.writtenMax}`
       : `reads ${readBytes} bytes, but the limit is ${job.readMax}`;
-  return {
-    verdict: 'wrong',
-    message: `${done.length} of ${JOBS.length} workloads ran within their limits. ${job.title} ${what}.`,
-  };
+  return incorrect(
+    `${done.length} of ${JOBS.length} workloads ran within their limits. ${job.title} ${what}.`,
+  );
 }
 
 export const SOLUTION: Choices = {

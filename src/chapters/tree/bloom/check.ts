@@ -2,6 +2,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { FilterAction, FilterEvent } from './filter.ts';
 import type { FilterState } from './projection.ts';
 import { filterAsked } from './scenario.ts';
@@ -17,21 +18,16 @@ export function reachesOnePercent({
 }: HistoryResult<FilterAction, FilterState, FilterEvent>): Verdict {
   const { keys, bits, missingAsked, falsePositives } = state;
   if (keys !== KEYS)
-    return {
-      verdict: 'wrong',
-      message: `This filter has ${keys} keys, but the exercise requires ${KEYS}.`,
-    };
+    return incorrect(`This filter has ${keys} keys, but the exercise requires ${KEYS}.`);
   if (missingAsked < ASKED_MIN)
-    return {
-      verdict: 'open',
-      message: `Query at least ${ASKED_MIN} missing keys. You have queried ${missingAsked} so far.`,
-    };
+    return undecided(
+      `Query at least ${ASKED_MIN} missing keys. You have queried ${missingAsked} so far.`,
+    );
   const found = `The filter takes ${bits.length} bytes, and ${falsePositives} of ${missingAsked} queries were false positives (${percentText(falsePositives, missingAsked)}).`;
   if (falsePositives * 100 > missingAsked * PERCENT_MAX)
-    return { verdict: 'wrong', message: `${found} That is more than ${PERCENT_MAX}%.` };
-  if (bits.length > BYTES_MAX)
-    return { verdict: 'wrong', message: `${found} The size limit is ${BYTES_MAX} bytes.` };
-  return { verdict: 'right', message: found };
+    return incorrect(`${found} That is more than ${PERCENT_MAX}%.`);
+  if (bits.length > BYTES_MAX) return incorrect(`${found} The size limit is ${BYTES_MAX} bytes.`);
+  return correct(found);
 }
 
 /** The fewest bits per key that pass the check. */

@@ -3,6 +3,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import {
   blocks,
   orderKey,
@@ -41,14 +42,11 @@ export function fitsBoth({
   const stored = state.tables[row]?.blocks ?? [];
   const read = stored[state.read[row] ?? -1]?.size;
   if (state.values !== 'orders')
-    return { verdict: 'wrong', message: 'Switch the values back: this exercise uses the orders.' };
-  if (read === undefined)
-    return { verdict: 'open', message: 'Look up an order to see how many bytes a get reads.' };
+    return incorrect('Switch the values back: this exercise uses the orders.');
+  if (read === undefined) return undecided('Look up an order to see how many bytes a get reads.');
   const storedBytes = dataBytes(state.tables[row]);
   const found = `The compressed blocks take ${storedBytes} bytes, and a get reads ${read} of them.`;
-  if (storedBytes > STORED_MAX)
-    return { verdict: 'wrong', message: `${found} The size limit is ${STORED_MAX} bytes.` };
-  if (read > READ_MAX)
-    return { verdict: 'wrong', message: `${found} The read limit is ${READ_MAX} bytes.` };
-  return { verdict: 'right', message: found };
+  if (storedBytes > STORED_MAX) return incorrect(`${found} The size limit is ${STORED_MAX} bytes.`);
+  if (read > READ_MAX) return incorrect(`${found} The read limit is ${READ_MAX} bytes.`);
+  return correct(found);
 }

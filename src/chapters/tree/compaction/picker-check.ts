@@ -3,6 +3,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { runCount } from '../../../kit/worlds/projections/levels.ts';
 import { beatThePicker, type PickerState, RUNS_MAX } from './picker-scenario.ts';
 import { leveledResult, type PickerAction, type PickerEvent, WRITES } from './picker-world.ts';
@@ -24,17 +25,13 @@ export function beatsThePicker({
   const bytes = tree.compactedBytes;
   const found = `You have rewritten ${bytes} bytes, and the limit is ${BYTES_MAX}.`;
   if (runsMax > RUNS_MAX)
-    return {
-      verdict: 'wrong',
-      message: `The store reached ${runsMax} runs, but the limit is ${RUNS_MAX}.`,
-    };
-  if (bytes > BYTES_MAX)
-    return { verdict: 'wrong', message: `${found} Rewind or start over, and rewrite less.` };
+    return incorrect(`The store reached ${runsMax} runs, but the limit is ${RUNS_MAX}.`);
+  if (bytes > BYTES_MAX) return incorrect(`${found} Rewind or start over, and rewrite less.`);
   if (writes < WRITES.length)
-    return { verdict: 'open', message: `${writes} of ${WRITES.length} writes are done. ${found}` };
+    return undecided(`${writes} of ${WRITES.length} writes are done. ${found}`);
   if (runs > RUNS_LEFT_MAX)
-    return { verdict: 'open', message: `All writes are done, but ${runs} runs remain. ${found}` };
-  return { verdict: 'right', message: `${runs} runs remain. ${found}` };
+    return undecided(`All writes are done, but ${runs} runs remain. ${found}`);
+  return correct(`${runs} runs remain. ${found}`);
 }
 
 /** Moves tables of new keys down without rewriting them, and merges the hot tables only once. */

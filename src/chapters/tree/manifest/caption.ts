@@ -2,6 +2,7 @@
 
 import type { EngineEvent, EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { bytesOf } from '../../../kit/worlds/projections/files.ts';
 import { captionOfStore } from '../../../kit/worlds/store/caption.ts';
@@ -34,11 +35,7 @@ export function captionOfManifest(
     case 'directory.sync':
       return ['The store syncs the directory to persist file creations and deletions.'];
     case 'directory.durable':
-      return [
-        'The directory is ',
-        { concept: 'durable' },
-        ', so new files will survive a crash and deleted files will not reappear.',
-      ];
+      return sentence`The directory is ${{ concept: 'durable' }}, so new files will survive a crash and deleted files will not reappear.`;
     default:
       return ofStore(event);
   }

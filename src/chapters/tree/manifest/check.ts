@@ -2,6 +2,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { ManifestState } from './projection.ts';
 import { betweenSteps } from './scenario.ts';
 import {
@@ -34,21 +35,12 @@ export function leavesThree({
     for (const { why } of event.leftovers) found.add(why);
   }
   if (cuts > CUTS_MAX)
-    return {
-      verdict: 'wrong',
-      message: `You cut the power ${cuts} times, but the limit is ${CUTS_MAX}. Start over.`,
-    };
+    return incorrect(`You cut the power ${cuts} times, but the limit is ${CUTS_MAX}. Start over.`);
   if (!isLooking)
-    return {
-      verdict: 'open',
-      message: 'Go back to a step or an event, cut the power there, and restart.',
-    };
+    return undecided('Go back to a step or an event, cut the power there, and restart.');
   const missing = WANTED.filter(([why]) => !found.has(why)).map(([, what]) => what);
   if (missing.length === 0)
-    return {
-      verdict: 'right',
-      message: 'All three files were left behind, and every key was still correct.',
-    };
+    return correct('All three files were left behind, and every key was still correct.');
   const there = WANTED.filter(([why]) => found.has(why)).map(([, what]) => what);
   const had =
     there.length > 0

@@ -46,13 +46,7 @@ export function caption({ event }: Recorded<DamageEvent>): Caption {
     }
     case 'client.damage':
       return event.how === 'rot'
-        ? [
-            'A bit in the middle of ',
-            { code: event.file },
-            ' is ',
-            { concept: 'corrupt', text: 'flipped' },
-            '. Nothing has detected the corruption yet.',
-          ]
+        ? sentence`A bit in the middle of ${{ code: event.file }} is ${{ concept: 'corrupt', text: 'flipped' }}. Nothing has detected the corruption yet.`
         : [{ code: event.file }, ' is ', { concept: 'lost', text: 'deleted' }, ' by mistake.'];
     case 'client.read':
       return readText(event.reading);

@@ -3,6 +3,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import type { Asked } from './projection.ts';
@@ -74,14 +75,11 @@ export function firstMistake(orders: Orders): string | undefined {
 export function checkOrders(orders: Orders): Verdict {
   const missing = SOUGHT.find((key) => (orders[key] ?? []).length === 0);
   if (missing !== undefined)
-    return {
-      verdict: 'open',
-      message: ['Select at least one source for ', { code: missing }, '.'],
-    };
+    return undecided(['Select at least one source for ', { code: missing }, '.']);
   const key = firstMistake(orders);
-  if (key !== undefined) return { verdict: 'wrong', message: mistakeOf(key, orders[key] ?? []) };
+  if (key !== undefined) return incorrect(mistakeOf(key, orders[key] ?? []));
   const counts = SOUGHT.map((sought) => `${askedFor(sought).length} for ${sought}`);
-  return { verdict: 'right', message: `The engine checks the same sources: ${counts.join(', ')}.` };
+  return correct(`The engine checks the same sources: ${counts.join(', ')}.`);
 }
 
 /** Describes the first wrong step without revealing the correct one. */

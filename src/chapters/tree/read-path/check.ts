@@ -3,6 +3,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { costOf } from './projection.ts';
 import { get, KEYS, type ReadScenario, readPath } from './scenario.ts';
 import { orderKey, type ReadAction } from './world.ts';
@@ -104,21 +105,16 @@ export function firstWrong(counts: Counts): Question | undefined {
 export function checkCounts(counts: Counts): Verdict {
   const open = QUESTIONS.find(({ id }) => counts[id] === undefined);
   if (open)
-    return {
-      verdict: 'open',
-      message: ['Enter an integer for every read, including “', { code: open.ask }, '”.'],
-    };
+    return undecided(['Enter an integer for every read, including “', { code: open.ask }, '”.']);
   const wrong = firstWrong(counts);
   if (wrong === undefined) {
     const all = QUESTIONS.map(readsOf);
     const sum = all.reduce((total, reads) => total + reads, 0);
-    return {
-      verdict: 'right',
-      message: `The engine’s counts match: ${all.join(', ')}, for a total of ${sum}.`,
-    };
+    return correct(`The engine’s counts match: ${all.join(', ')}, for a total of ${sum}.`);
   }
-  return {
-    verdict: 'wrong',
-    message: [`${counts[wrong.id]} is incorrect for “`, { code: wrong.ask }, `”. ${wrong.hint}`],
-  };
+  return incorrect([
+    `${counts[wrong.id]} is incorrect for “`,
+    { code: wrong.ask },
+    `”. ${wrong.hint}`,
+  ]);
 }

@@ -3,6 +3,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { Tower } from './projection.ts';
 import { skipList } from './scenario.ts';
 import { KEYS, LEVELS } from './world.ts';
@@ -44,17 +45,16 @@ export function realAnswers(): Answer[] {
 export function checkInsert(given: Answers): Verdict {
   const real = realAnswers();
   const isOpen = given.some(({ from, to }) => !from || (from !== NOTHING && !to));
-  if (isOpen) return { verdict: 'open', message: 'Give an answer for every level first.' };
+  if (isOpen) return undecided('Give an answer for every level first.');
   const wrong = real.findIndex(({ from, to }, level) => {
     const answer = given[level];
     return answer?.from !== from || (from !== NOTHING && answer.to !== to);
   });
-  if (wrong >= 0) return { verdict: 'wrong', message: whyWrong(wrong, real, given[wrong] ?? {}) };
+  if (wrong >= 0) return incorrect(whyWrong(wrong, real, given[wrong] ?? {}));
   const changed = real.filter(({ from }) => from !== NOTHING).length;
-  return {
-    verdict: 'right',
-    message: `The engine agrees: it changed ${changed} existing links and wrote ${changed} in the new node.`,
-  };
+  return correct(
+    `The engine agrees: it changed ${changed} existing links and wrote ${changed} in the new node.`,
+  );
 }
 
 function whyWrong(level: number, real: readonly Answer[], { from }: Partial<Answer>): string {

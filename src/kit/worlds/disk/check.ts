@@ -3,6 +3,7 @@
 import type { EngineEvent } from '../../engine.ts';
 import type { Verdict } from '../../exercise/check.ts';
 import type { HistoryResult } from '../../exercise/history.ts';
+import { correct, incorrect, undecided } from '../../exercise/verdicts.ts';
 import { DURABLE } from '../../play/concepts.ts';
 import { code, sentence } from '../../play/sentence.ts';
 import type { FilesState } from '../projections/files.ts';
@@ -21,26 +22,18 @@ export function losesSynced({ entries }: Made): Verdict {
     if (event.outcome === 'vanished' && synced > 0) return lost(synced);
   }
   if (restarts === 0)
-    return {
-      verdict: 'open',
-      message: 'Nothing is lost yet. Cut the power and restart to see what survives.',
-    };
+    return undecided('Nothing is lost yet. Cut the power and restart to see what survives.');
   if (synced === 0)
-    return {
-      verdict: 'wrong',
-      message: 'No bytes had been synced, so none were guaranteed to survive.',
-    };
-  return {
-    verdict: 'wrong',
-    message: sentence`${synced} bytes were synced, and they survived because the file name ${code(FILE_NAME)} was also on disk.`,
-  };
+    return incorrect('No bytes had been synced, so none were guaranteed to survive.');
+  return incorrect(
+    sentence`${synced} bytes were synced, and they survived because the file name ${code(FILE_NAME)} was also on disk.`,
+  );
 }
 
 function lost(synced: number): Verdict {
-  return {
-    verdict: 'right',
-    message: sentence`${synced} bytes were ${DURABLE} but are lost, because the file name ${code(FILE_NAME)} was never synced.`,
-  };
+  return correct(
+    sentence`${synced} bytes were ${DURABLE} but are lost, because the file name ${code(FILE_NAME)} was never synced.`,
+  );
 }
 
 /** The complete action list of a run that passes the check. */

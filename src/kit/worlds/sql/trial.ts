@@ -4,6 +4,7 @@ import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import { FerrisError, type Store } from '../../engine.ts';
 import type { Verdict } from '../../exercise/check.ts';
+import { incorrect } from '../../exercise/verdicts.ts';
 import { plural } from '../../ui/format.ts';
 import {
   isData,
@@ -42,8 +43,8 @@ export class Trial {
     try {
       return check();
     } catch (error) {
-      if (error instanceof WrongAnswer) return { verdict: 'wrong', message: error.message };
-      if (error instanceof FerrisError) return { verdict: 'wrong', message: failure(error) };
+      if (error instanceof WrongAnswer) return incorrect(error.message);
+      if (error instanceof FerrisError) return incorrect(failure(error));
       throw error;
     } finally {
       this.store.close();

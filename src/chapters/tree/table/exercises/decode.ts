@@ -2,6 +2,7 @@
 
 import { KIND_PUT, MemoryFiles, TableWriter, utf8 } from '../../../../kit/engine.ts';
 import type { Check, Verdict } from '../../../../kit/exercise/check.ts';
+import { correct, incorrect, undecided } from '../../../../kit/exercise/verdicts.ts';
 import { type BlockShape, type EntryShape, shapeOf } from '../shape.ts';
 
 const NAME = '000009.sst';
@@ -122,18 +123,14 @@ function isRight(typed: string, answer: string | number): boolean {
 export const checkDecoded: Check<Typed> = (typed): Verdict => {
   const { answer } = puzzle();
   const empty = FIELD_NAMES.find((field) => typed[field].trim() === '');
-  if (empty)
-    return { verdict: 'open', message: `Fill in all six fields: “${FIELDS[empty]}” is empty.` };
+  if (empty) return undecided(`Fill in all six fields: “${FIELDS[empty]}” is empty.`);
   const mistake = MISTAKES.find(([field]) => !isRight(typed[field], answer[field]));
-  if (mistake) return { verdict: 'wrong', message: mistake[1] };
-  return {
-    verdict: 'right',
-    message: [
-      'The engine decodes the same entries: ',
-      { code: answer.key },
-      ` with a ${answer.valueBytes}-byte value, followed by `,
-      { code: answer.next },
-      '.',
-    ],
-  };
+  if (mistake) return incorrect(mistake[1]);
+  return correct([
+    'The engine decodes the same entries: ',
+    { code: answer.key },
+    ` with a ${answer.valueBytes}-byte value, followed by `,
+    { code: answer.next },
+    '.',
+  ]);
 };
