@@ -9,8 +9,6 @@ import type { LongResult, LongSample } from '../../../bench/long.ts';
 export interface Line {
   readonly label: string;
   readonly path: string;
-  /** The vertical position of the line's end, in percent from the top. */
-  readonly endPercent: number;
   readonly last: string;
 }
 
@@ -61,7 +59,7 @@ function panel(title: string, samples: readonly LongSample[], series: readonly S
   const lines = known.map(([label, of]): Line => {
     const points = samples.map((sample): [number, number] => [sample.ops, of(sample) as number]);
     const last = points.at(-1)?.[1] ?? 0;
-    return { label, path: draw(points) ?? '', endPercent: y(last), last: short(last) };
+    return { label, path: draw(points) ?? '', last: short(last) };
   });
   const marks = y.ticks(3).map((value) => ({ percent: y(value), text: short(value) }));
   return { title, lines, ticks: marks };

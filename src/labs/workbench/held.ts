@@ -9,10 +9,6 @@ export class Held {
   #snapshots: DatabaseSnapshot<'bytes'>[] = [];
   #scans: OpenScan[] = [];
 
-  get snapshots(): number {
-    return this.#snapshots.length;
-  }
-
   get scans(): number {
     return this.#scans.length;
   }

@@ -202,7 +202,6 @@ export class Host {
       found,
       missing,
       wrongAnswers,
-      heldSnapshots: this.#held.snapshots,
       heldScans: this.#held.scans,
     };
   }

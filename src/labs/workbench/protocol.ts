@@ -45,7 +45,6 @@ export interface Reading {
   readonly found: number;
   readonly missing: number;
   readonly wrongAnswers: number;
-  readonly heldSnapshots: number;
   readonly heldScans: number;
 }
 

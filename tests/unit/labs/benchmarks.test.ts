@@ -116,8 +116,8 @@ test('the long run: a panel for each quantity that was measured', () => {
     ['all files', 'keys and values'],
   ]);
   const [files, logical] = drawn[2]!.lines;
-  expect(files?.endPercent).toBe(0);
-  expect(logical?.endPercent).toBe(95);
+  expect(files?.path).toMatch(/,0$/);
+  expect(logical?.path).toMatch(/,95$/);
   for (const { lines } of drawn)
     for (const { path } of lines) expect(path).toMatch(/^M[\d.]+,[\d.]+L/);
   expect(xTicks(long).map(({ percent }) => percent)).toEqual([0, 25, 50, 75, 100]);

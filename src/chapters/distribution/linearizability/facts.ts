@@ -7,7 +7,7 @@ import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { eventsOf } from '../../../kit/worlds/raft/pair.ts';
 import { historyOf, NAMED, NAMES } from './calls.ts';
 import { judge } from './judged.ts';
-import { leases, READ_AGAIN, RIGHT_CLOCKS } from './lease-scenario.ts';
+import { leases, READ_AGAIN } from './lease-scenario.ts';
 
 export { RIGHT_CLOCKS } from './lease-scenario.ts';
 
@@ -28,11 +28,6 @@ function lastCall(actions: readonly ClusterAction[], which: 0 | 1): string {
 
 export const LEASE_READ = lastCall(READ_AGAIN, 0);
 export const INDEX_READ = lastCall(READ_AGAIN, 1);
-
-/** Whether both histories are linearizable when the clocks are accurate. */
-export const BOTH_RIGHT = [0, 1].every(
-  (which) => verdictOf(RIGHT_CLOCKS, which as 0 | 1) === 'linearizable',
-);
 
 /** The most attempts to place a call that the checker needs for any preset history. */
 export const STEPS_MOST = Math.max(

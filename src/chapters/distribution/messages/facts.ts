@@ -39,8 +39,6 @@ export function momentOf(type: string, node: number): number {
 
 /** The point at which C, having just resumed, first suspects a peer. */
 export const C_SUSPECTS = momentOf('peer.suspect', 3);
-/** Whether C later withdraws a suspicion. */
-export const C_RECALLS = momentOf('peer.trust', 3) > 0;
 
 const QUIET: MessagesAction = { do: 'run', ticks: FOR_TICKS };
 
@@ -59,14 +57,6 @@ export const ONE_WAY: readonly MessagesAction[] = [
   QUIET,
   { do: 'sever', from: 3, to: 1, forTicks: FOR_TICKS },
 ];
-
-/** Lists a run's suspicions in order, in the form "C suspects A". */
-export function suspicionsIn(actions: readonly MessagesAction[]): string[] {
-  const { entries } = run(messages, { ...scriptOf(messages), actions });
-  return entries.flatMap(({ event, node }) =>
-    event.type === 'peer.suspect' ? [`${letterOf(node)} suspects ${letterOf(event.peer)}`] : [],
-  );
-}
 
 /** Returns the position of a run's first suspicion. */
 export function firstSuspicion(actions: readonly MessagesAction[]): number {

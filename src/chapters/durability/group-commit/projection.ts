@@ -24,7 +24,6 @@ export type SyncKind = 'records' | 'header' | 'name';
 
 export interface SyncState {
   readonly kind: SyncKind;
-  readonly askedTicks: number;
   /** The time at which the disk started this sync. The disk performs one sync at a time. */
   readonly beganTicks: number;
   readonly doneTicks: number;
@@ -47,8 +46,6 @@ export interface GroupState {
   readonly records: readonly GroupedRecord[];
   /** The number of groups started. */
   readonly groups: number;
-  /** The number of logs created after the first. */
-  readonly rotations: number;
   readonly log: number;
   readonly durableBytes: number;
 }
@@ -60,7 +57,6 @@ export const NO_GROUPS: GroupState = {
   syncs: [],
   records: [],
   groups: 0,
-  rotations: 0,
   log: 0,
   durableBytes: 0,
 };
@@ -82,7 +78,7 @@ export function projectGroups(given: GroupState, entry: Recorded<GroupEvent>): G
     case 'wal.append':
       return appended(state, event);
     case 'wal.create':
-      return { ...state, log: event.log, rotations: state.rotations + 1, durableBytes: 0 };
+      return { ...state, log: event.log, durableBytes: 0 };
     case 'file.sync':
       return asked(state, event.size === HEADER_BYTES ? 'header' : 'records');
     case 'directory.sync':
@@ -123,7 +119,7 @@ function asked(state: GroupState, kind: SyncKind): GroupState {
   const idle = state.syncs.at(-1)?.doneTicks !== NOT_YET;
   const beganTicks = idle ? state.nowTicks : NOT_YET;
   const group = Math.max(state.groups - 1, 0);
-  const sync = { kind, askedTicks: state.nowTicks, beganTicks, doneTicks: NOT_YET, group };
+  const sync = { kind, beganTicks, doneTicks: NOT_YET, group };
   return { ...state, syncs: [...state.syncs, sync] };
 }
 

@@ -70,8 +70,6 @@ export interface CrashState {
   readonly tableWrites: readonly { readonly table: number; readonly writes: readonly number[] }[];
   /** The manifest that recovery loaded, with its edit count and the first log to replay. */
   readonly loaded: EventOf<'manifest.load'> | undefined;
-  /** The first log that has not been flushed to a table, according to the newest edit. */
-  readonly fromLog: number;
   /** The current stage of recovery, or undefined if no recovery is in progress. */
   readonly step: Step | undefined;
   readonly outcomes: readonly RecoveryOutcome[];
@@ -90,7 +88,6 @@ export const NO_CRASH: CrashState = {
   retired: [],
   tableWrites: [],
   loaded: undefined,
-  fromLog: 0,
   step: undefined,
   outcomes: [],
   cutShort: 0,
@@ -153,7 +150,7 @@ function projectFormats(state: CrashState, event: CrashEvent, before: StoreState
     case 'manifest.create':
       return { ...state, manifests: [...state.manifests, { number: event.manifest, edits: [] }] };
     case 'manifest.edit':
-      return { ...withAdded(state, event), fromLog: event.logNumber };
+      return withAdded(state, event);
     case 'superblock.write':
       return withSuperblock(state, { ...superblockOf(event), verdict: 'unread' });
     case 'superblock.read':
@@ -189,7 +186,7 @@ function projectOpening(state: CrashState, event: CrashEvent): CrashState {
     case 'store.open.begin':
       return { ...state, step: 'list' };
     case 'manifest.load':
-      return { ...state, step: 'tables', loaded: event, fromLog: event.logNumber };
+      return { ...state, step: 'tables', loaded: event };
     case 'store.open.end': {
       const { lastSequence, records } = event;
       return {

@@ -105,8 +105,7 @@ export function neverDeadlocks({ state }: { readonly state: ThreeState }): Verdi
     state.held.some((lock) => lock.transaction === transaction && lock.row === row),
   );
   const cause = upgrades.length > 1 ? ', because both need to upgrade their shared locks' : '';
-  const message = `${searchText(search)}. In the shortest, ${cycleText(deadlock)}${cause}.`;
-  return incorrect(message);
+  return incorrect(`${searchText(search)}. In the shortest, ${cycleText(deadlock)}${cause}.`);
 }
 
 function narrate(passage: Passage<ThreeAction, ThreeState, ThreeEvent>): StepDrafts {

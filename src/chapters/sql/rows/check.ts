@@ -1,7 +1,7 @@
 // Judges a table definition: it must accept every order and store each customer's orders together.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { incorrect } from '../../../kit/exercise/verdicts.ts';
+import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import {
   type KeyRange,
@@ -59,8 +59,8 @@ export function tryTable(text: string): KeyAttempt {
     const strip = { keys, reads: rangesIn(reads, table.name), customers };
     const cost = `The query read ${plural(keyCount, 'key')} to find customer 2’s ${plural(result.rowCount, 'order')}`;
     return keyCount === result.rowCount
-      ? { verdict: 'right', message: `${cost}, because their keys are adjacent.`, strip }
-      : { ...wrong(`${cost}, because the keys are not sorted by customer first.`), strip };
+      ? { ...correct(`${cost}, because their keys are adjacent.`), strip }
+      : { ...incorrect(`${cost}, because the keys are not sorted by customer first.`), strip };
   });
 }
 

@@ -23,7 +23,6 @@ export interface PickerState {
   /** The current number of runs on disk. `runsMax` is the highest number so far. */
   readonly runs: number;
   readonly runsMax: number;
-  readonly refusal: string | undefined;
 }
 
 export const NO_PICKER: PickerState = {
@@ -31,7 +30,6 @@ export const NO_PICKER: PickerState = {
   writes: 0,
   runs: 0,
   runsMax: 0,
-  refusal: undefined,
 };
 
 /** The maximum number of runs at any time. */
@@ -62,17 +60,11 @@ export const beatThePicker: Scenario<PickerWorld, PickerAction, PickerState, Pic
 };
 
 function project(state: PickerState, { event }: Recorded<PickerEvent>): PickerState {
-  if (event.type === 'picker.write') return { ...state, writes: event.write, refusal: undefined };
-  if (event.type === 'picker.refused') return { ...state, refusal: event.message };
+  if (event.type === 'picker.write') return { ...state, writes: event.write };
+  if (event.type === 'picker.refused') return state;
   const tree = projectLevels(state.tree, event as EngineEvent);
   const runs = runCount(tree) - 1; // exclude the memtable
-  return {
-    ...state,
-    tree,
-    runs,
-    runsMax: Math.max(state.runsMax, runs),
-    refusal: event.type === 'compaction.begin' ? undefined : state.refusal,
-  };
+  return { ...state, tree, runs, runsMax: Math.max(state.runsMax, runs) };
 }
 
 /**

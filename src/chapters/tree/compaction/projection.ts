@@ -14,6 +14,7 @@ import {
   NO_LEVELS,
   projectLevels,
   runCount,
+  without,
 } from '../../../kit/worlds/projections/levels.ts';
 import { tableNumber } from '../../../kit/worlds/store/tables.ts';
 import { type ClientEvent, NOTHING, POLICIES, type Setup, type TreesEvent } from './world.ts';
@@ -169,10 +170,6 @@ function filesAfter(
   if (event.type !== 'store.obsolete') return files;
   const number = tableNumber(event.file);
   return number === undefined ? files : without(files, [number]);
-}
-
-function without(files: readonly LevelTable[], numbers: readonly number[]): LevelTable[] {
-  return files.filter(({ number }) => !numbers.includes(number));
 }
 
 function onDisk(side: SideState, numbers: readonly number[]): SideState {

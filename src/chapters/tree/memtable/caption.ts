@@ -2,14 +2,12 @@
 
 import { type EngineEvent, type EventOf, type Recorded, text } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
+import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { captionOfStore } from '../../../kit/worlds/store/caption.ts';
 import type { Asked, MemtableState } from './projection.ts';
 import type { MemtableFigureEvent } from './world.ts';
-
-const DURABLE = { concept: 'durable' } as const;
-const VOLATILE = { concept: 'volatile' } as const;
 
 /** A short label for each result of checking a memtable or table. */
 export const ANSWER_WORDS: Readonly<Record<Asked['answer'], string>> = {

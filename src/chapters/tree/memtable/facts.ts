@@ -1,9 +1,8 @@
 // Numbers and link targets for the memtable page, computed by running the engine.
 
 import type { EventOf, Recorded } from '../../../kit/engine.ts';
-import { madeBy } from '../../../kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
-import { type Row, tableFile } from '../../../kit/worlds/store/tables.ts';
+import { tableFile } from '../../../kit/worlds/store/tables.ts';
 import { DELETED_KEY, memtable } from './scenario.ts';
 import {
   KEYS,
@@ -60,11 +59,6 @@ export function isTableChanged(): boolean {
     bytesAfter([...before, { do: 'flush' }]) !==
     bytesAfter([...before, { do: 'flush' }, ...memtable.script.slice(deleted)])
   );
-}
-
-/** Returns the rows of the last table that these actions write. */
-export function lastTable(actions: readonly MemtableAction[]): readonly Row[] {
-  return eventsOf(madeBy(memtable, actions).entries, 'client.contents').at(-1)?.rows ?? [];
 }
 
 /** The script's first six writes, with a snapshot taken before a key is overwritten. */

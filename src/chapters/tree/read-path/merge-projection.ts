@@ -17,7 +17,6 @@ export interface MergeState {
   /** The sequence numbers of the entries that the merge has visited. */
   readonly passed: readonly number[];
   readonly shown: readonly { readonly key: string; readonly value: string }[];
-  readonly isOver: boolean;
   readonly seeks: number;
   readonly steps: number;
   readonly reads: number;
@@ -30,7 +29,6 @@ export const NO_MERGE: MergeState = {
   current: undefined,
   passed: [],
   shown: [],
-  isOver: false,
   seeks: 0,
   steps: 0,
   reads: 0,
@@ -52,8 +50,6 @@ export const projectMerge: Projection<MergeState, Recorded<MergeEvent>> = (state
       return { ...state, reads: state.reads + 1 };
     case 'race.show':
       return { ...state, shown: [...state.shown, { key: event.key, value: event.value }] };
-    case 'race.end':
-      return { ...state, isOver: true };
     default:
       return state;
   }

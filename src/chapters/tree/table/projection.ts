@@ -25,7 +25,7 @@ export interface TableState {
   readonly readBytes: number;
   readonly reads: number;
   /** The result, or undefined while the lookup is in progress. */
-  readonly answer: { readonly value: string | undefined; readonly byFilter: boolean } | undefined;
+  readonly answer: { readonly value: string | undefined } | undefined;
   /** The ID of the part that the current event refers to. */
   readonly current: string | undefined;
 }
@@ -74,9 +74,8 @@ export const projectTable: Projection<TableState, Recorded<TableFigureEvent>> = 
     case 'lookup.entry':
       return see(state, `entry:${event.block}:${event.entry}`, event.order);
     case 'lookup.end': {
-      const byFilter = state.reads === 0;
       const found = state.seen.at(-1)?.id;
-      const answer = { value: event.value, byFilter };
+      const answer = { value: event.value };
       return { ...state, answer, current: event.value === undefined ? undefined : found };
     }
     default:

@@ -27,7 +27,6 @@ export interface CacheState {
   readonly ghost: readonly CachedBlock[];
   readonly hits: number;
   readonly misses: number;
-  readonly evictions: number;
 }
 
 export const EMPTY_CACHE: CacheState = {
@@ -36,7 +35,6 @@ export const EMPTY_CACHE: CacheState = {
   ghost: [],
   hits: 0,
   misses: 0,
-  evictions: 0,
 };
 
 /** The engine's limit on a block's hit counter. */
@@ -62,7 +60,7 @@ export function projectCache(state: CacheState, event: EngineEvent): CacheState 
       return moved(state, key, event.from);
     case 'cache.evict': {
       const leaving = state.small.find((one) => one.key === key);
-      const left = { ...without(state, key), evictions: state.evictions + 1 };
+      const left = without(state, key);
       return leaving === undefined ? left : { ...left, ghost: [...left.ghost, leaving] };
     }
     case 'cache.forget':

@@ -30,8 +30,6 @@ export interface HashState {
   /** The chain of each bucket. */
   readonly buckets: readonly (readonly HashEntryState[])[];
   readonly look: HashLook | undefined;
-  /** The previous bucket count, while a resize is in progress. */
-  readonly growingFrom: number | undefined;
   /** The bucket of the current event, and the position in its chain if there is one. */
   readonly at: { readonly bucket: number; readonly position?: number } | undefined;
   /** Running totals of keys hashed, entries examined and entries moved by resizing. */
@@ -44,7 +42,6 @@ export function emptyHash(buckets: number): HashState {
   return {
     buckets: Array.from({ length: buckets }, () => []),
     look: undefined,
-    growingFrom: undefined,
     at: undefined,
     picks: 0,
     probes: 0,
@@ -123,14 +120,7 @@ function remove(state: HashState, bucket: number, key: string): HashState {
 function grow(state: HashState, { from, to }: EventOf<'hash.grow'>): HashState {
   const there = state.buckets.map((chain) => chain.map((entry) => ({ ...entry, waiting: true })));
   const added = Array.from({ length: to - from }, () => []);
-  const isBusy = hashCount(state) > 0;
-  return {
-    ...state,
-    buckets: [...there, ...added],
-    look: undefined,
-    at: undefined,
-    growingFrom: isBusy ? from : undefined,
-  };
+  return { ...state, buckets: [...there, ...added], look: undefined, at: undefined };
 }
 
 function move(state: HashState, { key, from, to }: EventOf<'hash.move'>): HashState {
@@ -140,13 +130,7 @@ function move(state: HashState, { key, from, to }: EventOf<'hash.move'>): HashSt
   const without = remove(state, from, name);
   const chain = without.buckets[to] ?? [];
   const moved = withChain(without, to, [...chain, { ...entry, waiting: false }]);
-  const isDone = moved.buckets.every((each) => each.every(({ waiting }) => !waiting));
-  return {
-    ...moved,
-    at: { bucket: to, position: chain.length },
-    growingFrom: isDone ? undefined : state.growingFrom,
-    moves: state.moves + 1,
-  };
+  return { ...moved, at: { bucket: to, position: chain.length }, moves: state.moves + 1 };
 }
 
 function withChain(state: HashState, bucket: number, chain: readonly HashEntryState[]): HashState {

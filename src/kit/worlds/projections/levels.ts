@@ -146,7 +146,7 @@ function placed(
   return { ...state, levels: next, waiting: without(state.waiting, numbers) };
 }
 
-function without(tables: readonly LevelTable[], numbers: readonly number[]): LevelTable[] {
+export function without(tables: readonly LevelTable[], numbers: readonly number[]): LevelTable[] {
   return tables.filter(({ number }) => !numbers.includes(number));
 }
 

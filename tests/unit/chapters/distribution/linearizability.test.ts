@@ -14,7 +14,7 @@ import {
   SOLUTION,
 } from '../../../../src/chapters/distribution/linearizability/check.ts';
 import {
-  BOTH_RIGHT,
+  RIGHT_CLOCKS,
   verdictOf,
 } from '../../../../src/chapters/distribution/linearizability/facts.ts';
 import {
@@ -133,7 +133,10 @@ describe('leases compared with ReadIndex', () => {
     expect(verdictOf(leases.script, 1)).toBe('linearizable');
   });
 
-  test('both are correct with accurate clocks', () => expect(BOTH_RIGHT).toBe(true));
+  test('both are correct with accurate clocks', () => {
+    expect(verdictOf(RIGHT_CLOCKS, 0)).toBe('linearizable');
+    expect(verdictOf(RIGHT_CLOCKS, 1)).toBe('linearizable');
+  });
 
   test('the partitioned server is the leader, and it serves reads from its lease', () => {
     const { entries } = run(leases, scriptOf(leases));

@@ -5,14 +5,13 @@ import {
 } from '../../../../src/chapters/distribution/messages/actions.ts';
 import { TIMEOUT_TICKS } from '../../../../src/chapters/distribution/messages/detector.ts';
 import {
-  C_RECALLS,
   C_SUSPECTS,
   EARLIER,
   JUMP,
   LATER,
+  momentOf,
   ONE_WAY,
   SLOW,
-  suspicionsIn,
 } from '../../../../src/chapters/distribution/messages/facts.ts';
 import {
   decodeHeartbeat,
@@ -28,11 +27,20 @@ import {
   detectionTime,
   falseSuspicions,
 } from '../../../../src/chapters/distribution/messages/sweeps.ts';
+import { letterOf } from '../../../../src/kit/draw/nodes.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { measureAt } from '../../../../src/kit/sweep/sweep.ts';
 import { sentencesOf } from './cluster-sentences.ts';
+
+/** Lists a run's suspicions in order, in the form "C suspects A". */
+function suspicionsIn(actions: readonly MessagesAction[]): string[] {
+  const { entries } = run(messages, { ...scriptOf(messages), actions });
+  return entries.flatMap(({ event, node }) =>
+    event.type === 'peer.suspect' ? [`${letterOf(node)} suspects ${letterOf(event.peer)}`] : [],
+  );
+}
 
 const MS = 1000;
 const history = (actions: readonly MessagesAction[]) => ({ ...scriptOf(messages), actions });
@@ -98,7 +106,7 @@ describe('the figure of three servers', () => {
 
   test('a paused server suspects the others when it resumes, then clears the suspicion', () => {
     expect(C_SUSPECTS).toBeGreaterThan(0);
-    expect(C_RECALLS).toBe(true);
+    expect(momentOf('peer.trust', 3)).toBeGreaterThan(0);
   });
 
   test('the slow server suspects the others', () => {

@@ -94,7 +94,7 @@ describe('the figure of group commit', () => {
   test('a write that arrives during a rotation waits for three syncs', () => {
     const rules = { logBytes: 256, groupMax: 1 };
     const state = stateOf(loadUnder(rules, { clients: 8, everyTicks: 200, even: true }));
-    expect(state.rotations).toBeGreaterThan(0);
+    expect(new Set(state.records.map(({ log }) => log)).size).toBeGreaterThan(1);
     expect(new Set(latenciesOf(state))).toEqual(new Set([20, 60]));
     expect(state.syncs.map(({ kind }) => kind)).toContain('name');
   });

@@ -69,7 +69,9 @@ describe('the figure of a hash table', () => {
 
   test('a resize covers every entry and ends when the last one has moved', () => {
     const { states } = lived(['a', 'b', 'c', 'd', 'e'].map((name) => put(name)));
-    const growing = states.filter(({ table }) => table.growingFrom !== undefined);
+    const growing = states.filter(({ table }) =>
+      table.buckets.flat().some(({ waiting }) => waiting),
+    );
     expect(growing).toHaveLength(4);
     expect(states.at(-1)?.table.moves).toBe(4);
   });

@@ -266,7 +266,7 @@ describe('beat the picker', () => {
 
   test('the solution is right', () => {
     const made = madeBy(beatThePicker, SOLUTION);
-    expect(made.state.refusal).toBeUndefined();
+    expect(made.entries.filter(({ event }) => event.type === 'picker.refused')).toEqual([]);
     expect(beatsThePicker(made)).toMatchObject({ verdict: 'right' });
     expect(made.state.tree.compactedBytes * 3).toBeLessThan(PICKER.bytes);
   });
@@ -307,7 +307,10 @@ describe('beat the picker', () => {
       NEXT,
       { do: 'compact', tables: [newestHot], level: 1 },
     ]);
-    expect(made.state.refusal).toContain('overlaps the inputs');
+    expect(made.entries.at(-1)?.event).toMatchObject({
+      type: 'picker.refused',
+      message: expect.stringContaining('overlaps the inputs'),
+    });
     expect(made.state.tree.levels).toEqual(tree.levels);
     expect(withOverlapping(tree, [newestHot])).toHaveLength(2);
   });

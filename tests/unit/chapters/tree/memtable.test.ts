@@ -3,7 +3,6 @@ import {
   cutEverywhere,
   FLUSHED,
   isTableChanged,
-  lastTable,
   ONLY_DELETE,
   RANGE_DELETED,
   WITH_SNAPSHOT,
@@ -24,6 +23,12 @@ import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { sentencesAfter } from '../sentences.ts';
+
+/** Returns the rows of the last table that these actions write. */
+function lastTable(actions: readonly MemtableAction[]) {
+  const events = madeBy(memtable, actions).entries.map(({ event }) => event);
+  return events.findLast((event) => event.type === 'client.contents')?.rows ?? [];
+}
 
 const stateAfter = (actions: readonly MemtableAction[]) => madeBy(memtable, actions).state;
 const history = (actions: readonly MemtableAction[]) => ({ ...scriptOf(memtable), actions });

@@ -60,7 +60,7 @@ describe('the figure of a table and its tree', () => {
     for (const [key, value] of STOCK) {
       const { played, state } = lookUp(key);
       expect(played.error).toBeUndefined();
-      expect(state.answer, key).toEqual({ value, byFilter: false });
+      expect(state.answer, key).toEqual({ value });
       expect(state.reads).toBe(1);
       expect(candidateBlocks(state)).toEqual([state.block]);
       expect(state.readBytes).toBe(STOCK_SHAPE.blocks[state.block ?? -1]?.span.size);
@@ -75,7 +75,7 @@ describe('the figure of a table and its tree', () => {
       expect(state.answer?.value).toBeUndefined();
       expect(state.reads).toBeLessThanOrEqual(1);
     }
-    expect(lookUp(MISSING_KEY).state.answer?.byFilter).toBe(true);
+    expect(lookUp(MISSING_KEY).state).toMatchObject({ answer: { value: undefined }, reads: 0 });
   });
 
   test('lookups are independent of each other', () => {
