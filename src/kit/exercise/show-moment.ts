@@ -24,9 +24,3 @@ export async function showMoment(figure: string, cursor?: number): Promise<void>
     await new Promise((resolve) => setTimeout(resolve, STEP_MS));
   }
 }
-
-/** Opens a share link on this page, even if the URL already has that fragment. */
-export function openLink(fragment: string): void {
-  if (location.hash === fragment) dispatchEvent(new HashChangeEvent('hashchange'));
-  else location.hash = fragment;
-}
