@@ -14,7 +14,8 @@ export async function openPage(browser, url, { widthPx, theme, serve }) {
   context.setDefaultTimeout(180_000); // the development server compiles a page on first use
   if (serve) await context.route('**', serve);
   const page = await context.newPage();
-  await page.goto(url);
+  // The development server reloads a page once it has bundled the page's dependencies.
+  await page.goto(url, { waitUntil: serve ? 'load' : 'networkidle' });
   await page.addStyleTag({ content: 'header.header, mobile-starlight-toc { display: none; }' });
   await page.evaluate(() => {
     for (const details of document.querySelectorAll('main details:has(.figure)'))

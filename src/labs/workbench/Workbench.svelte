@@ -53,8 +53,10 @@ $effect(() => {
 });
 </script>
 
-{#snippet button(label: string, onclick: () => void, disabled = idle, attributes = {})}
-  <button class="action" type="button" {disabled} {onclick} {...attributes}>{label}</button>
+{#snippet button(label: string, onclick: () => void, disabled?: boolean, attributes = {})}
+  <button class="action" type="button" disabled={disabled ?? idle} {onclick} {...attributes}>
+    {label}
+  </button>
 {/snippet}
 
 <Panel
