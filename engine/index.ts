@@ -1,5 +1,5 @@
-// The engine's portable public API, which runs in browsers and in Node. This list is frozen: the
-// site adds what it needs to src/kit/engine.ts, and tests import internal modules directly.
+// The engine's portable public API, which runs in browsers and in Node. It does not grow for the
+// site, which adds what it needs to src/kit/engine.ts. Tests import internal modules directly.
 
 export { restore } from './api/backups.ts';
 export { ClusterDatabase, type ClusterStatus } from './api/cluster/cluster-database.ts';

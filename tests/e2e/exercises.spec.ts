@@ -205,7 +205,7 @@ test('a prediction keeps the first answer and shows the moment', { tag: '@phone'
   await see.press('Enter');
   await expect(section.locator('.verdict')).toHaveAttribute('data-verdict', 'wrong');
   await section.getByRole('button', { name: 'See it in the figure' }).press('Enter');
-  await expect(figure(page).locator('.transport-count')).toHaveText(/^1 /);
+  await expect(figure(page).getByRole('slider', { name: 'Event' })).toHaveValue('1');
   await page.reload();
   await readToTheEnd(page);
   await expect(section.getByRole('radio').nth(1)).toBeChecked();

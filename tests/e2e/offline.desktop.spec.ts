@@ -79,7 +79,7 @@ test('a visited page works offline, with its figures and the console', async ({ 
   await expect(page.locator('h1')).toHaveText('Skip list');
 });
 
-test('saving the book can be stopped and resumed', async ({ page }) => {
+test('saving the book can be stopped and resumed', { tag: '@long' }, async ({ page }) => {
   await page.goto(site.home + SHELF);
   await shelf(page).getByRole('button', { name: 'Save the whole book' }).click();
   const stop = shelf(page).getByRole('button', { name: 'Stop' });
@@ -157,10 +157,9 @@ const update = (page: Page) =>
     return installing.state === 'redundant' ? 'given up' : 'installed';
   });
 
-test('a new build takes over once it is complete, and an open page keeps its engine', async ({
-  page: old,
-  context,
-}) => {
+test('a new build takes over once it is complete, and an open page keeps its engine', {
+  tag: '@long',
+}, async ({ page: old, context }) => {
   const second = await secondEdition();
   try {
     await saveBook(old);

@@ -54,11 +54,16 @@ describe.each(releasesWith('interface.json'))('release %s', (release) => {
   });
 });
 
-test('ferrisdb/engine does not grow: the site has its own entry, src/kit/engine.ts', async () => {
+// List a deliberate addition to the public API here. The site has its own entry, src/kit/engine.ts.
+const ADDED_TO_ENGINE: readonly string[] = [];
+
+test('ferrisdb/engine gains no export by accident', async () => {
   const released: Awaited<ReturnType<typeof publicNames>> = readFixture(
     '9ec5d873',
     'interface.json',
   );
   const names = Object.keys(await importFrom(ROOT, 'engine/index.ts'));
-  expect(names.filter((name) => !released.exports['engine/index.ts']?.includes(name))).toEqual([]);
+  expect(names.filter((name) => !released.exports['engine/index.ts']?.includes(name))).toEqual(
+    ADDED_TO_ENGINE,
+  );
 });

@@ -69,7 +69,7 @@ function gotten(passage: ReadPassage, key: string): StepDrafts {
     mistakes.length > 0 && {
       at: asks.at(-1),
       focus: places(mistakes),
-      caption: sentence`In ${plural(mistakes.length, 'table')}, a ${FALSE_POSITIVE} makes the get search a block in vain.`,
+      caption: sentence`In ${plural(mistakes.length, 'table')}, a ${FALSE_POSITIVE} makes the get search a block needlessly.`,
     },
     operands.length > 0 && {
       at: asks.at(-1),
