@@ -198,7 +198,7 @@ test('no button appears disabled only because its scripts have not loaded', asyn
   }
 });
 
-test('the caption stays visible while scrolling through a tall figure', {
+test('the transport and caption stay visible while scrolling through a tall figure', {
   tag: '@phone',
 }, async ({ page }) => {
   await page.goto('tree/table/');
@@ -206,8 +206,10 @@ test('the caption stays visible while scrolling through a tall figure', {
   await figure.getByRole('tab', { name: 'Bytes' }).click();
   await expect(figure.getByRole('note')).toBeAttached();
   await figure.evaluate((root) => root.scrollIntoView());
+  const forward = figure.getByRole('button', { name: 'Step forward' });
   for (const byPx of [0, 150]) {
     await page.evaluate((by) => scrollBy(0, by), byPx);
+    await expect(forward).toBeInViewport({ ratio: 1 });
     await expect(captionOf(figure)).toBeInViewport({ ratio: 0.9 });
   }
 });

@@ -112,7 +112,7 @@ const buttons = $derived(
   actions === 'row' ? player.buttons : actions === 'none' ? [] : actions(player, tab),
 );
 
-/** A figure taller than the window keeps its caption in view (see tall.css). */
+/** A figure taller than the window keeps its caption and controls in view (see tall.css). */
 let windowPx = $state(0);
 let heightPx = $state(0);
 const isTall = $derived(heightPx > windowPx - BARS_PX);
@@ -299,6 +299,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   {#if buttons.length > 0 || controls}
     <Actions {player} {buttons}>{@render controls?.(player, tab)}</Actions>
   {/if}
+  <div class="figure-room"></div>
   <!-- svelte-ignore a11y_no_static_element_interactions (only watches the scrubber inside) -->
   <div
     class="figure-controls"
