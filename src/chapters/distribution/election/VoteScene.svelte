@@ -33,7 +33,7 @@ function statusOf({ machine, role, vote, leader }: NodeView): string {
   needed={majority(now.nodes.length)}
 />
 <div class="ring">
-  <Scene state={now} {nowTicks} spots={SPOTS} links={LINKS} {labelOf}>
+  <Scene state={now} {nowTicks} spots={SPOTS} links={LINKS} {labelOf} labelMargin={0.36}>
     {#each now.nodes as node (node.id)}
       <RaftServer {node} spot={SPOTS[node.id]} {nowTicks}>{statusOf(node)}</RaftServer>
     {/each}
@@ -48,6 +48,11 @@ function statusOf({ machine, role, vote, leader }: NodeView): string {
 
   max-width: 34rem;
   margin-inline: auto;
+}
+
+/* On a phone, a label is wider than the gap between two servers. */
+.ring :global(.packet:not(.dot)) {
+  z-index: 2;
 }
 
 .hint {

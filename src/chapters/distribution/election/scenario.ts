@@ -33,9 +33,9 @@ export const election = clusterScenario({
   poster: (entries) =>
     entries.findIndex(({ event }) => event.type === 'raft.role' && event.role === 'leader') + 1,
   posed: () => [
-    `${letterOf(FIRST_LEADER)} has three of the five votes, which makes it the `,
+    `${letterOf(FIRST_LEADER)} has received three of the five votes, so it is the `,
     { concept: 'leader' },
-    '. Crash the leader to see the others replace it.',
+    '. Press “Crash the leader” to see the others replace it.',
   ],
 });
 

@@ -55,22 +55,26 @@ function failoverSteps(passage: ClusterPassage): StepDraft[] | undefined {
   if (!crash || !wasLeader || !ran || rival || won?.node !== ran.node) return undefined;
   const name = letterOf(won.node);
   const focus = partsOf([won.node]);
+  const firstVote = passage.find(
+    'raft.vote',
+    ({ index, node }) => index > ran.index && node !== ran.node,
+  );
   const elected = passage.stateAfter(won);
   const votes = votersOf(elected, leadersOf(elected)[0] as NodeView).length;
   return [
     {
-      caption: `${letterOf(crash.node)} crashes and its heartbeats stop, so the other servers’ timers run down.`,
+      caption: `${letterOf(crash.node)} crashes and its heartbeats stop, so nothing resets the other servers’ election timers.`,
       until: ran.index,
       focus: partsOf([crash.node]),
     },
     {
-      caption: `${name} times out first, starts term ${ran.event.term} and asks the others for their votes.`,
-      until: won.index,
+      caption: `${name} times out first, starts a new election (term ${ran.event.term}) and asks the others for their votes.`,
+      until: firstVote?.index ?? ran,
       focus,
     },
     {
       caption: [
-        `With ${votes} of the 5 votes, ${name} has a majority and becomes the `,
+        `${name} has received ${votes} of the 5 votes, a majority, so it becomes the `,
         { concept: 'leader' },
         `, ${msText(won.timeTicks - crash.timeTicks)} after the crash.`,
       ],

@@ -130,7 +130,7 @@ export const bench: BenchScenario = {
   }),
   poster: () => 1,
   posed: () => [
-    'While a is writing 2, b reads the new value, and then c reads the old one. Press “Check” to search for an order that explains both reads.',
+    'While client a writes 2, client b reads the new value, and then c reads the old one. Press “Check” to look for an order that explains this.',
   ],
 };
 

@@ -25,7 +25,7 @@ const members = $derived([...new Set([...next.voters, ...(old?.voters ?? [])])])
 const links = $derived(
   leader ? members.filter((id) => id !== leader).map((id) => [leader, id] as const) : [],
 );
-const nextName = $derived(isCommitted && !old ? 'Voters' : 'New voters');
+const nextName = $derived(isCommitted && !old ? 'Voters' : 'New set');
 /** The larger set is drawn first and wider, so that it surrounds the smaller one. */
 const outlines = $derived(
   [{ set: 'new', ...next }, ...(old ? [{ set: 'old', ...old }] : [])]
@@ -46,7 +46,7 @@ const outlines = $derived(
 <div class="quorums">
   <div class="tallies">
     {#if old}<div data-set="old">
-        <Tally label="Old voters" part="old" counted={old.counted} needed={old.needed} />
+        <Tally label="Old set" part="old" counted={old.counted} needed={old.needed} />
       </div>{/if}
     <div data-set="new">
       <Tally label={nextName} part="new" counted={next.counted} needed={next.needed} />
@@ -63,7 +63,7 @@ const outlines = $derived(
     {/snippet}
     {#each outlines as { set, isOuter } (set)}
       <b class="name" class:outer={isOuter} data-set={set}>
-        {set === 'old' ? 'old voters' : nextName.toLowerCase()}
+        {set === 'old' ? 'old set' : nextName.toLowerCase()}
       </b>
     {/each}
     {#each now.nodes as node (node.id)}

@@ -73,7 +73,7 @@ export function narrateChange(passage: ClusterPassage): StepDrafts | undefined {
     left && passage.all('raft.commit').findLast((at) => at.node === leader.id && isJoint(at));
   return [
     joint && {
-      caption: `${name} appends a joint configuration. Until it commits, decisions need a majority of both the old and the new voters.`,
+      caption: `${name} appends a joint configuration, an entry that lists the old and new sets of voters. Until it commits, decisions need a majority of each.`,
       at: joint,
       focus: ['old', 'new'],
     },
@@ -83,7 +83,7 @@ export function narrateChange(passage: ClusterPassage): StepDrafts | undefined {
     },
     left && half && !(joint && cut) && { ...resultOf(half), at: half.at },
     commit && {
-      caption: `Both majorities have stored the joint configuration, so ${name} commits it and can switch to the new voters alone.`,
+      caption: `Both majorities have stored the joint configuration, so ${name} commits it and can switch to the new set alone.`,
       at: commit,
       focus: ['old', 'new'],
     },
@@ -96,19 +96,19 @@ function resultOf({ old, next, isCommitted }: Change): StepDraft {
     return {
       caption: isCommitted
         ? `The voters are now ${lettersText(next.voters)}, and a majority is ${next.needed} of ${next.voters.length}. At no point could two separate majorities decide.`
-        : 'The leader replicates the new configuration, which needs only a majority of the new voters.',
+        : 'The leader replicates the new configuration, which needs only a majority of the new set.',
       focus: 'new',
     };
   if (isReached(old) === isReached(next))
     return {
       caption:
-        'The joint configuration is still in effect, so neither group of voters can decide alone.',
+        'The joint configuration is still in effect, so neither set of voters can decide alone.',
       focus: ['old', 'new'],
     };
   const [has, lacks] = isReached(old) ? (['old', 'new'] as const) : (['new', 'old'] as const);
   const [reached, missing] = isReached(old) ? [old, next] : [next, old];
   return {
-    caption: `With ${lettersText(reached.counted.toSorted())}, a majority of the ${has} voters has the change. It also needs ${missing.needed} of the ${missing.voters.length} ${lacks} voters, so it waits.`,
+    caption: `With ${lettersText(reached.counted.toSorted())}, a majority of the ${has} set has the change. The change must also reach ${missing.needed} of the ${missing.voters.length} servers in the ${lacks} set.`,
     focus: lacks,
   };
 }

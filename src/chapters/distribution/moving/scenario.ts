@@ -163,7 +163,7 @@ function caption({ event }: Recorded<MovingEvent>, state: MovingState): Caption 
         state.ranges.length > 1 && state.ranges.every(({ node }) => letterOf(node) === who);
       if (hasRanges)
         return [
-          `${who} still gets all ${most} requests per second, because it has every range. Move one of them to an idle server.`,
+          `${who} still gets every request, because it has every range. Move one of them to an idle server.`,
         ];
       if (isAlone)
         return [`${who} gets all ${most} requests per second, while the other servers are idle.`];

@@ -73,7 +73,7 @@ export const ranges: RangesScenario = {
     canWrite: false,
   }),
   posed: () =>
-    sentence`The range of ${code(KEY)} has just moved from S1 to S2, but client k was not told. Let the client read the key.`,
+    sentence`The range that holds ${code(KEY)} has just moved from S1 to S2, but client k was not told. Let the client read the key.`,
 };
 
 export const unchecked: RangesScenario = rangesScenario({

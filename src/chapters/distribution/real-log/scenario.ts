@@ -1,7 +1,7 @@
 // Scenarios for Raft's persistent state, with reliable disks and with a disk that ignores fsync.
 
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
-import { LOST, VOLATILE } from '../../../kit/play/concepts.ts';
+import { LOST } from '../../../kit/play/concepts.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
@@ -57,7 +57,7 @@ export const realLog = clusterScenario({
     return asked + 1;
   },
   posed: () =>
-    sentence`B’s vote is still ${VOLATILE}, so B holds back its response. Press “Crash B” before the fsync finishes to see why.`,
+    sentence`B’s vote is ${{ concept: 'volatile', text: 'only in memory' }}, so B holds back its response. Press “Crash B” before the fsync finishes to see why.`,
 });
 
 export const DISK_NAMES = ['honest disks', 'disks that lie'] as const;

@@ -47,7 +47,9 @@ function lostVote(passage: ClusterPassage): StepDraft[] | undefined {
   if (!crash || machine !== 'down' || (saved.vote === vote && saved.term === term))
     return undefined;
   const candidate = letterOf(vote);
-  const hasWon = passage.after.terms.some((one) => one.term === term && one.leader === vote);
+  const won = passage.after.terms.find((one) => one.term === term && one.leader === vote);
+  const [supporter] = won?.votes.find(([from, to]) => to === vote && from !== vote) ?? [];
+  const outcome = supporter ? `won with ${letterOf(supporter)}’s vote` : 'hasn’t counted it';
   return [
     {
       caption: sentence`B loses power before the fsync finishes, so its vote for ${candidate} is ${LOST}.`,
@@ -59,7 +61,7 @@ function lostVote(passage: ClusterPassage): StepDraft[] | undefined {
       focus: 'disk',
     },
     {
-      caption: `That is safe only because B never sent the vote: ${candidate} ${hasWon ? 'won without it' : 'hasn’t counted it'}, so no vote counts twice.`,
+      caption: `That is safe only because B never sent the vote: ${candidate} ${outcome}, so no vote counts twice.`,
       focus: partsOf([vote]),
     },
   ];

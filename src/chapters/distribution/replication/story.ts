@@ -134,6 +134,13 @@ function writeSteps(
     ({ event }) => event.index >= appended.event.firstIndex,
   );
   const confirmed = (commit && latestWrite(passage.stateAfter(commit))?.confirmed) ?? [];
+  const { nodes } = passage.after;
+  const quorum = passage.find(
+    'raft.progress',
+    (at) =>
+      at.index > appended.index &&
+      (latestWrite(passage.stateAfter(at))?.confirmed.length ?? 0) >= majority(nodes.length),
+  );
   const steps: StepDraft[] = [
     {
       caption: ['The client sends ', { code: text }, ` to the leader, ${leader}, and waits.`],
@@ -142,8 +149,8 @@ function writeSteps(
     },
     {
       caption: `${leader} sends the entry to its followers. Each one confirms it only when it is on disk.`,
-      until: commit?.index ?? passage.end,
-      focus: partsOf([appended.node]),
+      until: (quorum ?? commit)?.index ?? passage.end,
+      focus: partsOf(nodes.map(({ id }) => id).filter((id) => id !== appended.node)),
     },
   ];
   if (confirmed.length === 0) return steps;

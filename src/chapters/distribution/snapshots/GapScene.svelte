@@ -45,7 +45,7 @@ const labelOf: Labeler = (message) => {
   const chunk = chunkOf(message);
   if (chunk)
     return `snapshot chunk ${Math.floor(chunk.from / CHUNK_BYTES) + 1} of ${Math.ceil(chunk.total / CHUNK_BYTES)}`;
-  if (message.name === 'snapshot-reply') return 'received';
+  if (message.name === 'snapshot-reply') return 'chunk received';
   const entries = message.name === 'append' ? /entr\w+ [\d.]+/.exec(message.note) : null;
   return entries?.[0].replace('..', ' to ');
 };

@@ -79,7 +79,7 @@ export const load: LoadScenario = {
     'The load is about to start. Each request writes one key.',
   ]),
   posed: ({ setup }) => [
-    `At ${setup.perSecond} requests per second, the servers keep up. Raise the load and watch the queue.`,
+    `At ${setup.perSecond} requests per second, the servers keep up. Press “Raise the load” and watch the queue.`,
   ],
 };
 
@@ -161,9 +161,9 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
       { caption: `${arrive}, and the servers keep up.`, until: end, focus: 'connections' },
       done(`The queue keeps draining, so 99% of the requests complete within ${p99}.`),
     ];
-  const throughput = Math.round((answers.length * 1000) / RUN_MS);
+  const throughput = 10 * Math.round((answers.length * 1000) / RUN_MS / 10);
   const saturated = {
-    caption: `${arrive}, but the servers can complete only about ${throughput}.`,
+    caption: `${arrive}, but the servers can complete only about ${throughput} per second.`,
     until: first + Math.round((end - first) / 2),
     focus: 'connections',
   };

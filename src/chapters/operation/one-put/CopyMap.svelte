@@ -69,7 +69,7 @@ function statusOf(node: number): string | undefined {
           <Medium kind="memory" name="Memtable">
             <Cells cells={cellsOf(node, 'memtable')} label="Memtable" />
           </Medium>
-          <Log name="WAL" records={cellsOf(node, 'store log')} />
+          <Log name="Log" records={cellsOf(node, 'store log')} />
           {#if cells.length > 0}
             <Table name={compacted.length > 0 ? 'Compacted' : 'Table'} {cells} part="tables" />
           {:else}

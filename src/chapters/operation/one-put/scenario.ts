@@ -169,7 +169,7 @@ export const onePut: PutScenario = {
   opening: ['Three coordinators and three storage servers are waiting for your put.'],
   poster: () => 0,
   posed: () => [
-    'Press Put to follow one write through six servers. How much of their work does the client wait for?',
+    'Press “Put” to follow one write through six servers. How much of their work does the client wait for?',
   ],
 };
 

@@ -43,7 +43,7 @@ function narrateLife(passage: PutPassage): StepDrafts {
       focus: 'tables',
     },
     {
-      caption: `The put ends up in ${files} files, but the client waited only for the coordinators’ logs, from which the rest can be redone.`,
+      caption: `The put ends up in ${files} files, but the client waited only for the coordinators’ logs. The other copies can be rebuilt from those logs.`,
       focus: 'raft-log',
     },
   ];

@@ -113,7 +113,7 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
         focus: 'run',
       },
       {
-        caption: `All ${after.count} events are identical, so the two runs have the same hash.`,
+        caption: `All ${after.count} events are identical, so the two runs have the same event hash.`,
         focus: 'hash',
       },
     ];
@@ -129,14 +129,14 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
     },
     {
       caption:
-        'The server whose timeout expires first starts an election. Colored messages occur in only one run.',
+        'The server whose timeout expires first starts an election. A colored message has no match in the other run.',
       until: end,
       focus: 'run',
     },
     {
       caption:
         first === second
-          ? `Both runs elected ${first}, but their hashes differ. The seed no longer determines every event.`
+          ? `Both runs elected ${first}, but their event hashes differ. The seed no longer determines every event.`
           : `The first run elected ${first}, and the second elected ${second}. The seed no longer determines the outcome.`,
       focus: 'leader',
     },

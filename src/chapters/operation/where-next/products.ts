@@ -133,9 +133,9 @@ interface Match {
   readonly differs: readonly Decision[];
 }
 
-/** Returns all products, most similar first. */
+/** Returns all products, most similar first. FerrisDB comes last in a tie. */
 export function nearest(choices: Choices): Match[] {
-  return [FERRIS, ...PRODUCTS]
+  return [...PRODUCTS, FERRIS]
     .map((one) => ({ product: one, differs: differing(choices, one.choices) }))
     .sort((a, b) => a.differs.length - b.differs.length);
 }

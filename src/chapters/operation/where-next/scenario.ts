@@ -68,7 +68,7 @@ export const decisions: Scenario<Trace, DecideAction, DecisionState, DecisionEve
   narrate,
   caption,
   posed: () => [
-    'These are FerrisDB’s seven choices. Switch to a B-tree, or select any other option, to see what it costs.',
+    'These are FerrisDB’s seven choices. Press “Switch to a B-tree”, or select any other option, to see what it costs.',
   ],
   mark: ({ event }) => ({ kind: 'fork', label: textOf(event) }),
   label: (action) => textOf(action),
@@ -109,8 +109,8 @@ function narrate(passage: Passage<DecideAction, DecisionState, DecisionEvent>): 
   const caption =
     differs.length === 0
       ? `These are the seven choices that ${product.name} makes.`
-      : `This design is closest to ${product.name}, from which it differs in ${names}.`;
-  return [{ caption, at, focus: 'closest' }, effect];
+      : `Apart from FerrisDB, the closest database is ${product.name}, which differs in ${names}.`;
+  return [{ caption, at, focus: ['closest', ...differs.map(({ id }) => id)] }, effect];
 }
 
 function caption({ event }: Recorded<DecisionEvent>): Caption {

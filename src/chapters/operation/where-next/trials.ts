@@ -110,7 +110,7 @@ const TRIALS: { readonly [Id in DecisionId]: Readonly<Record<Choices[Id], () => 
     lsm: () =>
       `For each byte that you put, the LSM tree writes ${amplification(inLsmTree)} bytes to disk, because it appends and later merges.`,
     btree: () =>
-      `For each byte that you put, this B-tree writes ${amplification(inBTree)} bytes to disk, because it copies whole pages. The LSM tree writes ${amplification(inLsmTree)}.`,
+      `In ${WRITES} separate puts, this B-tree writes ${amplification(inBTree)} bytes per byte of data, because each small put copies whole pages. The LSM tree writes ${amplification(inLsmTree)}.`,
     hash: looked,
   },
   files: {

@@ -75,7 +75,7 @@ export const roundTrips: Scenario<ListWorld, ListAction, ListState, ListEvent> =
   buttons: () => [],
   parse: actionParser<ListAction>({ list: { orders: oneOf(ORDER_COUNTS) } }),
   posed: ({ orders }) => [
-    `All three return the same ${orders} rows, but the loop waits for the network after every order. List 100 orders, and compare.`,
+    `All three return the same ${orders} rows, but the loop waits for the network after every order. Press “List 100 orders”, and compare.`,
   ],
 };
 
@@ -84,13 +84,13 @@ export function elapsedMs(trips: readonly RoundTrip[]): number {
   return Math.round((trips.at(-1)?.endTicks ?? 0) / TICKS_PER_MS);
 }
 
-/** Returns what the round trips fetched: "1 version, 2 table definitions and 2 sets of rows". */
+/** Counts round trips by purpose: "1 to start the read, 2 for the schema and 2 for rows". */
 export function fetchedText(trips: readonly RoundTrip[]): string {
   const count = (reads: RoundTrip['reads']) => trips.filter((trip) => trip.reads === reads).length;
   return listText([
-    plural(count('version'), 'version'),
-    plural(count('schema'), 'table definition'),
-    plural(count('rows'), 'set of rows', 'sets of rows'),
+    `${count('version')} to start the read`,
+    `${count('schema')} for the schema`,
+    `${count('rows')} for rows`,
   ]);
 }
 
@@ -131,14 +131,16 @@ function narrate(passage: Passage<ListAction, ListState, ListEvent>): StepDrafts
   const { loop, batch, join } = lanes;
   const endOf = (method: MethodName) =>
     passage.find('list.end', ({ event }) => event.method === method)?.index ?? -1;
+  const isLoopLast = endOf('loop') > Math.max(endOf('join'), endOf('batch'));
+  const pending = isLoopLast ? ' The loop has not finished yet.' : '';
   return [
     {
-      caption: `The join is 1 query, but needs ${join.trips.length} round trips, which fetch ${fetchedText(join.trips)}.`,
+      caption: `The join is 1 query, but needs ${join.trips.length} round trips: ${fetchedText(join.trips)}.`,
       at: endOf('join') + 1,
       focus: 'join',
     },
     {
-      caption: `The batch asks for all of the customers at once, and needs ${batch.trips.length} round trips.`,
+      caption: `The batch asks for all of the customers at once, and needs ${batch.trips.length} round trips.${pending}`,
       at: Math.max(endOf('join'), endOf('batch')) + 1,
       focus: 'batch',
     },

@@ -80,7 +80,7 @@ export function stepCaption({ transaction, step, view }: StepEvent): Caption {
         return [waitText(step.lock, view), ' There is no cycle, so this is not a deadlock.'];
       return [
         { concept: 'corrupt', text: 'Deadlock' },
-        `: ${cycleText(view.deadlock)}. Only an abort can break the cycle.`,
+        `: ${cycleText(view.deadlock)}. Only aborting one of them, the victim, can break the cycle.`,
       ];
     case 'committed':
       return [`${name} is `, { concept: 'committed' }, releaseText(step.granted)];

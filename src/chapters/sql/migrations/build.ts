@@ -84,7 +84,7 @@ export const indexBuild: Scenario<BuildWorld, BuildAction, BuildState, BuildEven
   }),
   poster: () => 1 + MIDWAY.length,
   posed: ({ batch }) => [
-    `The build has read ${ordersText(batch)}, but has not committed their entries. Update order ${batch[1]}, and try to corrupt the index.`,
+    `The index is built in batches. The open batch has read ${ordersText(batch)}, but not committed. Update order ${batch[1]}, and try to corrupt the index.`,
   ],
 };
 

@@ -19,6 +19,8 @@ const arrivals = $derived(state.inserted.length > 0 ? ` (new: ${state.inserted.j
 
 function stateOf({ values: [id = ''] }: ShownKey): 'match' | 'written' | undefined {
   if (current?.ids.includes(id)) return 'match';
+  // OFFSET reads and discards a new order like any other.
+  if (current && method === 'offset') return undefined;
   return state.inserted.includes(id) ? 'written' : undefined;
 }
 </script>

@@ -122,7 +122,7 @@ function narrate(passage: Passage<PaginationAction, PaginationState, PaginationE
   const repeated = repeatedIds(passage.after.pages.offset);
   const result =
     repeated.length > 0
-      ? `OFFSET showed ${ordersText(repeated)} twice, because it counts positions, which an insert shifts. The cursor remembers a key.`
+      ? `OFFSET read ${offset.keyCount} keys and showed ${ordersText(repeated)} twice, because an insert shifts positions. The cursor remembers a key, and read only ${cursor.keyCount}.`
       : `For page ${grouped(offset.number)}, OFFSET read ${grouped(offset.keyCount)} keys and the cursor ${cursor.keyCount}, because OFFSET reads every earlier page again.`;
   return [...steps, { caption: result, focus: repeated.length > 0 ? 'duplicate' : 'client' }];
 }

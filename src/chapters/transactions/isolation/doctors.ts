@@ -54,7 +54,8 @@ export function narrateDoctors(passage: IsolationPassage): StepDrafts {
     },
     {
       caption: `${first} signs off and commits, so ${second}’s count is out of date.`,
-      ...firstCommit,
+      at: firstEnd,
+      focus: [firstCommit.focus, partOf({ ...secondEnd.event.at, step: 0 })],
     },
   ];
   if (secondEnd.event.end === 'refused')
@@ -75,7 +76,11 @@ export function narrateDoctors(passage: IsolationPassage): StepDrafts {
       : 'Read committed does not check for conflicts.';
   return [
     ...overlap,
-    { caption: `${second} signs off and commits too. ${why}`, ...secondCommit },
+    {
+      caption: `${second} signs off and commits too. ${why}`,
+      at: passage.find('rule.check') ?? secondEnd,
+      focus: secondCommit.focus,
+    },
     {
       caption: [
         'Each saw the other on call, so both went home: this is ',

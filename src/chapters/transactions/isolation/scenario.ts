@@ -72,7 +72,7 @@ export const isolation: IsolationScenario = {
   narrate: (passage) =>
     passage.action.story === doctors.story ? narrateDoctors(passage) : narrateSchedule(passage),
   posed: () => [
-    'Bob checks after Ann has committed, so he stays. Press Overlap to have both check before either commits.',
+    'Bob checks after Ann has committed, so he stays. Press “Overlap” to have both check before either commits.',
   ],
 };
 

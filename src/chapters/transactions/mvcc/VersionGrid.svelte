@@ -73,6 +73,7 @@ function describe(version: Version): string {
       <span class="sr-only">version {at}: </span>{label}
     </span>
   {/each}
+  <span class="number" style:grid-column={1} aria-hidden="true">write</span>
   {#each { length: columns }, index}
     <span
       class="number"

@@ -86,6 +86,11 @@ rect {
   vector-effect: non-scaling-stroke;
 }
 
+/* The stroke keeps a short attempt visible on a phone. */
+rect[data-concept='version'] {
+  stroke: var(--tone);
+}
+
 rect[data-concept='aborted'] {
   fill-opacity: 0.35;
 }

@@ -55,7 +55,7 @@ export const crowd: Scenario<Context<CrowdEvent>, CrowdAction, CrowdState, Crowd
   project,
   opening: ['Twenty clients are about to increment the same counter repeatedly.'],
   posed: ({ committed }) => [
-    `With no think time, the clients count ${committed} clicks per second. Make each one think for ${CONTENDED.thinkMs} ms between its read and its write.`,
+    `With no think time, the clients commit ${committed} increments per second. Make each one think for ${CONTENDED.thinkMs} ms between its read and its write.`,
   ],
   narrate,
   caption,
@@ -135,7 +135,7 @@ function narrate(passage: Passage<CrowdAction, CrowdState, CrowdEvent>): StepDra
       focus: 'attempts',
     },
     winner && {
-      caption: `When client ${winner.client + 1} commits, ${plural(losers.length, 'other client')} ${losers.length === 1 ? 'has' : 'have'} already read the old value, and must abort.`,
+      caption: `When one client commits, ${plural(losers.length, 'other client')} ${losers.length === 1 ? 'has' : 'have'} already read the old value, and must abort.`,
       focus: [winner, ...losers].map(partOf),
     },
     refused > 0 && {

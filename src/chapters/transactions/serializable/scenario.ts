@@ -64,7 +64,7 @@ export const validation: ValidationScenario = {
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.ask') + 1,
   posed: () => [
-    'Ann found the morning free, but Bob has since booked two hours. Press Commit to see whether her booking succeeds.',
+    'Ann found the morning free, but Bob has since booked two hours. Press “Commit” to see whether her booking succeeds.',
   ],
 };
 
@@ -117,7 +117,7 @@ function narrate(passage: Passage<ValidationAction, ValidationState, ValidationE
     },
     ask && { caption: caption(ask, after), at: ask, focus: 'ann' },
     check && {
-      caption: `The database checks the hours that Ann read for newer writes, and finds ${conflict === undefined ? 'none' : `Bob’s booking at ${clock(conflict)}`}.`,
+      caption: `The database looks for newer writes in the hours that Ann read, and finds ${conflict === undefined ? 'none' : `Bob’s booking at ${clock(conflict)}`}.`,
       at: check,
       focus: conflict === undefined ? 'read-set' : `bob-${conflict}`,
     },
@@ -157,7 +157,10 @@ function caption({ event }: Recorded<ValidationEvent>, state: ValidationState): 
       return [
         'Ann’s transaction is ',
         { concept: 'aborted' },
-        `, because Bob booked ${clock(hourAt(event.key))} after she read it. Bob’s booking stays, and Ann must retry.`,
+        `, because Bob booked ${clock(hourAt(event.key))} after she read it. `,
+        hourAt(event.key) === WANTED_HOUR
+          ? 'Bob’s booking stays, and Ann must retry.'
+          : 'She must retry, even though she booked a different hour.',
       ];
   }
 }

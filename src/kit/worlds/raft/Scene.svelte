@@ -14,11 +14,22 @@ interface Props {
   spots: Spots;
   links: readonly (readonly [number, number])[];
   labelOf: Labeler;
+  /** Replaces `MARGIN` for labeled messages, which need more room on short links. */
+  labelMargin?: number;
   /** SVG content below the links, in a 100 by 100 view box. */
   ground?: Snippet;
   children: Snippet;
 }
-let { state: cluster, nowTicks, spots, links, labelOf, ground, children }: Props = $props();
+let {
+  state: cluster,
+  nowTicks,
+  spots,
+  links,
+  labelOf,
+  labelMargin,
+  ground,
+  children,
+}: Props = $props();
 
 /** The part of a link at each end that a message skips, so that it doesn't cover a server. */
 const MARGIN = 0.24;
@@ -35,10 +46,10 @@ const flying = $derived(
 const isCut = (a: number, b: number) =>
   severed.some((link) => link.includes(a) && link.includes(b));
 
-function transformOf(message: MessageView): string {
+function transformOf(message: MessageView, margin = MARGIN): string {
   const [x, y] = spots[message.from] as Spot;
   const [toX, toY] = spots[message.to] as Spot;
-  const part = MARGIN + (1 - 2 * MARGIN) * progressOf(message, nowTicks);
+  const part = margin + (1 - 2 * margin) * progressOf(message, nowTicks);
   return `translate(${(x + (toX - x) * part).toFixed(2)}cqw, ${(y + (toY - y) * part).toFixed(2)}cqh)`;
 }
 </script>
@@ -56,7 +67,7 @@ function transformOf(message: MessageView): string {
         class="message packet"
         class:dot={label === ''}
         data-kind={message.kind}
-        style:transform={transformOf(message)}
+        style:transform={transformOf(message, label === '' ? MARGIN : labelMargin)}
       >
         {label}
       </span>

@@ -47,7 +47,7 @@ test('a split changes no load, so a move is suggested next', () => {
   player.act(choicesIn(player.state)[0]?.action as MovingAction);
   expect(sentences(player)).toEqual([
     'The range is split before eel, which takes one log entry and copies 0 bytes.',
-    'S1 still gets all 40 requests per second, because it has every range. Move one of them to an idle server.',
+    'S1 still gets every request, because it has every range. Move one of them to an idle server.',
   ]);
   const move = choicesIn(player.stateAt(player.length)).find(({ isSuggested }) => isSuggested);
   player.act(move?.action as MovingAction);
@@ -60,7 +60,7 @@ test('an overload fills the queue, unless the queue is limited', () => {
   const player = new Player(load);
   playWith(player, { perSecond: 500 });
   expect(sentences(player)).toEqual([
-    'Requests arrive at 500 per second, but the servers can complete only about 372.',
+    'Requests arrive at 500 per second, but the servers can complete only about 370 per second.',
     'The excess waits in the queue, which grows for as long as the load lasts.',
     'After two seconds, 230 requests are queued, and the wait has raised the p99 latency to 482 ms.',
   ]);
@@ -78,7 +78,7 @@ test('a put is acknowledged long before the servers are done with it', () => {
     'The acknowledgment arrives after 3.7 ms, before any storage server has synced the put.',
     'The storage servers sync it after 45 ms, and flush it to tables after 204 ms.',
     'After 547 ms, compaction rewrites it into a merged table on each server.',
-    'The put ends up in 6 files, but the client waited only for the coordinators’ logs, from which the rest can be redone.',
+    'The put ends up in 6 files, but the client waited only for the coordinators’ logs. The other copies can be rebuilt from those logs.',
   ]);
 });
 

@@ -103,9 +103,9 @@ describe('the narration', () => {
 
   test('of the suggested press tells how the leader is replaced', () => {
     expect(sentencesOf(election, crash(FIRST_LEADER))).toEqual([
-      'D crashes and its heartbeats stop, so the other servers’ timers run down.',
-      'A times out first, starts term 2 and asks the others for their votes.',
-      'With 3 of the 5 votes, A has a majority and becomes the leader, 215 ms after the crash.',
+      'D crashes and its heartbeats stop, so nothing resets the other servers’ election timers.',
+      'A times out first, starts a new election (term 2) and asks the others for their votes.',
+      'A has received 3 of the 5 votes, a majority, so it becomes the leader, 215 ms after the crash.',
       'A’s heartbeats keep resetting its followers’ timers, so they start no further election.',
     ]);
   });

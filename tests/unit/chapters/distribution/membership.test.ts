@@ -155,16 +155,16 @@ describe('the direct membership change', () => {
 describe('the narration', () => {
   test('of the suggested press counts both majorities', () => {
     expect(sentencesOf(membership, configure({ voters: [1, 2, 3, 4, 5] }))).toEqual([
-      'C appends a joint configuration. Until it commits, decisions need a majority of both the old and the new voters.',
-      'With B and C, a majority of the old voters has the change. It also needs 3 of the 5 new voters, so it waits.',
-      'Both majorities have stored the joint configuration, so C commits it and can switch to the new voters alone.',
+      'C appends a joint configuration, an entry that lists the old and new sets of voters. Until it commits, decisions need a majority of each.',
+      'With B and C, a majority of the old set has the change. The change must also reach 3 of the 5 servers in the new set.',
+      'Both majorities have stored the joint configuration, so C commits it and can switch to the new set alone.',
       'The voters are now A, B, C, D and E, and a majority is 3 of 5. At no point could two separate majorities decide.',
     ]);
   });
 
   test('ends on the missing majority if A and B are cut off', () => {
     expect(sentencesOf(membership, addPartitioned).at(-1)).toContain(
-      'With C, D and E, a majority of the new voters has the change. It also needs 2 of the 3 old',
+      'With C, D and E, a majority of the new set has the change. The change must also reach 2 of the 3 servers in the old',
     );
   });
 });

@@ -44,7 +44,7 @@ describe('seven decisions', () => {
 test('switching to a B-tree names the closest database and the cost', () => {
   const action = { do: 'decide', decision: 'tree', option: 'btree' } as const;
   expect(sentencesAfter(decisions, (player) => player.act(action))).toEqual([
-    'This design is closest to FoundationDB, from which it differs in deployment.',
-    'For each byte that you put, this B-tree writes 116 bytes to disk, because it copies whole pages. The LSM tree writes 2.',
+    'Apart from FerrisDB, the closest database is FoundationDB, which differs in deployment.',
+    'In 200 separate puts, this B-tree writes 116 bytes per byte of data, because each small put copies whole pages. The LSM tree writes 2.',
   ]);
 });

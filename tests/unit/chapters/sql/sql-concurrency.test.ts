@@ -59,8 +59,8 @@ describe.each(SCENARIOS)('$id', (scenario) => {
 describe('joins', () => {
   test('the suggested press explains the join’s round trips, and compares the loop', () => {
     expect(sentencesOf(roundTrips, 'actInstead', list(100))).toEqual([
-      'The join is 1 query, but needs 5 round trips, which fetch 1 version, 2 table definitions and 2 sets of rows.',
-      'The batch asks for all of the customers at once, and needs 6 round trips.',
+      'The join is 1 query, but needs 5 round trips: 1 to start the read, 2 for the schema and 2 for rows.',
+      'The batch asks for all of the customers at once, and needs 6 round trips. The loop has not finished yet.',
       'The loop sends another query for each order, and waits for the network every time.',
       'For the same 100 orders, the loop waits for 303 round trips (617 ms), and the join for 5 (10 ms).',
     ]);

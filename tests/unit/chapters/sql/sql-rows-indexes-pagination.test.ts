@@ -100,7 +100,7 @@ describe('indexes', () => {
     expect(sentencesOf(indexes, 'actInstead', action)).toEqual([
       'The index is sorted by day first, so the matching entries are adjacent. The query scans only that range.',
       'Each entry ends with an order’s ID, so the query looks up only those rows.',
-      'With the index, the query reads 6 keys instead of 18: 3 entries and their rows. Try a larger table.',
+      'With the index, the query reads 6 keys instead of 18: 3 entries and their rows. You can also try a larger table.',
     ]);
     expect(sentencesOf(indexes, 'actInstead', { ...action, orders: 3000 }).at(-1)).toContain(
       '6 keys instead of 3,000',
@@ -171,7 +171,7 @@ describe('pagination', () => {
       'Order 16 arrives, and every older order moves back one position.',
       'OFFSET reads and discards the first 3 orders, and returns 13, 12 and 11.',
       'The cursor jumps to id < 13, and reads only 12, 11 and 10.',
-      'OFFSET showed order 13 twice, because it counts positions, which an insert shifts. The cursor remembers a key.',
+      'OFFSET read 6 keys and showed order 13 twice, because an insert shifts positions. The cursor remembers a key, and read only 3.',
     ]);
   });
 

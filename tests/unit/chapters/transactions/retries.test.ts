@@ -121,7 +121,7 @@ describe('what the page says', () => {
 test('think time makes most attempts abort, and an atomic add none', () => {
   expect(sentencesAfter(crowd, (player) => player.actInstead([CONTENDED]))).toEqual([
     'Each client reads the counter, thinks for 10 ms, and then tries to commit the new value.',
-    'When client 2 commits, 10 other clients have already read the old value, and must abort.',
+    'When one client commits, 10 other clients have already read the old value, and must abort.',
     'After each abort the client backs off and retries, and the others keep committing.',
     'After one second, the counter is 78. Of all attempts, 82% aborted, because another client committed after their read.',
   ]);

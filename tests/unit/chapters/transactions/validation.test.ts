@@ -66,8 +66,8 @@ test('invalid actions in a link are rejected', () => {
 
 test('Commit plays the validation and its result', () => {
   expect(sentencesAfter(validation, (player) => commitWith(player, {}))).toEqual([
-    'The database checks the hours that Ann read for newer writes, and finds Bob’s booking at 11:00.',
-    'Ann’s transaction is aborted, because Bob booked 11:00 after she read it. Bob’s booking stays, and Ann must retry.',
+    'The database looks for newer writes in the hours that Ann read, and finds Bob’s booking at 11:00.',
+    'Ann’s transaction is aborted, because Bob booked 11:00 after she read it. She must retry, even though she booked a different hour.',
   ]);
   expect(sentencesAfter(validation, (player) => commitWith(player, { read: 'nothing' }))).toEqual([
     'Ann’s booking is committed. She read nothing, so there is nothing to validate.',
