@@ -24,7 +24,7 @@ test('acknowledged orders survive a power cut', { tag: '@phone' }, async ({ page
   };
   await press('Cut the power');
   await expect(caption(figure)).toHaveText(
-    'Memory is erased, but the log on disk still holds 3 confirmed orders. Turn it on again.',
+    'Memory is erased, but the log on disk still holds 3 confirmed orders. Order 4 was never confirmed. Press “Turn it on again”.',
   );
   await expect(figure.getByRole('region', { name: 'Machine, without power' })).toContainText(
     'erased by the power cut',

@@ -46,7 +46,7 @@ test('both structures return the same range in both directions, at different cos
   await page.goto(PAGE);
   const figure = await startFigure(page, 'order');
   await figure.getByRole('tab', { name: 'Console' }).click();
-  await expect(figure.locator('.figure-caption')).toContainText('every key from d up to h');
+  await expect(figure.locator('.figure-caption')).toContainText('from d up to but not including h');
   expect(await answers(figure)).toEqual(['', '']);
   await toTheEnd(figure);
   expect(await answers(figure)).toEqual(['dee eve flo gus', 'dee eve flo gus']);

@@ -17,8 +17,17 @@ interface Props {
   current?: string | undefined;
   /** Uses compact lanes and omits the scale, for figures with many files. */
   isDense?: boolean;
+  /** After a power cut, counts the bytes that survived without a sync separately. */
+  showsChance?: boolean;
 }
-let { state, capacityBytes = 4096, label = () => '', current, isDense = false }: Props = $props();
+let {
+  state,
+  capacityBytes = 4096,
+  label = () => '',
+  current,
+  isDense = false,
+  showsChance = false,
+}: Props = $props();
 
 const { lanes, ticks } = $derived(layoutLanes(state, capacityBytes, label));
 </script>
@@ -57,7 +66,11 @@ const { lanes, ticks } = $derived(layoutLanes(state, capacityBytes, label));
       <div role="group" aria-label="File {lane.name}">
         <p class="head ui-spread ui-mono" data-part="name">
           <b class="shape" data-concept={lane.nameConcept} title={lane.nameTitle}>{lane.name}</b>
-          <span>{lane.size} B, <b>{lane.durableBytes} B</b> durable</span>
+          {#if showsChance && lane.chanceBytes > 0}
+            <span><b>{lane.size - lane.chanceBytes} B</b> + {lane.chanceBytes} B by chance</span>
+          {:else}
+            <span>{lane.size} B, <b>{lane.durableBytes} B</b> durable</span>
+          {/if}
         </p>
         {@render strip(lane.boxes.filter(({ row }) => row === 1))}
       </div>

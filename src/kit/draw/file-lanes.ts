@@ -38,6 +38,8 @@ export interface Lane {
   readonly nameTitle: string;
   readonly size: number;
   readonly durableBytes: number;
+  /** The part of `durableBytes` that survived the last power cut without a sync. */
+  readonly chanceBytes: number;
   readonly boxes: readonly LaneBox[];
 }
 
@@ -113,7 +115,7 @@ function layoutLane(
   label: (segment: Segment) => string,
 ): Lane {
   const [nameConcept, nameTitle] = NAMES[file.named];
-  const { id, name, size, durableBytes } = file;
+  const { id, name, size, durableBytes, chanceBytes = 0 } = file;
   const boxes = file.segments.map((segment) => ({
     key: segment.id,
     x: segment.offset / wholeBytes,
@@ -123,7 +125,7 @@ function layoutLane(
     label: label(segment),
     title: `bytes ${segment.offset} to ${segment.offset + segment.size - 1}: ${wordOf(segment)}`,
   }));
-  return { key: id, name, nameConcept, nameTitle, size, durableBytes, boxes };
+  return { key: id, name, nameConcept, nameTitle, size, durableBytes, chanceBytes, boxes };
 }
 
 function wordOf({ state }: Segment): string {

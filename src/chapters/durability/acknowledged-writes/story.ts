@@ -111,9 +111,9 @@ function outcomes(before: StoreState, after: StoreState): StepDraft[] {
     ...(kept.every(({ sync, promised }) => sync === 'full' && promised)
       ? step(
           kept,
-          ' survived. As on the home page, sync ',
+          ' used sync mode ',
           { code: 'full' },
-          ' acknowledges a write only once it is on disk.',
+          ', which waits for the disk, and survived.',
         )
       : step(kept, ' reached the disk before the power cut, and survived.')),
     ...step(gone, ` ${were(gone)} lost, but never acknowledged, so the client knows to retry.`),

@@ -22,7 +22,9 @@ export function narrate(passage: Passage<GroupAction, GroupState, GroupEvent>): 
   const group = busy && passage.find('store.write.begin', ({ index }) => index > busy.index);
   const synced = group && passage.find('file.sync', ({ index }) => index > group.index);
   const waits = passage.all('client.answer').map(({ event }) => event.waitedTicks);
-  const syncs = plural(syncsDone(after) - syncsDone(before), 'sync');
+  const syncCount = syncsDone(after) - syncsDone(before);
+  const saving = isShared && syncCount < waits.length ? ` instead of ${waits.length}` : '';
+  const syncs = `${plural(syncCount, 'sync')}${saving}`;
   const longest = msText(Math.max(0, ...waits));
   return [
     busy && {

@@ -48,6 +48,9 @@ const isUntouched = $derived(
 const isKnown = $derived(
   !isUntouched && (player.cursor <= cut || phase === 'running' || phase === 'refused'),
 );
+const previewNote = $derived(
+  isUntouched ? 'recovered writes will appear here' : 'after a power cut here and recovery',
+);
 const replayed = $derived(
   player.cursor > cut ? Math.max(0, ...memtable.map(({ sequence }) => sequence)) : 0,
 );
@@ -96,7 +99,7 @@ const recovered = $derived(
   </Log>
   <Medium
     kind="memory"
-    note={player.cursor > cut ? 'as recovery rebuilds it' : 'after a power cut here and recovery'}
+    note={player.cursor > cut ? 'as recovery rebuilds it' : previewNote}
     part="after"
     isOff={player.cursor > cut && player.state.store.files.power === 'off'}
   >

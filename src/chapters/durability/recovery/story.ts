@@ -73,7 +73,9 @@ function resultOf(passage: CrashPassage): Caption {
   }
   if (survived === asked)
     return [`The store opens with every write: ${survived} of ${asked} reached the disk in time.`];
-  return sentence`The store opens with the first ${survived} of ${plural(asked, 'write')}, and no gap. It had not acknowledged the rest as ${DURABLE}.`;
+  const last = livingWrites(before).at(-1);
+  const rest = last && asked - survived === 1 ? `write ${last.id + 1}` : 'the rest';
+  return sentence`The store opens with the first ${survived} of ${plural(asked, 'write')}, and no gap. It had not acknowledged ${rest} as ${DURABLE}.`;
 }
 
 /** Narrates every action except a restart. */

@@ -134,7 +134,7 @@ export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFig
   }),
   poster: lastCallBeforeRestart,
   posed: ({ table }) => [
-    `The table holds ${hashCount(table)} keys. Press Get cy to see how it finds one of them without searching the rest.`,
+    `The table holds ${hashCount(table)} keys. Press “Get cy” to see how it finds one of them without searching the rest.`,
   ],
 };
 

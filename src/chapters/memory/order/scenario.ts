@@ -55,7 +55,7 @@ export const order: Scenario<OrderWorld, OrderAction, OrderState, OrderEvent> = 
   }),
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'client.call') + 1,
   posed: () => [
-    `The client wants every key from ${RANGE.from} up to ${RANGE.to}, shown filled. Press Scan to see how many entries each structure checks.`,
+    `The client wants the filled keys, from ${RANGE.from} up to but not including ${RANGE.to}. Press “Scan ${RANGE.from} to ${RANGE.to}” to compare the two structures.`,
   ],
 };
 

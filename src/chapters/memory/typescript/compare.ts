@@ -51,7 +51,7 @@ export const comparingKeys: Scenario<Trace, CompareAction, CompareState, Compare
       : { ...state, result: event.result };
   },
   opening: [
-    'This engine function decides which of two keys sorts first. Choose your language, and then press Compare.',
+    'This engine function decides which of two keys sorts first. Choose your language, and then press “Compare with crow”.',
   ],
   poster: () => 0,
   narrate,
@@ -76,6 +76,9 @@ function narrate(passage: Passage<CompareAction, CompareState, CompareEvent>): S
   const { after } = passage;
   const { at = 0, result = 0 } = after;
   const [a, b] = keysOf(after.pair);
+  const difference = bytesDiffer(after)
+    ? `${utf8(a)[at]} − ${utf8(b)[at]}`
+    : `${a.length} − ${b.length}`;
   return [
     {
       caption: sentence`A type follows its name: both keys are byte arrays, or ${code('Uint8Array')}, and the result is a ${code('number')}.`,
@@ -83,7 +86,7 @@ function narrate(passage: Passage<CompareAction, CompareState, CompareEvent>): S
       focus: 'code',
     },
     {
-      caption: sentence`The loop subtracts each pair of bytes. ${code('as number')} is only for the type checker, and converts nothing.`,
+      caption: sentence`The loop subtracts each pair of bytes. The cast ${code('as number')} is only for the type checker, and converts nothing.`,
       until: passage.all('compare.bytes').at(-1),
       focus: 'code',
     },
@@ -99,7 +102,7 @@ function narrate(passage: Passage<CompareAction, CompareState, CompareEvent>): S
       focus: ['code', `byte-${at}`],
     },
     {
-      caption: `The result is ${result}, so ${a} sorts ${result < 0 ? 'before' : 'after'} ${b}. Apart from the syntax, the two functions work the same way.`,
+      caption: `The result, ${difference}, is ${result < 0 ? 'negative' : 'positive'}, so ${a} sorts ${result < 0 ? 'before' : 'after'} ${b}. Apart from the syntax, the two functions work the same way.`,
       focus: 'result',
     },
   ];

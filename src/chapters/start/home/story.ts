@@ -38,7 +38,17 @@ function cut(state: CrashState): StepDrafts {
     count > 0
       ? `the log on disk still holds ${plural(count, 'confirmed order')}`
       : 'no order had been confirmed';
-  return [{ caption: `Memory is erased, but ${log}. Turn it on again.`, focus: ['memory', 'log'] }];
+  const newest = state.orders.at(-1);
+  const pending =
+    count > 0 && newest && newest.answer !== 'confirmed'
+      ? ` Order ${newest.number} was never confirmed.`
+      : '';
+  return [
+    {
+      caption: `Memory is erased, but ${log}.${pending} Press “Turn it on again”.`,
+      focus: ['memory', 'log'],
+    },
+  ];
 }
 
 function restarted(passage: CrashPassage): StepDrafts {

@@ -64,7 +64,7 @@ export const both: Scenario<BothWorld, BothAction, BothState, BothEvent> = {
     },
   }),
   posed: (state) => [
-    `For ${state.keys} keys, the LSM tree has written ${shortBytes(writtenBy(state, 'lsm').totalBytes)} and the B-tree ${shortBytes(writtenBy(state, 'btree').totalBytes)}. Press Add ${BATCH} random keys to see why.`,
+    `For ${state.keys} keys, the LSM tree has written ${shortBytes(writtenBy(state, 'lsm').totalBytes)} and the B-tree ${shortBytes(writtenBy(state, 'btree').totalBytes)}. Press “Add ${BATCH} random keys” to see why.`,
   ],
   poster: (entries) => loadAt(entries, 1),
 };

@@ -50,7 +50,9 @@ function narrateBatch(passage: BothPassage, keys: number): StepDrafts {
   const [lsm, btree] = [writtenBy(after, 'lsm'), writtenBy(after, 'btree')];
   const flush = passage.find('store.flush.end') ? ', and flushes its full memtable' : '';
   const spread = leaves > ADJACENT_LEAVES_MAX ? 'The keys are scattered, so the' : 'The';
-  const above = branches > 0 ? ` and ${plural(branches, 'branch', 'branches')} above` : '';
+  const splits = passage.all('btree.split').filter(({ event }) => event.level === 0).length;
+  const added = splits > 0 ? ` (${splits} added by splitting)` : '';
+  const above = branches > 0 ? ` and ${plural(branches, 'parent page')}` : '';
   return [
     {
       caption: `The LSM tree appends the ${plural(keys, 'key')} to its log as one record${flush}.`,
@@ -58,7 +60,7 @@ function narrateBatch(passage: BothPassage, keys: number): StepDrafts {
       focus: 'log',
     },
     {
-      caption: `${spread} B-tree has to write ${plural(leaves, 'whole leaf', 'whole leaves')}${above}.`,
+      caption: `${spread} B-tree has to write ${plural(leaves, 'leaf page')}${added}${above}.`,
       until: commit,
       focus: 'pages',
     },

@@ -55,7 +55,7 @@ const zeros = $derived(new Set(shown?.places.filter((place) => !isSet(now, place
       </svg>
     </div>
     <p class="ui-note">
-      {perCell === 1 ? 'A shaded bit is 1.' : `Each cell is ${perCell} bits, shaded by its 1s.`}
+      {perCell === 1 ? 'A blue bit is 1.' : `Each cell is ${perCell} bits, shaded by its 1s.`}
     </p>
   </Medium>
   <CostBars

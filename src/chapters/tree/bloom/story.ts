@@ -29,7 +29,7 @@ export function narrate(passage: FilterPassage): StepDrafts {
     {
       at: end,
       focus: 'probe',
-      caption: sentence`The hash of ${code(shown.key)} selects ${plural(distinct, 'bit')}, which adding the key would have set to 1.`,
+      caption: sentence`The key ${code(shown.key)} hashes to ${plural(distinct, 'bit')}. If the key was added, ${distinct === 1 ? 'that bit' : 'all of them'} must be 1.`,
     },
     { focus: shown.verdict === 'no' ? 'zero' : 'probe', caption: answered(shown) },
   ];

@@ -49,7 +49,7 @@ export const oneTree: TreesScenario = {
   },
   poster: (entries) => entries.length,
   posed: (state) => [
-    `Level 0 is full, with ${level0Tables(state)} overlapping tables that slow down every read. Press Compact to merge them.`,
+    `Level 0 is full, with ${level0Tables(state)} overlapping tables that slow down every read. Press “Compact” to merge them.`,
   ],
 };
 
@@ -64,8 +64,7 @@ function narrate(passage: TreesPassage): StepDrafts {
         focus: partsOf(checkedTables(before)),
       },
       {
-        caption:
-          'Compaction merges level 0 into level 1, and keeps only the newest value of each key.',
+        caption: `Compaction merges level 0 into level 1, and keeps only the newest value of each key.${merged.outputs.length > 1 ? ' The new tables do not overlap.' : ''}`,
         until: end,
         focus: partsOf([
           ...(passage.find('compaction.begin')?.event.inputs ?? []),

@@ -79,7 +79,7 @@ export const retention: Scenario<RetentionWorld, RetentionAction, RetentionState
       compact: { what: oneOf(['level0', 'everything']) },
     }),
     posed: () => [
-      'A snapshot is held, and every entry is in a table. Press Compact all to see which entries are kept.',
+      'A snapshot is held, and every entry is in a table. Press “Compact all” to see which entries are kept.',
     ],
     poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'keeper.release'),
   };

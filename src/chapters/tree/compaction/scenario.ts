@@ -82,7 +82,7 @@ export const compaction: TreesScenario = {
   }),
   poster: amidCompaction,
   posed: () => [
-    'The leveled store is in the middle of a compaction. Press Write a burst to compare the costs.',
+    'The leveled store is in the middle of a compaction. Press “Write a burst” to compare the costs.',
   ],
 };
 

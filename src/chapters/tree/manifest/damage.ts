@@ -75,7 +75,7 @@ export const damage: Scenario<DamageWorld, DamageAction, DamageState, DamageEven
     delete: { file: isFile },
   }),
   posed: () => [
-    `A bit has flipped in ${FIRST_DAMAGE}, and nothing has noticed. Press Verify to look for the damage.`,
+    `A bit has flipped in ${FIRST_DAMAGE}, and nothing has noticed. Press “Verify” to look for the damage.`,
   ],
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.damage') + 1,
 };

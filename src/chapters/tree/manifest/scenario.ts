@@ -63,7 +63,7 @@ export const manifest: ManifestScenario = {
   buttons: (state) => [...CRASH_POINTS.map((when) => crashButton(state, when)), ...buttons(state)],
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'compaction.begin'),
   posed: () => [
-    'The manifest lists three tables. Press Crash a compaction to cut the power while they are being replaced.',
+    'The manifest lists three tables. Press “Crash a compaction” to cut the power while they are being replaced.',
   ],
 };
 
@@ -80,7 +80,7 @@ export const betweenSteps: ManifestScenario = {
   buttons: (state) =>
     buttons(state).map((one) => ({ ...one, isSuggested: one.action.do === 'cut' })),
   posed: () => [
-    'The compaction has finished. Go back to one of its steps, and press Cut the power.',
+    'The compaction has finished. Go back to one of its steps, and press “Cut the power”.',
   ],
 };
 

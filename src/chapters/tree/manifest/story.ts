@@ -80,10 +80,12 @@ function restartSteps(passage: ManifestPassage): StepDrafts {
   const loaded = passage.find('manifest.load');
   const check = passage.find('client.check')?.event;
   const garbage = check?.leftovers.flatMap(({ file }) => tableNumber(file) ?? []) ?? [];
+  const inputs = passage.find('compaction.begin')?.event.inputs ?? [];
+  const reason = garbage.every((table) => inputs.includes(table))
+    ? 'the last edit removed'
+    : 'the manifest does not list';
   const ignored =
-    garbage.length > 0
-      ? `The store ignores ${tablesText(garbage)}, which the manifest does not list. `
-      : '';
+    garbage.length > 0 ? `The store ignores ${tablesText(garbage)}, which ${reason}. ` : '';
   const { action } = passage;
   const moment = action.do === 'crash' ? MOMENTS[action.when] : '';
   return [

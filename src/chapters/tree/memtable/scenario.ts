@@ -70,7 +70,7 @@ export const memtable: MemtableScenario = {
   }),
   poster: beforeTheDelete,
   posed: ({ writes }) => [
-    `After ${writes.length} writes, the memtable is full. Press Flush to a table to move its entries to disk.`,
+    `After ${writes.length} writes, the memtable is full. Press “Flush to a table” to move its entries to disk.`,
   ],
 };
 

@@ -69,14 +69,20 @@ function flushSteps(passage: MemtablePassage): StepDrafts {
   const frozenAt = passage.find('memtable.freeze')?.index ?? -1;
   if (!written || written.index < frozenAt) return [];
   const { table, rows } = written.event;
-  const entries = passage.stateAfter(written).frozen?.rows.length ?? 0;
+  const frozen = passage.stateAfter(written).frozen?.rows ?? [];
+  const entries = frozen.length;
   const dropped = entries - rows.length;
+  const old = frozen.find((row) => rows.every(({ sequence }) => sequence !== row.sequence));
+  const droppedText =
+    dropped === 1 && old?.value
+      ? sentence`the old ${code(`${old.key} = ${old.value}`)}, which`
+      : `${dropped} that`;
   const focus = `table-${table}`;
   return [
     {
       caption:
         dropped > 0
-          ? `A flush writes ${rows.length} of the ${entries} entries to disk in key order, and drops ${dropped} that no reader can see.`
+          ? sentence`A flush writes ${rows.length} of the ${entries} entries to disk in key order, and drops ${droppedText} no reader can see.`
           : `A flush writes ${plural(entries, 'entry', 'entries')} to disk in key order.`,
       until: written,
       motionMs: 1200,

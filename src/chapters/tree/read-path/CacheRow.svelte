@@ -72,7 +72,7 @@ function transformOf(block: string): string {
       Latest gets:
       {#each hits as isHit, index (index)}
         <b class={isHit ? 'ui-good' : 'ui-bad'}>{isHit ? 'hit' : 'miss'}</b>
-      {:else}none yet{/each}
+      {:else}none{/each}
     </p>
   </Medium>
 </div>

@@ -28,7 +28,7 @@ function scanned({ before, after, end }: ReadPassage): StepDrafts {
     lru < hotKept(before).lru ? ', because the scanned blocks were used more recently' : '';
   const fifoReason =
     fifo === hot
-      ? ', because a block that is used only once passes through its small queue alone'
+      ? ', because reused blocks move to its main queue, while new blocks enter the small queue'
       : '';
   return [
     scan,

@@ -70,7 +70,7 @@ export const readPath: ReadScenario = {
   parse,
   poster: () => 1,
   posed: ({ floors }) => [
-    `A key could be in either memtable or in any of ${floors.tables.length} tables, whose blocks are the boxes. Press “Get an old key”.`,
+    `A key could be in either memtable or in any of ${floors.tables.length} tables. Each box on disk is one block. Press “Get an old key”.`,
   ],
 };
 

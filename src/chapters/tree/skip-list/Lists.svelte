@@ -93,7 +93,7 @@ const depths = $derived(
       {#if height > level}
         <span
           class="cell shape ui-mono"
-          data-part={name}
+          data-part="{name} {name}:{level}"
           data-tone={tone}
           data-concept={tone === 'lost' ? tone : undefined}
           style="grid-row:{levels - level};grid-column:{index + 2}"

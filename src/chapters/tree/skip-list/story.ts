@@ -31,7 +31,7 @@ function searched(passage: ListPassage): StepDrafts {
   return [
     first?.event.order === 'after' && {
       at: first,
-      focus: first.event.to,
+      focus: `${first.event.to}:${first.event.level}`,
       caption: sentence`The search starts on the top level. The link to ${code(first.event.to)} overshoots ${code(target)}, so the search drops a level.`,
     },
     {

@@ -34,7 +34,7 @@ const broken = (key: string) => key.replace(':', ':\u200B');
           keys{/if}
         {#if filter}<b>{filter === 'after' ? 'No' : 'Maybe'}</b>{/if}
       </p>
-      <p><b>Index:</b> where each block starts</p>
+      <p><b>Index:</b> a lower bound for each block</p>
       {#if now.large}
         <p class="index shape large" data-part="index">
           {blocks} entries{now.block === undefined ? '' : `; the key belongs in block ${now.block}`}

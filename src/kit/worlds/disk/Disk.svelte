@@ -42,6 +42,7 @@ const file = $derived(player.state.files.find(({ name }) => name === FILE_NAME))
   <FileLanes
     state={player.state}
     capacityBytes={FILE_BYTES_MAX}
+    showsChance
     label={({ append }) => (append < 0 ? '' : letterOf(append))}
   />
 {/snippet}

@@ -4,7 +4,7 @@ import type { EngineEvent, EventOf, Recorded } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
 import { DURABLE, LOST, VOLATILE } from '../../play/concepts.ts';
 import { sentence } from '../../play/sentence.ts';
-import type { Passage, StepDrafts } from '../../play/steps.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../play/steps.ts';
 import { listText } from '../../ui/format.ts';
 import { numbered } from '../../ui/numbered.ts';
 import type { FilesState } from '../projections/files.ts';
@@ -33,34 +33,56 @@ export function narrate(passage: DiskPassage): StepDrafts {
     case 'restart':
       return [
         { caption: withoutPower(passage.before), focus: 'memory' },
-        stepAt('power.file', 'disk'),
+        ordersStep(passage) ?? stepAt('power.file', 'disk'),
         { caption: survivors(passage), focus: 'name' },
       ];
   }
 }
 
-function withoutPower({ files }: FilesState): string {
-  const unsynced = files
+/** Returns the indexes of the appends that are not durable. */
+function unsyncedAppends({ files }: FilesState): number[] {
+  return files
     .flatMap(({ segments }) => segments)
     .filter(({ state }) => state === 'volatile' || state === 'asked')
-    .map(({ append }) => letterOf(append));
+    .map(({ append }) => append);
+}
+
+function withoutPower(state: FilesState): string {
+  const unsynced = unsyncedAppends(state).map(letterOf);
   return unsynced.length > 0
     ? `The power cut erased the page cache, and the program had not synced ${numbered('order', unsynced)}.`
     : 'The power cut erased the page cache, which held no unsynced orders.';
+}
+
+/** Describes what the power cut did to each unsynced order of a file that still exists. */
+function ordersStep(passage: DiskPassage): StepDraft | undefined {
+  const at = passage.find('power.file');
+  const unsynced = unsyncedAppends(passage.before);
+  if (at?.event.outcome !== 'kept' || unsynced.length === 0) return undefined;
+  const segments = passage.stateAfter(at).files.flatMap((file) => file.segments);
+  const fateOf = (append: number) => {
+    const pieces = segments.filter((segment) => segment.append === append);
+    if (pieces.every(({ state }) => state === 'lost')) return 'lost';
+    return pieces.every(({ state }) => state === 'durable') ? 'kept' : 'torn';
+  };
+  const clauses = ['kept', 'torn', 'lost'].flatMap((fate) => {
+    const letters = unsynced.filter((append) => fateOf(append) === fate).map(letterOf);
+    const verb = letters.length === 1 ? 'was' : 'were';
+    return letters.length > 0 ? [`${listText(letters)} ${verb} ${fate}`] : [];
+  });
+  const isTorn = unsynced.some((append) => fateOf(append) === 'torn');
+  const definition = isTorn ? ' A torn write is one that only partly reached the disk.' : '';
+  return { at, focus: 'disk', caption: `This time, ${listText(clauses)}.${definition}` };
 }
 
 function survivors(passage: DiskPassage): Caption {
   if (passage.find('power.file')?.event.outcome === 'vanished')
     return sentence`After the restart, there is no ${NAME} file to open, because the directory was never synced.`;
   const size = passage.after.files[0]?.size ?? 0;
-  const synced = passage.before.files[0]?.durableBytes ?? 0;
-  return size === synced
-    ? [`After the restart, the file contains exactly the ${size} bytes that were synced.`]
-    : [
-        `The file has ${size} bytes: the ${synced} that were synced, and ${size - synced} that remain by chance. Only a sync makes data `,
-        DURABLE,
-        '.',
-      ];
+  const durable = passage.before.files[0]?.durableBytes ?? 0;
+  return size === durable
+    ? [`After the restart, the file contains exactly the ${size} bytes that were already durable.`]
+    : sentence`The file has ${size} bytes: ${durable} were already ${DURABLE}, and ${size - durable} remain by chance. Only a sync guarantees that data survives.`;
 }
 
 export function caption({ event }: Recorded<EngineEvent>, { appends }: FilesState): Caption {

@@ -36,6 +36,8 @@ export interface FileState {
   readonly size: number;
   /** The durable length, as reported by the disk. */
   readonly durableBytes: number;
+  /** Unsynced bytes that survived the last power cut, until the next append, sync or cut. */
+  readonly chanceBytes?: number;
   readonly segments: readonly Segment[];
 }
 
@@ -72,8 +74,10 @@ export function projectFiles(
       return settleDirectory(state);
     case 'disk.rot':
       return change(state, event.file, (file) => rot(file, event.offset, event.after));
-    case 'power.cut':
-      return { ...state, power: 'off', files: state.files.filter(isPresent), namesAsked: [] };
+    case 'power.cut': {
+      const files = state.files.filter(isPresent).map((file) => ({ ...file, chanceBytes: 0 }));
+      return { ...state, power: 'off', files, namesAsked: [] };
+    }
     case 'power.file':
       return powerFile(state, event, index);
     case 'power.restored':
@@ -168,6 +172,7 @@ function append(
     return {
       ...file,
       size: offset + bytes.length,
+      chanceBytes: 0,
       segments: segment.size > 0 ? [...kept, segment] : kept,
     };
   });
@@ -189,7 +194,7 @@ function settle(file: FileState, durableBytes: number): FileState {
       ? { ...segment, state: 'durable' as const }
       : segment,
   );
-  return { ...file, durableBytes, segments };
+  return { ...file, durableBytes, chanceBytes: 0, segments };
 }
 
 function settleDirectory(state: FilesState): FilesState {
@@ -271,7 +276,14 @@ function survive(file: FileState, event: EventOf<'power.file'>): FileState {
     return [before, ...after].filter((piece) => piece !== undefined);
   });
   const size = durableBytes + tail.length;
-  return { ...file, named: 'durable', size, durableBytes: size, segments };
+  return {
+    ...file,
+    named: 'durable',
+    size,
+    durableBytes: size,
+    chanceBytes: tail.length,
+    segments,
+  };
 }
 
 /** The part of `segment` from `from` up to `to`, if there is any; `bytes` begin at `from`. */

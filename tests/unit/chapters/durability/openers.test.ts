@@ -30,7 +30,7 @@ test('the home page loses only an unconfirmed order', () => {
   const player = new Player(crashHero);
   player.act({ do: 'cut' });
   expect(sentences(player)).toEqual([
-    'Memory is erased, but the log on disk still holds 3 confirmed orders. Turn it on again.',
+    'Memory is erased, but the log on disk still holds 3 confirmed orders. Order 4 was never confirmed. Press “Turn it on again”.',
   ]);
   player.act({ do: 'restart' });
   expect(sentences(player)).toEqual([
@@ -46,9 +46,10 @@ test('a file keeps its synced bytes, and some others by chance', () => {
   cutAndRestart(player, { do: 'restart', luck: 'any' });
   expect(sentences(player)).toEqual([
     'The power cut erased the page cache, and the program had not synced orders C and D.',
-    'Each unsynced sector may be kept, lost or torn. These were torn and lost.',
-    'The file has 904 bytes: the 768 that were synced, and 136 that remain by chance. Only a sync makes data durable.',
+    'This time, C was torn and D was lost. A torn write is one that only partly reached the disk.',
+    'The file has 904 bytes: 768 were already durable, and 136 remain by chance. Only a sync guarantees that data survives.',
   ]);
+  expect(player.stateAt(player.length).files[0]).toMatchObject({ size: 904, chanceBytes: 136 });
 });
 
 test('the sync mode explains why an acknowledged order is lost', () => {
@@ -56,7 +57,7 @@ test('the sync mode explains why an acknowledged order is lost', () => {
   cutAndRestart(player, { do: 'restart', survive: 'nothing' });
   expect(sentences(player)).toEqual([
     'The power cut erases the server’s memory. The store had not synced orders 3 and 4.',
-    'Orders 1 and 2 survived. As on the home page, sync full acknowledges a write only once it is on disk.',
+    'Orders 1 and 2 used sync mode full, which waits for the disk, and survived.',
     'Order 4 was lost, but never acknowledged, so the client knows to retry.',
     'Order 3 was acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.',
   ]);
@@ -79,11 +80,11 @@ test('group commit keeps the wait short as the load grows', () => {
     'While the disk is busy with a sync, 4 more writes wait in a queue.',
     'When the disk is free, the store commits 4 writes as a group, with one sync.',
     'Each sync serves a group of the writes that were waiting for it.',
-    'With group commit, 24 writes needed 7 syncs, and the longest wait was 3.9 ms.',
+    'With group commit, 24 writes needed 7 syncs instead of 24, and the longest wait was 3.9 ms.',
   ]);
   player.actInstead(loadUnder({}, LOADS.at(-1) ?? {}));
   expect(sentences(player).at(-1)).toBe(
-    'With group commit, 400 writes needed 21 syncs, and the longest wait was 3.9 ms.',
+    'With group commit, 400 writes needed 21 syncs instead of 400, and the longest wait was 3.9 ms.',
   );
 });
 
@@ -100,7 +101,7 @@ test('recovery keeps a prefix unless the disk lies, and the cut can be undone', 
   expect(sentences(player)).toEqual([
     'The power fails. Of 6 writes, the store had acknowledged 5 as durable.',
     'Recovery reads the disk, and restores writes in order until the log ends or breaks off.',
-    'The store opens with the first 5 of 6 writes, and no gap. It had not acknowledged the rest as durable.',
+    'The store opens with the first 5 of 6 writes, and no gap. It had not acknowledged write 6 as durable.',
   ]);
   crash(player, { lies: true });
   expect(sentences(player).at(-1)).toBe(

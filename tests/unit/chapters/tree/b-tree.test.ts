@@ -46,7 +46,7 @@ describe('the figure of both trees', () => {
   test('the suggested press follows one batch into both trees', () => {
     expect(sentencesAfter(both, (player) => player.act(loadOf('inserts', 8)))).toEqual([
       'The LSM tree appends the 8 keys to its log as one record.',
-      'The keys are scattered, so the B-tree has to write 10 whole leaves and 1 branch above.',
+      'The keys are scattered, so the B-tree has to write 10 leaf pages (2 added by splitting) and 1 parent page.',
       'For this batch, the B-tree wrote 14 times as many bytes, because it writes whole pages. Over all 328 keys, the ratio is 4.8.',
     ]);
   });

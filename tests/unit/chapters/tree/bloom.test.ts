@@ -27,7 +27,7 @@ describe('the figure of a filter', () => {
 
   test('the suggested press shows why a missing key is ruled out', () => {
     expect(sentencesOf(bloom)).toEqual([
-      'The hash of ghost 1 selects 6 bits, which adding the key would have set to 1.',
+      'The key ghost 1 hashes to 6 bits. If the key was added, all of them must be 1.',
       'At least one of its bits is 0, so the key was never added. The filter answers “no,” which saves a disk read.',
     ]);
   });

@@ -64,7 +64,7 @@ describe('the figure of one tree', () => {
   test('the suggested press merges level 0 and stops on the cheaper read', () => {
     expect(sentencesAfter(oneTree, (player) => player.act({ do: 'compact' }))).toEqual([
       'A read of key 440 has to check up to 5 tables.',
-      'Compaction merges level 0 into level 1, and keeps only the newest value of each key.',
+      'Compaction merges level 0 into level 1, and keeps only the newest value of each key. The new tables do not overlap.',
       'The same read now checks 1 table. The merge rewrote 13 KiB.',
     ]);
   });

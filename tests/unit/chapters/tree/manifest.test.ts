@@ -29,7 +29,7 @@ describe('the figure of the manifest', () => {
       'A single edit in the manifest adds table 9 and removes tables 4, 6 and 8.',
       'The power fails before the old files are deleted, and the store forgets which tables it was using.',
       'On restart, the store replays the manifest, whose edits leave table 9 in use.',
-      'The store ignores tables 4, 6 and 8, which the manifest does not list. All 8 keys read back correctly.',
+      'The store ignores tables 4, 6 and 8, which the last edit removed. All 8 keys read back correctly.',
     ]);
   });
 

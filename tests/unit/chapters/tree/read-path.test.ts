@@ -176,7 +176,7 @@ describe('the figure of the block cache', () => {
     expect(sentencesOf(blockCache)).toEqual([
       'The scan uses 25 blocks, once each, and both caches admit the blocks that they don’t have.',
       'LRU is left with 1 of 4 hot blocks, because the scanned blocks were used more recently.',
-      'S3-FIFO kept 4 of 4, because a block that is used only once passes through its small queue alone. Now get the hot keys.',
+      'S3-FIFO kept 4 of 4, because reused blocks move to its main queue, while new blocks enter the small queue. Now get the hot keys.',
     ]);
   });
 
