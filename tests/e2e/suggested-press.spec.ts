@@ -13,7 +13,6 @@ for (const path of ['', ...CHAPTERS])
     await useTheme(page, 'light');
     for (const width of [1280, 390]) {
       await page.setViewportSize({ width, height: 900 });
-      await page.goto('about:blank');
       await page.goto(path);
       const figure = page.locator('[data-figure]').first();
       await start(figure);

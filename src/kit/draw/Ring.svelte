@@ -157,7 +157,7 @@ function endCut(): void {
       data-stop={onselect ? '' : undefined}
       role={onselect ? 'button' : 'img'}
       tabindex={onselect && stopNow === `n${node.id}` ? 0 : -1}
-      aria-label={nodeText(node)}
+      aria-label={onselect ? undefined : nodeText(node)}
       aria-pressed={onselect ? isSelected('node', node.id) : undefined}
       onclick={() => select('node', node.id)}
       onfocus={() => (stop = `n${node.id}`)}
@@ -171,6 +171,8 @@ function endCut(): void {
       >
         {voteText(node)}
       </span>
+      <!-- A button's name must include its visible text, so the description follows that text. -->
+      {#if onselect}<span class="sr-only">{nodeText(node)}</span>{/if}
     </RaftServer>
   {/each}
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions (drawing a line has buttons that do the same) -->

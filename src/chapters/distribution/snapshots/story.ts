@@ -114,7 +114,7 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
       motionMs: 3500,
     },
     {
-      caption: `C installs the complete snapshot, which stands in for entries 1 to ${install.event.index}.`,
+      caption: `C installs the complete snapshot, which replaces entries 1 to ${install.event.index}.`,
       at: install,
       focus: `snapshot-${LAGGARD}`,
     },

@@ -22,7 +22,7 @@ const FATES: Record<Fate, string> = {
   kept: 'valid',
   bad: 'damaged',
   lost: 'lost',
-  unread: 'unread',
+  unread: 'unused',
 };
 
 let tape: HTMLElement | undefined = $state();

@@ -65,7 +65,7 @@ const stop = $derived(Math.max(rows.findIndex(holdsSelected), 0));
           <td>
             {#if concept}<span class="concept" data-concept={concept}>
                 {fate}
-              </span>{:else if fate === 'unread'}<span class="ui-note">unread</span>{/if}
+              </span>{:else if fate === 'unread'}<span class="ui-note">unused</span>{/if}
           </td>
         {/each}
       </tr>

@@ -59,7 +59,7 @@ describe('the narration', () => {
     expect(sentencesOf(snapshots, heal)).toEqual([
       'C needs entry 2 next, but A’s log now starts after entry 6.',
       'A sends its 136-byte snapshot instead, in 3 chunks.',
-      'C installs the complete snapshot, which stands in for entries 1 to 6.',
+      'C installs the complete snapshot, which replaces entries 1 to 6.',
       'C is up to date: its snapshot covers entries 1 to 6, and anything later arrives by normal replication.',
     ]);
   });
