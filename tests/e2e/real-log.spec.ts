@@ -87,7 +87,7 @@ test('by keyboard alone two servers are made to lead one term', async ({ page })
   await page.goto(PAGE);
   const root = await startFigure(page, 'two-leaders');
   const isolate = async (server: string) => {
-    await root.getByRole('button', { name: new RegExp(`^Server ${server}`) }).press('Enter');
+    await root.getByRole('button', { name: new RegExp(`Server ${server}`) }).press('Enter');
     await root.getByRole('button', { name: 'Isolate', exact: true }).press('Enter');
     await toTheEnd(root);
   };
