@@ -121,14 +121,14 @@ export async function share(of: Locator): Promise<string> {
   return of.page().url();
 }
 
-/** An address as somebody else opens it, who has never been here. The caller closes the context. */
+/** Opens a URL in a new browser context, which the caller must close. */
 export async function openElsewhere(browser: Browser, url: string): Promise<Page> {
   const page = await (await browser.newContext()).newPage();
   await page.goto(url);
   return page;
 }
 
-/** Shares a figure's moment, and sees that somebody else who opens the link finds the same there. */
+/** Shares a figure's position, and checks that the link restores it in a new browser context. */
 export async function sharesItsMoment(of: Locator, browser: Browser): Promise<Locator> {
   const id = String(await of.getAttribute('data-figure'));
   const other = await openElsewhere(browser, await share(of));

@@ -115,7 +115,7 @@ async function linkOf(figure: Locator, id: string): Promise<Link> {
   return { id, url: await share(figure), shown: await moment(figure) };
 }
 
-/** Somebody else, who has never been here, opens the links one after the other. */
+/** Opens the links in sequence in a new browser context. */
 async function openAll(browser: Browser, links: readonly Link[]): Promise<void> {
   const context = await browser.newContext();
   const page = await context.newPage();

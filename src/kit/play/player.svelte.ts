@@ -54,7 +54,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   #t = $state(1);
   /** The playback position in virtual time, which may be between two events. */
   #clockTicks = $state(0);
-  /** What the caption describes: a step, the current event, or whichever suits the cursor. */
+  /** The caption's subject. `cursor` selects the step that ends there, or else the event. */
   #narrated: Step | 'event' | 'cursor' = $state.raw('cursor');
   #playback: Playback | undefined = $state.raw();
   #previous: S = $state.raw() as S;

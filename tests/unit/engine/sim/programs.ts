@@ -92,7 +92,7 @@ export function gossip(peers: readonly number[]): Program {
   };
 }
 
-/** A world, and all that it said. */
+/** A world and the events that it emitted. */
 export function recorded(options: Omit<WorldOptions, 'trace' | 'stamp'>): {
   readonly world: World;
   readonly recorder: Recorder<WorldEvent>;

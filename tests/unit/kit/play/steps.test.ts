@@ -27,7 +27,7 @@ const narrated: typeof ledger = {
     const last = passage.all('written').at(-1);
     return [
       { caption: `The ledger has ${passage.before.numbers.length} numbers.`, focus: 'count' },
-      last && { caption: 'The writer appends its numbers, one after the other.', until: last },
+      last && { caption: 'The writer appends its numbers to the ledger in sequence.', until: last },
       { caption: `Now it has ${passage.after.numbers.length}.` },
     ];
   },
@@ -56,7 +56,7 @@ describe.each([3, 3000])('a press with %i events', (count) => {
     const shown = watch(player);
     expect(shown.map(({ text }) => text)).toEqual([
       'The ledger has 8 numbers.',
-      'The writer appends its numbers, one after the other.',
+      'The writer appends its numbers to the ledger in sequence.',
       `Now it has ${8 + count}.`,
     ]);
     for (const { text, ms } of shown.slice(0, -1)) {

@@ -40,7 +40,7 @@ export function tableOf(entries: readonly Entry[], options: TableWriterOptions =
   return Table.open(writeTable(entries, options).files, NAME, NUMBER, options.trace);
 }
 
-/** What the file says of a table, as its writer did. */
+/** Returns a table's metadata in the form that its writer reports. */
 export function infoOf({ number, sizeBytes, properties, rangeDeletes }: Table): TableInfo {
   const { entries, tombstones, smallestKey, largestKey } = properties;
   const { smallestSequence, largestSequence } = properties;
@@ -71,7 +71,7 @@ export function randomRangeDeletes(random: Random, count: number): RangeDelete[]
   return all;
 }
 
-/** What `find` finds, as an entry. */
+/** Returns the result of `find` as an entry. */
 export function lookup(
   table: { find: Table['find'] },
   key: Uint8Array,

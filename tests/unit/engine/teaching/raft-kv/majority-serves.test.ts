@@ -12,7 +12,7 @@ import type { WorldEvent } from '../../../../../engine/trace/events.ts';
 const SECOND = 1_000_000;
 type Return = Extract<WorldEvent, { type: 'client.return' }>;
 
-/** A cluster that has elected somebody, and a client whose calls end. */
+/** Returns a cluster with an elected leader, and a client whose calls terminate. */
 class Cluster {
   readonly world: World;
   readonly events: WorldEvent[] = [];
