@@ -1,6 +1,7 @@
 // The context of a statement: where the tables are stored, the limits, and the state
 // that a connection keeps between statements.
 
+import { Random } from '../base/random.ts';
 import { resolveLimits, type SqlLimits } from './limits.ts';
 import type { Table } from './storage/schema.ts';
 import type { Select } from './syntax/ast.ts';
@@ -17,10 +18,19 @@ export interface IdBlock {
   reservations: number;
 }
 
+/** The time and the randomness of a connection, which its driver supplies. */
+export interface SqlEnv {
+  /** Returns the time in milliseconds since 1970. */
+  now(): number;
+  /** Returns a random 32-bit unsigned integer. */
+  random(): number;
+}
+
 export interface SqlContext {
   /** The prefix of every key of the SQL layer. */
   readonly prefix: Uint8Array;
   readonly limits: SqlLimits;
+  readonly env: SqlEnv;
   /**
    * True inside BEGIN or `transact`, where CREATE INDEX builds the index in that transaction. Pass
    * `{ ...context, inTransaction: true }`, which shares the caches.
@@ -42,9 +52,15 @@ export interface SqlContext {
  * @throws FERRIS_INVALID_ARGUMENT for an invalid limit
  */
 export function createContext(
-  options: { prefix?: Uint8Array | undefined; limits?: Partial<SqlLimits> | undefined } = {},
+  options: {
+    prefix?: Uint8Array | undefined;
+    limits?: Partial<SqlLimits> | undefined;
+    env?: SqlEnv | undefined;
+  } = {},
 ): SqlContext {
+  const random = new Random(1);
   return {
+    env: options.env ?? { now: () => 0, random: () => random.below(2 ** 32) },
     prefix: options.prefix ?? DEFAULT_PREFIX,
     limits: resolveLimits(options.limits),
     inTransaction: false,

@@ -17,7 +17,7 @@ export type {
 export { type SqlOptions, sqlDatabase } from './database.ts';
 export { type Position, SqlError } from './errors.ts';
 export type { SqlLimits } from './limits.ts';
-export type { OperatorName, PlanActual, PlanNode } from './plan/plan-node.ts';
+export type { IndexAdvice, OperatorName, PlanActual, PlanNode } from './plan/plan-node.ts';
 export type { CellType } from './transfer/cells.ts';
 export { type DumpSqlOptions, dumpSql } from './transfer/dump.ts';
 export {

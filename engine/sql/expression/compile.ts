@@ -99,6 +99,8 @@ class Compiler {
           affinity: type,
         };
       }
+      case 'collate':
+        return { ...this.compile(node.operand), collation: node.collation };
       case 'binary':
         return { evaluate: this.#binary(node) };
       case 'between':
@@ -109,7 +111,11 @@ class Compiler {
       case 'case':
         return { evaluate: this.#case(node) };
       case 'call':
-        return { evaluate: compileCall(node, this.#evaluators(node.args)) };
+        return compileCall(
+          node,
+          node.args.map((arg) => this.compile(arg)),
+          this.#scope.environment,
+        );
       case 'subquery': {
         const subquery = this.#subquery(node);
         const evaluate = subqueryResult(subquery, 1, (rows) => rows[0]?.[0] ?? null);

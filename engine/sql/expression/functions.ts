@@ -14,7 +14,7 @@ import {
   upperAscii,
 } from '../values/text.ts';
 import { INTEGER_MIN, type SqlValue, typeOf } from '../values/value.ts';
-import type { Evaluator } from './scope.ts';
+import type { Environment, Evaluator, Operand } from './scope.ts';
 
 interface ScalarFunction {
   readonly argumentsMin: number;
@@ -51,7 +51,11 @@ const FUNCTIONS = new Map<string, ScalarFunction>([
 ]);
 
 /** Compiles a call of a scalar function, given its compiled arguments. */
-export function compileCall(call: Call, args: readonly Evaluator[]): Evaluator {
+export function compileCall(
+  call: Call,
+  args: readonly Operand[],
+  _environment?: Environment,
+): Operand {
   const definition = FUNCTIONS.get(call.name);
   if (!definition) {
     const remedy = `the scalar functions are ${[...FUNCTIONS.keys()].join(', ')}`;
@@ -60,7 +64,12 @@ export function compileCall(call: Call, args: readonly Evaluator[]): Evaluator {
   if (args.length < definition.argumentsMin || args.length > definition.argumentsMax) {
     throw invalid(`wrong number of arguments to ${call.name}()`, call.span);
   }
-  return definition.compile(args, call);
+  return {
+    evaluate: definition.compile(
+      args.map(({ evaluate }) => evaluate),
+      call,
+    ),
+  };
 }
 
 /** Defines a function that evaluates all of its arguments. */

@@ -4,6 +4,7 @@
 import type { Steps } from '../requests.ts';
 import type { AggregateCall, ColumnReference, Parameter, Select } from '../syntax/ast.ts';
 import type { Affinity } from '../values/affinity.ts';
+import type { Collation } from '../values/collation.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 
 /** Computes a value from a row. The scope decides the layout of the row. */
@@ -14,6 +15,21 @@ export interface Operand {
   readonly evaluate: Evaluator;
   /** A column's type, or the type of a CAST. Other expressions have no affinity. */
   readonly affinity?: Affinity | undefined;
+  /** The collation of a column or of a COLLATE operator. Other expressions have none. */
+  readonly collation?: Collation | undefined;
+  /**
+   * Reports whether the value is text that a JSON function produced. Another JSON function embeds
+   * such text, and quotes any other. SQLite calls this the value's subtype.
+   */
+  readonly isJson?: ((row: Row) => boolean) | undefined;
+}
+
+/** The inputs of functions such as `date('now')`, whose arguments do not determine their result. */
+export interface Environment {
+  /** Returns the time in milliseconds since 1970. It is the same throughout a statement. */
+  now(): number;
+  /** Returns a random 32-bit unsigned integer. */
+  random(): number;
 }
 
 /** A planned subquery. */
@@ -29,6 +45,8 @@ export interface Subquery {
 
 /** Resolves the names in an expression. The compiler calls each method once per node. */
 export interface Scope {
+  /** Omit it where an expression must be deterministic, as in an index. */
+  readonly environment?: Environment | undefined;
   /**
    * Resolves a column or throws a `SqlError`. To resolve an alias, compile its expression with
    * `compileExpression` and return the result, which may contain subqueries.

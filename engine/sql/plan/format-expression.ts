@@ -45,6 +45,8 @@ export function formatExpression(node: Expression, context: FormatContext): stri
       return formatCase(node, format);
     case 'cast':
       return `CAST(${format(node.operand)} AS ${node.type})`;
+    case 'collate':
+      return `${operand(node.operand)} COLLATE ${node.collation}`;
     case 'call':
       return `${node.name}(${node.args.map(format).join(', ')})`;
     case 'aggregate': {

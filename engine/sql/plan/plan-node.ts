@@ -49,6 +49,19 @@ export interface PlanNode {
   children: PlanNode[];
   /** Set only by EXPLAIN ANALYZE. */
   actual?: PlanActual;
+  /** Set on a scan that reads more keys than an index for the query's conditions or order would. */
+  advice?: IndexAdvice;
+}
+
+/** The part of a query that no index serves. */
+export interface IndexAdvice {
+  table: string;
+  /** The conditions or sort keys. `range` locates one in the SQL text, unless it is in a view. */
+  expressions: { text: string; range?: { offset: number; end: number } }[];
+  /** A sentence that says why no index serves them. */
+  reason: string;
+  /** A CREATE INDEX statement whose index would serve them, if there is one. */
+  createIndex?: string;
 }
 
 /**

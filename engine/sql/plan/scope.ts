@@ -215,6 +215,10 @@ export class ExpressionScope implements Scope {
     this.#clause = clause;
   }
 
+  get environment(): Execution {
+    return this.#query.execution;
+  }
+
   plan(expression: Expression): PlannedExpression {
     const compiled = compileExpression(expression, this);
     return {

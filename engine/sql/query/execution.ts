@@ -2,11 +2,12 @@
 
 import type { SqlContext } from '../context.ts';
 import { SqlError } from '../errors.ts';
+import type { Environment } from '../expression/scope.ts';
 import type { Table } from '../storage/schema.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 
 /** The state of a running statement. A cached plan uses it again, with new parameters. */
-export class Execution {
+export class Execution implements Environment {
   readonly context: SqlContext;
   /** True for EXPLAIN ANALYZE, whose plan includes what each operator counted. */
   readonly analyze: boolean;
@@ -19,6 +20,7 @@ export class Execution {
   /** If this is true when planning ends, the plan is valid only for the current parameters. */
   hasReadParameters = false;
   #parameters: readonly SqlValue[];
+  #nowMs: number | undefined;
 
   constructor(context: SqlContext, parameters: readonly SqlValue[], analyze = false) {
     this.context = context;
@@ -35,6 +37,16 @@ export class Execution {
   /** Replaces the values of the parameters. */
   bind(parameters: readonly SqlValue[]): void {
     this.#parameters = parameters;
+    this.#nowMs = undefined;
+  }
+
+  now(): number {
+    this.#nowMs ??= this.context.env.now();
+    return this.#nowMs;
+  }
+
+  random(): number {
+    return this.context.env.random();
   }
 }
 

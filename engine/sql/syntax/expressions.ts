@@ -4,6 +4,8 @@
 
 import { invalid, unsupported } from '../errors.ts';
 import { negate } from '../values/arithmetic.ts';
+import type { Collation } from '../values/collation.ts';
+import { upperAscii } from '../values/text.ts';
 import { INTEGER_MIN, type SqlValue } from '../values/value.ts';
 import type {
   AggregateName,
@@ -21,12 +23,13 @@ import type { Features, Parser } from './parser.ts';
 const LEVELS = [
   ['OR'],
   ['AND'],
-  ['=', '==', '<>', '!=', 'IS', 'ISNULL', 'NOTNULL', 'NOT', 'IN', 'BETWEEN', 'LIKE'],
+  ['=', '==', '<>', '!=', 'IS', 'ISNULL', 'NOTNULL', 'NOT', 'IN', 'BETWEEN', 'LIKE', 'GLOB'],
   ['<', '<=', '>', '>='],
   ['&', '|', '<<', '>>'],
   ['+', '-'],
   ['*', '/', '%'],
-  ['||'],
+  ['||', '->', '->>'],
+  ['COLLATE'],
 ];
 const PRECEDENCE = new Map(
   LEVELS.flatMap((operators, level) => operators.map((operator) => [operator, level + 1])),
@@ -51,21 +54,14 @@ const AGGREGATES = new Map([
 ]);
 
 const UNSUPPORTED_OPERATORS: Features = {
-  COLLATE: ['COLLATE', 'use lower() to compare text without regard to case'],
-  GLOB: ['GLOB', 'use LIKE'],
   ILIKE: ['ILIKE', 'use LIKE, which ignores the case of ASCII letters'],
   MATCH: ['MATCH'],
   REGEXP: ['REGEXP', 'use LIKE'],
-  '->': ['JSON operators'],
-  '->>': ['JSON operators'],
   '::': ['the :: operator', 'use CAST(value AS type)'],
 };
 
-const UNSUPPORTED_OPERANDS: Features = {
-  CURRENT_DATE: ['CURRENT_DATE', 'pass the date as a parameter'],
-  CURRENT_TIME: ['CURRENT_TIME', 'pass the time as a parameter'],
-  CURRENT_TIMESTAMP: ['CURRENT_TIMESTAMP', 'pass the time as a parameter'],
-};
+/** The functions that are called without parentheses. */
+const CLOCK_FUNCTIONS = new Set(['CURRENT_DATE', 'CURRENT_TIME', 'CURRENT_TIMESTAMP']);
 
 export function parseExpression(parser: Parser): Expression {
   return parseAbove(parser, 0);
@@ -105,7 +101,20 @@ function parseOperator(
   start: Span,
   precedence: number,
 ): Expression {
+  if (parser.accept('COLLATE')) {
+    const collation = parseCollation(parser);
+    return { kind: 'collate', operand: left, collation, span: parser.spanFrom(start) };
+  }
   const negated = parser.accept('NOT');
+  if (parser.accept('GLOB')) {
+    const args = [parseAbove(parser, EQUALITY), left];
+    return negateIf(negated, parser, {
+      kind: 'call',
+      name: 'glob',
+      args,
+      span: parser.spanFrom(start),
+    });
+  }
   if (parser.accept('IN')) return parseIn(parser, left, start, negated);
   if (parser.accept('BETWEEN')) {
     const low = parseAbove(parser, AND);
@@ -132,6 +141,8 @@ function parseOperator(
   }
   const operator = (SYNONYMS[keyword] ?? keyword) as Binary['operator'];
   const right = parseAbove(parser, precedence);
+  if (keyword === '->' || keyword === '->>')
+    return { kind: 'call', name: keyword, args: [left, right], span: parser.spanFrom(start) };
   return { kind: 'binary', operator, left, right, span: parser.spanFrom(start) };
 }
 
@@ -146,9 +157,21 @@ function parseIs(parser: Parser, left: Expression, start: Span): Expression {
     return { kind: 'binary', operator: negated ? 'IS NOT' : 'IS', left, right, span };
   }
   const test: Expression = { kind: 'unary', operator: `IS ${word}`, operand: left, span };
+  return negateIf(negated, parser, test);
+}
+
+function negateIf(negated: boolean, parser: Parser, test: Expression): Expression {
   if (!negated) return test;
   parser.addLevel();
-  return { kind: 'unary', operator: 'NOT', operand: test, span };
+  return { kind: 'unary', operator: 'NOT', operand: test, span: test.span };
+}
+
+/** Parses the name after COLLATE. */
+export function parseCollation(parser: Parser): Collation {
+  const { text, span } = parser.name('a collation');
+  const name = upperAscii(text);
+  if (name === 'BINARY' || name === 'NOCASE' || name === 'RTRIM') return name;
+  throw unsupported(`the collation ${text}`, span, 'use BINARY, NOCASE or RTRIM');
 }
 
 function parseIn(parser: Parser, operand: Expression, start: Span, negated: boolean): Expression {
@@ -197,7 +220,8 @@ function parsePrimary(parser: Parser): Expression {
     parser.expect(')');
     return { kind: 'exists', select, span: parser.spanFrom(span) };
   }
-  parser.reject(UNSUPPORTED_OPERANDS);
+  if (CLOCK_FUNCTIONS.has(keyword))
+    return { kind: 'call', name: parser.consumeAsName().key, args: [], span };
   const name = parser.name('an expression');
   if (parser.accept('(')) return parseCall(parser, name);
   if (!parser.accept('.')) return { kind: 'column', column: name, span };

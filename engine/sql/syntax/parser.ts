@@ -138,7 +138,9 @@ export class Parser {
 
   /** Consumes a name. `what` describes it in the error message, as in "a table name". */
   name(what: string): Name {
-    if (this.atName()) return this.consumeAsName();
+    // As in SQLite, a string is a name where only a name can appear.
+    const isString = this.token.kind === 'literal' && typeof this.token.value === 'string';
+    if (isString || this.atName()) return this.consumeAsName();
     const hint = '; to use a reserved word as a name, enclose it in double quotes';
     throw this.expected(what, this.token.kind === 'word' ? hint : '');
   }

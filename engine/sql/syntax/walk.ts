@@ -13,6 +13,7 @@ export function operandsOf(expression: Expression): readonly Expression[] {
       return [];
     case 'unary':
     case 'cast':
+    case 'collate':
     case 'in-select':
       return [expression.operand];
     case 'binary':
