@@ -5,6 +5,7 @@ import { Random } from '../base/random.ts';
 import { resolveLimits, type SqlLimits } from './limits.ts';
 import type { Table } from './storage/schema.ts';
 import type { Select } from './syntax/ast.ts';
+import type { Row } from './values/value.ts';
 
 /** The tuple `('sql')`. */
 export const DEFAULT_PREFIX: Uint8Array = Uint8Array.of(0x02, 0x73, 0x71, 0x6c, 0x00);
@@ -26,16 +27,44 @@ export interface SqlEnv {
   random(): number;
 }
 
+/** The settings and counters of a connection. */
+export interface Session {
+  /** PRAGMA foreign_keys. If false, foreign keys are not checked and their actions do not run. */
+  foreignKeys: boolean;
+  /** PRAGMA defer_foreign_keys outside a transaction, which applies to the next transaction. */
+  defersForeignKeys: boolean;
+  /** The ID of the last row inserted, for `last_insert_rowid()`. */
+  lastInsertId: bigint;
+  /** The number of rows that the last INSERT, UPDATE or DELETE changed, for `changes()`. */
+  changes: number;
+}
+
+/** Values of a deferred foreign key that had no parent row at the end of a statement. */
+export interface DeferredCheck {
+  readonly child: Table;
+  /** The position of the key in `child.foreignKeys`. */
+  readonly position: number;
+  readonly values: readonly Row[];
+}
+
+/** The state of a transaction of several statements. */
+export interface SqlTransactionState {
+  /** PRAGMA defer_foreign_keys, which defers every foreign key until COMMIT. */
+  defersForeignKeys: boolean;
+  /** COMMIT checks these against the rows as they are then, so ROLLBACK TO can leave them here. */
+  readonly deferred: DeferredCheck[];
+}
+
 export interface SqlContext {
   /** The prefix of every key of the SQL layer. */
   readonly prefix: Uint8Array;
   readonly limits: SqlLimits;
   readonly env: SqlEnv;
-  /**
-   * True inside BEGIN or `transact`, where CREATE INDEX builds the index in that transaction. Pass
-   * `{ ...context, inTransaction: true }`, which shares the caches.
-   */
+  readonly session: Session;
+  /** True inside BEGIN or `transact`, where CREATE INDEX builds the index in that transaction. */
   readonly inTransaction: boolean;
+  /** Set by `transactionContext`. Without it, each statement checks its deferred foreign keys. */
+  readonly transaction?: SqlTransactionState | undefined;
   /** The last descriptor read for each table. It saves decoding, but never the read itself. */
   readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; table: Table }>;
   /**
@@ -63,9 +92,24 @@ export function createContext(
     env: options.env ?? { now: () => 0, random: () => random.below(2 ** 32) },
     prefix: options.prefix ?? DEFAULT_PREFIX,
     limits: resolveLimits(options.limits),
+    session: createSession(),
     inTransaction: false,
     tables: new Map(),
     plans: new WeakMap(),
     idBlocks: new Map(),
   };
+}
+
+/** Returns the state of a new connection. Unlike in SQLite, foreign keys are enforced by default. */
+export function createSession(): Session {
+  return { foreignKeys: true, defersForeignKeys: false, lastInsertId: 0n, changes: 0 };
+}
+
+/**
+ * Returns the context for all statements of one attempt at a transaction. It shares the session and
+ * the caches. The driver must run `checkDeferredKeys` (change/deferred-keys.ts) before it commits.
+ */
+export function transactionContext(context: SqlContext): SqlContext {
+  const { defersForeignKeys } = context.session;
+  return { ...context, inTransaction: true, transaction: { defersForeignKeys, deferred: [] } };
 }
