@@ -3,7 +3,7 @@
 
 import { Random } from '../base/random.ts';
 import { resolveLimits, type SqlLimits } from './limits.ts';
-import type { Table } from './storage/schema.ts';
+import type { Descriptor, Table } from './storage/schema.ts';
 import type { Select } from './syntax/ast.ts';
 import type { Row } from './values/value.ts';
 
@@ -66,7 +66,7 @@ export interface SqlContext {
   /** Set by `transactionContext`. Without it, each statement checks its deferred foreign keys. */
   readonly transaction?: SqlTransactionState | undefined;
   /** The last descriptor read for each table. It saves decoding, but never the read itself. */
-  readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; table: Table }>;
+  readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; descriptor: Descriptor }>;
   /**
    * The last plan of each SELECT, which is kept for as long as the syntax tree is. Only
    * query/plan-cache.ts knows the type of a plan.

@@ -6,7 +6,7 @@ import { invalid, SqlError, unsupported } from '../errors.ts';
 import { COLUMNS_MAX } from '../limits.ts';
 import type { Steps } from '../requests.ts';
 import { readTable, requireTable } from '../storage/catalog.ts';
-import { type IndexDefinition, type TableDefinition, tableOf } from '../storage/descriptor.ts';
+import { tableOf } from '../storage/descriptor.ts';
 import {
   type Check,
   type Column,
@@ -15,8 +15,10 @@ import {
   findColumn,
   findUniqueKey,
   foldName,
+  type IndexDefinition,
   type KeyPart,
   type Table,
+  type TableDefinition,
 } from '../storage/schema.ts';
 import type {
   ColumnDefinition,
@@ -104,7 +106,7 @@ export function defineColumn(table: NamedColumns, definition: ColumnDefinition):
 export function keyParts(table: NamedColumns, columns: readonly IndexedColumn[]): KeyPart[] {
   return columns.map(({ name, descending }) => {
     const column = requireColumn(table, name);
-    return { column, type: (table.columns[column] as Column).type, descending };
+    return { column, type: (table.columns[column] as Column).type as KeyPart['type'], descending };
   });
 }
 
@@ -172,5 +174,12 @@ function defineForeignKey(child: Table, parent: Table, reference: Reference): Fo
     throw unsupported('a foreign key between columns of different types', span, remedy);
   }
   const parentColumns = referenced.map(({ name }) => name);
-  return { columns, parent: parent.name, parentColumns, restricts };
+  return {
+    columns,
+    parent: parent.name,
+    parentColumns,
+    onDelete: restricts.includes('DELETE') ? 'RESTRICT' : 'NO ACTION',
+    onUpdate: restricts.includes('UPDATE') ? 'RESTRICT' : 'NO ACTION',
+    deferred: false,
+  };
 }

@@ -162,7 +162,7 @@ function* checkChildren(
   };
   for (const change of changes) {
     if (child === parent) references.apply(change);
-    if (!foreignKey.restricts.includes(change.after ? 'UPDATE' : 'DELETE')) continue;
+    if ((change.after ? foreignKey.onUpdate : foreignKey.onDelete) !== 'RESTRICT') continue;
     const values = removedBy(change, positions);
     if (values !== undefined) requireNoChildren(values);
   }

@@ -30,10 +30,10 @@ import {
 } from '../requests.ts';
 import { putTable, readTable, requireTable } from '../storage/catalog.ts';
 import { encodeValues } from '../storage/codec.ts';
-import { type IndexDefinition, tableOf } from '../storage/descriptor.ts';
+import { tableOf } from '../storage/descriptor.ts';
 import { prefixRange, schemaKey } from '../storage/keys.ts';
 import { indexEntry, rowDecoder } from '../storage/rows.ts';
-import { foldName, type Index, type IndexState } from '../storage/schema.ts';
+import { foldName, type Index, type IndexDefinition, type IndexState } from '../storage/schema.ts';
 import type { CreateIndex } from '../syntax/ast.ts';
 import type { Row } from '../values/value.ts';
 import { keyParts } from './define-table.ts';
@@ -229,7 +229,7 @@ function entriesOf({ table, index }: IndexBuild, page: Entry[], bytesMax: number
   let sizeBytes = 0;
   for (const [key, value] of page) {
     const row = decode(key, value);
-    const entry = indexEntry(table, index, row);
+    const entry = indexEntry(table, index, row) as Entry;
     entries.push([entry, row]);
     sizeBytes += checkKeySize(table, index, entry[0]).length + entry[1].length;
     if (sizeBytes > bytesMax) break;

@@ -50,7 +50,11 @@ export class TableWriter {
     const { table } = this;
     const key = rowKey(table, row);
     checkKeySize(table, table.primaryKey, key);
-    return { row, key, entries: table.indexes.map((index) => indexEntry(table, index, row)) };
+    return {
+      row,
+      key,
+      entries: table.indexes.map((index) => indexEntry(table, index, row) as Entry),
+    };
   }
 
   /** Like `keyed`, for a new version of `before`. The keys that stay the same are shared. */
@@ -60,7 +64,7 @@ export class TableWriter {
       parts.every(({ column }) => row[column] === before.row[column]);
     if (!isKept(table.primaryKey)) return this.keyed(row);
     const entries = table.indexes.map((index, i) =>
-      isKept(index) ? (before.entries[i] as Entry) : indexEntry(table, index, row),
+      isKept(index) ? (before.entries[i] as Entry) : (indexEntry(table, index, row) as Entry),
     );
     return { row, key: before.key, entries };
   }

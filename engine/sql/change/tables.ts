@@ -6,7 +6,7 @@ import { invalid, unsupported } from '../errors.ts';
 import { getKeys, type SqlWrite, type Steps, scanAll, scanPage, write } from '../requests.ts';
 import { CATALOG, putTable, readTable, requireTable } from '../storage/catalog.ts';
 import { decodeValues, encodeValues } from '../storage/codec.ts';
-import { FORMAT_VERSION } from '../storage/descriptor.ts';
+import { LAYOUT_VERSION } from '../storage/descriptor.ts';
 import { dataPrefix, prefixRange, schemaKey } from '../storage/keys.ts';
 import { rowDecoder } from '../storage/rows.ts';
 import { foldName, type Table } from '../storage/schema.ts';
@@ -36,7 +36,7 @@ export function* createTable(context: SqlContext, statement: CreateTable): Steps
     return { kind: 'put', source: CATALOG, key, value: encodeValues([value]) };
   };
   yield* write([
-    ...(counter === undefined ? [put(schemaKey(context.prefix, 'format'), FORMAT_VERSION)] : []),
+    ...(counter === undefined ? [put(schemaKey(context.prefix, 'format'), LAYOUT_VERSION)] : []),
     put(counterKey, id),
     ...tables.map((table) => putTable(context, table)),
   ]);

@@ -12,6 +12,7 @@ import { KIND_DELETE, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import { DEFAULT_PREFIX } from '../context.ts';
 import type { Entry, KeyRange } from '../requests.ts';
+import { isTable } from '../storage/catalog.ts';
 import { decodeDescriptor } from '../storage/descriptor.ts';
 import { dataPrefix, prefixRange, schemaKey } from '../storage/keys.ts';
 import { indexEntry, rowDecoder } from '../storage/rows.ts';
@@ -27,7 +28,7 @@ export class IndexChecker {
   /** The tables as of the latest commit. */
   get tables(): Table[] {
     const descriptors = this.#within(prefixRange(schemaKey(DEFAULT_PREFIX, 'table')));
-    return descriptors.map(([, value]) => decodeDescriptor(DEFAULT_PREFIX, value));
+    return descriptors.map(([, value]) => decodeDescriptor(DEFAULT_PREFIX, value)).filter(isTable);
   }
 
   /** Applies and checks a commit when the first coordinator reports it. */
@@ -59,7 +60,9 @@ export class IndexChecker {
     for (const index of table.indexes) {
       let matching = 0;
       for (const row of rows) {
-        const [key, value] = indexEntry(table, index, row);
+        const entry = indexEntry(table, index, row);
+        if (entry === undefined) continue;
+        const [key, value] = entry;
         const found = this.#entries.get(hex(key));
         if (found !== undefined && equalBytes(found[1], value)) matching++;
         else if (index.state === 'readable')

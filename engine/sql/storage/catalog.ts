@@ -1,4 +1,4 @@
-// The catalog: the descriptors of the tables, stored as keys next to the data.
+// The catalog: the descriptors of the tables and views, stored as keys next to the data.
 //
 // Every statement reads the descriptors of its tables in its own transaction. A schema change
 // therefore conflicts with every concurrent writer that used the old schema, and no writer can
@@ -8,24 +8,25 @@ import { equalBytes } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
 import { invalid, type Position } from '../errors.ts';
 import { getKeys, type Source, type SqlWrite, type Steps, scanAll } from '../requests.ts';
-import {
-  checkFormat,
-  decodeDescriptor,
-  encodeDescriptor,
-  type TableDefinition,
-} from './descriptor.ts';
+import { checkFormat, decodeDescriptor, encodeDescriptor, LAYOUT_VERSION } from './descriptor.ts';
 import { prefixRange, schemaKey } from './keys.ts';
-import { foldName, type Table } from './schema.ts';
+import {
+  type Descriptor,
+  foldName,
+  type Table,
+  type TableDefinition,
+  type View,
+} from './schema.ts';
 
 /** The source of the schema keys that belong to no single table. */
 export const CATALOG: Source = { kind: 'schema', table: '' };
 
 /**
- * Reads a table's descriptor, or returns undefined if there is no such table. It returns the same
+ * Reads the descriptor with this name, or returns undefined if there is none. It returns the same
  * object for as long as the descriptor is unchanged, so callers can cache by identity.
  * @throws FERRIS_UNSUPPORTED if the tables are stored in another format version
  */
-export function* readTable(context: SqlContext, name: string): Steps<Table | undefined> {
+export function* readDescriptor(context: SqlContext, name: string): Steps<Descriptor | undefined> {
   const folded = foldName(name);
   const cached = context.tables.get(folded);
   const key = cached?.key ?? schemaKey(context.prefix, 'table', folded);
@@ -35,26 +36,61 @@ export function* readTable(context: SqlContext, name: string): Steps<Table | und
     yield* readFormat(context);
     return undefined;
   }
-  if (cached !== undefined && equalBytes(cached.value, value)) return cached.table;
-  const table = decodeDescriptor(context.prefix, value);
-  context.tables.set(folded, { key, value, table });
-  return table;
+  if (cached !== undefined && equalBytes(cached.value, value)) return cached.descriptor;
+  const descriptor = decodeDescriptor(context.prefix, value);
+  context.tables.set(folded, { key, value, descriptor });
+  return descriptor;
+}
+
+export function isTable(descriptor: Descriptor | undefined): descriptor is Table {
+  return descriptor !== undefined && !('kind' in descriptor);
+}
+
+export function isView(descriptor: Descriptor | undefined): descriptor is View {
+  return descriptor !== undefined && 'kind' in descriptor && descriptor.kind === 'view';
+}
+
+/** Reads a table or a view, or returns undefined if neither has this name. */
+export function* readRelation(context: SqlContext, name: string): Steps<Table | View | undefined> {
+  const found = yield* readDescriptor(context, name);
+  return isTable(found) || isView(found) ? found : undefined;
+}
+
+/** Reads a table, or returns undefined if no table has this name. */
+export function* readTable(context: SqlContext, name: string): Steps<Table | undefined> {
+  const found = yield* readDescriptor(context, name);
+  return isTable(found) ? found : undefined;
 }
 
 /** Like `readTable`. @throws FERRIS_SQL_INVALID if there is no such table */
 export function* requireTable(context: SqlContext, name: string, at?: Position): Steps<Table> {
-  const table = yield* readTable(context, name);
-  if (table === undefined) throw invalid(`no such table: ${name}`, at);
-  return table;
+  const found = yield* readDescriptor(context, name);
+  if (isTable(found)) return found;
+  if (isView(found)) throw invalid(`cannot modify ${name} because it is a view`, at);
+  throw invalid(`no such table: ${name}`, at);
 }
 
-/** Reads all tables in the order of their creation, except that a table follows its parents. */
-export function* listTables(context: SqlContext): Steps<Table[]> {
+/** Reads all tables and views in the order of their creation. */
+export function* listRelations(context: SqlContext): Steps<(Table | View)[]> {
   yield* readFormat(context);
-  const tables: Table[] = [];
+  const all: Descriptor[] = [];
   yield* scanAll(CATALOG, prefixRange(schemaKey(context.prefix, 'table')), (page) => {
-    for (const [, value] of page) tables.push(decodeDescriptor(context.prefix, value));
+    for (const [, value] of page) all.push(decodeDescriptor(context.prefix, value));
   });
+  return all.filter((each) => isTable(each) || isView(each)).sort((a, b) => a.id - b.id);
+}
+
+/** Reads all views in the order of their creation. */
+export function* listViews(context: SqlContext): Steps<View[]> {
+  return (yield* listRelations(context)).filter(isView);
+}
+
+/**
+ * Reads all tables in the order of their creation, except that a table follows its parents unless
+ * their foreign keys form a cycle.
+ */
+export function* listTables(context: SqlContext): Steps<Table[]> {
+  const tables = (yield* listRelations(context)).filter(isTable);
   const byName = new Map(tables.map((table) => [table.name, table]));
   const ordered: Table[] = [];
   const visit = (name: string): void => {
@@ -64,7 +100,7 @@ export function* listTables(context: SqlContext): Steps<Table[]> {
     for (const { parent } of table.foreignKeys) visit(parent);
     ordered.push(table);
   };
-  for (const { name } of tables.sort((a, b) => a.id - b.id)) visit(name);
+  for (const { name } of tables) visit(name);
   return ordered;
 }
 
@@ -81,5 +117,5 @@ export function putTable(context: SqlContext, table: TableDefinition): SqlWrite 
 /** Checks the format key, so that tables in another layout are not mistaken for an empty catalog. */
 export function* readFormat(context: SqlContext): Steps<void> {
   const [format] = yield* getKeys(CATALOG, [schemaKey(context.prefix, 'format')]);
-  if (format !== undefined) checkFormat(format);
+  if (format !== undefined) checkFormat(format, LAYOUT_VERSION);
 }

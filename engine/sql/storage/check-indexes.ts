@@ -53,7 +53,9 @@ function* checkIndex(
   if (index.state === 'write-only') return;
 
   yield* scanAll(primaryKey.source, prefixRange(primaryKey.prefix), function* (rows) {
-    const expected = rows.map(([key, value]) => indexEntry(table, index, decode(key, value)));
+    const expected = rows
+      .map(([key, value]) => indexEntry(table, index, decode(key, value)))
+      .filter((entry) => entry !== undefined);
     const keys = expected.map(([key]) => key);
     for (const [i, found] of (yield* getKeys(index.source, keys)).entries()) {
       const [key, value] = expected[i] as Entry;

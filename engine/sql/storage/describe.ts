@@ -10,7 +10,8 @@ import { DEFAULT_PREFIX } from '../context.ts';
 import { formatLiteral } from '../values/format.ts';
 import type { SqlValue } from '../values/value.ts';
 import { decodeValues, encodeValues, ValueReader } from './codec.ts';
-import type { Column, Index, Table } from './schema.ts';
+import { readPart } from './key-parts.ts';
+import { columnNames, type Index, type Table } from './schema.ts';
 
 export interface KeyDescription {
   readonly kind: 'schema' | 'table' | 'index' | 'ids' | 'unknown';
@@ -54,13 +55,12 @@ function describeEntry(key: Uint8Array, table: Table, index: Index): KeyDescript
   const reader = new ValueReader();
   reader.reset(key, index.prefix.length);
   const values: SqlValue[] = [];
-  const columns: string[] = [];
-  for (const { column, descending } of parts) {
-    const value = reader.isAtEnd ? undefined : decoded(() => reader.value(descending));
+  for (const part of parts) {
+    const value = reader.isAtEnd ? undefined : decoded(() => readPart(reader, part));
     if (value === undefined) break;
     values.push(value);
-    columns.push((table.columns[column] as Column).name);
   }
+  const columns = columnNames(table, parts.slice(0, values.length));
   const text = [index.source.index ?? table.name, ...values.map(formatLiteral)].join('/');
   return { ...index.source, values, columns, text };
 }

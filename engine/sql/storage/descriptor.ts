@@ -1,53 +1,75 @@
-// The stored form of a table's schema: the format version, followed by the definition as JSON. The
+// The stored form of a table or a view: the format version, followed by the definition as JSON. The
 // version is repeated in every descriptor so that checking it costs a statement no extra read.
 
 import { fromHex, hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
+import type { ForeignKeyAction, Select } from '../syntax/ast.ts';
+import { parse } from '../syntax/parse.ts';
 import type { SqlValue } from '../values/value.ts';
 import { decodeValues, encodeValues } from './codec.ts';
 import { dataPrefix } from './keys.ts';
-import type { Column, Index, Table } from './schema.ts';
+import type {
+  Column,
+  Descriptor,
+  ForeignKey,
+  Index,
+  IndexDefinition,
+  MissingTable,
+  Table,
+  TableDefinition,
+  View,
+} from './schema.ts';
+import { fitsVersion1 } from './versions.ts';
 
-/** The version of the key layout, the value encoding and the descriptors. */
-export const FORMAT_VERSION = 1n;
+/** The version of the key layout and the value encoding, which the format key holds. */
+export const LAYOUT_VERSION = 1n;
+/** The newest version of a descriptor. versions.ts decides which tables need it. */
+const DESCRIPTOR_VERSION = 2n;
 
-/** An index without the fields that are derived from the others. */
-export type IndexDefinition = Omit<Index, 'prefix' | 'source'>;
-
-/** A table without derived fields. Every `Table` is also a definition. */
-export interface TableDefinition extends Omit<Table, 'primaryKey' | 'indexes'> {
-  readonly primaryKey: IndexDefinition;
-  readonly indexes: readonly IndexDefinition[];
-}
-
-interface StoredTable extends Omit<TableDefinition, 'columns'> {
+interface StoredTable extends Omit<TableDefinition, 'columns' | 'foreignKeys'> {
   /** JSON has no bigints or bytes, so `missing` is the encoded value in hexadecimal. */
   readonly columns: readonly (Column & { missing: string })[];
+  readonly foreignKeys: readonly (ForeignKey | Version1ForeignKey)[];
 }
 
-export function encodeDescriptor(table: TableDefinition): Uint8Array {
+interface Version1ForeignKey extends Omit<ForeignKey, 'onDelete' | 'onUpdate' | 'deferred'> {
+  /** The events whose action is RESTRICT instead of NO ACTION. */
+  readonly restricts: readonly string[];
+}
+
+export function encodeDescriptor(descriptor: TableDefinition | View | MissingTable): Uint8Array {
+  if ('kind' in descriptor)
+    return encodeValues([DESCRIPTOR_VERSION, JSON.stringify({ ...descriptor, select: undefined })]);
+  const { columns, primaryKey, indexes, foreignKeys } = descriptor;
+  const isVersion1 = fitsVersion1(descriptor);
   const stored: StoredTable = {
-    ...table,
-    columns: table.columns.map((column) => ({
-      ...column,
-      missing: hex(encodeValues([column.missing])),
-    })),
-    primaryKey: storedIndex(table.primaryKey),
-    indexes: table.indexes.map(storedIndex),
+    ...descriptor,
+    columns: columns.map((column) => ({ ...column, missing: hex(encodeValues([column.missing])) })),
+    primaryKey: storedIndex(primaryKey),
+    indexes: indexes.map(storedIndex),
+    foreignKeys: isVersion1 ? foreignKeys.map(toVersion1) : foreignKeys,
   };
-  return encodeValues([FORMAT_VERSION, JSON.stringify(stored)]);
+  return encodeValues([isVersion1 ? 1n : DESCRIPTOR_VERSION, JSON.stringify(stored)]);
 }
 
-/** @throws FERRIS_UNSUPPORTED for another format version, or FERRIS_CORRUPTION */
-export function decodeDescriptor(prefix: Uint8Array, value: Uint8Array): Table {
-  checkFormat(value);
+/** @throws FERRIS_UNSUPPORTED for a newer format version, or FERRIS_CORRUPTION */
+export function decodeDescriptor(prefix: Uint8Array, value: Uint8Array): Descriptor {
+  checkFormat(value, DESCRIPTOR_VERSION);
   try {
-    const stored: StoredTable = JSON.parse(decodeValues(value)[1] as string);
+    const json = decodeValues(value)[1] as string;
+    const stored: StoredTable | Omit<View, 'select'> | MissingTable = JSON.parse(json);
+    if ('kind' in stored)
+      return stored.kind === 'missing'
+        ? stored
+        : { ...stored, select: parse(stored.sql) as Select };
     const columns = stored.columns.map((column) => ({
       ...column,
       missing: decodeValues(fromHex(column.missing))[0] as SqlValue,
     }));
-    return tableOf(prefix, { ...stored, columns });
+    const foreignKeys = stored.foreignKeys.map((key) =>
+      'restricts' in key ? fromVersion1(key) : key,
+    );
+    return tableOf(prefix, { ...stored, columns, foreignKeys });
   } catch (error) {
     const message = 'a table descriptor is malformed; only SQL statements may write its key';
     throw new FerrisError('FERRIS_CORRUPTION', message, {}, error);
@@ -55,14 +77,14 @@ export function decodeDescriptor(prefix: Uint8Array, value: Uint8Array): Table {
 }
 
 /** Checks the version at the start of a descriptor or of the format key's value. */
-export function checkFormat(value: Uint8Array): void {
-  const [code, version] = value;
-  const [expectedCode, expected] = encodeValues([FORMAT_VERSION]);
-  if (code === expectedCode && version === expected) return;
+export function checkFormat(value: Uint8Array, newest: bigint): void {
+  const [code, version = 0] = value;
+  const [expectedCode] = encodeValues([newest]);
+  if (code === expectedCode && version >= 1 && version <= newest) return;
   const found = code === expectedCode ? `format version ${version}` : 'an unknown format';
   throw new FerrisError(
     'FERRIS_UNSUPPORTED',
-    `the SQL tables are stored in ${found}, but this release reads version ${FORMAT_VERSION}; ` +
+    `the SQL tables are stored in ${found}, but this release reads up to version ${newest}; ` +
       'upgrade FerrisDB, or use another subspace',
   );
 }
@@ -82,6 +104,21 @@ export function tableOf(prefix: Uint8Array, definition: TableDefinition): Table 
   };
 }
 
-function storedIndex({ id, name, parts, unique, state, origin }: IndexDefinition): IndexDefinition {
-  return { id, name, parts, unique, state, origin };
+function storedIndex(index: IndexDefinition): IndexDefinition {
+  const { id, name, parts, unique, state, origin, whereSql, onConflict } = index;
+  const optional = { ...(whereSql && { whereSql }), ...(onConflict && { onConflict }) };
+  return { id, name, parts, unique, state, origin, ...optional };
+}
+
+function toVersion1({ onDelete, onUpdate, deferred: _, ...rest }: ForeignKey): Version1ForeignKey {
+  const restricts: string[] = [];
+  if (onDelete === 'RESTRICT') restricts.push('DELETE');
+  if (onUpdate === 'RESTRICT') restricts.push('UPDATE');
+  return { ...rest, restricts };
+}
+
+function fromVersion1({ restricts, ...rest }: Version1ForeignKey): ForeignKey {
+  const action = (event: string): ForeignKeyAction =>
+    restricts.includes(event) ? 'RESTRICT' : 'NO ACTION';
+  return { ...rest, onDelete: action('DELETE'), onUpdate: action('UPDATE'), deferred: false };
 }

@@ -4,7 +4,7 @@
 //     key                                        value
 //     (0, 'format')                              the format version
 //     (0, 'tables')                              the last table ID assigned
-//     (0, 'table', name)                         the table's descriptor (descriptor.ts)
+//     (0, 'table', name)                         the descriptor of a table or view (descriptor.ts)
 //     (0, 'index', name)                         the name of the index's table
 //     (0, 'ids', table ID)                       the last generated ID that has been reserved
 //     (0, 'build', table ID, index ID)           the key at which an index build continues
@@ -18,8 +18,9 @@
 
 import { compareBytes, prefixEnd } from '../../base/bytes.ts';
 import type { KeyRange } from '../requests.ts';
-import type { ColumnType, SqlValue } from '../values/value.ts';
+import type { SqlValue } from '../values/value.ts';
 import { encodeValues, ValueWriter } from './codec.ts';
+import { TYPE_RANKS, writePart } from './key-parts.ts';
 import type { Index, KeyPart } from './schema.ts';
 
 /** One end of a range of values. */
@@ -31,8 +32,6 @@ export interface Bound {
 export type SchemaKeyKind = 'format' | 'tables' | 'table' | 'index' | 'ids' | 'build';
 
 const INTEGER_LIMIT = 2 ** 63;
-/** SQLite orders values of different types by this rank. */
-const TYPE_RANKS: Record<ColumnType, number> = { INTEGER: 1, REAL: 1, TEXT: 2, BLOB: 3 };
 
 const writer = new ValueWriter();
 
@@ -58,14 +57,14 @@ export function prefixRange(prefix: Uint8Array): KeyRange {
 }
 
 /**
- * Encodes values for the first columns of an index. Each must be NULL or have its column's type.
+ * Encodes values for the first columns of an index. Each must be NULL or have its part's type.
  * With a non-NULL value for every column of a unique index or primary key, the result is a complete
  * key for a point read. Otherwise, it is the prefix of the matching keys.
  */
 export function encodeKey(index: Index, values: readonly SqlValue[]): Uint8Array {
   writer.raw(index.prefix);
   for (let i = 0; i < values.length; i++)
-    writer.value(values[i] as SqlValue, (index.parts[i] as KeyPart).descending);
+    writePart(writer, index.parts[i] as KeyPart, values[i] as SqlValue);
   return writer.finish();
 }
 
@@ -101,7 +100,8 @@ export function keyRange(
   const whole = prefixRange(prefix);
   if (lower === undefined && upper === undefined) return whole;
 
-  const { type, descending } = index.parts[equal.length] as KeyPart;
+  const part = index.parts[equal.length] as KeyPart;
+  const { type, descending } = part;
   const low = lower === undefined ? 'all' : boundOfType(lower, type, 1);
   const high = upper === undefined ? 'all' : boundOfType(upper, type, -1);
   if (low === 'none' || high === 'none') return undefined;
@@ -112,7 +112,7 @@ export function keyRange(
   const [first, last] = descending ? bounds.reverse() : bounds;
   const keysOf = ({ value }: Bound): KeyRange => {
     writer.raw(prefix);
-    writer.value(value, descending);
+    writePart(writer, part, value);
     return prefixRange(writer.finish());
   };
   const start = first ? keysOf(first)[first.inclusive ? 'start' : 'end'] : whole.start;
@@ -121,7 +121,7 @@ export function keyRange(
 }
 
 /** Converts a lower (`side` 1) or upper (-1) bound to an equivalent one of the column's type. */
-function boundOfType(bound: Bound, type: ColumnType, side: 1 | -1): Bound | 'all' | 'none' {
+function boundOfType(bound: Bound, type: KeyPart['type'], side: 1 | -1): Bound | 'all' | 'none' {
   if (bound.value === null) return 'none';
   const nearest = nearestOfType(bound.value, type);
   if (nearest === 'below all') return side === 1 ? 'all' : 'none';
@@ -133,8 +133,9 @@ function boundOfType(bound: Bound, type: ColumnType, side: 1 | -1): Bound | 'all
 /** Finds an adjacent value of `type`. `order` is 1 if that is greater, and -1 if it is less. */
 function nearestOfType(
   value: NonNullable<SqlValue>,
-  type: ColumnType,
+  type: KeyPart['type'],
 ): { value: SqlValue; order: number } | 'below all' | 'above all' {
+  if (type === 'ANY') return { value, order: 0 };
   const isNumeric = typeof value === 'bigint' || typeof value === 'number';
   const rank = TYPE_RANKS[isNumeric ? 'REAL' : typeof value === 'string' ? 'TEXT' : 'BLOB'];
   if (rank !== TYPE_RANKS[type]) return rank < TYPE_RANKS[type] ? 'below all' : 'above all';

@@ -5,16 +5,22 @@
 //                          (2, 1, 3, 7)  ->  ()             its index entry
 //
 // A row's value holds the columns that are not in the primary key, in order. It ends early if the
-// row was written before ADD COLUMN, which therefore does not have to rewrite the table.
+// row was written before ADD COLUMN, which therefore does not have to rewrite the table. Neither
+// does DROP COLUMN: the column's field remains, readers skip it, and writers store NULL in it.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import type { Entry } from '../requests.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { ValueReader, ValueWriter } from './codec.ts';
+import { indexedValues } from './expressions.ts';
+import { readPart, skipPart, writePart } from './key-parts.ts';
 import type { Column, Index, KeyPart, Table } from './schema.ts';
 
 /** Decodes an entry into a new row, which has a position for every column of the table. */
 export type RowDecoder = (key: Uint8Array, value: Uint8Array) => Row;
+
+/** Stands for the position of a column that has been dropped. */
+const DROPPED = -1;
 
 const writer = new ValueWriter();
 const reader = new ValueReader();
@@ -22,23 +28,30 @@ const reader = new ValueReader();
 /** Returns the key under which a row is stored. */
 export function rowKey({ primaryKey }: Table, row: Row): Uint8Array {
   writer.raw(primaryKey.prefix);
-  writeParts(primaryKey, row);
+  writePrimaryKey(primaryKey, row);
   return writer.finish();
 }
 
 /** Returns the value under which a row is stored. */
 export function rowValue(table: Table, row: Row): Uint8Array {
-  for (const column of valueColumns(table)) writer.value(row[column] as SqlValue);
+  for (const column of valueColumns(table))
+    writer.value(column === DROPPED ? null : (row[column] as SqlValue));
   return writer.finish();
 }
 
-/** Returns a row's entry in a secondary index. The value is empty unless the key must be unique. */
-export function indexEntry(table: Table, index: Index, row: Row): Entry {
+/**
+ * Returns a row's entry in a secondary index, or undefined if a partial index omits the row. The
+ * value is empty unless the key must be unique.
+ */
+export function indexEntry(table: Table, index: Index, row: Row): Entry | undefined {
+  const values = indexedValues(table, index, row);
+  if (values === undefined) return undefined;
   writer.raw(index.prefix);
-  writeParts(index, row);
-  const isUnique = index.unique && index.parts.every(({ column }) => row[column] !== null);
+  for (let i = 0; i < values.length; i++)
+    writePart(writer, index.parts[i] as KeyPart, values[i] as SqlValue);
+  const isUnique = index.unique && !values.includes(null);
   const uniqueKey = isUnique ? writer.finish() : undefined;
-  writeParts(table.primaryKey, row);
+  writePrimaryKey(table.primaryKey, row);
   return uniqueKey === undefined ? [writer.finish(), EMPTY_BYTES] : [uniqueKey, writer.finish()];
 }
 
@@ -50,7 +63,7 @@ export function rowKeyOfEntry(
   value: Uint8Array,
 ): Uint8Array {
   reader.reset(key, index.prefix.length);
-  for (const part of index.parts) reader.skip(part.descending);
+  for (const part of index.parts) skipPart(reader, part);
   writer.raw(table.primaryKey.prefix);
   if (value.length > 0) writer.raw(value);
   else writer.raw(key, reader.at);
@@ -75,12 +88,14 @@ export function rowDecoder(table: Table, needed?: Iterable<number>): RowDecoder 
     const row = nulls.slice();
     if (needsKey) {
       reader.reset(key, primaryKey.prefix.length);
-      readParts(primaryKey, row);
+      readPrimaryKey(primaryKey, row);
     }
     reader.reset(value);
     for (let i = 0; i < count; i++) {
       const column = stored[i] as number;
-      if (reader.isAtEnd) row[column] = (columns[column] as Column).missing;
+      if (column === DROPPED) {
+        if (!reader.isAtEnd) reader.skip();
+      } else if (reader.isAtEnd) row[column] = (columns[column] as Column).missing;
       else if (isNeeded[column]) row[column] = reader.value();
       else reader.skip();
     }
@@ -88,27 +103,41 @@ export function rowDecoder(table: Table, needed?: Iterable<number>): RowDecoder 
   };
 }
 
+/** Returns the positions of the columns whose exact values an entry of `index` contains. */
+export function coveredColumns(table: Table, index: Index): number[] {
+  const parts = [...index.parts, ...table.primaryKey.parts];
+  return parts.filter((part) => isExact(table, part)).map(({ column }) => column);
+}
+
+/** A collated part does not distinguish 'a' from 'A', and an ANY part does not tell 1 from 1.0. */
+function isExact(table: Table, { column, type, collation }: KeyPart): boolean {
+  return collation === undefined && (type !== 'ANY' || table.columns[column]?.type === 'TEXT');
+}
+
 /**
- * Returns a decoder for the entries of a secondary index. It fills in the columns of the index and
- * of the primary key, and leaves the others NULL.
+ * Returns a decoder for the entries of a secondary index. It fills in the `coveredColumns`, and
+ * leaves the others NULL.
  */
 export function indexDecoder(table: Table, index: Index): RowDecoder {
   const nulls: Row = table.columns.map(() => null);
   return (key, value) => {
     const row = nulls.slice();
     reader.reset(key, index.prefix.length);
-    readParts(index, row);
+    for (const part of index.parts) {
+      if (isExact(table, part)) row[part.column] = readPart(reader, part);
+      else skipPart(reader, part);
+    }
     if (value.length > 0) reader.reset(value);
-    readParts(table.primaryKey, row);
+    readPrimaryKey(table.primaryKey, row);
     return row;
   };
 }
 
-function writeParts({ parts }: Index, row: Row): void {
+function writePrimaryKey({ parts }: Index, row: Row): void {
   for (const { column, descending } of parts) writer.value(row[column] as SqlValue, descending);
 }
 
-function readParts({ parts }: Index, row: Row): void {
+function readPrimaryKey({ parts }: Index, row: Row): void {
   for (let i = 0; i < parts.length; i++) {
     const part = parts[i] as KeyPart;
     row[part.column] = reader.value(part.descending);
@@ -117,12 +146,13 @@ function readParts({ parts }: Index, row: Row): void {
 
 const valueColumnsByTable = new WeakMap<Table, number[]>();
 
-/** Returns the positions of the columns that are not in the primary key. */
-function valueColumns(table: Table): number[] {
+/** Returns the position of the column that each field of a row's value holds, or `DROPPED`. */
+export function valueColumns(table: Table): number[] {
   let positions = valueColumnsByTable.get(table);
   if (positions === undefined) {
     const inKey = new Set(table.primaryKey.parts.map(({ column }) => column));
     positions = [...table.columns.keys()].filter((column) => !inKey.has(column));
+    for (const field of table.droppedFields ?? []) positions.splice(field, 0, DROPPED);
     valueColumnsByTable.set(table, positions);
   }
   return positions;

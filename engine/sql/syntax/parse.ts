@@ -1,8 +1,17 @@
 // The parser's entry points, and the grammar of a statement. parser.ts describes the design.
 
 import { FerrisError } from '../../base/errors.ts';
-import { invalid, unsupported } from '../errors.ts';
-import type { Explain, Expression, Statement, StatementBody, TransactionControl } from './ast.ts';
+import { invalid } from '../errors.ts';
+import type {
+  Explain,
+  Expression,
+  Pragma,
+  SavepointControl,
+  Span,
+  Statement,
+  StatementBody,
+  TransactionControl,
+} from './ast.ts';
 import { parseDelete, parseInsert, parseUpdate } from './changes.ts';
 import { parseAlter, parseCreate, parseDrop } from './definitions.ts';
 import { parseSourceExpression } from './expressions.ts';
@@ -14,14 +23,13 @@ const UNSUPPORTED_STATEMENTS: Features = {
   ANALYZE: ['ANALYZE', 'the planner uses rules instead of statistics'],
   ATTACH: ['ATTACH'],
   DETACH: ['DETACH'],
-  PRAGMA: ['PRAGMA'],
   REINDEX: ['REINDEX'],
-  RELEASE: ['savepoints'],
   REPLACE: ['REPLACE', 'use INSERT ... ON CONFLICT DO UPDATE'],
-  SAVEPOINT: ['savepoints'],
   TRUNCATE: ['TRUNCATE', 'use DELETE'],
   VACUUM: ['VACUUM', 'compaction reclaims space automatically'],
 };
+
+const LOCKING_MODES = new Set(['DEFERRED', 'IMMEDIATE', 'EXCLUSIVE']);
 
 /** Parses exactly one statement, which may end with a semicolon. */
 export function parse(text: string): Statement {
@@ -78,6 +86,12 @@ function parseStatement(parser: Parser): StatementBody {
       return parseTransactionControl(parser, 'commit');
     case 'ROLLBACK':
       return parseTransactionControl(parser, 'rollback');
+    case 'SAVEPOINT':
+      return parseSavepoint(parser, 'savepoint', parser.advance().span);
+    case 'RELEASE':
+      return parseSavepoint(parser, 'release', parser.advance().span);
+    case 'PRAGMA':
+      return parsePragma(parser);
     default:
       return parseDataStatement(parser, 'a statement');
   }
@@ -102,17 +116,40 @@ function parseExplain(parser: Parser): Explain {
 function parseTransactionControl(
   parser: Parser,
   kind: TransactionControl['kind'],
-): TransactionControl {
+): TransactionControl | SavepointControl {
   const start = parser.advance().span;
-  if (kind === 'begin' && (parser.at('IMMEDIATE') || parser.at('EXCLUSIVE'))) {
-    const feature = `BEGIN ${parser.token.keyword}`;
-    throw unsupported(feature, start, 'transactions take no locks, so use BEGIN');
-  }
-  if (kind === 'begin') parser.accept('DEFERRED');
-  parser.accept('TRANSACTION');
-  parser.reject({
-    TO: ['savepoints'],
-    ISOLATION: ['ISOLATION LEVEL', 'SQL transactions are always serializable'],
-  });
+  // The modes choose when SQLite takes its locks. Transactions here take none.
+  if (kind === 'begin' && LOCKING_MODES.has(parser.token.keyword)) parser.advance();
+  const mayHaveName = parser.accept('TRANSACTION');
+  parser.reject({ ISOLATION: ['ISOLATION LEVEL', 'SQL transactions are always serializable'] });
+  if (mayHaveName && !parser.atStatementEnd() && !parser.at('TO'))
+    parser.name('the end of the statement');
+  if (kind === 'rollback' && parser.accept('TO'))
+    return parseSavepoint(parser, 'rollback-to', start);
   return { kind, span: parser.spanFrom(start) };
+}
+
+function parseSavepoint(
+  parser: Parser,
+  kind: SavepointControl['kind'],
+  start: Span,
+): SavepointControl {
+  if (kind !== 'savepoint') parser.accept('SAVEPOINT');
+  return { kind, name: parser.name('a savepoint name'), span: parser.spanFrom(start) };
+}
+
+function parsePragma(parser: Parser): Pragma {
+  const start = parser.advance().span;
+  const name = parser.objectName('the name of a pragma');
+  const isCall = parser.accept('(');
+  const hasArgument = isCall || parser.accept('=') || parser.accept('==');
+  const argument = hasArgument ? parsePragmaArgument(parser) : undefined;
+  if (isCall) parser.expect(')');
+  return { kind: 'pragma', name, argument, span: parser.spanFrom(start) };
+}
+
+function parsePragmaArgument(parser: Parser): string {
+  const sign = !parser.accept('+') && parser.accept('-') ? '-' : '';
+  if (typeof parser.token.value === 'object') throw parser.expected('a name, a string or a number');
+  return `${sign}${parser.advance().value}`;
 }

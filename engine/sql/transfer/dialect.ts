@@ -37,9 +37,11 @@ export function keyClauses(table: Table, withDirections: boolean): string[] {
 }
 
 export function foreignKeyClauses(table: Table): string[] {
-  return table.foreignKeys.map(({ columns, parent, parentColumns, restricts }) => {
+  return table.foreignKeys.map(({ columns, parent, parentColumns, onDelete, onUpdate }) => {
     const names = columns.map((column) => table.columns[column]!.name);
-    const actions = restricts.map((event) => ` ON ${event} RESTRICT`).join('');
+    const actions = [` ON DELETE ${onDelete}`, ` ON UPDATE ${onUpdate}`]
+      .filter((clause) => !clause.endsWith('NO ACTION'))
+      .join('');
     return `FOREIGN KEY (${quoteNames(names)}) REFERENCES ${quoteName(parent)} (${quoteNames(parentColumns)})${actions}`;
   });
 }

@@ -150,7 +150,7 @@ async function existingColumns(
       throw invalid(`table ${quoteName(table.name)} has no column ${quoteName(name)}`);
     if (column.type === 'BLOB')
       throw invalid(`text cannot go in the BLOB column ${quoteName(name)}`);
-    return { name: column.name, type: column.type };
+    return { name: column.name, type: column.type === 'NUMERIC' ? 'TEXT' : column.type };
   });
 }
 

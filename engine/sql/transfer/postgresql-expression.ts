@@ -14,7 +14,7 @@ import { quoteName } from './quote.ts';
 
 interface Translation {
   readonly sql: string;
-  readonly type: ColumnType | 'NULL' | 'BOOLEAN';
+  readonly type: ColumnType | 'NUMERIC' | 'NULL' | 'BOOLEAN';
 }
 
 const COMPARISONS: Readonly<Record<string, string>> = {
@@ -50,7 +50,11 @@ export function translateCheck(table: Table, text: string): string | undefined {
   return condition?.type === 'BOOLEAN' ? condition.sql : undefined;
 }
 
-export function translateDefault(table: Table, type: ColumnType, text: string): string | undefined {
+export function translateDefault(
+  table: Table,
+  type: ColumnType | 'NUMERIC',
+  text: string,
+): string | undefined {
   const expression = parseExpression(text);
   const value =
     expression.kind === 'literal'

@@ -19,7 +19,8 @@ import { postgresLiteral, translateCheck, translateDefault } from './postgresql-
 import { quoteName } from './quote.ts';
 
 /** The C collation sorts text by its bytes, as FerrisDB does. */
-const TYPES: Record<ColumnType, string> = {
+const TYPES: Record<ColumnType | 'NUMERIC', string> = {
+  NUMERIC: 'numeric',
   INTEGER: 'bigint',
   REAL: 'double precision',
   TEXT: 'text COLLATE "C"',

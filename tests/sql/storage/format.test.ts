@@ -124,10 +124,10 @@ test('version 1 of the format stays readable and writable', () => {
 
 test('an unknown format version is an error, not an empty database', () => {
   const db = new TestDatabase(SCRIPT);
-  db.put(schemaKey(DEFAULT_PREFIX, 'format'), encodeValues([2n]));
-  db.put(schemaKey(DEFAULT_PREFIX, 'table', 'users'), encodeValues([2n, 'anything']));
+  db.put(schemaKey(DEFAULT_PREFIX, 'format'), encodeValues([3n]));
+  db.put(schemaKey(DEFAULT_PREFIX, 'table', 'users'), encodeValues([3n, 'anything']));
   for (const text of ['SELECT * FROM users', 'SELECT * FROM t', 'CREATE TABLE t (a TEXT)'])
-    expect(() => db.sql.run(text)).toThrow(/FERRIS_UNSUPPORTED.*format version 2.*upgrade/);
+    expect(() => db.sql.run(text)).toThrow(/FERRIS_UNSUPPORTED.*format version 3.*upgrade/);
   expect(errorCode(() => tablesOf(db))).toBe('FERRIS_UNSUPPORTED');
 });
 

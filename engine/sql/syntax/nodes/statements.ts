@@ -21,6 +21,11 @@ export interface IndexedColumn extends Node {
   readonly descending: boolean;
 }
 
+export type ForeignKeyAction = 'NO ACTION' | 'RESTRICT' | 'CASCADE' | 'SET NULL' | 'SET DEFAULT';
+
+/** How a constraint resolves a conflict if the statement has no OR clause. The default is ABORT. */
+export type ConflictClause = 'IGNORE' | 'REPLACE';
+
 /** A constraint, whether it was written on a column or on the table. */
 export type Constraint = Node & { readonly name?: Name | undefined } & (
     | { readonly kind: 'primary-key'; readonly columns: readonly IndexedColumn[] }
@@ -80,6 +85,19 @@ export interface TransactionControl extends Node {
   readonly kind: 'begin' | 'commit' | 'rollback';
 }
 
+export interface SavepointControl extends Node {
+  readonly kind: 'savepoint' | 'release' | 'rollback-to';
+  readonly name: Name;
+}
+
+/** `PRAGMA name`, or with an argument, `PRAGMA name = argument` or `PRAGMA name(argument)`. */
+export interface Pragma extends Node {
+  readonly kind: 'pragma';
+  readonly name: Name;
+  /** A name, a string or a number, without quotes. */
+  readonly argument?: string | undefined;
+}
+
 export type StatementBody =
   | Select
   | Insert
@@ -90,6 +108,8 @@ export type StatementBody =
   | Drop
   | AddColumn
   | Explain
+  | Pragma
+  | SavepointControl
   | TransactionControl;
 
 /** A complete statement. */

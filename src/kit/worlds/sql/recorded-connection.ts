@@ -9,6 +9,7 @@ import { createContext } from '../../../../engine/sql/context.ts';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
 import type { Entry } from '../../../../engine/sql/requests.ts';
+import { isTable } from '../../../../engine/sql/storage/catalog.ts';
 import { decodeDescriptor } from '../../../../engine/sql/storage/descriptor.ts';
 import { prefixRange, schemaKey } from '../../../../engine/sql/storage/keys.ts';
 import { findIndex, foldName, type Table } from '../../../../engine/sql/storage/schema.ts';
@@ -90,7 +91,8 @@ export function planOf(store: Store, text: string, parameters?: SqlParameters): 
 export function storedTable(store: Store, name: string): Table | undefined {
   const { prefix } = createContext();
   const descriptor = store.get(schemaKey(prefix, 'table', foldName(name)));
-  return descriptor && decodeDescriptor(prefix, descriptor);
+  const decoded = descriptor && decodeDescriptor(prefix, descriptor);
+  return isTable(decoded) ? decoded : undefined;
 }
 
 /** Returns the committed entries of a table's rows or of one of its indexes, in key order. */

@@ -3,6 +3,7 @@
 
 import { DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
 import type { KeyRange, Source, SqlWrite } from '../../../../engine/sql/requests.ts';
+import { isTable } from '../../../../engine/sql/storage/catalog.ts';
 import { describeKey } from '../../../../engine/sql/storage/describe.ts';
 import { decodeDescriptor } from '../../../../engine/sql/storage/descriptor.ts';
 import { prefixRange, schemaKey } from '../../../../engine/sql/storage/keys.ts';
@@ -59,8 +60,11 @@ export class KeySpace {
 
   #put(key: string, value: Uint8Array): void {
     this.#keys.add(key);
-    if (key.startsWith(DESCRIPTOR_PREFIX))
-      this.#tables.set(key, decodeDescriptor(DEFAULT_PREFIX, value));
+    if (key.startsWith(DESCRIPTOR_PREFIX)) {
+      const descriptor = decodeDescriptor(DEFAULT_PREFIX, value);
+      if (isTable(descriptor)) this.#tables.set(key, descriptor);
+      else this.#tables.delete(key);
+    }
   }
 
   #delete(key: string): void {
