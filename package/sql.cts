@@ -6,4 +6,4 @@ export type * from '../engine/sql/index.ts' with { 'resolution-mode': 'import' }
 export type SqlError = entry.SqlError;
 
 const all: typeof entry = require('../engine/sql/index.js');
-export const { dumpSql, importCsv, SqlError, sqlDatabase } = all;
+export const { dumpSql, importCsv, retryConflicts, SqlError, sqlDatabase } = all;

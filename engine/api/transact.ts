@@ -136,7 +136,8 @@ function syncOf({ sync }: TransactOptions): SyncMode | undefined {
   return undefined;
 }
 
-function limitsOf(options: TransactOptions): AttemptLimits & RetryLimits {
+/** Fills in the default limits. @throws FERRIS_INVALID_ARGUMENT */
+export function limitsOf(options: TransactOptions): AttemptLimits & RetryLimits {
   let limits = LIMITS;
   for (const name of LIMIT_NAMES) {
     const given = options[name];
@@ -167,16 +168,18 @@ function runWithinLimits<T>(
       attempt.end();
       finish();
     };
+    const fail = (error: unknown): void => settle(() => reject(error));
+    const succeed = (value: T): void => {
+      const checking = attempt.check();
+      if (checking === undefined) settle(() => resolve(value));
+      else checking.then(() => settle(() => resolve(value)), fail);
+    };
     try {
       const result = run();
-      if (isThenable(result))
-        result.then(
-          (value) => settle(() => resolve(value)),
-          (error) => settle(() => reject(error)),
-        );
-      else settle(() => resolve(result));
+      if (isThenable(result)) result.then(succeed, fail);
+      else succeed(result);
     } catch (error) {
-      settle(() => reject(error));
+      fail(error);
     }
   });
 }

@@ -56,6 +56,8 @@ export class Attempt {
   readonly limits: AttemptLimits;
   /** Called when the transaction starts to wait for a read version from a cluster or a tab. */
   onBeginning: ((begun: Promise<unknown>) => void) | undefined;
+  /** Checks that layers run after the function has returned. They may read, and throw to abort. */
+  beforeCommit: Set<(attempt: Attempt) => Promise<void> | undefined> | undefined;
   #snapshot: SnapshotId | undefined;
   /** Backend reads in flight. */
   #reading = 0;
@@ -65,6 +67,7 @@ export class Attempt {
   /** The kind of read that was unfinished when the function returned, if any. */
   #strayRead: 'get' | 'scan' | undefined;
   #isOpen = true;
+  #isChecking = false;
   #isAwaitMissing = false;
 
   constructor(
@@ -140,10 +143,18 @@ export class Attempt {
     this.state.addRead(span);
   }
 
+  /** Starts the `beforeCommit` checks. Returns undefined if `end` need not wait for any. */
+  check(): Promise<unknown> | undefined {
+    if (this.beforeCommit === undefined || this.#reading > 0 || !this.#isOpen) return undefined;
+    this.#isChecking = true;
+    const checks = [...this.beforeCommit].flatMap((check) => check(this) ?? []);
+    return checks.length > 0 ? Promise.all(checks) : undefined;
+  }
+
   /** Call this as soon as the function has returned, before any pending read can settle. */
   end(): void {
     this.#isOpen = false;
-    this.#isAwaitMissing = this.#reading > 0;
+    this.#isAwaitMissing ||= this.#reading > 0;
     for (const scan of this.#openScans ?? []) {
       scan.recordProgress();
       scan.release();
@@ -167,6 +178,17 @@ export class Attempt {
   abandon(): void {
     this.#isOpen = false;
     this.#release();
+  }
+
+  /** False once the attempt has ended, for example because of its time limit. */
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /** Like `assertOpen`, for a layer's call whose writes the `beforeCommit` checks must see. */
+  assertRunning(): void {
+    if (this.#isChecking) this.#isOpen = false;
+    this.assertOpen();
   }
 
   /** @throws FERRIS_CLOSED once the function has returned */

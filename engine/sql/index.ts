@@ -5,10 +5,13 @@
 //     const sql = sqlDatabase(await open({ files: memoryFiles() }));
 //     await sql`SELECT ${1} + 1 AS sum`;          // [{ sum: 2 }]
 
+export { retryConflicts } from './api/retry.ts';
 export type {
   QueryResult,
   ResultRow,
   ResultValue,
+  SqlConnection,
+  SqlConnectOptions,
   SqlDatabase,
   SqlParameter,
   SqlParameters,

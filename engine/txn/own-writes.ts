@@ -71,6 +71,19 @@ export class OwnWrites {
     return hidesMany ? Number.POSITIVE_INFINITY : limit + this.count;
   }
 
+  /**
+   * Discards the writes since the batch had this size and count. None of them may have a
+   * versionstamp or be open-ended.
+   */
+  truncate(size: number, count: number): void {
+    this.batch.truncate(size, count);
+    if (this.#sortedCount <= count) return;
+    // A memtable cannot remove entries, so the next read sorts the remaining writes again.
+    this.#run = undefined;
+    this.#sortedCount = 0;
+    this.#sortedBytes = BatchHeader.size;
+  }
+
   /** Makes reading any key of `span` an error, because it may hold a versionstamp. */
   hide(span: KeySpan): void {
     this.#unreadable.push(span);

@@ -14,20 +14,20 @@ import { type Isolation, TransactionState } from './transaction-state.ts';
 export class StoreTransaction {
   readonly #store: Store;
   readonly #committer: Committer;
-  readonly #state: TransactionState;
+  readonly state: TransactionState;
   /** Undefined under read committed, which reads the latest data. */
   readonly #snapshot: Snapshot | undefined;
 
   constructor(store: Store, committer: Committer, isolation: Isolation = 'serializable') {
     this.#store = store;
     this.#committer = committer;
-    this.#state = new TransactionState(isolation);
+    this.state = new TransactionState(isolation);
     this.#snapshot = isolation === 'read committed' ? undefined : store.snapshot();
   }
 
   /** The write batch. Append the transaction's writes to it. */
   get writes(): Batch {
-    return this.#state.writes.batch;
+    return this.state.writes.batch;
   }
 
   /** The sequence number of the latest write that the transaction can see. */
@@ -42,7 +42,7 @@ export class StoreTransaction {
 
   /** Returns copies of the values of several keys. Throws the errors of `Store.get`. */
   getMany(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] {
-    const read = this.#state.get(keys);
+    const read = this.state.get(keys);
     return read.values(read.storedKeys.map((key) => this.#store.get(key, this.#snapshot)?.slice()));
   }
 
@@ -50,7 +50,7 @@ export class StoreTransaction {
   *scan(range: ScanRange = {}): Generator<KeyAndValue, void, void> {
     const { limit = Number.POSITIVE_INFINITY, reverse = false, ...bounds } = range;
     const span = boundsOf(bounds);
-    const scan = this.#state.scan(span, reverse, limit);
+    const scan = this.state.scan(span, reverse, limit);
     if (!scan.isAtLimit) yield* scan.merge(this.#storedEntries(span, reverse), true);
   }
 
@@ -59,7 +59,7 @@ export class StoreTransaction {
    * and wrote nothing. Throws the errors of `Store.write`.
    */
   commit(sync?: SyncMode): Uint8Array | undefined {
-    const { commit, writes } = this.#state;
+    const { commit, writes } = this.state;
     try {
       // A read-only transaction is serialized at its snapshot, so it needs no check.
       if (writes.count === 0) return undefined;

@@ -1,7 +1,9 @@
 // The types of the public SQL API, which `sqlDatabase` (../database.ts) implements.
 
 import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
+import type { TransactOptions } from '../../api/transact.ts';
 import type { Transaction } from '../../api/transaction.ts';
+import type { SqlLimits } from '../limits.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 
 /**
@@ -67,4 +69,34 @@ export interface SqlDatabase extends SqlStatements {
    * @throws FERRIS_INVALID_ARGUMENT unless `tx` is a serializable transaction of the same database
    */
   in<K extends KeyEncoding, V extends ValueEncoding>(tx: Transaction<K, V>): SqlStatements;
+  /**
+   * Returns a new connection. A connection holds no resources outside a transaction.
+   * @param options overrides the options of `sqlDatabase` for this connection
+   * @throws FERRIS_INVALID_ARGUMENT
+   */
+  connect(options?: SqlConnectOptions): SqlConnection;
+}
+
+/** The options of `sql.connect`. */
+export interface SqlConnectOptions {
+  /** Limits on the memory and the writes of one statement. */
+  readonly limits?: Partial<SqlLimits> | undefined;
+  /** Options for the transactions of statements outside `sql.in(tx)`, such as `sync`. */
+  readonly transaction?: Omit<TransactOptions, 'isolation' | 'signal'> | undefined;
+}
+
+/**
+ * Runs statements in the order of the calls, with its own PRAGMA settings. It accepts BEGIN, COMMIT,
+ * ROLLBACK and savepoints as separate statements. A transaction that BEGIN started is not retried:
+ * after a conflict, COMMIT fails with FERRIS_CONFLICT.
+ */
+export interface SqlConnection extends SqlStatements {
+  /** True from BEGIN until COMMIT or ROLLBACK, even if the transaction has expired. */
+  readonly inTransaction: boolean;
+  /** Like `sql.stream`. In a transaction, it reads all rows before it yields the first. */
+  stream<R = ResultRow>(text: string, parameters?: SqlParameters): AsyncGenerator<R, void, void>;
+  /** Waits for earlier calls, and rolls back an open transaction. The database stays open. */
+  close(): Promise<void>;
+  /** Calls `close`, for `await using`. */
+  [Symbol.asyncDispose](): Promise<void>;
 }

@@ -6,7 +6,7 @@ import { FerrisError } from '../../base/errors.ts';
 import type { Batch } from '../../lsm/batch.ts';
 import { invalid } from '../errors.ts';
 import type { SqlWrite } from '../requests.ts';
-import type { TransactionControl } from '../syntax/ast.ts';
+import type { Statement, TransactionControl } from '../syntax/ast.ts';
 
 /** The error of a commit that conflicted with another transaction. */
 export class SqlConflict extends FerrisError {
@@ -33,6 +33,12 @@ export function appendWrites(batch: Batch, writes: readonly SqlWrite[]): void {
     batch.truncate(size, count);
     throw error;
   }
+}
+
+/** Reports whether a statement is BEGIN, COMMIT or ROLLBACK. */
+export function isControl(statement: Statement): statement is Statement & TransactionControl {
+  const { kind } = statement;
+  return kind === 'begin' || kind === 'commit' || kind === 'rollback';
 }
 
 /** @throws FERRIS_SQL_INVALID for BEGIN inside a transaction, or COMMIT or ROLLBACK outside one */

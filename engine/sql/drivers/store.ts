@@ -14,14 +14,22 @@ import type { Store } from '../../lsm/store.ts';
 import type { Committer } from '../../txn/committer.ts';
 import { StoreTransaction } from '../../txn/store-transaction.ts';
 import type { Isolation } from '../../txn/transaction-state.ts';
-import { createContext, type SqlContext } from '../context.ts';
+import { checkDeferredKeys } from '../change/deferred-keys.ts';
+import { createContext, type SqlContext, type SqlEnv, transactionContext } from '../context.ts';
 import type { SqlLimits } from '../limits.ts';
 import type { Outcome, SqlRequest, Steps } from '../requests.ts';
 import { executeStatement, type StatementResult } from '../statement.ts';
 import type { Statement, TransactionControl } from '../syntax/ast.ts';
 import { parse, parseScript } from '../syntax/parse.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { appendWrites, checkControl, checkParameterCount, SqlConflict } from './common.ts';
+import {
+  appendWrites,
+  checkControl,
+  checkParameterCount,
+  isControl,
+  SqlConflict,
+} from './common.ts';
+import { isSavepoint, outsideTransaction, Savepoints } from './savepoints.ts';
 
 /** The options of a `SqlConnection`. */
 export interface ConnectionOptions {
@@ -33,6 +41,8 @@ export interface ConnectionOptions {
   /** The prefix of every key. Default: the tuple `('sql')`. */
   readonly prefix?: Uint8Array | undefined;
   readonly limits?: Partial<SqlLimits> | undefined;
+  /** The clock and the randomness. Default: a clock that stays at 0, and a fixed seed. */
+  readonly env?: SqlEnv | undefined;
   /** The sync mode of commits. Default: the store's. */
   readonly sync?: SyncMode | undefined;
   /** Default 'serializable'. Weaker levels can corrupt indexes, and are only for showing that. */
@@ -51,13 +61,18 @@ interface Pending {
   tx?: StoreTransaction;
 }
 
+/** A transaction that BEGIN started. */
+interface Open extends Pending {
+  readonly context: SqlContext;
+  readonly savepoints: Savepoints;
+}
+
 export class SqlConnection {
   readonly context: SqlContext;
   readonly #store: Store;
   readonly #committer: Committer;
   readonly #options: ConnectionOptions;
-  /** The transaction that BEGIN started. */
-  #open: Pending | undefined;
+  #open: Open | undefined;
 
   /** @param committer must be shared by all connections to the store */
   constructor(store: Store, committer: Committer, options: ConnectionOptions = {}) {
@@ -97,17 +112,17 @@ export class SqlConnection {
     const statement = typeof given === 'string' ? parse(given) : given;
     checkParameterCount(statement.parameters.length, parameters.length);
     const rows: Row[] = [];
-    if (
-      statement.kind === 'begin' ||
-      statement.kind === 'commit' ||
-      statement.kind === 'rollback'
-    ) {
-      this.#control(statement);
+    if (isControl(statement)) {
+      yield* this.#control(statement);
       return { columns: [], changes: 0, rows };
     }
     const open = this.#open;
-    const context = open ? { ...this.context, inTransaction: true } : this.context;
-    const steps = executeStatement(statement, parameters, context);
+    if (isSavepoint(statement)) {
+      if (open === undefined) throw outsideTransaction(statement);
+      open.savepoints.run(statement, this.#started(open).state.writes);
+      return { columns: [], changes: 0, rows };
+    }
+    const steps = executeStatement(statement, parameters, open?.context ?? this.context);
     const result = open
       ? yield* this.#drive(steps, open, rows)
       : yield* this.#transact(steps, this.#newTransaction(), rows);
@@ -118,12 +133,24 @@ export class SqlConnection {
     return { isolation: this.#options.isolation ?? 'serializable' };
   }
 
-  #control(statement: TransactionControl): void {
+  #started(pending: Pending): StoreTransaction {
+    pending.tx ??= new StoreTransaction(this.#store, this.#committer, pending.isolation);
+    return pending.tx;
+  }
+
+  *#control(statement: TransactionControl): Pausing<void> {
     checkControl(statement, this.inTransaction);
-    const ended = this.#open;
-    this.#open = statement.kind === 'begin' ? this.#newTransaction() : undefined;
-    if (statement.kind === 'commit') this.#commit(ended?.tx);
-    else ended?.tx?.abandon();
+    const open = this.#open;
+    if (open === undefined) {
+      const context = transactionContext(this.context);
+      this.#open = { ...this.#newTransaction(), context, savepoints: new Savepoints() };
+      return;
+    }
+    if (statement.kind === 'commit') yield* this.#drive(checkDeferredKeys(open.context), open, []);
+    this.#open = undefined;
+    this.context.session.defersForeignKeys = false;
+    if (statement.kind === 'commit') this.#commit(open.tx);
+    else open.tx?.abandon();
   }
 
   /** Runs `steps` in `pending`, and commits it. */
@@ -150,10 +177,7 @@ export class SqlConnection {
       let response: unknown;
       if (request.kind === 'rows') for (const row of request.rows) rows.push(row);
       else if (request.kind === 'separately') response = yield* this.#separately(request.steps);
-      else {
-        pending.tx ??= new StoreTransaction(this.#store, this.#committer, pending.isolation);
-        response = respond(pending.tx, request);
-      }
+      else response = respond(this.#started(pending), request);
       this.#options.onRequest?.(request, response);
       yield;
       step = steps.next(response);

@@ -17,7 +17,10 @@ import type { Attempt } from '../../api/transaction-attempt.ts';
 import { Nesting } from '../../api/transaction-nesting.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { type Access, AttemptAccess, NO_ACCESS, SnapshotAccess } from '../api/access.ts';
-import type { SqlContext } from '../context.ts';
+import type { SqlConnectOptions } from '../api/types.ts';
+import { checkDeferredKeys } from '../change/deferred-keys.ts';
+import { createSession, type SqlContext, transactionContext } from '../context.ts';
+import { resolveLimits } from '../limits.ts';
 import type { Outcome, SeparateRequest, SqlRequest, Steps } from '../requests.ts';
 import { executeStatement, type StatementResult } from '../statement.ts';
 import type { Statement } from '../syntax/ast.ts';
@@ -37,6 +40,9 @@ export interface RowSink {
   clear(): void;
 }
 
+/** Some of the rows of a result. */
+export type RowBatch = Pick<RowsRequest, 'columns' | 'rows'>;
+
 type AnyDatabase = Database<KeyEncoding, ValueEncoding>;
 
 const NESTING_REMEDY = 'use sql.in(tx), or run this statement after the transaction ends';
@@ -45,19 +51,37 @@ const NESTING_REMEDY = 'use sql.in(tx), or run this statement after the transact
 const latestStatements = new WeakMap<Attempt, Promise<unknown>>();
 
 export class TransactDriver {
+  readonly context: SqlContext;
   readonly #db: AnyDatabase;
   readonly #backend: Backend;
-  readonly #context: SqlContext;
-  readonly #transactionContext: SqlContext;
+  readonly #transactionContexts = new WeakMap<Attempt, SqlContext>();
   readonly #options: TransactOptions;
 
   /** @param options the options of the transactions that the driver starts */
   constructor(db: AnyDatabase, context: SqlContext, options: TransactOptions) {
     this.#db = db;
     this.#backend = Database.backendOf(db);
-    this.#context = context;
-    this.#transactionContext = { ...context, inTransaction: true };
+    this.context = context;
     this.#options = options;
+  }
+
+  /** False if a PRAGMA has changed a setting of the session. */
+  get hasDefaultSettings(): boolean {
+    const { foreignKeys, defersForeignKeys } = this.context.session;
+    return foreignKeys && !defersForeignKeys;
+  }
+
+  /** Returns a driver with its own session. It shares the table descriptors and the reserved IDs. */
+  newSession({ limits, transaction }: SqlConnectOptions = {}): TransactDriver {
+    const options: TransactOptions = { ...this.#options, ...transaction };
+    checkIsolation(options.isolation);
+    const context: SqlContext = {
+      ...this.context,
+      session: createSession(),
+      limits: resolveLimits({ ...this.context.limits, ...limits }),
+      plans: new WeakMap(), // a plan refers to the session and the limits
+    };
+    return new TransactDriver(this.#db, context, options);
   }
 
   /** Runs a statement in its own transaction. */
@@ -75,8 +99,30 @@ export class TransactDriver {
   async runTogether(statements: readonly Bound[], sink: RowSink): Promise<void> {
     Nesting.check(this.#backend, NESTING_REMEDY);
     await this.#db.transact(async (tx) => {
-      for (const bound of statements) await this.runIn(Transaction.attemptOf(tx), bound, sink);
+      const attempt = Transaction.attemptOf(tx);
+      for (const bound of statements) await this.runIn(attempt, bound, sink);
+      await this.checkDeferred(attempt);
     }, this.#options);
+    this.context.session.defersForeignKeys = false;
+  }
+
+  /**
+   * Calls `run` in a transaction, at most once.
+   * @throws FERRIS_CONFLICT where `transact` would call it again: after a conflict or a takeover
+   */
+  transactOnce<T>(run: (attempt: Attempt) => Promise<T>): Promise<T> {
+    const options: TransactOptions = { ...this.#options, triesMax: 1 };
+    let hasStarted = false;
+    return this.#db.transact((tx) => {
+      if (hasStarted) throw ownerChanged();
+      hasStarted = true;
+      return run(Transaction.attemptOf(tx));
+    }, options);
+  }
+
+  /** Checks the foreign keys that `runIn` deferred. @throws FERRIS_SQL_CONSTRAINT */
+  checkDeferred(attempt: Attempt): Promise<void> {
+    return this.#drive(checkDeferredKeys(this.#contextOf(attempt)), new AttemptAccess(attempt));
   }
 
   /** Runs a statement in an existing transaction. Call it only within `enqueue`, or one at a time. */
@@ -86,7 +132,7 @@ export class TransactDriver {
     sink: RowSink,
   ): Promise<StatementResult> {
     attempt.assertOpen();
-    const steps = executeStatement(statement, parameters, this.#transactionContext);
+    const steps = executeStatement(statement, parameters, this.#contextOf(attempt));
     return this.#drive(steps, new AttemptAccess(attempt), sink);
   }
 
@@ -102,10 +148,13 @@ export class TransactDriver {
 
   /**
    * Runs `job` after the earlier jobs of the same transaction. A statement buffers its writes until
-   * it ends, so two that overlapped could each insert the same unique value.
+   * it ends, so two that overlapped could each insert the same unique value. Deferred foreign keys
+   * are checked when the transaction's function has returned.
    */
   enqueue<T>(attempt: Attempt, job: () => Promise<T>): Promise<T> {
-    attempt.assertOpen();
+    attempt.assertRunning();
+    attempt.beforeCommit ??= new Set();
+    attempt.beforeCommit.add(this.#beforeCommit);
     const running = (latestStatements.get(attempt) ?? Promise.resolve()).then(job);
     // If the transaction's function returns before the job has ended, the transaction aborts.
     const result = Nesting.resume(this.#backend, attempt.track(running), ignore);
@@ -129,7 +178,7 @@ export class TransactDriver {
     Nesting.check(this.#backend, NESTING_REMEDY);
     const access = new SnapshotAccess(this.#backend, await this.#backend.snapshot());
     try {
-      const steps = start(this.#context);
+      const steps = start(this.context);
       for (let step = steps.next(); !step.done; ) {
         const request = step.value;
         if (request.kind === 'rows') yield request;
@@ -162,9 +211,23 @@ export class TransactDriver {
     return this.#execute(bound, access, sink).finally(() => access.release());
   }
 
+  readonly #beforeCommit = (attempt: Attempt): Promise<void> | undefined => {
+    if (this.#contextOf(attempt).transaction?.deferred.length === 0) return undefined;
+    return this.checkDeferred(attempt);
+  };
+
+  #contextOf(attempt: Attempt): SqlContext {
+    let context = this.#transactionContexts.get(attempt);
+    if (context === undefined) {
+      context = transactionContext(this.context);
+      this.#transactionContexts.set(attempt, context);
+    }
+    return context;
+  }
+
   #execute(bound: Bound, access: Access, sink: RowSink): Promise<StatementResult> {
     sink.clear();
-    const steps = executeStatement(bound.statement, bound.parameters, this.#context);
+    const steps = executeStatement(bound.statement, bound.parameters, this.context);
     return this.#drive(steps, access, sink);
   }
 
@@ -204,9 +267,8 @@ export class TransactDriver {
     // Even without a pause, the `await` keeps this transaction from counting as a nested one.
     await (pauseMs > 0 ? sleep(pauseMs) : undefined);
     try {
-      const value = await this.#db.transact(
-        (tx) => this.#drive(steps, new AttemptAccess(Transaction.attemptOf(tx))),
-        { ...this.#options, triesMax: 1 },
+      const value = await this.transactOnce((attempt) =>
+        this.#drive(steps, new AttemptAccess(attempt)),
       );
       return { ok: true, value };
     } catch (error) {
@@ -233,6 +295,11 @@ export function checkIsolation(isolation: unknown = 'serializable'): void {
   throw invalid(
     `SQL needs serializable isolation to keep indexes and constraints correct, not ${String(isolation)}; remove the isolation option`,
   );
+}
+
+function ownerChanged(): FerrisError {
+  const message = 'the shared database changed its owner during the transaction; retry it';
+  return new FerrisError('FERRIS_CONFLICT', message);
 }
 
 function ignore(): void {}

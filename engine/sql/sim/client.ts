@@ -22,8 +22,10 @@ import type { SqlEvent } from '../../trace/events-sql.ts';
 import { DEFAULT_RETRY_LIMITS, Retries } from '../../txn/retries.ts';
 import { checkText } from '../api/statement-cache.ts';
 import { bindParameters } from '../api/values.ts';
-import { createContext, type SqlContext } from '../context.ts';
-import { backoffMs, checkControl, SqlConflict } from '../drivers/common.ts';
+import { checkDeferredKeys } from '../change/deferred-keys.ts';
+import { createContext, type SqlContext, type SqlEnv, transactionContext } from '../context.ts';
+import { backoffMs, checkControl, isControl, SqlConflict } from '../drivers/common.ts';
+import { isSavepoint, outsideTransaction } from '../drivers/savepoints.ts';
 import { SqlError } from '../errors.ts';
 import type { SqlLimits } from '../limits.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
@@ -39,6 +41,8 @@ export interface SimulatedSqlOptions {
   /** The prefix of every key. Default: the tuple `('sql')`. */
   readonly prefix?: Uint8Array | undefined;
   readonly limits?: Partial<SqlLimits> | undefined;
+  /** Default: the client's virtual clock, which starts in 1970, and its seeded randomness. */
+  readonly env?: SqlEnv | undefined;
   /** A statement that returns more rows fails with FERRIS_TOO_LARGE. Default: no limit. */
   readonly rowsMax?: number | undefined;
   /** A deliberate bug, for showing that it corrupts indexes. */
@@ -82,14 +86,14 @@ class SimulatedConnection {
   /** The call that is running, and those that wait for it. */
   readonly #calls: SqlCall[] = [];
   /** The transaction that BEGIN started. */
-  #open: SimulatedTransaction | undefined;
+  #open: { readonly tx: SimulatedTransaction; readonly context: SqlContext } | undefined;
   /** The ID of the statement that is running. */
   #id = 0;
 
   constructor(host: LayerHost, name: string, options: SimulatedSqlOptions) {
     this.#host = host;
     this.#name = name;
-    this.#context = createContext(options);
+    this.#context = createContext({ ...options, env: options.env ?? virtualEnv(host) });
     this.#shortcut = options.shortcut;
     this.#rowsMax = options.rowsMax ?? Number.POSITIVE_INFINITY;
   }
@@ -121,29 +125,34 @@ class SimulatedConnection {
   }
 
   *#run(statement: Statement, parameters: readonly SqlValue[]): Steps<Result> {
-    if (
-      statement.kind === 'begin' ||
-      statement.kind === 'commit' ||
-      statement.kind === 'rollback'
-    ) {
+    if (isControl(statement)) {
       yield* this.#control(statement);
       return noResult();
     }
-    if (this.#open === undefined) return yield* this.#autocommit(statement, parameters);
+    const open = this.#open;
+    if (isSavepoint(statement)) {
+      if (open === undefined) throw outsideTransaction(statement);
+      open.tx.runSavepoint(statement);
+      return noResult();
+    }
+    if (open === undefined) return yield* this.#autocommit(statement, parameters);
     const rows: Row[] = [];
-    const steps = executeStatement(statement, parameters, {
-      ...this.#context,
-      inTransaction: true,
-    });
-    return { ...(yield* this.#drive(steps, this.#open, rows)), rows };
+    const steps = executeStatement(statement, parameters, open.context);
+    return { ...(yield* this.#drive(steps, open.tx, rows)), rows };
   }
 
   *#control(statement: TransactionControl): Steps<void> {
     checkControl(statement, this.#open !== undefined);
-    const ended = this.#open;
-    this.#open = statement.kind === 'begin' ? this.#newTransaction('sql') : undefined;
-    if (statement.kind === 'commit' && ended !== undefined) yield* ended.commit();
-    else ended?.abandon('rolled back');
+    if (this.#open === undefined) {
+      this.#open = { tx: this.#newTransaction('sql'), context: transactionContext(this.#context) };
+      return;
+    }
+    const { tx, context } = this.#open;
+    if (statement.kind === 'commit') yield* this.#drive(checkDeferredKeys(context), tx, []);
+    this.#open = undefined;
+    context.session.defersForeignKeys = false;
+    if (statement.kind === 'commit') yield* tx.commit();
+    else tx.abandon('rolled back');
   }
 
   *#autocommit(statement: Statement, parameters: readonly SqlValue[]): Steps<Result> {
@@ -239,6 +248,13 @@ class SimulatedConnection {
       inTransaction: this.#open !== undefined,
     });
   }
+}
+
+function virtualEnv({ client }: LayerHost): SqlEnv {
+  return {
+    now: () => Math.floor(client.nowTicks / TICKS_PER_MS),
+    random: () => client.random.u32(),
+  };
 }
 
 function noResult(): Result {

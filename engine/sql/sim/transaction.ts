@@ -10,7 +10,9 @@ import {
 } from '../../distributed/client/transaction.ts';
 import type { LayerHost, TracedAttempt } from '../../sim/workload/client-program.ts';
 import { appendWrites, SqlConflict } from '../drivers/common.ts';
+import { Savepoints } from '../drivers/savepoints.ts';
 import type { Entry, SeparateRequest, SqlRequest } from '../requests.ts';
+import type { SavepointControl } from '../syntax/ast.ts';
 
 /**
  * Tempting optimizations, each of which lets an online index build miss a concurrent write:
@@ -31,6 +33,7 @@ export class SimulatedTransaction {
   readonly #purpose: Purpose;
   readonly #shortcut: Shortcut | undefined;
   readonly #tx: SteppedTransaction;
+  readonly #savepoints = new Savepoints();
   /** Undefined until the first request, so that a transaction that is never used leaves no trace. */
   #attempt: TracedAttempt | undefined;
 
@@ -53,6 +56,11 @@ export class SimulatedTransaction {
     const response = yield* this.#read(request);
     trace?.({ type: 'sql.response', id, transaction, ...summarize(request, response) });
     return response;
+  }
+
+  /** Runs SAVEPOINT, RELEASE or ROLLBACK TO. */
+  runSavepoint(statement: SavepointControl): void {
+    this.#savepoints.run(statement, this.#tx.state.writes);
   }
 
   /** @throws SqlConflict, FERRIS_UNKNOWN_OUTCOME, FERRIS_TOO_OLD, FERRIS_NO_QUORUM */

@@ -1,0 +1,64 @@
+// The methods that run SQL text in a scope (scopes.ts). Each call parses its statement or finds it
+// in the cache, binds the parameters, and converts the result.
+
+import { type Bound, isReadOnly, type RowBatch } from '../drivers/transact.ts';
+import { invalid } from '../errors.ts';
+import type { StatementResult } from '../statement.ts';
+import { RowCollector } from './collector.ts';
+import type { Scope } from './scopes.ts';
+import { bind, bindScript, checkConnectionless } from './script.ts';
+import type { StatementCache } from './statement-cache.ts';
+import type { QueryResult, SqlDatabase, SqlStatements } from './types.ts';
+import { toResultArray, toResultInteger, toResultObject } from './values.ts';
+
+/** Returns the tag, with its `query` and `exec` methods. */
+export function createStatements(scope: Scope, cache: StatementCache): SqlStatements {
+  const { limits } = scope.driver.context;
+  const tag = <R>(strings: TemplateStringsArray, ...values: unknown[]): Promise<R[]> =>
+    rejectErrors(() => {
+      const sink = new RowCollector(toResultObject, limits.memoryBytesMax);
+      return scope.run(bind(cache.parseTemplate(strings), values), sink, () => sink.rows as R[]);
+    });
+  const query = <R>(text: string, parameters?: unknown): Promise<QueryResult<R>> =>
+    rejectErrors(() => {
+      const sink = new RowCollector(toResultArray, limits.memoryBytesMax);
+      const bound = bind(cache.parse(text), parameters);
+      return scope.run(bound, sink, (result) => toQueryResult(result, sink.rows as R[]));
+    });
+  const exec = (script: string): Promise<void> =>
+    rejectErrors(() => scope.exec(bindScript(script)));
+  return Object.assign(tag, { query, exec });
+}
+
+/** Returns the `stream` method that reads from `source`. */
+export function createStream(
+  source: { stream(bound: Bound): AsyncIterable<RowBatch> },
+  cache: StatementCache,
+): SqlDatabase['stream'] {
+  return async function* <R>(text: string, parameters?: unknown) {
+    const bound = bind(cache.parse(text), parameters);
+    checkConnectionless(bound);
+    if (!isReadOnly(bound.statement))
+      throw invalid('sql.stream can only read; run changes with sql.query', bound.statement.span);
+    for await (const { rows, columns } of source.stream(bound))
+      for (const row of rows) yield toResultObject(row, columns) as R;
+  };
+}
+
+function toQueryResult<R>(result: StatementResult, rows: R[]): QueryResult<R> {
+  const { columns, changes, lastInsertId: id, plan } = result;
+  const lastInsertId = id === undefined ? undefined : toResultInteger(id);
+  return { columns: [...columns], rows, changes, lastInsertId, plan };
+}
+
+/**
+ * Turns an exception into a rejection. An async function would wrap the promise in another one,
+ * which would hide its continuation from the check for nested transactions.
+ */
+function rejectErrors<T>(start: () => Promise<T>): Promise<T> {
+  try {
+    return start();
+  } catch (error) {
+    return Promise.reject(error);
+  }
+}
