@@ -54,6 +54,7 @@ const ENGINE_PACKAGES: Record<string, RegExp> = {
   fflate: /^engine\/lsm\/table\/deflate/,
   'abstract-level': /^engine\/level/,
   idb: /^engine\/env\/idb\//,
+  '@sqlite.org/sqlite-wasm': /^engine\/sql\/transfer\/load\//,
   'node:': /^engine\/(drivers\/tcp\/|env\/node\/|node\.ts)/,
 };
 

@@ -1,6 +1,7 @@
 // The sql command. It runs its argument or a piped script, and stops at the first error. On a
 // terminal, it starts a prompt instead.
 
+import { piecesOf } from '../../engine/sql/transfer/splitter.ts';
 import { FerrisError } from '../../package/node.ts';
 import { InputError } from '../import/row.ts';
 import { decodeText } from '../import/text.ts';
@@ -8,7 +9,6 @@ import { withInput } from '../input.ts';
 import type { Session } from '../session.ts';
 import { sqlPrompt } from './prompt.ts';
 import { Shell } from './shell.ts';
-import { linesOf, Splitter } from './splitter.ts';
 
 interface SqlOptions {
   readonly encoding?: string;
@@ -38,12 +38,10 @@ async function runScript(
   shell: Shell,
   chunks: Iterable<string> | AsyncIterable<string>,
 ): Promise<void> {
-  const splitter = new Splitter();
-  for await (const line of linesOf(chunks)) {
-    for (const piece of splitter.push(line)) await shell.run(piece);
+  for await (const piece of piecesOf(chunks)) {
+    await shell.run(piece);
     if (shell.hasQuit) break;
   }
-  for (const piece of splitter.finish()) await shell.run(piece);
   if (shell.isInTransaction)
     throw invalid('the input ended before COMMIT; the transaction was discarded');
 }

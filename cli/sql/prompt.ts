@@ -4,12 +4,12 @@
 //     ...> FROM customers;
 
 import { createInterface } from 'node:readline/promises';
+import { Splitter } from '../../engine/sql/transfer/splitter.ts';
 import { printFailure } from '../failure.ts';
 import { HISTORY_LINES, readHistory, remember } from '../history.ts';
 import type { Session } from '../session.ts';
 import { tell, warn } from '../terminal.ts';
 import { Shell } from './shell.ts';
-import { Splitter } from './splitter.ts';
 
 const HISTORY_SUFFIX = '_sql';
 

@@ -16,6 +16,7 @@ import { DEFAULT_LIMITS } from '../../engine/sql/limits.ts';
 import { executeStatement, type StatementResult } from '../../engine/sql/statement.ts';
 import { parse } from '../../engine/sql/syntax/parse.ts';
 import { readSchema, selectTables, streamSteps } from '../../engine/sql/transfer/snapshot.ts';
+import type { Piece } from '../../engine/sql/transfer/splitter.ts';
 import { SQLITE } from '../../engine/sql/transfer/sqlite.ts';
 import type { Row } from '../../engine/sql/values/value.ts';
 import { type Database, FerrisError } from '../../package/node.ts';
@@ -23,7 +24,6 @@ import { Failure, failureOf } from '../failure.ts';
 import type { Session } from '../session.ts';
 import { counted, printable, quoted, tell, write } from '../terminal.ts';
 import { caretLines, JsonPrinter, type RowPrinter, TablePrinter } from './print.ts';
-import type { Piece } from './splitter.ts';
 
 const HELP = `End each statement with a semicolon. A statement can span several lines.
 .tables           list the tables

@@ -1,20 +1,29 @@
 // Splits lines of input into statements, so that each one can run as soon as it is complete. A
 // semicolon ends a statement unless it is inside quotes or a comment. Outside a statement, a line
 // that starts with a period is a command such as `.tables`.
+//
+// The body of a trigger contains semicolons. As in the sqlite3 shell, it ends only at `; END;`.
 
-import { FerrisError } from '../../package/node.ts';
+import { FerrisError } from '../../base/errors.ts';
 
 /** Bounds the memory that an unclosed quote can use. The parser has its own, lower limit. */
 const PENDING_CHARACTERS_MAX = 1 << 26;
 
-const CLOSERS: Readonly<Record<string, string>> = {
-  "'": "'",
-  '"': '"',
-  '`': '`',
-  '[': ']',
-  '--': '\n',
-  '/*': '*/',
-};
+const CLOSERS: ReadonlyMap<string, string> = new Map([
+  ["'", "'"],
+  ['"', '"'],
+  ['`', '`'],
+  ['[', ']'],
+  ['--', '\n'],
+  ['/*', '*/'],
+]);
+
+const TOKEN = /--|\/\*|[\w$\u0080-\ufefe]+|\S/g;
+/** The only tokens that matter once a statement is known not to be a trigger. */
+const DELIMITER = /--|\/\*|[;'"`[]/g;
+
+/** What the tokens so far say about the statement. */
+type Phase = 'start' | 'create' | 'ordinary' | 'trigger' | 'trigger ;' | 'trigger ; END';
 
 /** A statement or a command, and where it starts in the input. Lines and columns start at 1. */
 export interface Piece {
@@ -30,6 +39,7 @@ export class Splitter {
   #pending: { text: string; line: number; column: number } | undefined;
   /** The text that ends the current quote or comment. */
   #closer: string | undefined;
+  #phase: Phase = 'start';
 
   get isInStatement(): boolean {
     return this.#pending !== undefined || this.#closer !== undefined;
@@ -50,16 +60,20 @@ export class Splitter {
         this.#closer = undefined;
         continue;
       }
-      const character = line[at]!;
-      const pair = line.slice(at, at + 2);
-      const isComment = pair === '--' || pair === '/*';
-      this.#closer = CLOSERS[isComment ? pair : character];
-      if (character === ';') pieces.push(...this.#take(line.slice(start, at)));
-      else if (this.#pending === undefined && !isComment && /\S/.test(character)) {
-        this.#pending = { text: '', line: this.#line, column: at + 1 };
-        start = at;
+      const pattern = this.#phase === 'ordinary' ? DELIMITER : TOKEN;
+      pattern.lastIndex = at;
+      const match = pattern.exec(line);
+      if (match === null) break;
+      const [token] = match;
+      at = pattern.lastIndex;
+      this.#closer = CLOSERS.get(token);
+      if (token === '--' || token === '/*') continue;
+      this.#phase = nextPhase(this.#phase, token.toUpperCase());
+      if (this.#phase === 'start') pieces.push(...this.#take(line.slice(start, match.index)));
+      else if (this.#pending === undefined) {
+        start = match.index;
+        this.#pending = { text: '', line: this.#line, column: start + 1 };
       }
-      at += isComment ? 2 : 1;
     }
     if (this.#pending !== undefined) this.#pending.text += line.slice(start);
     if ((this.#pending?.text.length ?? 0) > PENDING_CHARACTERS_MAX)
@@ -70,6 +84,7 @@ export class Splitter {
   /** Returns the last statement if it has no semicolon, and starts afresh. */
   finish(): Piece[] {
     this.#closer = undefined;
+    this.#phase = 'start';
     return this.#take('');
   }
 
@@ -82,10 +97,32 @@ export class Splitter {
   }
 }
 
+function nextPhase(phase: Phase, token: string): Phase {
+  if (token === ';') return phase === 'trigger' || phase === 'trigger ;' ? 'trigger ;' : 'start';
+  switch (phase) {
+    case 'start':
+      return token === 'CREATE' ? 'create' : 'ordinary';
+    case 'create':
+      if (token === 'TEMP' || token === 'TEMPORARY') return 'create';
+      return token === 'TRIGGER' ? 'trigger' : 'ordinary';
+    case 'ordinary':
+      return 'ordinary';
+    default:
+      return phase === 'trigger ;' && token === 'END' ? 'trigger ; END' : 'trigger';
+  }
+}
+
+export type TextChunks = Iterable<string> | AsyncIterable<string>;
+
+/** Yields the statements and commands of a script. */
+export async function* piecesOf(chunks: TextChunks): AsyncGenerator<Piece> {
+  const splitter = new Splitter();
+  for await (const line of linesOf(chunks)) yield* splitter.push(line);
+  yield* splitter.finish();
+}
+
 /** Regroups chunks of text as lines that keep their endings. */
-export async function* linesOf(
-  chunks: Iterable<string> | AsyncIterable<string>,
-): AsyncGenerator<string> {
+async function* linesOf(chunks: TextChunks): AsyncGenerator<string> {
   let partial = '';
   let line = 1;
   for await (const chunk of chunks) {

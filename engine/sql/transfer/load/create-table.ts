@@ -1,0 +1,141 @@
+// Creates a table from its original CREATE TABLE statement. The text is changed only where FerrisDB
+// could not otherwise hold the rows, one clause at a time, and each change is reported:
+//
+//     cause                        original                loaded as
+//     NULL in the primary key      id SERIAL PRIMARY KEY   id SERIAL UNIQUE
+//     mixed types (flexibleTypes)  age INT                 age FLEXIBLE INT
+//     rejected (skipUnsupported)   total REAL AS (a * b)   "total" REAL
+//
+// FLEXIBLE is not a keyword. Any unknown type name makes a column flexible, with SQLite's affinity.
+
+import { SqlError } from '../../errors.ts';
+import { Lexer, type Token } from '../../syntax/lexer.ts';
+import { parse } from '../../syntax/parse.ts';
+import { quoteName } from '../quote.ts';
+import { cannotLoad, type LoadSteps, reasonOf, rejectionOf } from './calls.ts';
+import type { SourceColumn, SourceTable } from './source.ts';
+import type { Staging } from './staging.ts';
+import type { LoadPolicy } from './types.ts';
+
+/** A statement, divided at the commas between its clauses. The columns' clauses come first. */
+interface Definition {
+  readonly head: string;
+  readonly clauses: string[];
+  readonly tail: string;
+}
+
+/** Returns the warnings. @throws the error of CREATE TABLE, with the clause that caused it */
+export function* createTable(
+  staging: Staging,
+  table: SourceTable,
+  policy: LoadPolicy,
+): LoadSteps<string[]> {
+  const name = `table ${quoteName(table.name)}`;
+  const definition = divide(table.sql);
+  const { head, clauses, tail } = definition;
+  const warnings: string[] = [];
+  const hasRow = (condition: string): boolean =>
+    staging.all(
+      `SELECT 1 FROM main.${quoteName(table.name)} NOT INDEXED WHERE ${condition} LIMIT 1`,
+    ).length > 0;
+
+  if (
+    table.columns.some((column) => column.isInKey && hasRow(`${quoteName(column.name)} IS NULL`))
+  ) {
+    for (const [i, clause] of clauses.entries()) clauses[i] = withUniqueKey(clause);
+    warnings.push(`the primary key of ${name} contains NULL, so it became a UNIQUE constraint`);
+  }
+  const columns = table.columns.map((column, i): SourceColumn => {
+    const type = policy.flexibleTypes ? strictType(column) : undefined;
+    if (!type || !hasRow(`typeof(${quoteName(column.name)}) NOT IN ('null', '${type}')`))
+      return column;
+    clauses[i] = withFlexibleType(clauses[i]!);
+    warnings.push(
+      `column ${quoteName(column.name)} of ${name} has values that are not ${type.toUpperCase()}, so it accepts any type`,
+    );
+    return { ...column, declaredType: `FLEXIBLE ${column.declaredType}` };
+  });
+
+  for (;;) {
+    const error = yield* rejectionOf(head + clauses.join(',') + tail);
+    if (error === undefined) return warnings;
+    const i = clauseAt(definition, error instanceof SqlError ? error.position?.offset : undefined);
+    const clause = clauses[i];
+    const plain = clause && columns[i] && plainColumn(columns[i], clause);
+    if (clause === undefined || clause === plain)
+      throw cannotLoad(name, error, 'change or drop the table in a copy of the database');
+    const part = `the clause ${JSON.stringify(clause.trim().replace(/\s+/g, ' '))} of ${name}`;
+    if (!policy.skipUnsupported) {
+      const effect = plain ? 'load the values into a plain column' : 'omit the constraint';
+      throw cannotLoad(part, error, `set skipUnsupported to ${effect}`);
+    }
+    if (plain) clauses[i] = plain;
+    else clauses.splice(i, 1);
+    warnings.push(`${part} ${plain ? 'became a plain column' : 'was omitted'}: ${reasonOf(error)}`);
+  }
+}
+
+function tokensOf(text: string): Token[] {
+  const lexer = new Lexer(text);
+  const tokens: Token[] = [];
+  for (let token = lexer.next(); token.kind !== 'end'; token = lexer.next()) tokens.push(token);
+  return tokens;
+}
+
+function divide(sql: string): Definition {
+  /** The offsets of the outer parentheses, and of the commas directly inside them. */
+  const separators: number[] = [];
+  let depth = 0;
+  for (const { keyword, span } of tokensOf(sql)) {
+    if (keyword === '(') depth++;
+    if (depth === 1 && ['(', ',', ')'].includes(keyword)) separators.push(span.offset);
+    if (keyword === ')') depth--;
+  }
+  return {
+    head: sql.slice(0, separators[0]! + 1),
+    clauses: separators.slice(1).map((end, i) => sql.slice(separators[i]! + 1, end)),
+    tail: sql.slice(separators.at(-1)),
+  };
+}
+
+/** Returns the index of the clause that contains an offset of the statement, or -1. */
+function clauseAt({ head, clauses }: Definition, offset: number | undefined): number {
+  if (offset === undefined || offset < head.length) return -1;
+  let end = head.length;
+  for (const [i, clause] of clauses.entries()) {
+    end += clause.length + 1;
+    if (offset < end) return i;
+  }
+  return -1;
+}
+
+/** Returns the only type that the column would accept, as `typeof` spells it. */
+function strictType({ declaredType }: SourceColumn): string | undefined {
+  const statement = parse(`CREATE TABLE t (c ${declaredType})`);
+  const column = statement.kind === 'create-table' ? statement.columns[0] : undefined;
+  return column && !('flexible' in column && column.flexible)
+    ? column.type.toLowerCase()
+    : undefined;
+}
+
+function withFlexibleType(clause: string): string {
+  const { end } = tokensOf(clause)[0]!.span;
+  return `${clause.slice(0, end)} FLEXIBLE ${clause.slice(end).trimStart()}`;
+}
+
+function withUniqueKey(clause: string): string {
+  const tokens = tokensOf(clause);
+  const at = tokens.findIndex(({ keyword }) => keyword === 'PRIMARY');
+  if (at < 0) return clause;
+  const hasDirection = ['ASC', 'DESC'].includes(tokens[at + 2]?.keyword ?? '');
+  const last = tokens[at + (hasDirection ? 2 : 1)]!;
+  return `${clause.slice(0, tokens[at]!.span.offset)}UNIQUE${clause.slice(last.span.end)}`;
+}
+
+/** Keeps the column's keys, because foreign keys may refer to them. */
+function plainColumn({ name, declaredType }: SourceColumn, clause: string): string {
+  const keywords = tokensOf(clause).map(({ keyword }) => keyword);
+  const primary = keywords.includes('PRIMARY') ? ' PRIMARY KEY' : '';
+  const unique = keywords.includes('UNIQUE') ? ' UNIQUE' : '';
+  return ` ${quoteName(name)} ${declaredType}${primary}${unique}`;
+}

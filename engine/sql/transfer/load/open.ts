@@ -1,0 +1,161 @@
+// Reads the input into the staging database. A database file is copied, and a script is run, so the
+// rest of a load is the same for both. Truncated or damaged input fails here, before any write.
+
+import { FerrisError } from '../../../base/errors.ts';
+import { type Piece, piecesOf, type TextChunks } from '../splitter.ts';
+import { HEAD_LENGTH, isSqliteFile, notScriptError } from './recognize.ts';
+import { MemoryFile, type ScratchFile } from './scratch.ts';
+import { type SqliteSource, surveySource } from './source.ts';
+import { Staging, StagingError } from './staging.ts';
+
+type ByteChunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
+type CreateFile = () => ScratchFile;
+
+/** A database file and the logs beside it. */
+export interface DatabaseFiles {
+  readonly database: ByteChunks;
+  /** Empty if there is no `-wal` file, and undefined if that is not known. */
+  readonly wal?: ByteChunks | undefined;
+  readonly journal?: ByteChunks | undefined;
+}
+
+/** The size of a database file's header, and the offsets of its fields. */
+const HEADER = { size: 100, pageSize: 16, readVersion: 19, encoding: 56 };
+const WAL_READ_VERSION = 2;
+const UTF16_ENCODINGS: readonly number[] = [2, 3];
+const DECODED_CHUNK_BYTES = 1 << 20;
+
+/** Shell commands and statements that cannot affect the tables that a script creates. */
+const IGNORED = /^(\.(bail|dbconfig|echo|headers?|mode|nullvalue|print|timer|width)|VACUUM)\b/i;
+
+/**
+ * Opens a database file, a dump or another SQLite script, in memory. Close the result.
+ * @param wal the contents of the `-wal` file beside a database file
+ * @throws FERRIS_INVALID_ARGUMENT, FERRIS_UNSUPPORTED, FERRIS_TOO_LARGE
+ */
+export async function openSqlite(
+  input: Uint8Array | string,
+  wal?: Uint8Array,
+): Promise<SqliteSource> {
+  const createFile = (): ScratchFile => new MemoryFile();
+  const isText = typeof input === 'string';
+  if (!isText && isSqliteFile(input))
+    return openDatabase({ database: [input], wal: wal && [wal] }, createFile);
+  const head = isText
+    ? input.slice(0, HEAD_LENGTH)
+    : new TextDecoder(encodingOf(input)).decode(input.subarray(0, HEAD_LENGTH));
+  const error = notScriptError(head);
+  if (error !== undefined) throw error;
+  return openScript(isText ? [input] : decode(input), createFile);
+}
+
+export function openDatabase(files: DatabaseFiles, createFile: CreateFile): Promise<SqliteSource> {
+  return stage(createFile, async (staging) => {
+    async function copy(file: ScratchFile, chunks: ByteChunks = []): Promise<void> {
+      for await (const chunk of chunks) file.write(file.sizeBytes, chunk);
+      staging.allowFor(file.sizeBytes);
+    }
+    await copy(staging.file(''), files.database);
+    await copy(staging.file('-wal'), files.wal);
+    await copy(staging.file('-journal'), files.journal);
+    const { isWalMode } = readHeader(staging.file(''));
+    if (!isWalMode || files.wal !== undefined) return [];
+    return [
+      'the database is in WAL mode, and was read without its -wal file; if that file exists, the commits in it are missing, so load a copy made with: sqlite3 FILE ".backup copy.db"',
+    ];
+  });
+}
+
+export function openScript(text: TextChunks, createFile: CreateFile): Promise<SqliteSource> {
+  return stage(createFile, async (staging) => {
+    let last: Piece | undefined;
+    for await (const piece of piecesOf(text)) {
+      if (!IGNORED.test(piece.text)) runPiece(staging, piece);
+      last = piece;
+    }
+    if (last === undefined) throw invalid('the input is empty; check the program that produced it');
+    if (staging.isInTransaction)
+      throw invalid(
+        'the input ends before COMMIT, so it is probably truncated; dump the database again',
+      );
+    if (last.text === 'ROLLBACK')
+      throw invalid(
+        'the input ends with ROLLBACK, as the dump of a damaged database does; load the output of "sqlite3 FILE .recover"',
+      );
+    return [];
+  });
+}
+
+/** @param fill fills the staging database, and returns warnings */
+async function stage(
+  createFile: CreateFile,
+  fill: (staging: Staging) => Promise<string[]>,
+): Promise<SqliteSource> {
+  const staging = await Staging.create(createFile);
+  try {
+    return surveySource(staging, await fill(staging));
+  } catch (error) {
+    staging.close();
+    throw error;
+  }
+}
+
+/** Also rejects the files that SQLite would misread, or reject without a useful message. */
+function readHeader(file: ScratchFile): { isWalMode: boolean } {
+  if (file.sizeBytes < HEADER.size) throw new StagingError('its header is incomplete', true);
+  const bytes = file.read(0, HEADER.size);
+  const header = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  const storedSize = header.getUint16(HEADER.pageSize);
+  const pageBytes = storedSize === 1 ? 65_536 : storedSize;
+  if (file.sizeBytes % pageBytes !== 0) throw new StagingError('its last page is incomplete', true);
+  if (UTF16_ENCODINGS.includes(header.getUint32(HEADER.encoding))) {
+    const message =
+      'the database file stores text as UTF-16; load the output of "sqlite3 FILE .dump" instead';
+    throw new FerrisError('FERRIS_UNSUPPORTED', message);
+  }
+  return { isWalMode: header.getUint8(HEADER.readVersion) === WAL_READ_VERSION };
+}
+
+function runPiece(staging: Staging, { kind, text, line }: Piece): void {
+  if (kind === 'command')
+    throw invalid(
+      `line ${line} is a command of the sqlite3 shell; run the script with sqlite3, and load the database file`,
+    );
+  // SQLite would ignore the rest of the statement.
+  if (text.includes('\0'))
+    throw invalid(
+      `the statement on line ${line} contains a NUL character; dump the database again`,
+    );
+  staging.allowFor(text.length);
+  try {
+    staging.exec(text);
+  } catch (error) {
+    if (!(error instanceof StagingError)) throw error;
+    throw invalid(
+      `SQLite rejects the statement on line ${line}: ${error.reason.slice(0, 200)}; check that the script is complete and written for SQLite, or load the database file`,
+    );
+  }
+}
+
+/** Windows PowerShell saves redirected output as UTF-16 with a byte-order mark. */
+function encodingOf([first, second]: Uint8Array): string {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+}
+
+function* decode(bytes: Uint8Array): Generator<string> {
+  const decoder = new TextDecoder(encodingOf(bytes), { fatal: true });
+  try {
+    for (let at = 0; at < bytes.length; at += DECODED_CHUNK_BYTES)
+      yield decoder.decode(bytes.subarray(at, at + DECODED_CHUNK_BYTES), { stream: true });
+    yield decoder.decode();
+  } catch {
+    throw invalid(
+      `the script is not valid ${decoder.encoding.toUpperCase()}; convert it to UTF-8, or load the database file`,
+    );
+  }
+}
+
+function invalid(message: string): FerrisError {
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}

@@ -1,0 +1,154 @@
+// The steps of a load: tables and indexes first, then rows, ID counters and views.
+//
+// 1. A load only adds objects. If one of its names is taken, it fails before it writes.
+// 2. It takes many transactions, so other clients can see incomplete tables. If it fails, it drops
+//    the objects that it created.
+// 3. Foreign keys are not checked, so the order of tables and rows does not matter.
+
+import { isFerrisError } from '../../../base/errors.ts';
+import { invalid } from '../../errors.ts';
+import { foldName } from '../../storage/schema.ts';
+import { quoteName, quoteNames } from '../quote.ts';
+import { cannotLoad, type LoadSteps, reasonOf, rejectionOf, run } from './calls.ts';
+import { RowCopier } from './copy-rows.ts';
+import { createTable } from './create-table.ts';
+import type { SchemaObject, SqliteSource } from './source.ts';
+import type { LoadPolicy, LoadResult } from './types.ts';
+
+/** Loads a database. It leaves foreign keys turned off on its connection. */
+export function* loadSteps(source: SqliteSource, policy: LoadPolicy = {}): LoadSteps<LoadResult> {
+  yield* checkNames(source);
+  yield* run('PRAGMA foreign_keys = OFF');
+  const load = new Load(source, policy);
+  try {
+    return yield* load.steps();
+  } catch (error) {
+    const outcome = yield* load.undo();
+    // An AbortError's message is read-only, so an assignment would throw.
+    if (error instanceof Error) Reflect.set(error, 'message', `${error.message} (${outcome})`);
+    throw error;
+  }
+}
+
+function* checkNames({ tables, indexes, views }: SqliteSource): LoadSteps<void> {
+  const rows = yield* run('SELECT name FROM sqlite_master');
+  const existing = new Set(rows.map(([name]) => foldName(String(name))));
+  const takenOf = (objects: readonly SchemaObject[]): string[] =>
+    objects.map(({ name }) => name).filter((name) => existing.has(foldName(name)));
+  const relations = takenOf([...tables, ...views]);
+  const taken = relations.length > 0 ? relations : takenOf(indexes);
+  if (taken.length > 0)
+    throw invalid(
+      `the database already has ${quoteNames(taken)}; drop or rename each, or load into a new database`,
+    );
+}
+
+class Load {
+  readonly #source: SqliteSource;
+  readonly #policy: LoadPolicy;
+  readonly #warnings: string[];
+  readonly #created: SchemaObject[] = [];
+
+  constructor(source: SqliteSource, policy: LoadPolicy) {
+    this.#source = source;
+    this.#policy = policy;
+    this.#warnings = [...source.warnings];
+  }
+
+  *steps(): LoadSteps<LoadResult> {
+    const source = this.#source;
+    for (const table of source.tables) {
+      const warnings = yield* this.#create(table, createTable(source.staging, table, this.#policy));
+      this.#created.push(table);
+      this.#warnings.push(...warnings);
+    }
+    for (const index of source.indexes) yield* this.#createIndex(index);
+    const tables = yield* this.#copyRows();
+    yield* this.#copySequences();
+    const views = yield* this.#createViews();
+    const rows = tables.reduce((sum, table) => sum + table.rows, 0);
+    return { tables, views, rows, warnings: this.#warnings };
+  }
+
+  /** Drops what the load created, and describes the outcome. */
+  *undo(): LoadSteps<string> {
+    try {
+      for (const { type, name } of this.#created.toReversed()) {
+        yield* run(`DROP ${type} IF EXISTS ${quoteName(name)}`);
+        this.#created.pop();
+      }
+      return 'nothing was loaded';
+    } catch {
+      const names = quoteNames(this.#created.map(({ name }) => name));
+      return `the load is incomplete; before you retry, drop ${names}`;
+    }
+  }
+
+  /** Runs the steps that create an object. If their outcome is unknown, `undo` drops it too. */
+  *#create<T>(object: SchemaObject, steps: LoadSteps<T>): LoadSteps<T> {
+    try {
+      return yield* steps;
+    } catch (error) {
+      if (isFerrisError(error, 'FERRIS_UNKNOWN_OUTCOME')) this.#created.push(object);
+      throw error;
+    }
+  }
+
+  /** A unique index is a constraint. Any other index affects only speed, so it can be skipped. */
+  *#createIndex({ name, sql }: SchemaObject): LoadSteps<void> {
+    const error = yield* rejectionOf(sql);
+    if (error === undefined) return;
+    const index = `the index ${quoteName(name)}`;
+    if (/^CREATE\s+UNIQUE\b/i.test(sql) && !this.#policy.skipUnsupported)
+      throw cannotLoad(index, error, 'set skipUnsupported to omit the index');
+    this.#warnings.push(`skipped ${index}: ${reasonOf(error)}`);
+  }
+
+  *#copyRows(): LoadSteps<LoadResult['tables']> {
+    const { staging, tables, rows: totalRows } = this.#source;
+    const copied: LoadResult['tables'] = [];
+    let before = 0;
+    for (const table of tables) {
+      const copier = new RowCopier(table, this.#policy);
+      yield* copier.copy(staging, function* (rows) {
+        yield { kind: 'progress', progress: { table: table.name, rows: before + rows, totalRows } };
+      });
+      before += table.rows;
+      copied.push({ name: table.name, rows: copier.stored });
+      this.#warnings.push(...copier.warnings);
+    }
+    return copied;
+  }
+
+  /** AUTOINCREMENT must not reuse the IDs of rows that were deleted before the load. */
+  *#copySequences(): LoadSteps<void> {
+    const { staging, tables } = this.#source;
+    if (staging.all("PRAGMA table_info('sqlite_sequence')").length === 0) return;
+    const query = 'SELECT name, max(CAST(seq AS INTEGER)) FROM sqlite_sequence GROUP BY name';
+    for (const [name, last] of staging.all<[string, bigint]>(query)) {
+      if (!tables.some((table) => table.name === name)) continue;
+      const error = yield* rejectionOf('INSERT INTO sqlite_sequence VALUES (?, ?)', [name, last]);
+      if (error !== undefined)
+        this.#warnings.push(`skipped the ID counter of ${quoteName(name)}: ${reasonOf(error)}`);
+    }
+  }
+
+  /** A view holds no data, so a view that FerrisDB cannot run does not fail the load. */
+  *#createViews(): LoadSteps<string[]> {
+    const names: string[] = [];
+    for (const view of this.#source.views) {
+      const error = yield* this.#create(view, rejectionOf(view.sql));
+      if (error === undefined) {
+        this.#created.push(view);
+        names.push(view.name);
+      } else this.#warnings.push(`skipped the view ${quoteName(view.name)}: ${reasonOf(error)}`);
+    }
+    // A view can refer to a later one, so none is checked until all exist.
+    for (const name of names) {
+      const error = yield* rejectionOf(`EXPLAIN SELECT * FROM ${quoteName(name)}`);
+      if (error !== undefined)
+        this.#warnings.push(`the view ${quoteName(name)} cannot be queried: ${reasonOf(error)}`);
+    }
+    return names;
+  }
+}
