@@ -25,6 +25,8 @@ export interface SqlEnv {
   now(): number;
   /** Returns a random 32-bit unsigned integer. */
   random(): number;
+  /** Returns how far local time is ahead of UTC at a time. If omitted, local time is UTC. */
+  utcOffsetMs?(timeMs: number): number;
 }
 
 /** The settings and counters of a connection. */

@@ -1,6 +1,11 @@
-// The LIKE operator. `%` matches any sequence of characters, `_` matches one character, and ASCII
-// letters match in either case. A regular expression could take exponential time on a pattern with
-// many `%` signs; this matcher takes at most the product of the two lengths.
+// The LIKE and GLOB operators.
+//
+//            any sequence   one character   one of a set     ASCII letters
+//   LIKE     %              _                                match in either case
+//   GLOB     *              ?               [a-z]  [^0-9]    match exactly
+//
+// A regular expression could take exponential time on a pattern with many wildcards; this matcher
+// takes at most the product of the two lengths.
 
 import { invalid, type Position, SqlError } from '../errors.ts';
 import { beforeNul, charactersOf, lowerAscii } from '../values/text.ts';
@@ -10,8 +15,12 @@ const PATTERN_LENGTH_MAX = 50_000;
 const ANY_SEQUENCE = Symbol('%');
 const ANY_CHARACTER = Symbol('_');
 
-/** A wildcard, or a character in lowercase. */
-type Element = typeof ANY_SEQUENCE | typeof ANY_CHARACTER | string;
+/** A wildcard, a character, or the test for a set of characters. */
+type Element =
+  | typeof ANY_SEQUENCE
+  | typeof ANY_CHARACTER
+  | string
+  | ((character: string) => boolean);
 
 /** Returns a function that reports whether text matches `pattern`. */
 export function compileLike(
@@ -19,10 +28,7 @@ export function compileLike(
   escapeCharacter: string | undefined,
   at: Position,
 ): (text: string) => boolean {
-  if (pattern.length > PATTERN_LENGTH_MAX) {
-    const message = `a LIKE pattern is limited to ${PATTERN_LENGTH_MAX} characters`;
-    throw new SqlError('FERRIS_TOO_LARGE', message, at);
-  }
+  checkPatternLength('LIKE', pattern, at);
   if (escapeCharacter !== undefined && charactersOf(escapeCharacter).length !== 1) {
     throw invalid('the ESCAPE expression must be a single character', at);
   }
@@ -36,6 +42,41 @@ export function compileLike(
   // A pattern that ends with its escape character matches nothing.
   if (isEscaped) return () => false;
   return (text) => matches(elements, charactersOf(lowerAscii(beforeNul(text))));
+}
+
+/** Like `compileLike`, for a GLOB pattern. */
+export function compileGlob(pattern: string, at: Position): (text: string) => boolean {
+  checkPatternLength('GLOB', pattern, at);
+  const elements: Element[] = [];
+  for (const [token, caret, set, bracket] of beforeNul(pattern).matchAll(
+    /\[(\^?)(\]?[^\]]*)(\]?)|./gsu,
+  )) {
+    // A pattern with an unclosed set matches nothing.
+    if (bracket === '') return () => false;
+    if (set) elements.push(compileSet(set, caret === '^'));
+    else if (token === '*') elements.push(ANY_SEQUENCE);
+    else elements.push(token === '?' ? ANY_CHARACTER : token);
+  }
+  return (text) => matches(elements, charactersOf(beforeNul(text)));
+}
+
+function compileSet(set: string, isNegated: boolean): Element {
+  const ranges = Array.from(set.matchAll(/[^\]]-(.)|./gsu), ([range, last = range]) => ({
+    low: range.codePointAt(0)!,
+    high: last.codePointAt(0)!,
+  }));
+  return (character) => {
+    const code = character.codePointAt(0)!;
+    return (
+      isNegated !== ranges.some(({ low, high }) => code === low || (code > low && code <= high))
+    );
+  };
+}
+
+function checkPatternLength(operator: string, pattern: string, at: Position): void {
+  if (pattern.length <= PATTERN_LENGTH_MAX) return;
+  const message = `a ${operator} pattern is limited to ${PATTERN_LENGTH_MAX} characters`;
+  throw new SqlError('FERRIS_TOO_LARGE', message, at);
 }
 
 function elementOf(character: string): Element {
@@ -55,7 +96,11 @@ function matches(pattern: readonly Element[], text: ArrayLike<string>): boolean 
     if (element === ANY_SEQUENCE) {
       resumePatternIndex = ++patternIndex;
       resumeTextIndex = textIndex;
-    } else if (element === ANY_CHARACTER || element === text[textIndex]) {
+    } else if (
+      element === ANY_CHARACTER ||
+      element === text[textIndex] ||
+      (typeof element === 'function' && element(text[textIndex]!))
+    ) {
       patternIndex++;
       textIndex++;
     } else if (resumePatternIndex >= 0) {

@@ -19,7 +19,8 @@ export interface Operand {
   readonly collation?: Collation | undefined;
   /**
    * Reports whether the value is text that a JSON function produced. Another JSON function embeds
-   * such text, and quotes any other. SQLite calls this the value's subtype.
+   * such text, and quotes any other. SQLite calls this the value's subtype. Call it directly after
+   * `evaluate`, because it describes the most recent result.
    */
   readonly isJson?: ((row: Row) => boolean) | undefined;
 }
@@ -30,6 +31,10 @@ export interface Environment {
   now(): number;
   /** Returns a random 32-bit unsigned integer. */
   random(): number;
+  /** Returns how far local time is ahead of UTC at a time. */
+  utcOffsetMs(timeMs: number): number;
+  /** The connection's counters, for `last_insert_rowid()` and `changes()`. */
+  readonly session: { readonly lastInsertId: bigint; readonly changes: number };
 }
 
 /** A planned subquery. */

@@ -1,6 +1,6 @@
 // The state that the operators of one statement share: parameters, tables and the memory budget.
 
-import type { SqlContext } from '../context.ts';
+import type { Session, SqlContext } from '../context.ts';
 import { SqlError } from '../errors.ts';
 import type { Environment } from '../expression/scope.ts';
 import type { Table } from '../storage/schema.ts';
@@ -47,6 +47,14 @@ export class Execution implements Environment {
 
   random(): number {
     return this.context.env.random();
+  }
+
+  utcOffsetMs(timeMs: number): number {
+    return this.context.env.utcOffsetMs?.(timeMs) ?? 0;
+  }
+
+  get session(): Session {
+    return this.context.session;
   }
 }
 

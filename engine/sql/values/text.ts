@@ -1,7 +1,7 @@
 // Operations on text. As in SQLite, positions count Unicode code points, and only ASCII letters
 // have case.
 
-import { SqlError } from '../errors.ts';
+import { type Position, SqlError, unsupported } from '../errors.ts';
 
 /** Nested calls of `replace` can grow text exponentially, so computed text has a limit. */
 const TEXT_LENGTH_MAX = 2 ** 24;
@@ -11,6 +11,27 @@ export function checkTextLength(length: number): void {
   if (length <= TEXT_LENGTH_MAX) return;
   const message = `an expression produced text longer than ${TEXT_LENGTH_MAX} characters`;
   throw new SqlError('FERRIS_TOO_LARGE', message);
+}
+
+/** A generated BLOB has the same limit, in bytes. */
+export function checkBlobLength(length: number): void {
+  if (length <= TEXT_LENGTH_MAX) return;
+  const message = `an expression produced a BLOB longer than ${TEXT_LENGTH_MAX} bytes`;
+  throw new SqlError('FERRIS_TOO_LARGE', message);
+}
+
+/** Joins text, after checking the length of the result. */
+export function joinText(parts: readonly string[], separator: string): string {
+  checkTextLength(
+    parts.reduce((sum, part) => sum + separator.length + part.length, -separator.length),
+  );
+  return parts.join(separator);
+}
+
+/** Returns `text`, or throws if it has half of a surrogate pair, which UTF-8 cannot represent. */
+export function checkUnicode(text: string, at: Position): string {
+  if (!/\p{Surrogate}/u.test(text)) return text;
+  throw unsupported('surrogate code points in text', at, 'write the character itself');
 }
 
 export function lowerAscii(text: string): string {
