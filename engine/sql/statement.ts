@@ -1,10 +1,7 @@
 // The executor's entry point: runs one parsed statement as a sequence of requests (requests.ts).
 
 import type { Change } from './change/change.ts';
-import { createIndex } from './change/index-build.ts';
-import { dropIndex } from './change/indexes.ts';
 import { planInsert } from './change/insert.ts';
-import { addColumn, createTable, dropTable } from './change/tables.ts';
 import { planUpdateOrDelete } from './change/update-delete.ts';
 import type { SqlContext } from './context.ts';
 import { invalid } from './errors.ts';
@@ -12,6 +9,7 @@ import type { PlanActual, PlanNode } from './plan/plan-node.ts';
 import { Execution, forEachBatch, planRows, planSelect } from './query/index.ts';
 import { runSelect } from './query/plan-cache.ts';
 import type { Entry, Steps } from './requests.ts';
+import { changeSchema } from './schema/index.ts';
 import type { Delete, Explain, Insert, Statement, Update } from './syntax/ast.ts';
 import type { SqlValue } from './values/value.ts';
 
@@ -53,25 +51,18 @@ export function* executeStatement(
     }
     case 'explain':
       return yield* explain(statement, parameters, context);
-    case 'create-table':
-      yield* createTable(context, statement);
-      break;
-    case 'drop-table':
-      yield* dropTable(context, statement);
-      break;
-    case 'add-column':
-      yield* addColumn(context, statement);
-      break;
-    case 'create-index':
-      yield* createIndex(context, statement);
-      break;
-    case 'drop-index':
-      yield* dropIndex(context, statement);
-      break;
-    default:
+    case 'pragma':
+    case 'begin':
+    case 'commit':
+    case 'rollback':
+    case 'savepoint':
+    case 'release':
+    case 'rollback-to':
       throw invalid(`${statement.kind.toUpperCase()} is not allowed here`, statement.span);
+    default:
+      yield* changeSchema(statement, parameters, context);
+      return { columns: [], changes: 0 };
   }
-  return { columns: [], changes: 0 };
 }
 
 function planChange(statement: Insert | Update | Delete, execution: Execution): Steps<Change> {

@@ -104,8 +104,8 @@ export function* listTables(context: SqlContext): Steps<Table[]> {
   return ordered;
 }
 
-/** Returns the write that stores a table's descriptor. */
-export function putTable(context: SqlContext, table: TableDefinition): SqlWrite {
+/** Returns the write that stores a descriptor. */
+export function putDescriptor(context: SqlContext, table: Descriptor | TableDefinition): SqlWrite {
   return {
     kind: 'put',
     source: { kind: 'schema', table: table.name },

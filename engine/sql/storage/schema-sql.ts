@@ -2,6 +2,9 @@
 // text is derived from the descriptor, so ALTER TABLE has no second copy of the schema to update.
 // Both SQLite and FerrisDB accept the statements, which have no final semicolon.
 
+import { SqlError } from '../errors.ts';
+import type { CreateTable } from '../syntax/ast.ts';
+import { parse } from '../syntax/parse.ts';
 import { quoteName, quoteNames } from '../transfer/quote.ts';
 import {
   type Column,
@@ -12,6 +15,9 @@ import {
   type Table,
   type View,
 } from './schema.ts';
+
+/** SQLite allows these words as names, except in a type. */
+const JOIN_WORD = /\b(CROSS|FULL|INDEXED|INNER|LEFT|NATURAL|OUTER|RIGHT)\b/i;
 
 /** Reports whether SQLite accepts the table as STRICT, and stores the same values in it. */
 export function canBeStrict(table: Table): boolean {
@@ -61,7 +67,7 @@ function isWholeKey({ columns, primaryKey: { parts } }: Table, column: Column): 
 
 function columnSql(table: Table, column: Column): string {
   const { name, notNull, defaultSql, collation } = column;
-  let sql = `${quoteName(name)} ${typeName(table, column)}`.trimEnd();
+  let sql = `${quoteName(name)} ${typeSql(typeName(table, column))}`.trimEnd();
   // ORMs look for AUTOINCREMENT in the definition of the column.
   if (table.autoincrement && isWholeKey(table, column)) sql += ' PRIMARY KEY AUTOINCREMENT';
   if (notNull) sql += ' NOT NULL';
@@ -71,11 +77,22 @@ function columnSql(table: Table, column: Column): string {
   return sql;
 }
 
+/** Any text can be the name of a type, so a name that would not parse as itself is quoted. */
+function typeSql(name: string): string {
+  try {
+    const { columns } = parse(`CREATE TABLE t (c ${name})`) as CreateTable;
+    if (columns[0]?.typeName === name && !JOIN_WORD.test(name)) return name;
+  } catch (error) {
+    if (!(error instanceof SqlError)) throw error;
+  }
+  return quoteName(name);
+}
+
 function keyClause(table: Table, index: Index): string | undefined {
   const columns = `(${partsSql(table, index)})`;
   if (index === declaredKey(table) && !table.autoincrement) return `PRIMARY KEY ${columns}`;
   if (index.origin !== 'constraint') return undefined;
-  const isNamed = index.name !== constraintIndexName(table, index.parts);
+  const isNamed = index.name !== constraintIndexName(table, index);
   return named(isNamed ? index.name : undefined, `UNIQUE ${columns}`);
 }
 

@@ -186,8 +186,12 @@ export function columnNames(table: Pick<Table, 'columns'>, parts: readonly KeyPa
   return parts.map((part) => part.expressionSql ?? (table.columns[part.column] as Column).name);
 }
 
-/** Returns the name of the index of a UNIQUE constraint that has no name of its own. */
-export function constraintIndexName(table: NamedColumns, parts: readonly KeyPart[]): string {
+/** Returns the name of the index of a constraint that has no name of its own. */
+export function constraintIndexName(
+  table: NamedColumns,
+  { origin, parts }: Pick<Index, 'origin' | 'parts'>,
+): string {
+  if (origin === 'primary key') return `${table.name}_pkey`;
   return [table.name, ...columnNames(table, parts), 'key'].join('_');
 }
 

@@ -264,7 +264,7 @@ function parseCast(parser: Parser, start: Span): Cast {
   while (parser.atName()) typeName += ` ${parser.consumeAsName().key}`;
   skipTypeSize(parser);
   parser.expect(')');
-  return { kind: 'cast', operand, type: castType(typeName), span: parser.spanFrom(start) };
+  return { kind: 'cast', operand, type: typeAffinity(typeName), span: parser.spanFrom(start) };
 }
 
 /** Skips the size in a type such as VARCHAR(30) or DECIMAL(10, 2). SQLite also ignores it. */
@@ -277,7 +277,7 @@ export function skipTypeSize(parser: Parser): void {
 }
 
 /** SQLite accepts any type name in a CAST, and classifies it by the substrings that it contains. */
-function castType(name: string): Cast['type'] {
+export function typeAffinity(name: string): Cast['type'] {
   if (name.includes('int')) return 'INTEGER';
   if (/char|clob|text/.test(name)) return 'TEXT';
   if (name.includes('blob')) return 'BLOB';

@@ -1,10 +1,11 @@
 // The parser's entry points, and the grammar of a statement. parser.ts describes the design.
 
 import { FerrisError } from '../../base/errors.ts';
-import { invalid } from '../errors.ts';
+import { invalid, unsupported } from '../errors.ts';
 import type {
   Explain,
   Expression,
+  Maintenance,
   Pragma,
   SavepointControl,
   Span,
@@ -20,14 +21,16 @@ import { type Features, Parser } from './parser.ts';
 import { parseSelect } from './queries.ts';
 
 const UNSUPPORTED_STATEMENTS: Features = {
-  ANALYZE: ['ANALYZE', 'the planner uses rules instead of statistics'],
   ATTACH: ['ATTACH'],
   DETACH: ['DETACH'],
-  REINDEX: ['REINDEX'],
   REPLACE: ['REPLACE', 'use INSERT ... ON CONFLICT DO UPDATE'],
   TRUNCATE: ['TRUNCATE', 'use DELETE'],
-  VACUUM: ['VACUUM', 'compaction reclaims space automatically'],
 };
+
+/** The statements that have no plan to explain. */
+const UNPLANNED = new Set(
+  'ALTER BEGIN COMMIT CREATE DROP END PRAGMA REINDEX RELEASE ROLLBACK SAVEPOINT VACUUM'.split(' '),
+);
 
 const LOCKING_MODES = new Set(['DEFERRED', 'IMMEDIATE', 'EXCLUSIVE']);
 
@@ -92,6 +95,10 @@ function parseStatement(parser: Parser): StatementBody {
       return parseSavepoint(parser, 'release', parser.advance().span);
     case 'PRAGMA':
       return parsePragma(parser);
+    case 'ANALYZE':
+    case 'REINDEX':
+    case 'VACUUM':
+      return parseMaintenance(parser);
     default:
       return parseDataStatement(parser, 'a statement');
   }
@@ -109,6 +116,8 @@ function parseDataStatement(parser: Parser, expected: string): Explain['statemen
 function parseExplain(parser: Parser): Explain {
   const start = parser.advance().span;
   const analyze = !parser.accept('QUERY', 'PLAN') && parser.accept('ANALYZE');
+  const { keyword, span } = parser.token;
+  if (UNPLANNED.has(keyword)) throw unsupported(`EXPLAIN of ${keyword}`, span);
   const statement = parseDataStatement(parser, 'SELECT, INSERT, UPDATE or DELETE');
   return { kind: 'explain', analyze, statement, span: parser.spanFrom(start) };
 }
@@ -152,4 +161,11 @@ function parsePragmaArgument(parser: Parser): string {
   const sign = !parser.accept('+') && parser.accept('-') ? '-' : '';
   if (typeof parser.token.value === 'object') throw parser.expected('a name, a string or a number');
   return `${sign}${parser.advance().value}`;
+}
+
+function parseMaintenance(parser: Parser): Maintenance {
+  const start = parser.advance().span;
+  if (!parser.atStatementEnd() && !parser.at('INTO')) parser.objectName('a name');
+  parser.reject({ INTO: ['VACUUM INTO', 'use a backup or a dump'] });
+  return { kind: 'maintenance', span: parser.spanFrom(start) };
 }

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { FerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
+import { createContext } from '../../../engine/sql/context.ts';
 import {
   addIndex,
   backfillBatch,
@@ -10,8 +11,7 @@ import {
   defineIndex,
   type IndexBuild,
   publishIndex,
-} from '../../../engine/sql/change/index-build.ts';
-import { createContext } from '../../../engine/sql/context.ts';
+} from '../../../engine/sql/schema/index-build.ts';
 import { executeStatement } from '../../../engine/sql/statement.ts';
 import { listTables } from '../../../engine/sql/storage/catalog.ts';
 import type { CreateIndex } from '../../../engine/sql/syntax/ast.ts';

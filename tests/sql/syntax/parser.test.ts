@@ -8,7 +8,6 @@ import { sampleSize } from '../../suite.ts';
 import { connect } from '../query/connect.ts';
 
 test.each([
-  ['CREATE VIEW v AS SELECT 1', 'views', 8],
   ['CREATE TRIGGER x AFTER INSERT ON t BEGIN SELECT 1; END', 'triggers', 8],
   ['WITH c AS (SELECT 1) SELECT * FROM c', 'common table expressions', 1],
   ['SELECT rank() OVER (ORDER BY 1)', 'window functions', 15],
@@ -16,8 +15,6 @@ test.each([
   ['SELECT * FROM a RIGHT JOIN b', 'RIGHT JOIN', 17],
   ['SELECT (1, 2) < (3, 4)', 'row values', 8],
   ['SELECT now()', 'the function now()', 8],
-  ['CREATE TABLE t (a BOOLEAN)', 'the column type "BOOLEAN"', 19],
-  ['CREATE INDEX i ON t (lower(a))', 'indexes on expressions', 22],
 ])('%s is rejected by name', (sql, feature, column) => {
   const run = () => connect('').run(sql);
   expect(run).toThrow(`FERRIS_UNSUPPORTED: FerrisDB does not support ${feature}`);

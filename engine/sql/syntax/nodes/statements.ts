@@ -1,6 +1,6 @@
 // The nodes of schema changes, and of complete statements.
 
-import type { ColumnType } from '../../values/value.ts';
+import type { Collation } from '../../values/collation.ts';
 import type { Delete, Insert, Update } from './changes.ts';
 import type { Name, Node, Select, SourceExpression } from './queries.ts';
 
@@ -8,16 +8,19 @@ import type { Name, Node, Select, SourceExpression } from './queries.ts';
 
 export interface ColumnDefinition extends Node {
   readonly name: Name;
-  readonly type: ColumnType;
-  /** The type as written, in uppercase. Only a key that is spelled INTEGER gets generated IDs. */
+  /** The type as written, with its size. It is empty if the column has no type. */
   readonly typeName: string;
+  readonly collation?: Collation | undefined;
   readonly notNull: boolean;
+  /** The ON CONFLICT clause of NOT NULL. */
+  readonly onConflict?: ConflictClause | undefined;
   /** A constant expression. `parseExpression(text)` parses it again. */
   readonly default?: SourceExpression | undefined;
 }
 
-export interface IndexedColumn extends Node {
-  readonly name: Name;
+/** A term of an index or a key. Its expression and its text exclude the outer COLLATE. */
+export interface IndexedColumn extends SourceExpression {
+  readonly collation?: Collation | undefined;
   readonly descending: boolean;
 }
 
@@ -27,20 +30,35 @@ export type ForeignKeyAction = 'NO ACTION' | 'RESTRICT' | 'CASCADE' | 'SET NULL'
 export type ConflictClause = 'IGNORE' | 'REPLACE';
 
 /** A constraint, whether it was written on a column or on the table. */
-export type Constraint = Node & { readonly name?: Name | undefined } & (
-    | { readonly kind: 'primary-key'; readonly columns: readonly IndexedColumn[] }
-    | { readonly kind: 'unique'; readonly columns: readonly IndexedColumn[] }
-    | { readonly kind: 'check'; readonly condition: SourceExpression }
-    | {
-        readonly kind: 'foreign-key';
-        readonly columns: readonly Name[];
-        readonly parent: Name;
-        /** Absent if the constraint refers to the parent's primary key. */
-        readonly parentColumns?: readonly Name[] | undefined;
-        /** The events whose action is RESTRICT instead of NO ACTION. */
-        readonly restricts: readonly ('DELETE' | 'UPDATE')[];
-      }
-  );
+export type Constraint = KeyConstraint | CheckConstraint | ForeignKeyConstraint;
+
+export interface KeyConstraint extends Node {
+  readonly kind: 'primary-key' | 'unique';
+  readonly name?: Name | undefined;
+  readonly columns: readonly IndexedColumn[];
+  /** True if the constraint is part of a column's definition. */
+  readonly isOnColumn: boolean;
+  readonly autoincrement: boolean;
+  readonly onConflict?: ConflictClause | undefined;
+}
+
+interface CheckConstraint extends Node {
+  readonly kind: 'check';
+  readonly name?: Name | undefined;
+  readonly condition: SourceExpression;
+}
+
+export interface ForeignKeyConstraint extends Node {
+  readonly kind: 'foreign-key';
+  readonly name?: Name | undefined;
+  readonly columns: readonly Name[];
+  readonly parent: Name;
+  /** Absent if the constraint refers to the parent's primary key. */
+  readonly parentColumns?: readonly Name[] | undefined;
+  readonly onDelete: ForeignKeyAction;
+  readonly onUpdate: ForeignKeyAction;
+  readonly deferred: boolean;
+}
 
 export interface CreateTable extends Node {
   readonly kind: 'create-table';
@@ -48,6 +66,24 @@ export interface CreateTable extends Node {
   readonly name: Name;
   readonly columns: readonly ColumnDefinition[];
   readonly constraints: readonly Constraint[];
+  readonly strict: boolean;
+  readonly withoutRowid: boolean;
+}
+
+export interface CreateTableAs extends Node {
+  readonly kind: 'create-table-as';
+  readonly ifNotExists: boolean;
+  readonly name: Name;
+  readonly select: Select;
+}
+
+export interface CreateView extends Node {
+  readonly kind: 'create-view';
+  readonly ifNotExists: boolean;
+  readonly name: Name;
+  readonly columns?: readonly Name[] | undefined;
+  /** The text of the query. */
+  readonly query: string;
 }
 
 export interface CreateIndex extends Node {
@@ -57,10 +93,11 @@ export interface CreateIndex extends Node {
   readonly name: Name;
   readonly table: Name;
   readonly columns: readonly IndexedColumn[];
+  readonly where?: SourceExpression | undefined;
 }
 
 export interface Drop extends Node {
-  readonly kind: 'drop-table' | 'drop-index';
+  readonly kind: 'drop-table' | 'drop-index' | 'drop-view' | 'drop-trigger';
   readonly ifExists: boolean;
   readonly name: Name;
 }
@@ -71,6 +108,41 @@ export interface AddColumn extends Node {
   readonly column: ColumnDefinition;
   readonly constraints: readonly Constraint[];
 }
+
+export interface DropColumn extends Node {
+  readonly kind: 'drop-column';
+  readonly table: Name;
+  readonly column: Name;
+}
+
+export interface RenameColumn extends Node {
+  readonly kind: 'rename-column';
+  readonly table: Name;
+  readonly column: Name;
+  readonly newName: Name;
+}
+
+export interface RenameTable extends Node {
+  readonly kind: 'rename-table';
+  readonly table: Name;
+  readonly newName: Name;
+}
+
+/** ANALYZE, REINDEX or VACUUM, which have no effect. */
+export interface Maintenance extends Node {
+  readonly kind: 'maintenance';
+}
+
+export type AlterTable = AddColumn | DropColumn | RenameColumn | RenameTable;
+
+export type SchemaChange =
+  | CreateTable
+  | CreateTableAs
+  | CreateIndex
+  | CreateView
+  | Drop
+  | AlterTable
+  | Maintenance;
 
 // Statements
 
@@ -103,10 +175,7 @@ export type StatementBody =
   | Insert
   | Update
   | Delete
-  | CreateTable
-  | CreateIndex
-  | Drop
-  | AddColumn
+  | SchemaChange
   | Explain
   | Pragma
   | SavepointControl

@@ -9,6 +9,7 @@
 // FLEXIBLE is not a keyword. Any unknown type name makes a column flexible, with SQLite's affinity.
 
 import { SqlError } from '../../errors.ts';
+import { columnType } from '../../schema/column-types.ts';
 import { Lexer, type Token } from '../../syntax/lexer.ts';
 import { parse } from '../../syntax/parse.ts';
 import { quoteName } from '../quote.ts';
@@ -113,9 +114,8 @@ function clauseAt({ head, clauses }: Definition, offset: number | undefined): nu
 function strictType({ declaredType }: SourceColumn): string | undefined {
   const statement = parse(`CREATE TABLE t (c ${declaredType})`);
   const column = statement.kind === 'create-table' ? statement.columns[0] : undefined;
-  return column && !('flexible' in column && column.flexible)
-    ? column.type.toLowerCase()
-    : undefined;
+  const found = column && columnType(column, false);
+  return found?.flexible ? undefined : found?.type.toLowerCase();
 }
 
 function withFlexibleType(clause: string): string {

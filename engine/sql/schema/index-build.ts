@@ -14,6 +14,9 @@
 // statement again resumes an interrupted build. See docs/decisions/0039.
 
 import { compareBytes } from '../../base/bytes.ts';
+import { PendingWrites } from '../change/pending-writes.ts';
+import { commitSeparately } from '../change/retry.ts';
+import { addEntry, checkKeySize, isUnique } from '../change/table-writer.ts';
 import type { SqlContext } from '../context.ts';
 import { invalid, SqlError } from '../errors.ts';
 import {
@@ -28,19 +31,21 @@ import {
   scanPage,
   write,
 } from '../requests.ts';
-import { putTable, readTable, requireTable } from '../storage/catalog.ts';
-import { encodeValues } from '../storage/codec.ts';
+import { putDescriptor, readRelation, readTable, requireTable } from '../storage/catalog.ts';
 import { tableOf } from '../storage/descriptor.ts';
+import { compileRule } from '../storage/expressions.ts';
 import { prefixRange, schemaKey } from '../storage/keys.ts';
 import { indexEntry, rowDecoder } from '../storage/rows.ts';
-import { foldName, type Index, type IndexDefinition, type IndexState } from '../storage/schema.ts';
+import {
+  type Index,
+  type IndexDefinition,
+  type IndexState,
+  isPlainIndex,
+} from '../storage/schema.ts';
 import type { CreateIndex } from '../syntax/ast.ts';
 import type { Row } from '../values/value.ts';
 import { keyParts } from './define-table.ts';
-import { checkNewName, readIndex, removeIndex, type TableIndex } from './indexes.ts';
-import { PendingWrites } from './pending-writes.ts';
-import { commitSeparately } from './retry.ts';
-import { addEntry, checkKeySize, isUnique } from './table-writer.ts';
+import { checkNewName, putIndexName, readIndex, removeIndex, type TableIndex } from './indexes.ts';
 
 /** A table and the write-only index that is being built on it. */
 export type IndexBuild = TableIndex;
@@ -78,10 +83,10 @@ export function* defineIndex(
   context: SqlContext,
   statement: CreateIndex,
 ): Steps<IndexBuild | undefined> {
-  const { name, unique } = statement;
+  const { name, unique, where } = statement;
   checkNewName(name);
   const table = yield* requireTable(context, statement.table.text, statement.table.span);
-  if (yield* readTable(context, name.text))
+  if (yield* readRelation(context, name.text))
     throw invalid(`there is already a table named ${name.text}`, name.span);
 
   const existing = yield* readIndex(context, name.text);
@@ -91,6 +96,7 @@ export function* defineIndex(
     const isSame = (): boolean =>
       existing.table.id === table.id &&
       index.unique === unique &&
+      index.whereSql === where?.text &&
       JSON.stringify(index.parts) === JSON.stringify(keyParts(table, statement.columns));
     if (isUnfinished && isSame()) return existing;
     if (statement.ifNotExists) return undefined;
@@ -99,6 +105,7 @@ export function* defineIndex(
   }
   const id = table.lastIndexId + 1;
   const parts = keyParts(table, statement.columns);
+  if (where) compileRule(where.expression, table);
   const added: IndexDefinition = {
     id,
     name: name.text,
@@ -106,6 +113,7 @@ export function* defineIndex(
     unique,
     state: 'write-only',
     origin: 'statement',
+    ...(where && { whereSql: where.text }),
   };
   const indexes = [...table.indexes, added];
   const changed = tableOf(context.prefix, { ...table, indexes, lastIndexId: id });
@@ -200,7 +208,7 @@ function* buildInTransaction(context: SqlContext, statement: CreateIndex): Steps
   const remedy = 'run CREATE INDEX outside a transaction, where it works in batches';
   const pending = new PendingWrites(context.limits, remedy);
   yield* scanAll(build.table.primaryKey.source, rowRange(build), (page) =>
-    addEntries(build, entriesOf(build, page, Number.POSITIVE_INFINITY), pending),
+    addEntries(build, entriesOf(build, page, Number.POSITIVE_INFINITY).entries, pending),
   );
   for (const stateWrite of stateWrites(context, build, 'readable')) pending.add(stateWrite);
   yield* pending.flush();
@@ -213,28 +221,34 @@ function* indexRange(
   pending: PendingWrites,
 ): Steps<BatchResult> {
   const page = yield* scanPage(build.table.primaryKey.source, range, rowsMax);
-  const entries = entriesOf(build, page, BATCH_BYTES_MAX);
+  const { entries, rows } = entriesOf(build, page, BATCH_BYTES_MAX);
   yield* addEntries(build, entries, pending);
-  const rows = entries.length;
   if (rows === page.length && rows < rowsMax) return { rows, next: undefined };
   const next = rangeAfter(range, (page[rows - 1] as Entry)[0]).start;
   return { rows, next: compareBytes(next, range.end) < 0 ? next : undefined };
 }
 
-/** Computes the index entries of the rows in `page`, and stops once they exceed `bytesMax`. */
-function entriesOf({ table, index }: IndexBuild, page: Entry[], bytesMax: number): [Entry, Row][] {
+/** Computes the entries of the first `rows` rows of `page`, and stops once they exceed `bytesMax`. */
+function entriesOf(
+  { table, index }: IndexBuild,
+  page: Entry[],
+  bytesMax: number,
+): { entries: [Entry, Row][]; rows: number } {
   const needed = [...index.parts, ...table.primaryKey.parts].map(({ column }) => column);
-  const decode = rowDecoder(table, needed);
+  const decode = rowDecoder(table, isPlainIndex(index) ? needed : undefined);
   const entries: [Entry, Row][] = [];
+  let rows = 0;
   let sizeBytes = 0;
   for (const [key, value] of page) {
     const row = decode(key, value);
-    const entry = indexEntry(table, index, row) as Entry;
+    const entry = indexEntry(table, index, row);
+    rows++;
+    if (entry === undefined) continue;
     entries.push([entry, row]);
     sizeBytes += checkKeySize(table, index, entry[0]).length + entry[1].length;
     if (sizeBytes > bytesMax) break;
   }
-  return entries;
+  return { entries, rows };
 }
 
 function* addEntries(
@@ -263,7 +277,9 @@ function* readBuild(context: SqlContext, build: IndexBuild): Steps<IndexBuild | 
 function* requireBuild(context: SqlContext, build: IndexBuild): Steps<IndexBuild> {
   const current = yield* readBuild(context, build);
   if (current !== undefined) return current;
-  throw invalid(`index ${build.index.name} was dropped while it was being built`);
+  throw invalid(
+    `index ${build.index.name} was dropped while it was being built, or its table was renamed`,
+  );
 }
 
 /** Returns the writes that store the index in the catalog with the given state. */
@@ -271,10 +287,9 @@ function stateWrites(context: SqlContext, build: IndexBuild, state: IndexState):
   const { table, index } = build;
   const source = schemaSource(build);
   const indexes = table.indexes.map((each) => (each.id === index.id ? { ...each, state } : each));
-  const nameKey = schemaKey(context.prefix, 'index', foldName(index.name));
   const writes: SqlWrite[] = [
-    putTable(context, { ...table, indexes }),
-    { kind: 'put', source, key: nameKey, value: encodeValues([table.name]) },
+    putDescriptor(context, { ...table, indexes }),
+    putIndexName(context, table.name, index),
   ];
   if (state === 'readable') writes.push({ kind: 'delete', source, key: cursorKey(context, build) });
   return writes;

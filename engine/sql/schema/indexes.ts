@@ -1,14 +1,15 @@
 // Indexes in the catalog: finding one by name, and DROP INDEX. index-build.ts creates them.
 
 import type { SqlContext } from '../context.ts';
-import { invalid, unsupported } from '../errors.ts';
+import { invalid } from '../errors.ts';
 import { getKeys, type SqlWrite, type Steps, write } from '../requests.ts';
-import { CATALOG, putTable, readFormat, requireTable } from '../storage/catalog.ts';
-import { decodeValues } from '../storage/codec.ts';
+import { CATALOG, readFormat, requireTable } from '../storage/catalog.ts';
+import { decodeValues, encodeValues } from '../storage/codec.ts';
 import { prefixRange, schemaKey } from '../storage/keys.ts';
-import { findIndex, findUniqueKey, foldName, type Index, type Table } from '../storage/schema.ts';
+import { findIndex, foldName, type Index, type Table } from '../storage/schema.ts';
 import type { Drop, Name } from '../syntax/ast.ts';
-import { parentPositions } from './foreign-keys.ts';
+import { CatalogChange } from './catalog-change.ts';
+import { linkChildren } from './references.ts';
 
 export interface TableIndex {
   readonly table: Table;
@@ -37,24 +38,16 @@ export function* dropIndex(context: SqlContext, { name, ifExists }: Drop): Steps
     if (ifExists) return;
     throw invalid(`no such index: ${name.text}`, name.span);
   }
-  const { table, index } = found;
-  const remaining = withoutIndex(table, index);
-  for (const childName of index.unique ? table.referencedBy : []) {
-    const { foreignKeys } = yield* requireTable(context, childName);
-    for (const foreignKey of foreignKeys) {
-      if (foreignKey.parent !== table.name) continue;
-      if (findUniqueKey(remaining, parentPositions(table, foreignKey))) continue;
-      const feature = 'dropping an index that a foreign key references';
-      throw unsupported(feature, name.span, `drop ${childName} first`);
-    }
-  }
   yield* removeIndex(context, found);
 }
 
 /** Removes an index from its table's descriptor, and deletes its entries. */
-export function removeIndex(context: SqlContext, { table, index }: TableIndex): Steps<void> {
-  return write([
-    putTable(context, withoutIndex(table, index)),
+export function* removeIndex(context: SqlContext, { table, index }: TableIndex): Steps<void> {
+  const change = new CatalogChange(context);
+  change.put({ ...table, indexes: table.indexes.filter(({ id }) => id !== index.id) });
+  if (index.unique && index.state === 'readable') yield* linkChildren(change, table.name);
+  yield* write([
+    ...change.writes(),
     ...indexRemoval(context, table, index),
     { kind: 'deleteRange', source: index.source, ...prefixRange(index.prefix) },
   ]);
@@ -69,6 +62,8 @@ export function indexRemoval({ prefix }: SqlContext, table: Table, index: Index)
   ];
 }
 
-function withoutIndex(table: Table, index: Index): Table {
-  return { ...table, indexes: table.indexes.filter(({ id }) => id !== index.id) };
+/** Returns the write that records which table has the index with this name. */
+export function putIndexName({ prefix }: SqlContext, table: string, index: Index): SqlWrite {
+  const key = schemaKey(prefix, 'index', foldName(index.name));
+  return { kind: 'put', source: { kind: 'schema', table }, key, value: encodeValues([table]) };
 }

@@ -1,0 +1,65 @@
+// Finds and replaces names in the SQL text that descriptors store. The parser supplies the position
+// of each name, so a string, a comment or a function with the same spelling stays as it is.
+
+import type { Table } from '../storage/schema.ts';
+import type { ColumnReference, Span } from '../syntax/ast.ts';
+import { parseExpression } from '../syntax/parse.ts';
+import { findNode } from '../syntax/walk.ts';
+
+export interface TextEdit {
+  readonly span: Span;
+  readonly text: string;
+}
+
+/** Returns the column references in the text of an expression. */
+export function columnsIn(sql: string): ColumnReference[] {
+  const references: ColumnReference[] = [];
+  findNode(parseExpression(sql), (node) => {
+    if (node.kind === 'column') references.push(node);
+    return false;
+  });
+  return references;
+}
+
+/** Replaces names in `sql`. The edits can be in any order, and can repeat. */
+export function applyEdits(sql: string, edits: readonly TextEdit[]): string {
+  let result = '';
+  let offset = 0;
+  for (const { span, text } of edits.toSorted((a, b) => a.span.offset - b.span.offset)) {
+    if (span.offset < offset) continue;
+    // Two quoted names in a row would read as one name that contains a quote.
+    const separator = sql[span.end] === '"' ? ' ' : '';
+    result += sql.slice(offset, span.offset) + text + separator;
+    offset = span.end;
+  }
+  return result + sql.slice(offset);
+}
+
+/** Applies `editOf` to each column reference in the expressions of a table and its indexes. */
+export function editExpressions(
+  table: Table,
+  editOf: (reference: ColumnReference) => TextEdit | undefined,
+): Table {
+  const edit = (sql: string): string =>
+    applyEdits(
+      sql,
+      columnsIn(sql).flatMap((reference) => editOf(reference) ?? []),
+    );
+  return {
+    ...table,
+    columns: table.columns.map((column) => {
+      const { generated } = column;
+      return generated
+        ? { ...column, generated: { ...generated, sql: edit(generated.sql) } }
+        : column;
+    }),
+    checks: table.checks.map((check) => ({ ...check, sql: edit(check.sql) })),
+    indexes: table.indexes.map((index) => ({
+      ...index,
+      parts: index.parts.map((part) =>
+        part.expressionSql ? { ...part, expressionSql: edit(part.expressionSql) } : part,
+      ),
+      ...(index.whereSql && { whereSql: edit(index.whereSql) }),
+    })),
+  };
+}
