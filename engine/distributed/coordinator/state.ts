@@ -23,6 +23,7 @@ import type { NodeId } from '../../env/program.ts';
 import { walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
+import type { KeySpan } from '../../lsm/key-span.ts';
 import { successor } from '../../lsm/key-span.ts';
 import { someRead } from '../../txn/read-set.ts';
 import { fillIn } from '../../txn/versionstamp.ts';
@@ -133,6 +134,7 @@ export class CoordinatorState {
     const { openEnded, touched } = record;
     const batch = resolveWrites(record, version, this.timeMs);
     const concerned = new Set<ServerId>();
+    const spans: KeySpan[] = [];
     let index = 0;
     walkBatch(batch, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
       const start = batch.subarray(keyAt, keyEnd);
@@ -142,9 +144,10 @@ export class CoordinatorState {
       if (kind === KIND_DELETE_RANGE) end = isOpen ? undefined : batch.subarray(valueAt, valueEnd);
       if (kind === KIND_EXPIRING)
         this.expiresMs = Math.max(this.expiresMs, expiresMsOf(batch.subarray(valueAt)));
-      this.written.add({ start, end }, version);
+      spans.push({ start, end });
       this.map.serversOf({ start, end }, concerned);
     });
+    this.written.addAll(spans, version);
     someRead(touched, (start, span) => {
       this.written.add(span ?? { start, end: successor(start) }, version);
       return false;

@@ -12,6 +12,9 @@ import { compareBytes, copyOf, EMPTY_BYTES, equalBytes } from '../../base/bytes.
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Version } from '../records.ts';
 
+/** For fewer writes than this, shifting the arrays for each is faster than one pass over them. */
+const MERGED_WRITES_MIN = 200;
+
 export class WrittenRanges {
   /** The start key of each segment, in ascending order. The first is ''. */
   #starts: Uint8Array[] = [EMPTY_BYTES];
@@ -46,6 +49,34 @@ export class WrittenRanges {
     }
     this.#starts.splice(first, last - first, ...starts);
     this.#versions.splice(first, last - first, ...versions);
+  }
+
+  /**
+   * Equivalent to calling `add` for each range. Because `add` shifts all later segments, a large
+   * transaction sets them aside, and restores each one when its writes, in key order, reach it.
+   */
+  addAll(spans: readonly KeySpan[], version: Version): void {
+    if (spans.length < MERGED_WRITES_MIN) {
+      for (const span of spans) this.add(span, version);
+      return;
+    }
+    const kept = this.#indexOf((spans[0] as KeySpan).start) + 1;
+    const starts = this.#starts.splice(kept);
+    const versions = this.#versions.splice(kept);
+    let next = 0;
+    const restoreThrough = (end: Uint8Array | undefined): void => {
+      for (; next < starts.length; next++) {
+        const start = starts[next] as Uint8Array;
+        if (end !== undefined && compareBytes(start, end) > 0) return;
+        this.#starts.push(start);
+        this.#versions.push(versions[next] as Version);
+      }
+    };
+    for (const span of spans) {
+      restoreThrough(span.end);
+      this.add(span, version);
+    }
+    restoreThrough(undefined);
   }
 
   /** Returns the version at which the key was last written, or 0 if that was not recently. */

@@ -43,6 +43,23 @@ test('a change is found exactly for the ranges written since a version', () => {
   }
 });
 
+test('a large transaction leaves the same segments as its writes one by one', () => {
+  const random = new Random(6);
+  const [merged, single] = [new WrittenRanges(), new WrittenRanges()];
+  const segmentsOf = (ranges: WrittenRanges) => [...ranges].join(' ');
+  for (let version = 1; version <= 20; version++) {
+    const numbers = Array.from({ length: 300 }, () => random.between(1_000, 3_000));
+    if (version % 4 !== 0) numbers.sort();
+    const spans = numbers.map((number) => ({
+      start: utf8(`${number}`),
+      end: random.chance(1, 1_000) ? undefined : utf8(`${number + random.between(1, 4)}`),
+    }));
+    merged.addAll(spans, version);
+    for (const span of spans) single.add(span, version);
+    expect(segmentsOf(merged)).toBe(segmentsOf(single));
+  }
+});
+
 test('forgotten writes use no memory', () => {
   const ranges = new WrittenRanges();
   for (let i = 1; i <= 100; i++) ranges.add({ start: utf8(`${i}`), end: utf8(`${i}~`) }, i);
