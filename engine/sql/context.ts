@@ -3,7 +3,7 @@
 
 import { Random } from '../base/random.ts';
 import { resolveLimits, type SqlLimits } from './limits.ts';
-import type { Descriptor, Table } from './storage/schema.ts';
+import type { Descriptor, ForeignKey, Table } from './storage/schema.ts';
 import type { Select } from './syntax/ast.ts';
 import type { Row } from './values/value.ts';
 
@@ -41,12 +41,12 @@ export interface Session {
   changes: number;
 }
 
-/** Values of a deferred foreign key that had no parent row at the end of a statement. */
+/** The values of a deferred foreign key that COMMIT must check (change/deferred-keys.ts). */
 export interface DeferredCheck {
   readonly child: Table;
-  /** The position of the key in `child.foreignKeys`. */
-  readonly position: number;
-  readonly values: readonly Row[];
+  readonly foreignKey: ForeignKey;
+  /** The values by their hash keys. */
+  readonly values: Map<string, Row>;
 }
 
 /** The state of a transaction of several statements. */

@@ -1,5 +1,6 @@
 // The parts that INSERT, UPDATE and DELETE share: the planned form, SET lists and RETURNING.
 
+import type { SqlContext } from '../context.ts';
 import { invalid } from '../errors.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 import { MemoryAccount, rowBytes } from '../query/execution.ts';
@@ -12,12 +13,15 @@ import type {
   Delete,
   Expression,
   Insert,
+  Resolution,
   Span,
   Update,
 } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
+import type { ChangedTables } from './changed-tables.ts';
+import { checkForeignKeys } from './foreign-keys.ts';
 import { rejectOwnReads } from './own-reads.ts';
-import { checkRow, convertRow, requireColumn } from './row-rules.ts';
+import { assignedColumn, checkRow, convertRow, replaceNulls } from './row-rules.ts';
 
 /** A planned INSERT, UPDATE or DELETE. */
 export interface Change {
@@ -43,7 +47,7 @@ export interface Returning {
 }
 
 export interface Assignments {
-  /** Returns the checked new version of `row`. The expressions are evaluated on `input`. */
+  /** Returns `row` with the assigned values, which are computed from `input`. See `checkUpdated`. */
   apply(row: Row, input: Row): Steps<Row>;
   explain(): PlanNode[];
 }
@@ -54,7 +58,7 @@ export function* planAssignments(
   execution: Execution,
 ): Steps<Assignments> {
   const [{ table }] = tables;
-  const columns = assignments.map(({ column }) => requireColumn(table, column));
+  const columns = assignments.map(({ column }) => assignedColumn(table, column));
   const values = assignments.map(({ value }) => value);
   const expressions = yield* planExpressions(values, tables, execution);
   return {
@@ -62,12 +66,35 @@ export function* planAssignments(
       const results = yield* expressions.evaluate(input);
       const updated = row.slice();
       for (const [i, column] of columns.entries()) updated[column] = results[i] as SqlValue;
-      convertRow(table, updated);
-      checkRow(table, updated);
       return updated;
     },
     explain: () => expressions.explain(),
   };
+}
+
+/** Converts and checks the new version of a row. Returns false if the update must be skipped. */
+export function checkUpdated(
+  table: Table,
+  row: Row,
+  execution: Execution,
+  or: Resolution | undefined,
+): boolean {
+  replaceNulls(table, row, execution, or);
+  convertRow(table, row);
+  return checkRow(table, row, execution, or);
+}
+
+/** Checks the foreign keys, hands the writes to the transaction, and updates the session. */
+export function* finishChange(tables: ChangedTables, changes: number): Steps<void> {
+  yield* checkForeignKeys(tables);
+  yield* tables.pending.flush();
+  recordChanges(tables.execution.context, changes);
+}
+
+/** Records a statement that has succeeded. PRAGMA defer_foreign_keys ends with its transaction. */
+export function recordChanges({ session, inTransaction }: SqlContext, changes: number): void {
+  session.changes = changes;
+  if (!inTransaction) session.defersForeignKeys = false;
 }
 
 export function* planReturning(

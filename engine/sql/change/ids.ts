@@ -30,8 +30,26 @@ const BLOCK_IDS_MAX = 1024;
 /** The `end` of a block whose connection has to look up the table's largest ID. */
 const UNKNOWN_END = INTEGER_MIN;
 
+/** The source of an INSERT's IDs: `StatementIds`, or for AUTOINCREMENT, sequences.ts. */
+export interface IdGenerator {
+  /** Returns an unused ID. `wanted` is the number of IDs that the statement expects to need. */
+  next(wanted: number): Steps<bigint>;
+  /** Called with the ID of each new row, before its constraints are checked. */
+  offered?(id: bigint): void;
+  /** Called with the ID of each row that was written. */
+  written(id: bigint): void;
+  /** Called after the last row, to add to the statement's writes. */
+  save?(): void;
+  /** Called when the statement has ended. */
+  release?(succeeded: boolean): void;
+}
+
+export function outOfIds({ name }: Table): Error {
+  return invalid(`table ${name} has used the largest integer as an ID; give IDs explicitly`);
+}
+
 /** The IDs of one statement. It claims them from the block, which concurrent statements share. */
-export class StatementIds {
+export class StatementIds implements IdGenerator {
   readonly #context: SqlContext;
   readonly #table: Table;
   readonly #pending: PendingWrites;
@@ -124,10 +142,7 @@ function* reserve(
     const [counter] = yield* getKeys(source, [key]);
     const start = counter ? max((decodeValues(counter)[0] as bigint) + 1n, lowest) : lowest;
     const first = max(start, max(block.next, floor));
-    if (first > INTEGER_MAX)
-      throw invalid(
-        `table ${table.name} has used the largest integer as an ID; give IDs explicitly`,
-      );
+    if (first > INTEGER_MAX) throw outOfIds(table);
     const last = min(first + BigInt(Math.max(wanted, size) - 1), INTEGER_MAX);
     yield* write([{ kind: 'put', source, key, value: encodeValues([last]) }]);
     return { start, end: last + 1n };

@@ -1,8 +1,7 @@
 // INSERT. Rows are processed in batches: one round trip for each unique index loads the keys that
 // a batch will check, and the rows are then inserted in order, each seeing those before it.
 
-import type { SqlContext } from '../context.ts';
-import { invalid } from '../errors.ts';
+import { invalid, SqlError } from '../errors.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 import {
   type Execution,
@@ -13,13 +12,35 @@ import {
 } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
-import type { KeyPart, Table } from '../storage/schema.ts';
-import type { Expression, Insert, Select, Values } from '../syntax/ast.ts';
+import type { Table } from '../storage/schema.ts';
+import type { Expression, Insert, Resolution, Select, Values } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { type Change, type ChangeResult, planReturning, type Returning } from './change.ts';
-import { StatementIds } from './ids.ts';
-import { checkRow, convertRow, newRow, requireColumn } from './row-rules.ts';
-import { type KeyedRow, TableWriter } from './table-writer.ts';
+import {
+  type Change,
+  type ChangeResult,
+  finishChange,
+  planReturning,
+  type Returning,
+} from './change.ts';
+import { ChangedTables } from './changed-tables.ts';
+import {
+  type KeyResolution,
+  keyResolutions,
+  prefetchReplaced,
+  resolveDuplicates,
+} from './conflicts.ts';
+import { type IdGenerator, StatementIds } from './ids.ts';
+import {
+  assignedColumn,
+  checkRow,
+  computeGenerated,
+  convertRow,
+  idColumn,
+  newRow,
+  replaceNulls,
+} from './row-rules.ts';
+import { readSequence, SequenceIds } from './sequences.ts';
+import type { KeyedRow } from './table-writer.ts';
 import { planUpsert, type Upsert } from './upsert.ts';
 
 /** The rows of VALUES or SELECT. */
@@ -29,22 +50,33 @@ interface RowSource {
   explain(): PlanNode[];
 }
 
+interface InsertPlan {
+  readonly tables: ChangedTables;
+  readonly source: RowSource;
+  /** The position in the table of each value in a row of the source. */
+  readonly columns: readonly number[];
+  readonly or: Resolution | undefined;
+  readonly upsert: Upsert | undefined;
+  readonly returning: Returning | undefined;
+}
+
 const REMEDY = 'insert fewer rows in each statement';
 
 export function* planInsert(statement: Insert, execution: Execution): Steps<Change> {
   const { context } = execution;
   const table = yield* requireTable(context, statement.table.text, statement.table.span);
+  const tables = new ChangedTables(execution, table, REMEDY);
   const source =
     statement.source.kind === 'values'
       ? yield* planValues(statement.source, execution)
       : yield* planQuery(statement.source, execution);
   const columns = targetColumns(statement, table, source.width);
-  const upsert = statement.onConflict && (yield* planUpsert(statement, table, execution));
+  const upsert = statement.onConflict.length > 0 ? yield* planUpsert(statement, tables) : undefined;
   const returning = yield* planReturning(statement, table, execution);
 
   return {
     columns: returning?.columns ?? [],
-    run: () => insertAll(new Inserter(context, table, upsert), source, columns, returning),
+    run: () => insertAll({ tables, source, columns, or: statement.or, upsert, returning }),
     explain: () => ({
       operator: 'Insert',
       detail: `on ${table.name}`,
@@ -57,82 +89,114 @@ export function* planInsert(statement: Insert, execution: Execution): Steps<Chan
   };
 }
 
-function* insertAll(
-  inserter: Inserter,
-  source: RowSource,
-  columns: readonly number[],
-  returning: Returning | undefined,
-): Steps<ChangeResult> {
-  const { writer, ids, result } = inserter;
+function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
+  const { tables, source, returning } = plan;
+  const { table, pending } = tables.target;
+  const { context } = tables.execution;
+  let ids: IdGenerator | undefined;
+  if (table.autoincrement)
+    ids = new SequenceIds(context, table, pending, yield* readSequence(context, table));
+  else if (table.generatesIds) ids = new StatementIds(context, table, pending);
+
+  const inserter = new Inserter(plan, ids);
   let succeeded = false;
   try {
-    yield* source.forEachBatch((batch) => {
-      const rows = batch.map((row) => newRow(writer.table, columns, row));
-      return insertBatch(inserter, rows, returning);
-    });
-    yield* writer.finish();
+    yield* source.forEachBatch((batch) => inserter.insert(batch));
+    ids?.save?.();
+    yield* finishChange(tables, inserter.changes);
     succeeded = true;
   } finally {
-    ids?.release(succeeded);
+    ids?.release?.(succeeded);
   }
-  return { rows: returning?.rows ?? [], ...result };
-}
-
-function* insertBatch(inserter: Inserter, rows: Row[], returning?: Returning): Steps<void> {
-  const written = yield* inserter.insert(rows);
-  if (returning) for (const row of written) yield* returning.add(row);
+  const { changes, lastInsertId } = inserter;
+  const rows = returning?.rows ?? [];
+  if (lastInsertId === undefined || table.withoutRowid) return { rows, changes };
+  context.session.lastInsertId = lastInsertId;
+  return table.columns[idColumn(table)]?.hidden
+    ? { rows, changes }
+    : { rows, changes, lastInsertId };
 }
 
 class Inserter {
-  readonly writer: TableWriter;
-  readonly ids: StatementIds | undefined;
-  readonly result: Omit<ChangeResult, 'rows'> = { changes: 0 };
-  readonly #upsert: Upsert | undefined;
+  changes = 0;
+  lastInsertId: bigint | undefined;
+  readonly #plan: InsertPlan;
+  readonly #ids: IdGenerator | undefined;
+  readonly #resolutions: KeyResolution[] | undefined;
 
-  constructor(context: SqlContext, table: Table, upsert: Upsert | undefined) {
-    this.writer = new TableWriter(context, table, REMEDY);
-    if (table.generatesIds) this.ids = new StatementIds(context, table, this.writer.pending);
-    this.#upsert = upsert;
+  constructor(plan: InsertPlan, ids: IdGenerator | undefined) {
+    this.#plan = plan;
+    this.#ids = ids;
+    this.#resolutions = keyResolutions(plan.tables.target.table, plan.or);
   }
 
-  /** Inserts a batch, and returns the rows that were inserted or updated. */
-  *insert(rows: Row[]): Steps<Row[]> {
-    const { writer, ids, result } = this;
-    const { table } = writer;
-    const idColumn = (table.primaryKey.parts[0] as KeyPart).column;
-    const lacksId = (row: Row): boolean => ids !== undefined && row[idColumn] === null;
-
-    for (const row of rows) convertRow(table, row);
-    let idsWanted = rows.filter(lacksId).length;
-    const batch = rows.map((row) => writer.keyed(row));
+  /** Inserts a batch of the source's rows. */
+  *insert(batch: Row[]): Steps<void> {
+    const { tables, or, returning } = this.#plan;
+    const { target, execution } = tables;
+    const { table } = target;
+    const ids = this.#ids;
+    const id = idColumn(table);
+    const rows = batch.map((values) => this.#newRow(values));
+    let idsWanted = ids ? rows.filter((row) => row[id] === null).length : 0;
     // A single row has nothing to share a round trip with.
-    if (batch.length > 1) yield* writer.prefetch(batch.map((after) => ({ after })));
-    if (batch.length > 1 && this.#upsert) yield* this.#upsert.prefetch(writer, batch);
+    const keyedRows = rows.length > 1 ? yield* this.#prefetch(rows) : [];
 
-    const written: Row[] = [];
-    for (let keyed of batch) {
-      if (ids !== undefined && lacksId(keyed.row)) {
-        keyed.row[idColumn] = yield* ids.next(idsWanted--);
-        keyed = writer.keyed(keyed.row);
+    for (let i = 0; i < rows.length; i++) {
+      const row = rows[i] as Row;
+      let keyed = keyedRows[i];
+      if (ids && row[id] === null) {
+        row[id] = yield* ids.next(idsWanted--);
+        computeGenerated(table, row);
+        keyed = undefined;
       }
-      const row = yield* this.#insertRow(keyed);
-      if (row === undefined) continue;
-      written.push(row);
-      result.changes++;
-      if (ids === undefined) continue;
-      const id = row[idColumn] as bigint;
-      ids.written(id);
-      if (row === keyed.row && !table.columns[idColumn]?.hidden) result.lastInsertId = id;
+      ids?.offered?.(row[id] as bigint);
+      if (!checkRow(table, row, execution, or)) continue;
+      const written = yield* this.#insertRow(keyed ?? target.keyed(row));
+      if (written === undefined) continue;
+      this.changes++;
+      ids?.written(written[id] as bigint);
+      if (ids && written === row) this.lastInsertId = row[id] as bigint;
+      if (returning) yield* returning.add(written);
     }
-    return written;
   }
 
+  #newRow(values: Row): Row {
+    const { tables, columns, or } = this.#plan;
+    const { table } = tables.target;
+    const row = newRow(table, columns, values, tables.execution);
+    replaceNulls(table, row, tables.execution, or);
+    convertRow(table, row);
+    return row;
+  }
+
+  /** Reads the keys that inserting `rows` will need. Returns the rows that could be encoded. */
+  *#prefetch(rows: Row[]): Steps<(KeyedRow | undefined)[]> {
+    const { tables, upsert } = this.#plan;
+    const keyedRows = rows.map((row) => {
+      try {
+        return tables.target.keyed(row);
+      } catch (error) {
+        // An index expression can fail on a row that a CHECK will reject or skip first.
+        if (error instanceof SqlError) return undefined;
+        throw error;
+      }
+    });
+    const batch = keyedRows.filter((keyed) => keyed !== undefined);
+    yield* tables.target.prefetch(batch.map((after) => ({ before: undefined, after })));
+    if (upsert) yield* upsert.prefetch(batch);
+    if (this.#resolutions) yield* prefetchReplaced(tables, this.#resolutions, batch);
+    return keyedRows;
+  }
+
+  /** Returns the row that was inserted or updated, if any. */
   *#insertRow(keyed: KeyedRow): Steps<Row | undefined> {
-    const { writer } = this;
-    checkRow(writer.table, keyed.row);
-    const duplicate = this.#upsert && (yield* this.#upsert.findDuplicate(writer, keyed));
-    if (this.#upsert && duplicate) return yield* this.#upsert.resolve(writer, duplicate, keyed.row);
-    yield* writer.change(undefined, keyed);
+    const { tables, upsert } = this.#plan;
+    const conflict = upsert && (yield* upsert.findConflict(keyed));
+    if (upsert && conflict) return yield* upsert.resolve(conflict, keyed.row);
+    if (this.#resolutions && !(yield* resolveDuplicates(tables, this.#resolutions, keyed)))
+      return undefined;
+    yield* tables.target.change({ before: undefined, after: keyed });
     return keyed.row;
   }
 }
@@ -140,8 +204,10 @@ class Inserter {
 /** Returns the position in the table of each value in a source row. */
 function targetColumns({ columns: names, source }: Insert, table: Table, width: number): number[] {
   const columns =
-    names?.map((name) => requireColumn(table, name)) ??
-    [...table.columns.keys()].filter((column) => !table.columns[column]?.hidden);
+    names?.map((name) => assignedColumn(table, name)) ??
+    [...table.columns.keys()].filter(
+      (column) => !table.columns[column]?.hidden && !table.columns[column]?.generated,
+    );
   const repeated = names?.find((_, i) => columns.indexOf(columns[i] as number) < i);
   if (repeated) throw invalid(`column ${repeated.text} is listed twice`, repeated.span);
   if (columns.length === width) return columns;

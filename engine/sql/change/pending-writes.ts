@@ -1,6 +1,6 @@
-// The writes of one statement. A transaction has no savepoints, so a statement buffers its writes
-// here and hands them over only after every check has passed. That makes the statement atomic, and
-// it keeps a scan from finding the rows that the statement itself has written.
+// The writes of one statement. A statement buffers its writes here and hands them over only after
+// every check has passed. That makes the statement atomic, and it keeps a scan from finding the
+// rows that the statement itself has written.
 //
 // Constraint checks do have to see those rows, so point reads go through the buffer. `prefetch`
 // loads the keys of many checks in one round trip, and the checks then run one row at a time.
@@ -13,7 +13,7 @@ import { getKeys, type Source, type SqlWrite, type Steps, write } from '../reque
 export const WRITE_OVERHEAD_BYTES = 16;
 
 /** Returns a string that identifies `key` in a `Map`. */
-function keyId(key: Uint8Array): string {
+export function keyId(key: Uint8Array): string {
   return String.fromCharCode.apply(null, key as unknown as number[]);
 }
 
@@ -33,8 +33,13 @@ export class PendingWrites {
     this.#remedy = remedy;
   }
 
-  /** Reads those of `keys` that are not known yet, in one round trip. */
-  *prefetch(source: Source, keys: readonly Uint8Array[]): Steps<void> {
+  /** The writes so far, in order. */
+  get writes(): readonly SqlWrite[] {
+    return this.#writes;
+  }
+
+  /** Reads those of `keys` that are not known yet, in one round trip. Returns the bytes read. */
+  *prefetch(source: Source, keys: readonly Uint8Array[]): Steps<number> {
     const ids: string[] = [];
     const unknown: Uint8Array[] = [];
     for (const key of keys) {
@@ -45,7 +50,22 @@ export class PendingWrites {
       unknown.push(key);
     }
     const values = yield* getKeys(source, unknown);
-    for (let i = 0; i < values.length; i++) this.#known.set(ids[i] as string, values[i] ?? null);
+    let bytes = 0;
+    for (let i = 0; i < values.length; i++) {
+      this.#known.set(ids[i] as string, values[i] ?? null);
+      bytes += values[i]?.length ?? 0;
+    }
+    return bytes;
+  }
+
+  /** Saves the read of a key that a scan has shown to be absent, and that has not been written. */
+  assumeAbsent(key: Uint8Array): void {
+    this.#known.set(this.#idOf(key), null);
+  }
+
+  /** Reports whether `key` has been read or written, so that `get` needs no request. */
+  knows(key: Uint8Array): boolean {
+    return this.#known.has(this.#idOf(key));
   }
 
   /** Returns the value that `key` has after the writes so far. */

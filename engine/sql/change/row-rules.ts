@@ -1,21 +1,36 @@
-// The rules that involve only one row: defaults, STRICT types, NOT NULL and CHECK. Error messages
-// start as SQLite's do, because applications match on them.
+// The rules that involve only one row: defaults, types, generated columns, NOT NULL and CHECK. Error
+// messages start as SQLite's do, because applications match on them.
 
-import { invalid, SqlError } from '../errors.ts';
-import { compileExpression } from '../expression/compile.ts';
-import type { Evaluator, Scope } from '../expression/scope.ts';
-import { type Column, findColumn, foldName, type Table } from '../storage/schema.ts';
-import type { Expression, Name } from '../syntax/ast.ts';
+import { invalid, SqlError, unsupported } from '../errors.ts';
+import type { Environment, Evaluator } from '../expression/scope.ts';
+import { compileRule } from '../storage/expressions.ts';
+import {
+  type Column,
+  findColumn,
+  foldName,
+  type KeyPart,
+  type NamedColumns,
+  requireColumn,
+  type Table,
+} from '../storage/schema.ts';
+import type { Expression, Name, Resolution } from '../syntax/ast.ts';
 import { parseExpression } from '../syntax/parse.ts';
+import { findNode } from '../syntax/walk.ts';
 import { applyAffinity } from '../values/affinity.ts';
 import { isTrue } from '../values/convert.ts';
 import { type Row, type SqlValue, typeOf } from '../values/value.ts';
 
-type NamedColumns = Pick<Table, 'name' | 'columns'>;
+/** The names of a row's ID, unless a column has the name. */
+export const ROWID_NAMES: readonly string[] = ['rowid', '_rowid_', 'oid'];
+
+/** A DEFAULT or CHECK expression. */
+type Rule = (row: Row, environment: Environment) => SqlValue;
 
 interface CompiledRules {
-  readonly defaults: (Evaluator | undefined)[];
-  readonly checks: { readonly label: string; readonly evaluate: Evaluator }[];
+  readonly defaults: (Rule | undefined)[];
+  readonly checks: { readonly label: string; readonly evaluate: Rule }[];
+  /** The generated columns by position. Each follows those that it depends on. */
+  readonly generated: Map<number, Evaluator>;
 }
 
 const rulesByTable = new WeakMap<Table, CompiledRules>();
@@ -24,89 +39,167 @@ export function constraintError(message: string): SqlError {
   return new SqlError('FERRIS_SQL_CONSTRAINT', message);
 }
 
-/** Returns the position of a column. @throws FERRIS_SQL_INVALID if there is no such column */
-export function requireColumn(table: NamedColumns, name: Name): number {
-  const column = findColumn(table, name.text);
-  if (column >= 0) return column;
-  throw invalid(`table ${table.name} has no column named ${name.text}`, name.span);
+/** Returns the position of the column that holds generated IDs, or -1. */
+export function idColumn({ generatesIds, primaryKey }: Table): number {
+  return generatesIds ? (primaryKey.parts[0] as KeyPart).column : -1;
+}
+
+/** Like `requireColumn`, but `name` may also stand for the row's ID. */
+export function requireColumnOrId(table: Table, name: Name): number {
+  if (!ROWID_NAMES.includes(name.key) || table.withoutRowid || findColumn(table, name.text) >= 0)
+    return requireColumn(table, name);
+  if (table.generatesIds) return idColumn(table);
+  const feature = 'rowid in a table whose primary key is not an INTEGER PRIMARY KEY';
+  throw unsupported(feature, name.span, 'use the primary key');
+}
+
+/** Returns the position of a column that INSERT or SET gives a value. */
+export function assignedColumn(table: Table, name: Name): number {
+  const column = requireColumnOrId(table, name);
+  if (!table.columns[column]?.generated) return column;
+  throw invalid(`cannot assign to the generated column ${name.text}; omit it`, name.span);
+}
+
+export function defaultValue(table: Table, column: number, environment: Environment): SqlValue {
+  return rulesOf(table).defaults[column]?.([], environment) ?? null;
 }
 
 /** Returns a row with `values` in the positions `columns`, and defaults in the others. */
-export function newRow(table: Table, columns: readonly number[], values: Row): Row {
-  const { defaults } = rulesOf(table);
-  const row: (SqlValue | undefined)[] = defaults.map(() => undefined);
+export function newRow(
+  table: Table,
+  columns: readonly number[],
+  values: Row,
+  environment: Environment,
+): Row {
+  const row: (SqlValue | undefined)[] = table.columns.map(() => undefined);
   for (let i = 0; i < columns.length; i++) row[columns[i] as number] = values[i];
-  for (let i = 0; i < row.length; i++) if (row[i] === undefined) row[i] = defaults[i]?.([]) ?? null;
+  // A generated ID takes precedence over the column's default.
+  for (let i = 0; i < row.length; i++)
+    if (row[i] === undefined)
+      row[i] = i === idColumn(table) ? null : defaultValue(table, i, environment);
   return row as Row;
 }
 
-/** Converts a value to a column's type. @throws FERRIS_SQL_CONSTRAINT if that would lose data */
+/** Gives a NOT NULL column its default in place of NULL, if its conflict resolution is REPLACE. */
+export function replaceNulls(
+  table: Table,
+  row: Row,
+  environment: Environment,
+  or?: Resolution,
+): void {
+  for (let i = 0; i < row.length; i++) {
+    if (row[i] !== null) continue;
+    const { notNull, onConflict } = table.columns[i] as Column;
+    if (notNull && (or ?? onConflict) === 'REPLACE' && i !== idColumn(table))
+      row[i] = defaultValue(table, i, environment);
+  }
+}
+
+/**
+ * Converts a value to a column's type. If that would lose data, a flexible column keeps the value.
+ * @throws FERRIS_SQL_CONSTRAINT if any other column cannot store it
+ */
 export function storedValue(table: NamedColumns, column: Column, given: SqlValue): SqlValue {
-  if (given === null || typeOf(given) === column.type) return given;
-  const value = applyAffinity(given, column.type);
-  if (typeOf(value) === column.type) return value;
+  if (given === null) return null;
+  const value = typeOf(given) === column.type ? given : applyAffinity(given, column.type);
+  if (value === 0 && column.type === 'REAL') return 0; // SQLite stores -0.0 as 0.0
+  if (column.flexible || typeOf(value) === column.type) return value;
   throw constraintError(
     `cannot store ${typeOf(value)} value in ${column.type} column ${table.name}.${column.name}`,
   );
 }
 
-/** Converts the values of `row` in place. @throws FERRIS_SQL_CONSTRAINT */
+/** Converts `row` in place, and computes its generated columns. @throws FERRIS_SQL_CONSTRAINT */
 export function convertRow(table: Table, row: Row): void {
-  for (let i = 0; i < row.length; i++) {
-    const value = storedValue(table, table.columns[i] as Column, row[i] as SqlValue);
-    row[i] = value === 0 ? 0 : value; // SQLite stores -0.0 as 0.0
-  }
+  for (let i = 0; i < row.length; i++)
+    row[i] = storedValue(table, table.columns[i] as Column, row[i] as SqlValue);
+  computeGenerated(table, row);
 }
 
-/** Checks NOT NULL and CHECK. A CHECK that is NULL passes. @throws FERRIS_SQL_CONSTRAINT */
-export function checkRow(table: Table, row: Row): void {
+/** Computes the generated columns of `row` in place. */
+export function computeGenerated(table: Table, row: Row): void {
+  const { generated } = rulesOf(table);
+  if (generated.size === 0) return;
+  for (const [column, evaluate] of generated)
+    row[column] = storedValue(table, table.columns[column] as Column, evaluate(row));
+}
+
+/**
+ * Checks NOT NULL and CHECK, and returns false if the row must be skipped (conflicts.ts). A CHECK
+ * that is NULL passes. @throws FERRIS_SQL_CONSTRAINT
+ */
+export function checkRow(
+  table: Table,
+  row: Row,
+  environment: Environment,
+  or: Resolution | undefined,
+): boolean {
   for (let i = 0; i < row.length; i++) {
-    const { notNull, name } = table.columns[i] as Column;
-    if (notNull && row[i] === null)
-      throw constraintError(`NOT NULL constraint failed: ${table.name}.${name}`);
+    const { notNull, name, onConflict } = table.columns[i] as Column;
+    if (!notNull || row[i] !== null) continue;
+    if ((or ?? onConflict) === 'IGNORE' && row[idColumn(table)] !== null) return false;
+    throw constraintError(`NOT NULL constraint failed: ${table.name}.${name}`);
   }
   for (const { label, evaluate } of rulesOf(table).checks) {
-    const result = evaluate(row);
-    if (result !== null && !isTrue(result))
-      throw constraintError(`CHECK constraint failed: ${label}`);
+    const result = evaluate(row, environment);
+    if (result === null || isTrue(result)) continue;
+    if (or === 'IGNORE') return false;
+    throw constraintError(`CHECK constraint failed: ${label}`);
   }
-}
-
-/** Compiles a CHECK condition on `table`, or without a table, a DEFAULT expression. */
-export function compileRule(expression: Expression, table?: NamedColumns): Evaluator {
-  const scope: Scope = {
-    column({ table: qualifier, column: name, span }) {
-      if (table === undefined) throw invalid('a default value cannot refer to a column', span);
-      if (qualifier !== undefined && qualifier.key !== foldName(table.name))
-        throw invalid(`no such column: ${qualifier.text}.${name.text}`, span);
-      const column = requireColumn(table, name);
-      const affinity = (table.columns[column] as Column).type;
-      return { evaluate: (row) => row[column] as SqlValue, affinity };
-    },
-    parameter({ span }) {
-      throw invalid('a table definition cannot contain parameters', span);
-    },
-  };
-  return compileExpression(expression, scope).evaluate;
+  return true;
 }
 
 function rulesOf(table: Table): CompiledRules {
   let rules = rulesByTable.get(table);
   if (rules === undefined) {
-    // A generated ID takes precedence over the column's default.
-    const idColumn = table.generatesIds ? table.primaryKey.parts[0]?.column : undefined;
     rules = {
-      defaults: table.columns.map(({ defaultSql }, i) =>
-        defaultSql === undefined || i === idColumn
-          ? undefined
-          : compileRule(parseExpression(defaultSql)),
+      defaults: table.columns.map(({ defaultSql }) =>
+        defaultSql === undefined ? undefined : ruleOf(defaultSql),
       ),
       checks: table.checks.map(({ name, sql }) => ({
         label: name ?? sql,
-        evaluate: compileRule(parseExpression(sql), table),
+        evaluate: ruleOf(sql, table),
       })),
+      generated: compileGenerated(table),
     };
     rulesByTable.set(table, rules);
   }
   return rules;
+}
+
+/** A rule is compiled once, so it reaches the environment of each statement through a proxy. */
+function ruleOf(sql: string, table?: Table): Rule {
+  let current: Environment;
+  const evaluate = compileRule(parseExpression(sql), table, {
+    now: () => current.now(),
+    random: () => current.random(),
+    utcOffsetMs: (timeMs) => current.utcOffsetMs(timeMs),
+    get session() {
+      return current.session;
+    },
+  });
+  return (row, environment) => {
+    current = environment;
+    return evaluate(row);
+  };
+}
+
+/** Compiles the generated columns in dependency order. @throws FERRIS_SQL_INVALID for a cycle */
+export function compileGenerated(table: NamedColumns): Map<number, Evaluator> {
+  const waiting = new Map<string, { column: number; expression: Expression }>();
+  for (const [column, { name, generated }] of table.columns.entries())
+    if (generated)
+      waiting.set(foldName(name), { column, expression: parseExpression(generated.sql) });
+  const isWaiting = (node: Expression): boolean =>
+    node.kind === 'column' && waiting.has(node.column.key);
+  const compiled = new Map<number, Evaluator>();
+  while (waiting.size > 0) {
+    const ready = [...waiting].filter(([, { expression }]) => !findNode(expression, isWaiting));
+    if (ready.length === 0) throw invalid(`generated column loop on ${[...waiting.keys()][0]}`);
+    for (const [name, { column, expression }] of ready) {
+      compiled.set(column, compileRule(expression, table));
+      waiting.delete(name);
+    }
+  }
+  return compiled;
 }

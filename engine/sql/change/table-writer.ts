@@ -1,4 +1,4 @@
-// Turns changes to rows into writes of keys, and enforces the constraints that involve other rows.
+// Turns changes to rows into writes of keys, and enforces unique keys.
 //
 // Invariants:
 // 1. A row and its entries in all indexes, readable or write-only, change in one transaction.
@@ -7,16 +7,23 @@
 // 3. As in SQLite, uniqueness is checked as each row changes, and foreign keys at the end.
 
 import { equalBytes } from '../../base/bytes.ts';
-import type { SqlContext } from '../context.ts';
 import { SqlError } from '../errors.ts';
 import { SQL_KEY_BYTES_MAX } from '../limits.ts';
 import type { Entry, Steps } from '../requests.ts';
-import { indexEntry, rowDecoder, rowKey, rowKeyOfEntry, rowValue } from '../storage/rows.ts';
-import { columnNames, type Index, type Table } from '../storage/schema.ts';
+import { indexedValues } from '../storage/expressions.ts';
+import {
+  indexEntry,
+  type RowDecoder,
+  rowDecoder,
+  rowKey,
+  rowKeyOfEntry,
+  rowValue,
+} from '../storage/rows.ts';
+import { columnNames, type Index, isPlainIndex, type Table } from '../storage/schema.ts';
+import { compareValues } from '../values/compare.ts';
 import { formatLiteral } from '../values/format.ts';
-import type { Row, SqlValue } from '../values/value.ts';
-import { checkForeignKeys, type RowChange } from './foreign-keys.ts';
-import { PendingWrites, WRITE_OVERHEAD_BYTES } from './pending-writes.ts';
+import type { Row } from '../values/value.ts';
+import { type PendingWrites, WRITE_OVERHEAD_BYTES } from './pending-writes.ts';
 import { constraintError } from './row-rules.ts';
 
 /** Error messages shorten each value to this many characters. */
@@ -26,23 +33,27 @@ const SHOWN_LENGTH_MAX = 60;
 export interface KeyedRow {
   readonly row: Row;
   readonly key: Uint8Array;
-  /** The row's entry in each of `table.indexes`. */
-  readonly entries: readonly Entry[];
+  /** The row's entry in each of `table.indexes`, or undefined if a partial index omits the row. */
+  readonly entries: readonly (Entry | undefined)[];
+}
+
+/** An insert (no `before`), a delete (no `after`) or an update. */
+export interface RowChange {
+  readonly before: KeyedRow | undefined;
+  readonly after: KeyedRow | undefined;
 }
 
 export class TableWriter {
   readonly table: Table;
   readonly pending: PendingWrites;
-  readonly #context: SqlContext;
-  /** The changes so far, in order. They are recorded only if a foreign key involves the table. */
-  readonly #changes: RowChange[] | undefined;
+  /** The changes so far, in order. Inserts are recorded only if a foreign key involves the table. */
+  readonly changes: RowChange[] = [];
+  #decode: RowDecoder | undefined;
   #expectedBytes = 0;
 
-  constructor(context: SqlContext, table: Table, remedy: string) {
+  constructor(table: Table, pending: PendingWrites) {
     this.table = table;
-    this.pending = new PendingWrites(context.limits, remedy);
-    this.#context = context;
-    if (table.foreignKeys.length + table.referencedBy.length > 0) this.#changes = [];
+    this.pending = pending;
   }
 
   /** Encodes a row's keys. @throws FERRIS_TOO_LARGE if one of them is too long */
@@ -53,18 +64,18 @@ export class TableWriter {
     return {
       row,
       key,
-      entries: table.indexes.map((index) => indexEntry(table, index, row) as Entry),
+      entries: table.indexes.map((index) => indexEntry(table, index, row)),
     };
   }
 
   /** Like `keyed`, for a new version of `before`. The keys that stay the same are shared. */
   rekeyed(before: KeyedRow, row: Row): KeyedRow {
     const { table } = this;
-    const isKept = ({ parts }: Index): boolean =>
-      parts.every(({ column }) => row[column] === before.row[column]);
+    const isKept = (index: Index): boolean =>
+      isPlainIndex(index) && index.parts.every(({ column }) => row[column] === before.row[column]);
     if (!isKept(table.primaryKey)) return this.keyed(row);
     const entries = table.indexes.map((index, i) =>
-      isKept(index) ? (before.entries[i] as Entry) : (indexEntry(table, index, row) as Entry),
+      isKept(index) ? before.entries[i] : indexEntry(table, index, row),
     );
     return { row, key: before.key, entries };
   }
@@ -80,14 +91,14 @@ export class TableWriter {
     for (const [i, removed] of before.entries.entries()) {
       const added = after?.entries[i];
       if (isSameEntry(removed, added)) continue;
-      this.#expectedBytes += WRITE_OVERHEAD_BYTES + removed[0].length;
+      if (removed) this.#expectedBytes += WRITE_OVERHEAD_BYTES + removed[0].length;
       if (added) this.#expectedBytes += WRITE_OVERHEAD_BYTES + added[0].length + added[1].length;
     }
     this.pending.checkRoom(this.#expectedBytes);
   }
 
   /** Reads the keys that `change` will check, in one round trip for each unique index. */
-  *prefetch(changes: readonly { before?: KeyedRow; after: KeyedRow | undefined }[]): Steps<void> {
+  *prefetch(changes: readonly RowChange[]): Steps<void> {
     const { primaryKey, indexes } = this.table;
     const rowKeys: Uint8Array[] = [];
     for (const { before, after } of changes) {
@@ -117,25 +128,40 @@ export class TableWriter {
       const isTaken = this.#hasKey(keyed.row) && (yield* this.pending.get(index.source, keyed.key));
       return isTaken ? keyed.key : undefined;
     }
-    const entry = keyed.entries[this.table.indexes.indexOf(index)] as Entry;
-    if (!isUnique(entry)) return undefined;
+    const entry = keyed.entries[this.table.indexes.indexOf(index)];
+    if (entry === undefined || !isUnique(entry)) return undefined;
     const owner = yield* this.pending.get(index.source, checkKeySize(this.table, index, entry[0]));
     return owner && rowKeyOfEntry(this.table, index, entry[0], owner);
   }
 
-  /** Reads a row that is known to exist, as the statement has left it so far. */
-  *read(key: Uint8Array): Steps<KeyedRow> {
+  /** Reads a row as the statement has left it so far. */
+  *find(key: Uint8Array): Steps<KeyedRow | undefined> {
     const value = yield* this.pending.get(this.table.primaryKey.source, key);
-    if (value !== undefined) return this.keyed(rowDecoder(this.table)(key, value));
+    this.#decode ??= rowDecoder(this.table);
+    return value && this.keyed(this.#decode(key, value));
+  }
+
+  /** Returns the current version of a row that a scan found, which is `scanned` if unchanged. */
+  *refresh(scanned: KeyedRow): Steps<KeyedRow | undefined> {
+    if (!this.pending.knows(scanned.key)) return scanned;
+    const change = { before: scanned, after: yield* this.find(scanned.key) };
+    return scanned.row.some((_, column) => changesColumn(change, column)) ? change.after : scanned;
+  }
+
+  /** Like `find`, for a row to which an index refers. */
+  *read(key: Uint8Array): Steps<KeyedRow> {
+    const found = yield* this.find(key);
+    if (found !== undefined) return found;
     const message = `an index of ${this.table.name} refers to a missing row; drop and recreate it`;
     throw new SqlError('FERRIS_CORRUPTION', message);
   }
 
   /**
-   * Inserts a row (no `before`), deletes one (no `after`) or updates one. Index entries that stay
-   * the same are not written. @throws FERRIS_SQL_CONSTRAINT for a duplicate
+   * Applies a change. Index entries that stay the same are not written.
+   * @throws FERRIS_SQL_CONSTRAINT for a duplicate
    */
-  *change(before: KeyedRow | undefined, after: KeyedRow | undefined): Steps<void> {
+  *change(change: RowChange): Steps<void> {
+    const { before, after } = change;
     const { table, pending } = this;
     const { source } = table.primaryKey;
     const keepsKey = before && after && equalBytes(before.key, after.key);
@@ -154,14 +180,8 @@ export class TableWriter {
       if (removed) yield* this.#removeEntry(index, removed);
       if (after && added) yield* addEntry(pending, table, index, added, after.row);
     }
-    this.#changes?.push({ before: before?.row, after: after?.row });
-  }
-
-  /** Checks the foreign keys, and hands the writes to the transaction. */
-  *finish(): Steps<void> {
-    if (this.#changes !== undefined)
-      yield* checkForeignKeys(this.#context, this.table, this.#changes, this.pending);
-    yield* this.pending.flush();
+    if (before || table.foreignKeys.length + table.referencedBy.length > 0)
+      this.changes.push(change);
   }
 
   /** A new row has no key until its ID has been generated. */
@@ -177,6 +197,14 @@ export class TableWriter {
     const owner = state === 'write-only' ? yield* this.pending.get(source, key) : value;
     if (owner !== undefined && equalBytes(owner, value)) this.pending.delete(source, key);
   }
+}
+
+/** Reports whether a change affects the value of a column. An insert or a delete always does. */
+export function changesColumn({ before, after }: RowChange, column: number): boolean {
+  if (before === undefined || after === undefined) return true;
+  const old = before.row[column] ?? null;
+  const current = after.row[column] ?? null;
+  return old !== current && (typeof old !== typeof current || compareValues(old, current) !== 0);
 }
 
 /** Writes an index entry. @throws FERRIS_SQL_CONSTRAINT if another row has its unique key */
@@ -216,10 +244,12 @@ function isSameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
   return a === b || (equalBytes(a[0], b[0]) && equalBytes(a[1], b[1]));
 }
 
-function duplicateError(table: Table, { parts }: Index, row: Row): SqlError {
-  const names = columnNames(table, parts).map((name) => `${table.name}.${name}`);
-  const values = parts.map(({ column }) => {
-    const literal = formatLiteral(row[column] as SqlValue);
+export function duplicateError(table: Table, index: Index, row: Row): SqlError {
+  const names = index.parts.some(({ column }) => column < 0)
+    ? [`index '${index.name}'`]
+    : columnNames(table, index.parts).map((name) => `${table.name}.${name}`);
+  const values = (indexedValues(table, index, row) as Row).map((value) => {
+    const literal = formatLiteral(value);
     return literal.length > SHOWN_LENGTH_MAX ? `${literal.slice(0, SHOWN_LENGTH_MAX)}...` : literal;
   });
   return constraintError(

@@ -1,36 +1,63 @@
 // UPDATE and DELETE. The planner finds the matching rows, as it would for a SELECT. They are then
 // changed in primary key order, so that the outcome of a uniqueness check never depends on the plan.
+//
+// REPLACE or a foreign key action can change a matching row before the statement reaches it. As in
+// SQLite, the statement then skips the row if it is gone, and otherwise uses its new version.
 
 import { compareBytes } from '../../base/bytes.ts';
+import { isFerrisError } from '../../base/errors.ts';
 import type { SqlContext } from '../context.ts';
 import { MemoryAccount, rowBytes } from '../query/execution.ts';
 import {
-  type Execution,
+  Execution,
   forEachBatch,
   type NamedTable,
   planMatches,
   type Query,
 } from '../query/index.ts';
-import { type Steps, write } from '../requests.ts';
+import { type SqlWrite, type Steps, scanPage, write } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
 import { dataPrefix, prefixRange } from '../storage/keys.ts';
 import type { Table } from '../storage/schema.ts';
-import type { Delete, Update } from '../syntax/ast.ts';
+import type { Delete, Resolution, Update } from '../syntax/ast.ts';
+import type { Row } from '../values/value.ts';
+import { changeRow, prefetchActions } from './cascade.ts';
 import {
   type Assignments,
   type Change,
   type ChangeResult,
+  checkUpdated,
+  finishChange,
   planAssignments,
   planReturning,
+  type Returning,
+  recordChanges,
 } from './change.ts';
+import { ChangedTables } from './changed-tables.ts';
+import { type KeyResolution, keyResolutions, resolveDuplicates } from './conflicts.ts';
+import { checkForeignKeys } from './foreign-keys.ts';
 import { StatementIds } from './ids.ts';
 import { rejectOwnReadsInUpdate } from './own-reads.ts';
-import { type KeyedRow, TableWriter } from './table-writer.ts';
+import { idColumn } from './row-rules.ts';
+import { changesColumn, type KeyedRow } from './table-writer.ts';
+
+interface Plan {
+  readonly tables: ChangedTables;
+  /** Finds the matching rows. Each of its rows starts with all columns of the table. */
+  readonly query: Query;
+  /** Absent for DELETE. */
+  readonly set?: Assignments | undefined;
+  readonly or?: Resolution | undefined;
+  readonly resolutions?: KeyResolution[] | undefined;
+  readonly returning?: Returning | undefined;
+}
 
 interface Match {
-  readonly before: KeyedRow;
-  /** Undefined if the row is deleted. */
-  readonly after: KeyedRow | undefined;
+  before: KeyedRow;
+  /** The new version. It is undefined for a DELETE, and for an update that is skipped or fails. */
+  after: KeyedRow | undefined;
+  /** The constraint that the new version violates. */
+  error: unknown;
 }
 
 const REMEDY = 'change fewer rows in each statement, for example by ranges of the primary key';
@@ -41,6 +68,7 @@ export function* planUpdateOrDelete(
 ): Steps<Change> {
   const { context } = execution;
   const table = yield* requireTable(context, statement.table.text, statement.table.span);
+  const tables = new ChangedTables(execution, table, REMEDY);
   const target: NamedTable = { name: statement.alias?.text ?? table.name, table };
   const query = yield* planMatches(target, statement.where, execution);
   let set: Assignments | undefined;
@@ -49,24 +77,15 @@ export function* planUpdateOrDelete(
     rejectOwnReadsInUpdate(statement, table);
   }
   const returning = yield* planReturning(statement, table, execution);
-  const isReferenced = table.referencedBy.length > 0;
+  const or = statement.kind === 'update' ? statement.or : undefined;
+  const resolutions = set && keyResolutions(table, or);
+  const plan: Plan = { tables, query, set, or, resolutions, returning };
+  const isReferenced = context.session.foreignKeys && table.referencedBy.length > 0;
+  const deletesAll = !set && !statement.where && !returning && !isReferenced;
 
   return {
     columns: returning?.columns ?? [],
-    *run() {
-      if (!set && !statement.where && !returning && !isReferenced)
-        return yield* deleteAll(table, query, execution);
-      const writer = new TableWriter(context, table, REMEDY);
-      const matches = yield* findMatches(writer, query, set, execution);
-      yield* writer.prefetch(matches);
-      for (const { before, after } of matches) {
-        yield* writer.change(before, after);
-        if (returning) yield* returning.add((after ?? before).row);
-      }
-      yield* writer.finish();
-      if (table.generatesIds) skipAssignedIds(context, writer, matches);
-      return { changes: matches.length, rows: returning?.rows ?? [] };
-    },
+    run: () => (deletesAll ? deleteAll(table, query, execution) : run(plan)),
     explain: () => ({
       operator: set ? 'Update' : 'Delete',
       detail: `on ${table.name}`,
@@ -75,25 +94,119 @@ export function* planUpdateOrDelete(
   };
 }
 
+/**
+ * As in SQLite, DROP TABLE first deletes the table's rows, which runs the actions of the foreign
+ * keys that reference it. Returns the writes to other tables. @throws FERRIS_SQL_CONSTRAINT
+ */
+export function* deleteBeforeDrop(context: SqlContext, table: Table): Steps<SqlWrite[]> {
+  if (!context.session.foreignKeys || !(yield* mayHaveChildren(context, table))) return [];
+  const execution = new Execution(context, []);
+  const remedy = `first drop the tables that reference ${table.name}, or delete its rows in batches`;
+  const tables = new ChangedTables(execution, table, remedy);
+  tables.ignoresMismatches = true;
+  const query = yield* planMatches({ name: table.name, table }, undefined, execution);
+  yield* changeMatches({ tables, query });
+  yield* checkForeignKeys(tables);
+  return tables.pending.writes.filter(({ source }) => source.table !== table.name);
+}
+
+/** Reports whether another table references `table` and has rows. */
+function* mayHaveChildren(context: SqlContext, table: Table): Steps<boolean> {
+  for (const name of table.referencedBy) {
+    if (name === table.name) continue;
+    const { source, prefix } = (yield* requireTable(context, name)).primaryKey;
+    if ((yield* scanPage(source, prefixRange(prefix), 1)).length > 0) return true;
+  }
+  return false;
+}
+
+function* run(plan: Plan): Steps<ChangeResult> {
+  const changes = yield* changeMatches(plan);
+  yield* finishChange(plan.tables, changes);
+  if (plan.set) skipAssignedIds(plan.tables);
+  return { changes, rows: plan.returning?.rows ?? [] };
+}
+
+/** Returns the number of rows changed, which excludes those that REPLACE or an action changes. */
+function* changeMatches(plan: Plan): Steps<number> {
+  const { tables, set, resolutions, returning } = plan;
+  const { target } = tables;
+  const matches = yield* findMatches(plan);
+  const expected = set ? matches.filter(({ after }) => after !== undefined) : matches;
+  yield* target.prefetch(expected);
+  if (target.table.referencedBy.length > 0) yield* prefetchActions(tables, expected);
+
+  let changes = 0;
+  for (const match of matches) {
+    const hasSideEffects = target.changes.length > changes;
+    if (hasSideEffects && !(yield* refresh(plan, match))) continue;
+    if (match.error !== undefined) throw match.error;
+    const { after } = match;
+    if (set && after === undefined) continue;
+    if (after && resolutions) {
+      if (!(yield* resolveDuplicates(tables, resolutions, after, match.before.key))) continue;
+      // Deleting a duplicate can cascade to the row itself.
+      const current = yield* target.refresh(match.before);
+      if (current === undefined) continue;
+      match.before = current;
+    }
+    yield* changeRow(tables, match);
+    changes++;
+    if (returning) yield* returning.add((after ?? match.before).row);
+  }
+  return changes;
+}
+
 /** Collects the changes in key order. It stops reading as soon as they are known to be too large. */
-function* findMatches(
-  writer: TableWriter,
-  query: Query,
-  set: Assignments | undefined,
-  execution: Execution,
-): Steps<Match[]> {
+function* findMatches(plan: Plan): Steps<Match[]> {
+  const { execution } = plan.tables;
   const memory = new MemoryAccount(execution, 'the set of rows to change', 'change fewer rows');
   const matches: Match[] = [];
-  yield* forEachBatch(query, function* (rows) {
-    for (const row of rows) {
-      const before = writer.keyed(row);
-      const after = set && writer.rekeyed(before, yield* set.apply(row, row));
-      writer.expect(before, after);
-      memory.add(rowBytes(row));
-      matches.push({ before, after });
-    }
-  });
+  yield* forEachBatch(plan.query, (rows) => addMatches(plan, rows, matches, memory));
   return matches.sort((a, b) => compareBytes(a.before.key, b.before.key));
+}
+
+function* addMatches(
+  plan: Plan,
+  rows: Row[],
+  matches: Match[],
+  memory: MemoryAccount,
+): Steps<void> {
+  const { set } = plan;
+  const { target } = plan.tables;
+  for (const row of rows) {
+    const match: Match = { before: target.keyed(row), after: undefined, error: undefined };
+    if (set) setNewVersion(plan, match, yield* set.apply(row, row));
+    if (!set || match.after) target.expect(match.before, match.after);
+    memory.add(rowBytes(row));
+    matches.push(match);
+  }
+}
+
+/** Applies earlier side effects to a match. Returns false if they have removed its row. */
+function* refresh(plan: Plan, match: Match): Steps<boolean> {
+  const current = yield* plan.tables.target.refresh(match.before);
+  if (current === undefined) return false;
+  if (current === match.before) return true;
+  match.before = current;
+  if (plan.set) setNewVersion(plan, match, yield* plan.set.apply(current.row, current.row));
+  return true;
+}
+
+/** Checks the new version of a row. If a side effect may still change the row, an error waits. */
+function setNewVersion({ tables, or, resolutions }: Plan, match: Match, row: Row): void {
+  const { target, execution } = tables;
+  const { table } = target;
+  match.after = undefined;
+  match.error = undefined;
+  try {
+    if (checkUpdated(table, row, execution, or)) match.after = target.rekeyed(match.before, row);
+  } catch (error) {
+    const mayChange =
+      resolutions || table.foreignKeys.some(({ onUpdate }) => onUpdate !== 'NO ACTION');
+    if (!mayChange || !isFerrisError(error, 'FERRIS_SQL_CONSTRAINT')) throw error;
+    match.error = error;
+  }
 }
 
 /** Deletes all rows and index entries with one range delete. It scans only to count the rows. */
@@ -106,18 +219,19 @@ function* deleteAll(table: Table, query: Query, execution: Execution): Steps<Cha
   const range = prefixRange(dataPrefix(execution.context.prefix, table.id));
   if (changes > 0)
     yield* write([{ kind: 'deleteRange', source: table.primaryKey.source, ...range }]);
+  recordChanges(execution.context, changes);
   return { changes, rows: [] };
 }
 
 /** Makes the connection's next generated ID larger than any ID that an UPDATE has assigned. */
-function skipAssignedIds(
-  context: SqlContext,
-  { table, pending }: TableWriter,
-  matches: Match[],
-): void {
-  const column = table.primaryKey.parts[0]?.column as number;
-  const ids = new StatementIds(context, table, pending);
-  for (const { before, after } of matches)
-    if (after && after.row[column] !== before.row[column]) ids.written(after.row[column] as bigint);
-  ids.release(true);
+function skipAssignedIds({ execution, writers }: ChangedTables): void {
+  for (const { table, pending, changes } of writers) {
+    if (!table.generatesIds || table.autoincrement) continue;
+    const column = idColumn(table);
+    const ids = new StatementIds(execution.context, table, pending);
+    for (const change of changes)
+      if (change.after && changesColumn(change, column))
+        ids.written(change.after.row[column] as bigint);
+    ids.release(true);
+  }
 }

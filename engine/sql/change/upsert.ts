@@ -2,85 +2,112 @@
 
 import { invalid } from '../errors.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
-import { type Execution, planExpressions } from '../query/index.ts';
+import { type NamedTable, planExpressions, type RowExpressions } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
-import { findUniqueKey, type Index, type Table } from '../storage/schema.ts';
-import type { Insert, OnConflict } from '../syntax/ast.ts';
+import { findUniqueKey, type Index } from '../storage/schema.ts';
+import type { ConflictTarget, Insert } from '../syntax/ast.ts';
 import { isTrue } from '../values/convert.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { planAssignments } from './change.ts';
+import { changeRow } from './cascade.ts';
+import { type Assignments, checkUpdated, planAssignments } from './change.ts';
+import type { ChangedTables } from './changed-tables.ts';
+import { uniqueKeys } from './conflicts.ts';
 import { rejectOwnReads } from './own-reads.ts';
-import { requireColumn } from './row-rules.ts';
-import type { KeyedRow, TableWriter } from './table-writer.ts';
+import { requireColumnOrId } from './row-rules.ts';
+import type { KeyedRow } from './table-writer.ts';
 
-export interface Upsert {
-  /** Returns the key of the row that `keyed` duplicates in one of the clause's unique keys. */
-  findDuplicate(writer: TableWriter, keyed: KeyedRow): Steps<Uint8Array | undefined>;
-  /** Reads the rows that a batch may update, in one round trip. */
-  prefetch(writer: TableWriter, batch: readonly KeyedRow[]): Steps<void>;
-  /** Applies the clause to the row at `key`. Returns its new version, or undefined if unchanged. */
-  resolve(writer: TableWriter, key: Uint8Array, excluded: Row): Steps<Row | undefined>;
-  explain(): PlanNode[];
+interface Clause {
+  /** The unique keys to which the clause applies. */
+  readonly keys: readonly Index[];
+  /** Undefined for DO NOTHING. */
+  readonly set: Assignments | undefined;
+  readonly filter: RowExpressions | undefined;
 }
 
-/** Plans the ON CONFLICT clause of a statement that has one. */
-export function* planUpsert(statement: Insert, table: Table, execution: Execution): Steps<Upsert> {
-  const clause = statement.onConflict as OnConflict;
-  const keys = conflictKeys(clause, table);
-  function* findDuplicate(writer: TableWriter, keyed: KeyedRow): Steps<Uint8Array | undefined> {
-    for (const index of keys) {
-      const key = yield* writer.findDuplicate(index, keyed);
-      if (key !== undefined) return key;
-    }
+/** The key of an existing row that a new row duplicates, and the clause that applies. */
+interface Conflict {
+  readonly key: Uint8Array;
+  readonly clause: Clause;
+}
+
+/** The ON CONFLICT clauses of a statement. For each row, the first one with a duplicate applies. */
+export class Upsert {
+  readonly #tables: ChangedTables;
+  readonly #clauses: readonly Clause[];
+
+  constructor(tables: ChangedTables, clauses: readonly Clause[]) {
+    this.#tables = tables;
+    this.#clauses = clauses;
+  }
+
+  *findConflict(keyed: KeyedRow): Steps<Conflict | undefined> {
+    for (const clause of this.#clauses)
+      for (const index of clause.keys) {
+        const key = yield* this.#tables.target.findDuplicate(index, keyed);
+        if (key !== undefined) return { key, clause };
+      }
     return undefined;
   }
 
-  const { assignments = [], where } = clause.update ?? {};
-  const conditions = where ? [where] : [];
-  rejectOwnReads([...assignments.map(({ value }) => value), ...conditions], table, 'DO UPDATE');
-  const tables = [
-    { name: statement.alias?.text ?? table.name, table },
-    { name: 'excluded', table, qualifiedOnly: true },
-  ] as const;
-  const set = clause.update && (yield* planAssignments(assignments, tables, execution));
-  const filter = where && (yield* planExpressions(conditions, tables, execution));
+  /** Reads the rows that a batch may update, in one round trip. */
+  *prefetch(batch: readonly KeyedRow[]): Steps<void> {
+    if (this.#clauses.every(({ set }) => set === undefined)) return;
+    const rowKeys: Uint8Array[] = [];
+    for (const keyed of batch) {
+      const conflict = yield* this.findConflict(keyed);
+      if (conflict?.clause.set) rowKeys.push(conflict.key);
+    }
+    const { pending, table } = this.#tables.target;
+    yield* pending.prefetch(table.primaryKey.source, rowKeys);
+  }
 
-  return {
-    findDuplicate,
-    *prefetch(writer, batch) {
-      if (set === undefined) return;
-      const rowKeys: Uint8Array[] = [];
-      for (const keyed of batch) {
-        const key = yield* findDuplicate(writer, keyed);
-        if (key !== undefined) rowKeys.push(key);
-      }
-      yield* writer.pending.prefetch(table.primaryKey.source, rowKeys);
-    },
-    *resolve(writer, key, excluded) {
-      if (set === undefined) return undefined;
-      const before = yield* writer.read(key);
-      const input = [...before.row, ...excluded];
-      if (filter && !isTrue((yield* filter.evaluate(input))[0] as SqlValue)) return undefined;
-      const row = yield* set.apply(before.row, input);
-      yield* writer.change(before, writer.rekeyed(before, row));
-      return row;
-    },
-    explain: () => [...(set?.explain() ?? []), ...(filter?.explain() ?? [])],
-  };
+  /** Applies a clause. Returns the new version of the existing row, or undefined if unchanged. */
+  *resolve({ key, clause: { set, filter } }: Conflict, excluded: Row): Steps<Row | undefined> {
+    if (set === undefined) return undefined;
+    const { target, execution } = this.#tables;
+    const before = yield* target.read(key);
+    const input = [...before.row, ...excluded];
+    if (filter && !isTrue((yield* filter.evaluate(input))[0] as SqlValue)) return undefined;
+    const row = yield* set.apply(before.row, input);
+    checkUpdated(target.table, row, execution, 'ABORT');
+    yield* changeRow(this.#tables, { before, after: target.rekeyed(before, row) });
+    return row;
+  }
+
+  explain(): PlanNode[] {
+    return this.#clauses.flatMap(({ set, filter }) => [
+      ...(set?.explain() ?? []),
+      ...(filter?.explain() ?? []),
+    ]);
+  }
 }
 
-/**
- * Returns the unique keys to which the clause applies, in SQLite's order. A write-only index is not
- * among them, because its build may still fail. A duplicate in it is an error.
- */
-function conflictKeys({ target, span }: OnConflict, table: Table): Index[] {
-  if (target === undefined) {
-    const unique = table.indexes.filter(({ unique, state }) => unique && state === 'readable');
-    unique.reverse();
-    return table.generatesIds ? [table.primaryKey, ...unique] : [...unique, table.primaryKey];
+export function* planUpsert({ alias, onConflict }: Insert, tables: ChangedTables): Steps<Upsert> {
+  const { execution } = tables;
+  const { table } = tables.target;
+  const named = [
+    { name: alias?.text ?? table.name, table },
+    { name: 'excluded', table, qualifiedOnly: true },
+  ] as const;
+  const clauses: Clause[] = [];
+  for (const { target, update } of onConflict) {
+    const keys = target ? [targetKey(target, named[0])] : uniqueKeys(table);
+    const { assignments = [], where } = update ?? {};
+    const conditions = where ? [where] : [];
+    rejectOwnReads([...assignments.map(({ value }) => value), ...conditions], table, 'DO UPDATE');
+    const set = update && (yield* planAssignments(assignments, named, execution));
+    const filter = where && (yield* planExpressions(conditions, named, execution));
+    clauses.push({ keys, set, filter });
   }
-  const columns = target.map((name) => requireColumn(table, name));
+  return new Upsert(tables, clauses);
+}
+
+/** Returns the unique key that has the target's terms, in any order. */
+function targetKey({ terms, span }: ConflictTarget, { table }: NamedTable): Index {
+  const columns = terms.map((term) =>
+    term.kind === 'column' ? requireColumnOrId(table, term.column) : -1,
+  );
   const index = findUniqueKey(table, columns);
-  if (index !== undefined) return [index];
+  if (index !== undefined) return index;
   throw invalid('ON CONFLICT clause does not match any PRIMARY KEY or UNIQUE constraint', span);
 }

@@ -38,7 +38,7 @@ export function* addColumn(context: SqlContext, statement: AddColumn): Steps<voi
   if (table.checks.length > old.checks.length) {
     const decode = rowDecoder(table);
     yield* scanAll(table.primaryKey.source, prefixRange(table.primaryKey.prefix), (page) => {
-      for (const [key, value] of page) checkRow(table, decode(key, value));
+      for (const [key, value] of page) checkRow(table, decode(key, value), execution, 'ABORT');
     });
   }
   yield* write(change.writes());

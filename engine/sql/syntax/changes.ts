@@ -3,27 +3,41 @@
 import { invalid, unsupported } from '../errors.ts';
 import type {
   Assignment,
+  ConflictTarget,
   Delete,
   Expression,
   Insert,
   Name,
   OnConflict,
+  Resolution,
   ResultColumn,
   Update,
   Values,
 } from './ast.ts';
 import { parseExpression } from './expressions.ts';
-import type { Features, Parser } from './parser.ts';
-import { parseResultColumn, parseSelect, parseWhere, rejectIndexHint } from './queries.ts';
+import { checkLimit, type Features, type Parser, SYNTAX_LIMITS } from './parser.ts';
+import {
+  parseDescending,
+  parseResultColumn,
+  parseSelect,
+  parseWhere,
+  rejectIndexHint,
+} from './queries.ts';
 
 const UNSUPPORTED_CLAUSES: Features = {
   ORDER: ['ORDER BY in UPDATE or DELETE', 'select the keys in a subquery'],
   LIMIT: ['LIMIT in UPDATE or DELETE', 'select the keys in a subquery'],
 };
 
+const UNSUPPORTED_RESOLUTIONS: Features = {
+  FAIL: ['OR FAIL', 'a statement that fails writes nothing, so use OR ABORT or OR IGNORE'],
+  ROLLBACK: ['OR ROLLBACK', 'use OR ABORT, and roll back after the error'],
+};
+
+/** Parses a statement that starts with INSERT or REPLACE. */
 export function parseInsert(parser: Parser): Insert {
-  const start = parser.advance().span;
-  parser.reject({ OR: ['INSERT OR ...', 'use ON CONFLICT DO NOTHING or ON CONFLICT DO UPDATE'] });
+  const { keyword, span: start } = parser.advance();
+  const or = keyword === 'REPLACE' ? 'REPLACE' : parseResolution(parser);
   parser.expect('INTO');
   const { table, alias } = parseTarget(parser);
   let columns = parser.at('(') ? parseColumnNames(parser) : undefined;
@@ -39,16 +53,15 @@ export function parseInsert(parser: Parser): Insert {
   } else {
     throw parser.expected('VALUES or SELECT');
   }
-  const onConflict = parser.at('ON') ? parseOnConflict(parser) : undefined;
-  parser.reject({ ON: ['more than one ON CONFLICT clause'] });
+  const onConflict = parseUpsert(parser);
   const returning = parseReturning(parser);
   const span = parser.spanFrom(start);
-  return { kind: 'insert', table, alias, columns, source, onConflict, returning, span };
+  return { kind: 'insert', or, table, alias, columns, source, onConflict, returning, span };
 }
 
 export function parseUpdate(parser: Parser): Update {
   const start = parser.advance().span;
-  parser.reject({ OR: ['UPDATE OR ...'] });
+  const or = parseResolution(parser);
   const { table, alias } = parseTarget(parser);
   parser.expect('SET');
   const assignments = parser.list(parseAssignment);
@@ -57,7 +70,7 @@ export function parseUpdate(parser: Parser): Update {
   const returning = parseReturning(parser);
   parser.reject(UNSUPPORTED_CLAUSES);
   const span = parser.spanFrom(start);
-  return { kind: 'update', table, alias, assignments, where, returning, span };
+  return { kind: 'update', or, table, alias, assignments, where, returning, span };
 }
 
 export function parseDelete(parser: Parser): Delete {
@@ -73,6 +86,14 @@ export function parseDelete(parser: Parser): Delete {
 /** Parses a list of column names in parentheses. */
 export function parseColumnNames(parser: Parser): Name[] {
   return parser.parenthesizedList(() => parser.name('a column name'));
+}
+
+function parseResolution(parser: Parser): Resolution | undefined {
+  if (!parser.accept('OR')) return undefined;
+  parser.reject(UNSUPPORTED_RESOLUTIONS);
+  for (const resolution of ['ABORT', 'IGNORE', 'REPLACE'] as const)
+    if (parser.accept(resolution)) return resolution;
+  throw parser.expected('ABORT, IGNORE or REPLACE');
 }
 
 function parseTarget(parser: Parser): { table: Name; alias: Name | undefined } {
@@ -102,11 +123,32 @@ function parseValue(parser: Parser): Expression {
   return parseExpression(parser);
 }
 
+/** Parses the ON CONFLICT clauses. Only the last one may omit its target. */
+function parseUpsert(parser: Parser): OnConflict[] {
+  const clauses: OnConflict[] = [];
+  while (parser.at('ON')) {
+    checkLimit(clauses.length + 1, SYNTAX_LIMITS.columns, 'ON CONFLICT clauses', parser.token.span);
+    const clause = parseOnConflict(parser);
+    clauses.push(clause);
+    if (clause.target === undefined) break;
+  }
+  return clauses;
+}
+
+function parseConflictTarget(parser: Parser): ConflictTarget {
+  const start = parser.token.span;
+  const terms = parser.parenthesizedList(() => {
+    const term = parseExpression(parser);
+    parseDescending(parser); // the direction does not affect uniqueness
+    return term;
+  });
+  return { terms, where: parseWhere(parser), span: parser.spanFrom(start) };
+}
+
 function parseOnConflict(parser: Parser): OnConflict {
   const start = parser.token.span;
   parser.expect('ON', 'CONFLICT');
-  const target = parser.at('(') ? parseColumnNames(parser) : undefined;
-  parser.reject({ WHERE: ['partial indexes'] });
+  const target = parser.at('(') ? parseConflictTarget(parser) : undefined;
   parser.expect('DO');
   if (parser.accept('NOTHING')) return { target, span: parser.spanFrom(start) };
   if (!parser.accept('UPDATE', 'SET')) throw parser.expected('NOTHING or UPDATE');

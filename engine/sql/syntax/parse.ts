@@ -23,7 +23,6 @@ import { parseSelect } from './queries.ts';
 const UNSUPPORTED_STATEMENTS: Features = {
   ATTACH: ['ATTACH'],
   DETACH: ['DETACH'],
-  REPLACE: ['REPLACE', 'use INSERT ... ON CONFLICT DO UPDATE'],
   TRUNCATE: ['TRUNCATE', 'use DELETE'],
 };
 
@@ -106,7 +105,7 @@ function parseStatement(parser: Parser): StatementBody {
 
 function parseDataStatement(parser: Parser, expected: string): Explain['statement'] {
   if (parser.atQuery()) return parseSelect(parser);
-  if (parser.at('INSERT')) return parseInsert(parser);
+  if (parser.at('INSERT') || parser.at('REPLACE')) return parseInsert(parser);
   if (parser.at('UPDATE')) return parseUpdate(parser);
   if (parser.at('DELETE')) return parseDelete(parser);
   parser.reject(UNSUPPORTED_STATEMENTS);

@@ -172,18 +172,10 @@ test('a key has a size limit, and other columns do not', () => {
 });
 
 test.each([
-  ['CREATE TABLE t (a INTEGER REFERENCES later)', 'a table that does not exist'],
-  ['CREATE TABLE t (a TEXT REFERENCES users)', 'different types'],
-  ['DROP TABLE users', 'drop orders first'],
-  ['ALTER TABLE users ADD last INTEGER REFERENCES orders', 'a cycle of foreign keys'],
   ['DELETE FROM users RETURNING (SELECT count(*) FROM users)', 'changed table in RETURNING'],
   [
     'UPDATE orders SET user = (SELECT max(user) FROM orders AS o WHERE o.id < orders.id)',
     'a correlated subquery of a column being updated',
-  ],
-  [
-    'CREATE UNIQUE INDEX u ON orders (user); CREATE TABLE t (a INTEGER REFERENCES orders (user)); DROP INDEX u',
-    'an index that a foreign key references',
   ],
 ])('%s is rejected by name', (script, feature) => {
   const { sql } = new TestDatabase(SHOP);

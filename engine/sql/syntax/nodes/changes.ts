@@ -2,22 +2,32 @@
 
 import type { Expression, Name, Node, ResultColumn, Select, Values } from './queries.ts';
 
+/** What a statement does with a row that violates a constraint (change/conflicts.ts). */
+export type Resolution = 'ABORT' | 'IGNORE' | 'REPLACE';
+
 export interface Insert extends Node {
   readonly kind: 'insert';
+  /** The OR clause. REPLACE INTO is INSERT OR REPLACE INTO. */
+  readonly or?: Resolution | undefined;
   readonly table: Name;
   readonly alias?: Name | undefined;
   /** Absent if the statement lists no columns. DEFAULT VALUES is no columns and one empty row. */
   readonly columns?: readonly Name[] | undefined;
   readonly source: Values | Select;
-  /** INSERT OR IGNORE and INSERT OR REPLACE are rejected in favor of this clause. */
-  readonly onConflict?: OnConflict | undefined;
+  readonly onConflict: readonly OnConflict[];
   /** Empty if there is no RETURNING clause. */
   readonly returning: readonly ResultColumn[];
 }
 
+/** Identifies a unique key by its columns or expressions, and the condition of a partial index. */
+export interface ConflictTarget extends Node {
+  readonly terms: readonly Expression[];
+  readonly where?: Expression | undefined;
+}
+
 export interface OnConflict extends Node {
-  /** The columns of a unique constraint. If absent, the clause applies to every such constraint. */
-  readonly target?: readonly Name[] | undefined;
+  /** If absent, the clause applies to every unique key. */
+  readonly target?: ConflictTarget | undefined;
   /** Absent for DO NOTHING. */
   readonly update?: {
     readonly assignments: readonly Assignment[];
@@ -32,6 +42,7 @@ export interface Assignment extends Node {
 
 export interface Update extends Node {
   readonly kind: 'update';
+  readonly or?: Resolution | undefined;
   readonly table: Name;
   readonly alias?: Name | undefined;
   readonly assignments: readonly Assignment[];
