@@ -2,6 +2,7 @@
 
 import type { Change } from './change/change.ts';
 import { planInsert } from './change/insert.ts';
+import { planSequenceChange, SEQUENCE_TABLE_NAME } from './change/sequence-table.ts';
 import { planUpdateOrDelete } from './change/update-delete.ts';
 import type { SqlContext } from './context.ts';
 import { invalid } from './errors.ts';
@@ -65,8 +66,9 @@ export function* executeStatement(
   }
 }
 
-function planChange(statement: Insert | Update | Delete, execution: Execution): Steps<Change> {
-  return statement.kind === 'insert'
+function* planChange(statement: Insert | Update | Delete, execution: Execution): Steps<Change> {
+  if (statement.table.key === SEQUENCE_TABLE_NAME) return planSequenceChange(statement, execution);
+  return yield* statement.kind === 'insert'
     ? planInsert(statement, execution)
     : planUpdateOrDelete(statement, execution);
 }

@@ -1,20 +1,12 @@
 // INSERT. Rows are processed in batches: one round trip for each unique index loads the keys that
 // a batch will check, and the rows are then inserted in order, each seeing those before it.
 
-import { invalid, SqlError } from '../errors.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
-import {
-  type Execution,
-  forEachBatch,
-  planExpressions,
-  planSelect,
-  type RowExpressions,
-} from '../query/index.ts';
+import { SqlError } from '../errors.ts';
+import type { Execution } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
-import type { Table } from '../storage/schema.ts';
-import type { Expression, Insert, Resolution, Select, Values } from '../syntax/ast.ts';
-import type { Row, SqlValue } from '../values/value.ts';
+import type { Insert, Resolution } from '../syntax/ast.ts';
+import type { Row } from '../values/value.ts';
 import {
   type Change,
   type ChangeResult,
@@ -30,8 +22,8 @@ import {
   resolveDuplicates,
 } from './conflicts.ts';
 import { type IdGenerator, StatementIds } from './ids.ts';
+import { planSource, type RowSource, targetColumns } from './insert-source.ts';
 import {
-  assignedColumn,
   checkRow,
   computeGenerated,
   convertRow,
@@ -42,13 +34,6 @@ import {
 import { readSequence, SequenceIds } from './sequences.ts';
 import type { KeyedRow } from './table-writer.ts';
 import { planUpsert, type Upsert } from './upsert.ts';
-
-/** The rows of VALUES or SELECT. */
-interface RowSource {
-  readonly width: number;
-  forEachBatch(consume: (rows: Row[]) => Steps<void>): Steps<void>;
-  explain(): PlanNode[];
-}
 
 interface InsertPlan {
   readonly tables: ChangedTables;
@@ -66,10 +51,7 @@ export function* planInsert(statement: Insert, execution: Execution): Steps<Chan
   const { context } = execution;
   const table = yield* requireTable(context, statement.table.text, statement.table.span);
   const tables = new ChangedTables(execution, table, REMEDY);
-  const source =
-    statement.source.kind === 'values'
-      ? yield* planValues(statement.source, execution)
-      : yield* planQuery(statement.source, execution);
+  const source = yield* planSource(statement, execution);
   const columns = targetColumns(statement, table, source.width);
   const upsert = statement.onConflict.length > 0 ? yield* planUpsert(statement, tables) : undefined;
   const returning = yield* planReturning(statement, table, execution);
@@ -199,59 +181,4 @@ class Inserter {
     yield* tables.target.change({ before: undefined, after: keyed });
     return keyed.row;
   }
-}
-
-/** Returns the position in the table of each value in a source row. */
-function targetColumns({ columns: names, source }: Insert, table: Table, width: number): number[] {
-  const columns =
-    names?.map((name) => assignedColumn(table, name)) ??
-    [...table.columns.keys()].filter(
-      (column) => !table.columns[column]?.hidden && !table.columns[column]?.generated,
-    );
-  const repeated = names?.find((_, i) => columns.indexOf(columns[i] as number) < i);
-  if (repeated) throw invalid(`column ${repeated.text} is listed twice`, repeated.span);
-  if (columns.length === width) return columns;
-  const message = names
-    ? `${width} values for ${columns.length} columns`
-    : `table ${table.name} has ${columns.length} columns but ${width} values were supplied`;
-  throw invalid(message, source.span);
-}
-
-function* planQuery(select: Select, execution: Execution): Steps<RowSource> {
-  const query = yield* planSelect(select, execution);
-  return {
-    width: query.columns.length,
-    forEachBatch: (consume) => forEachBatch(query, consume),
-    explain: () => [query.explain()],
-  };
-}
-
-/** Nearly all values are literals or parameters, which need no compiling. */
-function* planValues({ rows }: Values, execution: Execution): Steps<RowSource> {
-  const others: Expression[] = [];
-  for (const row of rows)
-    for (const value of row)
-      if (value.kind !== 'literal' && value.kind !== 'parameter') others.push(value);
-  const compiled = others.length > 0 ? yield* planExpressions(others, [], execution) : undefined;
-  return {
-    width: rows[0]?.length ?? 0,
-    forEachBatch: (consume) => consumeValues(rows, compiled, execution, consume),
-    explain: () => compiled?.explain() ?? [],
-  };
-}
-
-/** @param compiled the values that are neither literals nor parameters, in order */
-function* consumeValues(
-  rows: Values['rows'],
-  compiled: RowExpressions | undefined,
-  { parameters }: Execution,
-  consume: (rows: Row[]) => Steps<void>,
-): Steps<void> {
-  const computed = compiled ? yield* compiled.evaluate([]) : [];
-  let next = 0;
-  const evaluate = (value: Expression): SqlValue => {
-    if (value.kind === 'literal') return value.value;
-    return (value.kind === 'parameter' ? parameters[value.index] : computed[next++]) ?? null;
-  };
-  yield* consume(rows.map((row) => row.map(evaluate)));
 }

@@ -1,0 +1,86 @@
+// The rows that an INSERT receives from VALUES or from a query, and the columns that they fill.
+
+import { invalid } from '../errors.ts';
+import type { PlanNode } from '../plan/plan-node.ts';
+import {
+  type Execution,
+  forEachBatch,
+  planExpressions,
+  planSelect,
+  type RowExpressions,
+} from '../query/index.ts';
+import type { Steps } from '../requests.ts';
+import type { Table } from '../storage/schema.ts';
+import type { Expression, Insert, Select, Values } from '../syntax/ast.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+import { assignedColumn } from './row-rules.ts';
+
+/** The rows of VALUES or SELECT. */
+export interface RowSource {
+  readonly width: number;
+  forEachBatch(consume: (rows: Row[]) => Steps<void>): Steps<void>;
+  explain(): PlanNode[];
+}
+
+export function planSource({ source }: Insert, execution: Execution): Steps<RowSource> {
+  return source.kind === 'values' ? planValues(source, execution) : planQuery(source, execution);
+}
+
+/** Returns the position in the table of each value in a source row. */
+export function targetColumns(
+  { columns: names, source }: Insert,
+  table: Table,
+  width: number,
+): number[] {
+  const columns =
+    names?.map((name) => assignedColumn(table, name)) ??
+    [...table.columns.keys()].filter(
+      (column) => !table.columns[column]?.hidden && !table.columns[column]?.generated,
+    );
+  const repeated = names?.find((_, i) => columns.indexOf(columns[i] as number) < i);
+  if (repeated) throw invalid(`column ${repeated.text} is listed twice`, repeated.span);
+  if (columns.length === width) return columns;
+  const message = names
+    ? `${width} values for ${columns.length} columns`
+    : `table ${table.name} has ${columns.length} columns but ${width} values were supplied`;
+  throw invalid(message, source.span);
+}
+
+function* planQuery(select: Select, execution: Execution): Steps<RowSource> {
+  const query = yield* planSelect(select, execution);
+  return {
+    width: query.columns.length,
+    forEachBatch: (consume) => forEachBatch(query, consume),
+    explain: () => [query.explain()],
+  };
+}
+
+/** Nearly all values are literals or parameters, which need no compiling. */
+function* planValues({ rows }: Values, execution: Execution): Steps<RowSource> {
+  const others: Expression[] = [];
+  for (const row of rows)
+    for (const value of row)
+      if (value.kind !== 'literal' && value.kind !== 'parameter') others.push(value);
+  const compiled = others.length > 0 ? yield* planExpressions(others, [], execution) : undefined;
+  return {
+    width: rows[0]?.length ?? 0,
+    forEachBatch: (consume) => consumeValues(rows, compiled, execution, consume),
+    explain: () => compiled?.explain() ?? [],
+  };
+}
+
+/** @param compiled the values that are neither literals nor parameters, in order */
+function* consumeValues(
+  rows: Values['rows'],
+  compiled: RowExpressions | undefined,
+  { parameters }: Execution,
+  consume: (rows: Row[]) => Steps<void>,
+): Steps<void> {
+  const computed = compiled ? yield* compiled.evaluate([]) : [];
+  let next = 0;
+  const evaluate = (value: Expression): SqlValue => {
+    if (value.kind === 'literal') return value.value;
+    return (value.kind === 'parameter' ? parameters[value.index] : computed[next++]) ?? null;
+  };
+  yield* consume(rows.map((row) => row.map(evaluate)));
+}
