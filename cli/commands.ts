@@ -8,6 +8,7 @@ import { backUp, restoreInto } from './copies.ts';
 import { count, get, put, remove, scan } from './entries.ts';
 import { FORMATS } from './formats.ts';
 import type { Session } from './session.ts';
+import { throwWithFlagNames, withLimitFlags, withMemoryFlag } from './sql/flags.ts';
 import { warn } from './terminal.ts';
 import { compact, repairFiles, stats } from './upkeep.ts';
 import { verify } from './verify.ts';
@@ -21,6 +22,7 @@ Examples:
   ferrisdb data import customers.csv
   ferrisdb data export copy.csv
   ferrisdb data import orders.csv --table orders
+  ferrisdb data load shop.sqlite
   ferrisdb data sql "SELECT count(*) FROM orders"
   ferrisdb data                          start an interactive prompt
   ferrisdb cluster demo                  start a local three-server cluster
@@ -41,7 +43,7 @@ export function programOf(session: Session, answer: Answer): Command {
     .configureOutput({ outputError: () => {} }) // call.ts prints errors, as JSON if requested
     .exitOverride();
   addEntryCommands(program, session, answer);
-  addSqlCommand(program, session);
+  addSqlCommands(program, session);
   addImportCommand(program, session);
   addCopyCommands(program, session);
   addUpkeepCommands(program, session, answer);
@@ -74,21 +76,36 @@ function addEntryCommands(program: Command, session: Session, answer: Answer): v
   );
 }
 
-function addSqlCommand(program: Command, session: Session): void {
-  program
+function addSqlCommands(program: Command, session: Session): void {
+  const sql = program
     .command('sql [statements]')
     .description('run SQL; without an argument, start a SQL prompt or read a piped script')
     .option('--encoding <name>', 'text encoding of a piped script; default: UTF-8 or UTF-16')
     .option('--json', 'print each row as JSON')
     .action(async (statements, options) => {
       const { runSql } = await import('./sql/command.ts');
-      await runSql(session, statements, options);
+      await runSql(session, statements, options).catch(throwWithFlagNames);
     });
+  const load = program
+    .command('load <file>')
+    .description('load a SQLite database file or dump, optionally gzipped; - is standard input')
+    .option('--encoding <name>', 'text encoding of a dump; default: UTF-8 or UTF-16')
+    .option('--json', 'report as JSON')
+    .action(async (file, options) => {
+      const { loadFile } = await import('./sql/load.ts');
+      await loadFile(session, file, options).catch(throwWithFlagNames);
+    });
+  for (const command of [sql, load]) {
+    command
+      .option('--flexible-types', 'in a load: let a column keep values of other types')
+      .option('--skip-unsupported', 'in a load: omit rows and constraints that cannot be stored');
+    withLimitFlags(command);
+  }
 }
 
 function addImportCommand(program: Command, session: Session): void {
   const tableOption = new Option('--table <name>', 'import CSV or TSV as a SQL table');
-  program
+  const command = program
     .command('import <file>')
     .description('import JSON Lines, JSON, CSV or TSV, optionally gzipped; - is standard input')
     .addOption(formatOption())
@@ -119,12 +136,15 @@ function addImportCommand(program: Command, session: Session): void {
     .option('--json', 'report as JSON')
     .action(async (file, options) => {
       if (options.table !== undefined)
-        return (await import('./sql/import.ts')).importTable(session, file, options);
+        return (await import('./sql/import.ts'))
+          .importTable(session, file, options)
+          .catch(throwWithFlagNames);
       if (options.primaryKey || options.text || options.append)
         throw new InvalidArgumentError('--primary-key, --text and --append need --table');
       const { importFile } = await import('./import/import.ts');
       await importFile(session, file, options);
     });
+  withLimitFlags(command);
 }
 
 function addCopyCommands(program: Command, session: Session): void {
@@ -133,21 +153,27 @@ function addCopyCommands(program: Command, session: Session): void {
     'entries: exact keys and values; rows: the fields of JSON values; default: rows if they contain the keys',
   );
   const dialect = new Option('--dialect <name>', 'for SQL: the target database; default: sqlite');
-  ranged(program.command('export [file]').description('write keys and values, or SQL, to a file'))
+  const query = new Option('--query <select>', 'write the result of a query as CSV or TSV');
+  const exporting = ranged(program.command('export [file]'))
+    .description('write keys and values, SQL tables or a query result to a file')
     .addOption(formatOption('sql'))
     .addOption(layout.choices(['entries', 'rows']))
     .option('--delimiter <character>', 'cell delimiter for CSV; default: a comma', delimiter)
     .addOption(dialect.choices(['sqlite', 'postgresql']))
-    .option('--table <name>', 'for SQL: dump only this table; can be repeated', collect)
+    .option('--table <name>', 'write this table or view; for SQL, can be repeated', collect)
+    .addOption(query.conflicts(['table', 'dialect']))
     .option('--force', 'replace the file')
     .option('--json', 'report as JSON')
     .action(async (file, options) => {
       const isSql = options.format ? options.format === 'sql' : /\.sql$/i.test(file ?? '');
-      if (isSql || options.dialect || options.table)
-        return (await import('./sql/export.ts')).exportTables(session, file, options);
+      if (isSql || options.dialect || options.table || options.query !== undefined)
+        return (await import('./sql/export.ts'))
+          .exportTables(session, file, options)
+          .catch(throwWithFlagNames);
       const { exportEntries } = await import('./export/export.ts');
       await exportEntries(session, file, options);
     });
+  withMemoryFlag(exporting);
   program
     .command('backup <file>')
     .description('copy the whole database into one file; - is standard output')

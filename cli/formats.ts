@@ -19,6 +19,9 @@ export function formatOfName(path: string): Format | undefined {
   return EXTENSIONS[extname(path).toLowerCase()];
 }
 
+/** Makes spreadsheets read a file as UTF-8. Programs that read a pipe do not expect it. */
+export const BYTE_ORDER_MARK = '\ufeff';
+
 /** The delimiters that import detects, in order of preference. */
 export const DELIMITERS: readonly string[] = [',', ';', '\t', '|'];
 

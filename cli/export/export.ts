@@ -6,7 +6,7 @@
 import { ExportReader } from '../../engine/lsm/export-stream.ts';
 import { type Database, FerrisError } from '../../package/node.ts';
 import { type RangeOptions, rangeOf } from '../data.ts';
-import { type Format, formatOfName } from '../formats.ts';
+import { BYTE_ORDER_MARK, type Format, formatOfName } from '../formats.ts';
 import { checkInterrupt } from '../interrupt.ts';
 import { isStandardOutput, writeOutput } from '../output.ts';
 import type { Session } from '../session.ts';
@@ -28,8 +28,6 @@ interface Result {
   readonly warnings: string[];
 }
 
-/** Makes spreadsheets read a file as UTF-8. Programs that read a pipe do not expect it. */
-const BYTE_ORDER_MARK = '\ufeff';
 const PAGE_BYTES = 1 << 15;
 
 export async function exportEntries(

@@ -1,6 +1,7 @@
 // Determines the format of the input: a binary signature first, then --format, the file extension,
 // and finally the first character.
 
+import { foreignDumpError, startsLikeDump } from '../../engine/sql/transfer/load/recognize.ts';
 import { FerrisError } from '../../package/node.ts';
 import { type Format, formatOfName } from '../formats.ts';
 import type { Input } from '../input.ts';
@@ -17,7 +18,7 @@ const UNSUPPORTED: readonly (readonly [signature: string, problem: string])[] = 
   ['\xfd7zXZ\0', 'is compressed with xz; decompress it first'],
   ['\x28\xb5\x2f\xfd', 'is compressed with zstd; decompress it first'],
   ['BZh91AY&SY', 'is compressed with bzip2; decompress it first'],
-  ['SQLite format 3\0', 'is a SQLite database; export a table as CSV first'],
+  ['SQLite format 3\0', 'is a SQLite database: ferrisdb DIR load FILE'],
   ['PAR1\x15', 'is a Parquet file; convert it to CSV or JSON first'],
 ];
 
@@ -33,7 +34,14 @@ export function detectFormat(input: Input, options: ImportOptions): Format {
   if (declared !== undefined && declared !== 'ferrisdb') return declared;
   const isTruncatedSignature = start !== '' && 'FDB_EXP'.startsWith(start);
   if (declared === 'ferrisdb' && isTruncatedSignature) return declared;
-  return /^\s*[[{]/.test(previewText(input, options.encoding)) ? 'json' : 'csv';
+  const head = previewText(input, options.encoding);
+  if (startsLikeDump(head)) {
+    const message = `${input.name} is a SQLite dump: ferrisdb DIR load FILE`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
+  const foreign = foreignDumpError(head);
+  if (foreign !== undefined) throw foreign;
+  return /^\s*[[{]/.test(head) ? 'json' : 'csv';
 }
 
 /** Returns the flags that were passed but have no effect on input in this format. */

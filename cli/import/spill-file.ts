@@ -2,7 +2,7 @@
 // unlinked immediately, so the operating system reclaims it even if the process is killed.
 
 import { randomUUID } from 'node:crypto';
-import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:fs';
+import { closeSync, ftruncateSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { FerrisError } from '../../package/node.ts';
 import { Failure, failureOf } from '../failure.ts';
@@ -19,14 +19,25 @@ export class SpillFile {
   }
 
   append(bytes: Uint8Array): void {
+    this.write(this.sizeBytes, bytes);
+  }
+
+  write(offset: number, bytes: Uint8Array): void {
     try {
       this.#descriptor ??= this.#create();
-      writeFileSync(this.#descriptor, bytes);
+      for (let done = 0; done < bytes.length; )
+        done += writeSync(this.#descriptor, bytes, done, bytes.length - done, offset + done);
     } catch (error) {
       const { code, message } = failureOf(error);
       throw new Failure(code, `cannot write a temporary file in ${this.#directory}: ${message}`);
     }
-    this.sizeBytes += bytes.length;
+    this.sizeBytes = Math.max(this.sizeBytes, offset + bytes.length);
+  }
+
+  truncate(sizeBytes: number): void {
+    if (sizeBytes >= this.sizeBytes) return;
+    ftruncateSync(this.#descriptor!, sizeBytes);
+    this.sizeBytes = sizeBytes;
   }
 
   read(offset: number, length: number): Buffer {

@@ -13,8 +13,9 @@ import { type Input, withInput } from '../input.ts';
 import { checkInterrupt, interruptible } from '../interrupt.ts';
 import type { Session } from '../session.ts';
 import { counted, Progress, quoted, report, warn } from '../terminal.ts';
+import { type LimitFlags, sqlOptionsOf } from './flags.ts';
 
-interface TableOptions extends ImportOptions {
+interface TableOptions extends ImportOptions, LimitFlags {
   readonly table: string;
   readonly primaryKey?: readonly string[];
   readonly text?: readonly string[];
@@ -46,15 +47,20 @@ export async function importTable(
         warnings.push(`column ${index + 1}, ${quoted(header[index]!)}, is named ${quoted(name)}`);
     }
     if (count === 0) warnings.push('the table has no rows; pass --header 0 if it has no header');
-    const { columns } = await importCsv(sqlDatabase(await session.writing()), table, rows, {
-      primaryKey,
-      append,
-      types: text && Object.fromEntries(text.map((name) => [name, 'TEXT'] as const)),
-      async onProgress(written) {
-        progress.show(written, written / count);
-        await checkInterrupt();
+    const { columns } = await importCsv(
+      sqlDatabase(await session.writing(), sqlOptionsOf(session, options)),
+      table,
+      rows,
+      {
+        primaryKey,
+        append,
+        types: text && Object.fromEntries(text.map((name) => [name, 'TEXT'] as const)),
+        async onProgress(written) {
+          progress.show(written, written / count);
+          await checkInterrupt();
+        },
       },
-    }).finally(() => progress.end());
+    ).finally(() => progress.end());
     warnings.forEach(warn);
     const types = columns.map(({ name, type }) => `${name} ${type}`).join(', ');
     const summary = `imported ${counted(count, 'row')} from ${input.name} into ${table} (${types})`;

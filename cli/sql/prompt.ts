@@ -9,14 +9,14 @@ import { printFailure } from '../failure.ts';
 import { HISTORY_LINES, readHistory, remember } from '../history.ts';
 import type { Session } from '../session.ts';
 import { tell, warn } from '../terminal.ts';
-import { Shell } from './shell.ts';
+import { Shell, type ShellFlags } from './shell.ts';
 
 const HISTORY_SUFFIX = '_sql';
 
-export async function sqlPrompt(session: Session, isJson: boolean): Promise<void> {
+export async function sqlPrompt(session: Session, flags: ShellFlags): Promise<void> {
   // A new database is created by the first write.
   if (session.exists) await (session.mayWrite ? session.writing() : session.reading());
-  const shell = new Shell(session, { isJson, confirms: true, isScript: false });
+  const shell = new Shell(session, { ...flags, confirms: true, isScript: false });
   const splitter = new Splitter();
   const lines = createInterface({
     input: process.stdin,
@@ -55,7 +55,7 @@ export async function sqlPrompt(session: Session, isJson: boolean): Promise<void
       const text = isWord ? `.${line.trim().toLowerCase()}` : `${line}\n`;
       for (const piece of splitter.push(text)) await shell.run(piece);
     } catch (error) {
-      printFailure(error, isJson);
+      printFailure(error, flags.json === true);
     }
     if (shell.hasQuit) break;
     if (isOpen) process.stdin.setRawMode?.(true);

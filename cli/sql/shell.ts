@@ -6,46 +6,63 @@
 //    The statements after BEGIN are collected, and COMMIT runs them in one transaction.
 
 import { RowCollector } from '../../engine/sql/api/collector.ts';
-import { bindParameters } from '../../engine/sql/api/values.ts';
+import { ConnectionScope } from '../../engine/sql/api/connection.ts';
+import { bind } from '../../engine/sql/api/script.ts';
 import { driverOf } from '../../engine/sql/database.ts';
-import { checkControl } from '../../engine/sql/drivers/common.ts';
+import { checkControl, isControl } from '../../engine/sql/drivers/common.ts';
 import { type Bound, isReadOnly } from '../../engine/sql/drivers/transact.ts';
 import { invalid } from '../../engine/sql/errors.ts';
-import { type SqlDatabase, SqlError, sqlDatabase } from '../../engine/sql/index.ts';
+import { retryConflicts, type SqlDatabase, SqlError, sqlDatabase } from '../../engine/sql/index.ts';
 import { DEFAULT_LIMITS } from '../../engine/sql/limits.ts';
 import { executeStatement, type StatementResult } from '../../engine/sql/statement.ts';
 import { parse } from '../../engine/sql/syntax/parse.ts';
-import { readSchema, selectTables, streamSteps } from '../../engine/sql/transfer/snapshot.ts';
+import { readRelations, selectTables, streamSteps } from '../../engine/sql/transfer/snapshot.ts';
 import type { Piece } from '../../engine/sql/transfer/splitter.ts';
-import { SQLITE } from '../../engine/sql/transfer/sqlite.ts';
 import type { Row } from '../../engine/sql/values/value.ts';
 import { type Database, FerrisError } from '../../package/node.ts';
 import { Failure, failureOf } from '../failure.ts';
 import type { Session } from '../session.ts';
-import { counted, printable, quoted, tell, write } from '../terminal.ts';
+import { counted, quoted, tell, write } from '../terminal.ts';
+import { type LimitFlags, sqlOptionsOf, withFlagNames } from './flags.ts';
 import { caretLines, JsonPrinter, type RowPrinter, TablePrinter } from './print.ts';
+import { printRelations } from './schema-commands.ts';
 
 const HELP = `End each statement with a semicolon. A statement can span several lines.
-.tables           list the tables
-.schema [TABLE]   print the CREATE statements of all tables, or of one
+.tables           list the tables and views
+.schema [TABLE]   print the CREATE statements of all tables and views, or of one
 .help             print this text
 .quit             exit
 `;
 
-interface ShellOptions {
-  readonly isJson: boolean;
+/** The approximate memory of a collected statement, apart from its text. */
+const PIECE_BYTES = 200;
+const LOAD_REMEDY = 'if the script creates a database, pass it to the load command';
+
+export interface ShellFlags extends LimitFlags {
+  readonly json?: boolean;
+}
+
+interface ShellOptions extends ShellFlags {
   /** Whether to report each statement that returns no rows, on standard error. */
   readonly confirms: boolean;
   /** Whether positions are counted from the start of the input rather than of the statement. */
   readonly isScript: boolean;
 }
 
-interface Parsed extends Bound {
-  readonly piece: Piece;
+interface Opened {
+  readonly database: Database;
+  readonly sql: SqlDatabase;
+}
+
+/** The statements since BEGIN. They are kept as text, because syntax trees are far larger. */
+interface Collected {
+  readonly pieces: Piece[];
+  bytes: number;
+  mayWrite: boolean;
 }
 
 interface Completed extends StatementResult {
-  readonly bound: Bound;
+  readonly kind: Bound['statement']['kind'];
   readonly rows: readonly Row[];
 }
 
@@ -54,9 +71,8 @@ export class Shell {
   hasQuit = false;
   readonly #session: Session;
   readonly #options: ShellOptions;
-  #opened: { database: Database; sql: SqlDatabase } | undefined;
-  /** The statements since BEGIN. */
-  #transaction: Parsed[] | undefined;
+  #opened: Opened | undefined;
+  #transaction: Collected | undefined;
   /** Set if a statement since BEGIN was rejected, so that COMMIT does not run the others. */
   #isAborted = false;
 
@@ -73,38 +89,46 @@ export class Shell {
   async run(piece: Piece): Promise<void> {
     if (piece.kind === 'command') return this.#command(piece.text);
     try {
-      const statement = parse(piece.text);
-      await this.#statement({ statement, parameters: bindParameters(statement), piece });
+      await this.#statement(bind(parse(piece.text)), piece);
     } catch (error) {
       this.#isAborted = this.isInTransaction;
       throw this.#located(error, piece);
     }
   }
 
-  async #statement(parsed: Parsed): Promise<void> {
-    const { statement } = parsed;
-    if (
-      statement.kind === 'begin' ||
-      statement.kind === 'commit' ||
-      statement.kind === 'rollback'
-    ) {
+  async #statement(bound: Bound, piece: Piece): Promise<void> {
+    const { statement } = bound;
+    // A script that creates a database often starts with a PRAGMA.
+    const isSetup = statement.kind === 'pragma' && !this.#session.exists;
+    const mayWrite = isSetup || !isReadOnly(statement);
+    if (isControl(statement)) {
       checkControl(statement, this.isInTransaction);
-      const collected = this.#transaction ?? [];
-      this.#transaction = statement.kind === 'begin' ? [] : undefined;
-      if (statement.kind === 'commit') await this.#commit(collected);
+      const collected = this.#transaction;
+      this.#transaction =
+        statement.kind === 'begin' ? { pieces: [], bytes: 0, mayWrite: false } : undefined;
+      if (statement.kind === 'commit') await this.#commit(collected as Collected);
       this.#isAborted = false;
       if (statement.kind === 'begin' && !this.#options.isScript)
         tell('Transaction started. Its statements run, and print their results, at COMMIT.');
     } else if (this.#transaction !== undefined) {
-      this.#transaction.push(parsed);
-    } else if (isReadOnly(statement)) {
-      await this.#stream(parsed);
-    } else {
+      this.#collect(this.#transaction, piece, mayWrite);
+    } else if (mayWrite) {
       const { sql } = await this.#open(true);
-      const sink = collector();
-      const result = await driverOf(sql).run(parsed, sink);
-      await this.#print({ ...result, bound: parsed, rows: sink.rows });
+      await this.#print(await runOn(new ConnectionScope(driverOf(sql)), bound));
+    } else {
+      await this.#stream(bound);
     }
+  }
+
+  #collect(transaction: Collected, piece: Piece, mayWrite: boolean): void {
+    const { memoryBytesMax = DEFAULT_LIMITS.memoryBytesMax } = this.#options;
+    transaction.bytes += PIECE_BYTES + piece.text.length;
+    if (transaction.bytes > memoryBytesMax) {
+      const message = `the statements since BEGIN need more than ${memoryBytesMax} bytes of memory; raise --memory-bytes-max, or ${LOAD_REMEDY}`;
+      throw new FerrisError('FERRIS_TOO_LARGE', message);
+    }
+    transaction.pieces.push(piece);
+    transaction.mayWrite ||= mayWrite;
   }
 
   async #stream({ statement, parameters }: Bound): Promise<void> {
@@ -118,40 +142,47 @@ export class Shell {
     await printer.finish(columns);
   }
 
-  async #commit(statements: readonly Parsed[]): Promise<void> {
+  async #commit({ pieces, mayWrite }: Collected): Promise<void> {
     if (this.#isAborted) throw invalid('a statement since BEGIN failed, so nothing was written');
-    const { database, sql } = await this.#open(
-      statements.some((one) => !isReadOnly(one.statement)),
-    );
-    const driver = driverOf(sql);
+    const { sql } = await this.#open(mayWrite);
     let running: Piece | undefined;
-    const runAll = database.transact(async (tx) => {
-      const results: Completed[] = [];
-      for (const bound of statements) {
-        running = bound.piece;
-        const sink = collector();
-        const result = await driver.runIn(driver.attemptOf(tx), bound, sink);
-        results.push({ ...result, bound, rows: sink.rows });
+
+    async function attempt(): Promise<Completed[]> {
+      const connection = new ConnectionScope(driverOf(sql));
+      const run = (text: string): Promise<Completed> => runOn(connection, bind(parse(text)));
+      try {
+        const results: Completed[] = [];
+        await run('BEGIN');
+        for (const piece of pieces) {
+          running = piece;
+          results.push(await run(piece.text));
+        }
+        running = undefined;
+        await run('COMMIT');
+        return results;
+      } finally {
+        await connection.close();
       }
-      running = undefined;
-      return results;
-    });
-    const results = await runAll.catch((error) => {
-      throw running ? this.#located(error, running, '; the transaction was rolled back') : error;
+    }
+
+    const results = await retryConflicts(attempt).catch((error: unknown) => {
+      if (running === undefined) throw error;
+      const remedy = failureOf(error).code === 'FERRIS_TOO_OLD' ? `; ${LOAD_REMEDY}` : '';
+      throw this.#located(error, running, `; the transaction was rolled back${remedy}`);
     });
     for (const result of results) await this.#print(result);
   }
 
-  async #print({ bound, columns, rows, changes, lastInsertId }: Completed): Promise<void> {
+  async #print({ kind, columns, rows, changes, lastInsertId }: Completed): Promise<void> {
     if (columns.length > 0) {
       const printer = this.#printer();
       await printer.add(columns, rows);
       await printer.finish(columns);
-    } else if (this.#options.isJson) {
+    } else if (this.#options.json) {
       const id = lastInsertId === undefined ? '' : `,"lastInsertId":${lastInsertId}`;
       await write(`{"changes":${changes}${id}}\n`);
     } else if (this.#options.confirms) {
-      const isChange = ['insert', 'update', 'delete'].includes(bound.statement.kind);
+      const isChange = ['insert', 'update', 'delete'].includes(kind);
       tell(isChange ? `${counted(changes, 'row')} changed` : 'ok');
     }
   }
@@ -170,30 +201,34 @@ export class Shell {
       );
 
     const isNew = !this.#options.isScript && !this.#session.exists;
-    const all = isNew ? [] : await readSchema((await this.#open(false)).sql);
+    const all = isNew ? [] : await readRelations((await this.#open(false)).sql);
     const tables = argument ? selectTables(all, [argument.replace(/^(["'])(.*)\1$/s, '$2')]) : all;
-    for (const table of tables.toSorted((a, b) => a.name.localeCompare(b.name, 'en'))) {
-      const sql = name === '.schema' ? SQLITE.create(table).join('\n') : undefined;
-      const text = this.#options.isJson ? JSON.stringify({ table: table.name, sql }) : sql;
-      await write(`${text ?? printable(table.name)}\n`);
-    }
+    await printRelations(tables, {
+      withSql: name === '.schema',
+      isJson: this.#options.json === true,
+    });
   }
 
-  async #open(mayWrite: boolean): Promise<{ database: Database; sql: SqlDatabase }> {
+  async #open(mayWrite: boolean): Promise<Opened> {
     const database = await (mayWrite ? this.#session.writing() : this.#session.reading());
-    if (this.#opened?.database !== database)
-      this.#opened = { database, sql: sqlDatabase(database) };
+    if (this.#opened?.database === database) return this.#opened;
+    const sql = sqlDatabase(database, sqlOptionsOf(this.#session, this.#options));
+    // The first write reopens the database, which must not undo an earlier PRAGMA.
+    if (this.#opened !== undefined)
+      Object.assign(driverOf(sql).context.session, driverOf(this.#opened.sql).context.session);
+    this.#opened = { database, sql };
     return this.#opened;
   }
 
   #printer(): RowPrinter {
-    return this.#options.isJson ? new JsonPrinter() : new TablePrinter();
+    return this.#options.json ? new JsonPrinter() : new TablePrinter();
   }
 
   /** Adds the error's position in the input, and an excerpt that marks it. */
   #located(error: unknown, piece: Piece, outcome = ''): Failure {
     if (error instanceof Failure) return error;
-    const { code, message } = failureOf(error);
+    const { code, message: original } = failureOf(error);
+    const message = withFlagNames(original);
     const start = this.#options.isScript ? piece : { line: 1, column: 1 };
     const at = error instanceof SqlError ? error.position : undefined;
     if (at === undefined) {
@@ -208,6 +243,8 @@ export class Shell {
 }
 
 /** Keeps SQL values unconverted, so that the REAL 1.0 is not printed as the INTEGER 1. */
-function collector(): RowCollector<Row> {
-  return new RowCollector((row) => row, DEFAULT_LIMITS.memoryBytesMax);
+function runOn(connection: ConnectionScope, bound: Bound): Promise<Completed> {
+  const sink = new RowCollector((row) => row, connection.driver.context.limits.memoryBytesMax);
+  const { kind } = bound.statement;
+  return connection.run(bound, sink, (result) => ({ ...result, kind, rows: sink.rows }));
 }

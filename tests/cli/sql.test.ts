@@ -161,7 +161,7 @@ test('a dump of a directory loads into a cluster, which dumps the same script', 
   await cli([flag, 'import', '-', '--table', 'rows', '--append'], { input: numberedRows(3) });
   expect(await rowsOf(flag, 'SELECT id FROM "rows"')).toHaveLength(1203);
   expect((await cli([flag, 'export', '--dialect', 'postgresql'])).stdout).toContain('bigint');
-  expect((await cli([flag, 'export', 'x.csv', '--table', 'items'])).stderr).toContain(
+  expect((await cli([flag, 'export', 'x.csv', '--dialect', 'sqlite'])).stderr).toContain(
     '--format sql',
   );
 });

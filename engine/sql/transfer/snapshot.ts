@@ -5,8 +5,8 @@ import type { SqlContext } from '../context.ts';
 import { driverOf } from '../database.ts';
 import { invalid } from '../errors.ts';
 import type { Steps } from '../requests.ts';
-import { listTables } from '../storage/catalog.ts';
-import { foldName, type Table } from '../storage/schema.ts';
+import { listRelations, listTables } from '../storage/catalog.ts';
+import { foldName, type Table, type View } from '../storage/schema.ts';
 import type { Row } from '../values/value.ts';
 import { quoteName } from './quote.ts';
 
@@ -24,17 +24,32 @@ export function streamSteps(
 }
 
 /** Returns all tables, oldest first. */
-export async function readSchema(sql: SqlDatabase): Promise<Table[]> {
-  let tables: Table[] = [];
+export function readSchema(sql: SqlDatabase): Promise<Table[]> {
+  return readList(sql, listTables);
+}
+
+/** Returns all tables and views, oldest first. */
+export function readRelations(sql: SqlDatabase): Promise<(Table | View)[]> {
+  return readList(sql, listRelations);
+}
+
+async function readList<T>(
+  sql: SqlDatabase,
+  list: (context: SqlContext) => Steps<T[]>,
+): Promise<T[]> {
+  let items: T[] = [];
   // The steps output no rows, so they run to their end in one call.
   await streamSteps(sql, function* (context) {
-    tables = yield* listTables(context);
+    items = yield* list(context);
   }).next();
-  return tables;
+  return items;
 }
 
 /** Returns the tables with these names. @throws FERRIS_SQL_INVALID if one does not exist */
-export function selectTables(tables: readonly Table[], names: readonly string[]): Table[] {
+export function selectTables<T extends Table | View>(
+  tables: readonly T[],
+  names: readonly string[],
+): T[] {
   return names.map((name) => {
     const table = tables.find((candidate) => foldName(candidate.name) === foldName(String(name)));
     if (table === undefined) throw invalid(`there is no table ${quoteName(String(name))}`);

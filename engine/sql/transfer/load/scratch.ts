@@ -27,7 +27,7 @@ export class MemoryFile implements ScratchFile {
     const end = offset + bytes.length;
     if (end > MEMORY_FILE_BYTES_MAX) {
       const message =
-        'the database is larger than 1 GiB; load it with the command "ferrisdb DIR import FILE", which does not keep it in memory';
+        'the database is larger than 1 GiB; load it with the command "ferrisdb DIR load FILE", which does not keep it in memory';
       throw new FerrisError('FERRIS_TOO_LARGE', message);
     }
     if (end > this.#buffer.length) {

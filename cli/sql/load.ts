@@ -1,0 +1,135 @@
+// The load command: copies a SQLite database file or dump. SQLite's copy of the input is kept in
+// temporary files, so the size of the input is not limited by memory.
+
+import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
+import { sqlDatabase } from '../../engine/sql/index.ts';
+import { openDatabase, openScript } from '../../engine/sql/transfer/load/open.ts';
+import { isSqliteFile, notScriptError } from '../../engine/sql/transfer/load/recognize.ts';
+import { runLoad } from '../../engine/sql/transfer/load/run.ts';
+import type { SqliteSource } from '../../engine/sql/transfer/load/source.ts';
+import type { LoadPolicy } from '../../engine/sql/transfer/load/types.ts';
+import { FerrisError } from '../../package/node.ts';
+import { InputError } from '../import/row.ts';
+import { SpillFile } from '../import/spill-file.ts';
+import { decodeText, previewText } from '../import/text.ts';
+import { type Input, withInput } from '../input.ts';
+import { checkInterrupt, interruptible } from '../interrupt.ts';
+import type { Session } from '../session.ts';
+import { counted, Progress, report, warn } from '../terminal.ts';
+import { type LimitFlags, sqlOptionsOf, withFlagNames } from './flags.ts';
+
+export interface LoadOptions extends LimitFlags, LoadPolicy {
+  readonly encoding?: string;
+  readonly json?: boolean;
+}
+
+export async function loadFile(
+  session: Session,
+  path: string,
+  options: LoadOptions,
+): Promise<void> {
+  const before = versionOf(path);
+  await withInput(path, session.isPrompt, (input) =>
+    loadInput(session, input, options, () => {
+      if (!input.isRegularFile || versionOf(path) === before) return;
+      const message = `${path} changed while it was being read; stop the program that writes it, or load a copy made with: sqlite3 FILE ".backup copy.db"`;
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+    }),
+  );
+}
+
+/** @param checkUnchanged is called after the input has been read */
+export function loadInput(
+  session: Session,
+  input: Input,
+  options: LoadOptions,
+  checkUnchanged?: () => void,
+): Promise<void> {
+  return interruptible(async () => {
+    let source: SqliteSource | undefined;
+    try {
+      try {
+        source = await openInput(session, input, options);
+      } finally {
+        // A file that changed may also look damaged, and this is the better explanation.
+        checkUnchanged?.();
+      }
+      await loadSource(session, source, input.name, options);
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      throw new FerrisError(error.code, `${input.name}, line ${error.line}: ${error.message}`);
+    } finally {
+      source?.close();
+    }
+  });
+}
+
+function openInput(
+  session: Session,
+  input: Input,
+  { encoding }: LoadOptions,
+): Promise<SqliteSource> {
+  const createFile = (): SpillFile => new SpillFile(session.temporaryDirectories);
+  const chunks = readWithProgress(input);
+  if (isSqliteFile(input.head)) {
+    // The name of a pipe or of a compressed copy does not lead to the database's logs.
+    const path = input.isRegularFile && !/\.gz$/i.test(input.name) && realpathSync(input.name);
+    const logs = path && { wal: readLog(`${path}-wal`), journal: readLog(`${path}-journal`) };
+    return openDatabase({ database: chunks, ...logs }, createFile);
+  }
+  const error = notScriptError(previewText(input, encoding));
+  if (error !== undefined) throw error;
+  return openScript(decodeText({ ...input, chunks }, encoding), createFile);
+}
+
+async function loadSource(
+  session: Session,
+  source: SqliteSource,
+  name: string,
+  options: LoadOptions,
+): Promise<void> {
+  const sql = sqlDatabase(await session.writing(), sqlOptionsOf(session, options));
+  const progress = new Progress('writing', 'row');
+  const result = await runLoad(sql, source, {
+    flexibleTypes: options.flexibleTypes,
+    skipUnsupported: options.skipUnsupported,
+    async onProgress({ rows, totalRows }) {
+      if (rows > 0) progress.show(rows, rows / totalRows);
+      await checkInterrupt();
+    },
+  }).finally(() => progress.end());
+  const warnings = result.warnings.map(withFlagNames);
+  warnings.forEach(warn);
+  const { tables, views, rows } = result;
+  const summary = `loaded ${counted(tables.length, 'table')}, ${counted(views.length, 'view')} and ${counted(rows, 'row')} from ${name}`;
+  await report(options, { ...result, warnings }, summary);
+}
+
+async function* readWithProgress(input: Input): AsyncGenerator<Uint8Array> {
+  const progress = new Progress('reading', 'byte');
+  let bytes = 0;
+  try {
+    for await (const chunk of input.chunks) {
+      yield chunk;
+      bytes += chunk.length;
+      progress.show(bytes, input.fractionRead());
+      await checkInterrupt();
+    }
+  } finally {
+    progress.end();
+  }
+}
+
+async function* readLog(path: string): AsyncGenerator<Uint8Array> {
+  if (existsSync(path)) yield* createReadStream(path);
+}
+
+/** Identifies the state of a database and its logs, which are read without SQLite's locks. */
+function versionOf(path: string): string {
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return '';
+  const real = realpathSync(path);
+  return ['', '-wal', '-journal']
+    .map((suffix) => statSync(real + suffix, { bigint: true, throwIfNoEntry: false }))
+    .map((stats) => `${stats?.size} ${stats?.mtimeNs}`)
+    .join();
+}
