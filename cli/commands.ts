@@ -132,6 +132,13 @@ function addImportCommand(program: Command, session: Session): void {
       collect,
     )
     .option('--text <column>', 'with --table: keep a column as TEXT; can be repeated', collect)
+    .addOption(
+      new Option('--decimal <mark>', 'with --table: the decimal mark; default: detected').choices([
+        '.',
+        ',',
+      ]),
+    )
+    .option('--missing <text>', 'with --table: a cell that means NULL; can be repeated', collect)
     .option('--append', 'with --table: add the rows to an existing table')
     .option('--json', 'report as JSON')
     .action(async (file, options) => {
@@ -141,6 +148,8 @@ function addImportCommand(program: Command, session: Session): void {
           .catch(throwWithFlagNames);
       if (options.primaryKey || options.text || options.append)
         throw new InvalidArgumentError('--primary-key, --text and --append need --table');
+      if (options.decimal || options.missing)
+        throw new InvalidArgumentError('--decimal and --missing need --table');
       const { importFile } = await import('./import/import.ts');
       await importFile(session, file, options);
     });

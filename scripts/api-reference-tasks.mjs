@@ -25,7 +25,7 @@ export const SQL_TASKS = {
     'sqlDatabase SqlDatabase SqlStatements SqlOptions SqlLimits SqlParameters SqlParameter QueryResult ResultRow ResultValue',
   'Query plans': 'PlanNode PlanActual OperatorName',
   'Importing and dumping':
-    'importCsv ImportCsvOptions ImportCsvResult ImportColumn CsvSource TextRow CellType dumpSql DumpSqlOptions',
+    'importCsv ImportCsvOptions ImportCsvResult ImportColumn CsvSource CsvFormatOptions DecimalMark TextRow CellType dumpSql DumpSqlOptions',
   Errors: 'SqlError Position',
 };
 

@@ -1,7 +1,10 @@
 // `import --table`: imports a CSV or TSV file as a SQL table. The parsed rows go to a temporary
 // file, because `importCsv` reads them twice and a pipe can be read only once.
 
-import { importCsv, sqlDatabase, type TextRow } from '../../engine/sql/index.ts';
+import { type ImportCsvOptions, sqlDatabase, type TextRow } from '../../engine/sql/index.ts';
+import type { DecimalMark } from '../../engine/sql/transfer/cells.ts';
+import type { Remedies } from '../../engine/sql/transfer/column-survey.ts';
+import { importRows } from '../../engine/sql/transfer/import-csv.ts';
 import { columnNames } from '../../engine/sql/transfer/import-plan.ts';
 import { FerrisError } from '../../package/node.ts';
 import { detectFormat } from '../import/format.ts';
@@ -12,7 +15,7 @@ import { decodeText } from '../import/text.ts';
 import { type Input, withInput } from '../input.ts';
 import { checkInterrupt, interruptible } from '../interrupt.ts';
 import type { Session } from '../session.ts';
-import { counted, Progress, quoted, report, warn } from '../terminal.ts';
+import { counted, Progress, quoted, report, shellQuoted, warn } from '../terminal.ts';
 import { type LimitFlags, sqlOptionsOf } from './flags.ts';
 
 interface TableOptions extends ImportOptions, LimitFlags {
@@ -20,7 +23,15 @@ interface TableOptions extends ImportOptions, LimitFlags {
   readonly primaryKey?: readonly string[];
   readonly text?: readonly string[];
   readonly append?: boolean;
+  readonly decimal?: DecimalMark;
+  readonly missing?: readonly string[];
 }
+
+const REMEDIES: Remedies = {
+  decimal: (mark) => `pass --decimal "${mark}"`,
+  missing: (cell) => `pass --missing ${shellQuoted(cell)}`,
+  text: (column) => `pass --text ${shellQuoted(column)}`,
+};
 
 interface Spooled {
   readonly header: TextRow;
@@ -40,27 +51,31 @@ export async function importTable(
   const progress = new Progress('writing', 'row');
 
   async function importInput(input: Input): Promise<void> {
-    const { table, primaryKey, text, append } = options;
+    const { table, primaryKey, text, append, decimal, missing } = options;
     const { header, count, rows } = await spool(input, spill, options, interpretation);
     for (const [index, name] of columnNames(header).entries()) {
       if (name !== header[index] && interpretation.header !== 0)
         warnings.push(`column ${index + 1}, ${quoted(header[index]!)}, is named ${quoted(name)}`);
     }
     if (count === 0) warnings.push('the table has no rows; pass --header 0 if it has no header');
-    const { columns } = await importCsv(
-      sqlDatabase(await session.writing(), sqlOptionsOf(session, options)),
-      table,
-      rows,
-      {
-        primaryKey,
-        append,
-        types: text && Object.fromEntries(text.map((name) => [name, 'TEXT'] as const)),
-        async onProgress(written) {
-          progress.show(written, written / count);
-          await checkInterrupt();
-        },
+    const settings: ImportCsvOptions = {
+      primaryKey,
+      append,
+      decimal,
+      missing,
+      delimiter: interpretation.delimiter,
+      types: text && Object.fromEntries(text.map((name) => [name, 'TEXT'] as const)),
+      async onProgress(written) {
+        progress.show(written, written / count);
+        await checkInterrupt();
       },
-    ).finally(() => progress.end());
+    };
+    const sql = sqlDatabase(await session.writing(), sqlOptionsOf(session, options));
+    const result = await importRows(sql, table, rows, settings, REMEDIES).finally(() =>
+      progress.end(),
+    );
+    const { columns } = result;
+    warnings.push(...(result.warnings ?? []));
     warnings.forEach(warn);
     const types = columns.map(({ name, type }) => `${name} ${type}`).join(', ');
     const summary = `imported ${counted(count, 'row')} from ${input.name} into ${table} (${types})`;

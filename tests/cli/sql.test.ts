@@ -126,6 +126,21 @@ describe('import --table', () => {
     ]);
   });
 
+  test('names the flags that settle a number format, and follows them', async () => {
+    const directory = newDirectory();
+    const input = 'item;qty;price\na;3;k.A.\nb;1.500;12\n';
+    const { stderr } = await cli([directory, 'import', '-', '--table', 'guess'], { input });
+    expect(stderr).toMatch(/row 2, column "qty": "1.500" is ambiguous.*1500, pass --decimal ","/);
+    expect(stderr).toMatch(/row 1, column "price": .* pass --missing k.A./);
+    const flags = ['--table', 't', '--decimal', ',', '--missing', 'k.A.'];
+    const settled = await cli([directory, 'import', '-', ...flags], { input });
+    expect(settled.stderr).not.toContain('warning');
+    expect(await rowsOf(directory, 'SELECT qty, price FROM t')).toEqual([
+      { qty: 3, price: null },
+      { qty: 1500, price: 12 },
+    ]);
+  });
+
   test('takes a pipe without a header, column types and more rows', async () => {
     const directory = newDirectory();
     const words = [directory, 'import', '-', '--table', 't', '--header', '0'];

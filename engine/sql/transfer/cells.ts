@@ -4,13 +4,32 @@
 //
 //     42   -7   9007199254740993       INTEGER
 //     1.50   -0.25   6.02e+23          REAL
-//     007   +1   1,234   2E10          TEXT: probably a code, or ambiguous
+//     007   +1   2E10                  TEXT: probably a code
 //     99999999999999999999             TEXT: does not fit in 64 bits
+//
+// A number with a decimal comma or thousands separators is first rewritten in that plain form.
 
 import type { SqlValue } from '../values/value.ts';
 
 export type CellType = 'INTEGER' | 'REAL' | 'TEXT';
 
+export type DecimalMark = '.' | ',';
+
+/** How to convert the cells of one column. */
+export interface CellFormat {
+  readonly type: CellType;
+  /** Without a decimal mark, only plain numbers are converted. */
+  readonly mark: DecimalMark | undefined;
+  readonly isMissing: ((cell: string) => boolean) | undefined;
+}
+
+/** Digits are grouped by three with one separator, or as in India: 12,34,567. */
+const FORMATTED: Record<DecimalMark, RegExp> = {
+  '.': /^-?(\d+|[1-9]\d{0,2}([,'’\p{Zs}])\d{3}(\2\d{3}){0,5}|[1-9]\d?(,\d\d){1,7},\d{3})(\.\d+)?(e[+-]\d+)?$/iu,
+  ',': /^-?(\d+|[1-9]\d{0,2}([.'’\p{Zs}])\d{3}(\2\d{3}){0,5})(,\d+)?(e[+-]\d+)?$/iu,
+};
+/** What spreadsheets, statistics packages and databases write for a missing value. */
+const COMMON_MARKER = /^(#?n\/a|na|n\.a\.|<na>|nan|null|none|\\n|--?|[–—?]|\.{1,3})$/i;
 const INTEGER = /^(0|-?[1-9]\d{0,18})$/;
 /** An exponent needs a sign, because identifiers such as 2E10 are common. */
 const DECIMAL = /^-?(0|[1-9]\d*)(\.\d+)?(e[+-]\d+)?$/i;
@@ -43,11 +62,24 @@ export class TypeSurvey {
  * Converts a cell for a column of this type. An empty cell is NULL in a numeric column. A cell that
  * does not fit is returned as text, which the column then converts or rejects.
  */
-export function cellValue(cell: string, type: CellType): SqlValue {
+export function cellValue(cell: string, { type, mark, isMissing }: CellFormat): SqlValue {
+  if (isMissing?.(cell)) return null;
   if (type === 'TEXT') return cell;
   if (cell === '') return null;
-  if (type === 'INTEGER') return isInteger(cell) ? BigInt(cell) : cell;
-  return isReal(cell) ? Number(cell) : cell;
+  const plain = plainNumber(cell, mark) ?? cell;
+  if (type === 'INTEGER') return isInteger(plain) ? BigInt(plain) : plain;
+  return isReal(plain) ? Number(plain) : plain;
+}
+
+/** Rewrites 1.234,5 or 1,234.5 as 1234.5. Returns `undefined` if the cell does not fit the mark. */
+export function plainNumber(cell: string, mark: DecimalMark | undefined): string | undefined {
+  if (mark === undefined) return cell;
+  if (!FORMATTED[mark].test(cell)) return undefined;
+  return cell.replace(/[^-+\de]/gi, (separator) => (separator === mark ? '.' : ''));
+}
+
+export function isCommonMarker(cell: string): boolean {
+  return COMMON_MARKER.test(cell);
 }
 
 function isInteger(cell: string): boolean {

@@ -11,11 +11,13 @@ import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { SqlDatabase } from '../api/types.ts';
 import { findColumn, foldName } from '../storage/schema.ts';
 import type { CellType } from './cells.ts';
+import type { ColumnRule, CsvFormatOptions, Remedies } from './column-survey.ts';
 import {
   createStatement,
   type ImportColumn,
   type InsertBatch,
   InsertBatcher,
+  LIBRARY_REMEDIES,
   TableSurvey,
   type TextRow,
 } from './import-plan.ts';
@@ -29,7 +31,7 @@ import { readSchema, selectTables } from './snapshot.ts';
 export type CsvSource = readonly TextRow[] | (() => Iterable<TextRow> | AsyncIterable<TextRow>);
 
 /** The options of `importCsv`. */
-export interface ImportCsvOptions {
+export interface ImportCsvOptions extends CsvFormatOptions {
   /** The columns of the primary key. By default the table has none, and keeps the rows in order. */
   readonly primaryKey?: readonly string[] | undefined;
   /** Column types that replace the inferred ones, such as `{ version: 'TEXT' }`. */
@@ -44,29 +46,50 @@ export interface ImportCsvOptions {
 export interface ImportCsvResult {
   readonly columns: readonly ImportColumn[];
   readonly rows: number;
+  /** Present if a cell was ambiguous. Each warning names the cell and the option that settles it. */
+  readonly warnings?: readonly string[];
 }
 
 const OPTIONS: KnownOptions<ImportCsvOptions> = {
   primaryKey: true,
   types: true,
   append: true,
+  decimal: true,
+  missing: true,
+  delimiter: true,
   onProgress: true,
 };
 const TYPES: readonly string[] = ['INTEGER', 'REAL', 'TEXT'];
 
 /**
  * Creates a table from rows of text that a CSV parser has produced. A column is INTEGER or REAL only
- * if all of its nonempty cells convert without losing a digit, and otherwise TEXT. The import is not
+ * if all of its values convert without losing a digit, and otherwise TEXT. The import is not
  * atomic. If it fails, it drops the table that it created, but rows that it has appended remain.
  * @throws FERRIS_INVALID_ARGUMENT for a malformed row; the errors of CREATE TABLE and INSERT
  */
-export async function importCsv(
+export function importCsv(
   sql: SqlDatabase,
   table: string,
   source: CsvSource,
   options?: ImportCsvOptions,
 ): Promise<ImportCsvResult> {
-  const { primaryKey, types, append, onProgress } = optionsOf('importCsv', options, OPTIONS);
+  return importRows(sql, table, source, options, LIBRARY_REMEDIES);
+}
+
+/** Like `importCsv`, for a program whose users set the options in another way. */
+export async function importRows(
+  sql: SqlDatabase,
+  table: string,
+  source: CsvSource,
+  options: ImportCsvOptions | undefined,
+  remedies: Remedies,
+): Promise<ImportCsvResult> {
+  const { primaryKey, types, append, onProgress, ...format } = optionsOf(
+    'importCsv',
+    options,
+    OPTIONS,
+  );
+  checkFormat(format);
   if (typeof table !== 'string' || table === '') throw invalid('the table name must be a string');
   if (typeof source !== 'function' && !Array.isArray(source))
     throw invalid('the source must be an array of rows, or a function that returns the rows');
@@ -76,15 +99,20 @@ export async function importCsv(
     throw invalid('an existing table keeps its primary key and types; omit them to append');
   const read = typeof source === 'function' ? source : () => source;
 
-  const survey = await surveyRows(read());
-  const columns = append
-    ? await existingColumns(sql, table, survey.columns)
-    : withTypes(survey.columns, types ?? {});
+  const survey = await surveyRows(read(), format);
+  const rules = append
+    ? await existingRules(sql, table, survey.names)
+    : requestedRules(survey.names, types ?? {}, primaryKey ?? []);
+  const layout = survey.conclude(
+    rules,
+    append ? { ...remedies, text: () => 'declare it as TEXT' } : remedies,
+  );
+  const { columns, warnings } = layout;
   if (!append) await sql.query(createStatement(table, columns, primaryKey)).catch(withoutPosition);
 
   let rows = 0;
   try {
-    for await (const batch of batchesOf(read(), new InsertBatcher(table, columns))) {
+    for await (const batch of batchesOf(read(), new InsertBatcher(table, layout))) {
       await sql.query(batch.text, batch.parameters).catch((error) => {
         withoutPosition(error, `in rows ${rows + 1} to ${rows + batch.rows}: `);
       });
@@ -95,21 +123,31 @@ export async function importCsv(
       throw invalid(`the source returned ${survey.rows} rows at first, and then ${rows}`);
   } catch (error) {
     const outcome = append ? appendOutcome(rows, error) : await dropTable(sql, table, rows);
+    // A cell that was read in the wrong format often explains why a row was rejected.
+    if (isFerrisError(error, 'FERRIS_SQL_CONSTRAINT'))
+      error.message = [error.message, ...warnings].join('; note: ');
     if (error instanceof Error) error.message += ` (${outcome})`;
     throw error;
   }
-  return { columns, rows };
+  return warnings.length > 0 ? { columns, rows, warnings } : { columns, rows };
+}
+
+function checkFormat({ decimal = '.', missing = [], delimiter = '' }: CsvFormatOptions): void {
+  if (decimal !== '.' && decimal !== ',') throw invalid('decimal must be "." or ","');
+  if (!Array.isArray(missing) || missing.some((cell) => typeof cell !== 'string'))
+    throw invalid('missing must be an array of strings, such as ["NA"]');
+  if (typeof delimiter !== 'string') throw invalid('delimiter must be a string');
 }
 
 type Rows = Iterable<TextRow> | AsyncIterable<TextRow>;
 
-async function surveyRows(rows: Rows): Promise<TableSurvey> {
+async function surveyRows(rows: Rows, format: CsvFormatOptions): Promise<TableSurvey> {
   let survey: TableSurvey | undefined;
   for await (const row of rows) {
-    if (survey === undefined) survey = new TableSurvey(row);
+    if (survey === undefined) survey = new TableSurvey(row, format);
     else survey.add(row);
   }
-  return survey ?? new TableSurvey([]);
+  return survey ?? new TableSurvey([], format);
 }
 
 async function* batchesOf(rows: Rows, batcher: InsertBatcher): AsyncGenerator<InsertBatch> {
@@ -123,34 +161,41 @@ async function* batchesOf(rows: Rows, batcher: InsertBatcher): AsyncGenerator<In
   if (last) yield last;
 }
 
-function withTypes(
-  inferred: readonly ImportColumn[],
+function requestedRules(
+  names: readonly string[],
   types: Readonly<Record<string, CellType>>,
-): ImportColumn[] {
-  const columns = [...inferred];
+  primaryKey: readonly string[],
+): ColumnRule[] {
+  const folded = names.map(foldName);
+  const keys = new Set(primaryKey.map(foldName));
+  const rules: ColumnRule[] = folded.map((name) => ({ isKey: keys.has(name) }));
   for (const [name, type] of Object.entries(types)) {
-    const index = columns.findIndex((column) => foldName(column.name) === foldName(name));
+    const index = folded.indexOf(foldName(name));
     if (index < 0) throw invalid(`the header has no column ${quoteName(name)}`);
     if (!TYPES.includes(type))
       throw invalid(`the type of ${quoteName(name)} must be INTEGER, REAL or TEXT`);
-    columns[index] = { name: columns[index]!.name, type };
+    rules[index] = { ...rules[index], type, isVerbatim: type === 'TEXT' };
   }
-  return columns;
+  return rules;
 }
 
-async function existingColumns(
+async function existingRules(
   sql: SqlDatabase,
   tableName: string,
-  header: readonly ImportColumn[],
-): Promise<ImportColumn[]> {
+  names: readonly string[],
+): Promise<ColumnRule[]> {
   const table = selectTables(await readSchema(sql), [tableName])[0]!;
-  return header.map(({ name }) => {
-    const column = table.columns[findColumn(table, name)];
+  return names.map((name) => {
+    const position = findColumn(table, name);
+    const column = table.columns[position];
     if (column === undefined)
       throw invalid(`table ${quoteName(table.name)} has no column ${quoteName(name)}`);
-    if (column.type === 'BLOB')
+    if (column.type === 'BLOB' && !column.flexible)
       throw invalid(`text cannot go in the BLOB column ${quoteName(name)}`);
-    return { name: column.name, type: column.type === 'NUMERIC' ? 'TEXT' : column.type };
+    // A column that stores both numbers and text, such as a DECIMAL or a DATETIME, follows the cells.
+    const type = column.type === 'NUMERIC' || column.type === 'BLOB' ? undefined : column.type;
+    const isKey = table.primaryKey.parts.some((part) => part.column === position);
+    return { name: column.name, type, isKey };
   });
 }
 

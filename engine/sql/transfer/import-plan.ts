@@ -7,7 +7,14 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { SqlValue } from '../values/value.ts';
-import { type CellType, cellValue, TypeSurvey } from './cells.ts';
+import { type CellFormat, type CellType, cellValue } from './cells.ts';
+import {
+  type ColumnRule,
+  ColumnSurvey,
+  type CsvFormatOptions,
+  inferMark,
+  type Remedies,
+} from './column-survey.ts';
 import { quoteName, quoteNames } from './quote.ts';
 
 /** A batch is one transaction, so it stays far below the limits on a statement and a commit. */
@@ -15,11 +22,24 @@ const BATCH_ROWS = 500;
 const BATCH_PARAMETERS = 5000;
 const BATCH_CHARACTERS = 1 << 17;
 
+export const LIBRARY_REMEDIES: Remedies = {
+  decimal: (mark) => `set decimal: "${mark}"`,
+  missing: (cell) => `set missing: [${JSON.stringify(cell)}]`,
+  text: (column) => `set types: { ${JSON.stringify(column)}: "TEXT" }`,
+};
+
 export type TextRow = readonly string[];
 
 export interface ImportColumn {
   readonly name: string;
   readonly type: CellType;
+}
+
+/** The conclusions of a survey. */
+interface TableLayout {
+  readonly columns: readonly ImportColumn[];
+  readonly formats: readonly CellFormat[];
+  readonly warnings: readonly string[];
 }
 
 export interface InsertBatch {
@@ -33,51 +53,74 @@ export interface ImportPlan {
   /** The CREATE TABLE statement. */
   readonly create: string;
   readonly inserts: readonly InsertBatch[];
+  readonly warnings: readonly string[];
 }
 
 /**
  * Plans the import of rows that are in memory. The first row is the header.
  * @throws FERRIS_INVALID_ARGUMENT if there is no header, or a row is wider than the header
  */
-export function planImport(table: string, [header = [], ...rows]: readonly TextRow[]): ImportPlan {
-  const survey = new TableSurvey(header);
+export function planImport(
+  table: string,
+  [header = [], ...rows]: readonly TextRow[],
+  options: CsvFormatOptions = {},
+  remedies: Remedies = LIBRARY_REMEDIES,
+): ImportPlan {
+  const survey = new TableSurvey(header, options);
   for (const row of rows) survey.add(row);
-  const { columns } = survey;
-  const batcher = new InsertBatcher(table, columns);
+  const layout = survey.conclude([], remedies);
+  const { columns, warnings } = layout;
+  const batcher = new InsertBatcher(table, layout);
   const inserts = rows.flatMap((row) => batcher.add(row) ?? []).concat(batcher.flush() ?? []);
-  return { columns, create: createStatement(table, columns), inserts };
+  return { columns, create: createStatement(table, columns), inserts, warnings };
 }
 
 /** Validates rows and infers their columns. It keeps no rows, so the input can be of any size. */
 export class TableSurvey {
-  readonly #names: readonly string[];
-  readonly #types: readonly TypeSurvey[];
+  readonly names: readonly string[];
+  readonly #columns: readonly ColumnSurvey[];
+  readonly #options: CsvFormatOptions;
   #rows = 0;
 
   /** @throws FERRIS_INVALID_ARGUMENT */
-  constructor(header: TextRow) {
+  constructor(header: TextRow, options: CsvFormatOptions) {
     checkCells(header, 'the header');
     if (header.length === 0) throw invalid('there is no header; the first row names the columns');
-    this.#names = columnNames(header);
-    this.#types = header.map(() => new TypeSurvey());
+    this.names = columnNames(header);
+    this.#columns = this.names.map((name) => new ColumnSurvey(name, options));
+    this.#options = options;
   }
 
   /** @throws FERRIS_INVALID_ARGUMENT */
   add(row: TextRow): void {
     const name = `row ${++this.#rows}`;
     checkCells(row, name);
-    const width = this.#names.length;
+    const width = this.names.length;
     if (row.findLastIndex((cell) => cell !== '') >= width)
       throw invalid(`${name} has ${row.length} cells, but the header has ${width}`);
-    for (const [index, type] of this.#types.entries()) type.add(row[index] ?? '');
+    for (const [index, column] of this.#columns.entries()) column.add(row[index] ?? '', this.#rows);
   }
 
   get rows(): number {
     return this.#rows;
   }
 
-  get columns(): ImportColumn[] {
-    return this.#names.map((name, index) => ({ name, type: this.#types[index]!.type }));
+  /** Decides how to read each column. `rules` is in the order of the header. */
+  conclude(rules: readonly ColumnRule[], remedies: Remedies): TableLayout {
+    const mayBeNumeric = (index: number): boolean => rules[index]?.type !== 'TEXT';
+    const candidates = this.#columns.filter((_, index) => mayBeNumeric(index));
+    const mark = inferMark(candidates, this.#options);
+    const formats = this.#columns.map((column, index) => column.format(mark, rules[index] ?? {}));
+    return {
+      columns: this.names.map((name, index) => ({
+        name: rules[index]?.name ?? name,
+        type: formats[index]!.type,
+      })),
+      formats,
+      warnings: this.#columns.flatMap((column, index) =>
+        mayBeNumeric(index) ? [...column.warnings(formats[index]!, remedies)] : [],
+      ),
+    };
   }
 }
 
@@ -115,16 +158,16 @@ export function createStatement(
 
 /** Groups rows into INSERT statements. The cells that a short row lacks count as empty. */
 export class InsertBatcher {
-  readonly #columns: readonly ImportColumn[];
+  readonly #formats: readonly CellFormat[];
   readonly #head: string;
   readonly #placeholders: string;
   readonly #rowsMax: number;
   #parameters: SqlValue[] = [];
   #characters = 0;
 
-  constructor(table: string, columns: readonly ImportColumn[]) {
+  constructor(table: string, { columns, formats }: TableLayout) {
     const names = quoteNames(columns.map(({ name }) => name));
-    this.#columns = columns;
+    this.#formats = formats;
     this.#head = `INSERT INTO ${quoteName(table)} (${names}) VALUES `;
     this.#placeholders = `(${columns.map(() => '?').join(', ')})`;
     this.#rowsMax = Math.min(BATCH_ROWS, Math.ceil(BATCH_PARAMETERS / columns.length));
@@ -132,9 +175,9 @@ export class InsertBatcher {
 
   /** Adds a row, and returns the batch if it is now full. */
   add(row: TextRow): InsertBatch | undefined {
-    for (const [index, { type }] of this.#columns.entries()) {
+    for (const [index, format] of this.#formats.entries()) {
       const cell = row[index] ?? '';
-      this.#parameters.push(cellValue(cell, type));
+      this.#parameters.push(cellValue(cell, format));
       this.#characters += cell.length;
     }
     const isFull = this.#rows >= this.#rowsMax || this.#characters >= BATCH_CHARACTERS;
@@ -153,7 +196,7 @@ export class InsertBatcher {
   }
 
   get #rows(): number {
-    return this.#parameters.length / this.#columns.length;
+    return this.#parameters.length / this.#formats.length;
   }
 }
 

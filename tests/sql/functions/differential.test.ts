@@ -8,7 +8,7 @@ import { DATES, JSON_CALLS, MATH, PRINTF, TEXT } from './grammars.ts';
 
 /** Each family, and the messages with which it may reject a call that SQLite accepts. */
 const FAMILIES: { name: string; grammar: Grammar; omitted?: RegExp }[] = [
-  { name: 'date', grammar: DATES, omitted: /a time that is out of range|calendar modifiers/ },
+  { name: 'date', grammar: DATES, omitted: /a time that is out of range|modifiers on the time/ },
   { name: 'JSON', grammar: JSON_CALLS },
   { name: 'math', grammar: MATH },
   { name: 'printf', grammar: PRINTF, omitted: /splits a character|conversion %.?#.*[qQ] in/ },

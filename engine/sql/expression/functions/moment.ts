@@ -124,9 +124,9 @@ export class Moment {
     if (year) return;
     this.#date = undefined;
     // SQLite applies these modifiers before it has decided on which day such a time falls.
-    const usesDate = modifiers.some((modifier) => /^(start|weekday|.\d+-)/.test(modifier));
+    const usesDate = modifiers.some((modifier) => /^(start|weekday|utc|.\d+-)/.test(modifier));
     if (usesDate && (time.offsetMs || time.hour === 24)) {
-      throw unsupported(`calendar modifiers on the time '${text}'`, this.#site.at, 'add a date');
+      throw unsupported(`these modifiers on the time '${text}'`, this.#site.at, 'add a date');
     }
   }
 
