@@ -55,6 +55,8 @@ export interface SqlTransactionState {
   defersForeignKeys: boolean;
   /** COMMIT checks these against the rows as they are then, so ROLLBACK TO can leave them here. */
   readonly deferred: DeferredCheck[];
+  /** Set once the transaction has created a temporary table (schema/temporary.ts). */
+  hasTemporaryTables?: true;
 }
 
 export interface SqlContext {

@@ -11,7 +11,9 @@ import { Execution, forEachBatch, planRows, planSelect } from './query/index.ts'
 import { runSelect } from './query/plan-cache.ts';
 import type { Entry, Steps } from './requests.ts';
 import { changeSchema } from './schema/index.ts';
+import { viewColumns } from './schema/views.ts';
 import type { Delete, Explain, Insert, Statement, Update } from './syntax/ast.ts';
+import { runPragma } from './system/pragma.ts';
 import type { SqlValue } from './values/value.ts';
 
 export type { SqlContext };
@@ -52,7 +54,10 @@ export function* executeStatement(
     }
     case 'explain':
       return yield* explain(statement, parameters, context);
-    case 'pragma':
+    case 'pragma': {
+      const columns = yield* runPragma(statement, context, (view) => viewColumns(view, context));
+      return { columns, changes: 0 };
+    }
     case 'begin':
     case 'commit':
     case 'rollback':

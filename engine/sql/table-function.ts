@@ -3,6 +3,7 @@
 import type { SqlContext } from './context.ts';
 import type { Position } from './errors.ts';
 import type { Steps } from './requests.ts';
+import type { View } from './storage/schema.ts';
 import type { Affinity } from './values/affinity.ts';
 import type { Row } from './values/value.ts';
 
@@ -11,7 +12,7 @@ export interface TableFunction {
   readonly argumentsMin: number;
   readonly argumentsMax: number;
   /** Computes the rows. In a join, it is called for each row that supplies the arguments. */
-  rows(args: Row, context: SqlContext, at: Position): Steps<Iterable<Row>>;
+  rows(args: Row, context: SqlContext, at: Position, planView: ViewPlanner): Steps<Iterable<Row>>;
 }
 
 interface TableFunctionColumn {
@@ -20,3 +21,6 @@ interface TableFunctionColumn {
   /** Reports whether the column's text in one of the function's rows is JSON (`Operand.isJson`). */
   readonly isJson?: (row: Row) => boolean;
 }
+
+/** Returns a view's columns. It is passed in, because the planner imports the table functions. */
+export type ViewPlanner = (view: View) => Steps<{ name: string; declaredType: string }[]>;

@@ -6,6 +6,7 @@
 
 import type { SqlContext } from '../context.ts';
 import type { Steps } from '../requests.ts';
+import { checkTemporaryTables } from '../schema/temporary.ts';
 import { listTables, readTable } from '../storage/catalog.ts';
 import type { ForeignKey, Table } from '../storage/schema.ts';
 import { rowHashKey } from '../values/compare.ts';
@@ -40,6 +41,7 @@ export function deferCheck(
 
 /** @throws FERRIS_SQL_CONSTRAINT if the transaction would leave a row without its parent */
 export function* checkDeferredKeys(context: SqlContext): Steps<void> {
+  yield* checkTemporaryTables(context);
   for (const { child, foreignKey, values } of context.transaction?.deferred ?? []) {
     const rows = [...values.values()];
     if ((yield* readTable(context, child.name)) === child) {

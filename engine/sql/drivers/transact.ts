@@ -24,6 +24,7 @@ import { resolveLimits } from '../limits.ts';
 import type { Outcome, SeparateRequest, SqlRequest, Steps } from '../requests.ts';
 import { executeStatement, type StatementResult } from '../statement.ts';
 import type { Statement } from '../syntax/ast.ts';
+import { changesSetting } from '../system/pragma.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { backoffMs } from './common.ts';
 
@@ -212,7 +213,8 @@ export class TransactDriver {
   }
 
   readonly #beforeCommit = (attempt: Attempt): Promise<void> | undefined => {
-    if (this.#contextOf(attempt).transaction?.deferred.length === 0) return undefined;
+    const { transaction } = this.#contextOf(attempt);
+    if (transaction?.deferred.length === 0 && !transaction.hasTemporaryTables) return undefined;
     return this.checkDeferred(attempt);
   };
 
@@ -281,6 +283,7 @@ type RowsRequest = Extract<SqlRequest, { kind: 'rows' }>;
 
 /** Reports whether a statement can never write. */
 export function isReadOnly(statement: Statement): boolean {
+  if (statement.kind === 'pragma') return !changesSetting(statement);
   if (statement.kind !== 'explain') return statement.kind === 'select';
   return !statement.analyze || statement.statement.kind === 'select';
 }

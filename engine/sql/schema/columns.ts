@@ -1,7 +1,8 @@
 // ADD COLUMN and DROP COLUMN. Both change only descriptors, and leave the stored rows as they are
-// (storage/rows.ts).
+// (storage/rows.ts). The exception is a generated column, whose value is written to every row.
 
-import { checkRow, storedValue } from '../change/row-rules.ts';
+import { PendingWrites } from '../change/pending-writes.ts';
+import { checkRow, computeGenerated, storedValue } from '../change/row-rules.ts';
 import type { SqlContext } from '../context.ts';
 import { invalid } from '../errors.ts';
 import { Execution } from '../query/index.ts';
@@ -9,12 +10,12 @@ import { type Steps, scanAll, scanPage, write } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
 import { compileRule } from '../storage/expressions.ts';
 import { prefixRange } from '../storage/keys.ts';
-import { rowDecoder, valueColumns } from '../storage/rows.ts';
-import { type Index, requireColumn, type Table } from '../storage/schema.ts';
+import { rowDecoder, rowValue, valueColumns } from '../storage/rows.ts';
+import { foldName, type Index, requireColumn, type Table } from '../storage/schema.ts';
 import type { AddColumn, DropColumn, Expression, Name } from '../syntax/ast.ts';
 import type { SqlValue } from '../values/value.ts';
 import { CatalogChange } from './catalog-change.ts';
-import { addConstraints, defineColumn } from './define-table.ts';
+import { addConstraints, checkGenerated, defineColumn } from './define-table.ts';
 import { linkParents, unlinkParents } from './references.ts';
 import { columnsIn } from './stored-text.ts';
 
@@ -30,18 +31,27 @@ export function* addColumn(context: SqlContext, statement: AddColumn): Steps<voi
   const column = defineColumn(old, statement.column, execution);
   const missing = storedValue(old, column, yield* valueOfExistingRows(context, old, statement));
   const columns = [...old.columns, { ...column, missing }];
+  checkGenerated({ ...old, columns }, [statement.column]);
   const change = new CatalogChange(context);
   change.put(addConstraints({ ...old, columns }, constraints, execution));
   const table = yield* change.table(old.name);
   yield* linkParents(change, table.name, table.foreignKeys.slice(old.foreignKeys.length));
 
-  if (table.checks.length > old.checks.length) {
+  const pending = new PendingWrites(context.limits, 'copy the rows to a new table in batches');
+  if (column.generated || table.checks.length > old.checks.length) {
     const decode = rowDecoder(table);
-    yield* scanAll(table.primaryKey.source, prefixRange(table.primaryKey.prefix), (page) => {
-      for (const [key, value] of page) checkRow(table, decode(key, value), execution, 'ABORT');
+    const { source, prefix } = table.primaryKey;
+    yield* scanAll(source, prefixRange(prefix), (page) => {
+      for (const [key, value] of page) {
+        const row = decode(key, value);
+        computeGenerated(table, row);
+        checkRow(table, row, execution, 'ABORT');
+        if (column.generated)
+          pending.add({ kind: 'put', source, key, value: rowValue(table, row) });
+      }
     });
   }
-  yield* write(change.writes());
+  yield* write([...pending.writes, ...change.writes()]);
 }
 
 /** As in SQLite, some columns can be added only to an empty table. */
@@ -54,7 +64,10 @@ function* valueOfExistingRows(
   const value = expression && isLiteral(expression) ? compileRule(expression)([]) : null;
   const isReference = session.foreignKeys && constraints.some(({ kind }) => kind === 'foreign-key');
   let problem: string;
-  if (expression && !isLiteral(expression)) problem = 'a column whose default is not a literal';
+  if (column.generated?.stored) problem = 'a STORED column';
+  else if (column.generated) return null;
+  else if (expression && !isLiteral(expression))
+    problem = 'a column whose default is not a literal';
   else if (column.notNull && value === null) problem = 'a NOT NULL column without a default';
   else if (isReference && value !== null)
     problem = 'a REFERENCES column with a default other than NULL';
@@ -98,10 +111,9 @@ export function* dropColumn(context: SqlContext, statement: DropColumn): Steps<v
   };
   const change = new CatalogChange(context);
   change.put(table);
-  if (table.foreignKeys.length < old.foreignKeys.length) {
-    yield* unlinkParents(change, old);
-    yield* linkParents(change, table.name, table.foreignKeys);
-  }
+  const parents = new Set(table.foreignKeys.map(({ parent }) => foldName(parent)));
+  const unused = old.foreignKeys.filter(({ parent }) => !parents.has(foldName(parent)));
+  yield* unlinkParents(change, old.name, unused);
   yield* write(change.writes());
 }
 

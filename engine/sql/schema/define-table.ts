@@ -1,7 +1,8 @@
 // Validates the columns and constraints of CREATE TABLE and ADD COLUMN, and turns them into a
 // table's definition. Nothing here reads or writes the catalog.
 
-import { invalid, SqlError } from '../errors.ts';
+import { compileGenerated } from '../change/row-rules.ts';
+import { invalid, SqlError, unsupported } from '../errors.ts';
 import type { Environment } from '../expression/scope.ts';
 import { COLUMNS_MAX } from '../limits.ts';
 import { compileRule } from '../storage/expressions.ts';
@@ -12,6 +13,7 @@ import {
   findColumn,
   type IndexDefinition,
   type KeyPart,
+  keyIdentity,
   type NamedColumns,
   requireColumn,
   type TableDefinition,
@@ -43,12 +45,14 @@ export function defineTable(
 ): TableDefinition {
   const name = statement.name.text;
   const options = {
+    ...(statement.temporary && { temporary: true as const }),
     ...(statement.strict && { strict: true as const }),
     ...(statement.withoutRowid && { withoutRowid: true as const }),
   };
   const columns: Column[] = [];
   const table = { name, columns, ...options };
   for (const column of statement.columns) columns.push(defineColumn(table, column, environment));
+  checkGenerated(table, statement.columns);
 
   const keys = statement.constraints.filter(
     (each): each is KeyConstraint => each.kind === 'primary-key' || each.kind === 'unique',
@@ -72,6 +76,7 @@ export function defineTable(
     referencedBy: [],
     ...(declared?.autoincrement && { autoincrement: true }),
   };
+  checkConflictClauses(table, keys);
   return addConstraints(definition, statement.constraints, environment);
 }
 
@@ -88,6 +93,8 @@ function defineRowKey(
   if (withoutRowid && !declared)
     throw invalid(`PRIMARY KEY missing on table ${name.text}`, name.span);
   const parts = keyParts({ name: name.text, columns }, declared?.columns ?? []);
+  if (parts.some(({ column }) => columns[column]?.generated))
+    throw invalid('a generated column cannot be part of the PRIMARY KEY', declared?.span);
   const isId = declared !== undefined && isIdKey(statement, declared, parts);
   if (declared?.autoincrement && !isId) {
     const message =
@@ -133,13 +140,36 @@ function keyIndex(
   return key?.onConflict ? { ...index, onConflict: key.onConflict } : index;
 }
 
+/** SQLite merges constraints on the same columns, whereas each has its own index here. */
+function checkConflictClauses(table: NamedColumns, keys: readonly KeyConstraint[]): void {
+  const clauses = new Map<string, KeyConstraint['onConflict']>();
+  for (const { columns, onConflict, span } of keys) {
+    const id = keyIdentity(keyParts(table, columns));
+    if (clauses.has(id) && clauses.get(id) !== onConflict)
+      throw unsupported('equal keys with different ON CONFLICT clauses', span, 'remove one');
+    clauses.set(id, onConflict);
+  }
+}
+
+/** Checks the generated columns among `added`, which `table` already contains. */
+export function checkGenerated(table: NamedColumns, added: readonly ColumnDefinition[]): void {
+  for (const { generated, default: defaultValue, span } of added) {
+    if (generated === undefined) continue;
+    if (defaultValue) throw invalid('a generated column cannot have a default', defaultValue.span);
+    if (table.columns.every((column) => column.generated))
+      throw invalid('a table needs at least one column that is not generated', span);
+    compileRule(generated.expression, table);
+  }
+  compileGenerated(table);
+}
+
 /** Returns a column that can be appended to `table`. */
 export function defineColumn(
   table: Pick<TableDefinition, 'columns' | 'strict'>,
   definition: ColumnDefinition,
   environment: Environment,
 ): Column {
-  const { name, notNull, onConflict } = definition;
+  const { name, notNull, onConflict, generated } = definition;
   if (findColumn(table, name.text) >= 0)
     throw invalid(`duplicate column name: ${name.text}`, name.span);
   if (table.columns.filter(({ hidden }) => !hidden).length >= COLUMNS_MAX) {
@@ -154,6 +184,7 @@ export function defineColumn(
     hidden: false,
     missing: null,
     ...(definition.default && { defaultSql: definition.default.text }),
+    ...(generated && { generated: { sql: generated.text, stored: generated.stored } }),
     ...(onConflict && { onConflict }),
     ...unlessBinary(definition.collation),
   };

@@ -33,11 +33,18 @@ export function* linkParents(
   }
 }
 
-/** Removes `child` from the descriptors that its foreign keys refer to. */
-export function* unlinkParents(change: CatalogChange, child: Table): Steps<void> {
-  for (const foreignKey of child.foreignKeys) {
+/** Removes `child` from the descriptors that `foreignKeys` refer to, or replaces it by `newName`. */
+export function* unlinkParents(
+  change: CatalogChange,
+  child: string,
+  foreignKeys: readonly ForeignKey[],
+  newName?: string,
+): Steps<void> {
+  for (const foreignKey of foreignKeys) {
     const parent = yield* change.read(foreignKey.parent);
-    const referencedBy = parent.referencedBy.filter((other) => other !== child.name);
+    const referencedBy = parent.referencedBy.flatMap((name) =>
+      name === child ? (newName ?? []) : name,
+    );
     change.put({ ...parent, referencedBy });
   }
 }

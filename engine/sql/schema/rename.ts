@@ -18,7 +18,7 @@ import type { RenameColumn, RenameTable } from '../syntax/ast.ts';
 import { quoteName } from '../transfer/quote.ts';
 import { CatalogChange } from './catalog-change.ts';
 import { putIndexName } from './indexes.ts';
-import { editForeignKeys, linkChildren, linkParents, unlinkParents } from './references.ts';
+import { editForeignKeys, linkChildren, unlinkParents } from './references.ts';
 import { editExpressions } from './stored-text.ts';
 import { claimName } from './tables.ts';
 
@@ -28,9 +28,9 @@ export function* renameTable(context: SqlContext, statement: RenameTable): Steps
   const name = statement.newName.text;
   yield* claimName(context, statement.newName, false);
   const change = new CatalogChange(context);
-  yield* unlinkParents(change, old);
   for (const child of old.referencedBy)
     yield* editForeignKeys(change, child, old.name, (key) => ({ ...key, parent: name }));
+  yield* unlinkParents(change, old.name, old.foreignKeys, name);
 
   const table = editExpressions(
     yield* change.table(old.name),
@@ -41,7 +41,6 @@ export function* renameTable(context: SqlContext, statement: RenameTable): Steps
   change.remove(old.name, []);
   change.put(renameKeys(old, { ...table, name, referencedBy }));
   yield* linkChildren(change, name);
-  yield* linkParents(change, name, table.foreignKeys);
 
   const named = table.indexes.filter(({ origin }) => origin === 'statement');
   yield* write([...change.writes(), ...named.map((index) => putIndexName(context, name, index))]);

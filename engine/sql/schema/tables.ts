@@ -1,8 +1,9 @@
 // CREATE and DROP for tables and views. Each is an ordinary transaction on the catalog. Dropping a
 // table deletes one range of keys, however large the table is.
 
+import { deleteBeforeDrop } from '../change/update-delete.ts';
 import type { SqlContext } from '../context.ts';
-import { invalid, unsupported } from '../errors.ts';
+import { invalid } from '../errors.ts';
 import { Execution } from '../query/index.ts';
 import { getKeys, type SqlWrite, type Steps, write } from '../requests.ts';
 import { CATALOG, isTable, isView, readDescriptor, readRelation } from '../storage/catalog.ts';
@@ -16,8 +17,10 @@ import { CatalogChange } from './catalog-change.ts';
 import { defineTable } from './define-table.ts';
 import { checkNewName, indexRemoval, readIndex } from './indexes.ts';
 import { linkChildren, linkParents, unlinkParents } from './references.ts';
+import { allowTemporary } from './temporary.ts';
 
 export function* createTable(context: SqlContext, statement: CreateTable): Steps<void> {
+  if (statement.temporary) yield* allowTemporary(context, statement);
   const referencedBy = yield* claimName(context, statement.name, statement.ifNotExists);
   if (referencedBy === undefined) return;
   const { writes } = yield* newTable(context, statement, referencedBy);
@@ -98,14 +101,11 @@ export function* dropTable(context: SqlContext, { name, ifExists }: Drop): Steps
   }
   if (isView(table)) throw invalid(`use DROP VIEW to delete view ${table.name}`, name.span);
   // As in SQLite, the foreign keys of other tables treat this as a DELETE of every row.
-  const hasChildren = table.referencedBy.some((child) => child !== table.name);
-  if (hasChildren && context.session.foreignKeys)
-    throw unsupported('dropping a table that a foreign key references', name.span);
-  const actions: SqlWrite[] = [];
+  const actions = yield* deleteBeforeDrop(context, table);
 
   const change = new CatalogChange(context);
   change.remove(table.name, table.referencedBy);
-  yield* unlinkParents(change, table);
+  yield* unlinkParents(change, table.name, table.foreignKeys);
   const [own, ...parents] = change.writes();
   const { prefix } = context;
   const idsKey = schemaKey(prefix, 'ids', table.id);

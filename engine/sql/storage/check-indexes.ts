@@ -26,18 +26,20 @@ export function* checkIndexes(context: SqlContext): Steps<IndexProblem[]> {
   const problems: IndexProblem[] = [];
   for (const table of yield* listTables(context))
     for (const index of table.indexes)
-      yield* checkIndex(table, index, (kind, key) => {
-        const message = `${kind} index entry ${describeKey(key, [table]).text}`;
-        problems.push({ kind, table: table.name, index: index.name, key, message });
-      });
+      yield* checkIndex(table, index, (problem) => problems.push(problem));
   return problems;
 }
 
-function* checkIndex(
+/** Checks one index, and passes each problem to `onProblem`. */
+export function* checkIndex(
   table: Table,
   index: Index,
-  report: (kind: IndexProblem['kind'], key: Uint8Array) => void,
+  onProblem: (problem: IndexProblem) => void,
 ): Steps<void> {
+  const report = (kind: IndexProblem['kind'], key: Uint8Array): void => {
+    const message = `${kind} index entry ${describeKey(key, [table]).text}`;
+    onProblem({ kind, table: table.name, index: index.name, key, message });
+  };
   const { primaryKey } = table;
   const decode = rowDecoder(table);
 

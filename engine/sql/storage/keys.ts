@@ -8,6 +8,7 @@
 //     (0, 'index', name)                         the name of the index's table
 //     (0, 'ids', table ID)                       the last generated ID that has been reserved
 //     (0, 'build', table ID, index ID)           the key at which an index build continues
+//     (0, 'setting', name)                       the value of a pragma such as user_version
 //     (table ID, 0, primary key...)              the row's other columns
 //     (table ID, index ID, columns..., primary key...)    empty
 //     (table ID, index ID, columns...)           the primary key, if the index is unique
@@ -29,7 +30,7 @@ export interface Bound {
   readonly inclusive: boolean;
 }
 
-export type SchemaKeyKind = 'format' | 'tables' | 'table' | 'index' | 'ids' | 'build';
+export type SchemaKeyKind = 'format' | 'tables' | 'table' | 'index' | 'ids' | 'build' | 'setting';
 
 const INTEGER_LIMIT = 2 ** 63;
 

@@ -66,11 +66,14 @@ function isWholeKey({ columns, primaryKey: { parts } }: Table, column: Column): 
 }
 
 function columnSql(table: Table, column: Column): string {
-  const { name, notNull, defaultSql, collation } = column;
+  const { name, notNull, defaultSql, collation, generated } = column;
   let sql = `${quoteName(name)} ${typeSql(typeName(table, column))}`.trimEnd();
   // ORMs look for AUTOINCREMENT in the definition of the column.
-  if (table.autoincrement && isWholeKey(table, column)) sql += ' PRIMARY KEY AUTOINCREMENT';
-  if (notNull) sql += ' NOT NULL';
+  if (table.autoincrement && isWholeKey(table, column))
+    sql += ` PRIMARY KEY${conflictSql(table.primaryKey)} AUTOINCREMENT`;
+  if (generated)
+    sql += ` GENERATED ALWAYS AS (${generated.sql}) ${generated.stored ? 'STORED' : 'VIRTUAL'}`;
+  if (notNull) sql += ` NOT NULL${conflictSql(column)}`;
   // SQLite requires parentheses around a default that is not a literal.
   if (defaultSql) sql += ` DEFAULT ${defaultSql.startsWith('(') ? defaultSql : `(${defaultSql})`}`;
   if (collation) sql += ` COLLATE ${quoteName(collation)}`;
@@ -89,11 +92,15 @@ function typeSql(name: string): string {
 }
 
 function keyClause(table: Table, index: Index): string | undefined {
-  const columns = `(${partsSql(table, index)})`;
+  const columns = `(${partsSql(table, index)})${conflictSql(index)}`;
   if (index === declaredKey(table) && !table.autoincrement) return `PRIMARY KEY ${columns}`;
   if (index.origin !== 'constraint') return undefined;
   const isNamed = index.name !== constraintIndexName(table, index);
   return named(isNamed ? index.name : undefined, `UNIQUE ${columns}`);
+}
+
+function conflictSql({ onConflict }: Column | Index): string {
+  return onConflict ? ` ON CONFLICT ${onConflict}` : '';
 }
 
 function partsSql(table: Table, { parts }: Index): string {

@@ -112,6 +112,8 @@ export interface Table {
   readonly referencedBy: readonly string[];
   readonly autoincrement?: true;
   readonly withoutRowid?: true;
+  /** Set for a table that must be dropped before its transaction commits. */
+  readonly temporary?: true;
   /** Set if the table was declared STRICT. */
   readonly strict?: true;
   /** The positions in a row's stored value that belonged to dropped columns, in ascending order. */
@@ -193,6 +195,11 @@ export function constraintIndexName(
 ): string {
   if (origin === 'primary key') return `${table.name}_pkey`;
   return [table.name, ...columnNames(table, parts), 'key'].join('_');
+}
+
+/** Returns text that two constraints share if they have the same columns and collations. */
+export function keyIdentity(parts: readonly KeyPart[]): string {
+  return parts.map(({ column, collation }) => `${column} ${collation}`).join();
 }
 
 /** Reports whether an index contains every row, and no expressions. */

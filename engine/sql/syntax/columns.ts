@@ -125,7 +125,12 @@ function parseColumnOption(parser: Parser): Partial<ColumnOptions> | undefined {
     return { notNull: true, onConflict: parseConflictClause(parser) };
   if (parser.accept('DEFAULT')) return { default: parseDefault(parser) };
   if (parser.accept('COLLATE')) return { collation: parseCollation(parser) };
-  parser.reject({ GENERATED: ['generated columns'], AS: ['generated columns'] });
+  if (parser.accept('GENERATED', 'ALWAYS', 'AS', '(') || parser.accept('AS', '(')) {
+    const source = parseRule(parser, 'a generated column');
+    parser.expect(')');
+    const stored = !parser.accept('VIRTUAL') && parser.accept('STORED');
+    return { generated: { ...source, stored } };
+  }
   if (!parser.accept('NULL')) return undefined;
   parseConflictClause(parser);
   return {};
@@ -188,9 +193,11 @@ function parseTableKey(parser: Parser, name: Name | undefined, start: Span): Con
 
 function parseConflictClause(parser: Parser): ConflictClause | undefined {
   if (!parser.accept('ON', 'CONFLICT') || parser.accept('ABORT')) return undefined;
+  if (parser.accept('IGNORE')) return 'IGNORE';
+  if (parser.accept('REPLACE')) return 'REPLACE';
   const { keyword, span } = parser.token;
-  if (['FAIL', 'ROLLBACK', 'IGNORE', 'REPLACE'].includes(keyword))
-    throw unsupported(`ON CONFLICT ${keyword} in a constraint`, span, 'use INSERT ... ON CONFLICT');
+  if (keyword === 'FAIL' || keyword === 'ROLLBACK')
+    throw unsupported(`ON CONFLICT ${keyword} in a constraint`, span, 'omit the clause');
   throw parser.expected('ABORT, IGNORE or REPLACE');
 }
 

@@ -27,8 +27,8 @@ import type { Features, Parser } from './parser.ts';
 const UNSUPPORTED_OBJECTS: Features = {
   MATERIALIZED: ['materialized views'],
   TRIGGER: ['triggers'],
-  TEMP: ['temporary tables, views and triggers'],
-  TEMPORARY: ['temporary tables, views and triggers'],
+  TEMP: ['temporary views and triggers'],
+  TEMPORARY: ['temporary views and triggers'],
   VIRTUAL: ['virtual tables'],
 };
 
@@ -43,7 +43,9 @@ const REBUILD = 'copy the rows to a new table, drop the old table, and rename th
 
 export function parseCreate(parser: Parser): SchemaChange {
   const start = parser.advance().span;
-  if (parser.accept('TABLE')) return parseCreateTable(parser, start);
+  const temporary = parser.at('TEMP', 'TABLE') || parser.at('TEMPORARY', 'TABLE');
+  if (temporary) parser.advance();
+  if (parser.accept('TABLE')) return parseCreateTable(parser, start, temporary);
   if (parser.accept('INDEX')) return parseCreateIndex(parser, start, false);
   if (parser.accept('UNIQUE', 'INDEX')) return parseCreateIndex(parser, start, true);
   if (parser.accept('VIEW')) return parseCreateView(parser, start);
@@ -97,12 +99,23 @@ function parseRename(parser: Parser, table: Name, start: Span): AlterTable {
   return { kind: 'rename-column', table, column, newName, span: parser.spanFrom(start) };
 }
 
-function parseCreateTable(parser: Parser, start: Span): CreateTable | CreateTableAs {
+function parseCreateTable(
+  parser: Parser,
+  start: Span,
+  temporary: boolean,
+): CreateTable | CreateTableAs {
   const ifNotExists = parser.accept('IF', 'NOT', 'EXISTS');
   const name = parser.objectName('a table name');
   if (parser.accept('AS')) {
     const select = parser.subquery();
-    return { kind: 'create-table-as', ifNotExists, name, select, span: parser.spanFrom(start) };
+    return {
+      kind: 'create-table-as',
+      temporary,
+      ifNotExists,
+      name,
+      select,
+      span: parser.spanFrom(start),
+    };
   }
   const columns: ColumnDefinition[] = [];
   const constraints: Constraint[] = [];
@@ -114,7 +127,16 @@ function parseCreateTable(parser: Parser, start: Span): CreateTable | CreateTabl
   });
   const options = parseTableOptions(parser);
   const span = parser.spanFrom(start);
-  return { kind: 'create-table', ifNotExists, name, columns, constraints, ...options, span };
+  return {
+    kind: 'create-table',
+    temporary,
+    ifNotExists,
+    name,
+    columns,
+    constraints,
+    ...options,
+    span,
+  };
 }
 
 function parseTableOptions(parser: Parser): Pick<CreateTable, 'strict' | 'withoutRowid'> {

@@ -14,6 +14,7 @@ export interface ColumnDefinition extends Node {
   readonly notNull: boolean;
   /** The ON CONFLICT clause of NOT NULL. */
   readonly onConflict?: ConflictClause | undefined;
+  readonly generated?: (SourceExpression & { readonly stored: boolean }) | undefined;
   /** A constant expression. `parseExpression(text)` parses it again. */
   readonly default?: SourceExpression | undefined;
 }
@@ -62,6 +63,7 @@ export interface ForeignKeyConstraint extends Node {
 
 export interface CreateTable extends Node {
   readonly kind: 'create-table';
+  readonly temporary: boolean;
   readonly ifNotExists: boolean;
   readonly name: Name;
   readonly columns: readonly ColumnDefinition[];
@@ -72,6 +74,7 @@ export interface CreateTable extends Node {
 
 export interface CreateTableAs extends Node {
   readonly kind: 'create-table-as';
+  readonly temporary: boolean;
   readonly ifNotExists: boolean;
   readonly name: Name;
   readonly select: Select;
