@@ -30,7 +30,7 @@ export type { BatchOperation, KeyRange, Operand } from './api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from './api/reader.ts';
 export { type RepairSourceOptions, repair } from './api/repair.ts';
 export type { ByteStream } from './api/streams.ts';
-export type { SubscribeOptions } from './api/subscribe.ts';
+export type { SubscribeOptions } from './api/subscription.ts';
 export type { TransactOptions } from './api/transact.ts';
 export { type Committed, type Transaction, withVersionstamp } from './api/transaction.ts';
 export type { WatchOptions } from './api/watch.ts';

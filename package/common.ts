@@ -48,7 +48,7 @@ export { openLazy } from '../engine/api/open-lazy.ts';
 export type { BatchOperation, KeyRange, Operand } from '../engine/api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from '../engine/api/reader.ts';
 export { type RepairSourceOptions, repair } from '../engine/api/repair.ts';
-export type { SubscribeOptions } from '../engine/api/subscribe.ts';
+export type { SubscribeOptions } from '../engine/api/subscription.ts';
 // Transactions, for `db.transact`.
 export type { TransactOptions } from '../engine/api/transact.ts';
 export { type Committed, type Transaction, withVersionstamp } from '../engine/api/transaction.ts';

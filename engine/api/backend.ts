@@ -150,12 +150,20 @@ export interface Backend {
    * Resolves after a write that may have changed a key in `[start, end)`; spurious wakeups are
    * allowed. Any write that a read issued after this call does not see resolves it.
    * @param end undefined if the range has no upper bound
+   * @param ignoresExpiry skips the search for expiring values, which limits the size of the range
    */
-  watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void>;
+  watchRange(
+    id: WatchId,
+    start: Uint8Array,
+    end: Uint8Array | undefined,
+    ignoresExpiry?: true,
+  ): Promise<void>;
   /** Cancels a watch and settles its promise, so that every layer that awaits it can forget it. */
   cancelWatch(id: WatchId): void;
   /** Returns a snapshot ID immediately, so that reads can follow without a round trip. */
   snapshotNow(): SnapshotId;
+  /** Lets `close` abandon the reads of a snapshot. Absent if a read cannot delay `close` for long. */
+  markBackground?(id: SnapshotId): void;
   /** Settles when a `snapshotNow` snapshot has its read version. Absent if that is immediate. */
   begun?(id: SnapshotId): Promise<unknown> | undefined;
   /** Reports whether a snapshot was lost in a takeover. Absent if there are no takeovers. */

@@ -62,7 +62,8 @@ import {
 } from './operations.ts';
 import { BackendReader, DatabaseSnapshot, type Reader, type ReadOptions } from './reader.ts';
 import { type ByteStream, toStream } from './streams.ts';
-import { SUBSCRIBE_OPTIONS, type SubscribeOptions, subscribe } from './subscribe.ts';
+import { subscribe } from './subscribe.ts';
+import { SUBSCRIBE_OPTIONS, type SubscribeOptions } from './subscription.ts';
 import { type TransactOptions, transact } from './transact.ts';
 import type { Transaction } from './transaction.ts';
 import { WATCH_OPTIONS, type WatchOptions, watch } from './watch.ts';
@@ -161,6 +162,11 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   /** Returns the backend of `db`, for a layer that bypasses its encodings. @internal */
   static backendOf(db: Database<KeyEncoding, ValueEncoding>): Backend {
     return db.self().#backend;
+  }
+
+  /** Reports whether the application has closed `db`. @internal */
+  static isClosed(db: Database<KeyEncoding, ValueEncoding>): boolean {
+    return db.self().#isClosed;
   }
 
   /** The storage backend in use, such as 'opfs', 'idb', 'memory' or 'node', or else 'cluster'. */

@@ -88,6 +88,8 @@ export type DatabaseMessage =
   | ({ readonly type: 'changed'; readonly outcome: 'changed' | 'moved' } & Numbered)
   /** Requests `changed` once the range may differ from what it was at `version`. */
   | ({ readonly type: 'watch range' } & Numbered & Moment & KeySpan)
+  /** A `watch range` that ignores expiry. The server does not scan the range, so it can be large. */
+  | ({ readonly type: 'watch writes' } & Numbered & Moment & KeySpan)
   /**
    * Acknowledges a request whose response follows later: a `watch range` that has not fired, or a
    * `propose` that waits for replication over a slow link.

@@ -40,6 +40,7 @@ function noteOf(message: DatabaseMessage): string {
     case 'watch':
       return show(message.key, KEY_BYTES);
     case 'watch range':
+    case 'watch writes':
       return `${rangeNote(message)} after ${message.version}`;
     case 'hold':
       return `${message.isWanted ? '' : 'no longer '}version ${message.version}`;

@@ -20,7 +20,7 @@ import { Subspace } from '../txn/subspace.ts';
 import { ConnectionScope } from './api/connection.ts';
 import { autocommitScope, transactionScope } from './api/scopes.ts';
 import { StatementCache } from './api/statement-cache.ts';
-import { createStatements, createStream } from './api/statements.ts';
+import { createStatements, createStream, createSubscribe } from './api/statements.ts';
 import { SYSTEM_ENV } from './api/system-env.ts';
 import type { SqlConnection, SqlConnectOptions, SqlDatabase } from './api/types.ts';
 import { createContext } from './context.ts';
@@ -74,6 +74,7 @@ export function sqlDatabase<K extends KeyEncoding, V extends ValueEncoding>(
   const cache = new StatementCache();
   const sql = Object.assign(createStatements(autocommitScope(driver), cache), {
     stream: createStream(driver, cache),
+    subscribe: createSubscribe(driver, cache),
     in: (tx: unknown) => createStatements(transactionScope(driver, driver.attemptOf(tx)), cache),
     connect: (given?: SqlConnectOptions) =>
       createConnection(driver.newSession(optionsOf('sql.connect', given, CONNECT_OPTIONS)), cache),

@@ -78,7 +78,7 @@ const NO_RECOVERY: RecoveryReport = {
 
 type WatchTarget =
   | { readonly key: Uint8Array; readonly seen: Uint8Array | undefined }
-  | { readonly span: KeySpan };
+  | { readonly span: KeySpan; readonly ignoresExpiry: true | undefined };
 
 /** Methods whose presence callers test. `await` tests for `then`. */
 const OPTIONAL_METHODS = new Set<string | symbol>(['getNow', 'isLost', 'then']);
@@ -88,6 +88,8 @@ export class ClusterBackend {
   readonly #client: ClusterClient;
   readonly #end: () => Promise<void>;
   readonly #moments = new Map<SnapshotId, Promise<ReadMoment>>();
+  /** The read versions of subscriptions, whose reads `close` does not wait for. */
+  readonly #backgroundMoments = new WeakSet<Promise<ReadMoment>>();
   readonly #holds: ClusterHolds;
   readonly #scans = new Map<ScanId, ClusterScan>();
   readonly #watches = new Map<WatchId, AbortController>();
@@ -159,7 +161,7 @@ export class ClusterBackend {
     return this.#track(async () => {
       const moment = await this.#momentOf(snapshot);
       return Promise.all(copies.map((key) => this.#getAt(key, moment)));
-    });
+    }, this.#isBackground(snapshot));
   }
 
   async has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
@@ -175,7 +177,9 @@ export class ClusterBackend {
   }
 
   openScan(range: BackgroundRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
-    return this.#track(() => this.#openScan(range, snapshot), range.isBackground);
+    const isBackground = range.isBackground ?? this.#isBackground(snapshot);
+    const marked: BackgroundRange = { ...range, isBackground };
+    return this.#track(() => this.#openScan(marked, snapshot), isBackground);
   }
 
   async #openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
@@ -240,8 +244,13 @@ export class ClusterBackend {
     return this.#watch(id, { key: copyOf(key), seen: seen && copyOf(seen) });
   }
 
-  watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
-    return this.#watch(id, { span: copySpan({ start, end }) });
+  watchRange(
+    id: WatchId,
+    start: Uint8Array,
+    end: Uint8Array | undefined,
+    ignoresExpiry?: true,
+  ): Promise<void> {
+    return this.#watch(id, { span: copySpan({ start, end }), ignoresExpiry });
   }
 
   /** Requests its version at once, so a read that starts later sees at least that version. */
@@ -324,6 +333,11 @@ export class ClusterBackend {
     moment.catch(() => {}); // reads of the snapshot report the error
     this.#moments.set(id, moment);
     return id;
+  }
+
+  markBackground(id: SnapshotId): void {
+    const moment = this.#moments.get(id);
+    if (moment !== undefined) this.#backgroundMoments.add(moment);
   }
 
   begun(id: SnapshotId): Promise<unknown> | undefined {
@@ -433,6 +447,11 @@ export class ClusterBackend {
     } finally {
       this.#inFlight.delete(call);
     }
+  }
+
+  #isBackground(snapshot: SnapshotId | undefined): boolean {
+    const moment = snapshot === undefined ? undefined : this.#moments.get(snapshot);
+    return moment !== undefined && this.#backgroundMoments.has(moment);
   }
 
   #assertOpen(): void {

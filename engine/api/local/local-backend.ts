@@ -144,9 +144,14 @@ export class LocalBackend implements Backend {
     await this.#watches.add(id, key, seen);
   }
 
-  async watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
+  async watchRange(
+    id: WatchId,
+    start: Uint8Array,
+    end: Uint8Array | undefined,
+    ignoresExpiry?: true,
+  ): Promise<void> {
     this.#usable();
-    await this.#watches.addRange(id, start, end);
+    await this.#watches.addRange(id, start, end, ignoresExpiry);
   }
 
   cancelWatch(id: WatchId): void {

@@ -1,7 +1,7 @@
 // The range watches on a local store, on which subscriptions (../subscribe.ts) are built.
 //
 // 1. A watch resolves after any write to its range, even one that changes no value, and when a
-//    value in the range expires.
+//    value in the range expires, unless it ignores expiry.
 // 2. A written key that is in no watched range costs one binary search.
 
 import { copyOf } from '../../base/bytes.ts';
@@ -45,7 +45,12 @@ export class RangeWatches {
   }
 
   /** Resolves when the range may have changed. */
-  add(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
+  add(
+    id: WatchId,
+    start: Uint8Array,
+    end: Uint8Array | undefined,
+    ignoresExpiry?: true,
+  ): Promise<void> {
     return new Promise((resolve, reject) => {
       const watch: RangeWatch = {
         id,
@@ -54,7 +59,7 @@ export class RangeWatches {
         resolve,
         reject,
       };
-      const expiresMs = nextExpiryMs(this.#store, watch);
+      const expiresMs = ignoresExpiry ? Number.POSITIVE_INFINITY : nextExpiryMs(this.#store, watch);
       this.#byId.set(id, watch);
       this.#index.add(watch);
       if (expiresMs !== Number.POSITIVE_INFINITY) this.#wakeAt(watch, expiresMs);

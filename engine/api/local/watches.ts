@@ -55,8 +55,13 @@ export class Watches {
   }
 
   /** Implements `Backend.watchRange`. */
-  addRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
-    return this.#ranges.add(id, start, end);
+  addRange(
+    id: WatchId,
+    start: Uint8Array,
+    end: Uint8Array | undefined,
+    ignoresExpiry?: true,
+  ): Promise<void> {
+    return this.#ranges.add(id, start, end, ignoresExpiry);
   }
 
   /** Removes a watch and resolves its promise. */

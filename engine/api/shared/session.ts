@@ -142,8 +142,15 @@ export class Session implements Backend {
     return this.#watch(id, (backend, storeId) => backend.watch(storeId, key, seen));
   }
 
-  watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
-    return this.#watch(id, (backend, storeId) => backend.watchRange(storeId, start, end));
+  watchRange(
+    id: WatchId,
+    start: Uint8Array,
+    end: Uint8Array | undefined,
+    ignoresExpiry?: true,
+  ): Promise<void> {
+    return this.#watch(id, (backend, storeId) =>
+      backend.watchRange(storeId, start, end, ignoresExpiry),
+    );
   }
 
   cancelWatch(id: WatchId): void {

@@ -150,12 +150,17 @@ export class TabBackend implements Backend {
     return this.#calls.watch(id, (owner) => owner.watch(id, key, seen));
   }
 
-  watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
+  watchRange(
+    id: WatchId,
+    start: Uint8Array,
+    end: Uint8Array | undefined,
+    ignoresExpiry?: true,
+  ): Promise<void> {
     let wasSent = false;
     return this.#calls.watch(id, async (owner) => {
       if (wasSent) return; // the range may have changed while no owner was watching it
       wasSent = true;
-      await owner.watchRange(id, start, end);
+      await owner.watchRange(id, start, end, ignoresExpiry);
     });
   }
 

@@ -103,8 +103,8 @@ export class BackendServer {
       await this.#backend().watch(id, key, seen);
       return undefined;
     },
-    watchRange: async ({ id, start, end }) => {
-      await this.#backend().watchRange(id, start, end);
+    watchRange: async ({ id, start, end, ignoresExpiry }) => {
+      await this.#backend().watchRange(id, start, end, ignoresExpiry);
       return undefined;
     },
     cancelWatch: async (id) => {

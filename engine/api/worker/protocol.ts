@@ -84,7 +84,7 @@ export interface Calls {
     response: undefined;
   };
   watchRange: {
-    request: { id: WatchId; start: Uint8Array; end: Uint8Array | undefined };
+    request: { id: WatchId; start: Uint8Array; end: Uint8Array | undefined; ignoresExpiry?: true };
     response: undefined;
   };
   cancelWatch: { request: WatchId; response: undefined };

@@ -139,8 +139,14 @@ export class RemoteBackend implements Backend {
     await this.#call('watch', { id, key: copyOf(key), seen: seen && copyOf(seen) });
   }
 
-  async watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
-    await this.#call('watchRange', { id, start: copyOf(start), end: end && copyOf(end) });
+  async watchRange(
+    id: WatchId,
+    start: Uint8Array,
+    end: Uint8Array | undefined,
+    ignoresExpiry?: true,
+  ): Promise<void> {
+    const request = { id, start: copyOf(start), end: end && copyOf(end) };
+    await this.#call('watchRange', ignoresExpiry ? { ...request, ignoresExpiry } : request);
   }
 
   cancelWatch(id: WatchId): void {

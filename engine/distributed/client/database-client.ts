@@ -165,8 +165,13 @@ export class DatabaseClient implements ClientContext {
   }
 
   /** Calls `done` when `span` may differ from what it was at `moment`. */
-  watchRange(span: KeySpan, moment: Moment, done: () => void): Pick<RangeWatch, 'cancel'> {
-    const watch = new RangeWatch(this, span, moment, done);
+  watchRange(
+    span: KeySpan,
+    moment: Moment,
+    done: () => void,
+    ignoresExpiry = false,
+  ): Pick<RangeWatch, 'cancel'> {
+    const watch = new RangeWatch(this, span, moment, done, ignoresExpiry);
     watch.start();
     return watch;
   }

@@ -43,7 +43,7 @@ export type JsonRequest =
       readonly seen: string | null;
       readonly moment: Moment;
     }
-  | (JsonSpan & { readonly ask: 'watch range'; readonly moment: Moment })
+  | (JsonSpan & { readonly ask: 'watch range' | 'watch writes'; readonly moment: Moment })
   | (JsonSpan & { readonly ask: 'hold'; readonly hold: number })
   | (JsonSpan & { readonly ask: 'hold later'; readonly hold: number; readonly moment: Moment })
   | { readonly ask: 'release'; readonly hold: number }
@@ -75,8 +75,10 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
       };
     }
     case 'watch': {
-      if ('span' in request)
-        return { ask: 'watch range', ...toJsonSpan(request.span), moment: request.moment };
+      if ('span' in request) {
+        const ask = request.ignoresExpiry ? 'watch writes' : 'watch range';
+        return { ask, ...toJsonSpan(request.span), moment: request.moment };
+      }
       const { key, seen, moment } = request;
       return { ask: 'watch', key: hex(key), seen: toOptionalHex(seen), moment };
     }
@@ -122,6 +124,8 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
       const { key, seen, moment } = json;
       return { type: 'watch', key: fromHex(key), seen: fromOptionalHex(seen), moment };
     }
+    case 'watch writes':
+      return { type: 'watch', span: fromJsonSpan(json), moment: json.moment, ignoresExpiry: true };
     case 'watch range':
       return { type: 'watch', span: fromJsonSpan(json), moment: json.moment };
     case 'hold':

@@ -5,7 +5,7 @@
 //
 // 1. A range watch may fire although nothing has changed. It fires whenever a replica fails, falls
 //    behind or loses its range, and its caller then reads the span and starts a new watch.
-// 2. A replica acknowledges the request and each renewal. Servers of releases without range watches
+// 2. A replica acknowledges the request and each renewal. Servers of releases without the message
 //    ignore the request, so on them the watch fires after one renewal interval, and the caller polls.
 
 import { compareBytes } from '../../base/bytes.ts';
@@ -26,6 +26,7 @@ interface Part extends MonitoredWatch {
 }
 
 export class RangeWatch {
+  readonly #type: 'watch range' | 'watch writes';
   readonly #client: WatchContext;
   readonly #span: KeySpan;
   readonly #moment: Moment;
@@ -34,7 +35,14 @@ export class RangeWatch {
   #isOver = false;
 
   /** @param done called once the span may differ from what it was at `moment` */
-  constructor(client: WatchContext, span: KeySpan, moment: Moment, done: () => void) {
+  constructor(
+    client: WatchContext,
+    span: KeySpan,
+    moment: Moment,
+    done: () => void,
+    ignoresExpiry = false,
+  ) {
+    this.#type = ignoresExpiry ? 'watch writes' : 'watch range';
     this.#client = client;
     this.#span = span;
     this.#moment = moment;
@@ -89,7 +97,7 @@ export class RangeWatch {
     const call: Call = {
       message: (request) => {
         renewAtTicks = this.#client.nowTicks + RENEW_TICKS;
-        return { type: 'watch range', request, start, end, ...moment };
+        return { type: this.#type, request, start, end, ...moment };
       },
       to: () => node,
       acknowledged: () => {

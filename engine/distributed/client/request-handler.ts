@@ -51,7 +51,7 @@ export class ClientRequestHandler {
         };
         const watch =
           'span' in request
-            ? client.watchRange(request.span, request.moment, changed)
+            ? client.watchRange(request.span, request.moment, changed, request.ignoresExpiry)
             : client.watch(request.key, request.seen, request.moment, changed);
         this.#watches.set(id, watch);
         break;

@@ -38,7 +38,12 @@ export type ClientRequest =
       readonly moment: Moment;
     }
   /** Waits until `span` may differ from what it was at `moment`. */
-  | { readonly type: 'watch'; readonly span: KeySpan; readonly moment: Moment }
+  | {
+      readonly type: 'watch';
+      readonly span: KeySpan;
+      readonly moment: Moment;
+      readonly ignoresExpiry?: true | undefined;
+    }
   /** Holds the latest version for reads of `span`. The sender chooses the ID `hold`. */
   | { readonly type: 'hold'; readonly hold: number; readonly span: KeySpan }
   /** Holds a version that is already being read, unless it is released within two seconds. */

@@ -38,6 +38,7 @@ interface Parts {
 interface RangeWatch extends KeySpan, Moment {
   readonly from: NodeId;
   readonly request: number;
+  readonly ignoresExpiry: boolean;
   renewedTicks: number;
   /** When the first value in the range expires. Undefined until the version has been applied. */
   expiresMs: number | undefined;
@@ -62,7 +63,7 @@ export class RangeWatches {
   }
 
   /** Registers or renews a watch. */
-  watch(nowTicks: number, from: NodeId, message: MessageOf<'watch range'>): void {
+  watch(nowTicks: number, from: NodeId, message: MessageOf<'watch range' | 'watch writes'>): void {
     const { request, version, timeMs, start, end } = message;
     const name = nameOf(from, request);
     const watch: RangeWatch = this.#watches.get(name) ?? {
@@ -72,6 +73,7 @@ export class RangeWatches {
       timeMs,
       start: copyOf(start),
       end: end && copyOf(end),
+      ignoresExpiry: message.type === 'watch writes',
       renewedTicks: nowTicks,
       expiresMs: undefined,
     };
@@ -135,10 +137,11 @@ export class RangeWatches {
       typeof replicas.findServing(watch, watch.version) !== 'string' && watch.timeMs >= clock.ms;
     const sequence = hasVersion ? versions.sequenceAt(watch.version) : undefined;
     const span = userSpan(watch);
-    return () =>
-      sequence === undefined || wasWritten(store, span, sequence)
-        ? Number.NEGATIVE_INFINITY
-        : nextExpiryMs(store, span);
+    return () => {
+      if (sequence === undefined || wasWritten(store, span, sequence))
+        return Number.NEGATIVE_INFINITY;
+      return watch.ignoresExpiry ? Number.POSITIVE_INFINITY : nextExpiryMs(store, span);
+    };
   }
 
   #fire(watch: RangeWatch, outcome: MessageOf<'changed'>['outcome']): void {

@@ -407,7 +407,7 @@ class Storage implements SupervisedServer {
     if (message === undefined || !isDatabaseMessage(message)) return;
     if (message.type === 'read') this.#reads.read(this.#nowTicks, from, message);
     else if (message.type === 'watch') this.#reads.watch(this.#nowTicks, from, message);
-    else if (message.type === 'watch range')
+    else if (message.type === 'watch range' || message.type === 'watch writes')
       this.#reads.rangeWatches.watch(this.#nowTicks, from, message);
     else if (message.type === 'unwatch') this.#reads.rangeWatches.unwatch(from, message.request);
     else if (message.type === 'hold') this.#holds.handle(this.#nowTicks, from, message);

@@ -1,10 +1,12 @@
 // The methods that run SQL text in a scope (scopes.ts). Each call parses its statement or finds it
 // in the cache, binds the parameters, and converts the result.
 
-import { type Bound, isReadOnly, type RowBatch } from '../drivers/transact.ts';
+import type { SubscribeOptions } from '../../api/subscription.ts';
+import { type Bound, isReadOnly, type RowBatch, type TransactDriver } from '../drivers/transact.ts';
 import { invalid } from '../errors.ts';
 import type { StatementResult } from '../statement.ts';
 import { RowCollector } from './collector.ts';
+import { subscribeToQuery } from './live-query.ts';
 import type { Scope } from './scopes.ts';
 import { bind, bindScript, checkConnectionless } from './script.ts';
 import type { StatementCache } from './statement-cache.ts';
@@ -42,6 +44,21 @@ export function createStream(
       throw invalid('sql.stream can only read; run changes with sql.query', bound.statement.span);
     for await (const { rows, columns } of source.stream(bound))
       for (const row of rows) yield toResultObject(row, columns) as R;
+  };
+}
+
+type SubscribeArguments = [unknown, (rows: unknown[]) => void, SubscribeOptions?];
+
+/** Returns the `subscribe` method, whose `parameters` argument can be omitted. */
+export function createSubscribe(
+  driver: TransactDriver,
+  cache: StatementCache,
+): SqlDatabase['subscribe'] {
+  return (text: string, ...rest: unknown[]) => {
+    if (typeof rest[0] === 'function') rest.unshift(undefined);
+    const [parameters, listener, options] = rest as SubscribeArguments;
+    const bound = bind(cache.parse(text), parameters);
+    return subscribeToQuery(driver, bound, toResultObject, listener, options);
   };
 }
 

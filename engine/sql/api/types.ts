@@ -1,6 +1,7 @@
 // The types of the public SQL API, which `sqlDatabase` (../database.ts) implements.
 
 import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
+import type { SubscribeOptions } from '../../api/subscription.ts';
 import type { TransactOptions } from '../../api/transact.ts';
 import type { Transaction } from '../../api/transaction.ts';
 import type { SqlLimits } from '../limits.ts';
@@ -63,6 +64,25 @@ export interface SqlDatabase extends SqlStatements {
    * consumes them, has no time limit, and releases the snapshot when the loop ends.
    */
   stream<R = ResultRow>(text: string, parameters?: SqlParameters): AsyncGenerator<R, void, void>;
+  /**
+   * Calls `listener` with the rows of a SELECT, and again after each commit that changes them.
+   * Updates may be combined, but never show part of a transaction. Returns a function that ends the
+   * subscription. An error that a later commit can fix, such as a missing table, goes to
+   * `options.onError` and does not end the subscription.
+   * @throws FERRIS_SQL_SYNTAX, FERRIS_INVALID_ARGUMENT; FERRIS_SQL_INVALID unless it is a SELECT
+   */
+  subscribe<R = ResultRow>(
+    text: string,
+    parameters: SqlParameters | undefined,
+    listener: (rows: R[]) => void,
+    options?: SubscribeOptions,
+  ): () => void;
+  /** Subscribes to a SELECT that has no parameters. */
+  subscribe<R = ResultRow>(
+    text: string,
+    listener: (rows: R[]) => void,
+    options?: SubscribeOptions,
+  ): () => void;
   /**
    * Returns an object whose statements run in `tx`, so that they commit together with each other
    * and with the transaction's key-value operations. They run in the order of the calls.

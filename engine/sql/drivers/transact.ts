@@ -7,10 +7,11 @@
 //     any other            one `transact`, which retries after a conflict
 //     in `sql.in(tx)`      the caller's transaction, after the statements that were called before it
 
-import type { Backend } from '../../api/backend.ts';
+import type { Backend, SnapshotId } from '../../api/backend.ts';
 import { Database } from '../../api/database.ts';
 import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
 import { sleep, yieldIfDue } from '../../api/scheduling.ts';
+import type { SubscriptionHome } from '../../api/subscription.ts';
 import type { TransactOptions } from '../../api/transact.ts';
 import { Transaction } from '../../api/transaction.ts';
 import type { Attempt } from '../../api/transaction-attempt.ts';
@@ -66,6 +67,15 @@ export class TransactDriver {
     this.#options = options;
   }
 
+  get subscriptionHome(): SubscriptionHome {
+    return { backend: this.#backend, isClosed: () => Database.isClosed(this.#db) };
+  }
+
+  /** True on a cluster, whose limits on a transaction's time and size cannot be raised. */
+  get hasFixedLimits(): boolean {
+    return this.#backend.facts.kind === 'cluster';
+  }
+
   /** False if a PRAGMA has changed a setting of the session. */
   get hasDefaultSettings(): boolean {
     const { foreignKeys, defersForeignKeys } = this.context.session;
@@ -88,7 +98,11 @@ export class TransactDriver {
   /** Runs a statement in its own transaction. */
   run(bound: Bound, sink: RowSink): Promise<StatementResult> {
     Nesting.check(this.#backend, NESTING_REMEDY);
-    if (isReadOnly(bound.statement)) return this.#select(bound, sink);
+    if (isReadOnly(bound.statement))
+      return this.read(
+        () => executeStatement(bound.statement, bound.parameters, this.context),
+        sink,
+      );
     if (bound.statement.kind === 'create-index') return this.#execute(bound, NO_ACCESS, sink);
     return this.#db.transact(
       (tx) => this.#execute(bound, new AttemptAccess(Transaction.attemptOf(tx)), sink),
@@ -194,22 +208,30 @@ export class TransactDriver {
   }
 
   /**
+   * Runs steps that only read, on a snapshot.
+   *
    * A cluster keeps a read version for five seconds. Holding it for longer takes a request to every
    * storage server, so a SELECT does that only after it has run out of time once.
+   * @param isBackground see `Backend.markBackground`
    */
-  async #select(bound: Bound, sink: RowSink): Promise<StatementResult> {
+  async read<T>(start: () => Steps<T>, sink: RowSink, isBackground = false): Promise<T> {
     const backend = this.#backend;
-    let access = new SnapshotAccess(backend, backend.snapshotNow());
+    const accessTo = (snapshot: SnapshotId): SnapshotAccess => {
+      if (isBackground) backend.markBackground?.(snapshot);
+      return new SnapshotAccess(backend, snapshot);
+    };
+    let access = accessTo(backend.snapshotNow());
     try {
-      const result = await this.#execute(bound, access, sink);
+      const result = await this.#drive(start(), access, sink);
       await access.commit(this.#options.sync);
       return result;
     } catch (error) {
       access.release();
       if (!isFerrisError(error, 'FERRIS_TOO_OLD')) throw error;
     }
-    access = new SnapshotAccess(backend, await backend.snapshot());
-    return this.#execute(bound, access, sink).finally(() => access.release());
+    access = accessTo(await backend.snapshot());
+    sink.clear();
+    return this.#drive(start(), access, sink).finally(() => access.release());
   }
 
   readonly #beforeCommit = (attempt: Attempt): Promise<void> | undefined => {

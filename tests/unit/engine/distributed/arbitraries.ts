@@ -88,6 +88,7 @@ export const MESSAGES = [
     entries: bytes,
   }),
   of('watch', { request, ...moment, key: bytes, seen: end }),
+  of('watch writes', { request, ...moment, start: bytes, end }),
   of('watch range', { request, ...moment, start: bytes, end }),
   of('watching', { request }),
   of('unwatch', { request }),
