@@ -90,6 +90,28 @@ function bundle(input, codeSplitting) {
   });
 }
 
+/**
+ * Writes the CommonJS version of an ORM adapter. An ORM can have separate classes and types for
+ * `require`, so the adapter cannot forward to its ES module. It still shares the engine's modules.
+ */
+async function writeCommonJsAdapter(name) {
+  const path = join(lib, 'engine/sql/adapters', name);
+  await build({
+    input: `${path}.js`,
+    platform: 'node',
+    tsconfig: false,
+    external: (specifier, importer, isResolved) =>
+      importer !== undefined && !isResolved && !specifier.startsWith('./'),
+    makeAbsoluteExternalsRelative: false,
+    output: { file: `${path}.cjs`, format: 'cjs' },
+  });
+  const types = readFileSync(`${path}.d.ts`, 'utf8').replace(
+    /^(import type .* from '\..*');$/gm,
+    "$1 with { 'resolution-mode': 'import' };",
+  );
+  writeFileSync(`${path}.d.cts`, types);
+}
+
 /** The bundle is copied without the package, so it has the licenses of the code in it. */
 function writeLicenses() {
   const texts = ['ferrisdb', 'fflate', 'idb'].map((name) => {
@@ -107,6 +129,7 @@ writeFileSync(
   join(lib, 'package.json'),
   `${JSON.stringify({ type: 'module', sideEffects: PROGRAMS })}\n`,
 );
+for (const name of ['drizzle', 'kysely']) await writeCommonJsAdapter(name);
 // The shared code goes in ferrisdb.js, from which ferrisdb-sql.js imports it.
 await bundle(
   { ferrisdb: './package/browser.js', 'ferrisdb-sql': './engine/sql/index.js' },

@@ -53,6 +53,8 @@ function mentions(pattern: RegExp, ...globs: string[]): string[] {
 const ENGINE_PACKAGES: Record<string, RegExp> = {
   fflate: /^engine\/lsm\/table\/deflate/,
   'abstract-level': /^engine\/level/,
+  'drizzle-orm': /^engine\/sql\/adapters\/drizzle/,
+  kysely: /^engine\/sql\/adapters\/kysely/,
   idb: /^engine\/env\/idb\//,
   '@sqlite.org/sqlite-wasm': /^engine\/sql\/transfer\/load\//,
   'node:': /^engine\/(drivers\/tcp\/|env\/node\/|node\.ts)/,
@@ -109,7 +111,7 @@ test('import rule: the site imports nothing from tests/', () => {
 
 /** The adapters to the world, and the asynchronous API: here alone are time, chance and promises. */
 const WORLD =
-  /^engine\/(env\/(node|opfs|idb)\/.*|env\/(web-lock|sharing-group)\.ts|(api|console|drivers|level)\/.*|(index|level|node)\.ts|sql\/(database\.ts|(api|transfer)\/.*|drivers\/transact\.ts))$/;
+  /^engine\/(env\/(node|opfs|idb)\/.*|env\/(web-lock|sharing-group)\.ts|(api|console|drivers|level)\/.*|(index|level|node)\.ts|sql\/(database\.ts|(adapters|api|transfer)\/.*|drivers\/transact\.ts))$/;
 
 /** Opening a file system is asynchronous by contract, so every backend may do that, and only that. */
 const OPENS_FILES = /^engine\/env\/(simulated\/)?(files[^/]*|[^/]*-source)\.ts$/;

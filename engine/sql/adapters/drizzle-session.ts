@@ -1,0 +1,108 @@
+// Drizzle's session. It extends that of Drizzle's proxy driver, which maps rows and implements
+// nested transactions with savepoints, and differs from it in two ways:
+//
+// 1. Each transaction has its own connection, so other statements do not become part of it.
+// 2. A raw query returns objects, as it does with Drizzle's other SQLite drivers.
+
+import type { Logger, RelationalSchemaConfig, SQL, TablesRelationalConfig } from 'drizzle-orm';
+import type { SQLiteAsyncDialect } from 'drizzle-orm/sqlite-core';
+import {
+  type AsyncBatchRemoteCallback,
+  SQLiteProxyTransaction,
+  SQLiteRemoteSession,
+} from 'drizzle-orm/sqlite-proxy';
+import { retryConflicts } from '../api/retry.ts';
+import type {
+  QueryResult,
+  ResultRow,
+  ResultValue,
+  SqlDatabase,
+  SqlStatements,
+} from '../api/types.ts';
+import { toResultObject } from '../api/values.ts';
+
+type Schema = Record<string, unknown>;
+type Query = Parameters<AsyncBatchRemoteCallback>[0][number];
+
+/** What the sessions of one Drizzle database share. */
+export interface SessionSetup {
+  readonly sql: SqlDatabase;
+  readonly dialect: SQLiteAsyncDialect;
+  readonly schema: RelationalSchemaConfig<TablesRelationalConfig> | undefined;
+  readonly logger: Logger;
+}
+
+export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalConfig> {
+  // Not a #private field, which would fail behind the proxy of a reactive framework.
+  private readonly setup: SessionSetup;
+
+  /** @param target runs the session's statements */
+  constructor(setup: SessionSetup, target: SqlStatements) {
+    super(
+      (sql, params, method) => runQuery(target, { sql, params, method }),
+      setup.dialect,
+      setup.schema,
+      (queries) => retryConflicts(() => runBatch(setup.sql, queries)),
+      { logger: setup.logger },
+    );
+    this.setup = setup;
+  }
+
+  override transaction<T>(
+    run: (tx: SQLiteProxyTransaction<Schema, TablesRelationalConfig>) => Promise<T>,
+  ): Promise<T> {
+    const { sql, dialect, schema } = this.setup;
+    return inTransaction(sql, (connection) => {
+      const session = new FerrisSession(this.setup, connection);
+      return run(new SQLiteProxyTransaction('async', dialect, session, schema));
+    });
+  }
+
+  override async all<T>(query: SQL): Promise<T[]> {
+    return this.extractRawAllValueFromBatchResult(await this.run(query)) as T[];
+  }
+
+  override async get<T>(query: SQL): Promise<T> {
+    return (await this.all<T>(query))[0] as T;
+  }
+
+  override extractRawAllValueFromBatchResult(result: unknown): ResultRow[] {
+    const { rows, columns } = result as QueryResult;
+    return rows.map((row) => toResultObject(row, columns));
+  }
+
+  override extractRawGetValueFromBatchResult(result: unknown): ResultRow | undefined {
+    const { rows: row, columns } = result as QueryResult<ResultValue>;
+    return row && toResultObject(row, columns);
+  }
+}
+
+/** For `get`, Drizzle expects `rows` to be the first row, or undefined. */
+async function runQuery(target: SqlStatements, query: Query): Promise<QueryResult<unknown>> {
+  const result = await target.query(query.sql, query.params);
+  return query.method === 'get' ? { ...result, rows: result.rows[0] as ResultValue[] } : result;
+}
+
+function runBatch(sql: SqlDatabase, queries: readonly Query[]): Promise<QueryResult<unknown>[]> {
+  return inTransaction(sql, async (connection) => {
+    const results: QueryResult<unknown>[] = [];
+    for (const query of queries) results.push(await runQuery(connection, query));
+    return results;
+  });
+}
+
+async function inTransaction<T>(
+  sql: SqlDatabase,
+  run: (connection: SqlStatements) => Promise<T>,
+): Promise<T> {
+  const connection = sql.connect();
+  try {
+    await connection`BEGIN`;
+    const result = await run(connection);
+    // Closing at once makes a statement that was not awaited fail, instead of committing alone.
+    await Promise.all([connection`COMMIT`, connection.close()]);
+    return result;
+  } finally {
+    await connection.close();
+  }
+}
