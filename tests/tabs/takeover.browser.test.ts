@@ -1,6 +1,6 @@
 // Tests calls in flight during a change of owner. Two `TabBackend`s simulate two tabs.
 
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Database } from '../../engine/api/database.ts';
 import { chooseEncodings } from '../../engine/api/encoding-pair.ts';
 import { openBackend } from '../../engine/api/open.ts';
@@ -175,4 +175,50 @@ test('watches and subscriptions resume', async () => {
   await client.put('a', '1');
   await changed;
   await expect.poll(() => entries).toEqual([['a', '1']]);
+});
+
+test('a live query misses no commit before, during or after a takeover', async () => {
+  const { owner, client } = await openTabs();
+  const sql = sqlDatabase(client);
+  await sql.exec('CREATE TABLE t (n INTEGER)');
+  const seen: unknown[] = [];
+  const onError = vi.fn();
+  const text = 'SELECT count(*) AS n FROM t';
+  onTestFinished(sql.subscribe(text, ([row]) => seen.push(row?.n), { onError }));
+  await sqlDatabase(owner)`INSERT INTO t VALUES (1)`;
+  await expect.poll(() => seen.at(-1)).toBe(1);
+  await Promise.all([sql`INSERT INTO t VALUES (2)`, owner.crash()]);
+  await expect.poll(() => seen.at(-1)).toBe(2);
+  await sql`INSERT INTO t VALUES (3)`;
+  await expect.poll(() => seen.at(-1)).toBe(3);
+  expect(onError).not.toHaveBeenCalled();
+});
+
+test.each([[['COMMIT']], [['DELETE FROM t', 'DROP TABLE t', 'COMMIT']]])(
+  'after a takeover, a SQL connection reports a conflict for %j',
+  async (texts) => {
+    const { owner, client } = await openTabs();
+    const connection = sqlDatabase(client).connect({ transaction: { ageMsMax: 60_000 } });
+    await connection.exec('CREATE TABLE t (n INTEGER); BEGIN; INSERT INTO t VALUES (1)');
+    await owner.crash();
+    for (const text of texts)
+      await expect(connection.query(text)).rejects.toThrow('FERRIS_CONFLICT');
+    expect(await connection`SELECT * FROM t`).toEqual([]);
+  },
+);
+
+test.each([1, 2, 3])('an index build survives a takeover before its commit %d', async (commit) => {
+  const { owner, client } = await openTabs();
+  const sql = sqlDatabase(client);
+  await sql.exec('CREATE TABLE t (n INTEGER); INSERT INTO t VALUES (1), (2)');
+  const backend = Database.backendOf(client);
+  const send = backend.commit.bind(backend);
+  let commits = 0;
+  vi.spyOn(backend, 'commit').mockImplementation(async (...request) => {
+    if (++commits === commit) await owner.crash();
+    return send(...request);
+  });
+  await sql`CREATE INDEX by_n ON t (n)`;
+  const { plan } = await sql.query('EXPLAIN ANALYZE SELECT n FROM t WHERE n > 0');
+  expect(plan).toMatchObject({ operator: 'Index Only Scan', actual: { rows: 2 } });
 });

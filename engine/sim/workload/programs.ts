@@ -17,7 +17,9 @@ export interface SqlCall {
   /** One statement, or several that run in order until one fails. */
   readonly text: string;
   /** The values of the parameters of a single statement. An integral number is an INTEGER. */
-  readonly parameters?: readonly (null | number | string)[];
+  readonly parameters?: readonly (null | number | bigint | string | Uint8Array)[];
+  /** Set if the parameters are already SQL values, so that every number is a REAL. */
+  readonly isExact?: true;
   /** The name of one of the client's connections, each of which runs its calls in order. */
   readonly connection?: string;
 }

@@ -6,7 +6,7 @@
 //    PRAGMA has no effect in a transaction, so the DROP would cascade to other tables. The migrator
 //    therefore runs it before BEGIN, and checks the foreign keys before COMMIT.
 
-import { hex, utf8 } from '../../base/bytes.ts';
+import { hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { retryConflicts } from '../api/retry.ts';
 import type { SqlConnection, SqlConnectOptions, SqlDatabase } from '../api/types.ts';
@@ -118,7 +118,9 @@ async function checkForeignKeys(connection: SqlConnection): Promise<void> {
 /** The hash is only informative, so it is empty on a page without HTTPS, which cannot compute it. */
 async function hashOf(script: string): Promise<string> {
   if (crypto.subtle === undefined) return '';
-  return hex(new Uint8Array(await crypto.subtle.digest('SHA-256', utf8(script))));
+  return hex(
+    new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(script))),
+  );
 }
 
 function listMigrations({ journal, migrations }: MigrationBundle): Migration[] {

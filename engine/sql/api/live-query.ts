@@ -108,17 +108,19 @@ class LiveQuery<R> implements SubscriptionSource<R[]> {
   #setRows(columns: readonly string[], rows: readonly Row[]): boolean {
     const isComparable = this.#error === undefined && this.#columns === identityOf(columns);
     const previous = isComparable ? this.#rows : [];
+    const identities = rows.map(identityOf);
+    const isSame =
+      rows.length === previous.length && previous.every(([old], i) => old === identities[i]);
+    if (isComparable && isSame) return false;
     const reusable = new Map(previous);
     this.#error = undefined;
     this.#columns = identityOf(columns);
-    this.#rows = rows.map((row) => {
-      const identity = identityOf(row);
-      const converted = reusable.get(identity) ?? this.#convert(row, columns);
+    this.#rows = identities.map((identity, i) => {
+      const converted = reusable.get(identity) ?? this.#convert(rows[i] as Row, columns);
       reusable.delete(identity); // duplicate rows must not share an object
       return [identity, converted];
     });
-    if (!isComparable || rows.length !== previous.length) return true;
-    return this.#rows.some(([identity], i) => identity !== previous[i]?.[0]);
+    return true;
   }
 }
 

@@ -35,7 +35,8 @@ export function autocommitScope(driver: TransactDriver): Scope {
       // The settings of a script that has no other statements would apply to nothing.
       if (statements.every(isPragma))
         for (const bound of statements) await runPragma(driver, bound, DISCARD);
-      else await runScript(statements.some(isPragma) ? driver.newSession() : driver, statements);
+      else if (statements.some(isPragma)) await runWithOwnSettings(driver, statements);
+      else await runScript(driver, statements);
     },
   };
 }
@@ -59,6 +60,20 @@ export function transactionScope(driver: TransactDriver, attempt: Attempt): Scop
 async function runScript(driver: TransactDriver, statements: readonly Bound[]): Promise<void> {
   for (const part of divideScript(statements))
     await (Array.isArray(part) ? driver.runTogether(part, DISCARD) : driver.run(part, DISCARD));
+}
+
+async function runWithOwnSettings(
+  shared: TransactDriver,
+  statements: readonly Bound[],
+): Promise<void> {
+  const driver = shared.newSession();
+  const session = Object.assign(driver.context.session, shared.context.session);
+  try {
+    await runScript(driver, statements);
+  } finally {
+    const { lastInsertId, changes } = session;
+    Object.assign(shared.context.session, { lastInsertId, changes });
+  }
 }
 
 /** Runs a PRAGMA for a caller that has no session. @throws FERRIS_UNSUPPORTED if it needs one */

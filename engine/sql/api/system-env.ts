@@ -10,6 +10,7 @@ let unused = 0;
 /** The randomness is cryptographic, because applications make tokens with `randomblob`. */
 export const SYSTEM_ENV: SqlEnv = {
   now: () => SYSTEM_CLOCK.nowMs(),
+  utcOffsetMs: (timeMs) => -60_000 * new Date(timeMs).getTimezoneOffset(),
   random() {
     if (unused === 0) unused = crypto.getRandomValues(pool).length;
     return pool[--unused] as number;

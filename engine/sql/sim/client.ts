@@ -108,14 +108,15 @@ class SimulatedConnection {
   }
 
   /** Runs the statements of one call, and traces the result of each. */
-  *#runCall({ text, parameters }: SqlCall): Steps<void> {
+  *#runCall({ text, parameters, isExact }: SqlCall): Steps<void> {
     let hasBegun = false;
     try {
       checkText(text);
       for (const statement of parameters === undefined ? parseScript(text) : [parse(text)]) {
         this.#traceBegin(statement.text);
         hasBegun = true;
-        this.#traceResult(yield* this.#run(statement, bindParameters(statement, parameters)));
+        const values = isExact ? (parameters ?? []) : bindParameters(statement, parameters);
+        this.#traceResult(yield* this.#run(statement, values));
       }
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;

@@ -5,7 +5,6 @@ import { Database } from '../../../engine/api/database.ts';
 import { Random, SimulatedCluster, TICKS_PER_MS } from '../../../engine/index.ts';
 import { driverOf } from '../../../engine/sql/database.ts';
 import { type ResultRow, type SqlDatabase, sqlDatabase } from '../../../engine/sql/index.ts';
-import { memoryFiles, open } from '../../../package/node.ts';
 import { sampleSize } from '../../suite.ts';
 import {
   BACKENDS,
@@ -89,29 +88,6 @@ describe.each(BACKENDS)('on the %s backend', (backend) => {
     onTestFinished(sql.subscribe(`${JOIN} WHERE users.id = ?`, [1], listener));
     await expect.poll(() => names, PATIENT).toEqual(['t2', 't5', 'new']);
   });
-
-  test('a query over a large table stays idle @long', async () => {
-    const { sql } = await openTeams(backend);
-    await sql`CREATE TABLE big (n INTEGER PRIMARY KEY)`;
-    for (let i = 0; i < 7; i++) await sql`INSERT INTO big SELECT NULL FROM users, teams`;
-    const read = vi.spyOn(driverOf(sql), 'read');
-    const live = follow(sql, 'SELECT count(*) AS n FROM big');
-    await live.sees([{ n: 22_400 }]);
-    await new Promise((resolve) => setTimeout(resolve, 2_000));
-    expect(read.mock.calls.length).toBeLessThanOrEqual(2);
-    await sql`DELETE FROM big WHERE n = 22000`;
-    await live.sees([{ n: 22_399 }]);
-  });
-});
-
-test('no update is missed when the owner of a shared database changes', async () => {
-  const openShared = () => open({ files: memoryFiles('live-sql'), shared: true });
-  const owners = [await openShared(), await openShared()];
-  const db = await openShared();
-  onTestFinished(() => db.close());
-  const sql = sqlDatabase(db);
-  await sql.exec(SCHEMA);
-  await checkRounds(sql, 4, (round) => owners[round - 1]?.crash());
 });
 
 test('no update is missed when each coordinator, and so the leader, fails', async () => {

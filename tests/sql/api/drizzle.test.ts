@@ -1,0 +1,97 @@
+// The Drizzle adapter, with the real library and migrations that drizzle-kit generated.
+
+import { eq, sql as raw } from 'drizzle-orm';
+import { readMigrationFiles } from 'drizzle-orm/migrator';
+import { expect, onTestFinished, test } from 'vitest';
+import { drizzle, migrate, subscribe } from '../../../engine/sql/adapters/drizzle.ts';
+import { retryConflicts, sqlDatabase } from '../../../engine/sql/index.ts';
+import m0000 from '../../fixtures/drizzle/0000_create.sql?raw';
+import journal from '../../fixtures/drizzle/meta/_journal.json';
+import * as schema from '../../fixtures/drizzle/schema.ts';
+import { type BackendName, openEmpty } from '../../unit/engine/api/backends.ts';
+import { PATIENT } from '../../unit/engine/api/subscriber.ts';
+
+const { users, posts } = schema;
+const FOLDER = { migrationsFolder: 'tests/fixtures/drizzle' };
+
+async function setUp(backend: BackendName = 'local') {
+  const sql = sqlDatabase(await openEmpty(backend));
+  const orm = drizzle(sql, { schema });
+  await migrate(orm, { journal: { entries: journal.entries.slice(0, 1) }, migrations: { m0000 } });
+  await orm.insert(users).values({ name: 'Ada' });
+  await orm.insert(posts).values({ author: 1, name: 'Notes' });
+  return { sql, orm };
+}
+
+test.each(['local', 'cluster'] as const)(
+  'concurrent migrators rebuild tables once (%s)',
+  async (backend) => {
+    const { sql, orm } = await setUp(backend);
+    await Promise.all([migrate(orm, FOLDER), migrate(orm, FOLDER)]);
+    const records = await sql.query('SELECT hash, created_at FROM __drizzle_migrations');
+    expect(records.rows).toEqual(
+      readMigrationFiles(FOLDER).map((file) => [file.hash, file.folderMillis]),
+    );
+    expect(await orm.$count(posts)).toBe(1);
+    await expect(sql`UPDATE users SET visits = -1`).rejects.toThrow('counted');
+    expect((await orm.delete(users)).changes).toBe(1);
+    expect(await orm.$count(posts)).toBe(0);
+  },
+);
+
+test('a migration that fails is named and rolled back', async () => {
+  const { orm } = await setUp();
+  const migrations = { m0000, './0001_rebuild.sql': 'PRAGMA foreign_keys=OFF; DELETE FROM users' };
+  await expect(migrate(orm, { journal, migrations })).rejects.toThrow(/missing row.*0001_rebuild/);
+  await expect(migrate(orm, { journal, migrations: {} })).rejects.toThrow('FERRIS_NOT_FOUND');
+  await expect(migrate(orm, { migrationsFolder: 'tests' })).rejects.toThrow('FERRIS_NOT_FOUND');
+  expect(await orm.$count(users)).toBe(1);
+});
+
+test('upserts, column modes, raw queries and batches', async () => {
+  const { orm } = await setUp();
+  const set = { admin: true, joined: new Date(5000), avatar: Buffer.of(0, 255), tags: ['a'] };
+  await orm.insert(users).values({ name: 'Ada' }).onConflictDoUpdate({ target: users.name, set });
+  expect(await orm.select().from(users).get()).toMatchObject(set);
+  const names = raw`SELECT name FROM users`;
+  const failing = orm.batch([orm.delete(users), orm.run('SELECT missing')]);
+  await expect(failing).rejects.toThrow('FERRIS_SQL_INVALID');
+  const reads = [
+    orm.all(names),
+    orm.get(names),
+    orm.values(names),
+    orm.get('SELECT 1 WHERE 0'),
+  ] as const;
+  const expected = [[{ name: 'Ada' }], { name: 'Ada' }, [['Ada']], undefined];
+  expect([await Promise.all(reads), await orm.batch(reads)]).toEqual([expected, expected]);
+});
+
+test('transactions nest, are isolated from each other, and can be retried', async () => {
+  const { orm } = await setUp();
+  const visit = () =>
+    orm.transaction(async (tx) => {
+      const user = await tx.query.users.findFirst();
+      await tx.update(users).set({ visits: user!.visits + 1 });
+      const nested = tx.transaction(async (inner) => {
+        await inner.delete(users);
+        inner.rollback();
+      });
+      await expect(nested).rejects.toThrow('Rollback');
+      return tx;
+    });
+  const [ended] = await Promise.all([1, 2, 3].map(() => retryConflicts(visit)));
+  await expect(ended?.delete(users)).rejects.toMatchObject({ cause: { code: 'FERRIS_CLOSED' } });
+  expect(await orm.select().from(users)).toMatchObject([{ visits: 3 }]);
+});
+
+test('joins and relational queries can be live', async () => {
+  const { sql, orm } = await setUp();
+  const join = orm.select().from(users).leftJoin(posts, eq(posts.author, users.id));
+  const first = orm.query.users.findFirst({ with: { posts: { with: { user: true } } } });
+  const latest = new Map<string, unknown>();
+  onTestFinished(subscribe(sql, join, ([row]) => latest.set('join', row?.users.name)));
+  onTestFinished(subscribe(sql, first, (user) => latest.set('first', user?.posts[0]?.user?.name)));
+  await expect.poll(() => [...latest.values()], PATIENT).toEqual(['Ada', 'Ada']);
+  await orm.delete(users);
+  await expect.poll(() => [...latest.values()], PATIENT).toEqual([undefined, undefined]);
+});

@@ -1,0 +1,153 @@
+// The Kysely adapter, with the real library.
+
+import {
+  CamelCasePlugin,
+  type Generated,
+  Kysely,
+  ParseJSONResultsPlugin,
+  sql as raw,
+} from 'kysely';
+import { jsonArrayFrom } from 'kysely/helpers/sqlite';
+import { type Migration, Migrator } from 'kysely/migration';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { FerrisDialect, subscribe } from '../../../engine/sql/adapters/kysely.ts';
+import { retryConflicts, sqlDatabase } from '../../../engine/sql/index.ts';
+import { type BackendName, collect, openEmpty } from '../../unit/engine/api/backends.ts';
+import { PATIENT } from '../../unit/engine/api/subscriber.ts';
+
+interface Tables {
+  users: {
+    id: Generated<number>;
+    name: string;
+    visits: Generated<number>;
+    avatar: Uint8Array | null;
+  };
+  posts: { userId: number; title: string };
+}
+
+const create: Migration = {
+  async up({ schema }) {
+    await schema
+      .createTable('users')
+      .addColumn('id', 'integer', (column) => column.primaryKey().autoIncrement())
+      .addColumn('name', 'text', (column) => column.notNull().unique())
+      .addColumn('visits', 'integer', (column) => column.defaultTo(0))
+      .addColumn('avatar', 'blob')
+      .execute();
+    await schema
+      .createTable('posts')
+      .addColumn('userId', 'integer', (column) => column.references('users.id').onDelete('cascade'))
+      .addColumn('title', 'text')
+      .execute();
+  },
+};
+
+function migrate(db: Kysely<Tables>, later: Record<string, Migration> = {}) {
+  const getMigrations = async () => ({ create, ...later });
+  return new Migrator({ db, provider: { getMigrations } }).migrateToLatest();
+}
+
+/** Creates the tables with two concurrent migrators. */
+async function setUp(backend: BackendName = 'local') {
+  const sql = sqlDatabase(await openEmpty(backend));
+  const orm = new Kysely<Tables>({
+    dialect: new FerrisDialect(sql),
+    plugins: [new CamelCasePlugin()],
+  });
+  const outcomes = await Promise.all([migrate(orm), migrate(orm)]);
+  expect(outcomes.flatMap(({ error, results }) => error ?? results)).toMatchObject([
+    { status: 'Success' },
+  ]);
+  await orm.insertInto('users').values({ name: 'Ada' }).execute();
+  return { sql, orm };
+}
+
+test('introspection, upserts, blobs and streams', async () => {
+  const { orm } = await setUp();
+  const [, users] = await orm.introspection.getTables();
+  expect(users?.columns[0]).toMatchObject({ name: 'id', isAutoIncrementing: true });
+  const avatar = Uint8Array.of(0, 255);
+  const upsert = orm
+    .insertInto('users')
+    .values([
+      { name: 'Ada', avatar },
+      { name: 'Bo', avatar },
+    ])
+    .onConflict((conflict) => conflict.column('name').doUpdateSet({ avatar }));
+  const { insertId, numInsertedOrUpdatedRows } = await upsert.executeTakeFirstOrThrow();
+  expect(numInsertedOrUpdatedRows).toBe(2n);
+  expect(await collect(orm.selectFrom('users').select(['id', 'avatar']).stream())).toEqual([
+    { id: 1, avatar },
+    { id: Number(insertId), avatar },
+  ]);
+});
+
+test('concurrent transactions on a cluster conflict and can be retried', async () => {
+  const { orm } = await setUp('cluster');
+  const visit = vi.fn(() =>
+    orm.transaction().execute(async (tx) => {
+      const { visits } = await tx.selectFrom('users').selectAll().executeTakeFirstOrThrow();
+      await tx
+        .updateTable('users')
+        .set('visits', visits + 1)
+        .execute();
+    }),
+  );
+  await Promise.all([1, 2, 3].map(() => retryConflicts(visit)));
+  expect(visit.mock.calls.length).toBeGreaterThan(3);
+  const tx = await orm.startTransaction().execute();
+  const saved = await tx.savepoint('a "name"').execute();
+  await saved.deleteFrom('users').execute();
+  await saved.rollbackToSavepoint('a "name"').execute();
+  await tx.commit().execute();
+  expect(await orm.selectFrom('users').select('visits').execute()).toEqual([{ visits: 3 }]);
+});
+
+test('the state of a connection does not reach the next caller', async () => {
+  const { orm } = await setUp();
+  const off = raw`PRAGMA foreign_keys = OFF`;
+  await expect(off.execute(orm)).rejects.toThrow('connection().execute()');
+  await expect(raw`BEGIN`.execute(orm)).rejects.toThrow('transaction().execute()');
+  const orphan = raw`INSERT INTO posts VALUES (9, '')`;
+  await orm.connection().execute((db) => off.execute(db).then(() => orphan.execute(db)));
+  await expect(orphan.execute(orm)).rejects.toThrow('FERRIS_SQL_CONSTRAINT');
+});
+
+test('a live query has nested results and applies plugins', async () => {
+  const { sql, orm } = await setUp();
+  const query = orm
+    .selectFrom('users')
+    .select((eb) =>
+      jsonArrayFrom(eb.selectFrom('posts').select('title').whereRef('userId', '=', 'users.id')).as(
+        'ownPosts',
+      ),
+    )
+    .where('name', '=', 'Ada')
+    .withPlugin(new ParseJSONResultsPlugin());
+  const results: { ownPosts: { title: string }[] }[][] = [];
+  onTestFinished(subscribe(sql, query, (rows) => results.push(rows)));
+  await expect.poll(() => results, PATIENT).toEqual([[{ ownPosts: [] }]]);
+  await orm.insertInto('posts').values({ userId: 1, title: 'Notes' }).execute();
+  await expect.poll(() => results[1], PATIENT).toEqual([{ ownPosts: [{ title: 'Notes' }] }]);
+});
+
+test('a migrator takes over an abandoned lock, and stops if it loses the lock', async () => {
+  const { sql, orm } = await setUp();
+  vi.useFakeTimers({ toFake: ['performance', 'Date'] });
+  const clock = setInterval(() => vi.advanceTimersByTime(10_000), 10);
+  onTestFinished(() => {
+    clearInterval(clock);
+    vi.useRealTimers();
+  });
+  const takeLock = () => sql`UPDATE kysely_migration_lock SET is_locked = 7`;
+  await takeLock();
+  const paused: Migration = {
+    async up({ schema }) {
+      await takeLock();
+      vi.advanceTimersByTime(60_000);
+      await schema.dropTable('users').execute();
+    },
+  };
+  expect(await migrate(orm, { paused })).toMatchObject({ error: { code: 'FERRIS_LOCKED' } });
+  expect(await sql`SELECT is_locked FROM kysely_migration_lock, users`).toEqual([{ is_locked: 7 }]);
+});
