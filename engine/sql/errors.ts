@@ -30,3 +30,8 @@ export function unsupported(feature: string, at?: Position, remedy?: string): Sq
   const message = `FerrisDB does not support ${feature}`;
   return new SqlError('FERRIS_UNSUPPORTED', remedy ? `${message}; ${remedy}` : message, at);
 }
+
+/** Returns an error's message without its code and position, for use in another error. */
+export function problemOf({ code, message }: SqlError): string {
+  return message.replace(`${code}: `, '').replace(/ \(line \d+, column \d+\)$/, '');
+}

@@ -2,10 +2,11 @@
 // FERRIS_TOO_LARGE and writes nothing.
 
 import { FerrisError } from '../base/errors.ts';
+import { type Position, SqlError } from './errors.ts';
 
 /** Limits on one SQL statement. */
 export interface SqlLimits {
-  /** The approximate memory for sorts, groups, joins and subqueries, in bytes. Default 256 MiB. */
+  /** The approximate memory for parsing, planning, sorts, groups and joins, in bytes. Default 256 MiB. */
   readonly memoryBytesMax: number;
   /**
    * The total size of the keys and values that a statement writes, including index entries, plus
@@ -26,6 +27,24 @@ export const DEFAULT_LIMITS: SqlLimits = {
 export const SQL_KEY_BYTES_MAX = 10_000;
 /** The number of columns in a table, as in SQLite. */
 export const COLUMNS_MAX = 2000;
+
+/** A syntax tree or a plan counts only beyond this size, so that a low limit admits short statements. */
+export const PLAN_BYTES_FREE = 1 << 20;
+
+/** Returns the error for exceeding `memoryBytesMax`. `purpose` is what needed the memory. */
+export function memoryError(
+  purpose: string,
+  bytesMax: number,
+  remedy: string,
+  at?: Position,
+): SqlError {
+  const problem = `${purpose} exceeds the statement's memory limit of ${bytesMax} bytes`;
+  return new SqlError(
+    'FERRIS_TOO_LARGE',
+    `${problem}; ${remedy}, or raise limits.memoryBytesMax`,
+    at,
+  );
+}
 
 /** Fills in the defaults. @throws FERRIS_INVALID_ARGUMENT for an unknown or invalid limit */
 export function resolveLimits(given: Partial<SqlLimits> = {}): SqlLimits {

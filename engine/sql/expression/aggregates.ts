@@ -1,12 +1,14 @@
-// The aggregate functions. All of them ignore NULL arguments. For a group without any other values,
-// `count` returns 0, `total` returns 0.0, and the rest return NULL.
+// The aggregate functions. All except the JSON aggregates ignore NULL arguments. For a group without
+// any other values, `count` returns 0, `total` returns 0.0, and the rest return NULL.
 
 import { invalid } from '../errors.ts';
-import type { AggregateCall } from '../syntax/ast.ts';
+import type { AggregateCall, Expression } from '../syntax/ast.ts';
+import { type Collation, collationKey } from '../values/collation.ts';
 import { compareValues, hashKey } from '../values/compare.ts';
-import { parseNumber, toReal, toText } from '../values/convert.ts';
+import { type Present, parseNumber, toReal, toText } from '../values/convert.ts';
+import { type ColumnOrder, compareRows } from '../values/order.ts';
 import { checkTextLength } from '../values/text.ts';
-import { fitsInteger, type SqlValue } from '../values/value.ts';
+import { fitsInteger, type Row, type SqlValue } from '../values/value.ts';
 
 /** The state of one aggregate function for one group. */
 export interface Accumulator {
@@ -15,34 +17,98 @@ export interface Accumulator {
    * group's bare columns should now come from this row. The other functions return false.
    */
   add(args: readonly SqlValue[]): boolean;
+  /** Undoes the oldest `add`, when a row leaves the frame of a window. */
+  remove?(args: readonly SqlValue[]): void;
   result(): SqlValue;
   /** With DISTINCT, the number of values that are held in memory. */
   readonly distinctCount?: number;
 }
 
-/** Returns an empty accumulator for `call`. */
-export function createAccumulator(call: AggregateCall): Accumulator {
-  switch (call.name) {
-    case 'min':
-      return new Extreme(-1);
-    case 'max':
-      return new Extreme(1);
-    case 'count':
-      return call.distinct ? new Distinct(new Count()) : new Count();
-    case 'group_concat':
-      return call.distinct ? new Distinct(new Concatenation()) : new Concatenation();
-    default:
-      return call.distinct ? new Distinct(new Sum(call)) : new Sum(call);
+/** A call, with what the planner knows about its inputs. */
+export interface Aggregation {
+  readonly call: AggregateCall;
+  /** The collation of the last argument. */
+  readonly collation: Collation | undefined;
+  /** The call's ORDER BY. The values of its keys follow the arguments. */
+  readonly order: readonly ColumnOrder[];
+}
+
+export function isMinOrMax({ name }: AggregateCall): boolean {
+  return name === 'min' || name === 'max';
+}
+
+export function returnsJson({ name }: { name: string }): boolean {
+  return name === 'json_group_array' || name === 'json_group_object';
+}
+
+/**
+ * Returns the arguments that an accumulator receives. A JSON aggregate receives them as JSON text,
+ * followed by the plain value if DISTINCT has to compare it.
+ */
+export function argumentsOf(call: AggregateCall): readonly Expression[] {
+  if (!returnsJson(call)) return call.args;
+  const value = call.args.at(-1)!;
+  const json: Expression = { kind: 'call', name: 'json_quote', args: [value], span: value.span };
+  if (call.name === 'json_group_object') return [json, call.args[0]!];
+  return call.distinct ? [json, value] : [json];
+}
+
+/** Returns an empty accumulator for a group. */
+export function createAccumulator({ call, collation, order }: Aggregation): Accumulator {
+  if (isMinOrMax(call)) return new Extreme(comparatorFor(call, collation));
+  let accumulator: Accumulator;
+  if (call.name === 'count') accumulator = new Count();
+  else if (call.name === 'group_concat') accumulator = new Concatenation();
+  else if (returnsJson(call)) accumulator = new JsonGroup(call.name === 'json_group_object');
+  else accumulator = new Sum(call);
+  if (order.length > 0) accumulator = new Ordered(accumulator, order);
+  return call.distinct
+    ? new Distinct(accumulator, returnsJson(call) ? 1 : 0, collation)
+    : accumulator;
+}
+
+/** Returns an empty accumulator for a window frame whose start moves. */
+export function createSlidingAccumulator(aggregation: Aggregation): Accumulator {
+  const { call, collation } = aggregation;
+  return isMinOrMax(call)
+    ? new SlidingExtreme(comparatorFor(call, collation))
+    : createAccumulator(aggregation);
+}
+
+/** Holds the rows back, and passes them to another accumulator in order. */
+class Ordered implements Accumulator {
+  readonly #rows: Row[] = [];
+  readonly #inner: Accumulator;
+  readonly #order: readonly ColumnOrder[];
+
+  constructor(inner: Accumulator, order: readonly ColumnOrder[]) {
+    this.#inner = inner;
+    this.#order = order;
+  }
+
+  add(args: readonly SqlValue[]): boolean {
+    this.#rows.push([...args]);
+    return false;
+  }
+
+  result(): SqlValue {
+    const sorted = this.#rows.splice(0).sort((a, b) => compareRows(this.#order, a, b));
+    for (const row of sorted) this.#inner.add(row.slice(0, -this.#order.length));
+    return this.#inner.result();
   }
 }
 
-/** Passes only the first occurrence of each value to another accumulator. */
+/** Passes only the first occurrence of each value of one argument to another accumulator. */
 class Distinct implements Accumulator {
   readonly #seen = new Set<string>();
   readonly #inner: Accumulator;
+  readonly #position: number;
+  readonly #collation: Collation | undefined;
 
-  constructor(inner: Accumulator) {
+  constructor(inner: Accumulator, position: number, collation: Collation | undefined) {
     this.#inner = inner;
+    this.#position = position;
+    this.#collation = collation;
   }
 
   get distinctCount(): number {
@@ -50,7 +116,7 @@ class Distinct implements Accumulator {
   }
 
   add(args: readonly SqlValue[]): boolean {
-    const key = hashKey(args[0]!);
+    const key = hashKey(collationKey(args[this.#position]!, this.#collation));
     if (this.#seen.has(key)) return false;
     this.#seen.add(key);
     return this.#inner.add(args);
@@ -69,30 +135,89 @@ class Count implements Accumulator {
     return false;
   }
 
+  remove(args: readonly SqlValue[]): void {
+    if (args[0] !== null) this.#count--;
+  }
+
   result(): SqlValue {
     return BigInt(this.#count);
   }
 }
 
-/** `min` if `sign` is -1, and `max` if it is 1. */
+/** Reports whether `a` is less than `b` for `min`, or greater for `max`. */
+type Beats = (a: SqlValue, b: SqlValue) => boolean;
+
+function comparatorFor({ name }: AggregateCall, collation: Collation | undefined): Beats {
+  const sign = name === 'min' ? -1 : 1;
+  return (a, b) => sign * compareValues(collationKey(a, collation), collationKey(b, collation)) > 0;
+}
+
+/** `min` and `max`. */
 class Extreme implements Accumulator {
-  readonly #sign: number;
+  readonly #beats: Beats;
   #best: SqlValue = null;
 
-  constructor(sign: 1 | -1) {
-    this.#sign = sign;
+  constructor(beats: Beats) {
+    this.#beats = beats;
   }
 
   add(args: readonly SqlValue[]): boolean {
     const value = args[0] ?? null;
-    const isBest =
-      this.#best === null || (value !== null && this.#sign * compareValues(value, this.#best) > 0);
+    const isBest = this.#best === null || (value !== null && this.#beats(value, this.#best));
     if (isBest) this.#best = value;
     return isBest;
   }
 
   result(): SqlValue {
     return this.#best;
+  }
+}
+
+/** `min` and `max` with `remove`. A value stays a candidate for as long as it beats all later ones. */
+class SlidingExtreme implements Accumulator {
+  readonly #beats: Beats;
+  /** The arguments from position `#first` onward are the candidates, oldest and best first. */
+  readonly #queue: (readonly SqlValue[])[] = [];
+  #first = 0;
+
+  constructor(beats: Beats) {
+    this.#beats = beats;
+  }
+
+  add(args: readonly SqlValue[]): boolean {
+    if (args[0] === null) return false;
+    const queue = this.#queue;
+    while (queue.length > this.#first && !this.#beats(queue.at(-1)![0]!, args[0]!)) queue.pop();
+    queue.push(args);
+    return false;
+  }
+
+  remove(args: readonly SqlValue[]): void {
+    if (this.#queue[this.#first] === args) this.#first++;
+  }
+
+  result(): SqlValue {
+    return this.#queue[this.#first]?.[0] ?? null;
+  }
+}
+
+/** `json_group_array` and `json_group_object`. An object omits a member whose name is NULL. */
+class JsonGroup implements Accumulator {
+  readonly #members = new Concatenation();
+  readonly #isObject: boolean;
+
+  constructor(isObject: boolean) {
+    this.#isObject = isObject;
+  }
+
+  add([json = null, name = null]: readonly SqlValue[]): boolean {
+    if (!this.#isObject) return this.#members.add([json]);
+    return name !== null && this.#members.add([`${JSON.stringify(toText(name))}:${json}`]);
+  }
+
+  result(): SqlValue {
+    const members = this.#members.result() ?? '';
+    return this.#isObject ? `{${members}}` : `[${members}]`;
   }
 }
 
@@ -131,15 +256,24 @@ class Sum implements Accumulator {
   }
 
   add(args: readonly SqlValue[]): boolean {
-    const argument = args[0] ?? null;
-    if (argument === null) return false;
+    if (args[0] === null) return false;
     this.#count++;
-    const value = typeof argument === 'string' ? (parseNumber(argument) ?? argument) : argument;
+    this.#addNumber(toSummand(args[0]!));
+    return false;
+  }
+
+  remove(args: readonly SqlValue[]): void {
+    if (args[0] === null) return;
+    this.#count--;
+    this.#addNumber(-toSummand(args[0]!));
+  }
+
+  #addNumber(value: bigint | number): void {
     if (this.#integer !== undefined) {
       const sum = typeof value === 'bigint' ? this.#integer + value : undefined;
       if (sum !== undefined && fitsInteger(sum)) {
         this.#integer = sum;
-        return false;
+        return;
       }
       this.#addInteger(this.#integer);
       this.#integer = undefined;
@@ -148,9 +282,8 @@ class Sum implements Accumulator {
       this.#addInteger(value);
     } else {
       this.#onlyIntegers = false;
-      this.#addReal(toReal(value));
+      this.#addReal(value);
     }
-    return false;
   }
 
   result(): SqlValue {
@@ -179,4 +312,9 @@ class Sum implements Accumulator {
     this.#error += Math.abs(before) > Math.abs(real) ? before - sum + real : real - sum + before;
     this.#real = sum;
   }
+}
+
+function toSummand(value: Present): bigint | number {
+  if (typeof value === 'bigint') return value;
+  return (typeof value === 'string' ? parseNumber(value) : undefined) ?? toReal(value);
 }

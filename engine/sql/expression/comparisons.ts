@@ -3,16 +3,23 @@
 // why `x NOT IN (1, NULL)` is never true.
 
 import type { ComparisonOperator } from '../syntax/ast.ts';
-import { type Affinity, type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
-import { compareValues, hashKey } from '../values/compare.ts';
+import { type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
+import { type Collation, collationKey } from '../values/collation.ts';
+import { compareValues, hashKey, rowHashKey } from '../values/compare.ts';
 import { isTrue, parseNumber, toText } from '../values/convert.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import type { Evaluator, Operand } from './scope.ts';
+import type { Comparand, Evaluator, Operand } from './scope.ts';
 
 export type Truth = 1n | 0n | null;
 
 /** Tests a value, which has already been computed, against operands that depend on the row. */
 export type Test = (value: SqlValue, row: Row) => Truth;
+
+/** What a comparison applies to both of its operands. */
+export interface Conversion {
+  readonly affinity: ComparisonAffinity;
+  readonly collation: Collation;
+}
 
 const HOLDS: Record<ComparisonOperator, (order: number) => boolean> = {
   '=': (order) => order === 0,
@@ -47,26 +54,33 @@ export function compileLogical(
   };
 }
 
-/** Compiles `value operator right`, for a value whose expression has the affinity `left`. */
+/** A COLLATE operator takes precedence over a column, and then the left operand over the right. */
+export function conversionFor(left: Comparand, right: Comparand = {}): Conversion {
+  const preferred = right.hasCollate && !left.hasCollate ? right : left;
+  const collation = preferred.collation ?? right.collation ?? 'BINARY';
+  return { affinity: comparisonAffinity(left.affinity, right.affinity), collation };
+}
+
+/** Compiles `value operator right`, for a value of the expression `left`. */
 export function compileComparison(
   operator: ComparisonOperator,
-  left: Affinity | undefined,
+  left: Comparand,
   right: Operand,
 ): Test {
-  const affinity = comparisonAffinity(left, right.affinity);
+  const conversion = conversionFor(left, right);
   const holds = HOLDS[operator];
   const comparesNulls = operator === 'IS' || operator === 'IS NOT';
   const { evaluate } = right;
   return (a, row) => {
     const b = evaluate(row);
     if ((a === null || b === null) && !comparesNulls) return null;
-    return holds(compareValues(coerce(a, affinity), coerce(b, affinity))) ? 1n : 0n;
+    return holds(compareValues(convert(a, conversion), convert(b, conversion))) ? 1n : 0n;
   };
 }
 
-export function compileBetween(affinity: Affinity | undefined, low: Operand, high: Operand): Test {
-  const testLow = compileComparison('>=', affinity, low);
-  const testHigh = compileComparison('<=', affinity, high);
+export function compileBetween(left: Comparand, low: Operand, high: Operand): Test {
+  const testLow = compileComparison('>=', left, low);
+  const testHigh = compileComparison('<=', left, high);
   return (value, row) => {
     const aboveLow = testLow(value, row);
     if (aboveLow === 0n) return 0n;
@@ -76,8 +90,8 @@ export function compileBetween(affinity: Affinity | undefined, low: Operand, hig
 }
 
 /** Compiles IN for a list that depends on the row. The affinities of the items are ignored. */
-export function compileInList(affinity: Affinity | undefined, items: readonly Evaluator[]): Test {
-  const tests = items.map((evaluate) => compileComparison('=', affinity, { evaluate }));
+export function compileInList(left: Comparand, items: readonly Evaluator[]): Test {
+  const tests = items.map((evaluate) => compileComparison('=', left, { evaluate }));
   return (value, row) => {
     let result: Truth = 0n;
     for (const test of tests) {
@@ -92,20 +106,47 @@ export function compileInList(affinity: Affinity | undefined, items: readonly Ev
 /** Returns a function that evaluates IN for a fixed list of values, in constant time. */
 export function membershipTest(
   values: readonly SqlValue[],
-  affinity: ComparisonAffinity,
+  conversion: Conversion,
 ): (value: SqlValue) => Truth {
   if (values.length === 0) return () => 0n;
-  const keys = new Set(values.map((value) => hashKey(coerce(value, affinity))));
+  const keys = new Set(values.map((value) => hashKey(convert(value, conversion))));
   const absent = values.includes(null) ? null : 0n;
   return (value) => {
     if (value === null) return null;
-    return keys.has(hashKey(coerce(value, affinity))) ? 1n : absent;
+    return keys.has(hashKey(convert(value, conversion))) ? 1n : absent;
   };
 }
 
-/** A faster `applyAffinity` for comparisons, which need not turn the REAL 1.0 into an INTEGER. */
-function coerce(value: SqlValue, affinity: ComparisonAffinity): SqlValue {
+/** Like `membershipTest`, for row values. */
+export function rowMembershipTest(
+  rows: readonly Row[],
+  conversions: readonly Conversion[],
+): (row: Row) => Truth {
+  const convertRow = (row: Row): Row =>
+    conversions.map((conversion, at) => convert(row[at]!, conversion));
+  const members = rows.map(convertRow);
+  const keys = new Set(members.map(rowHashKey));
+  const incomplete = members.filter((member) => member.includes(null));
+  return (given) => {
+    const row = convertRow(given);
+    const hasNull = row.includes(null);
+    if (!hasNull && keys.has(rowHashKey(row))) return 1n;
+    // Whether (1, NULL) equals (1, 2) is unknown, but it certainly differs from (3, 4).
+    const mayEqual = (member: Row): boolean =>
+      member.every(
+        (value, at) => value === null || row[at] === null || compareValues(value, row[at]!) === 0,
+      );
+    return (hasNull ? members : incomplete).some(mayEqual) ? null : 0n;
+  };
+}
+
+/** Returns the value to compare. Unlike `applyAffinity`, it need not turn 1.0 into an INTEGER. */
+export function convert(value: SqlValue, { affinity, collation }: Conversion): SqlValue {
   if (typeof value === 'string')
-    return affinity === 'NUMERIC' ? (parseNumber(value) ?? value) : value;
-  return affinity === 'TEXT' && typeof value !== 'object' ? toText(value) : value;
+    return (
+      (affinity === 'NUMERIC' ? parseNumber(value) : undefined) ?? collationKey(value, collation)
+    );
+  return affinity === 'TEXT' && typeof value !== 'object'
+    ? collationKey(toText(value), collation)
+    : value;
 }

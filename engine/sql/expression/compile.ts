@@ -4,11 +4,13 @@
 //   const { evaluate, hasSubquery } = compiled;
 //   const value = hasSubquery ? yield* evaluateSteps(compiled, row) : evaluate(row);
 
-import { invalid } from '../errors.ts';
+import { invalid, SqlError } from '../errors.ts';
+import { DEFAULT_LIMITS } from '../limits.ts';
 import type { Steps } from '../requests.ts';
 import type {
   Between,
   Binary,
+  Call,
   Case,
   ComparisonOperator,
   Exists,
@@ -19,8 +21,11 @@ import type {
   ScalarSubquery,
   Unary,
 } from '../syntax/ast.ts';
-import { comparisonAffinity } from '../values/affinity.ts';
+import { binary } from '../syntax/build.ts';
+import { expandRows, rowElements, rowWidth } from '../syntax/rows.ts';
+import { findNode, isConstant } from '../syntax/walk.ts';
 import { ARITHMETIC, negate } from '../values/arithmetic.ts';
+import type { Collation } from '../values/collation.ts';
 import { cast, isTrue, type Present, toInteger, toText } from '../values/convert.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import {
@@ -28,26 +33,36 @@ import {
   compileComparison,
   compileInList,
   compileLogical,
+  conversionFor,
   membershipTest,
   not,
+  rowMembershipTest,
   type Test,
 } from './comparisons.ts';
-import { compileCall, concat } from './functions.ts';
+import { compileCall, concat, isVolatile } from './functions.ts';
 import { compileLike } from './like.ts';
 import type { Evaluator, Operand, Scope, Subquery } from './scope.ts';
 import { evaluateWithSubqueries, subqueryResult } from './subqueries.ts';
+import { WINDOW_FUNCTIONS } from './window-functions.ts';
 
 /** A compiled expression. If it has a subquery, it caches the result, and so serves only one run. */
 export interface CompiledExpression extends Operand {
   /** If true, call `evaluateSteps` instead of `evaluate`. */
   readonly hasSubquery: boolean;
+  /** True if it calls a function such as `random`, so that two evaluations can differ. */
+  readonly isVolatile?: boolean;
 }
+
+/** The approximate heap size of a node with its closure, and of a constant in the list of IN. */
+const NODE_BYTES = 400;
+const LIST_ITEM_BYTES = 200;
 
 /** Compiles `expression`, resolving its names in `scope`. */
 export function compileExpression(expression: Expression, scope: Scope): CompiledExpression {
   const compiler = new Compiler(scope);
-  const { evaluate, affinity } = compiler.compile(expression);
-  return { evaluate, affinity, hasSubquery: compiler.hasSubquery };
+  const { evaluate, affinity, collation, hasCollate, isJson } = compiler.compile(expression);
+  const { hasSubquery, isVolatile } = compiler;
+  return { evaluate, affinity, collation, hasCollate, isJson, hasSubquery, isVolatile };
 }
 
 /** Evaluates any expression, and runs the subqueries that the evaluation reaches. */
@@ -55,10 +70,8 @@ export function evaluateSteps(expression: CompiledExpression, row: Row): Steps<S
   return evaluateWithSubqueries(expression.evaluate, row);
 }
 
-const UNARY: Record<Unary['operator'], (value: SqlValue) => SqlValue> = {
+const UNARY: Record<Exclude<Unary['operator'], '+'>, (value: SqlValue) => SqlValue> = {
   '-': negate,
-  // A unary plus keeps the value, but its result has no affinity.
-  '+': (value) => value,
   '~': (value) => (value === null ? null : ~toInteger(value)),
   NOT: not,
   'IS TRUE': (value) => (isTrue(value) ? 1n : 0n),
@@ -73,54 +86,83 @@ const OPERATIONS: Partial<Record<Binary['operator'], (a: Present, b: Present) =>
 
 class Compiler {
   hasSubquery = false;
+  isVolatile = false;
   readonly #scope: Scope;
+  /** The first COLLATE among the operands of the current node. */
+  #collate: Collation | undefined;
+  #sizeBytes = 0;
 
   constructor(scope: Scope) {
     this.#scope = scope;
   }
 
+  /** Compiles a node. A COLLATE in any of its operands also applies to the node itself. */
   compile(node: Expression): Operand {
+    this.#reserve(NODE_BYTES);
+    const earlier = this.#collate;
+    this.#collate = undefined;
+    const operand = this.#node(expandRows(node, this.#widthOf));
+    const collation = operand.hasCollate ? operand.collation : this.#collate;
+    this.#collate = earlier ?? collation;
+    return collation === undefined ? operand : { ...operand, collation, hasCollate: true };
+  }
+
+  /** An expression in a schema belongs to no statement, so it has the default limit to itself. */
+  #reserve(bytes: number): void {
+    this.#sizeBytes += bytes;
+    if (this.#scope.memory) this.#scope.memory.add(bytes);
+    else if (this.#sizeBytes > DEFAULT_LIMITS.memoryBytesMax)
+      throw new SqlError('FERRIS_TOO_LARGE', 'the expression is too complex; simplify it');
+  }
+
+  #node(node: Expression): Operand {
+    const scope = this.#scope;
     switch (node.kind) {
       case 'literal':
-        return constant(node.value);
+        return node.unless && scope.hasColumn?.(node.unless)
+          ? this.compile(node.unless)
+          : constant(node.value);
       case 'parameter':
-        return this.#scope.parameter(node);
+        return scope.parameter(node);
       case 'column':
-        return this.#adopt(this.#scope.column(node));
+        return this.#adopt(scope.column(node));
       case 'aggregate':
-        if (this.#scope.aggregate) return this.#adopt(this.#scope.aggregate(node));
+        if (scope.aggregate) return scope.aggregate(node);
         throw invalid(`the aggregate function ${node.name}() is not allowed here`, node.span);
+      case 'window':
+        if (scope.window) return scope.window(node);
+        throw invalid(`the window function ${node.call.name}() is not allowed here`, node.span);
+      case 'row':
+        throw invalid('a row value can only be compared with another row', node.span);
       case 'unary':
-        return { evaluate: this.#apply(UNARY[node.operator], node.operand) };
+        return this.#unary(node);
       case 'cast': {
         const { type } = node;
+        const { evaluate, collation, isJson } = this.compile(node.operand);
         return {
-          evaluate: this.#apply((value) => cast(value, type), node.operand),
+          evaluate: (row) => cast(evaluate(row), type),
           affinity: type,
+          collation,
+          isJson: type === 'TEXT' ? isJson : undefined,
         };
       }
       case 'collate':
-        return { ...this.compile(node.operand), collation: node.collation };
+        return { ...this.compile(node.operand), collation: node.collation, hasCollate: true };
       case 'binary':
         return { evaluate: this.#binary(node) };
       case 'between':
       case 'in-list':
       case 'in-select':
-      case 'like':
-        return { evaluate: this.#predicate(node) };
-      case 'case':
-        return { evaluate: this.#case(node) };
-      case 'call':
-        return compileCall(
-          node,
-          node.args.map((arg) => this.compile(arg)),
-          this.#scope.environment,
-        );
-      case 'subquery': {
-        const subquery = this.#subquery(node);
-        const evaluate = subqueryResult(subquery, 1, (rows) => rows[0]?.[0] ?? null);
-        return { evaluate, affinity: subquery.affinity };
+      case 'like': {
+        const evaluate = this.#predicate(node);
+        return { evaluate: node.negated ? (row) => not(evaluate(row)) : evaluate };
       }
+      case 'case':
+        return this.#case(node);
+      case 'call':
+        return this.#call(node);
+      case 'subquery':
+        return this.#scalarSubquery(node);
       case 'exists': {
         const subquery = this.#subquery(node);
         return { evaluate: subqueryResult(subquery, 1, (rows) => (rows.length > 0 ? 1n : 0n)) };
@@ -128,30 +170,38 @@ class Compiler {
     }
   }
 
+  readonly #widthOf = (node: Expression): number =>
+    node.kind === 'subquery' && !node.element
+      ? this.#subquery(node).columns.length
+      : rowWidth(node);
+
   /** A name can resolve to an alias, whose expression may contain a subquery. */
-  #adopt(operand: Operand | CompiledExpression): Operand {
-    if ('hasSubquery' in operand && operand.hasSubquery) this.hasSubquery = true;
+  #adopt(operand: Operand & Partial<CompiledExpression>): Operand {
+    if (operand.hasSubquery) this.hasSubquery = true;
+    if (operand.isVolatile) this.isVolatile = true;
     return operand;
   }
 
-  #evaluators(nodes: readonly Expression[]): Evaluator[] {
-    return nodes.map((node) => this.compile(node).evaluate);
-  }
-
-  #apply(operation: (value: SqlValue) => SqlValue, node: Expression): Evaluator {
-    const { evaluate } = this.compile(node);
-    return (row) => operation(evaluate(row));
+  #unary({ operator, operand, unless, span }: Unary): Operand {
+    if (unless && this.#scope.hasColumn?.(unless))
+      return this.compile(binary(operand, 'IS', unless, span));
+    const { evaluate, collation, isJson } = this.compile(operand);
+    // A unary plus keeps the value, but its result has no affinity.
+    if (operator === '+') return { evaluate, collation, isJson };
+    const operation = UNARY[operator];
+    return { evaluate: (row) => operation(evaluate(row)) };
   }
 
   #binary(node: Binary): Evaluator {
     const { operator } = node;
-    const { evaluate: left, affinity } = this.compile(node.left);
+    const leftOperand = this.compile(node.left);
     const rightOperand = this.compile(node.right);
+    const left = leftOperand.evaluate;
     const right = rightOperand.evaluate;
     if (operator === 'AND' || operator === 'OR') return compileLogical(operator, left, right);
     const operation = OPERATIONS[operator];
     if (!operation) {
-      const test = compileComparison(operator as ComparisonOperator, affinity, rightOperand);
+      const test = compileComparison(operator as ComparisonOperator, leftOperand, rightOperand);
       return (row) => test(left(row), row);
     }
     return (row) => {
@@ -161,30 +211,68 @@ class Compiler {
     };
   }
 
-  /** Compiles the operators that have a form with NOT. */
+  #call(node: Call): Operand {
+    const { name, span } = node;
+    if (WINDOW_FUNCTIONS.has(name))
+      throw invalid(`the window function ${name}() requires OVER`, span);
+    if (isVolatile(node)) this.isVolatile = true;
+    const args = node.args.map((argument) => this.compile(argument));
+    return compileCall(node, args, this.#scope.environment);
+  }
+
+  /** Compiles the operators that have a form with NOT, without the negation. */
   #predicate(node: Between | InList | InSelect | Like): Evaluator {
-    const { evaluate, affinity } = this.compile(node.operand);
+    const width = this.#widthOf(node.operand);
+    if (width > 1 && node.kind === 'in-select') return this.#rowInSelect(node, width);
+    if (width > 1 && node.kind === 'in-list' && node.list.length === 0) return () => 0n;
+    const left = this.compile(node.operand);
     let test: Test;
-    if (node.kind === 'between') {
-      test = compileBetween(affinity, this.compile(node.low), this.compile(node.high));
-    } else if (node.kind === 'like') {
-      test = this.#like(node);
-    } else if (node.kind === 'in-select') {
-      const subquery = this.#subquery(node);
-      const conversion = comparisonAffinity(affinity, subquery.affinity);
-      const members = subqueryResult(subquery, Infinity, (rows) => {
-        const values = rows.map((row) => row[0]!);
-        return membershipTest(values, conversion);
-      });
-      test = (value, row) => members(row)(value);
-    } else if (node.list.every(({ kind }) => kind === 'literal' || kind === 'parameter')) {
-      const values = this.#evaluators(node.list).map((item) => item([]));
-      test = membershipTest(values, comparisonAffinity(affinity, undefined));
-    } else {
-      test = compileInList(affinity, this.#evaluators(node.list));
-    }
-    if (node.negated) return (row) => not(test(evaluate(row), row));
+    if (node.kind === 'between')
+      test = compileBetween(left, this.compile(node.low), this.compile(node.high));
+    else if (node.kind === 'like') test = this.#like(node);
+    else if (node.kind === 'in-select') test = this.#inSelect(node, left);
+    else test = this.#inList(node, left);
+    const { evaluate } = left;
     return (row) => test(evaluate(row), row);
+  }
+
+  #inList({ list }: InList, left: Operand): Test {
+    if (list.every(isConstant)) {
+      this.#reserve(LIST_ITEM_BYTES * list.length);
+      const values = list.map((item) => this.#node(item).evaluate([]));
+      return membershipTest(values, conversionFor(left));
+    }
+    const items = list.map((item) => this.compile(item));
+    // SQLite reads a list of one constant as `=`, so only then does the item's COLLATE apply.
+    if (
+      list.length === 1 &&
+      !findNode(list[0]!, (node) => node.kind === 'column' || 'select' in node)
+    )
+      return compileComparison('=', left, { ...items[0]!, affinity: undefined });
+    return compileInList(
+      left,
+      items.map(({ evaluate }) => evaluate),
+    );
+  }
+
+  #inSelect(node: InSelect, left: Operand): Test {
+    const subquery = this.#subquery(node, 1);
+    const conversion = conversionFor(left, subquery.columns[0]);
+    const members = subqueryResult(subquery, Infinity, (rows) => {
+      const values = rows.map((row) => row[0]!);
+      return membershipTest(values, conversion);
+    });
+    return (value, row) => members(row)(value);
+  }
+
+  #rowInSelect(node: InSelect, width: number): Evaluator {
+    const elements = rowElements(node.operand, width).map((element) => this.compile(element));
+    const subquery = this.#subquery(node, width);
+    const conversions = elements.map((element, at) => conversionFor(element, subquery.columns[at]));
+    const members = subqueryResult(subquery, Infinity, (rows) =>
+      rowMembershipTest(rows, conversions),
+    );
+    return (row) => members(row)(elements.map(({ evaluate }) => evaluate(row)));
   }
 
   #like(node: Like): Test {
@@ -209,31 +297,48 @@ class Compiler {
     };
   }
 
-  #case(node: Case): Evaluator {
+  #case(node: Case): Operand {
     const operand = node.operand && this.compile(node.operand);
     const branches = node.branches.map((branch) => {
       const when = this.compile(branch.when);
       const test = operand
-        ? compileComparison('=', operand.affinity, when)
+        ? compileComparison('=', operand, when)
         : (_: SqlValue, row: Row) => when.evaluate(row);
-      return { test, result: this.compile(branch.result).evaluate };
+      return { test, result: this.compile(branch.result) };
     });
     const otherwise = node.otherwise ? this.compile(node.otherwise) : constant(null);
-    return (row) => {
+    const choose = (row: Row): Operand => {
       const value = operand ? operand.evaluate(row) : null;
-      for (const { test, result } of branches) {
-        if (isTrue(test(value, row))) return result(row);
-      }
-      return otherwise.evaluate(row);
+      for (const { test, result } of branches) if (isTrue(test(value, row))) return result;
+      return otherwise;
     };
+    let chosen = otherwise;
+    const evaluate: Evaluator = (row) => {
+      chosen = choose(row);
+      return chosen.evaluate(row);
+    };
+    return { evaluate, isJson: (row) => chosen.isJson?.(row) ?? false };
   }
 
-  #subquery({ kind, select, span }: ScalarSubquery | Exists | InSelect): Subquery {
+  #scalarSubquery(node: ScalarSubquery): Operand {
+    const { position = 0, width = 1 } = node.element ?? {};
+    const subquery = this.#subquery(node, width);
+    const firstRow = subqueryResult(subquery, 1, (rows) => rows[0]);
+    const evaluate: Evaluator = (row) => firstRow(row)?.[position] ?? null;
+    const { affinity, collation, hasCollate } = subquery.columns[position]!;
+    // As in SQLite, only a subquery that is a row value passes on its collations.
+    if (width > 1) return { evaluate, affinity, collation, hasCollate };
+    return { evaluate, affinity, isJson: (row) => firstRow(row)?.[1] === 1n };
+  }
+
+  /** @param width the number of columns that the subquery must return, if that matters */
+  #subquery({ select, span }: ScalarSubquery | Exists | InSelect, width?: number): Subquery {
     if (!this.#scope.subquery) throw invalid('a subquery is not allowed here', span);
     const subquery = this.#scope.subquery(select);
-    if (kind !== 'exists' && subquery.columnCount !== 1) {
-      const message = `the subquery must return one column, but it returns ${subquery.columnCount}`;
-      throw invalid(message, select.span);
+    const { length } = subquery.columns;
+    if (width !== undefined && length !== width) {
+      const expected = width === 1 ? 'one column' : `${width} columns`;
+      throw invalid(`the subquery must return ${expected}, but it returns ${length}`, select.span);
     }
     this.hasSubquery = true;
     return subquery;

@@ -8,14 +8,21 @@
 //   3. has the most bounds on the next column, up to two
 //   4. uses a join condition
 //   5. returns rows in the order of ORDER BY, read forward or backward
-//   6. is the primary key, or else an index that contains every column that the query uses
+//   6. is a partial index, which has fewer entries
+//   7. is the primary key, or else an index that contains every column that the query uses
 //
 // An OR becomes several ranges of one index. In keyset pagination, the ranges of
 // `created > 5 OR (created = 5 AND id > 70)` are adjacent, so they are read as one.
 
+import type { PlannedExpression } from '../query/operator.ts';
+import { coveredColumns } from '../storage/rows.ts';
 import type { Index, KeyPart, Table } from '../storage/schema.ts';
+import type { Collation } from '../values/collation.ts';
 import type { Alternative, Condition, Term } from './conditions.ts';
-import type { Relation } from './scope.ts';
+import { expressionId, type KeyId, partId } from './index-keys.ts';
+import { containsAllMatches } from './partial-indexes.ts';
+import type { Relation } from './relation.ts';
+import type { QueryScope } from './scope.ts';
 
 /** Equalities on the first columns of an index, in order, and bounds on the next column. */
 export interface KeyCondition {
@@ -44,8 +51,8 @@ export interface AccessPath {
 
 /** One term of the order in which the query wants its rows. */
 export interface OrderRequest {
-  /** Undefined if the term is not a bare column. */
-  readonly slot: number | undefined;
+  readonly expression: PlannedExpression;
+  readonly collation: Collation | undefined;
   readonly descending: boolean;
   /** Undefined if the position of NULLs does not matter. */
   readonly nullsFirst: boolean | undefined;
@@ -57,40 +64,61 @@ export interface PathRequest {
   /** The relations that are read before this one. */
   readonly available: number;
   readonly order: readonly OrderRequest[];
-  /** True if the query reads no other relation. */
-  readonly isAlone: boolean;
+  readonly scope: QueryScope;
 }
 
 const LOOKUP_RANK = Number.MAX_SAFE_INTEGER;
 /** IN lists on several columns multiply. Further lists become filters beyond this many ranges. */
 const COMBINATIONS_MAX = 1000;
 
-export function chooseAccessPath(request: PathRequest): AccessPath {
-  const { relation, conditions, available } = request;
-  const table = relation.table!;
+/** The terms that must all hold, and the branches of each OR. */
+export interface UsableTerms {
+  readonly terms: readonly Term[];
+  readonly disjunctions: readonly Term[][][];
+}
+
+/** Collects the terms whose values are known, given the alternatives of each condition. */
+export function usableTerms(
+  conditions: readonly (readonly Alternative[])[],
+  available: number,
+): UsableTerms {
   const usable = ({ terms }: Alternative): Term[] =>
     terms.filter((term) => (term.needs & ~available) === 0);
   const terms: Term[] = [];
   const disjunctions: Term[][][] = [];
-  for (const condition of conditions) {
-    const alternatives = condition.alternatives(relation);
+  for (const alternatives of conditions) {
     if (alternatives.length === 1) terms.push(...usable(alternatives[0]!));
     else disjunctions.push(alternatives.map(usable));
   }
+  return { terms, disjunctions };
+}
 
-  let best = pathThrough(table.primaryKey, terms, disjunctions, request);
+export function chooseAccessPath(request: PathRequest): AccessPath {
+  const { relation, conditions, available, scope } = request;
+  const table = relation.table!;
+  const alternatives = conditions.map((condition) => condition.alternatives(relation));
+  const usable = usableTerms(alternatives, available);
+  let best = pathThrough(table.primaryKey, usable, request);
   if (best.isLookup && best.isOrdered) return best;
   for (const index of table.indexes) {
     // An index that is still being built lacks the entries of some rows.
     if (index.state !== 'readable') continue;
-    const path = pathThrough(index, terms, disjunctions, request);
+    if (!containsAllMatches(index, relation, conditions, scope)) continue;
+    const path = pathThrough(index, usable, request);
     if (isBetter(scoreOf(path), scoreOf(best))) best = path;
   }
   return best;
 }
 
-function scoreOf({ rank, usesOuterRow, isOrdered, kind }: AccessPath): number[] {
-  return [rank, Number(usesOuterRow), Number(isOrdered), Number(kind !== 'index')];
+function scoreOf({ rank, usesOuterRow, isOrdered, kind, index }: AccessPath): number[] {
+  const isPartial = index.whereSql !== undefined;
+  return [
+    rank,
+    Number(usesOuterRow),
+    Number(isOrdered),
+    Number(isPartial),
+    Number(kind !== 'index'),
+  ];
 }
 
 /** Compares two lists of scores. The first difference decides. */
@@ -99,19 +127,20 @@ export function isBetter(scores: readonly number[], others: readonly number[]): 
   return first >= 0 && scores[first]! > others[first]!;
 }
 
-function pathThrough(
+/** Returns the best way to read one index. */
+export function pathThrough(
   storedIndex: Index,
-  terms: readonly Term[],
-  disjunctions: readonly Term[][][],
+  { terms, disjunctions }: UsableTerms,
   request: PathRequest,
 ): AccessPath {
   const { relation } = request;
   const index = searchable(relation.table!, storedIndex);
-  let alternatives = [matchIndex(index, terms)];
+  const keys = index.parts.map((part) => partId(relation.table!, part));
+  let alternatives = [matchIndex(keys, terms)];
   let rank = rankOf(index, alternatives[0]!);
   for (const disjunction of disjunctions) {
     if (rank === LOOKUP_RANK) break;
-    const branches = disjunction.map((branch) => matchBranch(index, branch, terms));
+    const branches = disjunction.map((branch) => matchBranch(keys, branch, terms));
     if (branches.some((branch) => branch.length === 0)) continue;
     const matches = branches.flat();
     const lowest = Math.min(...matches.map((match) => rankOf(index, match)));
@@ -148,16 +177,16 @@ function entryParts({ primaryKey }: Table, index: Index): readonly KeyPart[] {
 
 function kindOf(index: Index, { table, usedColumns }: Relation): AccessPath['kind'] {
   if (index === table!.primaryKey) return 'primary key';
-  const parts = entryParts(table!, index);
-  for (const used of usedColumns) if (!parts.some(({ column }) => column === used)) return 'index';
+  const covered = coveredColumns(table!, index);
+  for (const used of usedColumns) if (!covered.includes(used)) return 'index';
   return 'covering index';
 }
 
-function matchIndex(index: Index, terms: readonly Term[]): KeyCondition {
+function matchIndex(keys: readonly KeyId[], terms: readonly Term[]): KeyCondition {
   const equalities: Term[] = [];
   let combinations = 1;
-  for (const { column } of index.parts) {
-    const candidates = terms.filter((term) => term.column === column);
+  for (const key of keys) {
+    const candidates = terms.filter((term) => term.key === key);
     const fits = (term: Term): boolean =>
       combinations === 1 || combinations * valueCount(term) <= COMBINATIONS_MAX;
     const equality =
@@ -174,14 +203,18 @@ function matchIndex(index: Index, terms: readonly Term[]): KeyCondition {
 }
 
 /** Matches one branch of an OR together with `terms`. Returns [] if the branch does not help. */
-function matchBranch(index: Index, branch: Term[], terms: readonly Term[]): KeyCondition[] {
+function matchBranch(
+  keys: readonly KeyId[],
+  branch: Term[],
+  terms: readonly Term[],
+): KeyCondition[] {
   const usesBranch = (match: KeyCondition): boolean => branch.some((term) => uses(match, term));
-  const match = matchIndex(index, [...branch, ...terms]);
+  const match = matchIndex(keys, [...branch, ...terms]);
   if (usesBranch(match)) return [match];
   // In `a >= 5 AND (a > 5 OR b > 70)`, the bound on b narrows only the keys where a is 5.
   const inclusive = match.bounds.find(({ operator }) => operator === '>=' || operator === '<=');
   if (inclusive === undefined) return [];
-  const tied = matchIndex(index, [{ ...inclusive, operator: '=' }, ...branch, ...terms]);
+  const tied = matchIndex(keys, [{ ...inclusive, operator: '=' }, ...branch, ...terms]);
   const strict: Term = { ...inclusive, operator: inclusive.operator === '>=' ? '>' : '<' };
   const bounds = match.bounds.map((bound) => (bound === inclusive ? strict : bound));
   return usesBranch(tied) ? [{ equalities: match.equalities, bounds }, tied] : [];
@@ -198,27 +231,28 @@ function rankOf(index: Index, { equalities, bounds }: KeyCondition): number {
 function scanDirection(
   index: Index,
   terms: readonly Term[],
-  { relation, order, isAlone }: PathRequest,
+  { relation, order, scope }: PathRequest,
 ): 'forward' | 'backward' | undefined {
   if (order.length === 0) return 'forward';
   const table = relation.table!;
   // A column has no effect on the order if it has only one value, or has already been sorted by.
-  const settled = new Set(terms.filter(isEquality).map((term) => term.column));
+  const settled = new Set(terms.filter(isEquality).map((term) => term.key));
   const parts = entryParts(table, index);
+  const isAlone = scope.relations.length === 1;
   let reverse: boolean | undefined;
-  for (const { slot, descending, nullsFirst } of order) {
+  for (const { expression, collation, descending, nullsFirst } of order) {
     // The primary key leaves no ties, unless a join repeats the row.
     if (isAlone && table.primaryKey.parts.every(({ column }) => settled.has(column))) break;
-    if (slot === undefined) return undefined;
-    const column = slot - relation.offset;
-    if (settled.has(column)) continue;
-    const part = parts.find((candidate) => !settled.has(candidate.column));
-    if (part?.column !== column) return undefined;
+    const key = expressionId(expression, collation, relation, scope);
+    if (key === undefined) return undefined;
+    if (settled.has(key)) continue;
+    const part = parts.find((candidate) => !settled.has(partId(table, candidate)));
+    if (part === undefined || partId(table, part) !== key) return undefined;
     // An index sorts NULL as the least value, so it cannot provide ASC NULLS LAST.
-    if (nullsFirst === descending && !table.columns[column]!.notNull) return undefined;
+    if (nullsFirst === descending && !table.columns[part.column]?.notNull) return undefined;
     reverse ??= descending !== part.descending;
     if (reverse !== (descending !== part.descending)) return undefined;
-    settled.add(column);
+    settled.add(key);
   }
   return reverse ? 'backward' : 'forward';
 }
@@ -236,11 +270,11 @@ export function termsOf({ alternatives }: AccessPath): Term[] {
 }
 
 /** Formats what PostgreSQL calls the index condition. Returns '' for a scan of the whole index. */
-export function formatKeyConditions(table: Table, { alternatives }: AccessPath): string {
-  const formatTerm = ({ column, operator, values, subquery }: Term): string => {
-    const list = values.map((value) => value.format()).join(', ');
-    const operand = operator === 'IN' && !subquery ? `(${list})` : list;
-    return `${table.columns[column]!.name} ${operator} ${operand}`;
+export function formatKeyConditions({ alternatives }: AccessPath): string {
+  const formatTerm = ({ column, operand, operator, values, list }: Term): string => {
+    const text = values.map((value) => value.format()).join(', ');
+    const right = operator === 'IN' && !list ? `(${text})` : text;
+    return `${column ?? operand.format()} ${operator} ${right}`;
   };
   const texts = alternatives.map(({ equalities, bounds }) => {
     const terms = [...equalities, ...bounds].map(formatTerm);
@@ -255,7 +289,7 @@ function uses({ equalities, bounds }: KeyCondition, term: Term): boolean {
   return equalities.includes(term) || bounds.includes(term);
 }
 
-function isEquality({ operator }: Term): boolean {
+export function isEquality({ operator }: Term): boolean {
   return operator === '=' || operator === 'IS';
 }
 
@@ -263,6 +297,6 @@ function needsOuterRow({ needs }: Term): boolean {
   return needs !== 0;
 }
 
-function valueCount({ values, subquery }: Term): number {
-  return subquery ? Infinity : values.length;
+function valueCount({ values, list }: Term): number {
+  return (list ?? values).length;
 }

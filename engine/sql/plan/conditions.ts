@@ -1,26 +1,39 @@
 // Splits WHERE and ON into conditions, and finds the parts that an index can answer.
 //
-// Such a part is a term: a bare column compared with a value that does not depend on the column's
-// own row. `total > 20` is a term. `total + 1 > 21` and `lower(name) = 'ada'` are not, because an
-// index is ordered by the column and not by an expression of it.
+// Such a part is a term: a key compared with a value that does not depend on the key's own row.
+// `total > 20` is a term on the column `total`. `total + 1 > 21` is a term on the expression
+// `total + 1`, so an index on the column cannot answer it.
 
-import type { Subquery } from '../expression/scope.ts';
-import type { PlannedExpression } from '../query/operator.ts';
-import type { Expression, InList, InSelect } from '../syntax/ast.ts';
-import { type Affinity, type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
-import type { Clause, QueryScope, Relation } from './scope.ts';
+import { type Conversion, conversionFor } from '../expression/comparisons.ts';
+import { computed, type PlannedExpression } from '../query/operator.ts';
+import type { Steps } from '../requests.ts';
+import type { Expression, InList, InSelect, Span } from '../syntax/ast.ts';
+import { expandRows } from '../syntax/rows.ts';
+import { isConstant, splitAt, withoutCollate } from '../syntax/walk.ts';
+import { type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
+import type { Collation } from '../values/collation.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+import { formatExpression } from './format-expression.ts';
+import { expressionId, type KeyId } from './index-keys.ts';
+import type { Relation } from './relation.ts';
+import type { Clause, QueryScope } from './scope.ts';
 
 export const WHERE: Clause = { name: 'WHERE or ON', allowsAliases: true, allowsAggregates: false };
 
 type Comparison = '=' | 'IS' | '<' | '<=' | '>' | '>=';
 
 export interface Term {
-  /** The column's position in its table. */
-  readonly column: number;
+  readonly key: KeyId;
+  /** The column or expression that is compared, and the collation under which it is. */
+  readonly operand: PlannedExpression;
+  readonly collation: Collation;
+  /** The name of the column, if the operand is one. */
+  readonly column: string | undefined;
   readonly operator: Comparison | 'IN';
-  /** One value, or the list of IN. For `subquery`, it is one expression that is only displayed. */
+  /** One value, or the list of IN. With `list`, it is one expression that is only displayed. */
   readonly values: readonly PlannedExpression[];
-  readonly subquery?: Subquery;
+  /** The values of IN, if they come from a subquery or are all constants. */
+  readonly list?: { readonly length: number; read(outer: Row): Steps<SqlValue[]> };
   /** The conversion that the comparison applies to the values. */
   readonly affinity: ComparisonAffinity;
   /** The relations that the values depend on. They must be read before the column's table. */
@@ -35,10 +48,12 @@ export interface Alternative {
 
 /** Expanding AND over OR multiplies the alternatives, so the expansion stops at this many. */
 const ALTERNATIVES_MAX = 64;
+/** The approximate heap size of the key range for one value of IN. */
+const RANGE_BYTES = 300;
 const NO_TERMS: readonly Alternative[] = [{ terms: [], isExact: false }];
 
 /** The operator that has the same meaning when its operands are exchanged. */
-const COMMUTED: Partial<Record<string, Comparison>> = {
+export const COMMUTED: Partial<Record<string, Comparison>> = {
   '=': '=',
   IS: 'IS',
   '<': '>',
@@ -51,58 +66,183 @@ const COMMUTED: Partial<Record<string, Comparison>> = {
 export class Condition {
   readonly expression: Expression;
   readonly test: PlannedExpression;
-  /** The inner table of the left join whose ON clause contains the condition, if any. */
-  readonly leftJoin: Relation | undefined;
+  /** The inner table of the outer join whose ON clause contains the condition, if any. */
+  readonly outerJoin: Relation | undefined;
+  /** The right and full joins that must add their unmatched rows before the condition applies. */
+  readonly after: number = 0;
+  /** The condition's place in the statement, unless it is in a view. */
+  span: Span | undefined;
   readonly #scope: QueryScope;
   readonly #alternativesByOffset: (readonly Alternative[])[] = [];
 
-  constructor(expression: Expression, scope: QueryScope, leftJoin: Relation | undefined) {
+  /** @param joined the relation whose ON clause contains the condition, or undefined for WHERE */
+  constructor(expression: Expression, scope: QueryScope, joined: Relation | undefined) {
     this.expression = expression;
     this.test = scope.plan(expression, WHERE);
-    this.leftJoin = leftJoin;
+    this.outerJoin = joined?.isOuterJoin ? joined : undefined;
+    for (const { bit, isPreserved } of scope.relations)
+      if (isPreserved && bit < (joined?.bit ?? Infinity)) this.after |= bit;
+    this.span = scope.isInView ? undefined : expression.span;
     this.#scope = scope;
   }
 
   /** Returns alternatives, at least one of which holds for each row that passes the condition. */
   alternatives(relation: Relation): readonly Alternative[] {
     if ((this.test.relations & relation.bit) === 0) return NO_TERMS;
-    this.#alternativesByOffset[relation.offset] ??= expand(this.expression, relation, this.#scope);
+    this.#alternativesByOffset[relation.offset] ??= new TermFinder(relation, this.#scope).expand(
+      this.expression,
+    );
     return this.#alternativesByOffset[relation.offset]!;
   }
 }
 
-/** Returns the conditions of a WHERE or ON clause. */
+/** Returns the conditions of WHERE, or of the ON clause of the relation `joined`. */
 export function splitConditions(
   expression: Expression | undefined,
   scope: QueryScope,
-  leftJoin?: Relation,
+  joined?: Relation,
 ): Condition[] {
-  if (expression === undefined) return [];
-  if (expression.kind !== 'binary' || expression.operator !== 'AND')
-    return [new Condition(expression, scope, leftJoin)];
-  const left = splitConditions(expression.left, scope, leftJoin);
-  return left.concat(splitConditions(expression.right, scope, leftJoin));
+  const conditions: Condition[] = [];
+  for (const written of expression ? splitAt('AND', expression) : [])
+    for (const part of splitAt('AND', expandRows(written)))
+      conditions.push(new Condition(part, scope, joined));
+  return conditions;
 }
 
-/** Rewrites an expression as an OR of ANDs of terms, leaving out whatever is not a term. */
-function expand(node: Expression, relation: Relation, scope: QueryScope): readonly Alternative[] {
-  const compare = (left: Expression, operator: Comparison, right: Expression) =>
-    only(
-      comparisonTerm(left, operator, right, relation, scope) ??
-        comparisonTerm(right, COMMUTED[operator]!, left, relation, scope),
+/** Finds the terms on one stored table. */
+export class TermFinder {
+  readonly #relation: Relation;
+  readonly #scope: QueryScope;
+  readonly #findsExpressions: boolean;
+
+  /** @param findsExpressions by default, true only if the table has an index on an expression */
+  constructor(relation: Relation, scope: QueryScope, findsExpressions?: boolean) {
+    this.#relation = relation;
+    this.#scope = scope;
+    this.#findsExpressions =
+      findsExpressions ??
+      relation.table!.indexes.some(({ parts }) => parts.some(({ column }) => column < 0));
+  }
+
+  /** Rewrites an expression as an OR of ANDs of terms, leaving out whatever is not a term. */
+  expand(expression: Expression): readonly Alternative[] {
+    const node = expandRows(expression);
+    if (node.kind === 'between' && !node.negated)
+      return both(
+        this.#compare(node.operand, '>=', node.low),
+        this.#compare(node.operand, '<=', node.high),
+      );
+    if (node.kind === 'in-list' && !node.negated) return only(this.#inList(node));
+    if (node.kind === 'in-select' && !node.negated) return this.#inSelect(node);
+    if (node.kind !== 'binary') return NO_TERMS;
+    if (COMMUTED[node.operator])
+      return this.#compare(node.left, node.operator as Comparison, node.right);
+    if (node.operator !== 'AND' && node.operator !== 'OR') return NO_TERMS;
+
+    const left = this.expand(node.left);
+    const right = this.expand(node.right);
+    return node.operator === 'AND' ? both(left, right) : either(left, right);
+  }
+
+  #compare(
+    leftNode: Expression,
+    operator: Comparison,
+    rightNode: Expression,
+  ): readonly Alternative[] {
+    if (!this.#mayBeKey(leftNode) && !this.#mayBeKey(rightNode)) return NO_TERMS;
+    const left = this.#scope.plan(leftNode, WHERE);
+    const right = this.#scope.plan(rightNode, WHERE);
+    const conversion = conversionFor(left.compiled, right.compiled);
+    return only(
+      this.#term(left, operator, [right], conversion) ??
+        this.#term(right, COMMUTED[operator]!, [left], conversion),
     );
+  }
 
-  if (node.kind === 'between' && !node.negated)
-    return both(compare(node.operand, '>=', node.low), compare(node.operand, '<=', node.high));
-  if ((node.kind === 'in-list' || node.kind === 'in-select') && !node.negated)
-    return only(inTerm(node, relation, scope));
-  if (node.kind !== 'binary') return NO_TERMS;
-  if (COMMUTED[node.operator]) return compare(node.left, node.operator as Comparison, node.right);
-  if (node.operator !== 'AND' && node.operator !== 'OR') return NO_TERMS;
+  #inList({ operand: node, list, span }: InList): Term | undefined {
+    if (!this.#mayBeKey(node)) return undefined;
+    const scope = this.#scope;
+    const operand = scope.plan(node, WHERE);
+    // SQLite ignores the affinity of the values in a list.
+    const conversion = conversionFor(operand.compiled);
+    if (!list.every(isConstant)) {
+      const values = list.map((value) => scope.plan(value, WHERE));
+      if (values.some(({ compiled }) => compiled.hasCollate)) return undefined;
+      return this.#term(operand, 'IN', values, conversion);
+    }
+    // A list can be very long, so its constants do not each become an expression.
+    scope.execution.planMemory.add(RANGE_BYTES * list.length);
+    const format = (): string => formatExpression({ kind: 'row', elements: list, span }, scope);
+    const term = this.#term(operand, 'IN', [{ ...computed('', () => null), format }], conversion);
+    const values = list.map((item) =>
+      item.kind === 'literal' ? item.value : (scope.parameters[item.index] ?? null),
+    );
+    return term && { ...term, list: { length: list.length, read: () => known(values) } };
+  }
 
-  const left = expand(node.left, relation, scope);
-  const right = expand(node.right, relation, scope);
-  return node.operator === 'AND' ? both(left, right) : either(left, right);
+  /** For `(a, b) IN (SELECT x, y ...)`, `a` must be some `x` and `b` some `y`, but that is not enough. */
+  #inSelect({ operand, select, span }: InSelect): readonly Alternative[] {
+    const scope = this.#scope;
+    const { subquery } = scope.planSubquery(select, WHERE);
+    const elements = operand.kind === 'row' ? operand.elements : [operand];
+    const width = elements.length;
+    const terms = elements.flatMap((node, position) => {
+      if (!this.#mayBeKey(node)) return [];
+      const key = scope.plan(node, WHERE);
+      const whole = { kind: 'subquery', select, span } as const;
+      const shown = scope.plan(
+        width > 1 ? { ...whole, element: { position, width } } : whole,
+        WHERE,
+      );
+      const term = this.#term(
+        key,
+        'IN',
+        [shown],
+        conversionFor(key.compiled, subquery.columns[position]),
+      );
+      const read = (outer: Row): Steps<SqlValue[]> =>
+        columnOf(subquery.run(outer, Infinity), position);
+      return term ? { ...term, list: { length: Infinity, read } } : [];
+    });
+    return [{ terms, isExact: width === 1 && terms.length === 1 }];
+  }
+
+  #mayBeKey(node: Expression): boolean {
+    const { kind } = withoutCollate(node);
+    return kind === 'column' || (this.#findsExpressions && kind !== 'row' && kind !== 'subquery');
+  }
+
+  #term(
+    operand: PlannedExpression,
+    operator: Term['operator'],
+    values: readonly PlannedExpression[],
+    { affinity, collation }: Conversion,
+  ): Term | undefined {
+    const relation = this.#relation;
+    const needs = values.reduce((union, value) => union | value.relations, 0);
+    if (needs & relation.bit || !this.#mayBeKey(operand.node!)) return undefined;
+    const key = expressionId(operand, collation, relation, this.#scope);
+    if (key === undefined) return undefined;
+    const column =
+      operand.slot === undefined
+        ? undefined
+        : relation.table!.columns[operand.slot - relation.offset];
+    // The comparison must not convert the key. As numbers, '7' and '07' are equal, but they are far
+    // apart in an index of text.
+    const holdsOnlyBlobs = column?.type === 'BLOB' && !column.flexible;
+    const own = comparisonAffinity(operand.compiled.affinity, undefined);
+    if (affinity !== undefined && affinity !== own && !holdsOnlyBlobs) return undefined;
+    return { key, operand, collation, column: column?.name, operator, values, affinity, needs };
+  }
+}
+
+// biome-ignore lint/correctness/useYield: constants need no requests
+function* known(values: SqlValue[]): Steps<SqlValue[]> {
+  return values;
+}
+
+function* columnOf(rows: Steps<Row[]>, position: number): Steps<SqlValue[]> {
+  return (yield* rows).map((row) => row[position]!);
 }
 
 function only(term: Term | undefined): readonly Alternative[] {
@@ -123,56 +263,4 @@ function either(
   const all = [...left, ...right];
   const isUseful = all.length <= ALTERNATIVES_MAX && all.every(({ terms }) => terms.length > 0);
   return isUseful ? all : NO_TERMS;
-}
-
-function comparisonTerm(
-  operand: Expression,
-  operator: Comparison,
-  other: Expression,
-  relation: Relation,
-  scope: QueryScope,
-): Term | undefined {
-  const column = columnOf(operand, relation, scope);
-  if (column === undefined) return undefined;
-  const value = scope.plan(other, WHERE);
-  return createTerm(relation, column, operator, [value], value.compiled.affinity);
-}
-
-function inTerm(node: InList | InSelect, relation: Relation, scope: QueryScope): Term | undefined {
-  const column = columnOf(node.operand, relation, scope);
-  if (column === undefined) return undefined;
-  if (node.kind === 'in-list') {
-    // SQLite ignores the affinity of the values in a list.
-    const values = node.list.map((value) => scope.plan(value, WHERE));
-    return createTerm(relation, column, 'IN', values, undefined);
-  }
-  const { select, span } = node;
-  const { subquery } = scope.planSubquery(select, WHERE);
-  const value = scope.plan({ kind: 'subquery', select, span }, WHERE);
-  const term = createTerm(relation, column, 'IN', [value], subquery.affinity);
-  return term && { ...term, subquery };
-}
-
-function createTerm(
-  relation: Relation,
-  column: number,
-  operator: Term['operator'],
-  values: readonly PlannedExpression[],
-  valueAffinity: Affinity | undefined,
-): Term | undefined {
-  const needs = values.reduce((union, value) => union | value.relations, 0);
-  if (needs & relation.bit) return undefined;
-  const type = relation.columns[column]!.affinity;
-  const affinity = comparisonAffinity(type, valueAffinity);
-  // This comparison converts the column to a number. '7' and '07' are then equal, but they are far
-  // apart in the index.
-  if (type === 'TEXT' && affinity === 'NUMERIC') return undefined;
-  return { column, operator, values, affinity, needs };
-}
-
-/** If `node` is a column of `relation`, returns its position in the table. */
-function columnOf(node: Expression, relation: Relation, scope: QueryScope): number | undefined {
-  if (node.kind !== 'column') return undefined;
-  const { slot, relations } = scope.plan(node, WHERE);
-  return slot !== undefined && relations === relation.bit ? slot - relation.offset : undefined;
 }

@@ -1,6 +1,16 @@
 // Formats expressions as SQL text for EXPLAIN, with the values of parameters filled in.
 
-import type { Binary, Case, Expression, Select } from '../syntax/ast.ts';
+import type {
+  AggregateCall,
+  Binary,
+  Case,
+  ColumnReference,
+  Expression,
+  FrameBound,
+  OrderTerm,
+  Select,
+  Window,
+} from '../syntax/ast.ts';
 import { formatLiteral } from '../values/format.ts';
 import type { SqlValue } from '../values/value.ts';
 
@@ -8,6 +18,9 @@ export interface FormatContext {
   readonly parameters: readonly SqlValue[];
   /** Returns the label of a subquery, such as `SubPlan 1`. */
   subqueryLabel(select: Select): string;
+  hasColumn(reference: ColumnReference): boolean;
+  /** By default, a column appears as it was written, but without quotes. */
+  formatColumn?(reference: ColumnReference): string;
 }
 
 export function formatExpression(node: Expression, context: FormatContext): string {
@@ -18,10 +31,13 @@ export function formatExpression(node: Expression, context: FormatContext): stri
 
   switch (node.kind) {
     case 'literal':
-      return formatLiteral(node.value);
+      return node.unless && context.hasColumn(node.unless)
+        ? format(node.unless)
+        : formatLiteral(node.value);
     case 'parameter':
       return formatLiteral(context.parameters[node.index] ?? null);
     case 'column':
+      if (context.formatColumn) return context.formatColumn(node);
       return node.table ? `${node.table.text}.${node.column.text}` : node.column.text;
     case 'unary': {
       const text = operand(node.operand);
@@ -48,13 +64,20 @@ export function formatExpression(node: Expression, context: FormatContext): stri
     case 'collate':
       return `${operand(node.operand)} COLLATE ${node.collation}`;
     case 'call':
+      if (node.name.startsWith('->')) return node.args.map(operand).join(` ${node.name} `);
       return `${node.name}(${node.args.map(format).join(', ')})`;
-    case 'aggregate': {
-      const args = node.args.map(format).join(', ') || '*';
-      return `${node.name}(${node.distinct ? 'DISTINCT ' : ''}${args})`;
+    case 'aggregate':
+      return formatAggregate(node, format);
+    case 'window': {
+      const { call, over } = node;
+      return `${format(call)} OVER ${'key' in over ? over.text : formatWindow(over, format)}`;
     }
-    case 'subquery':
-      return `(${context.subqueryLabel(node.select)})`;
+    case 'row':
+      return `(${node.elements.map(format).join(', ')})`;
+    case 'subquery': {
+      const element = node.element ? `.column${node.element.position + 1}` : '';
+      return `(${context.subqueryLabel(node.select)})${element}`;
+    }
     case 'exists':
       return `EXISTS (${context.subqueryLabel(node.select)})`;
     default:
@@ -69,7 +92,49 @@ export function formatConjunction(conditions: readonly { format(): string }[]): 
   return `(${texts.map((text) => (text.includes(' OR ') ? `(${text})` : text)).join(' AND ')})`;
 }
 
-function formatCase(node: Case, format: (child: Expression) => string): string {
+/** Appends the direction of a sort key, and the position of NULLs if it is not the default. */
+export function formatOrderTerm(
+  key: string,
+  { descending, nullsFirst }: Pick<OrderTerm, 'descending' | 'nullsFirst'>,
+): string {
+  const text = descending ? `${key} DESC` : key;
+  return nullsFirst === descending ? `${text} NULLS ${nullsFirst ? 'FIRST' : 'LAST'}` : text;
+}
+
+type Format = (child: Expression) => string;
+
+function formatOrderBy(terms: readonly OrderTerm[], format: Format): string {
+  const keys = terms.map((term) => formatOrderTerm(format(term.expression), term)).join(', ');
+  return keys && `ORDER BY ${keys}`;
+}
+
+function formatAggregate(
+  { name, distinct, args, orderBy, filter }: AggregateCall,
+  format: Format,
+): string {
+  const words = [
+    distinct && 'DISTINCT',
+    args.map(format).join(', ') || '*',
+    formatOrderBy(orderBy, format),
+  ];
+  const call = `${name}(${words.filter(Boolean).join(' ')})`;
+  return filter ? `${call} FILTER (WHERE ${format(filter)})` : call;
+}
+
+function formatWindow({ base, partitionBy, orderBy, frame }: Window, format: Format): string {
+  const bound = ({ side, distance }: FrameBound): string =>
+    side === 'CURRENT ROW' ? side : `${distance ? format(distance) : 'UNBOUNDED'} ${side}`;
+  const clauses = [
+    base?.text,
+    partitionBy.length > 0 && `PARTITION BY ${partitionBy.map(format).join(', ')}`,
+    formatOrderBy(orderBy, format),
+    frame && `${frame.unit} BETWEEN ${bound(frame.start)} AND ${bound(frame.end)}`,
+    frame?.exclude && `EXCLUDE ${frame.exclude}`,
+  ];
+  return `(${clauses.filter(Boolean).join(' ')})`;
+}
+
+function formatCase(node: Case, format: Format): string {
   const words = ['CASE'];
   if (node.operand) words.push(format(node.operand));
   for (const { when, result } of node.branches)
@@ -95,6 +160,10 @@ function levelOf(node: Expression): (typeof LEVELS)[number] {
       return /^([<>]=?|<>|=|IS.*)$/.test(node.operator) ? 'comparison' : 'arithmetic';
     case 'unary':
       return node.operator.length === 1 ? 'arithmetic' : 'comparison';
+    case 'collate':
+      return 'arithmetic';
+    case 'call':
+      return node.name.startsWith('->') ? 'arithmetic' : 'primary';
     case 'between':
     case 'in-list':
     case 'in-select':

@@ -9,7 +9,14 @@ export type OperatorName =
   | 'Key Range Scan' // ranges of the primary key
   | 'Index Scan' // ranges of an index, and then the row of each entry
   | 'Index Only Scan' // ranges of an index that holds every column that the query needs
-  | 'Subquery Scan'
+  | 'Subquery Scan' // a subquery, view or common table in FROM
+  | 'Values Scan'
+  | 'Function Scan' // computed rows, as of json_each or sqlite_master
+  | 'CTE Scan' // the stored result of a common table
+  | 'Recursive Union'
+  | 'WorkTable Scan' // the rows from which a recursive query continues
+  | 'Append' // UNION ALL
+  | 'HashSetOp' // UNION, INTERSECT or EXCEPT
   | 'SubPlan' // a subquery in an expression
   | 'Result' // the single row of a SELECT without FROM
   | 'Filter'
@@ -17,8 +24,13 @@ export type OperatorName =
   | 'Lookup Left Join'
   | 'Hash Join'
   | 'Hash Left Join'
+  | 'Hash Right Join'
+  | 'Hash Full Join'
   | 'Nested Loop'
   | 'Nested Loop Left Join'
+  | 'Nested Loop Right Join'
+  | 'Nested Loop Full Join'
+  | 'WindowAgg'
   | 'Aggregate'
   | 'HashAggregate'
   | 'Distinct'

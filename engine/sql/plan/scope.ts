@@ -8,94 +8,50 @@
 // list, and then in the same way in each enclosing query.
 
 import { invalid, unsupported } from '../errors.ts';
-import { compileExpression } from '../expression/compile.ts';
+import { argumentsOf, returnsJson } from '../expression/aggregates.ts';
+import { type CompiledExpression, compileExpression } from '../expression/compile.ts';
 import type { Operand, Scope, Subquery } from '../expression/scope.ts';
 import type { PlannedAggregate } from '../query/aggregate.ts';
-import type { Execution } from '../query/execution.ts';
+import type { Execution, MemoryAccount } from '../query/execution.ts';
 import type { Operator, PlannedExpression } from '../query/operator.ts';
+import type { SortKey } from '../query/sort.ts';
 import { SubPlan } from '../query/subplan.ts';
-import { foldName, type Table } from '../storage/schema.ts';
 import type {
   AggregateCall,
   ColumnReference,
   Expression,
-  FromItem,
+  OrderTerm,
   Parameter,
   Select,
+  WindowCall,
 } from '../syntax/ast.ts';
-import type { Affinity } from '../values/affinity.ts';
+import { checkLimit } from '../syntax/parser.ts';
+import { findNode, fingerprint } from '../syntax/walk.ts';
 import type { Row, SqlValue } from '../values/value.ts';
+import { type ColumnMatch, findColumns, slotOf, unknownColumn } from './columns.ts';
 import { type FormatContext, formatExpression } from './format-expression.ts';
+import { Relation, type RelationSource, type ResolvedQuery } from './relation.ts';
 
-export interface RelationColumn {
-  readonly name: string;
-  /** The folded name, or undefined for a hidden column. */
-  readonly key: string | undefined;
-  readonly affinity: Affinity | undefined;
-}
+/** The approximate heap sizes of a planned expression without its nodes, and of a relation. */
+const EXPRESSION_BYTES = 500;
+const RELATION_BYTES = 4000;
+const COLUMN_BYTES = 150;
+/** Each call can add an operator, and operators call each other recursively. */
+const WINDOW_CALLS_MAX = 200;
 
-/** A table or subquery in FROM. */
-export interface RelationSource {
-  /** The alias or the table's name. It is empty for a subquery without an alias. */
-  readonly name: string;
-  readonly join: FromItem['join'];
-  readonly table?: Table;
-  readonly query?: PlannedQuery;
-  /** If true, an unqualified column name never refers to it. */
-  readonly qualifiedOnly?: boolean | undefined;
-}
-
-export class Relation {
-  readonly name: string;
-  readonly key: string;
-  readonly join: FromItem['join'];
-  readonly table: Table | undefined;
-  readonly query: PlannedQuery | undefined;
-  readonly qualifiedOnly: boolean;
-  readonly columns: readonly RelationColumn[];
-  /** The slot of the first column. */
-  readonly offset: number;
-  /** A power of two that represents the relation in a set of relations. */
-  readonly bit: number;
-  /** The positions of the columns that the query refers to. A scan decodes only these. */
-  readonly usedColumns = new Set<number>();
-
-  constructor(source: RelationSource, offset: number, bit: number) {
-    this.name = source.name;
-    this.key = foldName(source.name);
-    this.join = source.join;
-    this.table = source.table;
-    this.query = source.query;
-    this.qualifiedOnly = source.qualifiedOnly ?? false;
-    this.columns = source.table ? columnsOf(source.table) : source.query!.columns;
-    this.offset = offset;
-    this.bit = bit;
-  }
-
-  get hasAlias(): boolean {
-    return this.table !== undefined && foldName(this.table.name) !== this.key;
-  }
-}
-
-export interface PlannedQuery {
-  readonly root: Operator;
-  readonly columns: readonly RelationColumn[];
-  /** True if it refers to a column of an enclosing query. */
-  readonly correlated: boolean;
-}
-
-/** Plans a SELECT whose unresolved names are looked up in `outer`. */
-export type SelectPlanner = (
+/** Resolves a query, and looks up in `outer` the names that it does not define. */
+export type QueryResolver = (
   select: Select,
   execution: Execution,
   outer: ExpressionScope | undefined,
-) => PlannedQuery;
+) => ResolvedQuery;
 
 /** The clause in which an expression appears, which determines what it may contain. */
 export interface Clause {
   readonly name: string;
   readonly allowsAliases: boolean;
   readonly allowsAggregates: boolean;
+  readonly allowsWindows?: boolean;
 }
 
 interface PlannedSubquery {
@@ -113,17 +69,29 @@ export class QueryScope implements FormatContext {
   readonly aliases = new Map<string, Expression>();
   /** The distinct aggregate calls. Their results follow the columns in the row of a group. */
   readonly aggregates: PlannedAggregate[] = [];
+  /** The window calls. Their results follow those of the aggregates. */
+  readonly windowCalls: { readonly node: WindowCall; readonly clause: Clause }[] = [];
+  /** True if the spans of the query's nodes refer to the text of a view. */
+  readonly isInView: boolean;
+  /** It is passed in because queries and expressions contain each other. */
+  readonly resolveQuery: QueryResolver;
   /** The number of slots. */
   width = 0;
   correlated = false;
-  readonly #planSelect: SelectPlanner;
   /** An expression can be compiled more than once, but its subqueries are planned only once. */
-  #subqueries: Map<Select, PlannedSubquery> | undefined;
+  subqueries: Map<Select, PlannedSubquery> | undefined;
+  /** The position in `aggregates` of each call, by its fingerprint. */
+  #aggregatePositions: Map<string, number> | undefined;
 
-  constructor(execution: Execution, outer: ExpressionScope | undefined, planSelect: SelectPlanner) {
+  constructor(
+    execution: Execution,
+    outer: ExpressionScope | undefined,
+    resolveQuery: QueryResolver,
+  ) {
     this.execution = execution;
     this.outer = outer;
-    this.#planSelect = planSelect;
+    this.resolveQuery = resolveQuery;
+    this.isInView = execution.expanding.some((named) => 'sql' in named);
   }
 
   get parameters(): readonly SqlValue[] {
@@ -132,6 +100,7 @@ export class QueryScope implements FormatContext {
 
   addRelation(source: RelationSource): Relation {
     const relation = new Relation(source, this.width, 1 << this.relations.length);
+    this.execution.planMemory.add(RELATION_BYTES + COLUMN_BYTES * relation.columns.length);
     this.relations.push(relation);
     this.width += relation.columns.length;
     return relation;
@@ -141,47 +110,51 @@ export class QueryScope implements FormatContext {
     return new ExpressionScope(this, clause).plan(expression);
   }
 
-  /** Returns the expression for one column of a relation. */
-  planColumn(relation: Relation, position: number): PlannedExpression {
-    const { name, affinity } = relation.columns[position]!;
-    const slot = relation.offset + position;
-    relation.usedColumns.add(position);
-    return {
-      compiled: { evaluate: (row) => row[slot]!, affinity, hasSubquery: false },
-      relations: relation.bit,
-      slot,
-      subplans: [],
-      format: () => name,
-    };
+  /** Plans an expression that cannot refer to any column, such as that of LIMIT. */
+  planConstant(expression: Expression, name: string): PlannedExpression {
+    const empty = new QueryScope(this.execution, undefined, this.resolveQuery);
+    return empty.plan(expression, { name, allowsAliases: false, allowsAggregates: false });
   }
 
-  /** Finds a column among the FROM items. @throws FERRIS_SQL_INVALID if it is ambiguous */
-  findColumn(reference: ColumnReference): { relation: Relation; position: number } | undefined {
-    const { table, column } = reference;
-    let found: { relation: Relation; position: number } | undefined;
-    for (const relation of this.relations) {
-      if (table ? table.key !== relation.key : relation.qualifiedOnly) continue;
-      const position = relation.columns.findIndex(({ key }) => key === column.key);
-      if (position < 0) continue;
-      if (found !== undefined) {
-        const name = formatExpression(reference, this);
-        throw invalid(`ambiguous column name: ${name}`, reference.span);
-      }
-      found = { relation, position };
-    }
-    return found;
+  /** Reports whether a FROM item has the column. */
+  hasColumn(reference: ColumnReference): boolean {
+    return findColumns(this.relations, reference).length > 0;
+  }
+
+  /** Returns text that two parts of this query share only if they compute the same values. */
+  fingerprint(part: object): string {
+    return fingerprint(part, (node) => {
+      const reference = node.kind === 'literal' ? node.unless : node;
+      if (reference?.kind !== 'column') return undefined;
+      const slots = findColumns(this.relations, reference).map(slotOf);
+      return slots.length > 0 ? `slot ${slots}` : undefined;
+    });
+  }
+
+  /** Adds a call, unless the query has an equal one. Returns the slot of its result. */
+  addAggregate(aggregate: PlannedAggregate): number {
+    this.#aggregatePositions ??= new Map();
+    const key = this.fingerprint(aggregate.call);
+    const position = this.#aggregatePositions.get(key) ?? this.aggregates.push(aggregate) - 1;
+    this.#aggregatePositions.set(key, position);
+    return this.width + position;
+  }
+
+  /** Returns the slot of a window call's result. It is final once all aggregates are known. */
+  windowSlot(position: number): number {
+    return this.width + this.aggregates.length + position;
   }
 
   planSubquery(select: Select, clause: Clause): PlannedSubquery {
-    this.#subqueries ??= new Map();
-    const known = this.#subqueries.get(select);
+    this.subqueries ??= new Map();
+    const known = this.subqueries.get(select);
     if (known !== undefined) return known;
     const references = new ExpressionScope(this, clause);
-    const { root, columns, correlated } = this.#planSelect(select, this.execution, references);
-    const subplan = new SubPlan(root, correlated, this.execution);
+    const query = this.resolveQuery(select, this.execution, references);
+    const { correlated } = query;
+    const subplan = new SubPlan(query.plan({ reportsJson: true }), correlated, this.execution);
     const subquery: Subquery = {
-      columnCount: columns.length,
-      affinity: columns[0]!.affinity,
+      columns: query.operands ?? query.columns,
       correlated,
       run: (row, limit) => {
         references.currentRow = row;
@@ -189,12 +162,12 @@ export class QueryScope implements FormatContext {
       },
     };
     const planned = { subquery, subplan, references };
-    this.#subqueries.set(select, planned);
+    this.subqueries.set(select, planned);
     return planned;
   }
 
   subqueryLabel(select: Select): string {
-    return `SubPlan ${this.#subqueries!.get(select)!.subplan.id}`;
+    return `SubPlan ${this.subqueries!.get(select)!.subplan.id}`;
   }
 }
 
@@ -207,6 +180,7 @@ export class ExpressionScope implements Scope {
   #relations = 0;
   #usesOuterQuery = false;
   #lastSlot: number | undefined;
+  #lastAlias: Expression | undefined;
   readonly #slots: number[] = [];
   readonly #subplans: Operator[] = [];
 
@@ -219,10 +193,16 @@ export class ExpressionScope implements Scope {
     return this.#query.execution;
   }
 
+  get memory(): MemoryAccount {
+    return this.#query.execution.planMemory;
+  }
+
   plan(expression: Expression): PlannedExpression {
+    this.memory.add(EXPRESSION_BYTES);
     const compiled = compileExpression(expression, this);
     return {
       compiled,
+      node: (expression.kind === 'column' && this.#lastAlias) || expression,
       relations: this.#relations,
       slot: expression.kind === 'column' ? this.#lastSlot : undefined,
       slots: this.#slots,
@@ -231,42 +211,77 @@ export class ExpressionScope implements Scope {
     };
   }
 
+  hasColumn(reference: ColumnReference): boolean {
+    const query = this.#query;
+    if (query.hasColumn(reference) || this.#findAlias(reference) !== undefined) return true;
+    return query.outer?.hasColumn(reference) ?? false;
+  }
+
   column(reference: ColumnReference): Operand {
     const query = this.#query;
-    const found = query.findColumn(reference);
-    if (found !== undefined) {
-      const column = query.planColumn(found.relation, found.position);
-      this.#relations |= column.relations;
-      this.#lastSlot = column.slot;
-      this.#slots.push(column.slot!);
-      return column.compiled;
-    }
-    const mayBeAlias = this.#clause.allowsAliases && reference.table === undefined;
-    const aliased = mayBeAlias ? query.aliases.get(reference.column.key) : undefined;
+    const matches = findColumns(query.relations, reference);
+    if (matches.length === 1) return this.#read(matches[0]!);
+    if (matches.length > 1) return this.#coalesce(matches);
+    const aliased = this.#findAlias(reference);
     if (aliased !== undefined) return this.#alias(aliased);
-    if (query.outer === undefined) throw unknownColumn(reference, query);
+    if (query.outer === undefined) throw unknownColumn(reference);
     query.correlated = true;
     this.#usesOuterQuery = true;
     return query.outer.#columnForSubquery(reference);
   }
 
-  #alias(expression: Expression): Operand {
+  #read(match: ColumnMatch): Operand {
+    const { relation, position } = match;
+    const { affinity, collation = 'BINARY' } = relation.columns[position]!;
+    const slot = slotOf(match);
+    relation.usedColumns.add(position);
+    this.#relations |= relation.bit;
+    this.#lastSlot = slot;
+    this.#slots.push(slot);
+    const holdsJson = relation.call?.definition.columns[position]?.isJson;
+    const isJson = holdsJson && ((row: Row) => holdsJson(row.slice(relation.offset)));
+    return { evaluate: (row) => row[slot]!, affinity, collation, isJson };
+  }
+
+  /** Reads a column of FULL JOIN ... USING, which comes from whichever table has a row. */
+  #coalesce(matches: readonly ColumnMatch[]): Operand {
+    const { affinity, collation } = matches.map((match) => this.#read(match))[0]!;
+    const slots = matches.map(slotOf);
+    this.#lastSlot = undefined;
+    const evaluate = (row: Row): SqlValue =>
+      row[slots.find((slot) => row[slot] !== null) ?? slots[0]!]!;
+    return { evaluate, affinity, collation };
+  }
+
+  #findAlias({ table, column }: ColumnReference): Expression | undefined {
+    const mayBeAlias = this.#clause.allowsAliases && table === undefined;
+    return mayBeAlias ? this.#query.aliases.get(column.key) : undefined;
+  }
+
+  #alias(expression: Expression): CompiledExpression {
     const clause = this.#clause;
     this.#clause = { ...clause, allowsAliases: false };
     const compiled = compileExpression(expression, this);
     this.#clause = clause;
+    this.#lastAlias = expression;
     if (expression.kind !== 'column') this.#lastSlot = undefined;
     return compiled;
   }
 
   /** Resolves a subquery's reference to this query. To the subquery, the value is a constant. */
   #columnForSubquery(reference: ColumnReference): Operand {
-    const { evaluate, affinity } = this.column(reference);
+    const { evaluate, affinity, collation, hasCollate, isJson } = this.column(reference);
     if (this.#subplans.length > 0) {
       const feature = 'a reference from a subquery to an alias of another subquery';
       throw unsupported(feature, reference.span, 'repeat the aliased expression');
     }
-    return { evaluate: () => evaluate(this.currentRow), affinity };
+    return {
+      evaluate: () => evaluate(this.currentRow),
+      affinity,
+      collation,
+      hasCollate,
+      isJson: isJson && (() => isJson(this.currentRow)),
+    };
   }
 
   parameter({ index }: Parameter): Operand {
@@ -277,20 +292,51 @@ export class ExpressionScope implements Scope {
   aggregate(call: AggregateCall): Operand {
     const query = this.#query;
     const clause = this.#clause;
-    const argumentClause = { ...clause, name: 'another aggregate', allowsAggregates: false };
-    const scopes = call.args.map(() => new ExpressionScope(query, argumentClause));
-    const args = call.args.map((argument, at) => scopes[at]!.plan(argument));
+    const { allowsAliases } = clause;
+    const inside: Clause = { name: 'another aggregate', allowsAliases, allowsAggregates: false };
+    const scopes: ExpressionScope[] = [];
+    const plan = (expression: Expression): PlannedExpression => {
+      scopes.push(new ExpressionScope(query, inside));
+      return scopes.at(-1)!.plan(expression);
+    };
+    const args = argumentsOf(call).map(plan);
+    const order = call.orderBy.map((term, at) =>
+      sortKey(term, plan(term.expression), args.length + at),
+    );
+    const filter = call.filter ? [plan(call.filter)] : [];
     // SQL assigns such a call to the enclosing query, which then becomes an aggregate query.
-    if (scopes.some((scope) => scope.#usesOuterQuery) && args.every((arg) => arg.relations === 0))
+    if (
+      scopes.some((scope) => scope.#usesOuterQuery) &&
+      scopes.every((scope) => scope.#relations === 0)
+    )
       throw unsupported('an aggregate of only the columns of an enclosing query', call.span);
     if (!clause.allowsAggregates)
       throw invalid(`aggregate ${call.name}() is not allowed in ${clause.name}`, call.span);
 
-    const text = formatExpression(call, query);
-    let position = query.aggregates.findIndex((aggregate) => aggregate.text === text);
-    if (position < 0) position = query.aggregates.push({ call, args, text }) - 1;
-    const slot = query.width + position;
-    return { evaluate: (row) => row[slot]! };
+    const slot = query.addAggregate({
+      call,
+      args: [...args, ...order.map(({ expression }) => expression)],
+      collation: args.at(-1)?.compiled.collation,
+      order,
+      filter,
+      format: () => formatExpression(call, query),
+    });
+    return resultOf(call, (row) => row[slot]!);
+  }
+
+  /** Only records the call. windows.ts plans it after the clauses that can contain one. */
+  window(node: WindowCall): Operand {
+    const query = this.#query;
+    const clause = this.#clause;
+    if (!clause.allowsWindows)
+      throw invalid(
+        `the window function ${node.call.name}() is not allowed in ${clause.name}; compute it in a subquery`,
+        node.span,
+      );
+    let position = query.windowCalls.findIndex((call) => call.node === node);
+    if (position < 0) position = query.windowCalls.push({ node, clause }) - 1;
+    checkLimit(position + 1, WINDOW_CALLS_MAX, 'window functions in a query', node.span);
+    return resultOf(node.call, (row) => row[query.windowSlot(position)]!);
   }
 
   subquery(select: Select): Subquery {
@@ -302,23 +348,23 @@ export class ExpressionScope implements Scope {
   }
 }
 
-function unknownColumn(reference: ColumnReference, query: QueryScope): Error {
-  if (['rowid', 'oid', '_rowid_'].includes(reference.column.key))
-    return unsupported('rowid', reference.span, 'declare an INTEGER PRIMARY KEY column');
-  return invalid(`no such column: ${formatExpression(reference, query)}`, reference.span);
+/** Returns the key for a term of ORDER BY whose value is at position `column` of the sorted rows. */
+export function sortKey(
+  { expression: written, descending, nullsFirst }: OrderTerm,
+  expression: PlannedExpression,
+  column: number,
+): SortKey {
+  const collation = written.kind === 'collate' ? written.collation : expression.compiled.collation;
+  return { expression, column, collation, descending, nullsFirst };
 }
 
-const columnsByTable = new WeakMap<Table, RelationColumn[]>();
-
-function columnsOf(table: Table): RelationColumn[] {
-  let columns = columnsByTable.get(table);
-  if (columns === undefined) {
-    columns = table.columns.map(({ name, type, hidden }) => ({
-      name,
-      key: hidden ? undefined : foldName(name),
-      affinity: type,
-    }));
-    columnsByTable.set(table, columns);
+/** Describes the result of an aggregate or window call, to which a COLLATE in an argument applies. */
+function resultOf(call: WindowCall['call'], evaluate: Operand['evaluate']): Operand {
+  const isJson = returnsJson(call) ? () => true : undefined;
+  for (const argument of call.args) {
+    const found = findNode(argument, ({ kind }) => kind === 'collate');
+    if (found?.kind === 'collate')
+      return { evaluate, isJson, collation: found.collation, hasCollate: true };
   }
-  return columns;
+  return { evaluate, isJson };
 }

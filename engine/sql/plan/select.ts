@@ -1,264 +1,241 @@
 // Plans a SELECT. The operators follow the order in which SQL defines the clauses:
 //
-//     FROM and WHERE  ->  GROUP BY  ->  HAVING  ->  select list  ->  DISTINCT  ->  ORDER BY  ->  LIMIT
-//     joins.ts            Aggregate     Filter      Project          Distinct      Sort          Limit
+//     FROM and WHERE   joins.ts
+//     GROUP BY         Aggregate
+//     HAVING           Filter
+//     OVER             WindowAggregate
+//     select list      Project
+//     DISTINCT         Distinct
+//     ORDER BY         Sort
+//     LIMIT            Limit
 //
 // All names are resolved first, because the choice of an index depends on the columns that the
-// query uses and on the order that it needs.
+// query uses, on the order that it needs, and on the conditions of an enclosing query.
 
-import { invalid, SqlError } from '../errors.ts';
-import { COLUMNS_MAX } from '../limits.ts';
-import { Aggregate, isMinOrMax } from '../query/aggregate.ts';
+import { invalid } from '../errors.ts';
+import { isMinOrMax } from '../expression/aggregates.ts';
+import { Aggregate } from '../query/aggregate.ts';
 import type { Execution } from '../query/execution.ts';
-import type { Operator, PlannedExpression } from '../query/operator.ts';
-import { Sort, type SortKey } from '../query/sort.ts';
-import { Distinct, Filter, Limit, Project, type RowCount } from '../query/streaming.ts';
-import { foldName } from '../storage/schema.ts';
-import type { Expression, ResultColumn, Select } from '../syntax/ast.ts';
-import type { OrderRequest } from './access-path.ts';
-import { type Condition, splitConditions } from './conditions.ts';
-import { type PlannedFrom, planFrom } from './joins.ts';
 import {
-  type Clause,
-  type ExpressionScope,
-  type PlannedQuery,
-  QueryScope,
-  type RelationColumn,
-} from './scope.ts';
+  collationsOf,
+  computed,
+  type Operator,
+  type PlannedExpression,
+} from '../query/operator.ts';
+import { Sort, type SortKey } from '../query/sort.ts';
+import { Distinct, Filter, Project, ValuesScan } from '../query/streaming.ts';
+import { type PlannedWindow, WindowAggregate } from '../query/window.ts';
+import type { Expression, OrderTerm, Select, Values } from '../syntax/ast.ts';
+import { plainValues } from '../syntax/queries.ts';
+import { withoutCollate } from '../syntax/walk.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+import type { OrderRequest } from './access-path.ts';
+import { resolveCompound, resolveLimit } from './compound.ts';
+import { Condition } from './conditions.ts';
+import { addRelations, planConditions } from './from.ts';
+import { type PlannedFrom, planFrom } from './joins.ts';
+import type { PlanRequest, RelationColumn, ResolvedQuery, Restriction } from './relation.ts';
+import { type Clause, type ExpressionScope, QueryScope, sortKey } from './scope.ts';
+import { aliasPosition, type Output, ordinalPosition, planSelectList } from './select-list.ts';
+import { hasAggregateInWindow, planWindows } from './windows.ts';
 
-/** A set of relations is a bit mask, and JavaScript's bitwise operators have 32 bits. */
-const RELATIONS_MAX = 30;
-
-const SELECT_LIST: Clause = { name: 'SELECT', allowsAliases: false, allowsAggregates: true };
+const VALUES: Clause = { name: 'VALUES', allowsAliases: false, allowsAggregates: false };
 const GROUP_BY: Clause = { name: 'GROUP BY', allowsAliases: true, allowsAggregates: false };
-const AFTER_GROUPING: Clause = { name: 'HAVING', allowsAliases: true, allowsAggregates: true };
-const LIMIT: Clause = { name: 'LIMIT', allowsAliases: false, allowsAggregates: false };
+const HAVING: Clause = { name: 'HAVING', allowsAliases: true, allowsAggregates: true };
+const GROUPED_ORDER_BY: Clause = { ...HAVING, name: 'ORDER BY', allowsWindows: true };
 const UNGROUPED_ORDER_BY: Clause = {
   name: 'the ORDER BY of a query without grouping',
   allowsAliases: true,
   allowsAggregates: false,
+  allowsWindows: true,
 };
 
-/** One column of the result, after `*` has been expanded. */
-interface Output {
-  readonly name: string;
-  /** The folded name by which ORDER BY can refer to the column. */
-  readonly alias: string | undefined;
-  readonly value: PlannedExpression;
-  /** Undefined for a column of `*`. */
-  readonly source: Expression | undefined;
-}
-
-/** Plans `select`. The descriptors of its tables must be in `execution.tables`. */
-export function planQuery(
+/** Resolves any query. The descriptors of its tables must be in `execution.tables`. */
+export function resolveQuery(
   select: Select,
   execution: Execution,
   outer: ExpressionScope | undefined,
-): PlannedQuery {
-  const scope = new QueryScope(execution, outer, planQuery);
-  addRelations(select, scope);
-  const outputs = planSelectList(select, scope);
-  const isGrouped = select.groupBy.length > 0 || scope.aggregates.length > 0;
-  if (select.having && !isGrouped)
-    throw invalid(
-      'HAVING requires GROUP BY or an aggregate in the select list',
-      select.having.span,
-    );
-
-  const conditions = planConditions(select, scope);
-  // A sort key that is not in the select list is computed as an extra column, and removed later.
-  const values = outputs.map(({ value }) => value);
-  const sortKeys = planSortKeys(select, outputs, values, scope, isGrouped);
-  const order = sortKeys.map(({ expression, descending, nullsFirst }) => ({
-    slot: expression.slot,
-    descending,
-    nullsFirst,
-  }));
-  const input = isGrouped
-    ? planGroups(select, outputs, conditions, scope)
-    : planFrom(scope, conditions, order);
-
-  const needsSort = sortKeys.length > 0 && !input.isOrdered;
-  if (!needsSort) values.splice(outputs.length);
-  let root: Operator = new Project(input.root, values);
-  if (select.distinct) root = new Distinct(root, outputs.length, execution);
-  if (needsSort) root = new Sort(root, sortKeys, select.limit !== undefined, execution);
-  if (select.limit) {
-    const offset = select.offset && planRowCount(select.offset, execution);
-    root = new Limit(root, planRowCount(select.limit, execution), offset);
-  }
-  if (values.length > outputs.length) root = new Project(root, outputs.map(readOutput));
-
-  const columns = outputs.map(({ name, value }) => ({
-    name,
-    key: undefined,
-    affinity: value.compiled.affinity,
-  }));
-  return { root, columns, correlated: scope.correlated };
+): ResolvedQuery {
+  const scope = new QueryScope(execution, outer, resolveQuery);
+  const values = plainValues(select);
+  if (values) return resolveValues(values, scope);
+  if (select.compound.length > 0 || select.values) return resolveCompound(select, scope);
+  return new SimpleSelect(select, scope);
 }
 
-function addRelations({ from }: Select, scope: QueryScope): void {
-  const { execution } = scope;
-  if (from.length > RELATIONS_MAX) {
-    const message = `a query can join at most ${RELATIONS_MAX} tables`;
-    throw new SqlError('FERRIS_TOO_LARGE', message, from[RELATIONS_MAX]!.span);
-  }
-  for (const { source, alias, join } of from) {
-    if (source.kind === 'table') {
-      const table = execution.tables.get(source.name.key)!;
-      scope.addRelation({ name: (alias ?? source.name).text, join, table });
-      continue;
-    }
-    // A subquery in FROM can refer to enclosing queries, but not to the other items of this FROM.
-    const { root, columns, correlated } = planQuery(source, execution, scope.outer);
-    scope.correlated ||= correlated;
-    const query = { root, columns: withUniqueNames(columns), correlated };
-    scope.addRelation({ name: alias?.text ?? '', join, query });
-  }
-}
-
-/** Makes the columns of a subquery in FROM addressable. As in SQLite, a second `id` is `id:1`. */
-function withUniqueNames(columns: readonly RelationColumn[]): RelationColumn[] {
-  const taken = new Set<string>();
-  return columns.map((column) => {
-    let { name } = column;
-    for (let count = 1; taken.has(foldName(name)); count++) name = `${column.name}:${count}`;
-    taken.add(foldName(name));
-    return { name, key: foldName(name), affinity: column.affinity };
-  });
-}
-
-function planSelectList({ columns }: Select, scope: QueryScope): Output[] {
-  const outputs: Output[] = [];
-  for (const column of columns) {
-    for (const output of planOutputs(column, scope)) outputs.push(output);
-    if (outputs.length <= COLUMNS_MAX) continue;
-    const message = `a query can return at most ${COLUMNS_MAX} columns`;
-    throw new SqlError('FERRIS_TOO_LARGE', message, column.span);
-  }
-  return outputs;
-}
-
-function planOutputs(column: ResultColumn, scope: QueryScope): Output[] {
-  if (column.kind === 'expression') {
-    const { expression, alias, text } = column;
-    const value = scope.plan(expression, SELECT_LIST);
-    if (alias && !scope.aliases.has(alias.key)) scope.aliases.set(alias.key, expression);
-    const found = expression.kind === 'column' ? scope.findColumn(expression) : undefined;
-    const name = alias?.text ?? found?.relation.columns[found.position]?.name ?? text;
-    return [{ name, alias: alias?.key, value, source: expression }];
-  }
-
-  const { table, span } = column;
-  const relations = scope.relations.filter(({ key }) => table === undefined || key === table.key);
-  if (relations.length === 0)
-    throw invalid(table ? `no such table: ${table.text}` : '* requires a FROM clause', span);
-  const outputs: Output[] = [];
-  for (const relation of relations) {
-    const namesakes = relations.filter((other) => other !== relation && other.key === relation.key);
-    for (const [position, { name, key }] of relation.columns.entries()) {
-      if (key === undefined) continue;
-      if (relation.key && namesakes.some(({ columns }) => columns.some((c) => c.key === key)))
-        throw invalid(`ambiguous column name: ${relation.name}.${name}`, span);
-      const value = scope.planColumn(relation, position);
-      outputs.push({ name, alias: key, value, source: undefined });
-    }
-  }
-  return outputs;
-}
-
-/** The ON clause of an inner join means the same as WHERE. That of a left join does not. */
-function planConditions({ from, where }: Select, scope: QueryScope): Condition[] {
-  const conditions: Condition[] = [];
-  for (const [position, { on, join }] of from.entries()) {
-    const relation = scope.relations[position]!;
-    for (const condition of splitConditions(on, scope, join === 'left' ? relation : undefined)) {
-      if (join === 'left' && condition.test.relations >= 2 * relation.bit)
-        throw invalid('ON refers to a table to its right', condition.expression.span);
-      conditions.push(condition);
-    }
-  }
-  return conditions.concat(splitConditions(where, scope));
-}
-
-/** Resolves ORDER BY, and appends to `values` the keys that are not result columns. */
-function planSortKeys(
-  { orderBy }: Select,
-  outputs: readonly Output[],
-  values: PlannedExpression[],
-  scope: QueryScope,
-  isGrouped: boolean,
-): SortKey[] {
-  const clause = isGrouped ? AFTER_GROUPING : UNGROUPED_ORDER_BY;
-  return orderBy.map(({ expression, descending, nullsFirst }) => {
-    // Only here does an alias take precedence over a column of the same name.
-    const isName = expression.kind === 'column' && expression.table === undefined;
-    let column = isName ? outputs.findIndex(({ alias }) => alias === expression.column.key) : -1;
-    if (column < 0) column = ordinalPosition(expression, outputs, 'ORDER BY');
-    if (column < 0) column = values.push(scope.plan(expression, clause)) - 1;
-    return { expression: values[column]!, column, descending, nullsFirst };
-  });
-}
-
-/** Returns the position of the result column that a number such as `ORDER BY 2` means, or -1. */
-function ordinalPosition(node: Expression, outputs: readonly Output[], clause: string): number {
-  const ordinal = smallInteger(node);
-  if (ordinal === undefined) return -1;
-  if (ordinal >= 1 && ordinal <= outputs.length) return ordinal - 1;
-  throw invalid(`${clause} position ${ordinal} must be from 1 to ${outputs.length}`, node.span);
-}
-
-/** SQLite reads only a signed 32-bit literal as a position. A larger one is a constant. */
-function smallInteger(node: Expression): number | undefined {
-  if (node.kind === 'unary' && (node.operator === '+' || node.operator === '-')) {
-    const operand = smallInteger(node.operand);
-    return operand !== undefined && node.operator === '-' ? -operand : operand;
-  }
-  if (node.kind !== 'literal' || typeof node.value !== 'bigint') return undefined;
-  return Math.abs(Number(node.value)) < 2 ** 31 ? Number(node.value) : undefined;
-}
-
-/** Plans everything up to and including HAVING, for a query with GROUP BY or aggregates. */
-function planGroups(
-  select: Select,
-  outputs: readonly Output[],
-  conditions: readonly Condition[],
-  scope: QueryScope,
-): PlannedFrom {
-  const keys = select.groupBy.map((expression) => {
-    const output = outputs[ordinalPosition(expression, outputs, 'GROUP BY')];
-    if (output === undefined) return scope.plan(expression, GROUP_BY);
-    return output.source ? scope.plan(output.source, GROUP_BY) : output.value;
-  });
-  const having = select.having && scope.plan(select.having, AFTER_GROUPING);
-
-  // A lone min or max of a column is the first value in that column's order.
-  const { aggregates, width } = scope;
-  const order: OrderRequest[] = [];
-  if (keys.length === 0 && aggregates.length === 1 && isMinOrMax(aggregates[0]!.call)) {
-    const { call, args } = aggregates[0]!;
-    order.push({ slot: args[0]!.slot, descending: call.name === 'max', nullsFirst: undefined });
-  }
-  const input = planFrom(scope, conditions, order);
-  const stopsAtFirstValue = order.length > 0 && input.isOrdered;
-  const grouping = { keys, aggregates, width, stopsAtFirstValue };
-  const groups = new Aggregate(input.root, grouping, scope.execution);
-  return { root: having ? new Filter(groups, [having]) : groups, isOrdered: keys.length === 0 };
-}
-
-/** LIMIT and OFFSET cannot refer to any column, so they get an empty scope. */
-function planRowCount(expression: Expression, execution: Execution): RowCount {
-  const scope = new QueryScope(execution, undefined, planQuery);
-  return { expression: scope.plan(expression, LIMIT), position: expression.span };
-}
-
-/** Returns an expression that reads a result column that has already been computed. */
-function readOutput({ name }: Output, position: number): PlannedExpression {
+function resolveValues(values: Values, scope: QueryScope): ResolvedQuery {
+  const rows = values.rows.map((row) => row.map((value) => scope.plan(value, VALUES)));
   return {
-    compiled: { evaluate: (row) => row[position]!, hasSubquery: false },
-    relations: 0,
-    slot: undefined,
-    subplans: [],
-    format: () => name,
+    columns: rows[0]!.map(({ compiled: { affinity, collation } }, at) => ({
+      name: `column${at + 1}`,
+      affinity,
+      collation,
+    })),
+    operands: rows.at(-1)!.map(({ compiled }) => compiled),
+    correlated: scope.correlated,
+    plan: () => new ValuesScan(rows),
   };
+}
+
+/** A SELECT without set operations. */
+class SimpleSelect implements ResolvedQuery {
+  readonly columns: readonly RelationColumn[];
+  readonly correlated: boolean;
+  readonly summarizes: boolean;
+  readonly #select: Select;
+  readonly #scope: QueryScope;
+  readonly #outputs: readonly Output[];
+  /** The result columns, followed by the sort keys that are not among them. */
+  readonly #values: PlannedExpression[];
+  readonly #isGrouped: boolean;
+  readonly #conditions: Condition[];
+  readonly #sortKeys: readonly SortKey[];
+  readonly #groupKeys: readonly PlannedExpression[];
+  readonly #having: PlannedExpression | undefined;
+  readonly #windows: readonly PlannedWindow[];
+  readonly #applyLimit: (input: Operator) => Operator;
+
+  constructor(select: Select, scope: QueryScope) {
+    this.#select = select;
+    this.#scope = scope;
+    addRelations(select.from, scope);
+    this.#outputs = planSelectList(select.columns, scope);
+    this.#values = this.#outputs.map(({ value }) => value);
+    this.#isGrouped =
+      select.groupBy.length > 0 ||
+      scope.aggregates.length > 0 ||
+      hasAggregateInWindow(select, scope);
+    if (select.having && !this.#isGrouped)
+      throw invalid(
+        'HAVING requires GROUP BY or an aggregate in the select list',
+        select.having.span,
+      );
+    this.#conditions = planConditions(select, scope);
+    this.#sortKeys = select.orderBy.map((term) => this.#planSortKey(term));
+    this.#groupKeys = select.groupBy.map((expression) => this.#planGroupKey(expression));
+    this.#having = select.having && scope.plan(select.having, HAVING);
+    this.#windows = planWindows(select, scope);
+    this.#applyLimit = resolveLimit(select, scope);
+    this.columns = this.#outputs.map(({ column }) => column);
+    this.correlated = scope.correlated;
+    this.summarizes = this.#isGrouped || this.#windows.length > 0;
+  }
+
+  #planSortKey(term: OrderTerm): SortKey {
+    // Only here does an alias take precedence over a column of the same name.
+    const bare = withoutCollate(term.expression);
+    let column = aliasPosition(bare, this.#outputs);
+    if (column < 0) column = ordinalPosition(bare, this.#outputs.length, 'ORDER BY');
+    const clause = this.#isGrouped ? GROUPED_ORDER_BY : UNGROUPED_ORDER_BY;
+    if (column < 0) column = this.#values.push(this.#scope.plan(term.expression, clause)) - 1;
+    return sortKey(term, this.#values[column]!, column);
+  }
+
+  #planGroupKey(key: Expression): PlannedExpression {
+    const position = ordinalPosition(withoutCollate(key), this.#outputs.length, 'GROUP BY');
+    const operand = this.#outputs[position]?.source;
+    if (operand === undefined) return this.#scope.plan(key, GROUP_BY);
+    return this.#scope.plan(key.kind === 'collate' ? { ...key, operand } : operand, GROUP_BY);
+  }
+
+  findOutput(expression: Expression): number {
+    const position = aliasPosition(expression, this.#outputs);
+    if (position >= 0) return position;
+    const wanted = this.#scope.fingerprint(expression);
+    return this.#outputs.findIndex(
+      ({ source }) => this.#scope.fingerprint(withoutCollate(source)) === wanted,
+    );
+  }
+
+  plan({ restrictions = [], reportsJson = false }: PlanRequest = {}): Operator {
+    const { distinct, limit } = this.#select;
+    const { execution } = this.#scope;
+    for (const restriction of restrictions) this.#restrict(restriction);
+    const input = this.#planRows();
+    const needsSort = this.#sortKeys.length > 0 && !input.isOrdered;
+    const results = this.#values.slice(0, this.columns.length);
+    const unsorted = reportsJson ? withJsonFlag(results) : results;
+
+    let root: Operator = new Project(input.root, needsSort ? this.#values : unsorted);
+    if (distinct) root = new Distinct(root, collationsOf(results), execution);
+    if (needsSort) root = new Sort(root, this.#sortKeys, limit !== undefined, execution);
+    root = this.#applyLimit(root);
+    if (!needsSort || this.#values.length === results.length) return root;
+    const withoutSortKeys = this.columns.map(({ name }, at) => computed(name, (row) => row[at]!));
+    return new Project(root, withoutSortKeys);
+  }
+
+  /** Adds a condition of the enclosing query to WHERE, if that cannot change the other rows. */
+  #restrict({ position, span, applyTo }: Restriction): void {
+    const { source, value } = this.#outputs[position]!;
+    if (value.slot === undefined || this.#select.limit) return;
+    const isAmong = (keys: readonly PlannedExpression[]): boolean =>
+      keys.some(({ slot }) => slot === value.slot);
+    if (this.#isGrouped && !isAmong(this.#groupKeys)) return;
+    if (!this.#windows.every(({ partitionBy }) => isAmong(partitionBy))) return;
+    const condition = new Condition(applyTo(source), this.#scope, undefined);
+    condition.span = span;
+    this.#conditions.push(condition);
+  }
+
+  /** Plans the rows from which the select list is computed. */
+  #planRows(): PlannedFrom {
+    const scope = this.#scope;
+    const order = this.#windows.length > 0 ? [] : this.#sortKeys;
+    const isLimited = this.#select.limit !== undefined;
+    const input = this.#isGrouped
+      ? this.#planGroups()
+      : planFrom(scope, this.#conditions, order, isLimited);
+    if (this.#windows.length === 0) return input;
+    // As in SQLite, the first window is computed last, so the rows stay in its order.
+    const width = scope.windowSlot(scope.windowCalls.length);
+    let { root } = input;
+    for (const window of this.#windows.toReversed())
+      root = new WindowAggregate(root, window, width, scope.execution);
+    return { root, isOrdered: false };
+  }
+
+  /** Plans everything up to and including HAVING, for a query with GROUP BY or aggregates. */
+  #planGroups(): PlannedFrom {
+    const keys = this.#groupKeys;
+    const { aggregates, width, execution } = this.#scope;
+    // A lone min or max of a column is the first value in that column's order.
+    const order: OrderRequest[] = [];
+    if (keys.length === 0 && aggregates.length === 1 && isMinOrMax(aggregates[0]!.call)) {
+      const { call, args, collation } = aggregates[0]!;
+      order.push({
+        expression: args[0]!,
+        collation,
+        descending: call.name === 'max',
+        nullsFirst: undefined,
+      });
+    }
+    const input = planFrom(this.#scope, this.#conditions, order, order.length > 0);
+    const stopsAtFirstValue = order.length > 0 && input.isOrdered;
+    const groups = new Aggregate(
+      input.root,
+      { keys, aggregates, width, stopsAtFirstValue },
+      execution,
+    );
+    const root = this.#having ? new Filter(groups, [this.#having]) : groups;
+    return { root, isOrdered: keys.length === 0 };
+  }
+}
+
+/**
+ * Appends the value that tells an enclosing JSON function to embed the result of a subquery. It is
+ * computed together with the result, so that nested subqueries do not run a second time.
+ */
+function withJsonFlag(results: PlannedExpression[]): PlannedExpression[] {
+  const result = results[0]!;
+  const { isJson, evaluate } = result.compiled;
+  if (results.length > 1 || isJson === undefined) return results;
+  let flag = 0n;
+  const evaluateBoth = (row: Row): SqlValue => {
+    const value = evaluate(row);
+    flag = typeof value === 'string' && isJson(row) ? 1n : 0n;
+    return value;
+  };
+  const compiled = { ...result.compiled, evaluate: evaluateBoth };
+  return [{ ...result, compiled }, computed('is JSON', () => flag)];
 }

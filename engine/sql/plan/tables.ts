@@ -1,55 +1,66 @@
-// Reads the descriptors of the tables that a query names. Planning itself then needs no requests.
+// Reads the descriptors of the tables and views that a query names, directly or through views and
+// common tables. Planning itself then needs no requests.
 
-import { invalid } from '../errors.ts';
+import { JSON_TABLES } from '../expression/json/tables.ts';
 import type { Execution } from '../query/execution.ts';
 import type { Steps } from '../requests.ts';
-import { readTable } from '../storage/catalog.ts';
-import type { Expression, Name, Select } from '../syntax/ast.ts';
-import { operandsOf } from '../syntax/walk.ts';
+import { isView, readRelation } from '../storage/catalog.ts';
+import { SYSTEM_TABLES } from '../storage/system-tables.ts';
+import type { CommonTable, Expression, Name, Select } from '../syntax/ast.ts';
+import { operandsOf, windowOperands } from '../syntax/walk.ts';
+import type { TableFunction } from '../table-function.ts';
 
-/**
- * Adds the tables in `nodes` and their subqueries to `execution.tables`.
- * @throws FERRIS_SQL_INVALID if one does not exist
- */
-export function readTables(
-  nodes: readonly (Select | Expression | undefined)[],
-  execution: Execution,
-): Steps<void> {
+type Part = Select | Expression | undefined;
+
+/** Adds the tables and views in `nodes` to `execution.tables`. The planner reports missing ones. */
+export function readTables(nodes: readonly Part[], execution: Execution): Steps<void> {
   return readNamedTables(tableNames(nodes), execution);
 }
 
-/** Returns the names of the tables in `nodes` and their subqueries. */
-export function tableNames(nodes: readonly (Select | Expression | undefined)[]): Name[] {
+/** Returns the names of the tables and views in `nodes`, their subqueries and their common tables. */
+export function tableNames(nodes: readonly Part[]): Name[] {
   const names: Name[] = [];
-  for (const node of nodes) collectNames(node, names);
+  const commonTables = new Set<CommonTable>();
+  const visit = (node: Part): void => {
+    if (node === undefined) return;
+    if (node.kind !== 'select') {
+      for (const operand of operandsOf(node)) visit(operand);
+      if ('select' in node) visit(node.select);
+      return;
+    }
+    for (const { source, on } of node.from) {
+      if (source.kind === 'select') visit(source);
+      else if (source.common) commonTables.add(source.common);
+      else if (source.args) source.args.forEach(visit);
+      else names.push(source.name);
+      visit(on);
+    }
+    for (const column of node.columns) if (column.kind === 'expression') visit(column.expression);
+    for (const { expression } of node.orderBy) visit(expression);
+    for (const clause of [node.where, ...node.groupBy, node.having, node.limit, node.offset])
+      visit(clause);
+    for (const { window } of node.windows) windowOperands(window).forEach(visit);
+    for (const row of node.values?.rows ?? []) row.forEach(visit);
+    for (const { select } of node.compound) visit(select);
+  };
+  nodes.forEach(visit);
+  for (const { select } of commonTables) visit(select);
   return names;
 }
 
 /** Like `readTables`, for the result of `tableNames`. */
 export function* readNamedTables(names: readonly Name[], execution: Execution): Steps<void> {
-  for (const name of names) {
-    if (execution.tables.has(name.key)) continue;
-    const table = yield* readTable(execution.context, name.text);
-    if (table === undefined) throw invalid(`no such table: ${name.text}`, name.span);
-    execution.tables.set(name.key, table);
+  const queue = [...names];
+  for (const { key, text } of queue) {
+    if (execution.tables.has(key)) continue;
+    const relation = yield* readRelation(execution.context, text);
+    if (relation === undefined) continue;
+    execution.tables.set(key, relation);
+    if (isView(relation)) queue.push(...tableNames([relation.select]));
   }
 }
 
-function collectNames(node: Select | Expression | undefined, names: Name[]): void {
-  if (node === undefined) return;
-  if (node.kind !== 'select') {
-    for (const operand of operandsOf(node)) collectNames(operand, names);
-    if ('select' in node) collectNames(node.select, names);
-    return;
-  }
-  for (const { source, on } of node.from) {
-    if (source.kind === 'table') names.push(source.name);
-    else collectNames(source, names);
-    collectNames(on, names);
-  }
-  for (const column of node.columns)
-    if (column.kind === 'expression') collectNames(column.expression, names);
-  for (const { expression } of node.orderBy) collectNames(expression, names);
-  for (const clause of [node.where, ...node.groupBy, node.having, node.limit, node.offset])
-    collectNames(clause, names);
+/** Returns the computed table with this folded name, if there is one. */
+export function findTableFunction(key: string): TableFunction | undefined {
+  return SYSTEM_TABLES.get(key) ?? JSON_TABLES.get(key);
 }

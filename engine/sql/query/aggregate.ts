@@ -10,20 +10,35 @@
 // SQLite, that includes a bare column, which is neither grouped nor aggregated. Its value comes from
 // the row that `min` or `max` chose if the query has one, and otherwise from the group's first row.
 
-import { type Accumulator, createAccumulator } from '../expression/aggregates.ts';
+import {
+  type Accumulator,
+  type Aggregation,
+  createAccumulator,
+  isMinOrMax,
+  returnsJson,
+} from '../expression/aggregates.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 import type { Steps } from '../requests.ts';
-import type { AggregateCall } from '../syntax/ast.ts';
-import { compareValues, rowHashKey } from '../values/compare.ts';
+import { ascending, type Collations, collatedHashKey, compareRows } from '../values/order.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, hashEntryBytes, MemoryAccount, rowBytes } from './execution.ts';
-import { nullRow, Operator, type PlannedExpression, project, type Sink } from './operator.ts';
+import {
+  collationsOf,
+  findMatches,
+  nullRow,
+  Operator,
+  type PlannedExpression,
+  project,
+  type Sink,
+} from './operator.ts';
 
-export interface PlannedAggregate {
-  readonly call: AggregateCall;
+export interface PlannedAggregate extends Aggregation {
+  /** The arguments, followed by the keys of the call's ORDER BY. */
   readonly args: readonly PlannedExpression[];
-  /** The call as SQL text. */
-  readonly text: string;
+  /** The condition of FILTER, if the call has one. */
+  readonly filter: readonly PlannedExpression[];
+  /** Returns the call as SQL text. */
+  format(): string;
 }
 
 export interface Grouping {
@@ -46,6 +61,7 @@ const ACCUMULATOR_BYTES = 150;
 export class Aggregate extends Operator {
   readonly #input: Operator;
   readonly #grouping: Grouping;
+  readonly #collations: Collations;
   readonly #memory: MemoryAccount;
   /** The position of the last `min` or `max`, which chooses each group's row, or -1. */
   readonly #chooser: number;
@@ -54,6 +70,7 @@ export class Aggregate extends Operator {
     super();
     this.#input = input;
     this.#grouping = grouping;
+    this.#collations = collationsOf(grouping.keys);
     this.#memory = new MemoryAccount(
       execution,
       'the aggregation',
@@ -70,7 +87,8 @@ export class Aggregate extends Operator {
     if (keys.length === 0 && groups.size === 0) this.#findGroup(groups, [], nullRow(width));
 
     // SQL promises no order here, but SQLite returns groups in key order and queries rely on it.
-    const sorted = [...groups.values()].sort((a, b) => compareKeys(a.key, b.key));
+    const order = ascending(this.#collations);
+    const sorted = [...groups.values()].sort((a, b) => compareRows(order, a.key, b.key));
     const results = sorted.map(({ row, accumulators }) =>
       row.concat(accumulators.map((accumulator) => accumulator.result())),
     );
@@ -83,17 +101,19 @@ export class Aggregate extends Operator {
     const keyValues = yield* project(keys, rows);
     const targets = rows.map((row, index) => this.#findGroup(groups, keyValues[index]!, row));
 
-    for (const [position, { call, args }] of aggregates.entries()) {
-      const argValues = yield* project(args, rows);
+    for (const [position, aggregate] of aggregates.entries()) {
+      const { call } = aggregate;
+      const retainsAll =
+        call.name === 'group_concat' || returnsJson(call) || call.orderBy.length > 0;
+      const argValues = yield* evaluateArguments(aggregate, rows);
       for (let index = 0; index < rows.length; index++) {
         const group = targets[index]!;
-        const values = argValues[index]!;
+        const values = argValues[index];
+        if (values === undefined) continue;
         const accumulator = group.accumulators[position]!;
         const { distinctCount } = accumulator;
         if (accumulator.add(values) && position === this.#chooser) group.row = rows[index]!;
-        const isRetained = call.distinct
-          ? accumulator.distinctCount !== distinctCount
-          : call.name === 'group_concat';
+        const isRetained = call.distinct ? accumulator.distinctCount !== distinctCount : retainsAll;
         if (isRetained) this.#memory.add(rowBytes(values));
         if (stopsAtFirstValue && values[0] !== null) return false;
       }
@@ -103,10 +123,10 @@ export class Aggregate extends Operator {
 
   /** Returns the group with this key, creating it for `row` if there is none. */
   #findGroup(groups: Map<string, Group>, key: Row, row: Row): Group {
-    const hash = key.length === 0 ? '' : rowHashKey(key);
+    const hash = key.length === 0 ? '' : collatedHashKey(key, this.#collations);
     let group = groups.get(hash);
     if (group === undefined) {
-      const accumulators = this.#grouping.aggregates.map(({ call }) => createAccumulator(call));
+      const accumulators = this.#grouping.aggregates.map(createAccumulator);
       group = { key, accumulators, row };
       groups.set(hash, group);
       const stateBytes = ACCUMULATOR_BYTES * accumulators.length;
@@ -117,24 +137,27 @@ export class Aggregate extends Operator {
 
   explain(execution: Execution): PlanNode {
     const { keys, aggregates } = this.#grouping;
-    const calls = aggregates.map(({ text }) => text).join(', ');
+    const calls = aggregates.map((aggregate) => aggregate.format()).join(', ');
     const by = keys.length === 0 ? '' : ` by ${keys.map((key) => key.format()).join(', ')}`;
     return this.planNode(execution, {
       operator: keys.length === 0 ? 'Aggregate' : 'HashAggregate',
       detail: `${calls}${by}`.trimStart(),
       inputs: [this.#input],
-      expressions: [...keys, ...aggregates.flatMap(({ args }) => args)],
+      expressions: [...keys, ...aggregates.flatMap(({ args, filter }) => [...args, ...filter])],
     });
   }
 }
 
-export function isMinOrMax({ name }: AggregateCall): boolean {
-  return name === 'min' || name === 'max';
-}
-
-function compareKeys(a: Row, b: Row): number {
-  let order = 0;
-  for (let index = 0; order === 0 && index < a.length; index++)
-    order = compareValues(a[index]!, b[index]!);
-  return order;
+/** Returns the arguments of a call for each row, or undefined if its FILTER rejects the row. */
+export function* evaluateArguments(
+  { args, filter }: Pick<PlannedAggregate, 'args' | 'filter'>,
+  rows: Row[],
+): Steps<(Row | undefined)[]> {
+  if (filter.length === 0) return yield* project(args, rows);
+  const positions = yield* findMatches(filter, rows);
+  const matches = positions.map((position) => rows[position]!);
+  const results: (Row | undefined)[] = rows.map(() => undefined);
+  for (const [at, values] of (yield* project(args, matches)).entries())
+    results[positions[at]!] = values;
+  return results;
 }

@@ -1,9 +1,10 @@
 // The state that the operators of one statement share: parameters, tables and the memory budget.
 
 import type { Session, SqlContext } from '../context.ts';
-import { SqlError } from '../errors.ts';
 import type { Environment } from '../expression/scope.ts';
-import type { Table } from '../storage/schema.ts';
+import { memoryError, PLAN_BYTES_FREE } from '../limits.ts';
+import type { Table, View } from '../storage/schema.ts';
+import type { CommonTable } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 
 /** The state of a running statement. A cached plan uses it again, with new parameters. */
@@ -11,10 +12,21 @@ export class Execution implements Environment {
   readonly context: SqlContext;
   /** True for EXPLAIN ANALYZE, whose plan includes what each operator counted. */
   readonly analyze: boolean;
-  /** The tables whose descriptors the planner has read, by folded name. */
-  readonly tables = new Map<string, Table>();
+  /** The tables and views whose descriptors the planner has read, by folded name. */
+  readonly tables = new Map<string, Table | View>();
   /** The estimated size of the rows that all operators are holding. */
   memoryBytes = 0;
+  /** The memory of the syntax tree and the plan. */
+  readonly planMemory: MemoryAccount = new MemoryAccount(
+    this,
+    'planning',
+    'simplify or split the statement',
+    PLAN_BYTES_FREE,
+  );
+  /** The views and common tables whose queries are being planned, outermost first. */
+  readonly expanding: (View | CommonTable)[] = [];
+  /** True if an operator keeps its rows for the whole statement, so that the plan serves one run. */
+  keepsResults = false;
   /** The number of subqueries planned so far. EXPLAIN labels them in this order. */
   subplanCount = 0;
   /** If this is true when planning ends, the plan is valid only for the current parameters. */
@@ -67,8 +79,11 @@ export class MemoryAccount {
   readonly #purpose: string;
   readonly #remedy: string;
   #bytes = 0;
+  #freeBytes: number;
 
-  constructor(execution: Execution, purpose: string, remedy: string) {
+  /** @param freeBytes the amount that can be added before it starts to count */
+  constructor(execution: Execution, purpose: string, remedy: string, freeBytes = 0) {
+    this.#freeBytes = freeBytes;
     this.#execution = execution;
     this.#purpose = purpose;
     this.#remedy = remedy;
@@ -76,15 +91,15 @@ export class MemoryAccount {
 
   /** @throws FERRIS_TOO_LARGE if the statement now holds more than `memoryBytesMax` */
   add(bytes: number): void {
+    if (bytes <= this.#freeBytes) {
+      this.#freeBytes -= bytes;
+      return;
+    }
     this.#bytes += bytes;
     this.#execution.memoryBytes += bytes;
     const { memoryBytesMax } = this.#execution.context.limits;
     if (this.#execution.memoryBytes <= memoryBytesMax) return;
-    throw new SqlError(
-      'FERRIS_TOO_LARGE',
-      `${this.#purpose} exceeds the statement's memory limit of ${memoryBytesMax} bytes; ` +
-        `${this.#remedy}, or raise limits.memoryBytesMax`,
-    );
+    throw memoryError(this.#purpose, memoryBytesMax, this.#remedy);
   }
 
   release(): void {
@@ -96,12 +111,14 @@ export class MemoryAccount {
 /** Estimates the heap size of a row, using V8's object sizes. */
 export function rowBytes(row: Row): number {
   let bytes = 56 + 8 * row.length;
-  for (const value of row) {
-    if (typeof value === 'string') bytes += 24 + value.length;
-    else if (typeof value !== 'object') bytes += 24;
-    else if (value !== null) bytes += 200 + value.length;
-  }
+  for (const value of row) bytes += valueBytes(value);
   return bytes;
+}
+
+export function valueBytes(value: SqlValue): number {
+  if (typeof value === 'string') return 24 + value.length;
+  if (typeof value !== 'object') return 24;
+  return value === null ? 0 : 200 + value.length;
 }
 
 /** Estimates the heap size of an entry in a `Map` or `Set`, excluding its value. */

@@ -8,8 +8,9 @@
 import { splitConditions } from '../plan/conditions.ts';
 import { planFrom } from '../plan/joins.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
+import type { RelationColumn } from '../plan/relation.ts';
 import { type Clause, QueryScope } from '../plan/scope.ts';
-import { planQuery } from '../plan/select.ts';
+import { resolveQuery } from '../plan/select.ts';
 import { readTables } from '../plan/tables.ts';
 import type { Steps } from '../requests.ts';
 import { foldName, type Table } from '../storage/schema.ts';
@@ -23,6 +24,8 @@ export { Execution } from './execution.ts';
 
 export interface Query {
   readonly columns: string[];
+  /** The affinity and the declared type of each column. */
+  readonly columnTypes: readonly RelationColumn[];
   readonly root: Operator;
   explain(): PlanNode;
 }
@@ -39,6 +42,8 @@ export interface NamedTable {
 export interface RowExpressions {
   /** `row` is the columns of each table, concatenated. Returns one value per expression. */
   evaluate(row: Row): Steps<Row>;
+  /** The subqueries, without those that are nested in them. */
+  readonly subqueries: readonly { select: Select; correlated: boolean; hasRun: boolean }[];
   /** The plans of the subqueries, if any. */
   explain(): PlanNode[];
 }
@@ -56,8 +61,8 @@ export function* planSelect(select: Select, execution: Execution): Steps<Query> 
 
 /** Plans a SELECT whose descriptors are already in `execution.tables`. */
 export function planWithTables(select: Select, execution: Execution): Query {
-  const { root, columns } = planQuery(select, execution, undefined);
-  return createQuery(root, columns, execution);
+  const query = resolveQuery(select, execution, undefined);
+  return createQuery(query.plan(), query.columns, execution);
 }
 
 /** Plans the search of an UPDATE or DELETE. Its rows have `table.columns`, all decoded, in order. */
@@ -83,6 +88,13 @@ export function* planExpressions(
   const planned = expressions.map((expression) => scope.plan(expression, CHANGE));
   return {
     evaluate: (row) => evaluateRow(planned, row),
+    get subqueries() {
+      return Array.from(scope.subqueries ?? [], ([select, { subquery, subplan }]) => ({
+        select,
+        correlated: subquery.correlated,
+        hasRun: subplan.hasRun,
+      }));
+    },
     explain: () => explainSubplans(planned, execution),
   };
 }
@@ -113,7 +125,7 @@ function* evaluateRow(expressions: readonly PlannedExpression[], row: Row): Step
 }
 
 function createScope(tables: readonly NamedTable[], execution: Execution): QueryScope {
-  const scope = new QueryScope(execution, undefined, planQuery);
+  const scope = new QueryScope(execution, undefined, resolveQuery);
   for (const { name, table, qualifiedOnly } of tables) {
     scope.addRelation({ name, join: 'inner', table, qualifiedOnly });
     execution.tables.set(foldName(table.name), table);
@@ -123,11 +135,12 @@ function createScope(tables: readonly NamedTable[], execution: Execution): Query
 
 function createQuery(
   root: Operator,
-  columns: readonly { name: string }[],
+  columns: readonly RelationColumn[],
   execution: Execution,
 ): Query {
   return {
     columns: columns.map(({ name }) => name),
+    columnTypes: columns,
     root,
     explain: () => root.explain(execution),
   };

@@ -4,21 +4,26 @@
 //     Lookup Join     reads only the inner rows that match, through a key or an index
 //     Hash Join       reads the inner table once into a hash table, keyed by the join columns
 //     Nested Loop     the same with no join columns, so every pair of rows is a candidate
+//
+// A right or full join ends with the inner rows that matched nothing, so it never uses lookups.
 
+import { type Conversion, convert } from '../expression/comparisons.ts';
 import { formatConjunction } from '../plan/format-expression.ts';
-import type { PlanNode } from '../plan/plan-node.ts';
-import type { Relation } from '../plan/scope.ts';
+import type { OperatorName, PlanNode } from '../plan/plan-node.ts';
+import type { Relation } from '../plan/relation.ts';
 import type { Steps } from '../requests.ts';
-import { applyAffinity, type ComparisonAffinity } from '../values/affinity.ts';
 import { rowHashKey } from '../values/compare.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, hashEntryBytes, MemoryAccount, rowBytes } from './execution.ts';
+import type { FunctionScan } from './function-scan.ts';
 import {
   BATCH_ROWS_MAX,
   findMatches,
+  nullRow,
   Operator,
   type PlannedExpression,
   project,
+  runUntilStopped,
   type Sink,
   withValues,
 } from './operator.ts';
@@ -37,7 +42,7 @@ export interface JoinInputs<Inner extends Operator> {
 export interface HashKey {
   readonly outer: PlannedExpression;
   readonly inner: PlannedExpression;
-  readonly affinity: ComparisonAffinity;
+  readonly conversion: Conversion;
   readonly condition: PlannedExpression;
 }
 
@@ -48,7 +53,7 @@ abstract class Join<Inner extends Operator> extends Operator {
   constructor(inputs: JoinInputs<Inner>) {
     super();
     this.inputs = inputs;
-    this.isLeft = inputs.relation.join === 'left';
+    this.isLeft = inputs.relation.join === 'left' || inputs.relation.join === 'full';
   }
 
   /** Sends the joined rows that may match, in the order of `outerRows`. */
@@ -58,8 +63,20 @@ abstract class Join<Inner extends Operator> extends Operator {
     wanted: number,
   ): Steps<boolean>;
 
-  run(sink: Sink, wanted: number): Steps<void> {
-    return this.inputs.outer.run((rows) => this.#joinBatch(rows, sink, wanted), wanted);
+  /** Receives the position of each match among the candidates that were sent last. */
+  protected onMatch?(position: number): void;
+
+  *run(sink: Sink, wanted: number): Steps<void> {
+    yield* this.joinOuterRows(sink, wanted);
+  }
+
+  /** Returns false if `sink` did. */
+  protected joinOuterRows(sink: Sink, wanted: number): Steps<boolean> {
+    return runUntilStopped(
+      this.inputs.outer,
+      (rows) => this.#joinBatch(rows, sink, wanted),
+      wanted,
+    );
   }
 
   *#joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
@@ -83,8 +100,10 @@ abstract class Join<Inner extends Operator> extends Operator {
     sink: Sink,
   ): Steps<boolean> {
     const rows: Row[] = [];
-    for (const match of yield* findMatches(this.inputs.conditions, candidates))
+    for (const match of yield* findMatches(this.inputs.conditions, candidates)) {
       rows.push(...unmatchedBefore(owners[match]!), candidates[match]!);
+      this.onMatch?.(match);
+    }
     return yield* this.emit(rows, sink);
   }
 }
@@ -93,7 +112,7 @@ abstract class Join<Inner extends Operator> extends Operator {
  * Looks up the inner rows for a batch of outer rows. Complete keys take one round trip for the
  * whole batch. A range of an index takes one round trip for each outer row.
  */
-export class LookupJoin extends Join<Scan> {
+export class LookupJoin extends Join<Scan | FunctionScan> {
   protected findCandidates(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
     return this.inputs.inner.lookUp(outerRows, sink, wanted);
   }
@@ -109,38 +128,68 @@ export class LookupJoin extends Join<Scan> {
   }
 }
 
+const OPERATOR_NAMES: Record<Relation['join'], [hash: OperatorName, loop: OperatorName]> = {
+  inner: ['Hash Join', 'Nested Loop'],
+  cross: ['Hash Join', 'Nested Loop'],
+  left: ['Hash Left Join', 'Nested Loop Left Join'],
+  right: ['Hash Right Join', 'Nested Loop Right Join'],
+  full: ['Hash Full Join', 'Nested Loop Full Join'],
+};
+
 /** A hash join, or a nested loop if there are no keys. */
 export class HashJoin extends Join<Operator> {
   readonly #keys: readonly HashKey[];
   readonly #memory: MemoryAccount;
   /** The inner rows by key. They are read when the first outer row arrives. */
   #buckets: Map<string, Row[]> | undefined;
+  /** In a right or full join, the inner rows that have had no match so far. */
+  readonly #unmatched: Set<Row> | undefined;
+  /** The inner row of each of the candidates that were sent last. */
+  #candidates: Row[] = [];
+  readonly #width: number;
 
-  constructor(inputs: JoinInputs<Operator>, keys: readonly HashKey[], execution: Execution) {
+  /** `width` is the number of values in a row of the query. */
+  constructor(
+    inputs: JoinInputs<Operator>,
+    keys: readonly HashKey[],
+    width: number,
+    execution: Execution,
+  ) {
     super(inputs);
+    this.#width = width;
+    if (inputs.relation.isPreserved) this.#unmatched = new Set();
     this.#keys = keys;
     const purpose = `the join with ${inputs.relation.name || 'a subquery'}`;
     this.#memory = new MemoryAccount(execution, purpose, 'add an index on the join columns');
   }
 
   override *run(sink: Sink, wanted: number): Steps<void> {
-    yield* super.run(sink, wanted);
+    if ((yield* this.joinOuterRows(sink, wanted)) && this.#unmatched) {
+      this.#buckets ??= yield* this.#readInner();
+      const { offset } = this.inputs.relation;
+      const blank = nullRow(this.#width);
+      const rows = Array.from(this.#unmatched, (values) => withValues(blank, offset, values));
+      yield* this.emitAll(rows, sink);
+    }
     this.#buckets = undefined;
+    this.#unmatched?.clear();
+    this.#candidates = [];
     this.#memory.release();
   }
 
+  protected override onMatch(position: number): void {
+    this.#unmatched?.delete(this.#candidates[position]!);
+  }
+
   protected *findCandidates(outerRows: Row[], sink: JoinSink): Steps<boolean> {
-    if (this.#buckets === undefined) {
-      const buckets = new Map<string, Row[]>();
-      yield* this.inputs.inner.run((rows) => this.#addToBuckets(buckets, rows), Infinity);
-      this.#buckets = buckets;
-    }
+    this.#buckets ??= yield* this.#readInner();
     const { offset } = this.inputs.relation;
     let rows: Row[] = [];
     let owners: number[] = [];
     for (const [owner, key] of (yield* this.#hashKeys('outer', outerRows)).entries()) {
       if (key === undefined) continue;
       for (const values of this.#buckets.get(key) ?? []) {
+        this.#candidates[rows.length] = values;
         rows.push(withValues(outerRows[owner]!, offset, values));
         if (owners.push(owner) < BATCH_ROWS_MAX) continue;
         if (!(yield* sink(rows, owners))) return false;
@@ -151,15 +200,24 @@ export class HashJoin extends Join<Operator> {
     return yield* sink(rows, owners);
   }
 
+  *#readInner(): Steps<Map<string, Row[]>> {
+    const buckets = new Map<string, Row[]>();
+    yield* this.inputs.inner.run((rows) => this.#addToBuckets(buckets, rows), Infinity);
+    return buckets;
+  }
+
   *#addToBuckets(buckets: Map<string, Row[]>, rows: Row[]): Steps<boolean> {
     const { offset, columns } = this.inputs.relation;
     for (const [position, key] of (yield* this.#hashKeys('inner', rows)).entries()) {
-      if (key === undefined) continue;
+      if (key === undefined && this.#unmatched === undefined) continue;
       const values = rows[position]!.slice(offset, offset + columns.length);
+      this.#memory.add(rowBytes(values));
+      this.#unmatched?.add(values);
+      if (key === undefined) continue;
       const bucket = buckets.get(key);
       if (bucket === undefined) buckets.set(key, [values]);
       else bucket.push(values);
-      this.#memory.add(rowBytes(values) + (bucket === undefined ? hashEntryBytes(key) : 0));
+      if (bucket === undefined) this.#memory.add(hashEntryBytes(key));
     }
     return true;
   }
@@ -170,15 +228,14 @@ export class HashJoin extends Join<Operator> {
     return (yield* project(expressions, rows)).map((values) =>
       values.includes(null)
         ? undefined
-        : rowHashKey(values.map((value, at) => applyAffinity(value, this.#keys[at]!.affinity))),
+        : rowHashKey(values.map((value, at) => convert(value, this.#keys[at]!.conversion))),
     );
   }
 
   explain(execution: Execution): PlanNode {
     const { outer, inner, conditions } = this.inputs;
     const expressions = [...this.#keys.map((key) => key.condition), ...conditions];
-    const hash = this.isLeft ? 'Hash Left Join' : 'Hash Join';
-    const loop = this.isLeft ? 'Nested Loop Left Join' : 'Nested Loop';
+    const [hash, loop] = OPERATOR_NAMES[this.inputs.relation.join];
     return this.planNode(execution, {
       operator: this.#keys.length > 0 ? hash : loop,
       detail: formatConjunction(expressions),

@@ -48,8 +48,8 @@ export function* scanRanges(table: Table, path: AccessPath, outer: Row): Steps<K
 
 /** Returns the values that a term compares its column with, converted as the comparison would. */
 function* termValues(term: Term, outer: Row): Steps<SqlValue[]> {
-  const values = term.subquery
-    ? [...new Set((yield* term.subquery.run(outer, Infinity)).map((row) => row[0]!))]
+  const values = term.list
+    ? [...new Set(yield* term.list.read(outer))]
     : (yield* project(term.values, [outer]))[0]!;
   // Only IS can be true for NULL.
   const comparable = term.operator === 'IS' ? values : values.filter((value) => value !== null);
@@ -62,7 +62,7 @@ function* combinations(equalities: readonly Term[], outer: Row): Steps<Row[]> {
   for (const term of equalities) {
     const values = yield* termValues(term, outer);
     const longer: Row[] = [];
-    for (const prefix of prefixes) for (const value of values) longer.push([...prefix, value]);
+    for (const prefix of prefixes) for (const value of values) longer.push(prefix.concat([value]));
     prefixes = longer;
   }
   return prefixes;
@@ -79,7 +79,7 @@ function boundedRange(
   const whole = keyRange(index, prefix);
   if (whole === undefined) return undefined;
   let { start, end } = whole;
-  for (const [position, { column, operator }] of bounds.entries()) {
+  for (const [position, { operator }] of bounds.entries()) {
     const bound = { value: limits[position]!, inclusive: operator === '<=' || operator === '>=' };
     const isLower = operator === '>' || operator === '>=';
     const range = isLower
@@ -88,8 +88,9 @@ function boundedRange(
     if (range === undefined) return undefined;
     // An upper bound also cuts off the NULLs at the other end. Skipping that for a NOT NULL column
     // leaves no gap between the ranges of `a < 5 OR (a = 5 AND b < 9)`, so they merge into one.
-    const cutsBothEnds = !table.columns[column]!.notNull;
-    const cutsStart = isLower !== index.parts[prefix.length]!.descending;
+    const { column, descending } = index.parts[prefix.length]!;
+    const cutsBothEnds = !table.columns[column]?.notNull;
+    const cutsStart = isLower !== descending;
     if ((cutsStart || cutsBothEnds) && compareBytes(range.start, start) > 0) start = range.start;
     if ((!cutsStart || cutsBothEnds) && compareBytes(range.end, end) < 0) end = range.end;
   }

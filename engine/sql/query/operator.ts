@@ -7,14 +7,17 @@
 //         Seq Scan        reads 20 rows, then 40, then 80, until the sink returns false
 //
 // Rows therefore stream, and a query stops reading as soon as it has enough. Only sorts, groups,
-// DISTINCT and the inner side of a hash join hold rows in memory.
+// windows, duplicate removal, stored common tables and the inner side of a hash join hold rows.
 
 import { type CompiledExpression, evaluateSteps } from '../expression/compile.ts';
+import type { Evaluator } from '../expression/scope.ts';
 import type { OperatorName, PlanActual, PlanNode } from '../plan/plan-node.ts';
 import type { Steps } from '../requests.ts';
+import type { Expression } from '../syntax/ast.ts';
 import { isTrue } from '../values/convert.ts';
+import type { Collations } from '../values/order.ts';
 import type { Row } from '../values/value.ts';
-import type { Execution } from './execution.ts';
+import { type Execution, type MemoryAccount, rowBytes } from './execution.ts';
 
 /** The largest batch. It bounds both the size of a response and the memory of a streaming query. */
 export const BATCH_ROWS_MAX = 1000;
@@ -25,6 +28,8 @@ export type Sink = (rows: Row[]) => boolean | Steps<boolean>;
 /** An expression whose names have been resolved. */
 export interface PlannedExpression {
   readonly compiled: CompiledExpression;
+  /** The syntax tree. If it was only an alias, this is the aliased expression. */
+  readonly node?: Expression;
   /** The FROM items that it refers to, as the union of their `Relation.bit`. */
   readonly relations: number;
   /** If the expression is only a column of this query, the column's position in a row. */
@@ -126,6 +131,50 @@ export function* findMatches(
     if (holds) matches.push(index);
   }
   return matches;
+}
+
+export function collationsOf(expressions: readonly PlannedExpression[]): Collations {
+  return expressions.map(({ compiled }) => compiled.collation);
+}
+
+/** Returns an expression for a value that the planner itself adds to a plan. */
+export function computed(name: string, evaluate: Evaluator): PlannedExpression {
+  return {
+    compiled: { evaluate, hasSubquery: false },
+    relations: 0,
+    slot: undefined,
+    subplans: [],
+    format: () => name,
+  };
+}
+
+/** Runs `input` to its end, and returns its rows, which count toward `memory`. */
+export function* collectRows(input: Operator, memory: MemoryAccount): Steps<Row[]> {
+  const all: Row[] = [];
+  yield* input.run((rows) => {
+    for (const row of rows) {
+      memory.add(rowBytes(row));
+      all.push(row);
+    }
+    return true;
+  }, Infinity);
+  return all;
+}
+
+/** Runs `input`, and returns false if `sink` stopped it. */
+export function* runUntilStopped(
+  input: Operator,
+  sink: (rows: Row[]) => Steps<boolean>,
+  wanted: number,
+): Steps<boolean> {
+  const state = { needsMore: true };
+  yield* input.run((rows) => record(sink(rows), state), wanted);
+  return state.needsMore;
+}
+
+function* record(steps: Steps<boolean>, state: { needsMore: boolean }): Steps<boolean> {
+  state.needsMore = yield* steps;
+  return state.needsMore;
 }
 
 export function nullRow(width: number): Row {

@@ -6,7 +6,7 @@
 //
 // - a descriptor has changed
 // - the plan is in use, or its last run did not finish, because operators hold the state of a run
-// - the plan has a subquery, because it would keep the subquery's result
+// - the plan has a subquery or a stored common table, because it would keep the result
 // - the planner used the value of a parameter, as it does to build the set for `IN (?, ?)`
 
 import type { SqlContext } from '../context.ts';
@@ -40,8 +40,7 @@ export function* runSelect(
     plan.execution.bind(parameters);
   } else {
     plan = { names, execution, query: planWithTables(select, execution), isIdle: false };
-    if (execution.subplanCount === 0 && !execution.hasReadParameters)
-      context.plans.set(select, plan);
+    if (!execution.keepsResults && !execution.hasReadParameters) context.plans.set(select, plan);
   }
   yield* sendRows(plan.query);
   plan.execution.bind([]); // a parameter can be large
@@ -50,6 +49,7 @@ export function* runSelect(
 }
 
 /** The catalog returns the same object for as long as a descriptor is unchanged. */
-function hasSameTables({ names, execution }: CachedPlan, { tables }: Execution): boolean {
-  return names.every(({ key }) => execution.tables.get(key) === tables.get(key));
+function hasSameTables({ execution }: CachedPlan, { tables }: Execution): boolean {
+  for (const [key, table] of tables) if (execution.tables.get(key) !== table) return false;
+  return execution.tables.size === tables.size;
 }

@@ -1,4 +1,4 @@
-// Reads a table through an access path. This is the only operator that makes requests.
+// Reads a table through an access path. This is the only operator that reads stored rows.
 //
 //     operator           finds entries with          then
 //     Seq Scan           a scan of the table
@@ -14,8 +14,8 @@
 import { hex } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { type AccessPath, formatKeyConditions, termsOf } from '../plan/access-path.ts';
-import type { OperatorName, PlanNode } from '../plan/plan-node.ts';
-import type { Relation } from '../plan/scope.ts';
+import type { IndexAdvice, OperatorName, PlanNode } from '../plan/plan-node.ts';
+import type { Relation } from '../plan/relation.ts';
 import { getKeys, rangeAfter, type Source, type Steps, scanPage } from '../requests.ts';
 import { indexDecoder, type RowDecoder, rowDecoder, rowKeyOfEntry } from '../storage/rows.ts';
 import type { Table } from '../storage/schema.ts';
@@ -43,6 +43,8 @@ interface Found {
 }
 
 export class Scan extends Operator {
+  /** Looks for a better index. It is called only by EXPLAIN. */
+  advise: (() => IndexAdvice | undefined) | undefined;
   readonly #relation: Relation;
   readonly #table: Table;
   readonly #path: AccessPath;
@@ -70,7 +72,9 @@ export class Scan extends Operator {
    */
   screenWith(conditions: readonly PlannedExpression[]): void {
     const { offset, usedColumns } = this.#relation;
-    const tests = conditions.filter(({ compiled, slots }) => slots && !compiled.hasSubquery);
+    const tests = conditions.filter(
+      ({ compiled, slots }) => slots && !compiled.hasSubquery && !compiled.isVolatile,
+    );
     if (tests.length === 0 || this.#path.kind === 'covering index') return;
     const columns = new Set(tests.flatMap(({ slots }) => slots!.map((slot) => slot - offset)));
     if (columns.size === usedColumns.size) return;
@@ -191,7 +195,7 @@ export class Scan extends Operator {
   explain(execution: Execution): PlanNode {
     const path = this.#path;
     const table = this.#table;
-    const condition = formatKeyConditions(table, path);
+    const condition = formatKeyConditions(path);
     const words = [
       path.reverse && 'backward',
       path.kind !== 'primary key' && `using ${path.index.name}`,
@@ -199,11 +203,13 @@ export class Scan extends Operator {
       this.#relation.hasAlias && this.#relation.name,
       condition && `(${condition})`,
     ];
-    return this.planNode(execution, {
+    const node = this.planNode(execution, {
       operator: operatorName(path),
       detail: words.filter(Boolean).join(' '),
       expressions: termsOf(path).flatMap((term) => term.values),
     });
+    const advice = this.advise?.();
+    return advice ? { ...node, advice } : node;
   }
 }
 

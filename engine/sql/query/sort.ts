@@ -1,20 +1,17 @@
 // ORDER BY, when no index returns the rows in order. A sort must read all of its input before it
 // can return the first row, even under a LIMIT.
 
+import { formatOrderTerm } from '../plan/format-expression.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 import type { Steps } from '../requests.ts';
-import { compareValues } from '../values/compare.ts';
+import { type ColumnOrder, compareRows } from '../values/order.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, MemoryAccount, rowBytes } from './execution.ts';
 import { Operator, type PlannedExpression, type Sink } from './operator.ts';
 
 /** One term of ORDER BY. */
-export interface SortKey {
+export interface SortKey extends ColumnOrder {
   readonly expression: PlannedExpression;
-  /** The position of the expression's value in the rows that are sorted. */
-  readonly column: number;
-  readonly descending: boolean;
-  readonly nullsFirst: boolean;
 }
 
 /** A stable sort. Directly below a Limit, it is a top-N sort, which holds at most 2N rows. */
@@ -61,23 +58,8 @@ export class Sort extends Operator {
   explain(execution: Execution): PlanNode {
     return this.planNode(execution, {
       operator: this.#isTopN ? 'Top-N Sort' : 'Sort',
-      detail: `by ${this.#keys.map(formatKey).join(', ')}`,
+      detail: `by ${this.#keys.map((key) => formatOrderTerm(key.expression.format(), key)).join(', ')}`,
       inputs: [this.#input],
     });
   }
-}
-
-function compareRows(keys: readonly SortKey[], a: Row, b: Row): number {
-  for (const { column, descending, nullsFirst } of keys) {
-    const order = compareValues(a[column]!, b[column]!);
-    if (order === 0) continue;
-    const reversed = a[column] === null || b[column] === null ? !nullsFirst : descending;
-    return reversed ? -order : order;
-  }
-  return 0;
-}
-
-function formatKey({ expression, descending, nullsFirst }: SortKey): string {
-  const text = descending ? `${expression.format()} DESC` : expression.format();
-  return nullsFirst === descending ? `${text} NULLS ${nullsFirst ? 'FIRST' : 'LAST'}` : text;
 }

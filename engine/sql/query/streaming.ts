@@ -1,13 +1,13 @@
-// The operators that handle each batch as it arrives: Result, Subquery Scan, Filter, Project,
-// Distinct and Limit.
+// The operators that handle each batch as it arrives: Result, Values Scan, Subquery Scan, Filter,
+// Project, Distinct and Limit.
 
 import { invalid, type Position } from '../errors.ts';
 import { formatConjunction } from '../plan/format-expression.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 import type { Steps } from '../requests.ts';
 import { applyAffinity } from '../values/affinity.ts';
-import { rowHashKey } from '../values/compare.ts';
 import { formatLiteral } from '../values/format.ts';
+import { type Collations, collatedHashKey } from '../values/order.ts';
 import type { Row } from '../values/value.ts';
 import { type Execution, hashEntryBytes, MemoryAccount } from './execution.ts';
 import {
@@ -29,6 +29,26 @@ export class Result extends Operator {
 
   explain(execution: Execution): PlanNode {
     return this.planNode(execution, { operator: 'Result' });
+  }
+}
+
+/** Produces the rows of VALUES. */
+export class ValuesScan extends Operator {
+  readonly #rows: readonly PlannedExpression[][];
+
+  constructor(rows: readonly PlannedExpression[][]) {
+    super();
+    this.#rows = rows;
+  }
+
+  *run(sink: Sink): Steps<void> {
+    const rows: Row[] = [];
+    for (const expressions of this.#rows) rows.push(...(yield* project(expressions, [[]])));
+    yield* this.emitAll(rows, sink);
+  }
+
+  explain(execution: Execution): PlanNode {
+    return this.planNode(execution, { operator: 'Values Scan', expressions: this.#rows.flat() });
   }
 }
 
@@ -115,28 +135,21 @@ export class Project extends Operator {
   }
 }
 
-/** Keeps the first of the rows that agree in their first `columnCount` columns. */
+/** Keeps the first of the rows that agree in their first columns, which have `collations`. */
 export class Distinct extends Operator {
   readonly #input: Operator;
-  readonly #columnCount: number;
+  readonly #collations: Collations;
   readonly #memory: MemoryAccount;
 
-  constructor(input: Operator, columnCount: number, execution: Execution) {
+  constructor(input: Operator, collations: Collations, execution: Execution) {
     super();
     this.#input = input;
-    this.#columnCount = columnCount;
+    this.#collations = collations;
     this.#memory = new MemoryAccount(execution, 'DISTINCT', 'select fewer rows or columns');
   }
 
   *run(sink: Sink, wanted: number): Steps<void> {
-    const seen = new Set<string>();
-    const isNew = (row: Row): boolean => {
-      const key = rowHashKey(row.slice(0, this.#columnCount));
-      if (seen.has(key)) return false;
-      this.#memory.add(hashEntryBytes(key));
-      seen.add(key);
-      return true;
-    };
+    const isNew = firstOccurrences(this.#collations, this.#memory);
     yield* this.#input.run((rows) => this.emit(rows.filter(isNew), sink), wanted);
     this.#memory.release();
   }
@@ -144,6 +157,21 @@ export class Distinct extends Operator {
   explain(execution: Execution): PlanNode {
     return this.planNode(execution, { operator: 'Distinct', inputs: [this.#input] });
   }
+}
+
+/** Returns a test that passes the first of each set of equal rows. */
+export function firstOccurrences(
+  collations: Collations,
+  memory: MemoryAccount,
+): (row: Row) => boolean {
+  const seen = new Set<string>();
+  return (row) => {
+    const key = collatedHashKey(row, collations);
+    if (seen.has(key)) return false;
+    memory.add(hashEntryBytes(key));
+    seen.add(key);
+    return true;
+  };
 }
 
 /** The expression of a LIMIT or OFFSET clause. */

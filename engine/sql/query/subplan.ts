@@ -17,9 +17,14 @@ export class SubPlan extends Operator {
   constructor(input: Operator, correlated: boolean, execution: Execution) {
     super();
     this.id = ++execution.subplanCount;
+    execution.keepsResults = true;
     this.#input = input;
     this.#correlated = correlated;
     this.#memory = new MemoryAccount(execution, 'the result of a subquery', 'use EXISTS or a join');
+  }
+
+  get hasRun(): boolean {
+    return this.#result !== undefined;
   }
 
   /** Returns the first `limit` rows. Only a correlated subquery runs more than once. */

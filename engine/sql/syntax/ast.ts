@@ -5,7 +5,9 @@
 //
 //   a == b, a != b          a = b, a <> b
 //   a ISNULL, a NOT NULL    a IS NULL, a IS NOT NULL (a binary operator with a NULL literal)
-//   -5, TRUE, FALSE         the literals -5, 1 and 0
+//   -5                      a literal
+//   a GLOB b, a -> b        calls of the functions `glob` and `->`
+//   a IN t                  a IN (SELECT * FROM t)
 //   (a)                     a
 //   LIMIT 10, 5             LIMIT 5 OFFSET 10
 //   FROM (a JOIN b), c      a flat list of three tables

@@ -1,28 +1,22 @@
 // The grammar of INSERT, UPDATE and DELETE.
 
-import { invalid, unsupported } from '../errors.ts';
+import { unsupported } from '../errors.ts';
 import type {
   Assignment,
   ConflictTarget,
   Delete,
-  Expression,
   Insert,
   Name,
   OnConflict,
   Resolution,
   ResultColumn,
   Update,
-  Values,
 } from './ast.ts';
+import { parseDescending } from './calls.ts';
 import { parseExpression } from './expressions.ts';
+import { rejectIndexHint } from './from.ts';
 import { checkLimit, type Features, type Parser, SYNTAX_LIMITS } from './parser.ts';
-import {
-  parseDescending,
-  parseResultColumn,
-  parseSelect,
-  parseWhere,
-  rejectIndexHint,
-} from './queries.ts';
+import { parseResultColumn, parseSelect, parseWhere, plainValues } from './queries.ts';
 
 const UNSUPPORTED_CLAUSES: Features = {
   ORDER: ['ORDER BY in UPDATE or DELETE', 'select the keys in a subquery'],
@@ -46,10 +40,9 @@ export function parseInsert(parser: Parser): Insert {
   if (!columns && parser.accept('DEFAULT', 'VALUES')) {
     columns = [];
     source = { kind: 'values', rows: [[]], span: parser.spanFrom(sourceStart) };
-  } else if (parser.at('VALUES')) {
-    source = parseValues(parser);
   } else if (parser.atQuery()) {
-    source = parseSelect(parser);
+    const select = parseSelect(parser);
+    source = plainValues(select) ?? select;
   } else {
     throw parser.expected('VALUES or SELECT');
   }
@@ -101,26 +94,6 @@ function parseTarget(parser: Parser): { table: Name; alias: Name | undefined } {
   const alias = parser.accept('AS') ? parser.name('an alias') : undefined;
   rejectIndexHint(parser);
   return { table, alias };
-}
-
-function parseValues(parser: Parser): Values {
-  const start = parser.advance().span;
-  let width: number | undefined;
-  const rows = parser.list(() => {
-    const rowStart = parser.token.span;
-    const row = parser.parenthesizedList(parseValue);
-    width ??= row.length;
-    if (row.length !== width) {
-      throw invalid('all rows of VALUES must have the same number of values', rowStart);
-    }
-    return row;
-  }, Infinity);
-  return { kind: 'values', rows, span: parser.spanFrom(start) };
-}
-
-function parseValue(parser: Parser): Expression {
-  parser.reject({ DEFAULT: ['DEFAULT in VALUES', 'omit the column from the column list'] });
-  return parseExpression(parser);
 }
 
 /** Parses the ON CONFLICT clauses. Only the last one may omit its target. */

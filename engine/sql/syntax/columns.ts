@@ -14,6 +14,7 @@ import type {
   SourceExpression,
   Span,
 } from './ast.ts';
+import { parseDescending } from './calls.ts';
 import { parseColumnNames } from './changes.ts';
 import {
   parseCollation,
@@ -23,7 +24,6 @@ import {
   skipTypeSize,
 } from './expressions.ts';
 import { checkLimit, type Parser, SYNTAX_LIMITS } from './parser.ts';
-import { parseDescending } from './queries.ts';
 import { findNode } from './walk.ts';
 
 type ColumnOptions = Omit<ColumnDefinition, 'name' | 'typeName' | 'span'>;

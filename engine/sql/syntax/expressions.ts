@@ -2,22 +2,24 @@
 // then every operator that binds more tightly than `p`. In `1 + 2 * 3 - 4`, the call that reads the
 // right operand of `+` consumes `2 * 3` and stops at `-`, which makes `-` left-associative.
 
-import { invalid, unsupported } from '../errors.ts';
+import { unsupported } from '../errors.ts';
 import { negate } from '../values/arithmetic.ts';
 import type { Collation } from '../values/collation.ts';
 import { upperAscii } from '../values/text.ts';
 import { INTEGER_MIN, type SqlValue } from '../values/value.ts';
 import type {
-  AggregateName,
   Binary,
   Case,
   Cast,
   Expression,
-  Name,
   SourceExpression,
   Span,
+  TableReference,
 } from './ast.ts';
-import type { Features, Parser } from './parser.ts';
+import { selectAll, selectValues } from './build.ts';
+import { parseCall } from './calls.ts';
+import { checkSchemaName, type Features, type Parser } from './parser.ts';
+import { rowElements } from './rows.ts';
 
 /** The operators that follow an operand, from the loosest to the tightest, as in SQLite. */
 const LEVELS = [
@@ -39,19 +41,7 @@ const EQUALITY = PRECEDENCE.get('=')!;
 const TIGHTEST = LEVELS.length;
 
 const SYNONYMS: Readonly<Record<string, string>> = { '==': '=', '!=': '<>' };
-const CONSTANTS: Readonly<Record<string, SqlValue>> = { NULL: null, TRUE: 1n, FALSE: 0n };
-
-/** The aggregate functions, with the numbers of arguments that each accepts. */
-const AGGREGATES = new Map([
-  ['avg', [1]],
-  ['count', [0, 1]],
-  ['group_concat', [1, 2]],
-  ['max', [1]],
-  ['min', [1]],
-  ['string_agg', [2]],
-  ['sum', [1]],
-  ['total', [1]],
-]);
+const CONSTANTS: Readonly<Record<string, SqlValue>> = { TRUE: 1n, FALSE: 0n };
 
 const UNSUPPORTED_OPERATORS: Features = {
   ILIKE: ['ILIKE', 'use LIKE, which ignores the case of ASCII letters'],
@@ -152,11 +142,11 @@ function parseIs(parser: Parser, left: Expression, start: Span): Expression {
   const right = parseAbove(parser, EQUALITY);
   const span = parser.spanFrom(start);
   // `2 IS TRUE` tests the truth of 2. It does not compare 2 with 1.
-  const word = right.kind === 'literal' ? parser.textOf(right.span).toUpperCase() : '';
-  if (word !== 'TRUE' && word !== 'FALSE') {
+  if (right.kind !== 'literal' || right.unless === undefined) {
     return { kind: 'binary', operator: negated ? 'IS NOT' : 'IS', left, right, span };
   }
-  const test: Expression = { kind: 'unary', operator: `IS ${word}`, operand: left, span };
+  const operator = right.value === 1n ? 'IS TRUE' : 'IS FALSE';
+  const test: Expression = { kind: 'unary', operator, operand: left, unless: right.unless, span };
   return negateIf(negated, parser, test);
 }
 
@@ -176,7 +166,10 @@ export function parseCollation(parser: Parser): Collation {
 
 function parseIn(parser: Parser, operand: Expression, start: Span, negated: boolean): Expression {
   if (parser.atName()) {
-    throw unsupported('IN with a table name', parser.token.span, 'use IN (SELECT ...)');
+    const source = parseTableReference(parser);
+    const span = parser.spanFrom(start);
+    const select = selectAll([{ source, join: 'inner', span: source.name.span }], source.name.span);
+    return { kind: 'in-select', negated, operand, select, span };
   }
   parser.expect('(');
   let select = parser.atQuery() ? parser.subquery() : undefined;
@@ -185,8 +178,27 @@ function parseIn(parser: Parser, operand: Expression, start: Span, negated: bool
   // SQLite reads `IN ((SELECT ...))` as `IN (SELECT ...)`, and not as a list of one value.
   if (list.length === 1 && list[0]?.kind === 'subquery') select = list[0].select;
   const span = parser.spanFrom(start);
+  if (!select && operand.kind === 'row' && list.length > 0) {
+    const rows = list.map((row) => rowElements(row, operand.elements.length));
+    select = selectValues({ kind: 'values', rows, span });
+  }
   if (select) return { kind: 'in-select', negated, operand, select, span };
   return { kind: 'in-list', negated, operand, list, span };
+}
+
+/** Parses a name in FROM or after IN, with the arguments of a table-valued function. */
+export function parseTableReference(parser: Parser): TableReference {
+  const { offset } = parser.token.span;
+  const name = parser.objectName('a table name');
+  if (parser.accept('(')) {
+    const args = parser.at(')') ? [] : parser.list(parseExpression);
+    parser.expect(')');
+    return { kind: 'table', name, args };
+  }
+  const reference: TableReference = { kind: 'table', name };
+  const hasSchema = name.span.offset > offset;
+  if (!hasSchema) parser.tableReferences.push(reference);
+  return reference;
 }
 
 function parsePrefix(parser: Parser): Expression {
@@ -197,7 +209,7 @@ function parsePrefix(parser: Parser): Expression {
   parser.advance();
   const operand = parseAbove(parser, operator === 'NOT' ? AND : TIGHTEST);
   const span = parser.spanFrom(start);
-  if (operator !== '-' || operand.kind !== 'literal') {
+  if (operator !== '-' || operand.kind !== 'literal' || operand.unless) {
     return { kind: 'unary', operator, operand, span };
   }
   // The least INTEGER is a special case, because its digits alone would be a REAL.
@@ -208,9 +220,9 @@ function parsePrefix(parser: Parser): Expression {
 function parsePrimary(parser: Parser): Expression {
   const { kind, keyword, value, span } = parser.token;
   if (kind === 'parameter') return parser.parameter();
-  if (kind === 'literal' || keyword in CONSTANTS) {
+  if (kind === 'literal' || keyword === 'NULL') {
     parser.advance();
-    return { kind: 'literal', value: kind === 'literal' ? value : CONSTANTS[keyword]!, span };
+    return { kind: 'literal', value: kind === 'literal' ? value : null, span };
   }
   if (parser.accept('(')) return parseParenthesized(parser, span);
   if (parser.accept('CASE')) return parseCase(parser, span);
@@ -223,10 +235,22 @@ function parsePrimary(parser: Parser): Expression {
   if (CLOCK_FUNCTIONS.has(keyword))
     return { kind: 'call', name: parser.consumeAsName().key, args: [], span };
   const name = parser.name('an expression');
-  if (parser.accept('(')) return parseCall(parser, name);
-  if (!parser.accept('.')) return { kind: 'column', column: name, span };
-  const column = parser.objectName('a column name');
-  return { kind: 'column', table: name, column, span: parser.spanFrom(span) };
+  if (parser.accept('(')) return parseCall(parser, name, parseExpression);
+  if (!parser.accept('.')) {
+    const reference: Expression = { kind: 'column', column: name, span };
+    const constant = CONSTANTS[keyword];
+    return constant === undefined
+      ? reference
+      : { kind: 'literal', value: constant, unless: reference, span };
+  }
+  let table = name;
+  let column = parser.name('a column name');
+  if (parser.accept('.')) {
+    checkSchemaName(name);
+    table = column;
+    column = parser.name('a column name');
+  }
+  return { kind: 'column', table, column, span: parser.spanFrom(span) };
 }
 
 function parseParenthesized(parser: Parser, start: Span): Expression {
@@ -235,12 +259,12 @@ function parseParenthesized(parser: Parser, start: Span): Expression {
     parser.expect(')');
     return { kind: 'subquery', select, span: parser.spanFrom(start) };
   }
-  const inner = parseExpression(parser);
-  if (parser.at(',')) {
-    throw unsupported('row values', start, 'write (a, b) > (x, y) as a >= x AND (a > x OR b > y)');
-  }
+  const elements = parser.list(parseExpression);
   parser.expect(')');
-  return inner;
+  if (elements.length === 1) return elements[0]!;
+  // A comparison of rows becomes a tree with two levels for each element (rows.ts).
+  for (let level = 0; level < 2 * elements.length; level++) parser.addLevel();
+  return { kind: 'row', elements, span: parser.spanFrom(start) };
 }
 
 function parseCase(parser: Parser, start: Span): Case {
@@ -271,7 +295,9 @@ function parseCast(parser: Parser, start: Span): Cast {
 export function skipTypeSize(parser: Parser): void {
   if (!parser.at('(')) return;
   parser.parenthesizedList(() => {
-    if (typeof parser.token.value !== 'bigint') throw parser.expected('a size');
+    if (!parser.accept('+')) parser.accept('-');
+    const { value } = parser.token;
+    if (typeof value !== 'bigint' && typeof value !== 'number') throw parser.expected('a size');
     parser.advance();
   });
 }
@@ -282,27 +308,4 @@ export function typeAffinity(name: string): Cast['type'] {
   if (/char|clob|text/.test(name)) return 'TEXT';
   if (name.includes('blob')) return 'BLOB';
   return /real|floa|doub/.test(name) ? 'REAL' : 'NUMERIC';
-}
-
-function parseCall(parser: Parser, { key, span: start }: Name): Expression {
-  const distinct = parser.accept('DISTINCT');
-  const isStar = !distinct && !parser.accept('ALL') && parser.accept('*');
-  const args = isStar || parser.at(')') ? [] : parser.list(parseExpression);
-  parser.reject({ ORDER: ['ORDER BY in a function call'] });
-  parser.expect(')');
-  if (parser.at('FILTER', '(')) throw unsupported('FILTER', parser.token.span, 'use CASE');
-  parser.reject({ OVER: ['window functions'] });
-  const span = parser.spanFrom(start);
-
-  const argumentCounts = AGGREGATES.get(key);
-  const isScalarExtreme = (key === 'min' || key === 'max') && args.length > 1;
-  if (!argumentCounts || isScalarExtreme) return { kind: 'call', name: key, args, span };
-  if (!argumentCounts.includes(args.length)) {
-    throw invalid(`wrong number of arguments to ${key}()`, span);
-  }
-  if (distinct && args.length !== 1) {
-    throw invalid('an aggregate function with DISTINCT must have exactly one argument', span);
-  }
-  const name = key === 'string_agg' ? 'group_concat' : (key as AggregateName);
-  return { kind: 'aggregate', name, distinct, args, span };
 }

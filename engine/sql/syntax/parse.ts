@@ -18,7 +18,7 @@ import { parseAlter, parseCreate, parseDrop } from './definitions.ts';
 import { parseSourceExpression } from './expressions.ts';
 import { Lexer, syntaxError } from './lexer.ts';
 import { type Features, Parser } from './parser.ts';
-import { parseSelect } from './queries.ts';
+import { parseSelect, parseWith } from './queries.ts';
 
 const UNSUPPORTED_STATEMENTS: Features = {
   ATTACH: ['ATTACH'],
@@ -34,8 +34,8 @@ const UNPLANNED = new Set(
 const LOCKING_MODES = new Set(['DEFERRED', 'IMMEDIATE', 'EXCLUSIVE']);
 
 /** Parses exactly one statement, which may end with a semicolon. */
-export function parse(text: string): Statement {
-  const [first, second] = parseStatements(text);
+export function parse(text: string, memoryBytesMax?: number): Statement {
+  const [first, second] = parseStatements(text, memoryBytesMax);
   if (!first)
     throw syntaxError('the text contains no statement', { offset: 0, line: 1, column: 1 });
   if (second) throw invalid('expected one statement; use exec() to run a script', second.span);
@@ -43,8 +43,8 @@ export function parse(text: string): Statement {
 }
 
 /** Parses any number of statements that are separated by semicolons. */
-export function parseScript(text: string): Statement[] {
-  return [...parseStatements(text)];
+export function parseScript(text: string, memoryBytesMax?: number): Statement[] {
+  return [...parseStatements(text, memoryBytesMax)];
 }
 
 /** Parses one expression, such as the stored text of a default value or a CHECK constraint. */
@@ -55,14 +55,14 @@ export function parseExpression(text: string): Expression {
   return expression;
 }
 
-function* parseStatements(text: string): Generator<Statement> {
+function* parseStatements(text: string, memoryBytesMax?: number): Generator<Statement> {
   if (typeof text !== 'string') {
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', 'the SQL text must be a string');
   }
   const lexer = new Lexer(text);
   for (;;) {
     // Each parser stops at its semicolon, so the next one starts with the token after it.
-    const parser = new Parser(text, lexer, parseSelect);
+    const parser = new Parser(text, lexer, parseSelect, memoryBytesMax);
     if (parser.token.kind === 'end') return;
     if (parser.at(';')) continue;
     const body = parseStatement(parser);
@@ -104,6 +104,7 @@ function parseStatement(parser: Parser): StatementBody {
 }
 
 function parseDataStatement(parser: Parser, expected: string): Explain['statement'] {
+  if (parser.at('WITH')) return parseWith(parser, () => parseDataStatement(parser, expected));
   if (parser.atQuery()) return parseSelect(parser);
   if (parser.at('INSERT') || parser.at('REPLACE')) return parseInsert(parser);
   if (parser.at('UPDATE')) return parseUpdate(parser);

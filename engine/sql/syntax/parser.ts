@@ -6,12 +6,15 @@
 //   parse.ts         statements and scripts
 //   definitions.ts   CREATE, DROP and ALTER TABLE
 //   changes.ts       INSERT, UPDATE and DELETE
-//   queries.ts       SELECT
-//   expressions.ts   operators, calls, CASE and CAST
+//   queries.ts       SELECT, VALUES, WITH and set operations
+//   from.ts          tables and joins
+//   expressions.ts   operators, CASE and CAST
+//   calls.ts         function calls and windows
 
 import { type Position, SqlError, unsupported } from '../errors.ts';
+import { DEFAULT_LIMITS, memoryError, PLAN_BYTES_FREE } from '../limits.ts';
 import { lowerAscii } from '../values/text.ts';
-import type { Name, Parameter, Select, Span } from './ast.ts';
+import type { Name, Parameter, Select, Span, TableReference } from './ast.ts';
 import { excerpt, type Lexer, syntaxError, type Token } from './lexer.ts';
 
 /** The limits on one statement. Most are SQLite's defaults. */
@@ -31,16 +34,31 @@ export const SYNTAX_LIMITS = {
   columns: 2000,
   /** The number of tables in one FROM clause. */
   tables: 64,
+  /** The number of queries that set operations combine. */
+  compound: 500,
+  /** The number of values in rows that are compared. */
+  rowWidth: 100,
 } as const;
+
+/** The approximate heap size of a node with its span, and the additional size of a name. */
+const NODE_BYTES = 130;
+const NAME_BYTES = 80;
 
 /** The keywords that cannot be names unless they are quoted. */
 const RESERVED = new Set(
   `ADD ALL ALTER AND AS AUTOINCREMENT BETWEEN CASE CHECK COLLATE COMMIT CONSTRAINT CREATE DEFAULT
-  DEFERRABLE DELETE DISTINCT DROP ELSE ESCAPE EXCEPT EXISTS FALSE FOREIGN FROM GROUP HAVING IN INDEX
+  DEFERRABLE DELETE DISTINCT DROP ELSE ESCAPE EXCEPT EXISTS FOREIGN FROM GROUP HAVING IN INDEX
   INSERT INTERSECT INTO IS ISNULL JOIN LIMIT NOT NOTHING NOTNULL NULL ON OR ORDER PRIMARY REFERENCES
-  RETURNING SELECT SET TABLE THEN TO TRANSACTION TRUE UNION UNIQUE UPDATE USING VALUES WHEN
+  RETURNING SELECT SET TABLE THEN TO TRANSACTION UNION UNIQUE UPDATE USING VALUES WHEN
   WHERE`.split(/\s+/),
 );
+
+/** Returns a name as SQL text, in double quotes unless it is an ordinary word. */
+export function quoteIfNeeded(name: string): string {
+  const isWord =
+    /^(?!cast$|current_|with$)[a-z_]\w*$/i.test(name) && !RESERVED.has(name.toUpperCase());
+  return isWord ? name : `"${name.replaceAll('"', '""')}"`;
+}
 
 /** Maps a keyword to the unsupported feature that it introduces, and optionally to a remedy. */
 export type Features = Readonly<Record<string, readonly [feature: string, remedy?: string]>>;
@@ -52,11 +70,19 @@ export function checkLimit(count: number, limit: number, what: string, at: Posit
   throw new SqlError('FERRIS_TOO_LARGE', message, at);
 }
 
+/** SQLite calls a database `main`. The other schemas are temporary and attached databases. */
+export function checkSchemaName({ key, text, span }: Name): void {
+  if (key !== 'main') throw unsupported(`the schema ${text}`, span, 'omit it, or use main');
+}
+
 export class Parser {
   /** The next token to be consumed. */
   token: Token;
   /** The name of each parameter, by index. */
   readonly parameters: (string | undefined)[] = [];
+  /** The references so far that no WITH clause has claimed. */
+  readonly tableReferences: TableReference[] = [];
+  readonly #memoryBytesMax: number;
   readonly #text: string;
   readonly #lexer: Lexer;
   readonly #parseSelect: (parser: Parser) => Select;
@@ -67,9 +93,16 @@ export class Parser {
   #nesting = 0;
   #height = 0;
   #subqueries = 0;
+  #sizeBytes = 0;
 
   /** `parseSelect` is passed in because queries and expressions contain each other. */
-  constructor(text: string, lexer: Lexer, parseSelect: (parser: Parser) => Select) {
+  constructor(
+    text: string,
+    lexer: Lexer,
+    parseSelect: (parser: Parser) => Select,
+    memoryBytesMax = DEFAULT_LIMITS.memoryBytesMax,
+  ) {
+    this.#memoryBytesMax = memoryBytesMax;
     this.#text = text;
     this.#lexer = lexer;
     this.#parseSelect = parseSelect;
@@ -149,14 +182,16 @@ export class Parser {
   consumeAsName(): Name {
     const { value, span } = this.advance();
     const text = value as string;
+    this.#sizeBytes += NAME_BYTES;
     return { text, key: lowerAscii(text), span };
   }
 
-  /** Consumes the name of a table or an index. */
+  /** Consumes the name of a table or an index, and the optional `main.` before it. */
   objectName(what: string): Name {
     const name = this.name(what);
-    if (this.at('.')) throw unsupported('schema-qualified names', name.span);
-    return name;
+    if (!this.accept('.')) return name;
+    checkSchemaName(name);
+    return this.name(what);
   }
 
   /** Consumes a parameter and assigns its index, which by default is the highest so far plus 1. */
@@ -192,7 +227,7 @@ export class Parser {
     return items;
   }
 
-  /** Reports whether a query starts here. `subquery` rejects the unsupported kinds by name. */
+  /** Reports whether a query starts here. */
   atQuery(): boolean {
     return this.at('SELECT') || this.at('WITH') || this.at('VALUES');
   }
@@ -216,6 +251,14 @@ export class Parser {
   /** Records that a node was added above everything that the current subtree contains. */
   addLevel(): void {
     checkLimit(++this.#height, SYNTAX_LIMITS.height, 'levels in an expression', this.token.span);
+    this.#sizeBytes += NODE_BYTES;
+    if (this.#sizeBytes - PLAN_BYTES_FREE <= this.#memoryBytesMax) return;
+    throw memoryError('parsing', this.#memoryBytesMax, 'split the statement', this.token.span);
+  }
+
+  /** The height of the current subtree. */
+  get height(): number {
+    return this.#height;
   }
 
   /** Returns the span from `start` to the end of the last token that was consumed. */

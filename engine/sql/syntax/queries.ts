@@ -1,64 +1,161 @@
-// The grammar of SELECT.
+// The grammar of queries: SELECT, VALUES, set operations and WITH.
 
-import { unsupported } from '../errors.ts';
-import type { Expression, FromItem, Name, OrderTerm, ResultColumn, Select } from './ast.ts';
+import { invalid, unsupported } from '../errors.ts';
+import type {
+  CommonTable,
+  Expression,
+  Node,
+  ResultColumn,
+  Select,
+  SetOperator,
+  Values,
+} from './ast.ts';
+import { selectValues } from './build.ts';
+import { parseOrderBy, parseWindow } from './calls.ts';
 import { parseExpression, parseSourceExpression } from './expressions.ts';
+import { parseAlias, parseFrom } from './from.ts';
 import { syntaxError } from './lexer.ts';
 import { checkLimit, type Features, type Parser, SYNTAX_LIMITS } from './parser.ts';
 
-/** These words are valid names, but they are aliases only after AS. */
-const NOT_ALIASES = new Set(
-  'CROSS FOR FULL INDEXED INNER LEFT NATURAL OUTER RIGHT WINDOW'.split(' '),
-);
-
-const UNSUPPORTED_QUERIES: Features = {
-  WITH: ['common table expressions (WITH)', 'use a subquery'],
-  VALUES: ['VALUES as a query'],
-};
-
 const UNSUPPORTED_CLAUSES: Features = {
-  UNION: ['set operations (UNION)'],
-  INTERSECT: ['set operations (INTERSECT)', 'use IN or EXISTS'],
-  EXCEPT: ['set operations (EXCEPT)', 'use NOT EXISTS'],
-  WINDOW: ['window functions'],
   FOR: ['locking clauses such as FOR UPDATE', 'transactions are serializable without them'],
 };
 
-const UNSUPPORTED_JOINS: Features = {
-  RIGHT: ['RIGHT JOIN', 'swap the tables and use LEFT JOIN'],
-  FULL: ['FULL JOIN'],
-  NATURAL: ['NATURAL JOIN', 'use JOIN ... ON'],
-  USING: ['JOIN ... USING', 'use JOIN ... ON'],
-};
-
 export function parseSelect(parser: Parser): Select {
+  return parser.at('WITH') ? parseWith(parser, parseCompound) : parseCompound(parser);
+}
+
+/**
+ * Parses WITH and the statement that follows it, and links each reference to its common table. A
+ * nested WITH ends first, so its names hide those of an enclosing one. As in SQLite, a common table
+ * can refer to itself and to later ones, with or without the word RECURSIVE.
+ */
+export function parseWith<T extends Node>(parser: Parser, parseBody: (parser: Parser) => T): T {
+  const start = parser.advance().span;
+  parser.accept('RECURSIVE');
+  const firstReference = parser.tableReferences.length;
+  const tables = new Map<string, CommonTable>();
+  for (const table of parser.list(parseCommonTable)) {
+    const { key, text, span } = table.name;
+    if (tables.has(key)) throw invalid(`duplicate WITH table name: ${text}`, span);
+    tables.set(key, table);
+  }
+  if (parser.at('WITH')) throw parser.expected('"," or a statement');
+  const body = parseBody(parser);
+
+  for (const reference of parser.tableReferences.splice(firstReference)) {
+    const table = tables.get(reference.name.key);
+    if (table === undefined) {
+      parser.tableReferences.push(reference);
+      continue;
+    }
+    reference.common = table;
+    const { offset } = reference.name.span;
+    if (offset < table.select.span.offset || offset >= table.select.span.end) table.references++;
+  }
+  return { ...body, with: [...tables.values()], span: parser.spanFrom(start) };
+}
+
+function parseCommonTable(parser: Parser): CommonTable {
+  const name = parser.name('a table name');
+  const columns = parser.at('(')
+    ? parser.parenthesizedList(() => parser.name('a column name'))
+    : undefined;
+  parser.expect('AS');
+  let materialized: boolean | undefined;
+  if (parser.accept('MATERIALIZED')) materialized = true;
+  else if (parser.accept('NOT', 'MATERIALIZED')) materialized = false;
+  parser.expect('(');
+  const select = parser.subquery();
+  parser.expect(')');
+  return { name, columns, select, materialized, references: 0 };
+}
+
+function parseCompound(parser: Parser): Select {
+  const first = parseOperand(parser);
+  const compound: Select['compound'][number][] = [];
+  for (let operator = parseSetOperator(parser); operator; operator = parseSetOperator(parser)) {
+    checkLimit(compound.length + 2, SYNTAX_LIMITS.compound, 'combined queries', parser.token.span);
+    compound.push({ operator, select: parseOperand(parser) });
+    parser.addLevel();
+  }
+  const orderBy = parseOrderBy(parser, parseExpression);
+  const [limit, offset] = parseLimit(parser);
+  parser.reject(UNSUPPORTED_CLAUSES);
+  const next = parser.token;
+  if (parseSetOperator(parser))
+    throw syntaxError(
+      `ORDER BY and LIMIT must follow the last query of ${next.keyword}`,
+      next.span,
+    );
+  const span = parser.spanFrom(first.span);
+  return { ...first, compound, orderBy, limit, offset, height: parser.height, span };
+}
+
+function parseSetOperator(parser: Parser): SetOperator | undefined {
+  if (parser.accept('UNION')) return parser.accept('ALL') ? 'UNION ALL' : 'UNION';
+  const { keyword, span } = parser.token;
+  if (keyword !== 'INTERSECT' && keyword !== 'EXCEPT') return undefined;
+  parser.advance();
+  if (parser.at('ALL')) throw unsupported(`${keyword} ALL`, span);
+  return keyword;
+}
+
+/** Parses an operand of a set operation, which is a query without ORDER BY and LIMIT. */
+function parseOperand(parser: Parser): Select {
+  if (parser.at('VALUES')) return selectValues(parseValues(parser));
   const start = parser.token.span;
-  parser.reject(UNSUPPORTED_QUERIES);
   parser.expect('SELECT');
   if (parser.at('DISTINCT', 'ON')) throw unsupported('DISTINCT ON', parser.token.span);
   const distinct = parser.accept('DISTINCT');
   if (!distinct) parser.accept('ALL');
-  const columns = parser.list(parseResultColumn);
-  const from = parser.accept('FROM') ? parseFrom(parser) : [];
-  const where = parseWhere(parser);
-  const groupBy = parser.accept('GROUP', 'BY') ? parser.list(parseExpression) : [];
-  const having = parser.accept('HAVING') ? parseExpression(parser) : undefined;
-  const orderBy = parser.accept('ORDER', 'BY') ? parser.list(parseOrderTerm) : [];
-  const [limit, offset] = parseLimit(parser);
-  parser.reject(UNSUPPORTED_CLAUSES);
   return {
     kind: 'select',
     distinct,
-    columns,
-    from,
-    where,
-    groupBy,
-    having,
-    orderBy,
-    limit,
-    offset,
+    columns: parser.list(parseResultColumn),
+    from: parser.accept('FROM') ? parseFrom(parser) : [],
+    where: parseWhere(parser),
+    groupBy: parser.accept('GROUP', 'BY') ? parser.list(parseExpression) : [],
+    having: parser.accept('HAVING') ? parseExpression(parser) : undefined,
+    windows: parser.accept('WINDOW') ? parser.list(parseNamedWindow) : [],
+    compound: [],
+    orderBy: [],
+    limit: undefined,
+    offset: undefined,
+    height: parser.height,
     span: parser.spanFrom(start),
   };
+}
+
+function parseNamedWindow(parser: Parser): Select['windows'][number] {
+  const name = parser.name('a window name');
+  parser.expect('AS');
+  return { name, window: parseWindow(parser, parseExpression) };
+}
+
+function parseValues(parser: Parser): Values {
+  const start = parser.advance().span;
+  let width: number | undefined;
+  const rows = parser.list(() => {
+    const rowStart = parser.token.span;
+    const row = parser.parenthesizedList(parseValue);
+    width ??= row.length;
+    if (row.length !== width) {
+      throw invalid('all rows of VALUES must have the same number of values', rowStart);
+    }
+    return row;
+  }, Infinity);
+  return { kind: 'values', rows, span: parser.spanFrom(start) };
+}
+
+function parseValue(parser: Parser): Expression {
+  parser.reject({ DEFAULT: ['DEFAULT in VALUES', 'omit the column from the column list'] });
+  return parseExpression(parser);
+}
+
+/** Returns the rows of a query that consists only of VALUES. */
+export function plainValues({ values, compound, orderBy, limit }: Select): Values | undefined {
+  return compound.length === 0 && orderBy.length === 0 && !limit ? values : undefined;
 }
 
 export function parseWhere(parser: Parser): Expression | undefined {
@@ -78,105 +175,7 @@ export function parseResultColumn(parser: Parser): ResultColumn {
   return { kind: 'expression', expression, text, alias, span: parser.spanFrom(start) };
 }
 
-/** Parses an optional alias, which can be a string and does not require AS. */
-function parseAlias(parser: Parser): Name | undefined {
-  const isExplicit = parser.accept('AS');
-  const { kind, keyword, value } = parser.token;
-  if (kind === 'literal' && typeof value === 'string') return parser.consumeAsName();
-  if (isExplicit) return parser.name('an alias');
-  return parser.atName() && !NOT_ALIASES.has(keyword) ? parser.consumeAsName() : undefined;
-}
-
-/** Consumes an optional ASC or DESC, and returns true for DESC. */
-export function parseDescending(parser: Parser): boolean {
-  return !parser.accept('ASC') && parser.accept('DESC');
-}
-
-/** Rejects the clauses that can follow a table to force or forbid the use of an index. */
-export function rejectIndexHint(parser: Parser): void {
-  if (parser.at('INDEXED') || parser.at('NOT', 'INDEXED')) {
-    throw unsupported('index hints (INDEXED BY)', parser.token.span);
-  }
-}
-
-function parseFrom(parser: Parser): FromItem[] {
-  const items: FromItem[] = [];
-  for (let join: FromItem['join'] | undefined = 'inner'; join; join = parseJoin(parser)) {
-    const start = parser.token.span;
-    const group = parseTables(parser);
-    checkLimit(items.length + group.length, SYNTAX_LIMITS.tables, 'tables in a join', start);
-    if (items.length === 0) {
-      if (parser.at('ON')) throw syntaxError('ON requires a JOIN before it', parser.token.span);
-      items.push(...group);
-      continue;
-    }
-    // Inner joins are associative, so their parentheses can be dropped. Outer joins are not.
-    if (group.length > 1 && (join === 'left' || group.some((item) => item.join === 'left'))) {
-      throw unsupported('parentheses that change the order of a LEFT JOIN', start);
-    }
-    group[0] = { ...group[0]!, join };
-    if (parser.accept('ON')) group.push(addCondition(group.pop()!, parseExpression(parser)));
-    items.push(...group);
-  }
-  return items;
-}
-
-function addCondition(item: FromItem, right: Expression): FromItem {
-  if (!item.on) return { ...item, on: right };
-  const on: Expression = {
-    kind: 'binary',
-    operator: 'AND',
-    left: item.on,
-    right,
-    span: right.span,
-  };
-  return { ...item, on };
-}
-
-function parseJoin(parser: Parser): FromItem['join'] | undefined {
-  parser.reject(UNSUPPORTED_JOINS);
-  if (parser.accept(',') || parser.accept('JOIN') || parser.accept('INNER', 'JOIN')) return 'inner';
-  if (parser.accept('CROSS', 'JOIN')) return 'cross';
-  if (!parser.accept('LEFT')) return undefined;
-  parser.accept('OUTER');
-  parser.expect('JOIN');
-  return 'left';
-}
-
-/** Parses a table, a subquery, or a join in parentheses. */
-function parseTables(parser: Parser): FromItem[] {
-  const start = parser.token.span;
-  let source: FromItem['source'];
-  if (!parser.accept('(')) {
-    source = { kind: 'table', name: parser.objectName('a table name') };
-    if (parser.at('(')) throw unsupported('table-valued functions', start);
-  } else if (parser.atQuery()) {
-    source = parser.subquery();
-    parser.expect(')');
-  } else {
-    const group = parser.nested(() => parseFrom(parser));
-    parser.expect(')');
-    if (parseAlias(parser)) throw unsupported('an alias for a join in parentheses', start);
-    return group;
-  }
-  const alias = parseAlias(parser);
-  rejectIndexHint(parser);
-  return [{ source, alias, join: 'inner', span: parser.spanFrom(start) }];
-}
-
-function parseOrderTerm(parser: Parser): OrderTerm {
-  const start = parser.token.span;
-  const expression = parseExpression(parser);
-  const descending = parseDescending(parser);
-  let nullsFirst = !descending;
-  if (parser.accept('NULLS')) {
-    nullsFirst = parser.accept('FIRST');
-    if (!nullsFirst && !parser.accept('LAST')) throw parser.expected('FIRST or LAST');
-  }
-  return { expression, descending, nullsFirst, span: parser.spanFrom(start) };
-}
-
-function parseLimit(parser: Parser): [limit?: Expression, offset?: Expression] {
+export function parseLimit(parser: Parser): [limit?: Expression, offset?: Expression] {
   if (!parser.accept('LIMIT')) return [];
   const first = parseExpression(parser);
   if (parser.accept(',')) return [parseExpression(parser), first];

@@ -38,12 +38,16 @@ export type Expression =
   | Collate
   | Call
   | AggregateCall
+  | WindowCall
+  | RowValue
   | ScalarSubquery
   | Exists;
 
 export interface Literal extends Node {
   readonly kind: 'literal';
   readonly value: SqlValue;
+  /** Set for TRUE and FALSE, which are constants only if no column has that name. */
+  readonly unless?: ColumnReference | undefined;
 }
 
 /** `?`, `?N` or `:name`. As in SQLite, a name also has an index, which its occurrences share. */
@@ -59,6 +63,8 @@ export interface ColumnReference extends Node {
   readonly kind: 'column';
   readonly table?: Name | undefined;
   readonly column: Name;
+  /** Set in the references that the planner generates for `*` and USING, which need no lookup. */
+  readonly slots?: readonly number[];
 }
 
 /** `a IS NOT TRUE` is represented as `NOT (a IS TRUE)`. */
@@ -66,6 +72,8 @@ export interface Unary extends Node {
   readonly kind: 'unary';
   readonly operator: '-' | '+' | '~' | 'NOT' | 'IS TRUE' | 'IS FALSE';
   readonly operand: Expression;
+  /** As in `Literal`. */
+  readonly unless?: ColumnReference | undefined;
 }
 
 export type ComparisonOperator = '=' | '<>' | '<' | '<=' | '>' | '>=' | 'IS' | 'IS NOT';
@@ -134,7 +142,16 @@ export interface Call extends Node {
   readonly args: readonly Expression[];
 }
 
-export type AggregateName = 'avg' | 'count' | 'group_concat' | 'max' | 'min' | 'sum' | 'total';
+export type AggregateName =
+  | 'avg'
+  | 'count'
+  | 'group_concat'
+  | 'json_group_array'
+  | 'json_group_object'
+  | 'max'
+  | 'min'
+  | 'sum'
+  | 'total';
 
 /** A call of an aggregate function. `count(*)` has no arguments. */
 export interface AggregateCall extends Node {
@@ -142,11 +159,51 @@ export interface AggregateCall extends Node {
   readonly name: AggregateName;
   readonly distinct: boolean;
   readonly args: readonly Expression[];
+  readonly orderBy: readonly OrderTerm[];
+  readonly filter?: Expression | undefined;
+}
+
+/** A call with OVER, of an aggregate or of a function such as `rank`. */
+export interface WindowCall extends Node {
+  readonly kind: 'window';
+  readonly call: Call | AggregateCall;
+  /** A name refers to the WINDOW clause. */
+  readonly over: Window | Name;
+}
+
+export interface Window extends Node {
+  /** The window of the WINDOW clause that this one extends. */
+  readonly base?: Name | undefined;
+  readonly partitionBy: readonly Expression[];
+  readonly orderBy: readonly OrderTerm[];
+  readonly frame?: Frame | undefined;
+}
+
+/** The rows of a partition that a window function sees, relative to the current row. */
+export interface Frame {
+  readonly unit: 'ROWS' | 'GROUPS' | 'RANGE';
+  readonly start: FrameBound;
+  readonly end: FrameBound;
+  readonly exclude?: 'CURRENT ROW' | 'GROUP' | 'TIES' | undefined;
+}
+
+export interface FrameBound {
+  readonly side: 'PRECEDING' | 'CURRENT ROW' | 'FOLLOWING';
+  /** Absent for UNBOUNDED and for CURRENT ROW. */
+  readonly distance?: Expression | undefined;
+}
+
+/** Two or more values in parentheses, such as `(created, id)`. */
+export interface RowValue extends Node {
+  readonly kind: 'row';
+  readonly elements: readonly Expression[];
 }
 
 export interface ScalarSubquery extends Node {
   readonly kind: 'subquery';
   readonly select: Select;
+  /** Set if the subquery is a row value, and this node stands for one of its elements. */
+  readonly element?: { readonly position: number; readonly width: number };
 }
 
 export interface Exists extends Node {
@@ -162,8 +219,12 @@ export interface SourceExpression extends Node {
 
 // Queries
 
+/** A query. If `compound` is not empty, ORDER BY and LIMIT apply to the combined result. */
 export interface Select extends Node {
   readonly kind: 'select';
+  readonly with?: readonly CommonTable[];
+  /** If set, it replaces the clauses from the select list to WINDOW, which are empty. */
+  readonly values?: Values;
   readonly distinct: boolean;
   readonly columns: readonly ResultColumn[];
   /** The tables in join order. The list is empty if there is no FROM clause. */
@@ -171,9 +232,36 @@ export interface Select extends Node {
   readonly where?: Expression | undefined;
   readonly groupBy: readonly Expression[];
   readonly having?: Expression | undefined;
+  readonly windows: readonly { readonly name: Name; readonly window: Window }[];
+  /** The queries that are combined with this one, from left to right. */
+  readonly compound: readonly { readonly operator: SetOperator; readonly select: Select }[];
   readonly orderBy: readonly OrderTerm[];
   readonly limit?: Expression | undefined;
   readonly offset?: Expression | undefined;
+  /** The height of the tree, without the views and common tables that it refers to. */
+  readonly height: number;
+}
+
+export type SetOperator = 'UNION ALL' | 'UNION' | 'INTERSECT' | 'EXCEPT';
+
+/** A query that WITH names: a common table expression. */
+export interface CommonTable {
+  readonly name: Name;
+  readonly columns?: readonly Name[] | undefined;
+  readonly select: Select;
+  /** True after MATERIALIZED, and false after NOT MATERIALIZED. */
+  readonly materialized: boolean | undefined;
+  /** The number of references outside its own query. It is final when the parser returns. */
+  references: number;
+}
+
+/** The name of a table, a view, a common table or a table-valued function. */
+export interface TableReference {
+  readonly kind: 'table';
+  readonly name: Name;
+  readonly args?: readonly Expression[] | undefined;
+  /** Set by the parser if WITH defines the name. A recursive query makes this link a cycle. */
+  common?: CommonTable;
 }
 
 export type ResultColumn =
@@ -182,10 +270,13 @@ export type ResultColumn =
 
 /** A table or subquery in FROM, and how it is joined to the items before it. */
 export interface FromItem extends Node {
-  readonly source: { readonly kind: 'table'; readonly name: Name } | Select;
+  readonly source: TableReference | Select;
+  /** True if `source` stands for a join in parentheses, whose tables keep their names. */
+  readonly isNestedJoin?: boolean;
   readonly alias?: Name | undefined;
   /** The first item and a comma are `inner`. `cross` is an inner join in the written order. */
-  readonly join: 'inner' | 'cross' | 'left';
+  readonly join: 'inner' | 'cross' | 'left' | 'right' | 'full';
+  readonly using?: readonly Name[] | 'natural' | undefined;
   readonly on?: Expression | undefined;
 }
 

@@ -1,0 +1,131 @@
+// Resolves the items of a FROM clause to relations, and collects the conditions that join them.
+
+import { invalid, SqlError, unsupported } from '../errors.ts';
+import { isView } from '../storage/catalog.ts';
+import type {
+  ColumnReference,
+  Expression,
+  FromItem,
+  Name,
+  Select,
+  TableReference,
+} from '../syntax/ast.ts';
+import { binary } from '../syntax/build.ts';
+import { type ColumnMatch, referenceTo } from './columns.ts';
+import { type Condition, splitConditions } from './conditions.ts';
+import { resolveCommonTable, resolveView, viewColumns } from './named-queries.ts';
+import type { Relation, RelationSource } from './relation.ts';
+import type { Clause, QueryScope } from './scope.ts';
+import { findTableFunction } from './tables.ts';
+
+/** A set of relations is a bit mask, and JavaScript's bitwise operators have 32 bits. */
+const RELATIONS_MAX = 30;
+
+const FROM: Clause = { name: 'FROM', allowsAliases: false, allowsAggregates: false };
+
+export function addRelations(from: readonly FromItem[], scope: QueryScope): void {
+  if (from.length > RELATIONS_MAX) {
+    const message = `a query can join at most ${RELATIONS_MAX} tables`;
+    throw new SqlError('FERRIS_TOO_LARGE', message, from[RELATIONS_MAX]!.span);
+  }
+  for (const { source, alias, join, using, isNestedJoin, span } of from) {
+    // A subquery in FROM can refer to enclosing queries, but not to the other items of this FROM.
+    const content =
+      source.kind === 'table'
+        ? resolveName(source, scope)
+        : { query: scope.resolveQuery(source, scope.execution, scope.outer) };
+    const name = alias?.text ?? (source.kind === 'table' ? source.name.text : '');
+    const relation = scope.addRelation({ name, join, isNestedJoin, ...content });
+    if (content.query?.correlated) scope.correlated = true;
+    if (using) relation.using = using === 'natural' ? commonColumns(relation, scope, span) : using;
+  }
+  for (const [position, { source, span }] of from.entries()) {
+    if (source.kind !== 'table' || source.args === undefined) continue;
+    const relation = scope.relations[position]!;
+    relation.args = source.args.map((argument) => scope.plan(argument, FROM));
+    if (relation.needs >= relation.bit)
+      throw unsupported(
+        'an argument that refers to a table to its right',
+        span,
+        'list that table first',
+      );
+    if (relation.needs !== 0 && relation.isPreserved)
+      throw unsupported('a right or full join with a function of another table', span);
+  }
+}
+
+function resolveName(
+  reference: TableReference,
+  scope: QueryScope,
+): Pick<RelationSource, 'table' | 'query' | 'call'> {
+  const { name, args, common } = reference;
+  if (common) return { query: resolveCommonTable(reference, scope) };
+  const stored = args ? undefined : scope.execution.tables.get(name.key);
+  if (stored)
+    return isView(stored) ? { query: resolveView(stored, name, scope) } : { table: stored };
+
+  const definition = findTableFunction(name.key);
+  if (definition === undefined) {
+    if (args) throw unsupported(`the table-valued function ${name.text}()`, name.span);
+    if (/^(sqlite|pragma)_/.test(name.key)) throw unsupported(`the table ${name.text}`, name.span);
+    throw invalid(`no such table: ${name.text}`, name.span);
+  }
+  const count = args?.length ?? 0;
+  if (count < definition.argumentsMin || count > definition.argumentsMax)
+    throw invalid(`wrong number of arguments to ${name.text}()`, name.span);
+  return { call: { name, definition, planView: (view) => viewColumns(view, name, scope) } };
+}
+
+/** Returns the columns on which NATURAL joins: those whose names an earlier relation has too. */
+function commonColumns(relation: Relation, scope: QueryScope, span: Name['span']): Name[] {
+  return relation.columns.flatMap(({ name, key }) =>
+    key !== undefined && earlierColumns(key, relation, scope).length > 0
+      ? { text: name, key, span }
+      : [],
+  );
+}
+
+function earlierColumns(key: string, { bit }: Relation, { relations }: QueryScope): ColumnMatch[] {
+  return relations
+    .map((relation) => ({ relation, position: relation.positionOf(key) }))
+    .filter(({ relation, position }) => relation.bit < bit && position >= 0);
+}
+
+/** Returns the conditions of every ON, USING and NATURAL, followed by those of WHERE. */
+export function planConditions({ from, where }: Select, scope: QueryScope): Condition[] {
+  const conditions: Condition[] = [];
+  for (const [position, { on }] of from.entries()) {
+    const relation = scope.relations[position]!;
+    const clauses = on ? [on] : relation.using.map((name) => usingCondition(name, relation, scope));
+    // The ON clause of an inner join means the same as WHERE, unless a right join follows it.
+    const isFixed =
+      relation.isOuterJoin || scope.relations.slice(position).some((later) => later.isPreserved);
+    for (const condition of clauses.flatMap((clause) => splitConditions(clause, scope, relation))) {
+      if (isFixed && condition.test.relations >= 2 * relation.bit)
+        throw invalid('ON refers to a table to its right', condition.expression.span);
+      conditions.push(condition);
+    }
+  }
+  return conditions.concat(splitConditions(where, scope));
+}
+
+function usingCondition(
+  { key, text, span }: Name,
+  relation: Relation,
+  scope: QueryScope,
+): Expression {
+  const earlier = earlierColumns(key, relation, scope);
+  const position = relation.positionOf(key);
+  if (earlier.length === 0 || position < 0)
+    throw invalid(`cannot join using column ${text}, because it is not in both tables`, span);
+  // After a right join, the first table may have no row, so the value can come from any of them.
+  const left = scope.relations.some((other) => other.isPreserved) ? earlier : earlier.slice(0, 1);
+  if (!left.slice(1).every((match) => match.relation.merges(key)))
+    throw invalid(`ambiguous column name: ${text}`, span);
+  const qualified = (matches: ColumnMatch[]): ColumnReference => {
+    const { name, key } = matches[0]!.relation;
+    const table = name !== '' && matches.length === 1 ? { text: name, key, span } : undefined;
+    return { ...referenceTo(matches, span), table };
+  };
+  return binary(qualified(left), '=', qualified([{ relation, position }]), span);
+}

@@ -1,0 +1,172 @@
+// A relation is one item of a FROM clause: a stored table, a query or a table-valued function.
+
+import type { Comparand } from '../expression/scope.ts';
+import type { Operator, PlannedExpression } from '../query/operator.ts';
+import { foldName, type Table } from '../storage/schema.ts';
+import type { Expression, FromItem, Name, Span } from '../syntax/ast.ts';
+import type { TableFunction, ViewPlanner } from '../table-function.ts';
+
+export interface RelationColumn extends Comparand {
+  readonly name: string;
+  /** The name in an enclosing FROM, if it differs: there, `a COLLATE NOCASE` is called `a`. */
+  readonly nameInFrom?: string | undefined;
+  /** The folded name. It is absent for a hidden column, and in a query that is not in FROM. */
+  readonly key?: string | undefined;
+  /** The declared type, if the values come directly from a stored column. */
+  readonly declaredType?: string | undefined;
+  /** The folded name of the column's table. In FROM, only a nested join keeps it. */
+  readonly qualifier?: string | undefined;
+}
+
+/** A query whose names have been resolved, but whose operators have not been chosen. */
+export interface ResolvedQuery {
+  readonly columns: readonly RelationColumn[];
+  /** The columns as an operand of `=` or IN. SQLite takes them from the last query of a compound. */
+  readonly operands?: readonly Comparand[];
+  /** True if it refers to a column of an enclosing query. */
+  readonly correlated: boolean;
+  /** True if it has grouping or window functions. */
+  readonly summarizes?: boolean;
+  /** True for the reference of a recursive query to itself. */
+  readonly isWorkTable?: boolean;
+  /** Returns the position of the result column that has this alias or expression, or -1. */
+  findOutput?(expression: Expression): number;
+  /** Chooses the operators. Call it only once. */
+  plan(request?: PlanRequest): Operator;
+}
+
+export interface PlanRequest {
+  /** The query may omit rows that fail these conditions. */
+  readonly restrictions?: readonly Restriction[];
+  /** If true, a query of one column may append the value that `Subquery.columns` describes. */
+  readonly reportsJson?: boolean;
+}
+
+/** A comparison of one result column with constants, in the enclosing query (pushdown.ts). */
+export interface Restriction {
+  readonly position: number;
+  /** The comparison's place in the statement, unless it is in a view. */
+  readonly span: Span | undefined;
+  /** Returns the comparison, with `column` in place of the result column. */
+  applyTo(column: Expression): Expression;
+}
+
+/** The description of a relation, which has one of `table`, `query` and `call`. */
+export interface RelationSource {
+  /** The alias or the table's name. It is empty for a subquery without an alias. */
+  readonly name: string;
+  readonly join: FromItem['join'];
+  readonly table?: Table;
+  readonly query?: ResolvedQuery;
+  readonly call?: {
+    readonly name: Name;
+    readonly definition: TableFunction;
+    readonly planView: ViewPlanner;
+  };
+  readonly isNestedJoin?: boolean | undefined;
+  /** If true, an unqualified column name never refers to it. */
+  readonly qualifiedOnly?: boolean | undefined;
+}
+
+const ROWID_NAMES = new Set(['rowid', 'oid', '_rowid_']);
+
+export function isRowidName({ key }: Name): boolean {
+  return ROWID_NAMES.has(key);
+}
+
+export class Relation {
+  readonly name: string;
+  readonly key: string;
+  readonly join: FromItem['join'];
+  readonly table: Table | undefined;
+  readonly query: ResolvedQuery | undefined;
+  readonly call: RelationSource['call'];
+  readonly qualifiedOnly: boolean;
+  readonly columns: readonly RelationColumn[];
+  /** The slot of the first column. */
+  readonly offset: number;
+  /** A power of two that represents the relation in a set of relations. */
+  readonly bit: number;
+  /** The positions of the columns that the query refers to. A scan decodes only these. */
+  readonly usedColumns = new Set<number>();
+  /** The arguments of `call`. */
+  args: readonly PlannedExpression[] = [];
+  /** The columns that USING or NATURAL merges with those of the earlier relations. */
+  using: readonly Name[] = [];
+
+  constructor(source: RelationSource, offset: number, bit: number) {
+    const { table, query, call } = source;
+    this.name = source.name;
+    this.key = foldName(source.name);
+    this.join = source.join;
+    this.table = table;
+    this.query = query;
+    this.call = call;
+    this.qualifiedOnly = source.qualifiedOnly ?? false;
+    this.columns = table
+      ? columnsOf(table)
+      : withKeys((query ?? call!.definition).columns, source.isNestedJoin);
+    this.offset = offset;
+    this.bit = bit;
+  }
+
+  get hasAlias(): boolean {
+    return this.table !== undefined && foldName(this.table.name) !== this.key;
+  }
+
+  /** True in a right or full join, which also returns this relation's rows that have no match. */
+  get isPreserved(): boolean {
+    return this.join === 'right' || this.join === 'full';
+  }
+
+  get isOuterJoin(): boolean {
+    return this.join === 'left' || this.isPreserved;
+  }
+
+  /** The relations that `args` refer to. */
+  get needs(): number {
+    return this.args.reduce((union, { relations }) => union | relations, 0);
+  }
+
+  /** Returns the position of the column with this folded name, or -1. */
+  positionOf(key: string): number {
+    return this.columns.findIndex((column) => column.key === key);
+  }
+
+  merges(key: string): boolean {
+    return this.using.some((name) => name.key === key);
+  }
+}
+
+/** Makes computed columns addressable. As in SQLite, a second `id` is `id:1`. */
+function withKeys(columns: readonly RelationColumn[], isNestedJoin = false): RelationColumn[] {
+  const taken = new Set<string>();
+  return columns.map((column, position) => {
+    if (isNestedJoin) return { ...column, key: foldName(column.name) };
+    // The result of `SELECT TRUE` must not hide the constant from the enclosing query.
+    const written = column.nameInFrom ?? column.name;
+    const isConstant = /^(true|false)$/i.test(column.nameInFrom ?? '');
+    const given = isConstant ? `column${position + 1}` : written;
+    let name = given;
+    for (let count = 1; taken.has(foldName(name)); count++) name = `${given}:${count}`;
+    taken.add(foldName(name));
+    return { ...column, name, key: foldName(name), qualifier: undefined };
+  });
+}
+
+const columnsByTable = new WeakMap<Table, RelationColumn[]>();
+
+function columnsOf(table: Table): RelationColumn[] {
+  let columns = columnsByTable.get(table);
+  if (columns === undefined) {
+    columns = table.columns.map(({ name, type, hidden, collation, declaredType }) => ({
+      name,
+      key: hidden ? undefined : foldName(name),
+      affinity: type,
+      collation,
+      declaredType: declaredType ?? type,
+    }));
+    columnsByTable.set(table, columns);
+  }
+  return columns;
+}
