@@ -23,10 +23,18 @@ export const API_TASKS = {
 export const SQL_TASKS = {
   'Running statements':
     'sqlDatabase SqlDatabase SqlStatements SqlOptions SqlLimits SqlParameters SqlParameter QueryResult ResultRow ResultValue',
+  Connections: 'SqlConnection SqlConnectOptions retryConflicts',
   'Query plans': 'PlanNode PlanActual OperatorName',
   'Importing and dumping':
     'importCsv ImportCsvOptions ImportCsvResult ImportColumn CsvSource CsvFormatOptions DecimalMark TextRow CellType dumpSql DumpSqlOptions',
   Errors: 'SqlError Position',
+};
+
+export const KYSELY_TASKS = { 'Running queries': 'FerrisDialect subscribe' };
+
+export const DRIZZLE_TASKS = {
+  'Running queries': 'drizzle FerrisDrizzle subscribe',
+  Migrating: 'migrate MigrationFolder MigrationBundle',
 };
 
 export const LEVEL_TASKS = { 'Opening a database': 'FerrisLevel FerrisLevelOptions LevelLocation' };

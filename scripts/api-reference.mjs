@@ -6,7 +6,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Application, Converter, ReflectionKind, TSConfigReader } from 'typedoc';
 import { orderByTask } from './api-reference-order.mjs';
-import { API_TASKS, LEVEL_TASKS, SQL_TASKS } from './api-reference-tasks.mjs';
+import {
+  API_TASKS,
+  DRIZZLE_TASKS,
+  KYSELY_TASKS,
+  LEVEL_TASKS,
+  SQL_TASKS,
+} from './api-reference-tasks.mjs';
 
 const PAGES = [
   {
@@ -36,6 +42,24 @@ const PAGES = [
     description: 'The functions, types and options that ferrisdb/sql exports.',
     introduction:
       'This page lists everything that `ferrisdb/sql` exports. Start with [`sqlDatabase`](#sqldatabase), or see [the SQL guide](/start/sql/).',
+  },
+  {
+    slug: 'kysely',
+    module: 'engine/sql/adapters/kysely',
+    tasks: KYSELY_TASKS,
+    title: 'Kysely adapter reference',
+    description: 'The functions and types that ferrisdb/kysely exports.',
+    introduction:
+      'This page lists everything that `ferrisdb/kysely` exports. For an introduction, see [SQL in an application](/start/sql-apps/#kysely).',
+  },
+  {
+    slug: 'drizzle',
+    module: 'engine/sql/adapters/drizzle',
+    tasks: DRIZZLE_TASKS,
+    title: 'Drizzle adapter reference',
+    description: 'The functions and types that ferrisdb/drizzle exports.',
+    introduction:
+      'This page lists everything that `ferrisdb/drizzle` exports. For an introduction, see [SQL in an application](/start/sql-apps/#drizzle).',
   },
 ];
 

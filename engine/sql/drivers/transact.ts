@@ -18,6 +18,7 @@ import type { Attempt } from '../../api/transaction-attempt.ts';
 import { Nesting } from '../../api/transaction-nesting.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { type Access, AttemptAccess, NO_ACCESS, SnapshotAccess } from '../api/access.ts';
+import { InsertQueues } from '../api/insert-queues.ts';
 import type { SqlConnectOptions } from '../api/types.ts';
 import { checkDeferredKeys } from '../change/deferred-keys.ts';
 import { createSession, type SqlContext, transactionContext } from '../context.ts';
@@ -58,13 +59,20 @@ export class TransactDriver {
   readonly #backend: Backend;
   readonly #transactionContexts = new WeakMap<Attempt, SqlContext>();
   readonly #options: TransactOptions;
+  readonly #inserts: InsertQueues;
 
   /** @param options the options of the transactions that the driver starts */
-  constructor(db: AnyDatabase, context: SqlContext, options: TransactOptions) {
+  constructor(
+    db: AnyDatabase,
+    context: SqlContext,
+    options: TransactOptions,
+    inserts = new InsertQueues(context.tables),
+  ) {
     this.#db = db;
     this.#backend = Database.backendOf(db);
     this.context = context;
     this.#options = options;
+    this.#inserts = inserts;
   }
 
   get subscriptionHome(): SubscriptionHome {
@@ -92,7 +100,7 @@ export class TransactDriver {
       limits: resolveLimits({ ...this.context.limits, ...limits }),
       plans: new WeakMap(), // a plan refers to the session and the limits
     };
-    return new TransactDriver(this.#db, context, options);
+    return new TransactDriver(this.#db, context, options, this.#inserts);
   }
 
   /** Runs a statement in its own transaction. */
@@ -104,10 +112,15 @@ export class TransactDriver {
         sink,
       );
     if (bound.statement.kind === 'create-index') return this.#execute(bound, NO_ACCESS, sink);
-    return this.#db.transact(
-      (tx) => this.#execute(bound, new AttemptAccess(Transaction.attemptOf(tx)), sink),
-      this.#options,
-    );
+    const transact = (onAttempt?: () => void): Promise<StatementResult> =>
+      this.#db.transact((tx) => {
+        onAttempt?.();
+        return this.#execute(bound, new AttemptAccess(Transaction.attemptOf(tx)), sink);
+      }, this.#options);
+    const { statement } = bound;
+    return statement.kind === 'insert'
+      ? this.#inserts.run(statement.table.key, transact)
+      : transact();
   }
 
   /** Runs several statements in one transaction. */

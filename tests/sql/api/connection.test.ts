@@ -160,3 +160,13 @@ test('statements use the real clock, and the last ID of their own connection', a
   await sql.exec('PRAGMA foreign_keys = OFF; INSERT INTO parent VALUES (8, 8)');
   expect((await sql.query(text, [now])).rows).toEqual([[8, 1]]);
 });
+
+test('the concurrent AUTOINCREMENT inserts of one client take turns', async () => {
+  const { db, sql } = await setUp('worker');
+  await sql`CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT)`;
+  const client = sqlDatabase(db, { transaction: { triesMax: 3 } });
+  await Promise.all(
+    Array.from({ length: 30 }, () => client.connect()`INSERT INTO t VALUES (NULL)`),
+  );
+  expect(await sql`SELECT max(id) AS id FROM t`).toEqual([{ id: 30 }]);
+});

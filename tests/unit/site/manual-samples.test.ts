@@ -26,6 +26,10 @@ const PAGES = globSync([
 ]).sort();
 const ENTRY_POINTS = {
   ferrisdb: 'package/node.ts',
+  'drizzle-orm/sqlite-core': 'node_modules/drizzle-orm/sqlite-core/index.js',
+  kysely: 'node_modules/kysely/dist/index.js',
+  'ferrisdb/drizzle': 'engine/sql/adapters/drizzle.ts',
+  'ferrisdb/kysely': 'engine/sql/adapters/kysely.ts',
   'ferrisdb/level': 'engine/level.ts',
   'ferrisdb/sql': 'engine/sql/index.ts',
 };
@@ -68,7 +72,7 @@ async function withOwnCluster(code: string, directory: string): Promise<string> 
 
 test.each(programs)('$name runs and prints its output', async ({ language, code, output }) => {
   const cwd = scratch();
-  let program = code.includes('connect(') ? await withOwnCluster(code, cwd) : code;
+  let program = /(?<!sql\.)connect\(/.test(code) ? await withOwnCluster(code, cwd) : code;
   for (const [name, path] of Object.entries(ENTRY_POINTS))
     program = program.replace(`from '${name}'`, `from '${pathToFileURL(path).href}'`);
   const file = `sample.m${language}`;
