@@ -43,7 +43,9 @@ export function failureOf(error: unknown): Failure {
 
 /** Prints an error on standard error. */
 export function printFailure(error: unknown, isJson: boolean): void {
-  const { code, message, details, excerpt } = failureOf(error);
+  const { code, message: original, details, excerpt } = failureOf(error);
+  // The SQL commands have already replaced such an option with a flag. The others have no flag.
+  const message = original.replace(/, or raise \w+Max\b( \(except on a cluster\))?/, '');
   if (isJson) tell(JSON.stringify({ error: { code, message, ...details } }));
   else tell(`ferrisdb: ${printable(message)}${excerpt === undefined ? '' : `\n${excerpt}`}`);
 }

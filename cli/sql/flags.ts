@@ -1,5 +1,5 @@
-// The flags that set the SQL layer's limits. Each is its library option in kebab case, so an error
-// that recommends an option can be rewritten to recommend the flag.
+// The flags that set the SQL layer's limits. The library's errors recommend options such as
+// `limits.writeBytesMax`, so the commands rewrite them to recommend the flags.
 
 import { type Command, InvalidArgumentError } from 'commander';
 import type { SqlOptions } from '../../engine/sql/index.ts';
@@ -10,6 +10,7 @@ export interface LimitFlags {
   readonly memoryBytesMax?: number;
   readonly writeBytesMax?: number;
   readonly valueBytesMax?: number;
+  readonly transactionBytesMax?: number;
   readonly ageMsMax?: number;
 }
 
@@ -28,6 +29,11 @@ export function withMemoryFlag(command: Command): Command {
 export function withLimitFlags(command: Command): Command {
   return withMemoryFlag(command)
     .option('--write-bytes-max <size>', 'writes of a SQL statement; default: 8M', size)
+    .option(
+      '--transaction-bytes-max <size>',
+      'reads and writes of a SQL transaction; default: 10000000',
+      size,
+    )
     .option('--value-bytes-max <size>', 'size of a row in a table; default: 100000', size)
     .option(
       '--age-ms-max <ms>',
@@ -37,12 +43,16 @@ export function withLimitFlags(command: Command): Command {
 }
 
 export function sqlOptionsOf(session: Session, flags: LimitFlags): SqlOptions {
-  const { memoryBytesMax, writeBytesMax, valueBytesMax } = flags;
+  const { memoryBytesMax, writeBytesMax, valueBytesMax, transactionBytesMax: bytesMax } = flags;
   // The command is the only writer of a directory, so a long transaction delays no other client.
   const ageMsMax = flags.ageMsMax ?? (session.isLocal ? Infinity : undefined);
   return {
     limits: { ...(memoryBytesMax && { memoryBytesMax }), ...(writeBytesMax && { writeBytesMax }) },
-    transaction: { ...(valueBytesMax && { valueBytesMax }), ...(ageMsMax && { ageMsMax }) },
+    transaction: {
+      ...(bytesMax && { bytesMax }),
+      ...(valueBytesMax && { valueBytesMax }),
+      ...(ageMsMax && { ageMsMax }),
+    },
   };
 }
 
@@ -52,6 +62,7 @@ export function withFlagNames(message: string): string {
     `--${name.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
   return message.replace(/; .*/s, (remedy) =>
     remedy
+      .replace(/\b(transaction\.)?bytesMax\b/, '--transaction-bytes-max')
       .replace(OPTION_NAME, toFlag)
       .replaceAll('; set --', '; pass --')
       .replace('read it with sql.stream', 'run it as a SELECT outside a transaction'),

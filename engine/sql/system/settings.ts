@@ -14,7 +14,7 @@ import { schemaKey } from '../storage/keys.ts';
 import type { SqlValue } from '../values/value.ts';
 import { flag } from './report.ts';
 
-const STORED_SETTINGS: readonly string[] = ['application_id', 'user_version'];
+export const STORED_SETTINGS: readonly string[] = ['application_id', 'user_version'];
 
 /** The tuning pragmas that have no value to report. */
 const SILENT_TUNING = new Set(

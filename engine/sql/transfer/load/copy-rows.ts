@@ -4,10 +4,12 @@
 // below a limit on size or time, or isolates the row that cannot be stored.
 
 import { FerrisError, isFerrisError } from '../../../base/errors.ts';
+import { ROWID_NAMES } from '../../change/row-rules.ts';
+import { foldName } from '../../storage/schema.ts';
 import { formatLiteral } from '../../values/format.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
 import { quoteName, quoteNames } from '../quote.ts';
-import { cannotLoad, type LoadSteps, reasonOf, rejectionOf } from './calls.ts';
+import { cannotLoad, type LoadSteps, reasonOf, rejectionOf, run } from './calls.ts';
 import type { SourceTable } from './source.ts';
 import type { Staging } from './staging.ts';
 import type { LoadPolicy } from './types.ts';
@@ -19,21 +21,43 @@ const BATCH_BYTES = 1 << 19;
 /** Further problems in a table are only counted. */
 const WARNINGS_MAX = 10;
 const KEY_CHARACTERS_MAX = 60;
+const UNKNOWN_OUTCOMES_MAX = 5;
+
+interface CopiedColumn {
+  readonly name: string;
+  readonly isInKey: boolean;
+}
+
+/** Returns the columns that are not generated, and the rowid if FerrisDB stores it separately. */
+export function* columnsToCopy(table: SourceTable): LoadSteps<CopiedColumn[]> {
+  const columns = table.columns.filter(({ isGenerated }) => !isGenerated);
+  const key = columns.filter(({ isInKey }) => isInKey);
+  const isKeyRowid = key.length === 1 && /^INTEGER\s*(\(|$)/i.test(key[0]!.declaredType);
+  const rowid = ROWID_NAMES.find(
+    (alias) => !table.columns.some(({ name }) => foldName(name) === alias),
+  );
+  if (!table.hasRowid || isKeyRowid || rowid === undefined) return columns;
+  const error = yield* rejectionOf(
+    `EXPLAIN INSERT INTO ${quoteName(table.name)} (${rowid}) VALUES (1)`,
+  );
+  return error === undefined ? [...columns, { name: rowid, isInKey: key.length === 0 }] : columns;
+}
 
 export class RowCopier {
   /** The number of rows that were stored. */
   stored = 0;
   readonly #table: SourceTable;
   readonly #policy: LoadPolicy;
-  /** The columns to copy. A table without a primary key also keeps its rowids. */
-  readonly #columns: string[];
+  readonly #columns: readonly CopiedColumn[];
+  readonly #columnList: string;
   readonly #warnings: string[] = [];
   #problems = 0;
 
-  constructor(table: SourceTable, policy: LoadPolicy) {
+  constructor(table: SourceTable, columns: readonly CopiedColumn[], policy: LoadPolicy) {
     this.#table = table;
     this.#policy = policy;
-    this.#columns = table.columns.map(({ name }) => name);
+    this.#columns = columns;
+    this.#columnList = quoteNames(columns.map(({ name }) => name));
   }
 
   get warnings(): string[] {
@@ -48,7 +72,7 @@ export class RowCopier {
 
   /** @param report reports the number of the table's rows that have been read */
   *copy(staging: Staging, report: (rows: number) => LoadSteps<void>): LoadSteps<void> {
-    const query = `SELECT ${quoteNames(this.#columns)} FROM main.${quoteName(this.#table.name)} NOT INDEXED`;
+    const query = `SELECT ${this.#columnList} FROM main.${quoteName(this.#table.name)} NOT INDEXED`;
     const rowsMax = Math.min(BATCH_ROWS, Math.floor(BATCH_VALUES / this.#columns.length));
     const invalidTexts: number[] = [];
     let batch: Row[] = [];
@@ -85,13 +109,17 @@ export class RowCopier {
   *#tryInsert(rows: readonly Row[]): LoadSteps<FerrisError | undefined> {
     const tuple = `(${this.#columns.map(() => '?').join(',')})`;
     const tuples = rows.map(() => tuple).join(',');
-    const insert = `INSERT INTO ${quoteName(this.#table.name)} (${quoteNames(this.#columns)}) VALUES ${tuples}`;
+    // OR ABORT overrides a constraint's own ON CONFLICT clause, which could discard a row.
+    const insert = `INSERT OR ABORT INTO ${quoteName(this.#table.name)} (${this.#columnList}) VALUES ${tuples}`;
     try {
       return yield* rejectionOf(insert, rows.flat());
     } catch (error) {
       if (isFerrisError(error, 'FERRIS_TOO_OLD') && rows.length > 1) return error;
-      throw error;
+      const hasKey = this.#columns.some(({ isInKey }) => isInKey);
+      if (!isFerrisError(error, 'FERRIS_UNKNOWN_OUTCOME') || !hasKey) throw error;
     }
+    yield* insertAgain(insert, rows.flat());
+    return undefined;
   }
 
   #rejectedRow(row: Row, number: number, error: FerrisError): void {
@@ -128,15 +156,25 @@ export class RowCopier {
 
   /** Returns, for example, `table "staff", row 2 (id = 7), column "photo"`. */
   #describe(row: Row, number: number, column: number): string {
-    const { name, columns } = this.#table;
-    const key = this.#columns.flatMap((name, i) =>
-      columns[i]?.isInKey === false
-        ? []
-        : `${name} = ${formatLiteral(row[i]!).slice(0, KEY_CHARACTERS_MAX)}`,
+    const key = this.#columns.flatMap(({ name, isInKey }, i) =>
+      isInKey ? `${name} = ${formatLiteral(row[i]!).slice(0, KEY_CHARACTERS_MAX)}` : [],
     );
-    let place = `table ${quoteName(name)}, row ${number}`;
+    let place = `table ${quoteName(this.#table.name)}, row ${number}`;
     if (key.length > 0) place += ` (${key.join(', ')})`;
-    return column < 0 ? place : `${place}, column ${quoteName(this.#columns[column]!)}`;
+    return column < 0 ? place : `${place}, column ${quoteName(this.#columns[column]!.name)}`;
+  }
+}
+
+/** Repeats an INSERT that passed its checks, but may not have committed, as after a failover. */
+function* insertAgain(insert: string, values: readonly SqlValue[]): LoadSteps<void> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      yield* run(`${insert} ON CONFLICT DO NOTHING`, values);
+      return;
+    } catch (error) {
+      if (!isFerrisError(error, 'FERRIS_UNKNOWN_OUTCOME') || attempt === UNKNOWN_OUTCOMES_MAX)
+        throw error;
+    }
   }
 }
 

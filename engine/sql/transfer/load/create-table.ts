@@ -2,9 +2,9 @@
 // could not otherwise hold the rows, one clause at a time, and each change is reported:
 //
 //     cause                        original                loaded as
-//     NULL in the primary key      id SERIAL PRIMARY KEY   id SERIAL UNIQUE
+//     NULL in the primary key      code TEXT PRIMARY KEY   code TEXT UNIQUE
 //     mixed types (flexibleTypes)  age INT                 age FLEXIBLE INT
-//     rejected (skipUnsupported)   total REAL AS (a * b)   "total" REAL
+//     rejected (skipUnsupported)   city TEXT COLLATE de    "city" TEXT
 //
 // FLEXIBLE is not a keyword. Any unknown type name makes a column flexible, with SQLite's affinity.
 
@@ -25,24 +25,27 @@ interface Definition {
   readonly tail: string;
 }
 
-/** Returns the warnings. @throws the error of CREATE TABLE, with the clause that caused it */
+/**
+ * Returns the table as it was created, and adds its changes to `warnings`.
+ * @throws the error of CREATE TABLE, with the clause that caused it
+ */
 export function* createTable(
   staging: Staging,
   table: SourceTable,
   policy: LoadPolicy,
-): LoadSteps<string[]> {
+  warnings: string[],
+): LoadSteps<SourceTable> {
   const name = `table ${quoteName(table.name)}`;
   const definition = divide(table.sql);
   const { head, clauses, tail } = definition;
-  const warnings: string[] = [];
   const hasRow = (condition: string): boolean =>
     staging.all(
       `SELECT 1 FROM main.${quoteName(table.name)} NOT INDEXED WHERE ${condition} LIMIT 1`,
     ).length > 0;
 
-  if (
-    table.columns.some((column) => column.isInKey && hasRow(`${quoteName(column.name)} IS NULL`))
-  ) {
+  // A key with a flexible column allows NULL, as every key but the rowid does in SQLite.
+  const key = table.columns.filter(({ isInKey }) => isInKey);
+  if (key.every(strictType) && key.some((column) => hasRow(`${quoteName(column.name)} IS NULL`))) {
     for (const [i, clause] of clauses.entries()) clauses[i] = withUniqueKey(clause);
     warnings.push(`the primary key of ${name} contains NULL, so it became a UNIQUE constraint`);
   }
@@ -59,7 +62,7 @@ export function* createTable(
 
   for (;;) {
     const error = yield* rejectionOf(head + clauses.join(',') + tail);
-    if (error === undefined) return warnings;
+    if (error === undefined) return { ...table, columns };
     const i = clauseAt(definition, error instanceof SqlError ? error.position?.offset : undefined);
     const clause = clauses[i];
     const plain = clause && columns[i] && plainColumn(columns[i], clause);
@@ -70,8 +73,10 @@ export function* createTable(
       const effect = plain ? 'load the values into a plain column' : 'omit the constraint';
       throw cannotLoad(part, error, `set skipUnsupported to ${effect}`);
     }
-    if (plain) clauses[i] = plain;
-    else clauses.splice(i, 1);
+    if (plain) {
+      clauses[i] = plain;
+      columns[i] = { ...columns[i]!, isGenerated: false };
+    } else clauses.splice(i, 1);
     warnings.push(`${part} ${plain ? 'became a plain column' : 'was omitted'}: ${reasonOf(error)}`);
   }
 }
@@ -112,10 +117,12 @@ function clauseAt({ head, clauses }: Definition, offset: number | undefined): nu
 
 /** Returns the only type that the column would accept, as `typeof` spells it. */
 function strictType({ declaredType }: SourceColumn): string | undefined {
+  // The name of a strict type consists of words and a size. Any other name may need quotes.
+  if (!/^[a-z ]+(\([\d ,]+\))?$/i.test(declaredType)) return undefined;
   const statement = parse(`CREATE TABLE t (c ${declaredType})`);
-  const column = statement.kind === 'create-table' ? statement.columns[0] : undefined;
-  const found = column && columnType(column, false);
-  return found?.flexible ? undefined : found?.type.toLowerCase();
+  if (statement.kind !== 'create-table') return undefined;
+  const { type, flexible } = columnType(statement.columns[0]!, false);
+  return flexible ? undefined : type.toLowerCase();
 }
 
 function withFlexibleType(clause: string): string {

@@ -17,6 +17,7 @@ export interface SourceColumn {
   readonly name: string;
   readonly declaredType: string;
   readonly isInKey: boolean;
+  readonly isGenerated: boolean;
 }
 
 export interface SourceTable extends SchemaObject {
@@ -102,9 +103,15 @@ function shadowTables({ name, sql }: SchemaObject, tables: readonly SchemaObject
 function surveyTable(staging: Staging, table: SchemaObject): SourceTable {
   const { name } = table;
   checkPages(staging, name);
+  const query = "SELECT name, type, pk, hidden FROM pragma_table_xinfo(?, 'main')";
   const columns = staging
-    .all<[string, string, bigint]>("SELECT name, type, pk FROM pragma_table_xinfo(?, 'main')", name)
-    .map(([name, declaredType, keyPart]) => ({ name, declaredType, isInKey: keyPart > 0n }));
+    .all<[string, string, bigint, bigint]>(query, name)
+    .map(([name, declaredType, keyPart, hidden]) => ({
+      name,
+      declaredType,
+      isInKey: keyPart > 0n,
+      isGenerated: hidden > 0n,
+    }));
   // Only a WITHOUT ROWID table is also an index.
   const hasRowid = staging.all("SELECT 1 FROM pragma_index_info(?, 'main')", name).length === 0;
   const [count] = staging.all(`SELECT count(*) FROM main.${quoteName(name)} NOT INDEXED`);

@@ -1,6 +1,6 @@
 // The steps of a load: tables and indexes first, then rows, ID counters and views.
 //
-// 1. A load only adds objects. If one of its names is taken, it fails before it writes.
+// 1. A load only adds objects. If the name of a table or view is taken, it writes nothing.
 // 2. It takes many transactions, so other clients can see incomplete tables. If it fails, it drops
 //    the objects that it created.
 // 3. Foreign keys are not checked, so the order of tables and rows does not matter.
@@ -8,11 +8,12 @@
 import { isFerrisError } from '../../../base/errors.ts';
 import { invalid } from '../../errors.ts';
 import { foldName } from '../../storage/schema.ts';
+import { STORED_SETTINGS } from '../../system/settings.ts';
 import { quoteName, quoteNames } from '../quote.ts';
 import { cannotLoad, type LoadSteps, reasonOf, rejectionOf, run } from './calls.ts';
-import { RowCopier } from './copy-rows.ts';
+import { columnsToCopy, RowCopier } from './copy-rows.ts';
 import { createTable } from './create-table.ts';
-import type { SchemaObject, SqliteSource } from './source.ts';
+import type { SchemaObject, SourceTable, SqliteSource } from './source.ts';
 import type { LoadPolicy, LoadResult } from './types.ts';
 
 /** Loads a database. It leaves foreign keys turned off on its connection. */
@@ -30,13 +31,12 @@ export function* loadSteps(source: SqliteSource, policy: LoadPolicy = {}): LoadS
   }
 }
 
-function* checkNames({ tables, indexes, views }: SqliteSource): LoadSteps<void> {
-  const rows = yield* run('SELECT name FROM sqlite_master');
-  const existing = new Set(rows.map(([name]) => foldName(String(name))));
-  const takenOf = (objects: readonly SchemaObject[]): string[] =>
-    objects.map(({ name }) => name).filter((name) => existing.has(foldName(name)));
-  const relations = takenOf([...tables, ...views]);
-  const taken = relations.length > 0 ? relations : takenOf(indexes);
+function* checkNames({ tables, views }: SqliteSource): LoadSteps<void> {
+  const rows = yield* run('PRAGMA table_list');
+  const existing = new Set(rows.map(([_schema, name]) => foldName(String(name))));
+  const taken = [...tables, ...views]
+    .map(({ name }) => name)
+    .filter((name) => existing.has(foldName(name)));
   if (taken.length > 0)
     throw invalid(
       `the database already has ${quoteNames(taken)}; drop or rename each, or load into a new database`,
@@ -57,15 +57,17 @@ class Load {
 
   *steps(): LoadSteps<LoadResult> {
     const source = this.#source;
+    const targets: SourceTable[] = [];
     for (const table of source.tables) {
-      const warnings = yield* this.#create(table, createTable(source.staging, table, this.#policy));
+      const creating = createTable(source.staging, table, this.#policy, this.#warnings);
+      targets.push(yield* this.#create(table, creating));
       this.#created.push(table);
-      this.#warnings.push(...warnings);
     }
     for (const index of source.indexes) yield* this.#createIndex(index);
-    const tables = yield* this.#copyRows();
+    const tables = yield* this.#copyRows(targets);
     yield* this.#copySequences();
     const views = yield* this.#createViews();
+    yield* this.#copySettings();
     const rows = tables.reduce((sum, table) => sum + table.rows, 0);
     return { tables, views, rows, warnings: this.#warnings };
   }
@@ -104,12 +106,12 @@ class Load {
     this.#warnings.push(`skipped ${index}: ${reasonOf(error)}`);
   }
 
-  *#copyRows(): LoadSteps<LoadResult['tables']> {
-    const { staging, tables, rows: totalRows } = this.#source;
+  *#copyRows(tables: readonly SourceTable[]): LoadSteps<LoadResult['tables']> {
+    const { staging, rows: totalRows } = this.#source;
     const copied: LoadResult['tables'] = [];
     let before = 0;
     for (const table of tables) {
-      const copier = new RowCopier(table, this.#policy);
+      const copier = new RowCopier(table, yield* columnsToCopy(table), this.#policy);
       yield* copier.copy(staging, function* (rows) {
         yield { kind: 'progress', progress: { table: table.name, rows: before + rows, totalRows } };
       });
@@ -130,6 +132,18 @@ class Load {
       const error = yield* rejectionOf('INSERT INTO sqlite_sequence VALUES (?, ?)', [name, last]);
       if (error !== undefined)
         this.#warnings.push(`skipped the ID counter of ${quoteName(name)}: ${reasonOf(error)}`);
+    }
+  }
+
+  /** Migration tools keep their state in `user_version`, so an existing value is not replaced. */
+  *#copySettings(): LoadSteps<void> {
+    for (const name of STORED_SETTINGS) {
+      const [value] = this.#source.staging.all(`PRAGMA ${name}`).flat();
+      if (value === 0n) continue;
+      const [current] = (yield* run(`PRAGMA ${name}`)).flat();
+      if (current === 0n) yield* run(`PRAGMA ${name} = ${value}`);
+      else if (current !== value)
+        this.#warnings.push(`${name} remains ${current}, although the input's is ${value}`);
     }
   }
 
