@@ -114,7 +114,7 @@ function partsSql(table: Table, { parts }: Index): string {
   return terms.join(', ');
 }
 
-function foreignKeySql(table: Table, foreignKey: ForeignKey): string {
+export function foreignKeySql(table: Table, foreignKey: ForeignKey): string {
   const { name, columns, parent, parentColumns, onDelete, onUpdate, deferred } = foreignKey;
   const names = columns.map((column) => (table.columns[column] as Column).name);
   let sql = `FOREIGN KEY (${quoteNames(names)}) REFERENCES ${quoteName(parent)}`;

@@ -1,74 +1,46 @@
 // The SQL dialect of the database that will load a dump.
 
-import type { Column, Index, Table } from '../storage/schema.ts';
+import type { SqlContext } from '../context.ts';
+import type { Steps } from '../requests.ts';
+import type { Column, Index, Table, View } from '../storage/schema.ts';
 import type { SqlValue } from '../values/value.ts';
-import { quoteName, quoteNames } from './quote.ts';
 
-export interface Dialect {
-  /** Returns the statements that start a dump. @throws FERRIS_UNSUPPORTED for an unusable schema */
-  prologue(tables: readonly Table[]): string[];
-  /** Returns the statements that precede a table's rows. */
-  create(table: Table): string[];
-  /** Returns the statements that follow the rows of all tables. */
-  finish(table: Table): string[];
-  /** @throws FERRIS_UNSUPPORTED for a value that the database cannot store */
-  literal(value: SqlValue, table: Table, column: Column): string;
-  /** Reports whether all rows of the table must be inserted by one statement. */
-  needsOneInsert(table: Table): boolean;
+/** The objects in a dump. */
+export interface DumpSchema {
+  readonly tables: readonly Table[];
+  readonly views: readonly View[];
+  /** Set if only some of the database's tables and views were selected. */
+  readonly isPartial?: true;
 }
+
+/** Everything in a dump except its INSERT statements. */
+export interface DumpPlan {
+  /** The statements that start the dump. */
+  readonly prologue: readonly string[];
+  readonly tables: readonly TablePlan[];
+  /** The statements that follow the rows of all tables. */
+  readonly epilogue: readonly string[];
+  literal(value: SqlValue): string;
+}
+
+export interface TablePlan {
+  readonly table: Table;
+  /** The statements that precede the table's rows. */
+  readonly create: readonly string[];
+  /** The columns whose values are dumped. */
+  readonly columns: readonly Column[];
+}
+
+/** @throws FERRIS_UNSUPPORTED for a name or a value that the database cannot store */
+export type Dialect = (context: SqlContext, schema: DumpSchema) => Steps<DumpPlan>;
 
 export function visibleColumns(table: Table): Column[] {
   return table.columns.filter(({ hidden }) => !hidden);
 }
 
-/** Reports whether a visible column gets a generated ID in place of NULL. */
-export function isGenerated(table: Table, column: Column): boolean {
-  return table.generatesIds && table.columns[table.primaryKey.parts[0]!.column] === column;
-}
-
-/** Returns the PRIMARY KEY and UNIQUE clauses. PostgreSQL does not allow DESC in them. */
-export function keyClauses(table: Table, withDirections: boolean): string[] {
-  const hasKey = !table.columns.some(({ hidden }) => hidden);
-  const unique = table.indexes.filter(({ origin }) => origin === 'constraint');
-  return [
-    ...(hasKey ? [`PRIMARY KEY (${keyList(table, table.primaryKey, withDirections)})`] : []),
-    ...unique.map((index) => `UNIQUE (${keyList(table, index, withDirections)})`),
-  ];
-}
-
-export function foreignKeyClauses(table: Table): string[] {
-  return table.foreignKeys.map(({ columns, parent, parentColumns, onDelete, onUpdate }) => {
-    const names = columns.map((column) => table.columns[column]!.name);
-    const actions = [` ON DELETE ${onDelete}`, ` ON UPDATE ${onUpdate}`]
-      .filter((clause) => !clause.endsWith('NO ACTION'))
-      .join('');
-    return `FOREIGN KEY (${quoteNames(names)}) REFERENCES ${quoteName(parent)} (${quoteNames(parentColumns)})${actions}`;
-  });
-}
-
-export function checkClause(name: string | undefined, condition: string): string {
-  return `${name === undefined ? '' : `CONSTRAINT ${quoteName(name)} `}CHECK (${condition})`;
-}
-
-/** Returns the CREATE INDEX statements. An index that is still being built is omitted. */
-export function createIndexes(table: Table): string[] {
-  return table.indexes
-    .filter(({ origin, state }) => origin === 'statement' && state === 'readable')
-    .map((index) => {
-      const kind = index.unique ? 'UNIQUE INDEX' : 'INDEX';
-      return `CREATE ${kind} ${quoteName(index.name)} ON ${quoteName(table.name)} (${keyList(table, index, true)});`;
-    });
-}
-
-export function createTable(table: Table, clauses: readonly string[], suffix = ''): string {
-  return `CREATE TABLE ${quoteName(table.name)} (\n  ${clauses.join(',\n  ')}\n)${suffix};`;
-}
-
-function keyList(table: Table, { parts }: Index, withDirections: boolean): string {
-  return parts
-    .map(({ column, descending }) => {
-      const name = quoteName(table.columns[column]!.name);
-      return descending && withDirections ? `${name} DESC` : name;
-    })
-    .join(', ');
+/** Returns the indexes of CREATE INDEX statements, except those that are still being built. */
+export function createdIndexes(table: Table): Index[] {
+  return table.indexes.filter(
+    ({ origin, state }) => origin === 'statement' && state === 'readable',
+  );
 }

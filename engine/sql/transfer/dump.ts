@@ -1,44 +1,47 @@
-// Dumps tables as a SQL script. The schema and all rows come from one snapshot, and only one page of
+// Dumps tables and views as a SQL script. The schema and all rows come from one snapshot, and only one page of
 // rows is in memory at a time.
 //
 // No single script suits both SQLite and PostgreSQL, because they disagree on the types and literals
-// for blobs and infinities. sqlite.ts and postgresql.ts define the two dialects.
+// for blobs and infinities. sqlite.ts and postgresql/ define the two dialects.
 
 import { type KnownOptions, optionsOf } from '../../api/known-options.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { SqlDatabase } from '../api/types.ts';
 import type { SqlContext } from '../context.ts';
 import { type Steps, scanAll } from '../requests.ts';
-import { listTables } from '../storage/catalog.ts';
+import { listTables, listViews } from '../storage/catalog.ts';
 import { prefixRange } from '../storage/keys.ts';
 import { rowDecoder } from '../storage/rows.ts';
-import { findColumn, foldName, type Table } from '../storage/schema.ts';
+import type { Table, View } from '../storage/schema.ts';
 import type { Row } from '../values/value.ts';
-import { type Dialect, visibleColumns } from './dialect.ts';
-import { POSTGRESQL } from './postgresql.ts';
+import type { Dialect, DumpPlan, DumpSchema, TablePlan } from './dialect.ts';
+import { planForPostgresql } from './postgresql/dialect.ts';
 import { quoteName, quoteNames } from './quote.ts';
 import { selectTables, streamSteps } from './snapshot.ts';
-import { SQLITE } from './sqlite.ts';
+import { planForSqlite } from './sqlite.ts';
 
 /** The options of `dumpSql`. */
 export interface DumpSqlOptions {
   /** The database that will load the dump. FerrisDB also loads `'sqlite'`, which is the default. */
   readonly dialect?: 'sqlite' | 'postgresql' | undefined;
-  /** The tables to dump, which must include those that they refer to. By default, all tables. */
+  /** The tables and views to dump, including the parents of their foreign keys. By default, all. */
   readonly tables?: readonly string[] | undefined;
 }
 
 const OPTIONS: KnownOptions<DumpSqlOptions> = { dialect: true, tables: true };
-const DIALECTS = new Map(Object.entries({ sqlite: SQLITE, postgresql: POSTGRESQL }));
+const DIALECTS = new Map<string, Dialect>([
+  ['sqlite', planForSqlite],
+  ['postgresql', planForPostgresql],
+]);
 
 /** An INSERT ends when it reaches either size. */
 const INSERT_ROWS = 500;
 const INSERT_CHARACTERS = 1 << 17;
 
 /**
- * Yields a SQL script that recreates the tables, their rows and their indexes, in pieces to be
+ * Yields a SQL script that recreates the tables, their rows, indexes and views, in pieces to be
  * concatenated. It reads one snapshot. The last line of a complete dump is `-- End of dump`.
- * @throws FERRIS_SQL_INVALID for an unknown table, and FERRIS_UNSUPPORTED for text or a name that
+ * @throws FERRIS_SQL_INVALID for an unknown table, and FERRIS_UNSUPPORTED for data or a name that
  *   PostgreSQL cannot store
  */
 export async function* dumpSql(
@@ -55,61 +58,43 @@ export async function* dumpSql(
 }
 
 function* dump(context: SqlContext, dialect: Dialect, names?: readonly string[]): Steps<void> {
-  const all = yield* listTables(context);
-  const tables = parentsFirst(names ? selectTables(all, names) : all);
-  yield* emitLines(dialect.prologue(tables));
-  for (const table of tables) {
-    yield* emitLines(dialect.create(table));
-    yield* dumpRows(table, dialect);
+  const all: DumpSchema = { tables: yield* listTables(context), views: yield* listViews(context) };
+  const plan = yield* dialect(context, names ? select(all, names) : all);
+  yield* emitLines(plan.prologue);
+  for (const table of plan.tables) {
+    yield* emitLines(table.create);
+    yield* dumpRows(table, plan);
   }
-  yield* emitLines([...tables.flatMap((table) => dialect.finish(table)), '-- End of dump']);
+  yield* emitLines([...plan.epilogue, '-- End of dump']);
 }
 
-/**
- * Orders tables so that each follows those it refers to, and spells its references as they are
- * declared, because a quoted name is case-sensitive in PostgreSQL.
- */
-function parentsFirst(tables: readonly Table[]): Table[] {
-  const ordered: Table[] = [];
-  const visited = new Set<Table>();
-  function visit(table: Table): void {
-    if (visited.has(table)) return;
-    visited.add(table);
-    const foreignKeys = table.foreignKeys.map((key) => {
-      const parent = tables.find(({ name }) => foldName(name) === foldName(key.parent));
-      if (parent === undefined)
-        throw invalid(
-          `${quoteName(table.name)} refers to ${quoteName(key.parent)}; dump both tables`,
-        );
-      visit(parent);
-      const parentColumns = key.parentColumns.map(
-        (name) => parent.columns[findColumn(parent, name)]!.name,
-      );
-      return { ...key, parent: parent.name, parentColumns };
-    });
-    ordered.push({ ...table, foreignKeys });
+function select(all: DumpSchema, names: readonly string[]): DumpSchema {
+  const selected = new Set(selectTables<Table | View>([...all.tables, ...all.views], names));
+  const tables = all.tables.filter((table) => selected.has(table));
+  for (const { name, foreignKeys } of tables) {
+    for (const { parent } of foreignKeys) {
+      if (all.tables.some((table) => table.name === parent && !selected.has(table)))
+        throw invalid(`${quoteName(name)} refers to ${quoteName(parent)}; dump both tables`);
+    }
   }
-  tables.forEach(visit);
-  return ordered;
+  return { tables, views: all.views.filter((view) => selected.has(view)), isPartial: true };
 }
 
-function* dumpRows(table: Table, dialect: Dialect): Steps<void> {
-  const names = quoteNames(visibleColumns(table).map(({ name }) => name));
+function* dumpRows({ table, columns }: TablePlan, { literal }: DumpPlan): Steps<void> {
+  const names = quoteNames(columns.map(({ name }) => name));
   const head = `INSERT INTO ${quoteName(table.name)} (${names}) VALUES\n`;
-  const maySplit = !dialect.needsOneInsert(table);
+  const positions = columns.map((column) => table.columns.indexOf(column));
   const decode = rowDecoder(table);
   let rows = 0;
   let characters = 0;
 
   function* append(row: Row): Generator<string> {
-    const literals = table.columns.flatMap((column, position) =>
-      column.hidden ? [] : dialect.literal(row[position]!, table, column),
-    );
+    const literals = positions.map((position) => literal(row[position]!));
     const tuple = `(${literals.join(', ')})`;
     yield (rows === 0 ? head : ',\n') + tuple;
     rows++;
     characters += tuple.length;
-    if (!maySplit || (rows < INSERT_ROWS && characters < INSERT_CHARACTERS)) return;
+    if (rows < INSERT_ROWS && characters < INSERT_CHARACTERS) return;
     rows = 0;
     characters = 0;
     yield ';\n';

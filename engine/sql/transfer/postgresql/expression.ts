@@ -1,22 +1,33 @@
-// Translates values, defaults and CHECK constraints for PostgreSQL.
+// Translates values, and the expressions in a table's definition, for PostgreSQL.
 //
 // The text of an expression cannot be copied, because it could mean something else there: LIKE is
 // case-sensitive, unquoted names are folded, and numbers are not booleans. Only operations on
 // operands of matching types are translated. The functions return undefined for anything else.
 
-import { findColumn, type Table } from '../storage/schema.ts';
-import type { Binary, Expression } from '../syntax/ast.ts';
-import { parseExpression } from '../syntax/parse.ts';
-import { applyAffinity } from '../values/affinity.ts';
-import { formatHex } from '../values/format.ts';
-import { type ColumnType, type SqlValue, typeOf } from '../values/value.ts';
-import { quoteName } from './quote.ts';
+import { utf8 } from '../../../base/bytes.ts';
+import { findColumn, type KeyPart } from '../../storage/schema.ts';
+import type { Binary, Expression } from '../../syntax/ast.ts';
+import { parseExpression } from '../../syntax/parse.ts';
+import { type Affinity, applyAffinity } from '../../values/affinity.ts';
+import { formatHex } from '../../values/format.ts';
+import { type SqlValue, typeOf } from '../../values/value.ts';
+import { quoteName } from '../quote.ts';
+import type { SurveyedColumn, SurveyedTable } from './survey.ts';
 
 interface Translation {
   readonly sql: string;
-  readonly type: ColumnType | 'NUMERIC' | 'NULL' | 'BOOLEAN';
+  readonly type: Affinity | 'NULL' | 'BOOLEAN';
+  /** The size of the largest value, if the type is TEXT or BLOB. */
+  readonly bytesMax?: number | undefined;
+  /** Set for a column whose collation or affinity changes the result of a comparison. */
+  readonly comparesDifferently?: boolean;
 }
 
+const TIME_FORMATS: ReadonlyMap<string, string> = new Map([
+  ['current_timestamp', 'YYYY-MM-DD HH24:MI:SS'],
+  ['current_date', 'YYYY-MM-DD'],
+  ['current_time', 'HH24:MI:SS'],
+]);
 const COMPARISONS: Readonly<Record<string, string>> = {
   '=': '=',
   '<>': '<>',
@@ -45,31 +56,46 @@ export function postgresLiteral(value: SqlValue): string {
   return escaped === quoted ? quoted : `E${escaped}`;
 }
 
-export function translateCheck(table: Table, text: string): string | undefined {
-  const condition = translate(table, parseExpression(text));
-  return condition?.type === 'BOOLEAN' ? condition.sql : undefined;
+export function translateCheck(table: SurveyedTable, text: string): string | undefined {
+  const result = translate(table, parseExpression(text));
+  if (result !== undefined && isNumber(result)) return `(${result.sql} <> 0)`;
+  return result?.type === 'BOOLEAN' ? result.sql : undefined;
 }
 
 export function translateDefault(
-  table: Table,
-  type: ColumnType | 'NUMERIC',
+  table: SurveyedTable,
+  { type, valueType }: SurveyedColumn,
   text: string,
 ): string | undefined {
   const expression = parseExpression(text);
+  const timeFormat = expression.kind === 'call' && TIME_FORMATS.get(expression.name);
+  if (timeFormat && valueType === 'TEXT')
+    return `to_char(now() AT TIME ZONE 'UTC', '${timeFormat}')`;
   const value =
     expression.kind === 'literal'
       ? literal(applyAffinity(expression.value, type))
       : translate(table, expression);
-  return value?.type === type || value?.type === 'NULL' ? value.sql : undefined;
+  if (value === undefined) return undefined;
+  const fits = valueType === 'NUMERIC' ? isNumber(value) : value.type === valueType;
+  return fits || value.type === 'NULL' ? value.sql : undefined;
 }
 
-function translate(table: Table, node: Expression): Translation | undefined {
+/** Translates a part of an index, without its collation. */
+export function translateKeyPart(table: SurveyedTable, part: KeyPart): Translation | undefined {
+  const { column, expressionSql } = part;
+  if (expressionSql === undefined) return columnReference(table.columns[column]!);
+  const expression = parseExpression(expressionSql);
+  // PostgreSQL cannot infer the type of a literal in an index.
+  return expression.kind === 'literal' ? undefined : translate(table, expression);
+}
+
+function translate(table: SurveyedTable, node: Expression): Translation | undefined {
   switch (node.kind) {
     case 'literal':
       return literal(node.value);
     case 'column': {
       const column = table.columns[findColumn(table, node.column.text)];
-      return column && { sql: quoteName(column.name), type: column.type };
+      return column && columnReference(column);
     }
     case 'unary': {
       const operand = translate(table, node.operand);
@@ -89,16 +115,29 @@ function translate(table: Table, node: Expression): Translation | undefined {
       return condition(`${operand} ${node.negated ? 'NOT ' : ''}IN (${list.join(', ')})`);
     }
     case 'call': {
-      const argument = node.name === 'length' ? translate(table, node.args[0]!) : undefined;
-      const hasLength = argument?.type === 'TEXT' || argument?.type === 'BLOB';
-      return hasLength ? { sql: `length(${argument.sql})`, type: 'INTEGER' } : undefined;
+      const argument = node.args.length === 1 ? translate(table, node.args[0]!) : undefined;
+      return argument && call(node.name, argument);
     }
     default:
       return undefined;
   }
 }
 
-function binary(table: Table, { operator, left, right }: Binary): Translation | undefined {
+function columnReference(column: SurveyedColumn): Translation {
+  const { name, type, valueType, collation, bytesMax } = column;
+  const comparesDifferently = valueType === 'TEXT' && (collation !== undefined || type !== 'TEXT');
+  return { sql: quoteName(name), type: valueType, bytesMax, comparesDifferently };
+}
+
+function call(name: string, { sql, type, bytesMax }: Translation): Translation | undefined {
+  if (name === 'length' && (type === 'TEXT' || type === 'BLOB'))
+    return { sql: `length(${sql})`, type: 'INTEGER' };
+  if ((name === 'lower' || name === 'upper') && type === 'TEXT')
+    return { sql: `${name}(${sql} COLLATE "C")`, type, bytesMax };
+  return undefined;
+}
+
+function binary(table: SurveyedTable, { operator, left, right }: Binary): Translation | undefined {
   if (operator in COMPARISONS) {
     const operands = comparable(table, [left, right]);
     return operands && condition(operands.join(` ${COMPARISONS[operator]} `));
@@ -117,17 +156,19 @@ function binary(table: Table, { operator, left, right }: Binary): Translation | 
 }
 
 /** Translates operands that can be compared with each other without an implicit conversion. */
-function comparable(table: Table, nodes: readonly Expression[]): string[] | undefined {
+function comparable(table: SurveyedTable, nodes: readonly Expression[]): string[] | undefined {
   const operands = nodes.map((node) => translate(table, node));
   if (!operands.every((operand) => operand !== undefined)) return undefined;
   const typed = operands.filter(({ type }) => type !== 'NULL');
+  if (typed.length > 1 && typed.some((operand) => operand.comparesDifferently)) return undefined;
   const isUniform = typed.every(isNumber) || typed.every(({ type }) => type === typed[0]!.type);
   return isUniform ? operands.map(({ sql }) => sql) : undefined;
 }
 
 function literal(value: SqlValue): Translation | undefined {
   if (typeof value === 'string' && value.includes('\0')) return undefined;
-  return { sql: postgresLiteral(value), type: typeOf(value) };
+  const sql = postgresLiteral(value);
+  return { sql, type: typeOf(value), bytesMax: utf8(sql).length };
 }
 
 function condition(sql: string): Translation {
@@ -135,5 +176,5 @@ function condition(sql: string): Translation {
 }
 
 function isNumber({ type }: Translation): boolean {
-  return type === 'INTEGER' || type === 'REAL';
+  return type === 'INTEGER' || type === 'REAL' || type === 'NUMERIC';
 }
