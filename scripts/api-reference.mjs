@@ -135,7 +135,7 @@ function tidy(markdown) {
   return REDUNDANT.reduce((text, section) => text.replaceAll(section, ''), markdown)
     .replaceAll(/^#+ (Throws|Example|Examples|Parameters|Returns|Extends|Extended by)$/gm, '**$1**')
     .replaceAll(/\]\([./]*package\/node\/README\.md/g, '](/reference/api/')
-    .replaceAll(/\]\([./]*engine\/sql\.md/g, '](/reference/sql-api/')
+    .replaceAll(/\]\([./]*(engine\/)?sql\.md/g, '](/reference/sql-api/')
     .replaceAll(/\]\([./]*README\.md/g, '](');
 }
 

@@ -73,7 +73,7 @@ export function sqlDatabase<K extends KeyEncoding, V extends ValueEncoding>(
   );
   const cache = new StatementCache();
   const sql = Object.assign(createStatements(autocommitScope(driver), cache), {
-    stream: createStream(driver, cache),
+    stream: createStream(driver, cache, context.limits),
     subscribe: createSubscribe(driver, cache),
     in: (tx: unknown) => createStatements(transactionScope(driver, driver.attemptOf(tx)), cache),
     connect: (given?: SqlConnectOptions) =>
@@ -94,7 +94,7 @@ function createConnection(driver: TransactDriver, cache: StatementCache): SqlCon
   const scope = new ConnectionScope(driver);
   const close = (): Promise<void> => scope.close();
   const connection = Object.assign(createStatements(scope, cache), {
-    stream: createStream(scope, cache),
+    stream: createStream(scope, cache, driver.context.limits),
     inTransaction: false,
     close,
     [Symbol.asyncDispose]: close,

@@ -100,8 +100,8 @@ async function apply(
 
 /** Turns foreign keys off if any statement of the script does, and reports whether it did. */
 async function applyForeignKeysPragma(connection: SqlConnection, script: string): Promise<boolean> {
-  const { session } = driverOf(connection).context;
-  for (const statement of parseScript(script)) {
+  const { session, limits } = driverOf(connection).context;
+  for (const statement of parseScript(script, limits.memoryBytesMax)) {
     const isSetting = statement.kind === 'pragma' && statement.name.key === 'foreign_keys';
     if (isSetting && session.foreignKeys) await connection.query(statement.text);
   }

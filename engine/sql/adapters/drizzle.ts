@@ -81,7 +81,10 @@ export function subscribe<T>(
   const prepared = query.prepare() as RemotePreparedQuery;
   const { sql: text, params, method } = prepared.getQuery();
   const driver = driverOf(sql);
-  const bound = bind(parse(text), fillPlaceholders(params, {}));
+  const bound = bind(
+    parse(text, driver.context.limits.memoryBytesMax),
+    fillPlaceholders(params, {}),
+  );
   const deliver = (rows: unknown[]): void =>
     listener(prepared.mapResult(method === 'get' ? rows[0] : rows) as T);
   // Drizzle maps rows by position, because the columns of a join can have the same name.

@@ -28,8 +28,8 @@ export function checkConnectionless({ statement }: Bound): void {
 }
 
 /** Parses a script, whose statements cannot have parameters. */
-export function bindScript(script: unknown): Bound[] {
-  return parseScript(checkText(script)).map((statement) => bind(statement));
+export function bindScript(script: unknown, memoryBytesMax: number): Bound[] {
+  return parseScript(checkText(script), memoryBytesMax).map((statement) => bind(statement));
 }
 
 /** Returns the statements of a script, with an array for those between each BEGIN and COMMIT. */

@@ -26,22 +26,22 @@ export class StatementCache {
   }
 
   /** Returns the statement that `text` contains. Throws the errors of `parse`. */
-  parse(text: string): Statement {
+  parse(text: string, memoryBytesMax?: number): Statement {
     const cached = this.#statements.get(text);
     if (cached !== undefined) return cached;
-    const statement = parse(checkText(text));
+    const statement = parse(checkText(text), memoryBytesMax);
     if (text.length <= STATEMENT_CHARACTERS_MAX) this.#add(text, statement);
     return statement;
   }
 
   /** Returns the statement of a tagged template, with a parameter for each substitution. */
-  parseTemplate(strings: TemplateStringsArray): Statement {
+  parseTemplate(strings: TemplateStringsArray, memoryBytesMax?: number): Statement {
     let text = this.#texts.get(strings);
     if (text === undefined) {
       text = templateText(strings);
       if (Object.isFrozen(strings)) this.#texts.set(strings, text);
     }
-    return this.parse(text);
+    return this.parse(text, memoryBytesMax);
   }
 
   #add(text: string, statement: Statement): void {

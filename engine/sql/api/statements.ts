@@ -4,6 +4,7 @@
 import type { SubscribeOptions } from '../../api/subscription.ts';
 import { type Bound, isReadOnly, type RowBatch, type TransactDriver } from '../drivers/transact.ts';
 import { invalid } from '../errors.ts';
+import type { SqlLimits } from '../limits.ts';
 import type { StatementResult } from '../statement.ts';
 import { RowCollector } from './collector.ts';
 import { subscribeToQuery } from './live-query.ts';
@@ -19,16 +20,20 @@ export function createStatements(scope: Scope, cache: StatementCache): SqlStatem
   const tag = <R>(strings: TemplateStringsArray, ...values: unknown[]): Promise<R[]> =>
     rejectErrors(() => {
       const sink = new RowCollector(toResultObject, limits.memoryBytesMax);
-      return scope.run(bind(cache.parseTemplate(strings), values), sink, () => sink.rows as R[]);
+      return scope.run(
+        bind(cache.parseTemplate(strings, limits.memoryBytesMax), values),
+        sink,
+        () => sink.rows as R[],
+      );
     });
   const query = <R>(text: string, parameters?: unknown): Promise<QueryResult<R>> =>
     rejectErrors(() => {
       const sink = new RowCollector(toResultArray, limits.memoryBytesMax);
-      const bound = bind(cache.parse(text), parameters);
+      const bound = bind(cache.parse(text, limits.memoryBytesMax), parameters);
       return scope.run(bound, sink, (result) => toQueryResult(result, sink.rows as R[]));
     });
   const exec = (script: string): Promise<void> =>
-    rejectErrors(() => scope.exec(bindScript(script)));
+    rejectErrors(() => scope.exec(bindScript(script, limits.memoryBytesMax)));
   return Object.assign(tag, { query, exec });
 }
 
@@ -36,9 +41,10 @@ export function createStatements(scope: Scope, cache: StatementCache): SqlStatem
 export function createStream(
   source: { stream(bound: Bound): AsyncIterable<RowBatch> },
   cache: StatementCache,
+  limits: SqlLimits,
 ): SqlDatabase['stream'] {
   return async function* <R>(text: string, parameters?: unknown) {
-    const bound = bind(cache.parse(text), parameters);
+    const bound = bind(cache.parse(text, limits.memoryBytesMax), parameters);
     checkConnectionless(bound);
     if (!isReadOnly(bound.statement))
       throw invalid('sql.stream can only read; run changes with sql.query', bound.statement.span);
@@ -57,7 +63,7 @@ export function createSubscribe(
   return (text: string, ...rest: unknown[]) => {
     if (typeof rest[0] === 'function') rest.unshift(undefined);
     const [parameters, listener, options] = rest as SubscribeArguments;
-    const bound = bind(cache.parse(text), parameters);
+    const bound = bind(cache.parse(text, driver.context.limits.memoryBytesMax), parameters);
     return subscribeToQuery(driver, bound, toResultObject, listener, options);
   };
 }

@@ -98,7 +98,8 @@ export class SqlConnection {
 
   /** Runs statements that are separated by semicolons, until one fails. */
   exec(script: string): void {
-    for (const statement of parseScript(script)) this.run(statement);
+    for (const statement of parseScript(script, this.context.limits.memoryBytesMax))
+      this.run(statement);
   }
 
   /**
@@ -109,7 +110,8 @@ export class SqlConnection {
     given: string | Statement,
     parameters: readonly SqlValue[] = [],
   ): Pausing<ConnectionResult> {
-    const statement = typeof given === 'string' ? parse(given) : given;
+    const statement =
+      typeof given === 'string' ? parse(given, this.context.limits.memoryBytesMax) : given;
     checkParameterCount(statement.parameters.length, parameters.length);
     const rows: Row[] = [];
     if (isControl(statement)) {

@@ -112,7 +112,12 @@ class SimulatedConnection {
     let hasBegun = false;
     try {
       checkText(text);
-      for (const statement of parameters === undefined ? parseScript(text) : [parse(text)]) {
+      const { memoryBytesMax } = this.#context.limits;
+      const statements =
+        parameters === undefined
+          ? parseScript(text, memoryBytesMax)
+          : [parse(text, memoryBytesMax)];
+      for (const statement of statements) {
         this.#traceBegin(statement.text);
         hasBegun = true;
         const values = isExact ? (parameters ?? []) : bindParameters(statement, parameters);
