@@ -7,11 +7,10 @@ import { planUpdateOrDelete } from './change/update-delete.ts';
 import type { SqlContext } from './context.ts';
 import { invalid } from './errors.ts';
 import type { PlanActual, PlanNode } from './plan/plan-node.ts';
-import { Execution, forEachBatch, planRows, planSelect } from './query/index.ts';
+import { Execution, forEachBatch, planRows, planSelect, viewPlanner } from './query/index.ts';
 import { runSelect } from './query/plan-cache.ts';
 import type { Entry, Steps } from './requests.ts';
 import { changeSchema } from './schema/index.ts';
-import { viewColumns } from './schema/views.ts';
 import type { Delete, Explain, Insert, Statement, Update } from './syntax/ast.ts';
 import { runPragma } from './system/pragma.ts';
 import type { SqlValue } from './values/value.ts';
@@ -55,8 +54,8 @@ export function* executeStatement(
     case 'explain':
       return yield* explain(statement, parameters, context);
     case 'pragma': {
-      const columns = yield* runPragma(statement, context, (view) => viewColumns(view, context));
-      return { columns, changes: 0 };
+      const planView = viewPlanner(statement.name, new Execution(context, parameters));
+      return { columns: yield* runPragma(statement, context, planView), changes: 0 };
     }
     case 'begin':
     case 'commit':

@@ -26,7 +26,13 @@ import { readTables } from './tables.ts';
 const REFERENCE_HEIGHT = 5;
 
 /** The types that SQLite reports for computed columns. */
-const TYPE_NAMES = { INTEGER: 'INT', REAL: 'REAL', NUMERIC: 'NUM', TEXT: 'TEXT', BLOB: 'BLOB' };
+export const TYPE_NAMES = {
+  INTEGER: 'INT',
+  REAL: 'REAL',
+  NUMERIC: 'NUM',
+  TEXT: 'TEXT',
+  BLOB: 'BLOB',
+};
 
 /** For each statement: its stored common tables, and the work table of each recursive reference. */
 const knownQueries = new WeakMap<Execution, Map<CommonTable | TableReference, ResolvedQuery>>();
@@ -67,7 +73,7 @@ export function* viewColumns(
   const { columns } = scope.addRelation({ name: view.name, join: 'inner', query });
   return columns.map(({ name, declaredType, affinity }) => ({
     name,
-    declaredType: declaredType ?? (affinity ? TYPE_NAMES[affinity] : ''),
+    declaredType: declaredType || (affinity ? TYPE_NAMES[affinity] : ''),
   }));
 }
 

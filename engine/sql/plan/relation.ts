@@ -139,7 +139,10 @@ export class Relation {
 }
 
 /** Makes computed columns addressable. As in SQLite, a second `id` is `id:1`. */
-function withKeys(columns: readonly RelationColumn[], isNestedJoin = false): RelationColumn[] {
+export function withKeys(
+  columns: readonly RelationColumn[],
+  isNestedJoin = false,
+): RelationColumn[] {
   const taken = new Set<string>();
   return columns.map((column, position) => {
     if (isNestedJoin) return { ...column, key: foldName(column.name) };

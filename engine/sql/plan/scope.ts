@@ -116,6 +116,13 @@ export class QueryScope implements FormatContext {
     return empty.plan(expression, { name, allowsAliases: false, allowsAggregates: false });
   }
 
+  findColumns(reference: ColumnReference): ColumnMatch[] {
+    const matches = findColumns(this.relations, reference);
+    const table = matches[0]?.relation.table;
+    if (table) this.execution.onColumn?.(reference, table);
+    return matches;
+  }
+
   /** Reports whether a FROM item has the column. */
   hasColumn(reference: ColumnReference): boolean {
     return findColumns(this.relations, reference).length > 0;
@@ -126,7 +133,7 @@ export class QueryScope implements FormatContext {
     return fingerprint(part, (node) => {
       const reference = node.kind === 'literal' ? node.unless : node;
       if (reference?.kind !== 'column') return undefined;
-      const slots = findColumns(this.relations, reference).map(slotOf);
+      const slots = this.findColumns(reference).map(slotOf);
       return slots.length > 0 ? `slot ${slots}` : undefined;
     });
   }
@@ -219,7 +226,7 @@ export class ExpressionScope implements Scope {
 
   column(reference: ColumnReference): Operand {
     const query = this.#query;
-    const matches = findColumns(query.relations, reference);
+    const matches = query.findColumns(reference);
     if (matches.length === 1) return this.#read(matches[0]!);
     if (matches.length > 1) return this.#coalesce(matches);
     const aliased = this.#findAlias(reference);

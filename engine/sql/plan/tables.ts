@@ -5,9 +5,9 @@ import { JSON_TABLES } from '../expression/json/tables.ts';
 import type { Execution } from '../query/execution.ts';
 import type { Steps } from '../requests.ts';
 import { isView, readRelation } from '../storage/catalog.ts';
-import { SYSTEM_TABLES } from '../storage/system-tables.ts';
 import type { CommonTable, Expression, Name, Select } from '../syntax/ast.ts';
 import { operandsOf, windowOperands } from '../syntax/walk.ts';
+import { SYSTEM_TABLES } from '../system/tables.ts';
 import type { TableFunction } from '../table-function.ts';
 
 type Part = Select | Expression | undefined;

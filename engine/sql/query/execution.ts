@@ -4,7 +4,7 @@ import type { Session, SqlContext } from '../context.ts';
 import type { Environment } from '../expression/scope.ts';
 import { memoryError, PLAN_BYTES_FREE } from '../limits.ts';
 import type { Table, View } from '../storage/schema.ts';
-import type { CommonTable } from '../syntax/ast.ts';
+import type { ColumnReference, CommonTable } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 
 /** The state of a running statement. A cached plan uses it again, with new parameters. */
@@ -31,6 +31,8 @@ export class Execution implements Environment {
   subplanCount = 0;
   /** If this is true when planning ends, the plan is valid only for the current parameters. */
   hasReadParameters = false;
+  /** Called for each name that resolves to a column of a table. RENAME COLUMN edits those names. */
+  onColumn: ((reference: ColumnReference, table: Table) => void) | undefined;
   #parameters: readonly SqlValue[];
   #nowMs: number | undefined;
 

@@ -7,6 +7,7 @@
 
 import { splitConditions } from '../plan/conditions.ts';
 import { planFrom } from '../plan/joins.ts';
+import { viewColumns } from '../plan/named-queries.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 import type { RelationColumn } from '../plan/relation.ts';
 import { type Clause, QueryScope } from '../plan/scope.ts';
@@ -14,7 +15,8 @@ import { resolveQuery } from '../plan/select.ts';
 import { readTables } from '../plan/tables.ts';
 import type { Steps } from '../requests.ts';
 import { foldName, type Table } from '../storage/schema.ts';
-import type { Expression, Select } from '../syntax/ast.ts';
+import type { Expression, Name, Select } from '../syntax/ast.ts';
+import type { ViewPlanner } from '../table-function.ts';
 import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';
 import { explainSubplans, type Operator, type PlannedExpression, project } from './operator.ts';
@@ -76,6 +78,11 @@ export function* planMatches(
   const { columns } = target.table;
   for (const position of columns.keys()) scope.relations[0]!.usedColumns.add(position);
   return createQuery(planFrom(scope, splitConditions(where, scope), []).root, columns, execution);
+}
+
+/** Returns the planner of the views that a PRAGMA describes. Its errors point to `name`. */
+export function viewPlanner(name: Name, execution: Execution): ViewPlanner {
+  return (view) => viewColumns(view, name, createScope([], execution));
 }
 
 export function* planExpressions(

@@ -17,7 +17,8 @@ import type { SqlValue } from '../values/value.ts';
 import { CatalogChange } from './catalog-change.ts';
 import { addConstraints, checkGenerated, defineColumn } from './define-table.ts';
 import { linkParents, unlinkParents } from './references.ts';
-import { columnsIn } from './stored-text.ts';
+import { checkTruthNames, columnsIn } from './stored-text.ts';
+import { checkViews } from './views.ts';
 
 export function* addColumn(context: SqlContext, statement: AddColumn): Steps<void> {
   const { constraints } = statement;
@@ -35,6 +36,7 @@ export function* addColumn(context: SqlContext, statement: AddColumn): Steps<voi
   const change = new CatalogChange(context);
   change.put(addConstraints({ ...old, columns }, constraints, execution));
   const table = yield* change.table(old.name);
+  checkTruthNames(table, statement.span);
   yield* linkParents(change, table.name, table.foreignKeys.slice(old.foreignKeys.length));
 
   const pending = new PendingWrites(context.limits, 'copy the rows to a new table in batches');
@@ -114,6 +116,7 @@ export function* dropColumn(context: SqlContext, statement: DropColumn): Steps<v
   const parents = new Set(table.foreignKeys.map(({ parent }) => foldName(parent)));
   const unused = old.foreignKeys.filter(({ parent }) => !parents.has(foldName(parent)));
   yield* unlinkParents(change, old.name, unused);
+  yield* checkViews(change, name);
   yield* write(change.writes());
 }
 

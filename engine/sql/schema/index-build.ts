@@ -46,6 +46,7 @@ import type { CreateIndex } from '../syntax/ast.ts';
 import type { Row } from '../values/value.ts';
 import { keyParts } from './define-table.ts';
 import { checkNewName, putIndexName, readIndex, removeIndex, type TableIndex } from './indexes.ts';
+import { checkTruthNames } from './stored-text.ts';
 
 /** A table and the write-only index that is being built on it. */
 export type IndexBuild = TableIndex;
@@ -117,6 +118,7 @@ export function* defineIndex(
   };
   const indexes = [...table.indexes, added];
   const changed = tableOf(context.prefix, { ...table, indexes, lastIndexId: id });
+  checkTruthNames(changed, statement.span);
   return { table: changed, index: changed.indexes.at(-1) as Index };
 }
 

@@ -1,7 +1,7 @@
 // The entry point of the statements that change or maintain the schema.
 
 import type { SqlContext } from '../context.ts';
-import { invalid, unsupported } from '../errors.ts';
+import { invalid } from '../errors.ts';
 import type { Steps } from '../requests.ts';
 import type { SchemaChange } from '../syntax/ast.ts';
 import type { SqlValue } from '../values/value.ts';
@@ -9,18 +9,19 @@ import { addColumn, dropColumn } from './columns.ts';
 import { createIndex } from './index-build.ts';
 import { dropIndex } from './indexes.ts';
 import { renameColumn, renameTable } from './rename.ts';
+import { createTableAs } from './table-from-query.ts';
 import { createTable, createView, dropTable, dropView } from './tables.ts';
 
 export function* changeSchema(
   statement: SchemaChange,
-  _parameters: readonly SqlValue[],
+  parameters: readonly SqlValue[],
   context: SqlContext,
 ): Steps<void> {
   switch (statement.kind) {
     case 'create-table':
       return yield* createTable(context, statement);
     case 'create-table-as':
-      throw unsupported('CREATE TABLE ... AS', statement.span);
+      return yield* createTableAs(context, statement, parameters);
     case 'drop-table':
       return yield* dropTable(context, statement);
     case 'rename-table':

@@ -26,11 +26,19 @@ export function* linkParents(
   child: string,
   foreignKeys: readonly ForeignKey[],
 ): Steps<void> {
+  const table = yield* change.table(child);
+  const matched = new Map<ForeignKey, ForeignKey>();
   for (const foreignKey of foreignKeys) {
     const parent = yield* change.read(foreignKey.parent);
     change.put({ ...parent, referencedBy: [...new Set([...parent.referencedBy, child])] });
-    yield* editForeignKeys(change, child, parent.name, (key, table) => match(key, table, parent));
+    matched.set(foreignKey, match(foreignKey, table, parent));
   }
+  // The table may be its own parent, so it is read again.
+  const current = yield* change.table(child);
+  change.put({
+    ...current,
+    foreignKeys: current.foreignKeys.map((key) => matched.get(key) ?? key),
+  });
 }
 
 /** Removes `child` from the descriptors that `foreignKeys` refer to, or replaces it by `newName`. */

@@ -19,8 +19,9 @@ import { quoteName } from '../transfer/quote.ts';
 import { CatalogChange } from './catalog-change.ts';
 import { putIndexName } from './indexes.ts';
 import { editForeignKeys, linkChildren, unlinkParents } from './references.ts';
-import { editExpressions } from './stored-text.ts';
+import { checkTruthNames, editExpressions } from './stored-text.ts';
 import { claimName } from './tables.ts';
+import { renameColumnInViews, renameTableInViews } from './views.ts';
 
 /** Foreign keys to the old name follow the table, and those to the new name now refer to it too. */
 export function* renameTable(context: SqlContext, statement: RenameTable): Steps<void> {
@@ -41,6 +42,7 @@ export function* renameTable(context: SqlContext, statement: RenameTable): Steps
   change.remove(old.name, []);
   change.put(renameKeys(old, { ...table, name, referencedBy }));
   yield* linkChildren(change, name);
+  yield* renameTableInViews(change, statement);
 
   const named = table.indexes.filter(({ origin }) => origin === 'statement');
   yield* write([...change.writes(), ...named.map((index) => putIndexName(context, name, index))]);
@@ -59,6 +61,7 @@ export function* renameColumn(context: SqlContext, statement: RenameColumn): Ste
     ({ column }) =>
       column.key === oldName.key ? { span: column.span, text: quoteName(newName.text) } : undefined,
   );
+  checkTruthNames(table, newName.span);
   const change = new CatalogChange(context);
   change.put(renameKeys(old, table));
   const rename = (name: string): string => (foldName(name) === oldName.key ? newName.text : name);
@@ -67,6 +70,7 @@ export function* renameColumn(context: SqlContext, statement: RenameColumn): Ste
       ...key,
       parentColumns: key.parentColumns.map(rename),
     }));
+  yield* renameColumnInViews(change, statement);
   yield* write(change.writes());
 }
 

@@ -1,8 +1,9 @@
 // Finds and replaces names in the SQL text that descriptors store. The parser supplies the position
 // of each name, so a string, a comment or a function with the same spelling stays as it is.
 
-import type { Table } from '../storage/schema.ts';
-import type { ColumnReference, Span } from '../syntax/ast.ts';
+import { unsupported } from '../errors.ts';
+import { findColumn, type Table, type TableDefinition } from '../storage/schema.ts';
+import type { ColumnReference, Expression, Span } from '../syntax/ast.ts';
 import { parseExpression } from '../syntax/parse.ts';
 import { findNode } from '../syntax/walk.ts';
 
@@ -62,4 +63,24 @@ export function editExpressions(
       ...(index.whereSql && { whereSql: edit(index.whereSql) }),
     })),
   };
+}
+
+/**
+ * In stored text, TRUE and FALSE are always constants, so that a new column cannot change what an
+ * index contains. SQLite would read a column with that name, so the combination is rejected.
+ */
+export function checkTruthNames(table: TableDefinition, at: Span): void {
+  const names = ['true', 'false'].filter((name) => findColumn(table, name) >= 0);
+  if (names.length === 0) return;
+  const texts = [
+    ...table.columns.map(({ generated }) => generated?.sql),
+    ...table.checks.map(({ sql }) => sql),
+    ...table.indexes.map(({ whereSql }) => whereSql),
+    ...table.indexes.flatMap(({ parts }) => parts.map(({ expressionSql }) => expressionSql)),
+  ];
+  const isAmbiguous = (node: Expression): boolean =>
+    'unless' in node && names.includes(node.unless?.column.key ?? '');
+  if (!texts.some((sql) => sql && findNode(parseExpression(sql), isAmbiguous))) return;
+  const feature = 'TRUE or FALSE in the definition of a table with a column of that name';
+  throw unsupported(feature, at, 'enclose the name in double quotes, or write 1 or 0');
 }

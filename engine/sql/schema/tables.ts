@@ -17,6 +17,7 @@ import { CatalogChange } from './catalog-change.ts';
 import { defineTable } from './define-table.ts';
 import { checkNewName, indexRemoval, readIndex } from './indexes.ts';
 import { linkChildren, linkParents, unlinkParents } from './references.ts';
+import { checkTruthNames } from './stored-text.ts';
 import { allowTemporary } from './temporary.ts';
 
 export function* createTable(context: SqlContext, statement: CreateTable): Steps<void> {
@@ -35,6 +36,7 @@ export function* newTable(
 ): Steps<{ table: Table; writes: SqlWrite[] }> {
   const { id, writes } = yield* nextId(context);
   const definition = defineTable(statement, id, new Execution(context, []));
+  checkTruthNames(definition, statement.span);
   const change = new CatalogChange(context);
   change.put({ ...definition, referencedBy });
   yield* linkChildren(change, definition.name);

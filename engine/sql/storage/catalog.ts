@@ -6,7 +6,7 @@
 
 import { equalBytes } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
-import { invalid, type Position } from '../errors.ts';
+import { invalid, type Position, unsupported } from '../errors.ts';
 import { getKeys, type Source, type SqlWrite, type Steps, scanAll } from '../requests.ts';
 import { checkFormat, decodeDescriptor, encodeDescriptor, LAYOUT_VERSION } from './descriptor.ts';
 import { prefixRange, schemaKey } from './keys.ts';
@@ -67,6 +67,8 @@ export function* requireTable(context: SqlContext, name: string, at?: Position):
   const found = yield* readDescriptor(context, name);
   if (isTable(found)) return found;
   if (isView(found)) throw invalid(`cannot modify ${name} because it is a view`, at);
+  if (/^sqlite_(master|schema|stat\d)$/i.test(name))
+    throw unsupported(`this statement on the system table ${name}`, at);
   throw invalid(`no such table: ${name}`, at);
 }
 

@@ -1,7 +1,7 @@
 // The expressions in a schema: defaults, CHECK constraints, and the keys and conditions of indexes.
 // A descriptor stores their text, and each depends on at most one row of its table.
 
-import { invalid } from '../errors.ts';
+import { invalid, unsupported } from '../errors.ts';
 import { compileExpression } from '../expression/compile.ts';
 import type { Environment, Evaluator, Scope } from '../expression/scope.ts';
 import type { Expression } from '../syntax/ast.ts';
@@ -10,6 +10,7 @@ import { isTrue } from '../values/convert.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import {
   type Column,
+  findColumn,
   foldName,
   type Index,
   type NamedColumns,
@@ -34,6 +35,12 @@ export function compileRule(
       if (table === undefined) throw invalid('a default value cannot refer to a column', span);
       if (qualifier !== undefined && qualifier.key !== foldName(table.name))
         throw invalid(`no such column: ${qualifier.text}.${name.text}`, span);
+      if (/^(rowid|oid|_rowid_)$/.test(name.key) && findColumn(table, name.text) < 0)
+        throw unsupported(
+          'rowid in a definition',
+          span,
+          'declare an INTEGER PRIMARY KEY and use its name',
+        );
       const column = requireColumn(table, name);
       const { type: affinity, collation = 'BINARY' } = table.columns[column] as Column;
       return { evaluate: (row) => row[column] as SqlValue, affinity, collation };

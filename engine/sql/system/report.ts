@@ -21,7 +21,13 @@ export function flag(isSet: boolean | undefined): bigint {
  * There, a primary key has an index unless it is a generated ID, and equal constraints share one.
  */
 export function reportedIndexes(table: Table): Index[] {
-  const all = table.generatesIds ? table.indexes : [table.primaryKey, ...table.indexes];
+  const { primaryKey, indexes, withoutRowid } = table;
+  // SQLite adds the index of an INTEGER PRIMARY KEY last, when it reaches WITHOUT ROWID.
+  const types = primaryKey.parts.map(
+    ({ column, type }) => table.columns[column]?.declaredType ?? type,
+  );
+  const position = withoutRowid && types.join() === 'INTEGER' ? indexes.length : 0;
+  const all = table.generatesIds ? indexes : indexes.toSpliced(position, 0, primaryKey);
   const automatic = new Map<string, Index>();
   for (const index of all.filter(({ origin }) => origin !== 'statement')) {
     const key = keyIdentity(index.parts);

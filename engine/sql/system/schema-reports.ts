@@ -73,9 +73,16 @@ function* tableList(
     if (isView(relation)) {
       rows.push(['main', relation.name, 'view', yield* countColumns(relation, planView), 0n, 0n]);
     } else {
-      const { name, withoutRowid, strict } = relation;
+      const { name, withoutRowid, strict, temporary } = relation;
       const count = BigInt(visibleColumns(relation).length);
-      rows.push(['main', name, 'table', count, flag(withoutRowid), flag(strict)]);
+      rows.push([
+        temporary ? 'temp' : 'main',
+        name,
+        'table',
+        count,
+        flag(withoutRowid),
+        flag(strict),
+      ]);
     }
   }
   if (relations.some((each) => isTable(each) && each.autoincrement))

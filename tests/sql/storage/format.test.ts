@@ -1,4 +1,4 @@
-// The stored format: the order of keys, the ranges of conditions, and the frozen version 1.
+// The stored format: the order of keys, the ranges of conditions, and the frozen versions.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -8,7 +8,7 @@ import { listTables } from '../../../engine/sql/storage/catalog.ts';
 import { decodeValues, encodeValues } from '../../../engine/sql/storage/codec.ts';
 import { describeKey } from '../../../engine/sql/storage/describe.ts';
 import { keyRange, schemaKey } from '../../../engine/sql/storage/keys.ts';
-import { rowDecoder, rowKey } from '../../../engine/sql/storage/rows.ts';
+import { indexEntry, rowDecoder, rowKey } from '../../../engine/sql/storage/rows.ts';
 import type { Table } from '../../../engine/sql/storage/schema.ts';
 import { compareValues } from '../../../engine/sql/values/compare.ts';
 import type { SqlValue } from '../../../engine/sql/values/value.ts';
@@ -70,6 +70,21 @@ test.each(KEYS)('a range on %s %s has exactly the keys within its bound', (type,
       }
 });
 
+test.each(['ASC', 'DESC'])('%s keys of mixed types sort as their values do', (direction) => {
+  const table = keyedBy('', direction);
+  const values = [null, ...Object.values(VALUES).flat()];
+  const keys = values.map((value) => indexEntry(table, table.indexes[0]!, [value, 0n, 1n])![0]);
+  for (const [i, a] of values.entries()) {
+    expect(compareValues(describeKey(keys[i]!, [table]).values[0]!, a)).toBe(0);
+    const orders = values.map((b) =>
+      direction === 'ASC' ? compareValues(a, b) : compareValues(b, a),
+    );
+    expect(keys.map((key) => Math.sign(compareBytes(keys[i]!, key)))).toEqual(
+      orders.map(Math.sign),
+    );
+  }
+});
+
 const SCRIPT = `
   CREATE TABLE Users (id INTEGER PRIMARY KEY, email TEXT UNIQUE, score REAL CHECK (score < 10));
   CREATE TABLE notes (user INTEGER REFERENCES users, body BLOB);
@@ -101,15 +116,20 @@ test('keys are described by table, index and values', () => {
   expect(describeKey(Uint8Array.of(1), tables).kind).toBe('unknown');
 });
 
-// The fixture is what SCRIPT stored in format version 1. Never regenerate it.
-test('version 1 of the format stays readable and writable', () => {
+/** Loads what `script` stored when its format version was new. Never regenerate a fixture. */
+function openFixture(name: string, script: string): TestDatabase {
   const db = new TestDatabase();
-  const fixture = readFileSync(new URL('format-1.txt', import.meta.url), 'utf8');
+  const fixture = readFileSync(new URL(name, import.meta.url), 'utf8');
   const entries = fixture.split('\n').flatMap((line) => (line ? [line.split(':')] : []));
   for (const [key, value] of entries) db.put(fromHex(key!), fromHex(value!));
-  const written = new TestDatabase(SCRIPT).entries();
-  expect(written.map(([key]) => hex(key))).toEqual(entries.map(([key]) => key));
+  expect(
+    new TestDatabase(script).entries().map((entry) => entry.map((bytes) => hex(bytes))),
+  ).toEqual(entries);
+  return db;
+}
 
+test('version 1 of the format stays readable and writable', () => {
+  const db = openFixture('format-1.txt', SCRIPT);
   expect(db.sql.run('SELECT * FROM users ORDER BY score DESC').rows).toEqual([
     [2n, null, 2, 'free'],
     [1n, 'é', -1.5, 'free'],
@@ -119,6 +139,33 @@ test('version 1 of the format stays readable and writable', () => {
   expect(() => db.sql.run('UPDATE users SET score = 10')).toThrow('CHECK');
   expect(() => db.sql.run('DELETE FROM users')).toThrow('FOREIGN KEY');
   expect(db.sql.run('INSERT INTO users DEFAULT VALUES').lastInsertId).toBe(3n);
+  expect(db.indexProblems()).toEqual([]);
+});
+
+const SCRIPT_2 = `
+  CREATE TABLE tags (name TEXT COLLATE NOCASE PRIMARY KEY ON CONFLICT IGNORE) STRICT, WITHOUT ROWID;
+  CREATE TABLE items (id INTEGER PRIMARY KEY AUTOINCREMENT, old DATE, v UNIQUE, kind AS (typeof(v)),
+    tag NVARCHAR(9) CONSTRAINT fk REFERENCES tags ON DELETE CASCADE DEFERRABLE INITIALLY DEFERRED);
+  CREATE TABLE early (a INT REFERENCES later);
+  CREATE INDEX by_length ON items (length(v) DESC) WHERE tag IS NOT NULL;
+  CREATE VIEW kinds (name) AS SELECT kind FROM items ORDER BY v;
+  INSERT INTO tags VALUES ('Red');
+  INSERT INTO items (old, v, tag) VALUES (1, 9007199254740993, NULL), (2, 1.0, NULL), (3, 'é', 'RED'), (4, x'00', 'red');
+  ALTER TABLE items DROP old;
+  PRAGMA user_version = 7`;
+
+test('version 2 of the format stays readable and writable', () => {
+  const db = openFixture('format-2.txt', SCRIPT_2);
+  expect(db.column('SELECT name FROM kinds')).toEqual(['real', 'integer', 'text', 'blob']);
+  expect(db.column('PRAGMA user_version')).toEqual([7n]);
+  expect(() => db.sql.run('INSERT INTO items (v) VALUES (1)')).toThrow('UNIQUE');
+  expect(db.sql.run("INSERT INTO tags VALUES ('RED')").changes).toBe(0);
+  db.sql.exec('DELETE FROM tags; INSERT INTO items DEFAULT VALUES');
+  expect(db.column('SELECT id FROM items ORDER BY id')).toEqual([1n, 2n, 5n]);
+  db.sql.exec(
+    'CREATE TABLE later (id INT PRIMARY KEY); INSERT INTO later VALUES (1); INSERT INTO early VALUES (1)',
+  );
+  expect(() => db.sql.run('DELETE FROM later')).toThrow('FOREIGN KEY');
   expect(db.indexProblems()).toEqual([]);
 });
 

@@ -8,12 +8,12 @@ import type { Steps } from '../requests.ts';
 import { isView, listRelations } from '../storage/catalog.ts';
 import { foldName, type Table, type View } from '../storage/schema.ts';
 import { indexSql, tableSql, viewSql } from '../storage/schema-sql.ts';
-import { REPORTS } from '../system/pragma.ts';
-import { type Report, reportedIndexes } from '../system/report.ts';
-import { MASTER_COLUMNS } from '../system/schema-reports.ts';
 import type { TableFunction } from '../table-function.ts';
 import { toText } from '../values/convert.ts';
 import type { Row } from '../values/value.ts';
+import { REPORTS } from './pragma.ts';
+import { type Report, reportedIndexes } from './report.ts';
+import { MASTER_COLUMNS } from './schema-reports.ts';
 
 const SEQUENCE_TABLE: TableFunction = {
   columns: ['name', 'seq'].map((name) => ({ name, affinity: 'BLOB' })),
