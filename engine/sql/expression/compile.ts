@@ -325,9 +325,9 @@ class Compiler {
     const subquery = this.#subquery(node, width);
     const firstRow = subqueryResult(subquery, 1, (rows) => rows[0]);
     const evaluate: Evaluator = (row) => firstRow(row)?.[position] ?? null;
-    const { affinity, collation, hasCollate } = subquery.columns[position]!;
+    const { affinity, collation } = subquery.columns[position]!;
     // As in SQLite, only a subquery that is a row value passes on its collations.
-    if (width > 1) return { evaluate, affinity, collation, hasCollate };
+    if (width > 1) return { evaluate, affinity, collation };
     return { evaluate, affinity, isJson: (row) => firstRow(row)?.[1] === 1n };
   }
 

@@ -49,14 +49,15 @@ export function columnAt(relations: readonly Relation[], slot: number): ColumnMa
 /** The rowid is a table's generated key, whether that is an INTEGER PRIMARY KEY or hidden. */
 function findRowid(relations: readonly Relation[], reference: ColumnReference): ColumnMatch[] {
   const [relation, other] = relations.filter(
-    ({ key, table, qualifiedOnly }) =>
-      table &&
-      !table.withoutRowid &&
+    ({ key, table, query, qualifiedOnly }) =>
+      !query &&
+      !table?.withoutRowid &&
       (reference.table ? reference.table.key === key : !qualifiedOnly),
   );
   if (relation === undefined) return [];
   if (other !== undefined) throw ambiguousColumn(reference);
-  const { generatesIds, primaryKey } = relation.table!;
+  if (relation.table === undefined) throw unsupported(`rowid in ${relation.name}`, reference.span);
+  const { generatesIds, primaryKey } = relation.table;
   if (generatesIds) return [{ relation, position: primaryKey.parts[0]!.column }];
   throw unsupported(
     'rowid in a table that is stored by another primary key',

@@ -84,11 +84,27 @@ export function combineColumns(
   }
   return columns.map((first, position) => {
     const all = queries.map((query) => query.columns[position]!);
-    const affinities = all.flatMap(({ affinity }) => affinity ?? []);
-    const kinds = new Set(affinities.map((affinity) => comparisonAffinity(affinity, undefined)));
+    const affinity = all.find((column) => column.affinity)?.affinity;
+    const kind = comparisonAffinity(affinity, undefined);
+    // An affinity is dropped if it would convert the values of another query.
+    const isMixed =
+      kind &&
+      !all.every((column) =>
+        column.affinity
+          ? comparisonAffinity(column.affinity, undefined) === kind
+          : returnsOnly(kind, column.source),
+      );
     const collation = all.find((column) => column.collation)?.collation;
-    return { ...first, affinity: kinds.size > 1 ? 'BLOB' : affinities[0], collation };
+    return { ...first, affinity: isMixed ? 'BLOB' : affinity, collation };
   });
+}
+
+/** Reports whether the form of an expression shows that the affinity `kind` never changes its value. */
+function returnsOnly(kind: 'NUMERIC' | 'TEXT', node: Expression | undefined): boolean {
+  if (node?.kind === 'literal')
+    return typeof node.value === 'object' || (typeof node.value === 'string') === (kind === 'TEXT');
+  if (node?.kind === 'binary') return (node.operator === '||') === (kind === 'TEXT');
+  return false;
 }
 
 /** Resolves the ORDER BY of a compound, whose terms must be result columns. */

@@ -12,6 +12,8 @@ export interface RelationColumn extends Comparand {
   readonly nameInFrom?: string | undefined;
   /** The folded name. It is absent for a hidden column, and in a query that is not in FROM. */
   readonly key?: string | undefined;
+  /** The expression that computes a result column. */
+  readonly source?: Expression | undefined;
   /** The declared type, if the values come directly from a stored column. */
   readonly declaredType?: string | undefined;
   /** The folded name of the column's table. In FROM, only a nested join keeps it. */

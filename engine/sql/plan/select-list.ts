@@ -60,6 +60,7 @@ function planOutput(
     nameInFrom: alias || origin ? undefined : reference?.column.text,
     declaredType: origin?.declaredType,
     qualifier: origin?.qualifier ?? match?.relation.key,
+    source,
     affinity,
     collation,
     hasCollate,

@@ -12,7 +12,7 @@
 // All names are resolved first, because the choice of an index depends on the columns that the
 // query uses, on the order that it needs, and on the conditions of an enclosing query.
 
-import { invalid } from '../errors.ts';
+import { invalid, unsupported } from '../errors.ts';
 import { isMinOrMax } from '../expression/aggregates.ts';
 import { Aggregate } from '../query/aggregate.ts';
 import type { Execution } from '../query/execution.ts';
@@ -39,7 +39,12 @@ import { type Clause, type ExpressionScope, QueryScope, sortKey } from './scope.
 import { aliasPosition, type Output, ordinalPosition, planSelectList } from './select-list.ts';
 import { hasAggregateInWindow, planWindows } from './windows.ts';
 
-const VALUES: Clause = { name: 'VALUES', allowsAliases: false, allowsAggregates: false };
+const VALUES: Clause = {
+  name: 'VALUES',
+  allowsAliases: false,
+  allowsAggregates: true,
+  allowsWindows: true,
+};
 const GROUP_BY: Clause = { name: 'GROUP BY', allowsAliases: true, allowsAggregates: false };
 const HAVING: Clause = { name: 'HAVING', allowsAliases: true, allowsAggregates: true };
 const GROUPED_ORDER_BY: Clause = { ...HAVING, name: 'ORDER BY', allowsWindows: true };
@@ -65,8 +70,11 @@ export function resolveQuery(
 
 function resolveValues(values: Values, scope: QueryScope): ResolvedQuery {
   const rows = values.rows.map((row) => row.map((value) => scope.plan(value, VALUES)));
+  const call = scope.aggregates[0]?.call ?? scope.windowCalls[0]?.node;
+  if (call) throw unsupported('an aggregate or window function in VALUES', call.span, 'use SELECT');
   return {
-    columns: rows[0]!.map(({ compiled: { affinity, collation } }, at) => ({
+    columns: rows[0]!.map(({ node, compiled: { affinity, collation } }, at) => ({
+      source: node,
       name: `column${at + 1}`,
       affinity,
       collation,

@@ -73,20 +73,30 @@ export class Frames {
     if (frame.unit === 'GROUPS')
       return this.#groups[group.position + steps]?.[edge] ?? sign * Infinity;
 
-    const { column, descending } = this.#order[0]!;
-    const key = this.#keys[row]![column];
-    if (typeof key !== 'bigint' && typeof key !== 'number') return group[edge];
-    const limit = ARITHMETIC[(side === 'PRECEDING') === descending ? '+' : '-'](key, distance);
-    return this.#search(this.#keys[row]!.with(column, limit ?? key), edge);
+    // Like SQLite, this always moves the earlier of the two keys, which decides how REALs round.
+    const current = this.#keys[row]!;
+    return this.#search(edge, (other) =>
+      side === 'PRECEDING'
+        ? compareRows(this.#order, this.#advance(other, distance), current)
+        : compareRows(this.#order, other, this.#advance(current, distance)),
+    );
   }
 
-  /** Finds the start or the end of the rows that equal `target`, by binary search. */
-  #search(target: Row, edge: Edge): number {
+  /** Moves a numeric sort key forward in the order. Any other key is close only to its peers. */
+  #advance(keys: Row, distance: bigint | number): Row {
+    const { column, descending } = this.#order[0]!;
+    const key = keys[column];
+    if (typeof key !== 'bigint' && typeof key !== 'number') return keys;
+    return keys.with(column, ARITHMETIC[descending ? '-' : '+'](key, distance) ?? key);
+  }
+
+  /** Finds the start or the end of the rows for which `compare` returns 0, by binary search. */
+  #search(edge: Edge, compare: (keys: Row) => number): number {
     let low = 0;
     let high = this.#keys.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const sign = compareRows(this.#order, this.#keys[middle]!, target);
+      const sign = compare(this.#keys[middle]!);
       if (sign < 0 || (sign === 0 && edge === 'end')) low = middle + 1;
       else high = middle;
     }

@@ -20,6 +20,7 @@ import { selectAll, selectValues } from './build.ts';
 import { parseCall } from './calls.ts';
 import { checkSchemaName, type Features, type Parser } from './parser.ts';
 import { rowElements } from './rows.ts';
+import { withoutCollate } from './walk.ts';
 
 /** The operators that follow an operand, from the loosest to the tightest, as in SQLite. */
 const LEVELS = [
@@ -142,11 +143,12 @@ function parseIs(parser: Parser, left: Expression, start: Span): Expression {
   const right = parseAbove(parser, EQUALITY);
   const span = parser.spanFrom(start);
   // `2 IS TRUE` tests the truth of 2. It does not compare 2 with 1.
-  if (right.kind !== 'literal' || right.unless === undefined) {
+  const word = withoutCollate(right);
+  if (word.kind !== 'literal' || word.unless === undefined) {
     return { kind: 'binary', operator: negated ? 'IS NOT' : 'IS', left, right, span };
   }
-  const operator = right.value === 1n ? 'IS TRUE' : 'IS FALSE';
-  const test: Expression = { kind: 'unary', operator, operand: left, unless: right.unless, span };
+  const operator = word.value === 1n ? 'IS TRUE' : 'IS FALSE';
+  const test: Expression = { kind: 'unary', operator, operand: left, unless: word.unless, span };
   return negateIf(negated, parser, test);
 }
 
@@ -177,6 +179,8 @@ function parseIn(parser: Parser, operand: Expression, start: Span, negated: bool
   parser.expect(')');
   // SQLite reads `IN ((SELECT ...))` as `IN (SELECT ...)`, and not as a list of one value.
   if (list.length === 1 && list[0]?.kind === 'subquery') select = list[0].select;
+  // It also reads `IN (TRUE)` as a constant, even if a column has that name.
+  if (list.length === 1 && list[0]?.kind === 'literal') list[0] = { ...list[0], unless: undefined };
   const span = parser.spanFrom(start);
   if (!select && operand.kind === 'row' && list.length > 0) {
     const rows = list.map((row) => rowElements(row, operand.elements.length));

@@ -60,7 +60,13 @@ function parseJoin(parser: Parser): FromItem['join'] | undefined {
   if (join === undefined) return undefined;
   parser.advance();
   parser.accept('OUTER');
-  parser.reject({ NATURAL: ['NATURAL after the type of a join', 'write NATURAL first'] });
+  const { keyword, span } = parser.token;
+  if (keyword === 'NATURAL' || keyword in OUTER_JOINS)
+    throw unsupported(
+      `${keyword} after the type of a join`,
+      span,
+      'write [NATURAL] LEFT, RIGHT or FULL JOIN',
+    );
   parser.expect('JOIN');
   return join;
 }

@@ -9,12 +9,12 @@ import { connect } from '../query/connect.ts';
 
 test.each([
   ['CREATE TRIGGER x AFTER INSERT ON t BEGIN SELECT 1; END', 'triggers', 8],
-  ['WITH c AS (SELECT 1) SELECT * FROM c', 'common table expressions', 1],
-  ['SELECT rank() OVER (ORDER BY 1)', 'window functions', 15],
-  ['SELECT 1 UNION SELECT 2', 'set operations', 10],
-  ['SELECT * FROM a RIGHT JOIN b', 'RIGHT JOIN', 17],
-  ['SELECT (1, 2) < (3, 4)', 'row values', 8],
   ['SELECT now()', 'the function now()', 8],
+  ['SELECT 1 EXCEPT ALL SELECT 2', 'EXCEPT ALL', 10],
+  ['SELECT * FROM other.t', 'the schema other', 15],
+  ['SELECT 1 COLLATE unicode', 'the collation unicode', 18],
+  ['SELECT * FROM sqlite_stat1', 'the table sqlite_stat1', 15],
+  ['SELECT * FROM generate_series(1, 3)', 'the table-valued function generate_series()', 15],
 ])('%s is rejected by name', (sql, feature, column) => {
   const run = () => connect('').run(sql);
   expect(run).toThrow(`FERRIS_UNSUPPORTED: FerrisDB does not support ${feature}`);
@@ -50,6 +50,13 @@ test.each<[string, number, (count: number) => string]>([
   ['negations', 240, (n) => `SELECT ${'NOT '.repeat(n)}a FROM t`],
   ['subqueries', 120, (n) => `SELECT ${'(SELECT '.repeat(n)}a${')'.repeat(n)} FROM t`],
   ['derived tables', 240, (n) => `${'SELECT * FROM ('.repeat(n)}t${')'.repeat(n)}`],
+  ['set operations', 249, (n) => `SELECT a FROM t${' UNION SELECT 1 EXCEPT SELECT 2'.repeat(n)}`],
+  [
+    'common tables',
+    150,
+    (n) =>
+      `WITH c0 AS (SELECT a FROM t)${Array.from({ length: n }, (_, i) => `, c${i + 1} AS (SELECT a FROM c${i})`).join('')} SELECT a FROM c${n}`,
+  ],
 ])('%s run up to the limit and are rejected beyond it', (_, count, statement) => {
   const connection = connect('CREATE TABLE t (a INTEGER PRIMARY KEY); INSERT INTO t VALUES (1)');
   expect(connection.run(statement(count)).rows).toHaveLength(1);
@@ -65,22 +72,55 @@ const SAMPLES = [
   'CREATE UNIQUE INDEX i ON t ( a DESC ) ; DROP INDEX IF EXISTS i ; ALTER TABLE t ADD c REAL',
 ].map((sample) => sample.split(' '));
 
+function mutate(sample: string[], words: string[], random: Random): string {
+  const tokens = [...sample];
+  for (let edits = random.between(1, 3); edits > 0; edits--) {
+    const inserted = random.chance(2, 3) ? [random.pick(words)] : [];
+    tokens.splice(random.below(tokens.length), random.below(3), ...inserted);
+  }
+  return tokens.join(random.chance(1, 20) ? '' : ' ');
+}
+
 test('a mutated statement either parses or throws a SqlError with a position', () => {
   const random = new Random(1);
   const words = [...SAMPLES.flat(), ...'\' " [ /* -- \0 \ud800 1e 0x ?0 constructor'.split(' ')];
   for (const sample of SAMPLES) parseScript(sample.join(' '));
   for (let count = sampleSize(10_000, 50_000); count > 0; count--) {
-    const tokens = [...random.pick(SAMPLES)];
-    for (let edits = random.between(1, 3); edits > 0; edits--) {
-      const inserted = random.chance(2, 3) ? [random.pick(words)] : [];
-      tokens.splice(random.below(tokens.length), random.below(3), ...inserted);
-    }
-    const sql = tokens.join(random.chance(1, 20) ? '' : ' ');
+    const sql = mutate(random.pick(SAMPLES), words, random);
     try {
       parseScript(sql);
     } catch (error) {
       if (error instanceof SqlError && error.position!.offset <= sql.length) continue;
       throw new Error(`unexpected error for ${JSON.stringify(sql)}`, { cause: error });
+    }
+  }
+});
+
+const QUERIES = [
+  'WITH RECURSIVE c ( x ) AS MATERIALIZED ( VALUES ( 1 ) UNION ALL SELECT x + 1 FROM c ORDER BY 1 LIMIT 3 ) SELECT * FROM c WHERE x IN c',
+  'SELECT a FROM t UNION SELECT b FROM v INTERSECT SELECT TRUE EXCEPT SELECT rowid FROM main . t ORDER BY a COLLATE NOCASE',
+  'SELECT sum ( a ) FILTER ( WHERE b ) OVER ( w ORDER BY a RANGE BETWEEN 1 PRECEDING AND CURRENT ROW EXCLUDE TIES ) , lag ( a , 1 ) OVER w FROM t WINDOW w AS ( PARTITION BY b )',
+  'SELECT x . * FROM t NATURAL FULL JOIN v RIGHT JOIN t x USING ( a ) LEFT JOIN ( t y JOIN v z ) ON y . a = x . a',
+  'SELECT a FROM t WHERE ( a , b ) > ( SELECT 1 , 2 ) AND ( a , b ) IN ( ( 1 , 2 ) ) OR b NOT GLOB a AND a + 1 = 2',
+  'SELECT json_group_array ( DISTINCT value ->> 0 ORDER BY a ) FROM t , json_each ( b ) GROUP BY a',
+].map((sample) => sample.split(' '));
+
+test('a mutated query either runs or throws a SqlError', () => {
+  const connection = connect(
+    `CREATE TABLE t (a INTEGER PRIMARY KEY, b); CREATE INDEX i ON t (a + 1) WHERE b;
+    CREATE VIEW v AS SELECT * FROM t; INSERT INTO t VALUES (1, '[2]'), (2, NULL)`,
+    { limits: { memoryBytesMax: 20_000 } },
+  );
+  const random = new Random(1);
+  const words = QUERIES.flat();
+  for (const query of QUERIES) connection.run(query.join(' '));
+  for (let count = sampleSize(5000, 200_000, 'FUZZ_RUNS'); count > 0; count--) {
+    const sql = `EXPLAIN ANALYZE ${mutate(random.pick(QUERIES), words, random)}`;
+    try {
+      connection.run(sql);
+    } catch (error) {
+      if (!(error instanceof SqlError))
+        throw new Error(`unexpected error for ${sql}`, { cause: error });
     }
   }
 });
