@@ -17,7 +17,7 @@ const endsWith = (lab: Locator, text: string) =>
 
 async function type(lab: Locator, who: string, text: string): Promise<void> {
   await lab.getByRole('radio', { name: who, exact: true }).check();
-  await lab.getByRole('textbox').fill(text);
+  await lab.getByRole('textbox', { name: 'SQL statement' }).fill(text);
   await lab.getByRole('button', { name: 'Run', exact: true }).click();
 }
 

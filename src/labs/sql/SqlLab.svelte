@@ -3,17 +3,21 @@
 
 import Figure from '../../kit/ui/Figure.svelte';
 import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
-import { type Connection, type RunAction, runAction } from './actions.ts';
+import { type RunAction, runAction } from './actions.ts';
 import { counted } from './counted.ts';
+import { Draft } from './draft.svelte.ts';
 import type { LabEvent } from './events.ts';
 import { LabPlayer } from './lab-player.svelte.ts';
-import { OPENING_QUERY, SLOW_QUERY } from './sample.ts';
+import { isExample, SLOW_QUERY } from './sample.ts';
+import Advice from './view/Advice.svelte';
 import Editor from './view/Editor.svelte';
+import FileBar from './view/FileBar.svelte';
 import Guides from './view/Guides.svelte';
 import KeyRanges from './view/KeyRanges.svelte';
 import LogRecords from './view/LogRecords.svelte';
 import Panel from './view/Panel.svelte';
 import ResultRows from './view/ResultRows.svelte';
+import Schema from './view/Schema.svelte';
 import Servers from './view/Servers.svelte';
 import Transcript from './view/Transcript.svelte';
 
@@ -26,17 +30,29 @@ let { opening }: Props = $props();
 // svelte-ignore state_referenced_locally (the opening never changes)
 const player = new LabPlayer(opening);
 let guideName = $state(SLOW_QUERY.name);
-let who: Connection = $state('A');
-let text = $state(OPENING_QUERY);
+const draft = new Draft();
+let panels: HTMLElement;
 
 const lab = $derived(player.state);
 const latest = $derived(lab.statements.at(-1));
 const outcome = $derived(latest?.outcome);
-const problem = $derived(player.problem || lab.notice || lab.missing?.message);
+const problem = $derived(player.problem || lab.notice);
+const { isAboutFile } = $derived(player);
 
 function runExample(action: RunAction): void {
-  ({ who, text } = action);
+  draft.who = action.who;
+  draft.text = action.text;
   player.act(action);
+}
+
+function showRows(text: string): void {
+  player.act(runAction(text, draft.who));
+  panels.scrollIntoView({ block: 'start' });
+}
+
+async function openFile(files: readonly File[]): Promise<void> {
+  await player.openFile(files);
+  if (lab.fileName && isExample(draft.text)) draft.text = '';
 }
 </script>
 
@@ -52,34 +68,64 @@ function runExample(action: RunAction): void {
   {/snippet}
   {#snippet controls()}
     <div class="console ui-stack">
-      <Guides bind:name={guideName} statements={lab.statements} onrun={runExample} />
-      <Editor
-        bind:who
-        bind:text
+      {#if !lab.fileName}
+        <Guides bind:name={guideName} statements={lab.statements} onrun={runExample} />
+      {/if}
+      <FileBar
         {lab}
-        progress={player.progress}
-        onrun={() => player.act(runAction(text, who))}
-        onfile={(file) => player.importFile(file)}
+        progress={isAboutFile ? player.progress : ''}
+        problem={(isAboutFile && problem) || (lab.missing?.message ?? '')}
+        onfiles={openFile}
+        onact={(action) => player.act(action)}
         onstop={() => player.stop()}
       />
-      {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
-      <div class="ui-columns">
-        <Panel
-          title="Result"
-          note={outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}
-          height="10.5rem"
-        >
-          <ResultRows statement={latest} />
-        </Panel>
-        <div class="ui-stack">
+      <Editor
+        {draft}
+        {lab}
+        progress={isAboutFile ? '' : player.progress}
+        onrun={() => player.act(runAction(draft.sql, draft.who))}
+        onstop={() => player.stop()}
+      />
+      {#if problem && !isAboutFile}<p class="problem" role="alert">{problem}</p>{/if}
+      <div class="ui-columns" style:--column="max(19rem, 40%)" bind:this={panels}>
+        {#if latest || !lab.fileName}
+          <Panel
+            title="Result"
+            note={outcome?.columns.length ? counted(outcome.rowCount, 'row') : ''}
+            height={lab.fileName ? '4.25rem' : '10.5rem'}
+          >
+            <ResultRows statement={latest} />
+          </Panel>
+          <Panel title="Index advice" height="14rem">
+            {#if lab.tuning}
+              <Advice
+                tuning={lab.tuning}
+                isBusy={player.progress !== '' || (player.playing && player.cursor < player.length)}
+                ontry={(text) => player.act({ do: 'try', text })}
+              />
+            {:else}
+              After a query, this panel shows the conditions that no index serves.
+            {/if}
+          </Panel>
           <Panel title="Plan" height="4.25rem">
             {#if latest?.plan}<PlanTree plan={latest.plan} />{:else}No query plan.{/if}
           </Panel>
-          <Panel title="Log" note={counted(latest?.loggedBytes ?? 0, 'byte')} height="7.25rem">
+          <Panel
+            title="Log"
+            note={counted(latest?.loggedBytes ?? 0, 'byte')}
+            height={lab.fileName ? '4.25rem' : '7.25rem'}
+          >
             <LogRecords records={latest?.records ?? []} />
           </Panel>
-        </div>
+        {/if}
       </div>
+      <Panel
+        title="Schema"
+        note={counted(lab.strips.filter(({ kind }) => kind === 'table').length, 'table')}
+        height="4.25rem"
+      >
+        <Schema schema={lab.schema} onrun={showRows} />
+      </Panel>
     </div>
   {/snippet}
 </Figure>

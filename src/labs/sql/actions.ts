@@ -1,16 +1,32 @@
 // The actions of the SQL lab, which are the only contents of a share link.
 
-import { actionParser, matching, oneOf, optional } from '../../kit/play/action-schema.ts';
+import type { DecimalMark } from '../../../engine/sql/transfer/cells.ts';
+import {
+  actionParser,
+  type Guard,
+  integer,
+  matching,
+  oneOf,
+  optional,
+} from '../../kit/play/action-schema.ts';
 
 export const CONNECTIONS = ['A', 'B'] as const;
 export type Connection = (typeof CONNECTIONS)[number];
 
 export const SERVERS: readonly number[] = [1, 2, 3];
 
-/** Leaves room for several long statements in a share link. */
-export const TEXT_LENGTH_MAX = 2000;
+/** An ORM lists every column of every table, so its queries are long. */
+export const TEXT_LENGTH_MAX = 50_000;
+export const FILE_NAME_LENGTH_MAX = 60;
+/** All three servers keep their disks in the tab's memory, and run on one thread. */
+export const DATABASE_BYTES_MAX = 10_000_000;
+export const DATABASE_ROWS_MAX = 100_000;
+export const DATABASE_LIMITS_TEXT = `${DATABASE_BYTES_MAX / 1e6} MB and ${DATABASE_ROWS_MAX.toLocaleString('en')} rows`;
 export const CSV_BYTES_MAX = 1_000_000;
 export const CSV_ROWS_MAX = 20_000;
+
+/** The labels of the buttons that import a CSV file again. */
+export const DECIMAL_LABELS = { '.': 'Use decimal points', ',': 'Use decimal commas' } as const;
 
 export interface RunAction {
   readonly do: 'run';
@@ -21,6 +37,22 @@ export interface RunAction {
   readonly crashes?: true;
   /** Limits the network's bandwidth. Only the share links of earlier releases omit this. */
   readonly isThrottled?: true;
+  /** The time of the press, in milliseconds since 1970, which `date('now')` uses in every replay. */
+  readonly timeMs?: number;
+}
+
+/** Runs CREATE INDEX or DROP INDEX, and then measures the latest statement again. */
+export interface TryAction {
+  readonly do: 'try';
+  readonly text: string;
+}
+
+/** Loads a SQLite file or dump into a new cluster. The checksum stands for the file's contents. */
+export interface OpenAction {
+  readonly do: 'open';
+  readonly name: string;
+  readonly checksum: number;
+  readonly timeMs: number;
 }
 
 /** Identifies a CSV file by its checksum, so that its contents stay out of share links. */
@@ -28,10 +60,17 @@ export interface ImportAction {
   readonly do: 'import';
   readonly table: string;
   readonly checksum: number;
+  /** Replaces the table of an earlier import, reading its numbers with this decimal mark. */
+  readonly decimal?: DecimalMark;
 }
 
+/** An action that replaces the cluster, so that no earlier action affects a later one. */
+export type StartAction = OpenAction | { readonly do: 'sample' };
+
 export type LabAction =
+  | StartAction
   | RunAction
+  | TryAction
   | ImportAction
   | { readonly do: 'crash' | 'restart'; readonly server: number };
 
@@ -39,17 +78,30 @@ export function runAction(text: string, who: Connection = 'A', crashes = false):
   return { do: 'run', who, text, ...(crashes && { crashes }), isThrottled: true };
 }
 
+export function startsCluster(action: LabAction): action is StartAction {
+  return action.do === 'open' || action.do === 'sample';
+}
+
+function textUpTo(length: number): Guard<string> {
+  return (value): value is string => typeof value === 'string' && value.length <= length;
+}
+
 /** Validates an action from a share link. */
 export const parseAction = actionParser<LabAction>({
   run: {
     who: oneOf(CONNECTIONS),
-    text: (value): value is string => typeof value === 'string' && value.length <= TEXT_LENGTH_MAX,
+    text: textUpTo(TEXT_LENGTH_MAX),
     crashes: optional(oneOf([true])),
     isThrottled: optional(oneOf([true])),
+    timeMs: optional(integer()),
   },
+  try: { text: textUpTo(TEXT_LENGTH_MAX) },
+  open: { name: textUpTo(FILE_NAME_LENGTH_MAX), checksum: integer(), timeMs: integer() },
+  sample: {},
   import: {
     table: matching(/^[a-z_][a-z0-9_]{0,49}$/),
     checksum: (value) => typeof value === 'number',
+    decimal: optional(oneOf(['.', ','])),
   },
   crash: { server: oneOf(SERVERS) },
   restart: { server: oneOf(SERVERS) },

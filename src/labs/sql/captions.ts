@@ -1,9 +1,9 @@
 // The captions of the lab's events.
 
 import type { Caption } from '../../kit/play/caption.ts';
-import { grouped } from '../../kit/ui/format.ts';
-import { counted } from './counted.ts';
-import type { LabEvent, Outcome } from './events.ts';
+import { verdictOf } from './advice.ts';
+import { counted, durationText } from './counted.ts';
+import type { LabEvent, Outcome, Tuning } from './events.ts';
 import type { LabState, StatementState } from './state.ts';
 
 /** Descriptions of a statement's transactions, by purpose. */
@@ -19,6 +19,12 @@ export function captionOf(event: LabEvent, state: LabState): Caption {
   switch (event.type) {
     case 'lab.ready':
       return ['Three servers start with empty disks.'];
+    case 'lab.open':
+      return [openCaption(state)];
+    case 'lab.trial': {
+      const { problem, trial, cost } = event.tuning as Tuning;
+      return [problem ?? (trial ? verdictOf(trial, cost) : '')];
+    }
     case 'lab.load':
       return [
         `The client loads ${counted(event.rowCount, 'row')} into `,
@@ -58,9 +64,10 @@ export function captionOf(event: LabEvent, state: LabState): Caption {
   }
 }
 
-/** Returns a duration such as "1,250 ms". */
-export function durationText(ms: number): string {
-  return `${grouped(Math.round(ms))} ms`;
+function openCaption({ schema }: LabState): string {
+  const tables = schema.filter(({ viewSql }) => viewSql === undefined);
+  const rowCount = tables.reduce((sum, table) => sum + table.rowCount, 0);
+  return `The cluster now holds your ${counted(tables.length, 'table')} and ${counted(rowCount, 'row')}. Paste a query from your application’s log, and run it.`;
 }
 
 function resultCaption(outcome: Outcome, statements: readonly StatementState[]): string {

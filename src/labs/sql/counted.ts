@@ -6,3 +6,8 @@ import { grouped } from '../../kit/ui/format.ts';
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${grouped(count)} ${count === 1 ? one : many}`;
 }
+
+/** Returns a duration such as "1,250 ms". */
+export function durationText(ms: number): string {
+  return `${grouped(Math.round(ms))} ms`;
+}

@@ -1,8 +1,8 @@
 // The events of the SQL lab. They summarize the simulator's trace, which has thousands of events
 // for one large statement. They are plain JSON, because they pass from a worker to the page.
 
-import type { PlanNode } from '../../../engine/sql/plan/plan-node.ts';
-import type { Connection } from './actions.ts';
+import type { IndexAdvice, PlanNode } from '../../../engine/sql/plan/plan-node.ts';
+import type { Connection, ImportAction } from './actions.ts';
 
 /** The keys of a table's rows or of one of its indexes. */
 export interface Strip {
@@ -11,6 +11,17 @@ export interface Strip {
   readonly kind: 'table' | 'index' | 'unfinished index';
   readonly columns: readonly string[];
   readonly keyCount: number;
+}
+
+/** A table or view, as the Schema panel lists it. */
+export interface Relation {
+  readonly name: string;
+  readonly columns: readonly { readonly name: string; readonly definition: string }[];
+  readonly indexes: readonly { readonly name: string; readonly definition: string }[];
+  readonly rowCount: number;
+  /** The query for its first rows. */
+  readonly preview: string;
+  readonly viewSql?: string;
 }
 
 /** The keys of a strip from position `first` up to, but not including, `end`. */
@@ -50,12 +61,58 @@ export interface Outcome {
   readonly rows: readonly (readonly string[])[];
   readonly changes: number;
   readonly inTransaction: boolean;
+  /** Set if the lab ran the statement only to measure it. */
+  readonly isRolledBack?: true;
   readonly failure?: Failure;
+}
+
+/** The measurements of one run of a statement. */
+export interface Cost {
+  readonly keysRead: number;
+  readonly roundTrips: number;
+  readonly elapsedMs: number;
+  /** The rows that it returned or changed. */
+  readonly rowCount: number;
+  /** False if the statement failed. */
+  readonly isComplete: boolean;
+}
+
+/** An index that the reader has created or dropped to see its effect on a statement. */
+export interface Trial {
+  readonly text: string;
+  readonly before: Cost;
+  readonly index: 'used' | 'unused' | 'dropped';
+  /** The statement that drops the new index. */
+  readonly undo?: string;
+}
+
+/** The statement that the reader can try indexes on. */
+export interface Tuning {
+  readonly text: string;
+  readonly isOneOfSeveral: boolean;
+  readonly cost: Cost;
+  /** The ranges refer to `text`. */
+  readonly advice: readonly IndexAdvice[];
+  readonly trial?: Trial;
+  /** The reason that the latest index could not be tried. */
+  readonly problem?: string;
+}
+
+export interface CsvImport {
+  readonly action: ImportAction;
+  readonly warnings: readonly string[];
 }
 
 export type LabStep =
   | { readonly type: 'lab.ready' }
-  | { readonly type: 'lab.load'; readonly table: string; readonly rowCount: number }
+  | { readonly type: 'lab.open'; readonly name: string; readonly warnings: readonly string[] }
+  | { readonly type: 'lab.trial' }
+  | {
+      readonly type: 'lab.load';
+      readonly table: string;
+      readonly rowCount: number;
+      readonly csv?: CsvImport;
+    }
   | { readonly type: 'lab.statement'; readonly who: Connection; readonly text: string }
   | { readonly type: 'lab.plan'; readonly plan: PlanNode }
   | { readonly type: 'lab.read'; readonly read: Read }
@@ -75,6 +132,8 @@ export interface Gauges {
   /** The requests that the client has sent to each server for the latest statement. */
   readonly requests: readonly number[];
   readonly strips: readonly Strip[];
+  readonly schema: readonly Relation[];
+  readonly tuning?: Tuning;
 }
 
 export type LabEvent = LabStep & Gauges;

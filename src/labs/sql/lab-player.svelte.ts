@@ -1,12 +1,12 @@
 // A player that has a worker simulate each history before it shows it. Presses wait in a queue, so
 // none is lost while the worker is busy.
 
-import { crc32, utf8 } from '../../kit/engine.ts';
 import { actionsAt } from '../../kit/play/history.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { WorkerClient } from '../../kit/play/worker-client.ts';
-import { CSV_BYTES_MAX, type LabAction, tableNameOf } from './actions.ts';
+import { type LabAction, startsCluster } from './actions.ts';
 import type { LabEvent } from './events.ts';
+import { type FileContents, readFiles } from './files.ts';
 import type { Calls } from './run/worker.ts';
 import { Recording, type Replay, sqlLab } from './scenario.ts';
 import type { LabState } from './state.ts';
@@ -16,8 +16,10 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
   progress = $state('');
   /** The reason that the latest press had no effect. */
   problem = $state('');
+  /** Whether `progress` and `problem` are about a file that the reader has chosen. */
+  isAboutFile = $state(false);
   readonly #recording: Recording;
-  readonly #files = new Map<number, string>();
+  readonly #files = new Map<number, FileContents>();
   readonly #worker = new WorkerClient<Calls, string>(
     () => new Worker(new URL('./run/worker.ts', import.meta.url), { type: 'module' }),
     (progress) => (this.progress = progress),
@@ -31,7 +33,8 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
   }
 
   override act(action: LabAction): void {
-    void this.#enqueue(() => this.#act(action));
+    const timed = action.do === 'run' ? { ...action, timeMs: Date.now() } : action;
+    void this.#enqueue(() => this.#act(timed));
   }
 
   override open(fragment: string): Promise<void> {
@@ -43,18 +46,17 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
     });
   }
 
-  /** Imports a CSV file as a table, or supplies the file that a share link lacks. */
-  importFile(file: File): Promise<void> {
+  /** Opens a database, imports a CSV file, or supplies the file that a share link lacks. */
+  openFile(files: readonly File[]): Promise<void> {
     return this.#enqueue(async () => {
-      if (file.size > CSV_BYTES_MAX)
-        throw new Error(`The file was not imported: it is larger than ${CSV_BYTES_MAX / 1e6} MB.`);
-      const text = await file.text();
-      const checksum = crc32(utf8(text));
-      this.#files.set(checksum, text);
-      const { missing, strips } = this.stateAt(this.length);
-      if (missing?.checksum === checksum) return this.#rerun();
-      const taken = strips.map(({ name }) => name);
-      await this.#act({ do: 'import', table: tableNameOf(file.name, taken), checksum });
+      this.isAboutFile = true;
+      const { missing, strips, schema } = this.stateAt(this.length);
+      const taken = [...strips, ...schema].map(({ name }) => name);
+      const { action, contents } = await readFiles(files, taken);
+      this.#files.set(action.checksum, contents);
+      if (missing?.checksum === action.checksum) return this.#rerun();
+      await this.#act(action);
+      this.seek(this.length);
     });
   }
 
@@ -71,7 +73,8 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
   async #act(action: LabAction): Promise<void> {
     if (this.playing) this.seek(this.length);
     const { place } = this;
-    await this.#simulate(actionsAt(this.run, this.cursor, action));
+    const actions = actionsAt(this.run, this.cursor, action);
+    await this.#simulate(actions, Math.max(0, actions.findLastIndex(startsCluster)));
     // The reader may have moved on the timeline in the meantime.
     this.restore(place);
     super.act(action);
@@ -86,20 +89,24 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
 
   #enqueue(task: () => Promise<void>): Promise<void> {
     this.problem = '';
-    this.#queue = this.#queue.then(task).catch((error: Error) => {
-      this.problem = error.message;
-    });
+    this.#queue = this.#queue
+      .then(() => {
+        this.isAboutFile = false;
+        return task();
+      })
+      .catch((error: Error) => {
+        this.problem = error.message;
+      });
     return this.#queue;
   }
 
-  async #simulate(actions: readonly LabAction[]): Promise<void> {
+  /** Records the events of the actions from index `first` on. */
+  async #simulate(actions: readonly LabAction[], first = 0): Promise<void> {
     if (actions.length === 0) return;
-    this.progress = 'Running…';
+    this.progress = this.isAboutFile ? 'Reading the file…' : 'Running…';
     try {
-      this.#recording.add(actions, await this.#worker.call('run', { actions, files: this.#files }));
-    } catch (error) {
-      this.#worker.stop();
-      throw error;
+      const request = { actions: actions.slice(first), files: this.#files };
+      this.#recording.add(actions, await this.#worker.call('run', request));
     } finally {
       this.progress = '';
     }

@@ -75,6 +75,12 @@ export const EXAMPLES: Guide = {
 
 export const GUIDES: readonly Guide[] = [SLOW_QUERY, CONFLICT, EXAMPLES];
 
+/** Reports whether a text is one of the lab's own statements, which need the sample. */
+export function isExample(text: string): boolean {
+  const examples = GUIDES.flatMap((guide) => guide.examples);
+  return text === OPENING_QUERY || examples.some(({ action }) => action.text === text);
+}
+
 /** Returns the number of a guide's steps that the statements include, in order. */
 export function stepsTaken(
   { examples }: Guide,

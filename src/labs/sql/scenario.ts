@@ -24,12 +24,16 @@ export class Recording {
     return this.#next.get(JSON.stringify(action));
   }
 
-  /** Records a history that starts here. `events` has one list for each action. */
+  /**
+   * Records a history that starts here. `events` has one list for each of the last actions, and the
+   * earlier actions keep their recordings.
+   */
   add(actions: readonly LabAction[], events: readonly (readonly LabEvent[])[]): void {
+    const skipped = actions.length - events.length;
     let at: Recording = this;
     for (const [index, action] of actions.entries()) {
       const next = at.after(action) ?? new Recording([]);
-      next.events = events[index] ?? [];
+      next.events = events[index - skipped] ?? next.events;
       at.#next.set(JSON.stringify(action), next);
       at = next;
     }
@@ -85,6 +89,12 @@ function labelOf(action: LabAction): string {
   switch (action.do) {
     case 'run':
       return `${action.who}: ${/\w+/.exec(action.text)?.[0].slice(0, 12) ?? 'statement'}`;
+    case 'try':
+      return 'Try an index';
+    case 'open':
+      return `Open ${action.name}`;
+    case 'sample':
+      return 'Open the sample';
     case 'import':
       return `Import ${action.table}`;
     case 'crash':

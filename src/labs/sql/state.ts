@@ -2,14 +2,16 @@
 
 import type { PlanNode } from '../../../engine/sql/plan/plan-node.ts';
 import type { Recorded } from '../../kit/engine.ts';
-import type { Connection } from './actions.ts';
+import type { Connection, ImportAction } from './actions.ts';
 import {
   type LabEvent,
   type LogRecord,
   mergeReads,
   type Outcome,
   type Read,
+  type Relation,
   type Strip,
+  type Tuning,
 } from './events.ts';
 
 /** A statement, and what it has done so far. */
@@ -30,7 +32,15 @@ export interface StatementState {
 }
 
 export interface LabState {
+  /** The name of the reader's database file. Empty for the sample. */
+  readonly fileName: string;
+  /** The warnings of the file that was loaded last. */
+  readonly warnings: readonly string[];
+  /** Set if that file was a CSV file. */
+  readonly imported?: ImportAction;
   readonly strips: readonly Strip[];
+  readonly schema: readonly Relation[];
+  readonly tuning: Tuning | undefined;
   readonly statements: readonly StatementState[];
   readonly leader: number | undefined;
   readonly down: number | undefined;
@@ -38,12 +48,16 @@ export interface LabState {
   readonly loaded: readonly string[];
   /** The reason that the latest action had no effect. */
   readonly notice: string;
-  /** The reason that an import from a share link could not be replayed, and the file's checksum. */
+  /** The reason that a file of a share link could not be loaded, and the file's checksum. */
   readonly missing?: { readonly message: string; readonly checksum: number };
 }
 
 export const INITIAL: LabState = {
+  fileName: '',
+  warnings: [],
   strips: [],
+  schema: [],
+  tuning: undefined,
   statements: [],
   leader: undefined,
   down: undefined,
@@ -53,10 +67,17 @@ export const INITIAL: LabState = {
 
 export function project(previous: LabState, { event }: Recorded<LabEvent>): LabState {
   const statements = projectStatements(previous.statements, event);
-  const state = { ...previous, statements, strips: event.strips, notice: '' };
+  const { strips, schema, tuning } = event;
+  const state = { ...previous, statements, strips, schema, tuning, notice: '' };
   switch (event.type) {
-    case 'lab.load':
-      return { ...state, loaded: [...state.loaded, event.table] };
+    case 'lab.ready':
+      return { ...INITIAL, ...(state.missing && { missing: state.missing }) };
+    case 'lab.open':
+      return { ...state, fileName: event.name, warnings: event.warnings };
+    case 'lab.load': {
+      const csv = event.csv && { imported: event.csv.action, warnings: event.csv.warnings };
+      return { ...state, ...csv, loaded: [...state.loaded, event.table] };
+    }
     case 'lab.leader':
       return { ...state, leader: event.server };
     case 'lab.crash': {

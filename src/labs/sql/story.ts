@@ -4,8 +4,8 @@ import type { Recorded } from '../../kit/engine.ts';
 import { captionText } from '../../kit/play/caption.ts';
 import { type Passage, STEPS_MAX, type StepDraft } from '../../kit/play/steps.ts';
 import { grouped, listText } from '../../kit/ui/format.ts';
-import { captionOf, durationText } from './captions.ts';
-import { counted } from './counted.ts';
+import { captionOf } from './captions.ts';
+import { counted, durationText } from './counted.ts';
 import type { LabEvent } from './events.ts';
 import type { LabState, StatementState } from './state.ts';
 
@@ -19,12 +19,7 @@ const MOTION_MS_PER_KEY = 0.6;
 const MOTION_MS_MAX = 6_000;
 
 export function narrate(passage: LabPassage): StepDraft[] {
-  const results = passage.all('lab.result');
-  const drafts =
-    results.length === 1
-      ? statementSteps(passage)
-      : passage.entries.filter(isNotable).map((entry) => eventStep(passage, entry));
-  return drafts
+  return draftsOf(passage)
     .filter((draft) => typeof draft === 'object')
     .slice(-STEPS_MAX)
     .map((draft) => {
@@ -32,6 +27,26 @@ export function narrate(passage: LabPassage): StepDraft[] {
       const isLong = text.length > SENTENCE_LENGTH_MAX;
       return isLong ? { ...draft, caption: `${text.slice(0, SENTENCE_LENGTH_MAX - 1)}…` } : draft;
     });
+}
+
+function draftsOf(passage: LabPassage): Draft[] {
+  const last = passage.entries.at(-1);
+  if (last === undefined) return [];
+  if (last.event.type === 'lab.trial') return trialSteps(passage, last);
+  if (passage.find('lab.ready')) return [eventStep(passage, last)];
+  if (passage.all('lab.result').length === 1) return statementSteps(passage);
+  return passage.entries.filter(isNotable).map((entry) => eventStep(passage, entry));
+}
+
+function trialSteps(passage: LabPassage, last: Recorded<LabEvent>): Draft[] {
+  const build = passage.all('lab.commit').find(({ event }) => event.purpose === 'publish index');
+  return [
+    build && {
+      caption: 'The client builds the index, and then runs the statement again.',
+      until: build,
+    },
+    eventStep(passage, last),
+  ];
 }
 
 function isNotable({ event }: Recorded<LabEvent>): boolean {

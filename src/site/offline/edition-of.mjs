@@ -11,7 +11,7 @@ import { gzipSync } from 'node:zlib';
 
 const ASSETS = '_astro/';
 const ENGINE = /^_astro\/engine\.\w+\/ferrisdb\.js$/;
-const NAME = /(?<![\w.~@-])[\w.~@-]+\.(?:js|css|woff2)\b/g;
+const NAME = /(?<![\w.~@-])[\w.~@-]+\.(?:js|css|woff2|wasm)\b/g;
 /** Files that the browser requests for every page. */
 const ALWAYS = ['favicon.svg', 'icon.png', 'manifest.webmanifest'];
 /** The files that Pagefind's default search UI requests. */
@@ -91,6 +91,6 @@ function namesIn(root, assets) {
 function reachable(first, namedBy) {
   const found = new Set(first);
   for (const file of found) // iteration includes items added during the loop
-    if (!file.endsWith('.woff2')) for (const next of namedBy(undefined, file)) found.add(next);
+    if (!/\.(woff2|wasm)$/.test(file)) for (const next of namedBy(undefined, file)) found.add(next);
   return found;
 }

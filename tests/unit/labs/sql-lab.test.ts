@@ -10,6 +10,7 @@ import {
   type LabAction,
   parseAction,
   runAction,
+  TEXT_LENGTH_MAX,
   tableNameOf,
 } from '../../../src/labs/sql/actions.ts';
 import { LabCluster } from '../../../src/labs/sql/run/cluster.ts';
@@ -168,7 +169,9 @@ test('a file name becomes an unused table name that a link can carry', () => {
 
 test.each([
   { do: 'run', who: 'C', text: 'SELECT 1' },
-  { do: 'run', who: 'A', text: ' '.repeat(2_001) },
+  { do: 'run', who: 'A', text: ' '.repeat(TEXT_LENGTH_MAX + 1) },
+  { do: 'run', who: 'A', text: 'SELECT 1', timeMs: 'today' },
+  { do: 'open', name: 'app.db', timeMs: 0 },
   { do: 'import', table: 'a b', checksum: 1 },
   { do: 'crash', server: 4 },
 ])('invalid action %# is rejected', (action) => {

@@ -1,17 +1,13 @@
-// The lab's database: three simulated servers, and a client with the reader's two connections.
+// Applies the reader's actions to one database, which is either the sample or a file.
 //
-// 1. Simulated time passes only during an action, so a transaction stays open while the reader thinks.
-// 2. At most one server is down, so every commit has a known outcome.
-// 3. The opening loads only the customers. The orders load before the first action.
+// The sample's opening loads only the customers. The orders load before the first action.
 
 import { SqlError } from '../../../../engine/sql/errors.ts';
-import { type SqlResultEvent, sqlLayer } from '../../../../engine/sql/sim/client.ts';
 import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
+import type { SqliteSource } from '../../../../engine/sql/transfer/load/source.ts';
 import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
-import { formatLiteral } from '../../../../engine/sql/values/format.ts';
-import type { SqlValue } from '../../../../engine/sql/values/value.ts';
-import { Deployment, FerrisError, FIRST_CLIENT, type WorldEvent } from '../../../kit/engine.ts';
+import { FerrisError } from '../../../kit/engine.ts';
 import {
   CREATE_CUSTOMERS,
   CREATE_ORDERS,
@@ -24,255 +20,224 @@ import {
   type Connection,
   type ImportAction,
   type LabAction,
+  type OpenAction,
   type RunAction,
-  SERVERS,
 } from '../actions.ts';
-import type { Failure, LabEvent, Outcome } from '../events.ts';
-import { OPENING_QUERY, SEED, SHOP } from '../sample.ts';
+import type { CsvImport, LabEvent } from '../events.ts';
+import { OPENING_QUERY, SHOP } from '../sample.ts';
 import { planCsv } from './csv.ts';
-import { Observer } from './observer.ts';
+import { loadDatabase } from './database-file.ts';
+import type { Observer } from './observer.ts';
+import { outcomeOf, withoutCode } from './outcome.ts';
+import { previewOf } from './schema.ts';
+import { type Call, LabServers } from './servers.ts';
+import { EXPLAIN, type LabStatement, type Measurement, Tuner } from './tuner.ts';
 
-/** The reader's CSV files by checksum. */
-export type CsvFiles = ReadonlyMap<number, string>;
+/** The reader's files by checksum: the text of a CSV file, or an open SQLite database. */
+export type LabFiles = ReadonlyMap<number, string | SqliteSource>;
 export type OnProgress = (message: string) => void;
 
-interface Call {
-  readonly text: string;
-  readonly parameters?: readonly SqlValue[];
-}
-
-/** These keep a join without a condition from exhausting the tab's memory. */
-const SQL_OPTIONS = { rowsMax: 100_000, limits: { memoryBytesMax: 64 << 20 } };
-const ROWS_LISTED = 50;
-const CELL_LENGTH_MAX = 200;
-const STARTUP_MS = 600;
-const STATEMENT_MS_MAX = 600_000;
 /** An index build on the sample's orders has then copied some of the rows, but not most. */
 const CRASH_AFTER_READS = 5;
-/** 10 Mbit/s. The simulation counts no CPU time, so only the network can make a scan slow. */
-const BANDWIDTH_BYTES_PER_MS = 1_250;
+/** The default of five seconds is too short to scan the largest file over the lab's network. */
+const FILE_TRANSACTION_MS_MAX = 60_000;
 const PLANNED: readonly Statement['kind'][] = ['select', 'insert', 'update', 'delete'];
-/** Imports have their own connection, so they stay out of the reader's transactions. */
-const LOADER = 'loader';
 
 export class LabCluster {
-  readonly #files: CsvFiles;
+  readonly #files: LabFiles;
   readonly #onProgress: OnProgress;
-  readonly #observer = new Observer(() => this.#servers.world.nowMs);
-  readonly #servers: Deployment;
+  readonly #file: OpenAction | undefined;
+  readonly #servers: LabServers;
+  readonly #observer: Observer;
   readonly #inTransaction = new Set<Connection>();
-  #result: SqlResultEvent | undefined;
-  #leader: number | undefined;
-  #down: number | undefined;
+  readonly #tuner = new Tuner({
+    run: (statement) => this.#runStatement(statement),
+    runAndRollBack: (statement) => this.#runStatement(statement, { rollsBack: true }),
+    isInTransaction: (who) => this.#inTransaction.has(who),
+    hasIndex: (name) => this.#observer.keys.hasIndex(name),
+  });
   #hasOrders = false;
+  /** Set if a share link names a database file that the reader has not opened. */
+  #missing: OpenAction | undefined;
 
-  constructor(files: CsvFiles = new Map(), onProgress: OnProgress = () => {}) {
+  /** @param file the database to load instead of the sample */
+  constructor(files: LabFiles = new Map(), onProgress: OnProgress = () => {}, file?: OpenAction) {
     this.#files = files;
     this.#onProgress = onProgress;
-    this.#servers = new Deployment({
-      seed: SEED,
-      sql: sqlLayer(SQL_OPTIONS),
-      describe: this.#observer.describe,
-      trace: (event: WorldEvent) => {
-        if (event.type === 'sql.result') this.#result = event as SqlResultEvent;
-        else this.#observer.observe(event);
-      },
-    });
+    this.#file = file;
+    this.#servers = new LabServers(file && FILE_TRANSACTION_MS_MAX);
+    this.#observer = this.#servers.observer;
   }
 
-  /** Starts the cluster and runs a first query. Call it once, before `apply`. */
+  /** Starts the cluster and loads its tables. Call it once, before `apply`. */
   open(): LabEvent[] {
-    this.#observer.emit({ type: 'lab.ready' });
-    this.#servers.wait(STARTUP_MS);
-    const inserts = insertStatements('customers', customerRows(SHOP.customers));
-    const texts = [CREATE_CUSTOMERS, CREATE_ORDERS, ...inserts];
-    this.#load('customers', texts.map(toCall));
-    this.#run({ do: 'run', who: 'A', text: OPENING_QUERY });
+    this.#servers.start();
+    if (this.#file) this.#openFile(this.#file);
+    else {
+      const inserts = insertStatements('customers', customerRows(SHOP.customers));
+      this.#load('customers', [CREATE_CUSTOMERS, CREATE_ORDERS, ...inserts].map(toCall));
+      this.#runStatement({ who: 'A', text: OPENING_QUERY, kind: 'select' });
+    }
     return this.#observer.take();
   }
 
   /** Returns the action's events, of which there is at least one. */
   apply(action: LabAction): LabEvent[] {
-    if (!this.#hasOrders)
+    if (!this.#file && !this.#hasOrders)
       this.#load('orders', insertStatements('orders', orderRows(SHOP)).map(toCall));
     this.#hasOrders = true;
     this.#onProgress('Running…');
-    if (action.do === 'run' && action.isThrottled) this.#runThrottled(action);
+    const servers = this.#servers;
+    if (this.#missing) this.#askFor(`the file ${this.#missing.name}`, this.#missing.checksum);
+    else if (action.do === 'run' && action.isThrottled) servers.throttled(() => this.#run(action));
     else if (action.do === 'run') this.#run(action);
+    else if (action.do === 'try') servers.throttled(() => this.#tryIndex(action.text));
     else if (action.do === 'import') this.#import(action);
-    else this.#switchServer(action.do, action.server);
+    else if ('server' in action) servers.switchServer(action.do, action.server);
     return this.#observer.take();
   }
 
-  /** Tables load at full speed, so the limit applies only while the reader's statements run. */
-  #runThrottled(action: RunAction): void {
-    const { world } = this.#servers;
-    world.act({ do: 'network', options: { bandwidthBytesPerMs: BANDWIDTH_BYTES_PER_MS } });
-    this.#run(action);
-    world.act({ do: 'network', options: { bandwidthBytesPerMs: 0 } });
+  #openFile(file: OpenAction): void {
+    const { name, checksum, timeMs } = file;
+    const source = this.#files.get(checksum);
+    const isOpen = typeof source === 'object';
+    this.#servers.timeMs = timeMs;
+    const warnings = isOpen ? loadDatabase(source, this.#servers, this.#onProgress) : [];
+    this.#observer.emit({ type: 'lab.open', name, warnings });
+    if (isOpen) return;
+    this.#missing = file;
+    this.#askFor(`the file ${name}`, checksum);
   }
 
-  #run({ who, text, crashes }: RunAction): void {
-    let statements: Statement[];
-    try {
-      statements = parseScript(text);
-    } catch (error) {
-      if (!(error instanceof FerrisError)) throw error;
-      const position = error instanceof SqlError ? error.position : undefined;
-      const failure = this.#failureOf({ code: error.code, message: error.message, position });
-      const empty = { columns: [], rowCount: 0, rows: [], changes: 0 };
-      const outcome = { ...empty, inTransaction: this.#inTransaction.has(who), failure };
-      this.#observer.emit({ type: 'lab.statement', who, text });
-      this.#observer.emit({ type: 'lab.result', outcome });
-      return;
+  #run({ who, text, crashes, timeMs }: RunAction): void {
+    this.#servers.timeMs = timeMs ?? this.#servers.timeMs;
+    this.#tuner.tuning = undefined;
+    this.#observer.tuning = undefined;
+    const statements = this.#parse(who, text);
+    for (const { kind, span } of statements) {
+      const statement = { who, text: text.slice(span.offset, span.end), kind };
+      const measurement = this.#runStatement(statement, { crashes });
+      this.#tuner.consider(statement, measurement, statements.length > 1);
+      if (measurement.error !== undefined) break;
     }
-    if (statements.length === 0) this.#reject('There is no statement to run.');
-    for (const { kind, span } of statements)
-      if (!this.#runStatement(who, text.slice(span.offset, span.end), kind, crashes === true))
-        return;
+    this.#observer.attach(this.#tuner.tuning);
   }
 
-  /** Returns whether the statement succeeded. */
-  #runStatement(who: Connection, text: string, kind: Statement['kind'], crashes: boolean): boolean {
+  /** Reports a text that is malformed or empty, and then returns no statements. */
+  #parse(who: Connection, text: string): Statement[] {
+    try {
+      const statements = parseScript(text);
+      if (statements.length === 0) this.#observer.reject('There is no statement to run.');
+      return statements;
+    } catch (thrown) {
+      if (!(thrown instanceof FerrisError)) throw thrown;
+      const position = thrown instanceof SqlError ? thrown.position : undefined;
+      const error = { code: thrown.code, message: thrown.message, position, key: undefined };
+      const inTransaction = this.#inTransaction.has(who);
+      const result = { columns: [], rows: [], changes: 0, inTransaction, error };
+      this.#observer.emit({ type: 'lab.statement', who, text });
+      this.#observer.emit({ type: 'lab.result', outcome: outcomeOf(result, this.#observer.keys) });
+      return [];
+    }
+  }
+
+  #runStatement(
+    { who, text, kind }: LabStatement,
+    {
+      crashes = false,
+      rollsBack = false,
+    }: { crashes?: boolean | undefined; rollsBack?: boolean } = {},
+  ): Measurement {
+    const servers = this.#servers;
     const observer = this.#observer;
     // Only EXPLAIN returns a plan. It runs first, so that it does not count toward the statement.
-    const explained = PLANNED.includes(kind)
-      ? this.#call(who, toCall(`EXPLAIN ${text}`))
+    const plan = PLANNED.includes(kind)
+      ? servers.call(who, toCall(EXPLAIN + text)).plan
       : undefined;
+    if (rollsBack) servers.call(who, toCall('BEGIN'));
     observer.emit({ type: 'lab.statement', who, text });
-    if (explained?.plan) observer.emit({ type: 'lab.plan', plan: explained.plan });
+    if (plan) observer.emit({ type: 'lab.plan', plan });
+
+    const startMs = servers.nowMs;
     observer.isWatching = true;
-    const result = this.#call(who, { text }, () => {
-      const isDue = crashes && observer.readCount >= CRASH_AFTER_READS;
-      if (isDue && this.#down === undefined) this.#crash(this.#leader as number);
+    const result = servers.call(who, { text }, () => {
+      if (crashes && observer.readCount >= CRASH_AFTER_READS) servers.crashLeader();
     });
     observer.isWatching = false;
+    const elapsedMs = servers.nowMs - startMs;
+
     if (result.plan) observer.emit({ type: 'lab.plan', plan: result.plan });
-    if (result.inTransaction) this.#inTransaction.add(who);
+    const { inTransaction } = rollsBack ? servers.call(who, toCall('ROLLBACK')) : result;
+    if (inTransaction) this.#inTransaction.add(who);
     else this.#inTransaction.delete(who);
-    observer.emit({ type: 'lab.result', outcome: this.#outcomeOf(result) });
-    return result.error === undefined;
+    const outcome = outcomeOf({ ...result, inTransaction }, observer.keys);
+    observer.emit({
+      type: 'lab.result',
+      outcome: rollsBack ? { ...outcome, isRolledBack: true } : outcome,
+    });
+
+    const { keysRead, indexesRead, readCount: roundTrips } = observer;
+    const rowCount = Math.max(outcome.rowCount, outcome.changes);
+    const cost = {
+      keysRead,
+      roundTrips,
+      elapsedMs,
+      rowCount,
+      isComplete: outcome.failure === undefined,
+    };
+    return { plan, cost, indexesRead, error: outcome.failure?.message };
   }
 
-  #import({ table, checksum }: ImportAction): void {
+  #tryIndex(text: string): void {
+    if (this.#tuner.tuning === undefined) {
+      this.#observer.reject('Run a query before you try an index.');
+      return;
+    }
+    this.#tuner.tryIndex(text);
+    this.#observer.tuning = this.#tuner.tuning;
+    this.#observer.emit({ type: 'lab.trial' });
+  }
+
+  #import(action: ImportAction): void {
+    const { table, checksum, decimal } = action;
     const text = this.#files.get(checksum);
-    if (text === undefined) {
-      const message = `The link does not contain the CSV file of the table ${table}. Open the same file to replay the run.`;
-      this.#observer.emit({ type: 'lab.rejected', message, missing: checksum });
+    if (typeof text !== 'string') {
+      this.#askFor(`the CSV file of the table ${table}`, checksum);
       return;
     }
     let isCreated = false;
     try {
-      const { create, inserts } = planCsv(table, text);
-      this.#require({ text: create });
+      const { create, inserts, warnings } = planCsv(table, text, decimal);
+      if (decimal) this.#servers.load({ text: `DROP TABLE IF EXISTS ${quoteName(table)}` });
+      this.#servers.load({ text: create });
       isCreated = true;
-      this.#load(table, inserts);
+      this.#load(table, inserts, { action, warnings });
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
-      if (isCreated) this.#require({ text: `DROP TABLE ${quoteName(table)}` });
-      this.#reject(`The file was not imported: ${withoutCode(error)}.`);
+      if (isCreated) this.#servers.load({ text: `DROP TABLE ${quoteName(table)}` });
+      this.#observer.reject(`The file was not imported: ${withoutCode(error)}.`);
       return;
     }
     // An open transaction would not see the new table.
     const who = CONNECTIONS.find((name) => !this.#inTransaction.has(name));
-    if (who) this.#run({ do: 'run', who, text: `SELECT * FROM ${quoteName(table)} LIMIT 10` });
+    if (who) this.#run({ do: 'run', who, text: previewOf(table) });
   }
 
-  #load(table: string, calls: readonly Call[]): void {
+  #load(table: string, calls: readonly Call[], csv?: CsvImport): void {
     let rowCount = 0;
     for (const call of calls) {
-      rowCount += this.#require(call).changes;
+      rowCount += this.#servers.load(call).changes;
       this.#onProgress(`Loading ${table}: ${rowCount.toLocaleString('en')} rows…`);
     }
-    this.#observer.emit({ type: 'lab.load', table, rowCount });
+    this.#observer.emit({ type: 'lab.load', table, rowCount, ...(csv && { csv }) });
   }
 
-  #switchServer(verb: 'crash' | 'restart', server: number): void {
-    if (verb === 'crash' && this.#down !== undefined) {
-      this.#reject(
-        `Restart server ${this.#down} first. The cluster needs two of its three servers.`,
-      );
-    } else if (verb === 'crash') {
-      this.#crash(server);
-      this.#waitUntil(() => this.#leader !== undefined);
-    } else if (this.#down === server) {
-      this.#down = undefined;
-      this.#servers.start(server);
-      this.#observer.emit({ type: 'lab.restart', server });
-      const applied = (id: number) => this.#servers.storage(id)?.applied ?? 0;
-      const target = Math.max(...SERVERS.map(applied));
-      this.#waitUntil(() => applied(server) >= target);
-    } else this.#reject(`Server ${server} is already running.`);
-  }
-
-  #crash(server: number): void {
-    this.#down = server;
-    if (this.#leader === server) this.#leader = undefined;
-    this.#servers.kill(server);
-    this.#observer.emit({ type: 'lab.crash', server });
-  }
-
-  #reject(message: string): void {
-    this.#observer.emit({ type: 'lab.rejected', message });
-  }
-
-  /** Runs a statement on the loader's connection, and throws its error. */
-  #require(call: Call): SqlResultEvent {
-    const result = this.#call(LOADER, call);
-    if (result.error === undefined) return result;
-    throw new FerrisError(result.error.code as FerrisError['code'], withoutCode(result.error));
-  }
-
-  /** Runs one statement to its end, and calls `onStep` between the simulator's steps. */
-  #call(connection: string, { text, parameters }: Call, onStep?: () => void): SqlResultEvent {
-    this.#result = undefined;
-    const command = { run: 'sql', connection, text, parameters };
-    this.#servers.world.act({ do: 'command', node: FIRST_CLIENT, command });
-    this.#waitUntil(() => {
-      onStep?.();
-      return this.#result !== undefined;
-    });
-    return this.#result as unknown as SqlResultEvent;
-  }
-
-  #waitUntil(condition: () => boolean): void {
-    const isMet = this.#servers.waitUntil(() => {
-      const { leader } = this.#servers;
-      if (leader !== undefined && leader !== this.#leader) {
-        this.#leader = leader;
-        this.#observer.emit({ type: 'lab.leader', server: leader });
-      }
-      return condition();
-    }, STATEMENT_MS_MAX);
-    if (!isMet) throw new Error('the cluster did not finish within ten simulated minutes');
-  }
-
-  #outcomeOf({ columns, rows, changes, inTransaction, error }: SqlResultEvent): Outcome {
-    const listed = rows.slice(0, ROWS_LISTED).map((row) => row.map(cellOf));
-    const outcome = { columns, rowCount: rows.length, rows: listed, changes, inTransaction };
-    return error ? { ...outcome, failure: this.#failureOf(error) } : outcome;
-  }
-
-  #failureOf(
-    error: Omit<NonNullable<SqlResultEvent['error']>, 'key'> & { key?: Uint8Array | undefined },
-  ): Failure {
-    const { code, position, key } = error;
-    const message = key
-      ? `another transaction wrote ${this.#observer.keys.describe(key)} after this one read it; retry the transaction`
-      : withoutCode(error);
-    return { code, message, ...(position && { offset: position.offset }) };
+  #askFor(file: string, checksum: number): void {
+    const message = `The link does not contain ${file}. Open the same file to replay the run.`;
+    this.#observer.emit({ type: 'lab.rejected', message, missing: checksum });
   }
 }
 
 function toCall(text: string): Call {
   return { text };
-}
-
-function withoutCode({ code, message }: { code: string; message: string }): string {
-  return message.replace(`${code}: `, '');
-}
-
-function cellOf(value: SqlValue): string {
-  const literal = formatLiteral(value);
-  return literal.length > CELL_LENGTH_MAX ? `${literal.slice(0, CELL_LENGTH_MAX)}…` : literal;
 }

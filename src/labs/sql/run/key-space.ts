@@ -3,26 +3,35 @@
 
 import { DEFAULT_PREFIX } from '../../../../engine/sql/context.ts';
 import type { KeyRange, Source, SqlWrite } from '../../../../engine/sql/requests.ts';
-import { isTable } from '../../../../engine/sql/storage/catalog.ts';
+import { isTable, isView } from '../../../../engine/sql/storage/catalog.ts';
 import { describeKey } from '../../../../engine/sql/storage/describe.ts';
 import { decodeDescriptor } from '../../../../engine/sql/storage/descriptor.ts';
 import { prefixRange, schemaKey } from '../../../../engine/sql/storage/keys.ts';
-import type { Index, Table } from '../../../../engine/sql/storage/schema.ts';
+import {
+  columnNames,
+  type Descriptor,
+  findIndex,
+  type Index,
+  type Table,
+} from '../../../../engine/sql/storage/schema.ts';
 import { hex } from '../../../kit/engine.ts';
-import { mergeStretches, type Stretch, type Strip } from '../events.ts';
+import { mergeStretches, type Relation, type Stretch, type Strip } from '../events.ts';
+import { describeTable, describeView } from './schema.ts';
 
 const DESCRIPTOR_PREFIX = hex(schemaKey(DEFAULT_PREFIX, 'table'));
 
 export class KeySpace {
   /** Keys are in hexadecimal, which sorts like their bytes. */
   readonly #keys = new Set<string>();
-  readonly #tables = new Map<string, Table>();
+  readonly #descriptors = new Map<string, Descriptor>();
   #sorted: string[] | undefined;
   #strips: Strip[] | undefined;
+  #schema: Relation[] | undefined;
 
   apply(writes: readonly SqlWrite[]): void {
     this.#sorted = undefined;
     this.#strips = undefined;
+    this.#schema = undefined;
     for (const write of writes) {
       if (write.kind === 'put') this.#put(hex(write.key), write.value);
       else if (write.kind === 'delete') this.#delete(hex(write.key));
@@ -35,17 +44,43 @@ export class KeySpace {
 
   /** Every table, followed by its indexes. */
   get strips(): readonly Strip[] {
-    this.#strips ??= [...this.#tables.values()].flatMap((table) =>
+    this.#strips ??= this.#tables.flatMap((table) =>
       [table.primaryKey, ...table.indexes].map((index) => this.#stripOf(table, index)),
     );
     return this.#strips;
   }
 
+  /** The tables and then the views, by name. */
+  get schema(): readonly Relation[] {
+    const byName = (a: Relation, b: Relation) => a.name.localeCompare(b.name, 'en');
+    this.#schema ??= [
+      ...this.#tables
+        .map((table) => describeTable(table, this.#count(table.primaryKey)))
+        .sort(byName),
+      ...[...this.#descriptors.values()].filter(isView).map(describeView).sort(byName),
+    ];
+    return this.#schema;
+  }
+
+  hasIndex(name: string): boolean {
+    return this.#tables.some((table) => findIndex(table, name)?.state === 'readable');
+  }
+
+  /** The index of a constraint can share its name, and is then qualified by its table. */
+  stripName({ table, index }: Source): string {
+    if (index === undefined) return table;
+    const isShared = this.#tables.some(
+      ({ name, indexes }) =>
+        name === index || (name !== table && indexes.some((other) => other.name === index)),
+    );
+    return isShared ? `${table}.${index}` : index;
+  }
+
   /** Returns the positions of the ranges within a table or index. An uncommitted one has none. */
   locate(source: Source, ranges: readonly KeyRange[]): Stretch[] {
-    const index = [...this.#tables.values()]
+    const index = this.#tables
       .flatMap((table) => [table.primaryKey, ...table.indexes])
-      .find((candidate) => stripName(candidate.source) === stripName(source));
+      .find(({ source: { table, index } }) => table === source.table && index === source.index);
     if (index === undefined) return [];
     const base = this.#rank(index.prefix);
     return mergeStretches(
@@ -55,34 +90,39 @@ export class KeySpace {
 
   /** Returns a name such as `orders/7`. */
   describe(key: Uint8Array): string {
-    return describeKey(key, [...this.#tables.values()]).text;
+    return describeKey(key, this.#tables).text;
+  }
+
+  get #tables(): Table[] {
+    return [...this.#descriptors.values()].filter(isTable);
   }
 
   #put(key: string, value: Uint8Array): void {
     this.#keys.add(key);
-    if (key.startsWith(DESCRIPTOR_PREFIX)) {
-      const descriptor = decodeDescriptor(DEFAULT_PREFIX, value);
-      if (isTable(descriptor)) this.#tables.set(key, descriptor);
-      else this.#tables.delete(key);
-    }
+    if (key.startsWith(DESCRIPTOR_PREFIX))
+      this.#descriptors.set(key, decodeDescriptor(DEFAULT_PREFIX, value));
   }
 
   #delete(key: string): void {
     this.#keys.delete(key);
-    this.#tables.delete(key);
+    this.#descriptors.delete(key);
   }
 
   #stripOf(table: Table, index: Index): Strip {
-    const { start, end } = prefixRange(index.prefix);
-    const keyCount = this.#rank(end) - this.#rank(start);
-    const name = stripName(index.source);
+    const keyCount = this.#count(index);
+    const name = this.stripName(index.source);
     if (index === table.primaryKey) {
       const columns = table.columns.flatMap((column) => (column.hidden ? [] : column.name));
       return { name, kind: 'table', columns, keyCount };
     }
-    const columns = index.parts.map(({ column }) => table.columns[column]?.name as string);
+    const columns = columnNames(table, index.parts);
     const kind = index.state === 'readable' ? 'index' : 'unfinished index';
     return { name, kind, columns, keyCount };
+  }
+
+  #count(index: Index): number {
+    const { start, end } = prefixRange(index.prefix);
+    return this.#rank(end) - this.#rank(start);
   }
 
   /** Returns the number of keys before `key`. */
@@ -97,8 +137,4 @@ export class KeySpace {
     }
     return low;
   }
-}
-
-export function stripName({ table, index }: Source): string {
-  return index ?? table;
 }

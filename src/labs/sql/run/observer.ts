@@ -11,8 +11,8 @@ import {
   type WorldEvent,
 } from '../../../kit/engine.ts';
 import { SERVERS } from '../actions.ts';
-import { type LabEvent, type LabStep, mergeReads, type Read } from '../events.ts';
-import { KeySpace, stripName } from './key-space.ts';
+import { type LabEvent, type LabStep, mergeReads, type Read, type Tuning } from '../events.ts';
+import { KeySpace } from './key-space.ts';
 
 type ReadRequest = Extract<SqlRequest, { kind: 'get' | 'scan' }>;
 
@@ -26,6 +26,11 @@ export class Observer {
   isWatching = false;
   /** The latest statement's reads of tables and indexes. */
   readCount = 0;
+  keysRead = 0;
+  /** The names of the indexes that the latest statement read. */
+  indexesRead = new Set<string>();
+  /** Accompanies every event. */
+  tuning: Tuning | undefined;
   readonly #nowMs: () => number;
   #events: LabEvent[] = [];
   #requests = SERVERS.map(() => 0);
@@ -44,12 +49,27 @@ export class Observer {
     if (step.type === 'lab.statement') {
       this.#requests = SERVERS.map(() => 0);
       this.readCount = 0;
+      this.keysRead = 0;
+      this.indexesRead = new Set();
     } else if (step.type === 'lab.result') {
       for (const read of this.#mergedReads.values()) this.emit({ type: 'lab.read', read });
       this.#mergedReads.clear();
     }
     const gauges = { nowMs: this.#nowMs(), requests: [...this.#requests] };
-    this.#events.push({ ...step, ...gauges, strips: this.keys.strips });
+    const { strips, schema } = this.keys;
+    const { tuning } = this;
+    this.#events.push({ ...step, ...gauges, strips, schema, ...(tuning && { tuning }) });
+  }
+
+  /** Reports that an action has no effect. */
+  reject(message: string): void {
+    this.emit({ type: 'lab.rejected', message });
+  }
+
+  /** Sets `tuning` as of the latest event. Another event would shift the cursors of share links. */
+  attach(tuning: Tuning | undefined): void {
+    this.tuning = tuning;
+    if (tuning) this.#events.push({ ...(this.#events.pop() as LabEvent), tuning });
   }
 
   /** Returns the events since the previous call. */
@@ -90,12 +110,14 @@ export class Observer {
     const sorted = found.toSorted(compareBytes);
     const [first, last] = [sorted[0], sorted.at(-1)];
     const read: Read = {
-      strip: stripName(source),
+      strip: this.keys.stripName(source),
       keyCount: request.kind === 'get' ? request.keys.length : found.length,
       stretches: this.keys.locate(source, rangesOf(request, found)),
       firstKey: first ? this.keys.describe(first) : '',
       lastKey: last ? this.keys.describe(last) : '',
     };
+    this.keysRead += read.keyCount;
+    if (source.index !== undefined) this.indexesRead.add(source.index);
     if (++this.readCount <= READ_EVENTS_MAX) this.emit({ type: 'lab.read', read });
     else this.#mergedReads.set(read.strip, mergeReads(this.#mergedReads.get(read.strip), read));
   }
@@ -120,7 +142,7 @@ export class Observer {
 
   #describeWrite(write: SqlWrite): string {
     return write.kind === 'deleteRange'
-      ? `delete the keys of ${stripName(write.source)}`
+      ? `delete the keys of ${this.keys.stripName(write.source)}`
       : `${write.kind} ${this.keys.describe(write.key)}`;
   }
 }

@@ -1,19 +1,45 @@
 // Runs the simulator off the main thread, so that no statement can freeze the page.
 
+import type { SqliteSource } from '../../../../engine/sql/transfer/load/source.ts';
+import { FerrisError } from '../../../kit/engine.ts';
 import { progressPoster, serveCalls } from '../../../kit/play/worker-calls.ts';
 import type { LabAction } from '../actions.ts';
-import type { CsvFiles } from './cluster.ts';
+import type { FileContents } from '../files.ts';
+import { openDatabaseFile } from './database-file.ts';
+import { withoutCode } from './outcome.ts';
 import { Simulator } from './simulator.ts';
 
-const files = new Map<number, string>();
-const simulator = new Simulator(files, progressPoster<string>());
+interface Request {
+  readonly actions: readonly LabAction[];
+  readonly files: ReadonlyMap<number, FileContents>;
+}
+
+const opened = new Map<number, string | SqliteSource>();
+const simulator = new Simulator(opened, progressPoster<string>());
+
+const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer());
+
+async function open(contents: FileContents): Promise<string | SqliteSource> {
+  if (typeof contents === 'string') return contents;
+  const { database, wal } = contents;
+  return openDatabaseFile(await bytesOf(database), wal && (await bytesOf(wal)));
+}
 
 const calls = {
-  run(request: { readonly actions: readonly LabAction[]; readonly files: CsvFiles }) {
-    for (const [checksum, text] of request.files) files.set(checksum, text);
-    return simulator.run(request.actions);
+  async run({ actions, files }: Request) {
+    for (const { checksum } of actions.filter((action) => 'checksum' in action)) {
+      const contents = files.get(checksum);
+      if (contents !== undefined && !opened.has(checksum))
+        opened.set(checksum, await open(contents));
+    }
+    return simulator.run(actions);
   },
 };
 export type Calls = typeof calls;
 
-serveCalls(calls, (error) => `The simulation failed: ${(error as Error).message}.`);
+// The error of a statement becomes an event, so a `FerrisError` that arrives here is a file's.
+serveCalls(calls, (error) =>
+  error instanceof FerrisError
+    ? `The file was not opened: ${withoutCode(error)}.`
+    : `The simulation failed: ${(error as Error).message}.`,
+);

@@ -1,82 +1,85 @@
 <script lang="ts">
-// The text field, the choice of connection, and the import of a CSV file.
+// The text field, the values of its placeholders, and the choice of connection.
 import '../../../kit/worlds/sql/sql-text.css';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import { CONNECTIONS, type Connection, TEXT_LENGTH_MAX } from '../actions.ts';
+import { CONNECTIONS, TEXT_LENGTH_MAX } from '../actions.ts';
+import { counted } from '../counted.ts';
+import type { Draft } from '../draft.svelte.ts';
 import { isInTransaction, type LabState } from '../state.ts';
+import Parameters from './Parameters.svelte';
 
 interface Props {
-  who: Connection;
-  text: string;
+  draft: Draft;
   lab: LabState;
   /** The simulator's current task. Empty while it is idle. */
   progress: string;
   onrun: () => void;
-  onfile: (file: File) => void;
   onstop: () => void;
 }
-let {
-  who = $bindable(),
-  text = $bindable(),
-  lab,
-  progress,
-  onrun,
-  onfile,
-  onstop,
-}: Props = $props();
+let { draft, lab, progress, onrun, onstop }: Props = $props();
 
-let picker: HTMLInputElement;
+let form: HTMLFormElement;
 
-const isTooLong = $derived(text.length > TEXT_LENGTH_MAX);
 const open = $derived(CONNECTIONS.filter((name) => isInTransaction(lab, name)));
+const missingCount = $derived(draft.values.filter((value) => value === '').length);
 
-function onkeydown(event: KeyboardEvent): void {
-  if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
-  event.preventDefault();
-  if (!isTooLong) onrun();
+function run(): void {
+  if (!draft.isTooLong && form.reportValidity()) onrun();
 }
 
-function onchange(): void {
-  const file = picker.files?.[0];
-  if (file) onfile(file);
-  // Choosing the same file again must fire another change event.
-  picker.value = '';
+function onkeydown(event: KeyboardEvent): void {
+  const isInField = event.target instanceof HTMLInputElement;
+  if (event.key !== 'Enter' || event.isComposing) return;
+  if (!(isInField || event.ctrlKey || event.metaKey)) return;
+  event.preventDefault();
+  run();
 }
 </script>
 
-<div class="ui-stack">
+<!-- The form has no submit button, which would reload the page before the scripts have loaded. -->
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (the keys come from its fields) -->
+<form class="ui-stack" bind:this={form} {onkeydown}>
   <textarea
     class="sql-text"
     aria-label="SQL statement"
-    rows="2"
+    placeholder="Type SQL, or paste lines from your ORM’s log"
+    rows={lab.fileName ? 4 : 2}
     spellcheck="false"
     autocapitalize="off"
     autocomplete="off"
-    bind:value={text}
-    {onkeydown}></textarea>
+    bind:value={draft.text}></textarea>
+  {#if draft.parameters.length > 0}<Parameters {draft} />{/if}
   <div class="ui-row">
-    <button class="action" type="button" disabled={isTooLong} onclick={onrun}>Run</button>
+    <button
+      class="action"
+      type="button"
+      data-primary={lab.fileName ? '' : undefined}
+      disabled={draft.isTooLong}
+      onclick={run}
+    >
+      Run
+    </button>
     <RadioRow
       label="Connection"
       options={CONNECTIONS.map((name) => [name, name] as const)}
-      value={who}
-      onchoose={(chosen) => (who = chosen)}
+      value={draft.who}
+      onchoose={(chosen) => (draft.who = chosen)}
     />
     <span class="status" class:busy={progress !== ''}>
       {#if progress}{progress}
-      {:else if isTooLong}The text is longer than {TEXT_LENGTH_MAX.toLocaleString('en')} characters.
+      {:else if draft.isTooLong}The text is longer than {counted(TEXT_LENGTH_MAX, 'character')}.
+      {:else if missingCount > 0}Enter {counted(missingCount, 'missing value')}.
       {:else if open.length > 0}Open transaction: {open.join(' and ')}{/if}
     </span>
-    {#if progress}
-      <button class="action last" type="button" onclick={onstop}>Stop</button>
-    {:else}
-      <button class="action last" type="button" onclick={() => picker.click()}>Open CSV</button>
-    {/if}
-    <input type="file" accept=".csv,.tsv,.txt,text/csv" hidden bind:this={picker} {onchange} />
+    {#if progress}<button class="action last" type="button" onclick={onstop}>Stop</button>{/if}
   </div>
-</div>
+</form>
 
 <style>
+::placeholder {
+  color: var(--ink-soft);
+}
+
 .status {
   font-weight: 600;
 }

@@ -8,8 +8,25 @@ import type { LabState } from '../state.ts';
 
 /** Ranges are rounded to this many positions, which bounds the number of elements in a bar. */
 const POSITIONS = 400;
+/** The drawing has room for this many bars. */
+const STRIPS_SHOWN = 3;
 
 let { lab, reads }: { lab: LabState; reads: readonly Read[] } = $props();
+
+/** Of a larger database, only the part in use is drawn, or else the largest tables. */
+const shown = $derived.by(() => {
+  if (lab.strips.length <= STRIPS_SHOWN) return lab.strips;
+  const used = lab.strips.filter((strip) => strip.kind === 'unfinished index' || readOf(strip));
+  const keysRead = (strip: Strip) => readOf(strip)?.keyCount ?? 0;
+  if (used.length > STRIPS_SHOWN) return used.sort((a, b) => keysRead(b) - keysRead(a));
+  if (used.length > 0) return used;
+  const tables = lab.strips.filter(({ kind }) => kind === 'table');
+  return tables.sort((a, b) => b.keyCount - a.keyCount).slice(0, STRIPS_SHOWN);
+});
+
+function readOf({ name }: Strip): Read | undefined {
+  return reads.find(({ strip }) => strip === name);
+}
 
 function spansOf({ keyCount }: Strip, read: Read | undefined): { left: string; width: string }[] {
   const scale = (key: number) =>
@@ -29,7 +46,8 @@ function lengthOf({ kind, keyCount }: Strip, place: number): string | undefined 
 }
 
 function noteOf({ name, kind, keyCount }: Strip, read: Read | undefined): string {
-  if (name === 'orders' && !lab.loaded.includes(name)) return 'loads with your first statement';
+  if (name === 'orders' && !lab.fileName && !lab.loaded.includes(name))
+    return 'loads with your first statement';
   const total = counted(keyCount, 'key');
   if (kind === 'unfinished index') return `${total} so far`;
   if (read === undefined) return total;
@@ -46,8 +64,8 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
 </script>
 
 <div class="strips ui-stack">
-  {#each lab.strips as strip, place (strip.name)}
-    {@const read = reads.find(({ strip: name }) => name === strip.name)}
+  {#each shown as strip, place (place)}
+    {@const read = readOf(strip)}
     {@const isUnfinished = strip.kind === 'unfinished index'}
     <Table
       name="{strip.kind === 'table' ? 'Table' : 'Index'} {strip.name}"
@@ -55,7 +73,11 @@ function rangeOf({ stretches, firstKey, lastKey }: Read): string {
       concept={isUnfinished ? 'volatile' : 'durable'}
       part="strip-{strip.name}"
     >
-      <div class="bar" class:unfinished={isUnfinished} style:width={lengthOf(strip, place)}>
+      <div
+        class="bar"
+        class:unfinished={isUnfinished}
+        style:width={lengthOf(strip, lab.strips.indexOf(strip))}
+      >
         {#each spansOf(strip, read) as { left, width }, index (index)}
           <span style:left style:width></span>
         {/each}
@@ -91,6 +113,9 @@ span {
 }
 
 p {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
   font-size: var(--text-min);
 }
 </style>

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The rows that a statement returned, the number that it changed, or its error.
 import { bare } from '../../../kit/worlds/sql/events.ts';
+import { shortened } from '../advice.ts';
 import { counted } from '../counted.ts';
 import type { StatementState } from '../state.ts';
 
@@ -21,7 +22,7 @@ function around(text: string, offset: number): [string, string, string] {
   {@const { code, message, offset } = outcome.failure}
   {#if statement && offset !== undefined}
     {@const [before, token, after] = around(statement.text, offset)}
-    <p class="ui-mono">{before}<mark>{token}</mark>{after}</p>
+    <p class="ui-mono">{shortened(before)}<mark>{token}</mark>{shortened(after)}</p>
   {/if}
   <p><b class="ui-bad">{code}</b>: {message}</p>
 {:else if outcome.columns.length === 0}
@@ -48,6 +49,7 @@ function around(text: string, offset: number): [string, string, string] {
   </div>
   {#if outcome.rowCount > outcome.rows.length}Only the first {outcome.rows.length} rows are shown.{/if}
 {/if}
+{#if outcome?.isRolledBack}This run was only a measurement, so it was rolled back.{/if}
 
 <style>
 .rows {

@@ -1,7 +1,6 @@
 <script lang="ts">
 // The most recent statements of both connections. The rest of the lab describes the last one.
-import { durationText } from '../captions.ts';
-import { counted } from '../counted.ts';
+import { counted, durationText } from '../counted.ts';
 import type { StatementState } from '../state.ts';
 
 const SHOWN = 3;

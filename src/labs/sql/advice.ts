@@ -1,0 +1,76 @@
+// The wording of index advice, and of the comparison after the reader has tried an index.
+
+import type { IndexAdvice } from '../../../engine/sql/plan/plan-node.ts';
+import { grouped } from '../../kit/ui/format.ts';
+import { counted, durationText } from './counted.ts';
+import type { Cost, Trial, Tuning } from './events.ts';
+
+export interface ExcerptPart {
+  readonly text: string;
+  readonly isMarked: boolean;
+}
+
+/** The characters that an excerpt keeps on each side of a marked expression. */
+const CONTEXT_LENGTH = 40;
+/** Fewer round trips than this add too little time to be worth a mention. */
+const ROUND_TRIPS_NOTABLE = 200;
+
+export function costText({ keysRead, elapsedMs, isComplete }: Cost): string {
+  const keys = counted(keysRead, 'key');
+  return isComplete ? `${keys}, ${durationText(elapsedMs)}` : `failed after ${keys}`;
+}
+
+export function summaryOf({ cost, advice, isOneOfSeveral }: Tuning): string {
+  const subject = isOneOfSeveral ? 'The most expensive statement' : 'The statement';
+  const keys = counted(cost.keysRead, 'key');
+  let summary = cost.isComplete
+    ? `${subject} read ${keys} for ${counted(cost.rowCount, 'row')}.`
+    : `${subject} failed after reading ${keys}.`;
+  if (cost.roundTrips >= ROUND_TRIPS_NOTABLE)
+    summary += ` It waited for ${counted(cost.roundTrips, 'round trip')}, because each range of keys takes its own request.`;
+  if (advice.length > 0) return summary;
+  return `${summary} The planner has no index to suggest, but you can try your own.`;
+}
+
+/** Says whether a trial helped. Durations vary with the network, so only a large change counts. */
+export function verdictOf({ before, index }: Trial, after: Cost): string {
+  const keys = counted(after.keysRead, 'key');
+  if (!after.isComplete) return `The statement fails after reading ${keys}.`;
+  if (!before.isComplete) return `The statement now finishes, and reads ${keys}.`;
+  const change =
+    after.keysRead === before.keysRead
+      ? `still reads ${keys}`
+      : `reads ${keys} instead of ${grouped(before.keysRead)}`;
+  if (index === 'dropped') return `Without the index, the statement ${change}.`;
+  if (index === 'unused') return `The planner does not use this index. The statement ${change}.`;
+  if (after.roundTrips >= ROUND_TRIPS_NOTABLE && after.elapsedMs > 2 * before.elapsedMs)
+    return `The index makes it slower: the statement ${change}, in ${counted(after.roundTrips, 'round trip')}.`;
+  if (after.keysRead < before.keysRead) return `With the index, the statement ${change}.`;
+  if (after.keysRead === before.keysRead) return `The statement uses the index, but ${change}.`;
+  return `The index makes it worse: the statement ${change}, counting both index entries and rows.`;
+}
+
+/** Marks the advice's expressions in a statement, and shortens the text around them. */
+export function excerptOf(text: string, { expressions }: IndexAdvice): ExcerptPart[] {
+  const ranges = expressions.flatMap(({ range }) => range ?? []);
+  // An expression in a view has no place in the statement.
+  if (ranges.length < expressions.length)
+    return [{ text: expressions.map((expression) => expression.text).join(', '), isMarked: true }];
+  const parts: ExcerptPart[] = [];
+  let position = 0;
+  for (const { offset, end } of ranges.toSorted((a, b) => a.offset - b.offset)) {
+    if (offset < position) continue;
+    parts.push({ text: shortened(text.slice(position, offset)), isMarked: false });
+    parts.push({ text: shortened(text.slice(offset, end)), isMarked: true });
+    position = end;
+  }
+  return [...parts, { text: shortened(text.slice(position)), isMarked: false }];
+}
+
+/** Replaces the middle of a long text, such as an ORM's list of columns, with an ellipsis. */
+export function shortened(text: string): string {
+  if (text.length <= 3 * CONTEXT_LENGTH) return text;
+  const start = text.slice(0, CONTEXT_LENGTH).replace(/\s\S*$/, '');
+  const end = text.slice(-CONTEXT_LENGTH).replace(/^\S*\s/, '');
+  return `${start} … ${end}`;
+}

@@ -1,0 +1,144 @@
+// Three simulated servers and their client. Each method runs the simulation until it has a result.
+//
+// 1. Simulated time passes only during a call, so a transaction stays open while the reader thinks.
+// 2. At most one server is down, so every commit has a known outcome.
+
+import { SqlError } from '../../../../engine/sql/errors.ts';
+import { type SqlResultEvent, sqlLayer } from '../../../../engine/sql/sim/client.ts';
+import type { SqlValue } from '../../../../engine/sql/values/value.ts';
+import {
+  Deployment,
+  FerrisError,
+  FIRST_CLIENT,
+  Random,
+  TICKS_PER_MS,
+  type WorldEvent,
+} from '../../../kit/engine.ts';
+import { SERVERS } from '../actions.ts';
+import { SEED } from '../sample.ts';
+import { Observer } from './observer.ts';
+import { withoutCode } from './outcome.ts';
+
+export interface Call {
+  readonly text: string;
+  readonly parameters?: readonly SqlValue[];
+}
+
+/** These keep a join without a condition from exhausting the tab's memory. */
+const SQL_OPTIONS = { rowsMax: 100_000, limits: { memoryBytesMax: 64 << 20 } };
+const STARTUP_MS = 600;
+const STATEMENT_MS_MAX = 600_000;
+/** 10 Mbit/s. The simulation counts no CPU time, so only the network can make a scan slow. */
+const BANDWIDTH_BYTES_PER_MS = 1_250;
+/** Files load on their own connection, so they stay out of the reader's transactions. */
+const LOADER = 'loader';
+
+export class LabServers {
+  readonly observer: Observer = new Observer(() => this.nowMs);
+  /** The time that SQL's date functions see, in milliseconds since 1970. */
+  timeMs = 0;
+  readonly #deployment: Deployment;
+  #result: SqlResultEvent | undefined;
+  #leader: number | undefined;
+  #down: number | undefined;
+
+  /** @param transactionMsMax replaces the default time limit of a transaction */
+  constructor(transactionMsMax?: number) {
+    const random = new Random(SEED);
+    const env = { now: () => this.timeMs, random: () => random.below(2 ** 32) };
+    const window = transactionMsMax ? { windowTicks: transactionMsMax * TICKS_PER_MS } : {};
+    this.#deployment = new Deployment({
+      seed: SEED,
+      coordinator: window,
+      server: window,
+      sql: sqlLayer({ ...SQL_OPTIONS, env }),
+      describe: this.observer.describe,
+      trace: (event: WorldEvent) => {
+        if (event.type === 'sql.result') this.#result = event as SqlResultEvent;
+        else this.observer.observe(event);
+      },
+    });
+  }
+
+  get nowMs(): number {
+    return this.#deployment.world.nowMs;
+  }
+
+  start(): void {
+    this.observer.emit({ type: 'lab.ready' });
+    this.#deployment.wait(STARTUP_MS);
+  }
+
+  /** Tables load at full speed, so the limit applies only while the reader's statements run. */
+  throttled(work: () => void): void {
+    const { world } = this.#deployment;
+    world.act({ do: 'network', options: { bandwidthBytesPerMs: BANDWIDTH_BYTES_PER_MS } });
+    work();
+    world.act({ do: 'network', options: { bandwidthBytesPerMs: 0 } });
+  }
+
+  /** Runs one statement to its end, and calls `onStep` between the simulator's steps. */
+  call(connection: string, { text, parameters }: Call, onStep?: () => void): SqlResultEvent {
+    this.#result = undefined;
+    const command = { run: 'sql', connection, text, parameters, isExact: true };
+    this.#deployment.world.act({ do: 'command', node: FIRST_CLIENT, command });
+    this.#waitUntil(() => {
+      onStep?.();
+      return this.#result !== undefined;
+    });
+    return this.#result as unknown as SqlResultEvent;
+  }
+
+  /** Runs a statement on the loader's connection, and throws its error. */
+  load(call: Call): SqlResultEvent {
+    const result = this.call(LOADER, call);
+    if (result.error === undefined) return result;
+    const { code, position } = result.error;
+    const message = withoutCode(result.error).replace(/ \(line \d+, column \d+\)$/, '');
+    throw position
+      ? new SqlError(code as SqlError['code'], message, position)
+      : new FerrisError(code as FerrisError['code'], message);
+  }
+
+  /** Has no effect while a server is down. */
+  crashLeader(): void {
+    if (this.#down === undefined) this.#crash(this.#leader as number);
+  }
+
+  switchServer(verb: 'crash' | 'restart', server: number): void {
+    if (verb === 'crash' && this.#down !== undefined) {
+      this.observer.reject(
+        `Restart server ${this.#down} first. The cluster needs two of its three servers.`,
+      );
+    } else if (verb === 'crash') {
+      this.#crash(server);
+      this.#waitUntil(() => this.#leader !== undefined);
+    } else if (this.#down === server) {
+      this.#down = undefined;
+      this.#deployment.start(server);
+      this.observer.emit({ type: 'lab.restart', server });
+      const applied = (id: number) => this.#deployment.storage(id)?.applied ?? 0;
+      const target = Math.max(...SERVERS.map(applied));
+      this.#waitUntil(() => applied(server) >= target);
+    } else this.observer.reject(`Server ${server} is already running.`);
+  }
+
+  #crash(server: number): void {
+    this.#down = server;
+    if (this.#leader === server) this.#leader = undefined;
+    this.#deployment.kill(server);
+    this.observer.emit({ type: 'lab.crash', server });
+  }
+
+  #waitUntil(condition: () => boolean): void {
+    const isMet = this.#deployment.waitUntil(() => {
+      const { leader } = this.#deployment;
+      if (leader !== undefined && leader !== this.#leader) {
+        this.#leader = leader;
+        this.observer.emit({ type: 'lab.leader', server: leader });
+      }
+      return condition();
+    }, STATEMENT_MS_MAX);
+    if (!isMet) throw new Error('the cluster did not finish within ten simulated minutes');
+  }
+}

@@ -1,0 +1,118 @@
+// Tries indexes on the statement that read the most keys in the reader's latest text.
+//
+// A comparison is fair only if both runs see the same rows. A statement that changes rows therefore
+// runs before and after in transactions that are rolled back, and a query that other statements
+// followed is measured again before the index is built.
+
+import type { IndexAdvice, PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
+import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
+import { quoteName } from '../../../../engine/sql/transfer/quote.ts';
+import { FerrisError } from '../../../kit/engine.ts';
+import type { Connection } from '../actions.ts';
+import type { Cost, Trial, Tuning } from '../events.ts';
+import { withoutCode } from './outcome.ts';
+
+export const EXPLAIN = 'EXPLAIN ';
+
+export interface LabStatement {
+  readonly who: Connection;
+  readonly text: string;
+  readonly kind: Statement['kind'];
+}
+
+export interface Measurement {
+  /** The plan of `EXPLAIN` followed by the statement's text, if the statement has one. */
+  readonly plan: PlanNode | undefined;
+  readonly cost: Cost;
+  readonly indexesRead: ReadonlySet<string>;
+  readonly error: string | undefined;
+}
+
+export interface Runner {
+  run(statement: LabStatement): Measurement;
+  runAndRollBack(statement: LabStatement): Measurement;
+  isInTransaction(who: Connection): boolean;
+  hasIndex(name: string): boolean;
+}
+
+export class Tuner {
+  tuning: Tuning | undefined;
+  readonly #runner: Runner;
+  #subject: LabStatement | undefined;
+  /** Whether rows may have changed since the subject was measured. */
+  #isStale = false;
+
+  constructor(runner: Runner) {
+    this.#runner = runner;
+  }
+
+  /** Takes note of a statement of the reader's text. */
+  consider(statement: LabStatement, { plan, cost }: Measurement, isOneOfSeveral: boolean): void {
+    if (plan !== undefined && cost.keysRead >= (this.tuning?.cost.keysRead ?? 0)) {
+      this.tuning = { text: statement.text, isOneOfSeveral, cost, advice: adviceOf(plan) };
+      this.#subject = statement;
+      this.#isStale = false;
+    }
+    if (statement.kind !== 'select') this.#isStale = true;
+  }
+
+  /** Runs CREATE INDEX or DROP INDEX, and updates `tuning`, which must be defined. */
+  tryIndex(text: string): void {
+    const tuning = this.tuning as Tuning;
+    try {
+      this.tuning = this.#compare(text, this.#subject as LabStatement, tuning);
+    } catch (error) {
+      if (!(error instanceof FerrisError)) throw error;
+      this.tuning = { ...tuning, problem: `The index was not tried: ${withoutCode(error)}.` };
+    }
+  }
+
+  #compare(text: string, subject: LabStatement, tuning: Tuning): Tuning {
+    const { who } = subject;
+    const [change, ...others] = parseScript(text);
+    if ((change?.kind !== 'create-index' && change?.kind !== 'drop-index') || others.length > 0)
+      throw invalid('enter one statement of the form CREATE INDEX name ON table (column)');
+    if (this.#runner.isInTransaction(who))
+      throw invalid(`connection ${who} has an open transaction; run COMMIT or ROLLBACK first`);
+    const name = change.name.text;
+    if (change.kind === 'create-index' && this.#runner.hasIndex(name))
+      throw invalid(`an index named ${name} already exists; choose another name`);
+
+    const before = this.#isStale ? this.#measure(subject).cost : tuning.cost;
+    const { error } = this.#runner.run({ who, text, kind: change.kind });
+    if (error !== undefined) throw invalid(error);
+    const { cost, plan, indexesRead } = this.#measure(subject);
+    this.#isStale = false;
+
+    const undo = `DROP INDEX ${quoteName(name)}`;
+    const trial: Trial =
+      change.kind === 'drop-index'
+        ? { text, before, index: 'dropped' }
+        : { text, before, index: indexesRead.has(name) ? 'used' : 'unused', undo };
+    const advice = plan ? adviceOf(plan) : [];
+    return { text: subject.text, isOneOfSeveral: tuning.isOneOfSeveral, cost, advice, trial };
+  }
+
+  #measure(subject: LabStatement): Measurement {
+    const runner = this.#runner;
+    return subject.kind === 'select' ? runner.run(subject) : runner.runAndRollBack(subject);
+  }
+}
+
+/** Collects the advice of a plan, with ranges that refer to the text after `EXPLAIN`. */
+function adviceOf({ advice, children }: PlanNode): IndexAdvice[] {
+  const below = children.flatMap(adviceOf);
+  if (advice === undefined) return below;
+  const expressions = advice.expressions.map(({ text, range }) => ({
+    text,
+    ...(range && {
+      range: { offset: range.offset - EXPLAIN.length, end: range.end - EXPLAIN.length },
+    }),
+  }));
+  return [{ ...advice, expressions }, ...below];
+}
+
+function invalid(message: string): FerrisError {
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
