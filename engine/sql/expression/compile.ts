@@ -39,7 +39,8 @@ import {
   rowMembershipTest,
   type Test,
 } from './comparisons.ts';
-import { compileCall, concat, isVolatile } from './functions.ts';
+import { concat } from './functions/text.ts';
+import { compileCall, isVolatile } from './functions.ts';
 import { compileLike } from './like.ts';
 import type { Evaluator, Operand, Scope, Subquery } from './scope.ts';
 import { evaluateWithSubqueries, subqueryResult } from './subqueries.ts';

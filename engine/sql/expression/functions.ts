@@ -12,8 +12,6 @@ import { TEXT_FUNCTIONS } from './functions/text.ts';
 import { JSON_FUNCTIONS } from './json/functions.ts';
 import type { Environment, Operand } from './scope.ts';
 
-export { concat } from './functions/text.ts';
-
 const FUNCTIONS: ReadonlyMap<string, ScalarFunction> = new Map(
   Object.entries({
     ...CONDITIONAL_FUNCTIONS,

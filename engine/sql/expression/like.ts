@@ -7,10 +7,8 @@
 // A regular expression could take exponential time on a pattern with many wildcards; this matcher
 // takes at most the product of the two lengths.
 
-import { invalid, type Position, SqlError } from '../errors.ts';
-import { beforeNul, charactersOf, lowerAscii } from '../values/text.ts';
-
-const PATTERN_LENGTH_MAX = 50_000;
+import { invalid, type Position } from '../errors.ts';
+import { beforeNul, charactersOf, checkPatternLength, lowerAscii } from '../values/text.ts';
 
 const ANY_SEQUENCE = Symbol('%');
 const ANY_CHARACTER = Symbol('_');
@@ -71,12 +69,6 @@ function compileSet(set: string, isNegated: boolean): Element {
       isNegated !== ranges.some(({ low, high }) => code === low || (code > low && code <= high))
     );
   };
-}
-
-function checkPatternLength(operator: string, pattern: string, at: Position): void {
-  if (pattern.length <= PATTERN_LENGTH_MAX) return;
-  const message = `a ${operator} pattern is limited to ${PATTERN_LENGTH_MAX} characters`;
-  throw new SqlError('FERRIS_TOO_LARGE', message, at);
 }
 
 function elementOf(character: string): Element {

@@ -23,10 +23,10 @@ export interface CellFormat {
   readonly isMissing: ((cell: string) => boolean) | undefined;
 }
 
-/** Digits are grouped by three with one separator, or as in India: 12,34,567. */
+/** Digits are grouped by three with one separator, or as in India: 12,34,567. U+2212 is a minus sign. */
 const FORMATTED: Record<DecimalMark, RegExp> = {
-  '.': /^-?(\d+|[1-9]\d{0,2}([,'’\p{Zs}])\d{3}(\2\d{3}){0,5}|[1-9]\d?(,\d\d){1,7},\d{3})(\.\d+)?(e[+-]\d+)?$/iu,
-  ',': /^-?(\d+|[1-9]\d{0,2}([.'’\p{Zs}])\d{3}(\2\d{3}){0,5})(,\d+)?(e[+-]\d+)?$/iu,
+  '.': /^[-\u2212]?(\d+|[1-9]\d{0,2}([,'’\p{Zs}])\d{3}(\2\d{3}){0,5}|[1-9]\d?(,\d\d){1,7},\d{3})(\.\d+)?(e[+-]\d+)?$/iu,
+  ',': /^[-\u2212]?(\d+|[1-9]\d{0,2}([.'’\p{Zs}])\d{3}(\2\d{3}){0,5})(,\d+)?(e[+-]\d+)?$/iu,
 };
 /** What spreadsheets, statistics packages and databases write for a missing value. */
 const COMMON_MARKER = /^(#?n\/a|na|n\.a\.|<na>|nan|null|none|\\n|--?|[–—?]|\.{1,3})$/i;
@@ -73,9 +73,11 @@ export function cellValue(cell: string, { type, mark, isMissing }: CellFormat): 
 
 /** Rewrites 1.234,5 or 1,234.5 as 1234.5. Returns `undefined` if the cell does not fit the mark. */
 export function plainNumber(cell: string, mark: DecimalMark | undefined): string | undefined {
-  if (mark === undefined) return cell;
+  if (mark === undefined || INTEGER.test(cell)) return cell;
   if (!FORMATTED[mark].test(cell)) return undefined;
-  return cell.replace(/[^-+\de]/gi, (separator) => (separator === mark ? '.' : ''));
+  return cell
+    .replace('\u2212', '-')
+    .replace(/[^-+\de]/gi, (separator) => (separator === mark ? '.' : ''));
 }
 
 export function isCommonMarker(cell: string): boolean {

@@ -51,7 +51,7 @@ interface Example {
   readonly cell: string;
 }
 
-const AMBIGUOUS = /^-?[1-9]\d{0,2}[.,]\d{3}$/;
+const AMBIGUOUS = /^[-\u2212]?[1-9]\d{0,2}[.,]\d{3}$/;
 /** Phone numbers and other codes are often written in groups of three digits. */
 const GROUPED_CODE = /^\d{3}([ .]\d{3}){2,5}$/;
 /** What surrounds the number in an amount such as $5, 12 % or (3.50). */
@@ -99,6 +99,9 @@ export class ColumnSurvey {
       this.#marker ??= example;
       return;
     }
+    // An unknown marker counts once, so that it is reported even if it fills most of the column.
+    if (cell === this.#readings['.'].misfit?.cell && cell === this.#readings[','].misfit?.cell)
+      return;
     this.#readings.plain.add(example, undefined);
     this.#readings['.'].add(example, '.');
     this.#readings[','].add(example, ',');
@@ -185,8 +188,8 @@ export class ColumnSurvey {
     const example = point.misfit.row >= comma.misfit.row ? point.misfit : comma.misfit;
     // Digits that do not convert exactly, as in 02134, are an identifier.
     if (2 * this.#amountCount < this.#valueCount || /^\+?\d+$/.test(example.cell)) return;
-    const problem = /\d/.test(example.cell)
-      ? `is not a plain number${outcome}; write all numbers in one format, without units`
+    const problem = /^[^#]*\p{Nd}/u.test(example.cell)
+      ? `is not a plain number${outcome}; write all numbers in one format, without units or padding`
       : `is not a number${outcome}; if it marks a missing value, ${remedies.missing(shorten(example.cell))}`;
     yield this.#describe(example, `${problem}; if it is text, ${remedies.text(this.name)}`);
   }
@@ -211,7 +214,7 @@ export function inferMark(
 }
 
 function resemblesAmount(cell: string): boolean {
-  const bare = cell.replace(DECORATION, '');
+  const bare = cell.trim().replace(DECORATION, '');
   return (plainNumber(bare, '.') ?? plainNumber(bare, ',')) !== undefined;
 }
 

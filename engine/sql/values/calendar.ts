@@ -20,12 +20,15 @@ export const MIDNIGHT: TimeOfDay = { hour: 0, minute: 0, second: 0 };
 /** The instant 1970-01-01 00:00. */
 export const UNIX_EPOCH: number = 2_440_587.5 * DAY_MS;
 
+/** The instant 10000-01-01 00:00. */
+export const INSTANT_END: number = 5_373_484.5 * DAY_MS;
+
 /** The instant 0000-03-01 00:00. Counting years from March puts the leap day at the end. */
 const FIRST_MARCH = 1_721_119.5 * DAY_MS;
 
 /** Reports whether an instant is between Julian day 0 and the end of the year 9999. */
 export function isInRange(instant: number): boolean {
-  return instant >= 0 && instant < 5_373_484.5 * DAY_MS;
+  return instant >= 0 && instant < INSTANT_END;
 }
 
 /** A field that is too large carries over, so February 30 is a day in March. */

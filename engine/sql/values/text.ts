@@ -6,6 +6,8 @@ import { type Position, SqlError, unsupported } from '../errors.ts';
 /** Nested calls of `replace` can grow text exponentially, so computed text has a limit. */
 const TEXT_LENGTH_MAX = 2 ** 24;
 
+const PATTERN_LENGTH_MAX = 50_000;
+
 /** Throws if an operation would produce text of `length` UTF-16 code units, and that is too long. */
 export function checkTextLength(length: number): void {
   if (length <= TEXT_LENGTH_MAX) return;
@@ -18,6 +20,13 @@ export function checkBlobLength(length: number): void {
   if (length <= TEXT_LENGTH_MAX) return;
   const message = `an expression produced a BLOB longer than ${TEXT_LENGTH_MAX} bytes`;
   throw new SqlError('FERRIS_TOO_LARGE', message);
+}
+
+/** Throws if the pattern of an operator such as LIKE, or the format of a function, is too long. */
+export function checkPatternLength(name: string, pattern: string, at: Position): void {
+  if (pattern.length <= PATTERN_LENGTH_MAX) return;
+  const message = `a ${name} pattern is limited to ${PATTERN_LENGTH_MAX} characters`;
+  throw new SqlError('FERRIS_TOO_LARGE', message, at);
 }
 
 /** Joins text, after checking the length of the result. */

@@ -37,6 +37,8 @@ test.each<[text: string, options: ImportCsvOptions, columnA: unknown[], warnings
   ['n/a|15.75|-', {}, [null, 15.75, null], /"n\/a" was read as NULL/],
   ['NA;NA|DE;NA', {}, ['NA', 'DE'], NONE],
   ['1|2|tbd', {}, ['1', '2', 'tbd'], /row 3.*set missing: \["tbd"\]/],
+  ['1|x|x|x', {}, ['1', 'x', 'x', 'x'], /set missing/],
+  ['1|#DIV/0!', {}, ['1', '#DIV/0!'], /set missing/],
   ['1|NA', { missing: [] }, ['1', 'NA'], /not a number/],
   ['1|-999', { missing: ['-999'] }, [1, null], NONE],
   ['NA|DE', { missing: ['NA'] }, [null, 'DE'], NONE],
@@ -50,7 +52,7 @@ test.each<[text: string, options: ImportCsvOptions, columnA: unknown[], warnings
   expect(warnings.join('\n')).toMatch(expected);
 });
 
-test.each(['en-US', 'en-IN', 'de-DE', 'de-CH', 'fr-FR', 'pl-PL'])(
+test.each(['en-US', 'en-IN', 'de-DE', 'de-CH', 'fr-FR', 'sv-SE'])(
   'numbers formatted for %s are read correctly or reported as ambiguous',
   (locale) => {
     const random = new Random(1);

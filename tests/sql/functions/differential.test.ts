@@ -4,12 +4,13 @@ import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { sampleSize } from '../../suite.ts';
 import { compare, expand, type Grammar } from './compare.ts';
-import { DATES, JSON_CALLS, MATH, PRINTF, TEXT } from './grammars.ts';
+import { DATES, JSON_CALLS, JSON_TABLES, MATH, PRINTF, TEXT } from './grammars.ts';
 
 /** Each family, and the messages with which it may reject a call that SQLite accepts. */
 const FAMILIES: { name: string; grammar: Grammar; omitted?: RegExp }[] = [
   { name: 'date', grammar: DATES, omitted: /a time that is out of range|modifiers on the time/ },
   { name: 'JSON', grammar: JSON_CALLS },
+  { name: 'JSON table', grammar: JSON_TABLES },
   { name: 'math', grammar: MATH },
   { name: 'printf', grammar: PRINTF, omitted: /splits a character|conversion %.?#.*[qQ] in/ },
   { name: 'text', grammar: TEXT, omitted: /surrogate/ },

@@ -56,7 +56,8 @@ export const JSON_CALLS: Grammar = {
   value: `<atom>; <atom>; <call>; <call>; <choice>(<value>, <value>); iif(<atom>, <value>, <value>)
     <wrapped>`,
   choice: 'coalesce; ifnull; nullif; min; max',
-  wrapped: `likely(<call>); trim(<call>); (<call> || '')`,
+  wrapped: `likely(<call>); trim(<call>); (<call> || ''); +<call>; CAST(<call> AS TEXT)
+    (SELECT <value>); CASE WHEN <atom> THEN <value> ELSE <value> END; (<call> COLLATE BINARY)`,
   atom: `1; 0; NULL; <real>; -9223372036854775808; 'x'; '[1]'; char(34, 92, 10, 8, 1, 127, 233)`,
   document: `'<json>'; '<object>'; '<object>'; '<array>'; '<array>'; <value>`,
   json: '<scalar>; <scalar>; <array>; <object>',

@@ -93,17 +93,14 @@ test('a REAL is formatted and rounded as in SQLite', () => {
   using sqlite = new DatabaseSync(':memory:', { returnArrays: true });
   const statement = sqlite.prepare('SELECT CAST(?1 AS TEXT), round(?1, 2)');
   const samples = 5000;
-  let different = 0;
   for (let count = 0; count < samples; count++) {
     const exact = (random.u32() / (random.u32() + 1)) * 10 ** random.between(-8, 22);
     const real = Number(exact.toPrecision(random.between(1, 17)));
     const [text, rounded] = statement.get(real) as unknown as Row;
     expect(Number(formatReal(real))).toBe(real);
     expect(roundReal(real, 2)).toBe(rounded);
-    if (formatReal(real) !== text) different++;
+    expect(formatReal(real)).toBe(text);
   }
-  // SQLite's own conversion is approximate, so its 17th digit is occasionally different.
-  expect(different / samples).toBeLessThan(0.003);
 });
 
 test('a subquery in a branch that is not taken reads no rows', () => {

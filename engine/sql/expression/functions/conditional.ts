@@ -13,7 +13,6 @@ export const CONDITIONAL_FUNCTIONS: FunctionTable = {
   if: custom(2, Infinity, iif),
   ifnull: custom(2, 2, coalesce),
   iif: custom(2, Infinity, iif),
-  likelihood: custom(2, 2, plannerHint),
   likely: custom(1, 1, plannerHint),
   max: custom(2, Infinity, (args) => extreme(args, (order) => order > 0)),
   min: custom(2, Infinity, (args) => extreme(args, (order) => order <= 0)),

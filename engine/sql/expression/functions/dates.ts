@@ -13,7 +13,7 @@ import {
   weekdayAt,
 } from '../../values/calendar.ts';
 import { type Present, toText } from '../../values/convert.ts';
-import { beforeNul, checkTextLength } from '../../values/text.ts';
+import { beforeNul, checkPatternLength, checkTextLength } from '../../values/text.ts';
 import type { SqlValue } from '../../values/value.ts';
 import {
   type CallSite,
@@ -114,8 +114,10 @@ function strftime([format, ...args]: Present[], site: CallSite): SqlValue {
   if (format === undefined) return null;
   const moment = Moment.from(args, site);
   if (!moment) return null;
+  const pattern = beforeNul(toText(format));
+  checkPatternLength(`${site.name}()`, pattern, site.at);
   let result = '';
-  for (const [text, letter] of beforeNul(toText(format)).matchAll(/[^%]+|%(.?)/g)) {
+  for (const [text, letter] of pattern.matchAll(/[^%]+|%(.?)/g)) {
     const part = letter === undefined ? text : SUBSTITUTIONS[letter]?.(moment, site);
     if (part === undefined) return null;
     result += part;

@@ -11,6 +11,7 @@ import {
   type CalendarDate,
   DAY_MS,
   dateAt,
+  INSTANT_END,
   isInRange,
   MIDNIGHT,
   sinceMidnightMs,
@@ -166,7 +167,7 @@ export class Moment {
       rest = amount % 1;
     }
     const distanceMs = Math.trunc(rest * 1000 * UNIT_SECONDS[unit]! + (amount < 0 ? -0.5 : 0.5));
-    this.#move(isInRange(Math.abs(distanceMs)) ? distanceMs : Number.NaN);
+    this.#move(Math.abs(distanceMs) >= INSTANT_END ? Infinity : distanceMs);
   }
 
   #addMonths(count: number): void {

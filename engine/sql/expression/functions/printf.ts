@@ -10,7 +10,7 @@ import {
   roundToDigits,
   roundToPlaces,
 } from '../../values/decimal.ts';
-import { beforeNul, charactersOf, checkTextLength } from '../../values/text.ts';
+import { beforeNul, charactersOf, checkPatternLength, checkTextLength } from '../../values/text.ts';
 import type { SqlValue } from '../../values/value.ts';
 import type { CallSite } from './define.ts';
 
@@ -29,8 +29,10 @@ export function printf([format = null, ...args]: SqlValue[], site: CallSite): Sq
   const next = (): SqlValue => args.shift() ?? null;
   const count = (text: string): number =>
     Number(text === '*' ? BigInt.asIntN(32, toInteger(next() ?? 0n)) : text);
+  const pattern = beforeNul(toText(format));
+  checkPatternLength(`${site.name}()`, pattern, site.at);
   let result: string | null = null;
-  for (const match of beforeNul(toText(format)).matchAll(TEXT_OR_CONVERSION)) {
+  for (const match of pattern.matchAll(TEXT_OR_CONVERSION)) {
     const [text, flags = '', widthText = '', precisionText, type] = match;
     const width = count(widthText);
     const precision = precisionText === undefined ? undefined : Math.abs(count(precisionText));
@@ -62,7 +64,7 @@ function convert(conversion: Conversion, next: () => SqlValue, site: CallSite): 
   else if (/[qQ]/.test(type) && flags.includes('#')) return undefined;
   else if (/[szqQw]/.test(type)) text = convertText(next(), conversion, site);
   else if (type === 'c')
-    text = (charactersOf(toText(next() ?? ''))[0] ?? '\0').repeat(precision || 1);
+    text = (firstCharacters(toText(next() ?? ''), 1) || '\0').repeat(precision || 1);
   else if (type === '%') text = '%';
   else return undefined;
   if (width === 0) return text;
@@ -149,9 +151,17 @@ function convertText(value: SqlValue, conversion: Conversion, site: CallSite): s
   return type === 'Q' ? `'${escaped}'` : escaped;
 }
 
+function firstCharacters(text: string, count: number): string {
+  let end = 0;
+  for (let taken = 0; taken < count && end < text.length; taken++) {
+    end += text.codePointAt(end)! > 0xffff ? 2 : 1;
+  }
+  return text.slice(0, end);
+}
+
 function truncate(text: string, { flags, precision }: Conversion, { at }: CallSite): string {
   if (precision === undefined) return text;
-  if (flags.includes('!')) return [...text.slice(0, 2 * precision)].slice(0, precision).join('');
+  if (flags.includes('!')) return firstCharacters(text, precision);
   const bytes = toBlob(text);
   const splitsCharacter = (bytes[precision] ?? 0) >> 6 === 0b10;
   if (!splitsCharacter) return toText(bytes.subarray(0, precision));

@@ -128,6 +128,7 @@ function like(args: Present[], { at }: CallSite): bigint {
 }
 
 function quote(value: SqlValue): string {
+  if (value instanceof Uint8Array) return `X'${hex(value)}'`;
   const literal = formatLiteral(typeof value === 'string' ? beforeNul(value) : value);
   checkTextLength(literal.length);
   return literal;

@@ -26,8 +26,8 @@ export interface Member {
 /** SQLite treats a more deeply nested document as malformed. */
 export const DEPTH_MAX = 1000;
 
-/** Validation briefly allocates an object for each array and object in a document. */
-const CONTAINERS_MAX = 1_000_000;
+/** Validation briefly allocates memory for each value in a document. */
+const VALUES_MAX = 1_000_000;
 
 const TYPES_BY_FIRST_CHARACTER: Readonly<Record<string, JsonType>> = {
   n: 'null',
@@ -74,24 +74,28 @@ function minify(text: string, at: Position): string | undefined {
   const parts: string[] = [];
   let start = 0;
   let depth = 0;
-  let containers = 0;
+  let values = 0;
   for (let index = 0; index < text.length; index++) {
     const character = text[index]!;
     if (character === '"') {
       index = endOfString(text, index) - 1;
     } else if (character === '[' || character === '{') {
-      containers++;
+      values++;
       if (++depth > DEPTH_MAX) return undefined;
     } else if (character === ']' || character === '}') {
       depth--;
+    } else if (character === ',') {
+      values++;
     } else if (character <= ' ') {
       if (start < index) parts.push(text.slice(start, index));
       start = index + 1;
     }
+    if (values > VALUES_MAX) {
+      const message = `a JSON document is limited to about ${VALUES_MAX} values; split it`;
+      throw new SqlError('FERRIS_TOO_LARGE', message, at);
+    }
   }
-  if (containers <= CONTAINERS_MAX) return parts.join('') + text.slice(start);
-  const message = `a JSON document is limited to ${CONTAINERS_MAX} arrays and objects; split it`;
-  throw new SqlError('FERRIS_TOO_LARGE', message, at);
+  return parts.join('') + text.slice(start);
 }
 
 /** Returns the index after the string whose opening quote is at `start`. */

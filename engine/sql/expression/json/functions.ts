@@ -185,25 +185,25 @@ function patch(args: SqlValue[], { at }: CallSite): Json | undefined {
 /** Applies a merge patch (RFC 7396): objects merge recursively, and null removes a member. */
 function merge(target: Json, changes: Json): Json {
   if (jsonType(changes) !== 'object') return changes;
-  const members = new Set<{ label: string; value: Json }>();
-  // A change applies to the first of the members that have its key.
-  const membersByKey = new Map<string, { label: string; value: Json }[]>();
-  function append(label: string, value: Json): void {
-    const member = { label, value };
-    const key = unquote(label);
-    members.add(member);
-    if (membersByKey.has(key)) membersByKey.get(key)!.push(member);
-    else membersByKey.set(key, [member]);
-  }
-  if (jsonType(target) === 'object') {
-    for (const { label, value } of membersOf(target)) append(label, value);
+  const original = jsonType(target) === 'object' ? membersOf(target) : [];
+  const members = new Set(Array.from(original, ({ label, value }) => ({ label, value })));
+  // A change applies to the first member that has its key, which is the top of that key's stack.
+  const stacks = new Map<string, { label: string; value: Json }[]>();
+  for (const member of [...members].reverse()) {
+    const key = unquote(member.label);
+    if (stacks.has(key)) stacks.get(key)!.push(member);
+    else stacks.set(key, [member]);
   }
   for (const { label, value } of membersOf(changes)) {
-    const matches = membersByKey.get(unquote(label)) ?? [];
-    const [first] = matches;
-    if (first && value === 'null') members.delete(matches.shift()!);
-    else if (first) first.value = merge(first.value, value);
-    else if (value !== 'null') append(label, merge('null', value));
+    const stack = stacks.get(unquote(label)) ?? [];
+    if (value === 'null') {
+      if (stack.length > 0) members.delete(stack.pop()!);
+      continue;
+    }
+    const member = stack.at(-1) ?? { label, value: 'null' };
+    member.value = merge(member.value, value);
+    members.add(member);
+    if (stack.length === 0) stacks.set(unquote(label), [member]);
   }
   const texts = Array.from(members, ({ label, value }) => `${label}:${value}`);
   return `{${joinText(texts, ',')}}`;
