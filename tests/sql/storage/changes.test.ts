@@ -2,25 +2,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { createContext } from '../../../engine/sql/context.ts';
-import type { SqlRequest } from '../../../engine/sql/requests.ts';
 import { listTables } from '../../../engine/sql/storage/catalog.ts';
-import { errorCode, TestDatabase } from './harness.ts';
+import { errorCode, requestsOf, TestDatabase, values } from './harness.ts';
 
 const SHOP = `CREATE TABLE users (id INTEGER PRIMARY KEY, email TEXT UNIQUE);
   CREATE TABLE orders (id INTEGER PRIMARY KEY, user INTEGER REFERENCES users);
   CREATE INDEX by_user ON orders (user);
   INSERT INTO users VALUES (1, 'a'), (2, 'b')`;
-
-function values(count: number, row: (i: number) => string): string {
-  return Array.from({ length: count }, (_, i) => `(${row(i)})`).join(', ');
-}
-
-/** Runs `text`, and returns the requests that it made. */
-function requestsOf(db: TestDatabase, text: string): SqlRequest[] {
-  const requests: SqlRequest[] = [];
-  db.connect({ onRequest: (request) => requests.push(request) }).run(text);
-  return requests;
-}
 
 describe('concurrent transactions', () => {
   function secondCommit(first: string, second: string): string | undefined {

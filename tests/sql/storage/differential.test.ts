@@ -1,61 +1,9 @@
 // Runs the same changes on FerrisDB and SQLite, and compares each outcome and every table.
 
-import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, test } from 'vitest';
-import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { formatLiteral } from '../../../engine/sql/values/format.ts';
-import type { SqlValue } from '../../../engine/sql/values/value.ts';
 import { sampleSize } from '../../suite.ts';
-import { TestDatabase } from './harness.ts';
-
-class Pair {
-  readonly ours = new TestDatabase();
-  readonly #sqlite = new DatabaseSync(':memory:');
-  readonly #history: string[] = [];
-
-  /** Checks that both reject the statement, or that both return the same rows in some order. */
-  run(text: string): boolean {
-    const expected = this.#onSqlite(text);
-    if (!text.startsWith('SELECT')) this.#history.push(text);
-    const actual = this.#onOurs(text);
-    if (actual !== expected) expect(actual, `${this.#history.join(';\n')}\n${text}`).toBe(expected);
-    return expected !== 'error';
-  }
-
-  #onSqlite(text: string): string {
-    try {
-      if (/^(CREATE|DROP|ALTER)/.test(text)) {
-        this.#sqlite.exec(text);
-        return outcome([], [], 0);
-      }
-      const statement = this.#sqlite.prepare(text);
-      statement.setReadBigInts(true);
-      statement.setReturnArrays(true);
-      const rows = statement.all() as unknown as SqlValue[][];
-      const changes = this.#sqlite.prepare('SELECT changes() AS n').get()?.['n'];
-      const columns = statement.columns().map(({ name }) => name);
-      return outcome(columns, rows, /^(INSERT|UPDATE|DELETE)/.test(text) ? Number(changes) : 0);
-    } catch {
-      return 'error';
-    }
-  }
-
-  #onOurs(text: string): string {
-    try {
-      const { columns, rows, changes } = this.ours.sql.run(text);
-      return outcome(columns, rows, changes);
-    } catch (error) {
-      const codes = ['FERRIS_SQL_CONSTRAINT', 'FERRIS_SQL_INVALID'];
-      return isFerrisError(error) && codes.includes(error.code) ? 'error' : String(error);
-    }
-  }
-}
-
-function outcome(columns: string[], rows: SqlValue[][], changes: number): string {
-  const lines = rows.map((row) => row.map(formatLiteral).join(', ')).sort();
-  return [`${changes} changes`, columns.join(', '), ...lines].join('\n');
-}
+import { Pair } from './pair.ts';
 
 const TABLES = [
   `CREATE TABLE p (id INTEGER PRIMARY KEY, a INTEGER UNIQUE, b TEXT NOT NULL DEFAULT 'd',

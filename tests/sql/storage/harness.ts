@@ -6,7 +6,7 @@ import { Store } from '../../../engine/lsm/store.ts';
 import { createContext } from '../../../engine/sql/context.ts';
 import { appendWrites } from '../../../engine/sql/drivers/common.ts';
 import { type ConnectionOptions, SqlConnection } from '../../../engine/sql/drivers/store.ts';
-import type { SeparateRequest, Steps } from '../../../engine/sql/requests.ts';
+import type { SeparateRequest, SqlRequest, Steps } from '../../../engine/sql/requests.ts';
 import { checkIndexes } from '../../../engine/sql/storage/check-indexes.ts';
 import { Committer } from '../../../engine/txn/committer.ts';
 import { StoreTransaction } from '../../../engine/txn/store-transaction.ts';
@@ -80,4 +80,16 @@ export function errorCode(action: () => unknown): string | undefined {
     if (isFerrisError(error)) return error.code;
     throw error;
   }
+}
+
+/** Returns the text of `count` rows for VALUES. */
+export function values(count: number, row: (i: number) => string): string {
+  return Array.from({ length: count }, (_, i) => `(${row(i)})`).join(', ');
+}
+
+/** Runs `text`, and returns the requests that it made. */
+export function requestsOf(db: TestDatabase, text: string): SqlRequest[] {
+  const requests: SqlRequest[] = [];
+  db.connect({ onRequest: (request) => requests.push(request) }).run(text);
+  return requests;
 }

@@ -1,0 +1,64 @@
+// FerrisDB and SQLite side by side, for the differential tests of changes.
+
+import { DatabaseSync } from 'node:sqlite';
+import { expect } from 'vitest';
+import { isFerrisError } from '../../../engine/base/errors.ts';
+import { formatLiteral } from '../../../engine/sql/values/format.ts';
+import type { SqlValue } from '../../../engine/sql/values/value.ts';
+import { TestDatabase } from './harness.ts';
+
+export class Pair {
+  readonly ours = new TestDatabase();
+  readonly #sqlite = new DatabaseSync(':memory:');
+  readonly #history: string[] = [];
+
+  /**
+   * Checks that both reject the statement, or that both return the same rows in some order.
+   * @param mayBeUnsupported skips the statement if FerrisDB rejects it as unsupported
+   */
+  run(text: string, mayBeUnsupported = false): boolean {
+    const actual = this.#onOurs(text);
+    if (mayBeUnsupported && actual.includes('FERRIS_UNSUPPORTED')) return false;
+    const expected = this.#onSqlite(text);
+    if (actual !== expected) expect(actual, `${this.#history.join(';\n')}\n${text}`).toBe(expected);
+    if (expected !== 'error' && !text.startsWith('SELECT')) this.#history.push(text);
+    return expected !== 'error';
+  }
+
+  #onSqlite(text: string): string {
+    try {
+      if (/^(CREATE|DROP|ALTER)/.test(text)) {
+        this.#sqlite.exec(text);
+        return outcome([], [], 0);
+      }
+      const statement = this.#sqlite.prepare(text);
+      statement.setReadBigInts(true);
+      statement.setReturnArrays(true);
+      const rows = statement.all() as unknown as SqlValue[][];
+      const changes = this.#sqlite.prepare('SELECT changes() AS n').get()?.['n'];
+      const columns = statement.columns().map(({ name }) => name);
+      return outcome(
+        columns,
+        rows,
+        /^(INSERT|REPLACE|UPDATE|DELETE|WITH)/.test(text) ? Number(changes) : 0,
+      );
+    } catch {
+      return 'error';
+    }
+  }
+
+  #onOurs(text: string): string {
+    try {
+      const { columns, rows, changes } = this.ours.sql.run(text);
+      return outcome(columns, rows, changes);
+    } catch (error) {
+      const codes = ['FERRIS_SQL_CONSTRAINT', 'FERRIS_SQL_INVALID'];
+      return isFerrisError(error) && codes.includes(error.code) ? 'error' : String(error);
+    }
+  }
+}
+
+function outcome(columns: string[], rows: SqlValue[][], changes: number): string {
+  const lines = rows.map((row) => row.map(formatLiteral).join(', ')).sort();
+  return [`${changes} changes`, columns.join(', '), ...lines].join('\n');
+}
