@@ -35,8 +35,8 @@ export interface Session {
   foreignKeys: boolean;
   /** PRAGMA defer_foreign_keys outside a transaction, which applies to the next transaction. */
   defersForeignKeys: boolean;
-  /** The ID of the last row inserted, for `last_insert_rowid()`. */
-  lastInsertId: bigint;
+  /** The ID of the last row inserted, or undefined if only SQLite would have given it one. */
+  lastInsertId: bigint | undefined;
   /** The number of rows that the last INSERT, UPDATE or DELETE changed, for `changes()`. */
   changes: number;
 }

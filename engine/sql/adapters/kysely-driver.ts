@@ -55,7 +55,11 @@ export class FerrisConnection implements DatabaseConnection {
     if (result.columns.length > 0) return { rows };
     // As in SQLite, a statement that inserts nothing reports the connection's previous ID.
     const insertId = driverOf(this.sql).context.session.lastInsertId;
-    return { rows, numAffectedRows: BigInt(result.changes), insertId };
+    return {
+      rows,
+      numAffectedRows: BigInt(result.changes),
+      ...(insertId !== undefined && { insertId }),
+    };
   }
 
   async *streamQuery<R>({ sql, parameters }: CompiledQuery): AsyncIterableIterator<QueryResult<R>> {

@@ -6,7 +6,7 @@ import type { PlanNode } from '../plan/plan-node.ts';
 import { MemoryAccount, rowBytes } from '../query/execution.ts';
 import { type Execution, type NamedTable, planExpressions } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
-import { type Column, findColumn, foldName, type Table } from '../storage/schema.ts';
+import { type Column, foldName, type Table } from '../storage/schema.ts';
 import type {
   Assignment,
   ColumnReference,
@@ -20,8 +20,8 @@ import type {
 import type { Row, SqlValue } from '../values/value.ts';
 import type { ChangedTables } from './changed-tables.ts';
 import { checkForeignKeys } from './foreign-keys.ts';
-import { rejectOwnReads } from './own-reads.ts';
-import { assignedColumn, checkRow, convertRow, replaceNulls } from './row-rules.ts';
+import { type OwnReads, rejectTargetReads, watchOwnReads } from './own-reads.ts';
+import { assignedColumn, checkRow, convertRow, findColumnOrId, replaceNulls } from './row-rules.ts';
 
 /** A planned INSERT, UPDATE or DELETE. */
 export interface Change {
@@ -49,27 +49,44 @@ export interface Returning {
 export interface Assignments {
   /** Returns `row` with the assigned values, which are computed from `input`. See `checkUpdated`. */
   apply(row: Row, input: Row): Steps<Row>;
+  readonly ownReads?: OwnReads | undefined;
   explain(): PlanNode[];
 }
 
+/** @param named the tables whose columns form the input, starting with the changed one */
 export function* planAssignments(
   assignments: readonly Assignment[],
-  tables: readonly [NamedTable, ...NamedTable[]],
-  execution: Execution,
+  named: readonly NamedTable[],
+  tables: ChangedTables,
 ): Steps<Assignments> {
-  const [{ table }] = tables;
-  const columns = assignments.map(({ column }) => assignedColumn(table, column));
+  const columns = assignments.map(({ column }) => assignedColumn(tables.target.table, column));
   const values = assignments.map(({ value }) => value);
-  const expressions = yield* planExpressions(values, tables, execution);
+  const expressions = yield* planExpressions(values, named, tables.execution);
   return {
     *apply(row, input) {
-      const results = yield* expressions.evaluate(input);
-      const updated = row.slice();
-      for (const [i, column] of columns.entries()) updated[column] = results[i] as SqlValue;
-      return updated;
+      return withValues(row, columns, yield* expressions.evaluate(input));
     },
+    ownReads: watchOwnReads(tables, values, expressions),
     explain: () => expressions.explain(),
   };
+}
+
+/** Returns the assignments of UPDATE ... FROM, whose values follow the row in the input. */
+export function joinedAssignments(assignments: readonly Assignment[], table: Table): Assignments {
+  const columns = assignments.map(({ column }) => assignedColumn(table, column));
+  return {
+    // biome-ignore lint/correctness/useYield: the search has already computed the values
+    *apply(row, input) {
+      return withValues(row, columns, input.slice(row.length));
+    },
+    explain: () => [],
+  };
+}
+
+function withValues(row: Row, columns: readonly number[], values: Row): Row {
+  const updated = row.slice();
+  for (const [i, column] of columns.entries()) updated[column] = values[i] as SqlValue;
+  return updated;
 }
 
 /** Converts and checks the new version of a row. Returns false if the update must be skipped. */
@@ -99,17 +116,17 @@ export function recordChanges({ session, inTransaction }: SqlContext, changes: n
 
 export function* planReturning(
   { returning }: Insert | Update | Delete,
-  table: Table,
-  execution: Execution,
+  tables: ChangedTables,
 ): Steps<Returning | undefined> {
   if (returning.length === 0) return undefined;
+  const { execution } = tables;
+  const { table } = tables.target;
   const columns: string[] = [];
   const list: Expression[] = [];
   for (const result of returning) {
     if (result.kind === 'expression') {
       const { expression, alias, text } = result;
-      const position =
-        expression.kind === 'column' ? findColumn(table, expression.column.text) : -1;
+      const position = expression.kind === 'column' ? findColumnOrId(table, expression.column) : -1;
       columns.push(alias?.text ?? table.columns[position]?.name ?? text);
       list.push(expression);
       continue;
@@ -120,9 +137,10 @@ export function* planReturning(
       list.push(referenceTo(column, result.span));
     }
   }
-  rejectOwnReads(list, table, 'RETURNING');
   // As in SQLite, the table's alias does not apply here.
   const expressions = yield* planExpressions(list, [{ name: table.name, table }], execution);
+  rejectTargetReads(tables, expressions);
+  const ownReads = watchOwnReads(tables, list, expressions);
   const memory = new MemoryAccount(execution, 'the result of RETURNING', 'change fewer rows');
   const rows: Row[] = [];
   return {
@@ -130,6 +148,7 @@ export function* planReturning(
     rows,
     *add(row) {
       const result = yield* expressions.evaluate(row);
+      ownReads?.checkAll();
       memory.add(rowBytes(result));
       rows.push(result);
     },

@@ -37,16 +37,17 @@ export function uniqueKeys({ primaryKey, indexes, generatesIds }: Table): Index[
 export function keyResolutions(
   table: Table,
   or: Resolution | undefined,
+  hasConflictTarget = false,
 ): KeyResolution[] | undefined {
   const resolutionOf = (index: Index): Resolution => or ?? index.onConflict ?? 'ABORT';
   const aborts = (index: Index): boolean => resolutionOf(index) === 'ABORT';
   if (aborts(table.primaryKey) && table.indexes.every(aborts)) return undefined;
   const keys = uniqueKeys(table).map((index) => ({ index, resolution: resolutionOf(index) }));
-  // REPLACE comes last, so that a row that is skipped deletes nothing.
-  return [
-    ...keys.filter(({ resolution }) => resolution !== 'REPLACE'),
-    ...keys.filter(({ resolution }) => resolution === 'REPLACE'),
-  ];
+  // REPLACE comes last, so that a row that is skipped deletes nothing. In an upsert, SQLite checks
+  // the ID right after the targets.
+  const isLate = ({ index, resolution }: KeyResolution): boolean =>
+    resolution === 'REPLACE' && !(hasConflictTarget && index.id === 0 && table.generatesIds);
+  return [...keys.filter((key) => !isLate(key)), ...keys.filter(isLate)];
 }
 
 /**

@@ -10,7 +10,7 @@
 import { invalid } from '../errors.ts';
 import type { Steps } from '../requests.ts';
 import { readTable } from '../storage/catalog.ts';
-import { type ForeignKey, referencedKey, type Table } from '../storage/schema.ts';
+import type { ForeignKey } from '../storage/schema.ts';
 import { rowHashKey } from '../values/compare.ts';
 import type { Row } from '../values/value.ts';
 import type { ChangedTables } from './changed-tables.ts';
@@ -35,11 +35,6 @@ export function* checkForeignKeys(tables: ChangedTables): Steps<void> {
       yield* children.check();
       yield* targets.check();
     }
-}
-
-/** Returns the positions in `parent` of the columns that `foreignKey` references. */
-export function parentPositions(parent: Table, foreignKey: ForeignKey): number[] {
-  return referencedKey(parent, foreignKey)?.positions ?? [];
 }
 
 function* checkParents(

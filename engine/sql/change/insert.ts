@@ -23,6 +23,7 @@ import {
 } from './conflicts.ts';
 import { type IdGenerator, StatementIds } from './ids.ts';
 import { planSource, type RowSource, targetColumns } from './insert-source.ts';
+import { checkInsertReads } from './own-reads.ts';
 import {
   checkRow,
   computeGenerated,
@@ -36,6 +37,7 @@ import type { KeyedRow } from './table-writer.ts';
 import { planUpsert, type Upsert } from './upsert.ts';
 
 interface InsertPlan {
+  readonly statement: Insert;
   readonly tables: ChangedTables;
   readonly source: RowSource;
   /** The position in the table of each value in a row of the source. */
@@ -54,11 +56,12 @@ export function* planInsert(statement: Insert, execution: Execution): Steps<Chan
   const source = yield* planSource(statement, execution);
   const columns = targetColumns(statement, table, source.width);
   const upsert = statement.onConflict.length > 0 ? yield* planUpsert(statement, tables) : undefined;
-  const returning = yield* planReturning(statement, table, execution);
+  const returning = yield* planReturning(statement, tables);
 
   return {
     columns: returning?.columns ?? [],
-    run: () => insertAll({ tables, source, columns, or: statement.or, upsert, returning }),
+    run: () =>
+      insertAll({ statement, tables, source, columns, or: statement.or, upsert, returning }),
     explain: () => ({
       operator: 'Insert',
       detail: `on ${table.name}`,
@@ -84,6 +87,7 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
   let succeeded = false;
   try {
     yield* source.forEachBatch((batch) => inserter.insert(batch));
+    checkInsertReads(plan.statement, tables, inserter.rowCount);
     ids?.save?.();
     yield* finishChange(tables, inserter.changes);
     succeeded = true;
@@ -92,15 +96,17 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
   }
   const { changes, lastInsertId } = inserter;
   const rows = returning?.rows ?? [];
-  if (lastInsertId === undefined || table.withoutRowid) return { rows, changes };
-  context.session.lastInsertId = lastInsertId;
-  return table.columns[idColumn(table)]?.hidden
-    ? { rows, changes }
-    : { rows, changes, lastInsertId };
+  if (inserter.hasInserted && !table.withoutRowid) context.session.lastInsertId = lastInsertId;
+  const isVisible = lastInsertId !== undefined && !table.columns[idColumn(table)]?.hidden;
+  return isVisible ? { rows, changes, lastInsertId } : { rows, changes };
 }
 
 class Inserter {
+  /** The number of rows that the source has supplied. */
+  rowCount = 0;
   changes = 0;
+  /** False if every row so far was skipped or updated another. */
+  hasInserted = false;
   lastInsertId: bigint | undefined;
   readonly #plan: InsertPlan;
   readonly #ids: IdGenerator | undefined;
@@ -109,7 +115,11 @@ class Inserter {
   constructor(plan: InsertPlan, ids: IdGenerator | undefined) {
     this.#plan = plan;
     this.#ids = ids;
-    this.#resolutions = keyResolutions(plan.tables.target.table, plan.or);
+    this.#resolutions = keyResolutions(
+      plan.tables.target.table,
+      plan.or,
+      plan.upsert !== undefined,
+    );
   }
 
   /** Inserts a batch of the source's rows. */
@@ -120,6 +130,7 @@ class Inserter {
     const ids = this.#ids;
     const id = idColumn(table);
     const rows = batch.map((values) => this.#newRow(values));
+    this.rowCount += rows.length;
     let idsWanted = ids ? rows.filter((row) => row[id] === null).length : 0;
     // A single row has nothing to share a round trip with.
     const keyedRows = rows.length > 1 ? yield* this.#prefetch(rows) : [];
@@ -138,6 +149,7 @@ class Inserter {
       if (written === undefined) continue;
       this.changes++;
       ids?.written(written[id] as bigint);
+      this.hasInserted ||= written === row;
       if (ids && written === row) this.lastInsertId = row[id] as bigint;
       if (returning) yield* returning.add(written);
     }

@@ -3,6 +3,7 @@
 
 import { invalid, SqlError, unsupported } from '../errors.ts';
 import type { Environment, Evaluator } from '../expression/scope.ts';
+import { isRowidName } from '../plan/relation.ts';
 import { compileRule } from '../storage/expressions.ts';
 import {
   type Column,
@@ -19,9 +20,6 @@ import { findNode } from '../syntax/walk.ts';
 import { applyAffinity } from '../values/affinity.ts';
 import { isTrue } from '../values/convert.ts';
 import { type Row, type SqlValue, typeOf } from '../values/value.ts';
-
-/** The names of a row's ID, unless a column has the name. */
-export const ROWID_NAMES: readonly string[] = ['rowid', '_rowid_', 'oid'];
 
 /** A DEFAULT or CHECK expression. */
 type Rule = (row: Row, environment: Environment) => SqlValue;
@@ -44,18 +42,20 @@ export function idColumn({ generatesIds, primaryKey }: Table): number {
   return generatesIds ? (primaryKey.parts[0] as KeyPart).column : -1;
 }
 
-/** Like `requireColumn`, but `name` may also stand for the row's ID. */
-export function requireColumnOrId(table: Table, name: Name): number {
-  if (!ROWID_NAMES.includes(name.key) || table.withoutRowid || findColumn(table, name.text) >= 0)
-    return requireColumn(table, name);
-  if (table.generatesIds) return idColumn(table);
-  const feature = 'rowid in a table whose primary key is not an INTEGER PRIMARY KEY';
-  throw unsupported(feature, name.span, 'use the primary key');
+/** Like `findColumn`, but `name` may also stand for the row's ID. */
+export function findColumnOrId(table: Table, name: Name): number {
+  const column = findColumn(table, name.text);
+  return column < 0 && isRowidName(name) && !table.withoutRowid ? idColumn(table) : column;
 }
 
 /** Returns the position of a column that INSERT or SET gives a value. */
 export function assignedColumn(table: Table, name: Name): number {
-  const column = requireColumnOrId(table, name);
+  const column = findColumnOrId(table, name);
+  if (column < 0 && isRowidName(name) && !table.withoutRowid) {
+    const feature = 'rowid in a table whose primary key is not an INTEGER PRIMARY KEY';
+    throw unsupported(feature, name.span, 'use the primary key');
+  }
+  if (column < 0) return requireColumn(table, name);
   if (!table.columns[column]?.generated) return column;
   throw invalid(`cannot assign to the generated column ${name.text}; omit it`, name.span);
 }

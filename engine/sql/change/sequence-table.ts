@@ -15,6 +15,7 @@ import { applyAffinity } from '../values/affinity.ts';
 import { isTrue } from '../values/convert.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { type Change, planAssignments, recordChanges } from './change.ts';
+import { ChangedTables } from './changed-tables.ts';
 import { planSource, targetColumns } from './insert-source.ts';
 import { newRow } from './row-rules.ts';
 import { readSequences, sequenceWrite } from './sequences.ts';
@@ -62,11 +63,8 @@ export function planSequenceChange(
   execution: Execution,
 ): Change {
   const { span } = statement.table;
-  if (
-    statement.returning.length > 0 ||
-    (statement.kind === 'insert' && statement.onConflict.length > 0)
-  )
-    throw unsupported('RETURNING or ON CONFLICT on sqlite_sequence', span);
+  const clause = unsupportedClause(statement);
+  if (clause) throw unsupported(`${clause} on sqlite_sequence`, span);
   return {
     columns: [],
     *run() {
@@ -98,6 +96,14 @@ export function planSequenceChange(
   };
 }
 
+function unsupportedClause(statement: Insert | Update | Delete): string | undefined {
+  if (statement.returning.length > 0) return 'RETURNING';
+  if (statement.kind === 'insert')
+    return statement.onConflict.length > 0 ? 'ON CONFLICT' : undefined;
+  if (statement.kind === 'update' && statement.from.length > 0) return 'UPDATE ... FROM';
+  return statement.limit && 'LIMIT';
+}
+
 function* visitInserted(statement: Insert, execution: Execution, visit: Visit): Steps<void> {
   const source = yield* planSource(statement, execution);
   const columns = targetColumns(statement, TABLE, source.width);
@@ -117,7 +123,11 @@ function* visitMatches(
   const filter = statement.where && (yield* planExpressions([statement.where], named, execution));
   const set =
     statement.kind === 'update'
-      ? yield* planAssignments(statement.assignments, named, execution)
+      ? yield* planAssignments(
+          statement.assignments,
+          named,
+          new ChangedTables(execution, table, ''),
+        )
       : undefined;
   for (const row of yield* readSequences(execution.context)) {
     if (filter && !isTrue((yield* filter.evaluate(row))[0] as SqlValue)) continue;

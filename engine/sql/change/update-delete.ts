@@ -4,9 +4,10 @@
 // REPLACE or a foreign key action can change a matching row before the statement reaches it. As in
 // SQLite, the statement then skips the row if it is gone, and otherwise uses its new version.
 
-import { compareBytes } from '../../base/bytes.ts';
+import { compareBytes, equalBytes } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
 import type { SqlContext } from '../context.ts';
+import { unsupported } from '../errors.ts';
 import { MemoryAccount, rowBytes } from '../query/execution.ts';
 import {
   Execution,
@@ -19,7 +20,8 @@ import { type SqlWrite, type Steps, scanPage, write } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
 import { dataPrefix, prefixRange } from '../storage/keys.ts';
 import type { Table } from '../storage/schema.ts';
-import type { Delete, Resolution, Update } from '../syntax/ast.ts';
+import type { Delete, Resolution, Span, Update } from '../syntax/ast.ts';
+import { rowHashKey } from '../values/compare.ts';
 import type { Row } from '../values/value.ts';
 import { changeRow, prefetchActions } from './cascade.ts';
 import {
@@ -28,6 +30,7 @@ import {
   type ChangeResult,
   checkUpdated,
   finishChange,
+  joinedAssignments,
   planAssignments,
   planReturning,
   type Returning,
@@ -37,7 +40,8 @@ import { ChangedTables } from './changed-tables.ts';
 import { type KeyResolution, keyResolutions, resolveDuplicates } from './conflicts.ts';
 import { checkForeignKeys } from './foreign-keys.ts';
 import { StatementIds } from './ids.ts';
-import { rejectOwnReadsInUpdate } from './own-reads.ts';
+import { planSearch } from './matches.ts';
+import type { StartedSubquery } from './own-reads.ts';
 import { idColumn } from './row-rules.ts';
 import { changesColumn, type KeyedRow } from './table-writer.ts';
 
@@ -45,6 +49,8 @@ interface Plan {
   readonly tables: ChangedTables;
   /** Finds the matching rows. Each of its rows starts with all columns of the table. */
   readonly query: Query;
+  /** The position of FROM in UPDATE ... FROM. */
+  readonly from?: Span | undefined;
   /** Absent for DELETE. */
   readonly set?: Assignments | undefined;
   readonly or?: Resolution | undefined;
@@ -53,11 +59,15 @@ interface Plan {
 }
 
 interface Match {
+  /** The row of the query. */
+  readonly input: Row;
   before: KeyedRow;
   /** The new version. It is undefined for a DELETE, and for an update that is skipped or fails. */
   after: KeyedRow | undefined;
   /** The constraint that the new version violates. */
   error: unknown;
+  /** The subqueries of SET that this row was the first to need. */
+  started?: StartedSubquery[];
 }
 
 const REMEDY = 'change fewer rows in each statement, for example by ranges of the primary key';
@@ -70,18 +80,19 @@ export function* planUpdateOrDelete(
   const table = yield* requireTable(context, statement.table.text, statement.table.span);
   const tables = new ChangedTables(execution, table, REMEDY);
   const target: NamedTable = { name: statement.alias?.text ?? table.name, table };
-  const query = yield* planMatches(target, statement.where, execution);
+  const query = yield* planSearch(statement, target, execution);
+  const from = statement.kind === 'update' ? statement.from[0]?.span : undefined;
   let set: Assignments | undefined;
-  if (statement.kind === 'update') {
-    set = yield* planAssignments(statement.assignments, [target], execution);
-    rejectOwnReadsInUpdate(statement, table);
-  }
-  const returning = yield* planReturning(statement, table, execution);
+  if (statement.kind === 'update')
+    set = from
+      ? joinedAssignments(statement.assignments, table)
+      : yield* planAssignments(statement.assignments, [target], tables);
+  const returning = yield* planReturning(statement, tables);
   const or = statement.kind === 'update' ? statement.or : undefined;
   const resolutions = set && keyResolutions(table, or);
-  const plan: Plan = { tables, query, set, or, resolutions, returning };
+  const plan: Plan = { tables, query, from, set, or, resolutions, returning };
   const isReferenced = context.session.foreignKeys && table.referencedBy.length > 0;
-  const deletesAll = !set && !statement.where && !returning && !isReferenced;
+  const deletesAll = !set && !statement.where && !statement.limit && !returning && !isReferenced;
 
   return {
     columns: returning?.columns ?? [],
@@ -137,9 +148,18 @@ function* changeMatches(plan: Plan): Steps<number> {
   if (target.table.referencedBy.length > 0) yield* prefetchActions(tables, expected);
 
   let changes = 0;
+  let hasStaleMatches = false;
   for (const match of matches) {
     const hasSideEffects = target.changes.length > changes;
-    if (hasSideEffects && !(yield* refresh(plan, match))) continue;
+    const latest = hasSideEffects ? yield* target.refresh(match.before) : match.before;
+    if (latest !== match.before) {
+      hasStaleMatches = true;
+      if (latest === undefined) continue;
+      match.before = latest;
+      const input = [...latest.row, ...match.input.slice(latest.row.length)];
+      if (set) setNewVersion(plan, match, yield* set.apply(latest.row, input));
+    }
+    if (match.started && set?.ownReads) yield* set.ownReads.checkUncorrelated(match.started);
     if (match.error !== undefined) throw match.error;
     const { after } = match;
     if (set && after === undefined) continue;
@@ -154,6 +174,9 @@ function* changeMatches(plan: Plan): Steps<number> {
     changes++;
     if (returning) yield* returning.add((after ?? match.before).row);
   }
+  // SQLite may visit the rows in another order, so the change to the last row counts too.
+  if (matches.length > 1) set?.ownReads?.checkCorrelated();
+  if (hasStaleMatches) set?.ownReads?.checkAll();
   return changes;
 }
 
@@ -163,7 +186,18 @@ function* findMatches(plan: Plan): Steps<Match[]> {
   const memory = new MemoryAccount(execution, 'the set of rows to change', 'change fewer rows');
   const matches: Match[] = [];
   yield* forEachBatch(plan.query, (rows) => addMatches(plan, rows, matches, memory));
-  return matches.sort((a, b) => compareBytes(a.before.key, b.before.key));
+  matches.sort((a, b) => compareBytes(a.before.key, b.before.key));
+  if (plan.from) return withoutRepeats(matches, plan.from);
+
+  // It matters which row is the first to need such a subquery, so SET waits for the key order.
+  const { set } = plan;
+  if (set?.ownReads === undefined) return matches;
+  for (const match of matches) {
+    setNewVersion(plan, match, yield* set.apply(match.input, match.input));
+    if (match.after) plan.tables.target.expect(match.before, match.after);
+    match.started = set.ownReads.takeStarted();
+  }
+  return matches;
 }
 
 function* addMatches(
@@ -172,25 +206,27 @@ function* addMatches(
   matches: Match[],
   memory: MemoryAccount,
 ): Steps<void> {
-  const { set } = plan;
+  const { set, from } = plan;
   const { target } = plan.tables;
-  for (const row of rows) {
-    const match: Match = { before: target.keyed(row), after: undefined, error: undefined };
-    if (set) setNewVersion(plan, match, yield* set.apply(row, row));
+  for (const input of rows) {
+    const row = from ? input.slice(0, target.table.columns.length) : input;
+    const match: Match = { input, before: target.keyed(row), after: undefined, error: undefined };
+    if (set && !set.ownReads) setNewVersion(plan, match, yield* set.apply(row, input));
     if (!set || match.after) target.expect(match.before, match.after);
-    memory.add(rowBytes(row));
+    memory.add(rowBytes(input));
     matches.push(match);
   }
 }
 
-/** Applies earlier side effects to a match. Returns false if they have removed its row. */
-function* refresh(plan: Plan, match: Match): Steps<boolean> {
-  const current = yield* plan.tables.target.refresh(match.before);
-  if (current === undefined) return false;
-  if (current === match.before) return true;
-  match.before = current;
-  if (plan.set) setNewVersion(plan, match, yield* plan.set.apply(current.row, current.row));
-  return true;
+/** A join can find a row several times. SQLite then uses an arbitrary one of the matches. */
+function withoutRepeats(sorted: Match[], from: Span): Match[] {
+  return sorted.filter(({ before, input }, i) => {
+    const previous = sorted[i - 1];
+    if (previous === undefined || !equalBytes(previous.before.key, before.key)) return true;
+    if (rowHashKey(previous.input) === rowHashKey(input)) return false;
+    const feature = 'an UPDATE ... FROM that finds different values for one row';
+    throw unsupported(feature, from, 'join on a unique key, or group the rows in a subquery');
+  });
 }
 
 /** Checks the new version of a row. If a side effect may still change the row, an error waits. */

@@ -4,16 +4,24 @@ import { invalid } from '../errors.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
 import { type NamedTable, planExpressions, type RowExpressions } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
-import { findUniqueKey, type Index } from '../storage/schema.ts';
-import type { ConflictTarget, Insert } from '../syntax/ast.ts';
+import {
+  foldName,
+  type Index,
+  type KeyPart,
+  requireColumn,
+  type Table,
+} from '../storage/schema.ts';
+import type { ConflictTarget, Expression, Insert } from '../syntax/ast.ts';
+import { parseExpression } from '../syntax/parse.ts';
+import { operandsOf, sameExpression, withoutCollate } from '../syntax/walk.ts';
 import { isTrue } from '../values/convert.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { changeRow } from './cascade.ts';
 import { type Assignments, checkUpdated, planAssignments } from './change.ts';
 import type { ChangedTables } from './changed-tables.ts';
 import { uniqueKeys } from './conflicts.ts';
-import { rejectOwnReads } from './own-reads.ts';
-import { requireColumnOrId } from './row-rules.ts';
+import { type OwnReads, watchOwnReads } from './own-reads.ts';
+import { findColumnOrId } from './row-rules.ts';
 import type { KeyedRow } from './table-writer.ts';
 
 interface Clause {
@@ -22,6 +30,7 @@ interface Clause {
   /** Undefined for DO NOTHING. */
   readonly set: Assignments | undefined;
   readonly filter: RowExpressions | undefined;
+  readonly filterReads: OwnReads | undefined;
 }
 
 /** The key of an existing row that a new row duplicates, and the clause that applies. */
@@ -62,13 +71,17 @@ export class Upsert {
   }
 
   /** Applies a clause. Returns the new version of the existing row, or undefined if unchanged. */
-  *resolve({ key, clause: { set, filter } }: Conflict, excluded: Row): Steps<Row | undefined> {
+  *resolve({ key, clause }: Conflict, excluded: Row): Steps<Row | undefined> {
+    const { set, filter, filterReads } = clause;
     if (set === undefined) return undefined;
     const { target, execution } = this.#tables;
     const before = yield* target.read(key);
     const input = [...before.row, ...excluded];
-    if (filter && !isTrue((yield* filter.evaluate(input))[0] as SqlValue)) return undefined;
+    const applies = !filter || isTrue((yield* filter.evaluate(input))[0] as SqlValue);
+    if (filterReads) yield* filterReads.check();
+    if (!applies) return undefined;
     const row = yield* set.apply(before.row, input);
+    if (set.ownReads) yield* set.ownReads.check();
     checkUpdated(target.table, row, execution, 'ABORT');
     yield* changeRow(this.#tables, { before, after: target.rekeyed(before, row) });
     return row;
@@ -94,20 +107,48 @@ export function* planUpsert({ alias, onConflict }: Insert, tables: ChangedTables
     const keys = target ? [targetKey(target, named[0])] : uniqueKeys(table);
     const { assignments = [], where } = update ?? {};
     const conditions = where ? [where] : [];
-    rejectOwnReads([...assignments.map(({ value }) => value), ...conditions], table, 'DO UPDATE');
-    const set = update && (yield* planAssignments(assignments, named, execution));
+    const set = update && (yield* planAssignments(assignments, named, tables));
     const filter = where && (yield* planExpressions(conditions, named, execution));
-    clauses.push({ keys, set, filter });
+    clauses.push({
+      keys,
+      set,
+      filter,
+      filterReads: filter && watchOwnReads(tables, conditions, filter),
+    });
   }
   return new Upsert(tables, clauses);
 }
 
-/** Returns the unique key that has the target's terms, in any order. */
-function targetKey({ terms, span }: ConflictTarget, { table }: NamedTable): Index {
-  const columns = terms.map((term) =>
-    term.kind === 'column' ? requireColumnOrId(table, term.column) : -1,
-  );
-  const index = findUniqueKey(table, columns);
+/**
+ * Returns the unique key that has the target's terms, in any order. As in SQLite, a term without
+ * COLLATE matches any collation, and the condition matters only for a partial index.
+ */
+function targetKey({ terms, where, span }: ConflictTarget, named: NamedTable): Index {
+  const { table } = named;
+  for (const expression of where ? [...terms, where] : terms) checkColumns(expression, named);
+  const isTarget = ({ parts, whereSql }: Index): boolean =>
+    parts.length === terms.length &&
+    parts.every((part) => terms.some((term) => isTermOf(term, part, table))) &&
+    (whereSql === undefined ||
+      (where !== undefined && sameExpression(where, parseExpression(whereSql))));
+  const index = uniqueKeys(table).find(isTarget);
   if (index !== undefined) return index;
   throw invalid('ON CONFLICT clause does not match any PRIMARY KEY or UNIQUE constraint', span);
+}
+
+function isTermOf(term: Expression, part: KeyPart, table: Table): boolean {
+  if (term.kind === 'collate' && term.collation !== (part.collation ?? 'BINARY')) return false;
+  const operand = withoutCollate(term);
+  if (part.expressionSql !== undefined)
+    return sameExpression(operand, parseExpression(part.expressionSql));
+  return operand.kind === 'column' && findColumnOrId(table, operand.column) === part.column;
+}
+
+/** @throws FERRIS_SQL_INVALID if `node` names a column that the table does not have */
+function checkColumns(node: Expression, named: NamedTable): void {
+  for (const operand of operandsOf(node)) checkColumns(operand, named);
+  if (node.kind !== 'column') return;
+  if (node.table && node.table.key !== foldName(named.name))
+    throw invalid(`no such column: ${node.table.text}.${node.column.text}`, node.span);
+  if (findColumnOrId(named.table, node.column) < 0) requireColumn(named.table, node.column);
 }

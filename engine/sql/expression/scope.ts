@@ -46,7 +46,7 @@ export interface Environment {
   /** Returns how far local time is ahead of UTC at a time. */
   utcOffsetMs(timeMs: number): number;
   /** The connection's counters, for `last_insert_rowid()` and `changes()`. */
-  readonly session: { readonly lastInsertId: bigint; readonly changes: number };
+  readonly session: { readonly lastInsertId: bigint | undefined; readonly changes: number };
 }
 
 /** A planned subquery. */

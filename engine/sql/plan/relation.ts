@@ -70,10 +70,10 @@ export interface RelationSource {
   readonly qualifiedOnly?: boolean | undefined;
 }
 
-const ROWID_NAMES = new Set(['rowid', 'oid', '_rowid_']);
+export const ROWID_NAMES: readonly string[] = ['rowid', 'oid', '_rowid_'];
 
 export function isRowidName({ key }: Name): boolean {
-  return ROWID_NAMES.has(key);
+  return ROWID_NAMES.includes(key);
 }
 
 export class Relation {

@@ -33,6 +33,8 @@ export class Execution implements Environment {
   hasReadParameters = false;
   /** Called for each name that resolves to a column of a table. RENAME COLUMN edits those names. */
   onColumn: ((reference: ColumnReference, table: Table) => void) | undefined;
+  /** True once a function such as `last_insert_rowid()` has been called. */
+  hasReadSession = false;
   #parameters: readonly SqlValue[];
   #nowMs: number | undefined;
 
@@ -68,6 +70,7 @@ export class Execution implements Environment {
   }
 
   get session(): Session {
+    this.hasReadSession = true;
     return this.context.session;
   }
 }

@@ -10,18 +10,15 @@ import type {
   OnConflict,
   Resolution,
   ResultColumn,
+  Search,
   Update,
 } from './ast.ts';
-import { parseDescending } from './calls.ts';
+import { parseDescending, parseOrderBy } from './calls.ts';
 import { parseExpression } from './expressions.ts';
-import { rejectIndexHint } from './from.ts';
+import { parseFrom, rejectIndexHint } from './from.ts';
 import { checkLimit, type Features, type Parser, SYNTAX_LIMITS } from './parser.ts';
-import { parseResultColumn, parseSelect, parseWhere, plainValues } from './queries.ts';
-
-const UNSUPPORTED_CLAUSES: Features = {
-  ORDER: ['ORDER BY in UPDATE or DELETE', 'select the keys in a subquery'],
-  LIMIT: ['LIMIT in UPDATE or DELETE', 'select the keys in a subquery'],
-};
+import { parseLimit, parseResultColumn, parseSelect, parseWhere, plainValues } from './queries.ts';
+import { rowElements } from './rows.ts';
 
 const UNSUPPORTED_RESOLUTIONS: Features = {
   FAIL: ['OR FAIL', 'a statement that fails writes nothing, so use OR ABORT or OR IGNORE'],
@@ -57,23 +54,29 @@ export function parseUpdate(parser: Parser): Update {
   const or = parseResolution(parser);
   const { table, alias } = parseTarget(parser);
   parser.expect('SET');
-  const assignments = parser.list(parseAssignment);
-  parser.reject({ FROM: ['UPDATE ... FROM', 'use a correlated subquery'] });
-  const where = parseWhere(parser);
-  const returning = parseReturning(parser);
-  parser.reject(UNSUPPORTED_CLAUSES);
+  const assignments = parseAssignments(parser);
+  const from = parser.accept('FROM') ? parseFrom(parser) : [];
+  const search = parseSearch(parser);
+  if (from.length > 0 && search.limit)
+    throw unsupported('LIMIT in UPDATE ... FROM', search.limit.span, 'limit a subquery in FROM');
   const span = parser.spanFrom(start);
-  return { kind: 'update', or, table, alias, assignments, where, returning, span };
+  return { kind: 'update', or, table, alias, assignments, from, ...search, span };
 }
 
 export function parseDelete(parser: Parser): Delete {
   const start = parser.advance().span;
   parser.expect('FROM');
   const { table, alias } = parseTarget(parser);
+  return { kind: 'delete', table, alias, ...parseSearch(parser), span: parser.spanFrom(start) };
+}
+
+function parseSearch(parser: Parser): Search {
   const where = parseWhere(parser);
   const returning = parseReturning(parser);
-  parser.reject(UNSUPPORTED_CLAUSES);
-  return { kind: 'delete', table, alias, where, returning, span: parser.spanFrom(start) };
+  const orderBy = parseOrderBy(parser, parseExpression);
+  const [limit, offset] = parseLimit(parser);
+  if (orderBy.length > 0 && limit === undefined) throw parser.expected('LIMIT after ORDER BY');
+  return { where, returning, orderBy, limit, offset };
 }
 
 /** Parses a list of column names in parentheses. */
@@ -125,18 +128,26 @@ function parseOnConflict(parser: Parser): OnConflict {
   parser.expect('DO');
   if (parser.accept('NOTHING')) return { target, span: parser.spanFrom(start) };
   if (!parser.accept('UPDATE', 'SET')) throw parser.expected('NOTHING or UPDATE');
-  const update = { assignments: parser.list(parseAssignment), where: parseWhere(parser) };
+  const update = { assignments: parseAssignments(parser), where: parseWhere(parser) };
   return { target, update, span: parser.spanFrom(start) };
 }
 
-function parseAssignment(parser: Parser): Assignment {
-  if (parser.at('(')) {
-    throw unsupported('row values', parser.token.span, 'assign each column separately');
-  }
-  const column = parser.name('a column name');
+function parseAssignments(parser: Parser): Assignment[] {
+  const { span } = parser.token;
+  const assignments = parser.list(parseAssignment).flat();
+  checkLimit(assignments.length, SYNTAX_LIMITS.columns, 'assigned columns', span);
+  return assignments;
+}
+
+/** `(a, b) = (1, 2)` becomes one assignment for each column. */
+function parseAssignment(parser: Parser): Assignment[] {
+  const start = parser.token.span;
+  const columns = parser.at('(') ? parseColumnNames(parser) : [parser.name('a column name')];
   parser.expect('=');
-  const value = parseExpression(parser);
-  return { column, value, span: parser.spanFrom(column.span) };
+  const assigned = parseExpression(parser);
+  const values = columns.length > 1 ? rowElements(assigned, columns.length) : [assigned];
+  const span = parser.spanFrom(start);
+  return values.map((value, i) => ({ column: columns[i] as Name, value, span }));
 }
 
 function parseReturning(parser: Parser): ResultColumn[] {

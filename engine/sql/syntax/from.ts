@@ -47,7 +47,7 @@ function isAssociative({ join, using }: Pick<FromItem, 'join' | 'using'>): boole
   return (join === 'inner' || join === 'cross') && using === undefined;
 }
 
-function nestJoin(group: readonly FromItem[], span: Span): FromItem {
+export function nestJoin(group: readonly FromItem[], span: Span): FromItem {
   if (group.some(({ using }) => using))
     throw unsupported('USING or NATURAL inside a nested join', span, 'use JOIN ... ON');
   return { source: selectAll(group, span), isNestedJoin: true, join: 'inner', span };

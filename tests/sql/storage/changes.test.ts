@@ -1,8 +1,10 @@
 // Tests that SQLite cannot judge: concurrent connections, round trips, limits and rejections.
 
 import { describe, expect, test } from 'vitest';
+import { Random } from '../../../engine/base/random.ts';
 import { createContext } from '../../../engine/sql/context.ts';
 import { listTables } from '../../../engine/sql/storage/catalog.ts';
+import { sampleSize } from '../../suite.ts';
 import { errorCode, requestsOf, TestDatabase, values } from './harness.ts';
 
 const SHOP = `CREATE TABLE users (id INTEGER PRIMARY KEY, email TEXT UNIQUE);
@@ -159,15 +161,79 @@ test('a key has a size limit, and other columns do not', () => {
   expect(db.column('SELECT body FROM notes')).toEqual([long, long]);
 });
 
+const HEIGHTS = `CREATE TABLE t (id INTEGER PRIMARY KEY, h INTEGER);
+  CREATE TABLE c (t INTEGER REFERENCES t ON DELETE CASCADE ON UPDATE CASCADE);
+  CREATE VIEW v (k, x) AS SELECT * FROM t;
+  INSERT INTO t VALUES (1, 10), (2, NULL); INSERT INTO c VALUES (1), (2)`;
+
 test.each([
-  ['DELETE FROM users RETURNING (SELECT count(*) FROM users)', 'changed table in RETURNING'],
+  ['UPDATE t SET h = coalesce(h * 2, (SELECT max(h) FROM t))', 'its own statement'],
+  ['UPDATE t SET h = coalesce(h * 2, (SELECT x FROM v WHERE k = 1))', 'its own statement'],
+  ['WITH w AS (SELECT h FROM t) UPDATE t SET h = coalesce(h * 2, 20 IN w)', 'its own statement'],
+  ['UPDATE t SET h = (SELECT max(h) FROM t AS o WHERE o.id < t.id)', 'a correlated subquery'],
+  ['UPDATE t SET h = (SELECT max(x) FROM v WHERE k < id)', 'a correlated subquery'],
+  ['UPDATE t SET id = id + 5, h = (SELECT count(*) FROM c WHERE t > id)', 'a correlated subquery'],
   [
-    'UPDATE orders SET user = (SELECT max(user) FROM orders AS o WHERE o.id < orders.id)',
-    'a correlated subquery of a column being updated',
+    'INSERT INTO t VALUES (3, 30), (1, 0) ON CONFLICT DO UPDATE SET h = (SELECT max(h) FROM t)',
+    'its own statement',
   ],
-])('%s is rejected by name', (script, feature) => {
-  const { sql } = new TestDatabase(SHOP);
-  expect(() => sql.exec(script)).toThrow(new RegExp(`FERRIS_UNSUPPORTED.*${feature}.*line 1`));
+  ['DELETE FROM t RETURNING (SELECT count(*) FROM v)', 'changed table in RETURNING'],
+  ['DELETE FROM t RETURNING (SELECT count(*) FROM c)', 'its own statement'],
+  ['REPLACE INTO t SELECT 3 - t, 0 FROM c', 'its own statement'],
+  ['INSERT INTO t (h) VALUES (0), (last_insert_rowid())', 'last_insert_rowid'],
+  ['UPDATE t SET h = c.t FROM c', 'different values for one row'],
+  ['UPDATE t SET h = max(c.t) FROM c', 'an aggregate'],
+  ['INSERT OR FAIL INTO t VALUES (3, 3)', 'OR FAIL'],
+  ['UPDATE OR ROLLBACK t SET h = 1', 'OR ROLLBACK'],
+  ["INSERT INTO sqlite_sequence VALUES ('t', 1)", 'names no AUTOINCREMENT table'],
+])('%s is rejected by name', (text, feature) => {
+  const { sql } = new TestDatabase(HEIGHTS);
+  expect(() => sql.run(text)).toThrow(new RegExp(`FERRIS_UNSUPPORTED.*${feature}.*line 1`));
+});
+
+test('last_insert_rowid() is rejected after a row without an ID', () => {
+  const { sql } = new TestDatabase(
+    "CREATE TABLE t (k TEXT PRIMARY KEY); INSERT INTO t VALUES ('a')",
+  );
+  expect(() => sql.run('SELECT last_insert_rowid()')).toThrow(/FERRIS_UNSUPPORTED.*RETURNING/);
+});
+
+// node:sqlite is built without these clauses.
+test('ORDER BY and LIMIT select the rows to change', () => {
+  const db = new TestDatabase('CREATE TABLE t (a INT); INSERT INTO t VALUES (2), (4), (1), (3)');
+  const update = 'UPDATE t SET a = -a WHERE a > 1 RETURNING a ORDER BY a DESC LIMIT ? OFFSET 1';
+  expect(db.sql.run(update, [2n]).rows).toEqual([[-2n], [-3n]]);
+  db.sql.exec('DELETE FROM t ORDER BY a LIMIT 1; DELETE FROM t LIMIT 0');
+  expect(db.column('SELECT a FROM t')).toEqual([-2n, 4n, 1n]);
+});
+
+const SAMPLES = [
+  'INSERT OR IGNORE INTO t AS x ( rowid , h ) VALUES ( 1 , 2 ) ON CONFLICT ( x . id COLLATE BINARY DESC ) WHERE h DO UPDATE SET ( h , id ) = ( 1 , excluded . id ) ON CONFLICT DO NOTHING RETURNING *',
+  'WITH w AS ( SELECT 3 , 4 ) REPLACE INTO t VALUES ( 1 , 1 ) UNION SELECT * FROM w',
+  'UPDATE OR REPLACE t SET ( id , h ) = ( SELECT k , x ) FROM c RIGHT JOIN v ON k = c . t WHERE k = id',
+  'UPDATE t SET h = coalesce ( h , ( SELECT max ( x ) FROM v ) ) ORDER BY h DESC LIMIT 2 OFFSET 0',
+  'DELETE FROM t WHERE h IS NULL RETURNING id ORDER BY id LIMIT 1',
+  "UPDATE sqlite_sequence SET seq = 1 WHERE name = 't'",
+].map((sample) => sample.split(' '));
+
+test('a mutated change either runs or fails with a SQL error', () => {
+  const random = new Random(1);
+  const { sql } = new TestDatabase(HEIGHTS);
+  const outcomeOf = (text: string): string => {
+    sql.run('BEGIN');
+    const code = errorCode(() => sql.run(text));
+    sql.run('ROLLBACK');
+    return code ?? 'ok';
+  };
+  for (const sample of SAMPLES) expect(outcomeOf(sample.join(' '))).toBe('ok');
+  const words = SAMPLES.flat();
+  for (let count = sampleSize(2000, 50_000); count > 0; count--) {
+    const tokens = [...random.pick(SAMPLES)];
+    const inserted = Array.from({ length: random.below(3) }, () => random.pick(words));
+    tokens.splice(random.below(tokens.length), random.below(4), ...inserted);
+    const text = tokens.join(' ');
+    expect(outcomeOf(text), text).toMatch(/^(ok|FERRIS_SQL_|FERRIS_UNSUPPORTED)/);
+  }
 });
 
 test('tables are listed after the tables that they reference', () => {

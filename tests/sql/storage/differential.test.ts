@@ -3,7 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { sampleSize } from '../../suite.ts';
+import { CHANGE_SCRIPTS } from './change-scripts.ts';
 import { Pair } from './pair.ts';
+import { RelatedTables, TABLE_NAMES } from './related-tables.ts';
 
 const TABLES = [
   `CREATE TABLE p (id INTEGER PRIMARY KEY, a INTEGER UNIQUE, b TEXT NOT NULL DEFAULT 'd',
@@ -180,4 +182,36 @@ test.each([
   const pair = new Pair();
   for (const text of script.split(';')) pair.run(text.trim());
   expect(pair.ours.indexProblems()).toEqual([]);
+});
+
+test.each(Object.entries(CHANGE_SCRIPTS))('%s: the outcomes are as in SQLite', (_, script) => {
+  const pair = new Pair();
+  for (const text of script.split(';')) pair.run(text.trim());
+  expect(pair.ours.indexProblems()).toEqual([]);
+});
+
+test('random changes to related tables match SQLite', { timeout: 300_000 }, () => {
+  let accepted = 0;
+  const seeds = sampleSize(12, 150, 'SQL_CHANGE_SEEDS');
+  for (let seed = 1; seed <= seeds; seed++) {
+    const random = new Random(seed);
+    const generator = new RelatedTables(random);
+    const pair = new Pair();
+    for (const text of generator.schema()) expect(pair.run(text)).toBe(true);
+    for (let round = 0; round < 25; round++) {
+      const inTransaction = random.chance(1, 3) && pair.run('BEGIN');
+      if (inTransaction && random.chance(1, 3)) pair.run('PRAGMA defer_foreign_keys = ON');
+      for (let i = 0; i < 4; i++) {
+        const hasSubquery = random.chance(1, 3);
+        if (
+          pair.run(hasSubquery ? generator.changeWithSubquery() : generator.change(), hasSubquery)
+        )
+          accepted++;
+      }
+      for (const name of [...TABLE_NAMES, 'sqlite_sequence']) pair.run(`SELECT * FROM ${name}`);
+      if (inTransaction && !pair.run('COMMIT')) pair.run('ROLLBACK');
+    }
+    expect(pair.ours.indexProblems()).toEqual([]);
+  }
+  expect(accepted).toBeGreaterThan(seeds * 50);
 });

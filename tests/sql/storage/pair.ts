@@ -7,6 +7,8 @@ import { formatLiteral } from '../../../engine/sql/values/format.ts';
 import type { SqlValue } from '../../../engine/sql/values/value.ts';
 import { TestDatabase } from './harness.ts';
 
+const CHANGE = /^(INSERT|REPLACE|UPDATE|DELETE|WITH)/;
+
 export class Pair {
   readonly ours = new TestDatabase();
   readonly #sqlite = new DatabaseSync(':memory:');
@@ -26,8 +28,11 @@ export class Pair {
   }
 
   #onSqlite(text: string): string {
+    // Without a savepoint, SQLite can count a deferred violation of a statement that has failed.
+    const needsSavepoint = this.#sqlite.isTransaction && CHANGE.test(text);
+    if (needsSavepoint) this.#sqlite.exec('SAVEPOINT statement');
     try {
-      if (/^(CREATE|DROP|ALTER)/.test(text)) {
+      if (/^(CREATE|DROP|ALTER|PRAGMA.*=)/.test(text)) {
         this.#sqlite.exec(text);
         return outcome([], [], 0);
       }
@@ -37,12 +42,9 @@ export class Pair {
       const rows = statement.all() as unknown as SqlValue[][];
       const changes = this.#sqlite.prepare('SELECT changes() AS n').get()?.['n'];
       const columns = statement.columns().map(({ name }) => name);
-      return outcome(
-        columns,
-        rows,
-        /^(INSERT|REPLACE|UPDATE|DELETE|WITH)/.test(text) ? Number(changes) : 0,
-      );
+      return outcome(columns, rows, CHANGE.test(text) ? Number(changes) : 0);
     } catch {
+      if (needsSavepoint) this.#sqlite.exec('ROLLBACK TO statement');
       return 'error';
     }
   }

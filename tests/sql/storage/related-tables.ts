@@ -2,7 +2,8 @@
 //
 // The schemas avoid two cases in which SQLite disagrees with its own PRAGMA foreign_key_check. It
 // can accept a row without a parent if a SET NULL key is part of a cycle, and it ignores the
-// collation when a row refers to itself.
+// collation when a row refers to itself. They also avoid REPLACE in an UPDATE of a table with two
+// unique indexes, where SQLite can report that the row duplicates itself.
 
 import type { Random } from '../../../engine/base/random.ts';
 
@@ -23,27 +24,30 @@ const UNIQUE_INDEXES = ['(n) WHERE a > 2', '(n + id)', '(b COLLATE NOCASE, n)'];
 
 export class RelatedTables {
   readonly #random: Random;
+  readonly #replacesInUpdates: boolean;
 
   constructor(random: Random) {
     this.#random = random;
+    this.#replacesInUpdates = random.chance(1, 2);
   }
 
   schema(): string[] {
     const random = this.#random;
     const codeType = random.pick(['TEXT', 'NVARCHAR(9)', 'NUMERIC', '']);
+    const unique = this.#replacesInUpdates ? '' : 'UNIQUE';
     const hasCycles = random.chance(2, 3);
     const actions = hasCycles ? ACTIONS : [...ACTIONS, 'SET NULL', 'SET NULL'];
     return TABLE_NAMES.flatMap((name, position) => {
       const collation = (): string => random.pick(['', ' COLLATE NOCASE']);
       const clause = (): string =>
-        random.pick(['', '', '', ' ON CONFLICT IGNORE', ' ON CONFLICT REPLACE']);
+        random.pick(this.#allowed(['', '', '', ' ON CONFLICT IGNORE', ' ON CONFLICT REPLACE']));
       const codeCollation = collation();
       const parents = hasCycles ? TABLE_NAMES : TABLE_NAMES.slice(0, position);
       const codes = parents
         .filter((parent) => parent !== name || !codeCollation)
         .map((parent) => `${parent} (code)`);
       const columns = [
-        `id INTEGER PRIMARY KEY${clause()}${name === 't' ? ' AUTOINCREMENT' : ''}`,
+        `id INTEGER PRIMARY KEY${clause().replace('REPLACE', 'ABORT')}${name === 't' ? ' AUTOINCREMENT' : ''}`,
         `code ${codeType}${codeCollation} UNIQUE${clause()}`,
         `a ${random.pick(['INTEGER', 'NUMERIC', 'TEXT', ''])} DEFAULT 1${this.#reference(parents, actions)}`,
         `b ${codeType}${collation()}${this.#reference(codes, actions)}`,
@@ -53,7 +57,7 @@ export class RelatedTables {
       return [
         `CREATE TABLE ${name} (${columns.join(', ')})`,
         `CREATE INDEX ${name}_plain ON ${name} ${random.pick(INDEXES)}`,
-        `CREATE UNIQUE INDEX ${name}_unique ON ${name} ${random.pick(UNIQUE_INDEXES)}`,
+        `CREATE ${unique} INDEX ${name}_other ON ${name} ${random.pick(UNIQUE_INDEXES)}`,
       ];
     });
   }
@@ -65,8 +69,40 @@ export class RelatedTables {
     const kind = random.below(12);
     if (kind < 6) return this.#insert(table) + returning;
     if (kind === 6) return `DELETE FROM ${table} WHERE ${this.#condition()}${returning}`;
-    const update = `UPDATE${random.pick(OR_CLAUSES)} ${table} SET ${this.#assignment()}`;
+    const update = `UPDATE${random.pick(this.#allowed(OR_CLAUSES))} ${table} SET ${this.#assignment()}`;
     return `${update} WHERE ${this.#condition()}${returning}`;
+  }
+
+  /** Returns a statement with a subquery that may read what the statement changes. */
+  changeWithSubquery(): string {
+    const random = this.#random;
+    const table = random.pick(TABLE_NAMES);
+    const other = random.pick([table, ...TABLE_NAMES]);
+    const column = random.pick(['id', 'n', 'n', 'a + 0']);
+    const subquery = random.pick([
+      `(SELECT max(${column}) FROM ${other})`,
+      `(SELECT ${column} FROM ${other} WHERE id = ${random.between(1, 7)})`,
+      `(WITH w AS (SELECT * FROM ${other}) SELECT min(${column}) FROM w)`,
+      `(SELECT count(*) FROM ${other} AS o WHERE o.${column} < ${table}.id)`,
+      `EXISTS (SELECT * FROM ${other} AS o WHERE o.${column} = ${table}.n)`,
+      `(n IN (SELECT ${column} FROM ${other}))`,
+    ]);
+    const value = random.pick([subquery, `iif(${this.#condition()}, n + 1, ${subquery})`]);
+    const set = `SET n = ${value}${random.pick(['', '', ', id = id - 1'])}`;
+    const rows = `SELECT id, n FROM ${other} WHERE ${this.#condition()} ORDER BY id`;
+    return random.pick([
+      `UPDATE OR IGNORE ${table} ${set}`,
+      `UPDATE ${table} ${set} WHERE ${this.#condition()}`,
+      `UPDATE ${table} SET n = o.n + 1 FROM ${other} AS o WHERE o.id = ${table}.n`,
+      `DELETE FROM ${table} WHERE id = ${subquery}`,
+      `DELETE FROM ${table} WHERE ${this.#condition()} RETURNING ${subquery} AS value`,
+      `INSERT INTO ${table} (id, n) ${rows} ON CONFLICT (id) DO UPDATE ${set}`,
+      `INSERT OR REPLACE INTO ${table} (id, n) ${rows}`,
+    ]);
+  }
+
+  #allowed(clauses: string[]): string[] {
+    return clauses.filter((clause) => this.#replacesInUpdates || !clause.endsWith('REPLACE'));
   }
 
   #reference(keys: string[], choices: string[]): string {
@@ -88,7 +124,7 @@ export class RelatedTables {
         'UPDATE SET code = excluded.code',
         `UPDATE SET ${this.#assignment()}`,
       ]);
-    const target = random.pick(['(id)', `(${table}.code)`, '(code)']);
+    const target = random.pick(['(id)', `(${table}.code)`, '(code)', random.pick(UNIQUE_INDEXES)]);
     const upsert = random.pick([
       '',
       '',
@@ -108,6 +144,7 @@ export class RelatedTables {
       'id = id + 1',
       'rowid = 9 - id, n = a',
       'code = upper(code)',
+      '(b, code) = (code, b)',
     ]);
   }
 

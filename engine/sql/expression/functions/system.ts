@@ -1,5 +1,6 @@
 // The functions that describe a value or the connection, and those that generate values.
 
+import { unsupported } from '../../errors.ts';
 import { toInteger } from '../../values/convert.ts';
 import { checkBlobLength } from '../../values/text.ts';
 import { type SqlValue, typeOf } from '../../values/value.ts';
@@ -11,7 +12,7 @@ const SQLITE_VERSION = '3.53.4';
 
 export const SYSTEM_FUNCTIONS: FunctionTable = {
   changes: nondeterministic(0, ({ session }) => BigInt(session.changes)),
-  last_insert_rowid: nondeterministic(0, ({ session }) => session.lastInsertId),
+  last_insert_rowid: nondeterministic(0, lastInsertId),
   random: nondeterministic(0, random),
   randomblob: nondeterministic(1, (environment, [length]) =>
     allocate(length!, 1).map(() => environment.random()),
@@ -20,6 +21,12 @@ export const SYSTEM_FUNCTIONS: FunctionTable = {
   typeof: eager(1, 1, ([value]) => typeOf(value!).toLowerCase()),
   zeroblob: eager(1, 1, ([length]) => allocate(length!, 0)),
 };
+
+function lastInsertId({ session }: Environment): bigint {
+  if (session.lastInsertId !== undefined) return session.lastInsertId;
+  const feature = 'last_insert_rowid() for a table whose primary key is not an INTEGER PRIMARY KEY';
+  throw unsupported(feature, undefined, 'use RETURNING');
+}
 
 /** Never returns the smallest integer, for which `abs(random())` would overflow. */
 function random(environment: Environment): bigint {

@@ -1,6 +1,15 @@
 // The nodes of INSERT, UPDATE and DELETE.
 
-import type { Expression, Name, Node, ResultColumn, Select, Values } from './queries.ts';
+import type {
+  Expression,
+  FromItem,
+  Name,
+  Node,
+  OrderTerm,
+  ResultColumn,
+  Select,
+  Values,
+} from './queries.ts';
 
 /** What a statement does with a row that violates a constraint (change/conflicts.ts). */
 export type Resolution = 'ABORT' | 'IGNORE' | 'REPLACE';
@@ -40,20 +49,27 @@ export interface Assignment extends Node {
   readonly value: Expression;
 }
 
-export interface Update extends Node {
+/** The clauses that end an UPDATE or DELETE. ORDER BY only selects the rows within LIMIT. */
+export interface Search {
+  readonly where?: Expression | undefined;
+  readonly returning: readonly ResultColumn[];
+  readonly orderBy: readonly OrderTerm[];
+  readonly limit?: Expression | undefined;
+  readonly offset?: Expression | undefined;
+}
+
+export interface Update extends Node, Search {
   readonly kind: 'update';
   readonly or?: Resolution | undefined;
   readonly table: Name;
   readonly alias?: Name | undefined;
   readonly assignments: readonly Assignment[];
-  readonly where?: Expression | undefined;
-  readonly returning: readonly ResultColumn[];
+  /** Empty if there is no FROM clause. */
+  readonly from: readonly FromItem[];
 }
 
-export interface Delete extends Node {
+export interface Delete extends Node, Search {
   readonly kind: 'delete';
   readonly table: Name;
   readonly alias?: Name | undefined;
-  readonly where?: Expression | undefined;
-  readonly returning: readonly ResultColumn[];
 }

@@ -4,7 +4,7 @@
 // below a limit on size or time, or isolates the row that cannot be stored.
 
 import { FerrisError, isFerrisError } from '../../../base/errors.ts';
-import { ROWID_NAMES } from '../../change/row-rules.ts';
+import { ROWID_NAMES } from '../../plan/relation.ts';
 import { foldName } from '../../storage/schema.ts';
 import { formatLiteral } from '../../values/format.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
