@@ -111,7 +111,9 @@ function defineRowKey(
   // An ID is a plain INTEGER, on which a size and a collation have no effect.
   if (isId) {
     const { declaredType: _type, collation: _collation, ...plain } = columns[column] as Column;
-    columns[column] = plain;
+    columns[column] = statement.columns[column]?.notNull
+      ? { ...plain, declaredNotNull: true }
+      : plain;
   }
   return { parts: [{ column, type: 'INTEGER', descending: false }], generatesIds: true };
 }

@@ -26,7 +26,10 @@ export function writePart(writer: ValueWriter, part: KeyPart, given: SqlValue): 
 /** Reads a value that the index treats as equal to the value that was written. */
 export function readPart(reader: ValueReader, { type, descending }: KeyPart): SqlValue {
   const first = reader.value(descending);
-  if (type !== 'ANY' || first === null) return first;
+  return type !== 'ANY' || first === null ? first : readAfterRank(reader, descending);
+}
+
+function readAfterRank(reader: ValueReader, descending: boolean): SqlValue {
   const value = reader.value(descending);
   if (typeof value !== 'number') return value;
   const distance = reader.value(descending);

@@ -14,7 +14,7 @@ import type { Row, SqlValue } from '../values/value.ts';
 import { ValueReader, ValueWriter } from './codec.ts';
 import { indexedValues } from './expressions.ts';
 import { readPart, skipPart, writePart } from './key-parts.ts';
-import type { Column, Index, KeyPart, Table } from './schema.ts';
+import { type Column, type Index, isPlainIndex, type KeyPart, type Table } from './schema.ts';
 
 /** Decodes an entry into a new row, which has a position for every column of the table. */
 export type RowDecoder = (key: Uint8Array, value: Uint8Array) => Row;
@@ -44,12 +44,17 @@ export function rowValue(table: Table, row: Row): Uint8Array {
  * value is empty unless the key must be unique.
  */
 export function indexEntry(table: Table, index: Index, row: Row): Entry | undefined {
-  const values = indexedValues(table, index, row);
+  const isPlain = isPlainIndex(index);
+  const values = isPlain ? row : indexedValues(table, index, row);
   if (values === undefined) return undefined;
+  let isUnique = index.unique;
   writer.raw(index.prefix);
-  for (let i = 0; i < values.length; i++)
-    writePart(writer, index.parts[i] as KeyPart, values[i] as SqlValue);
-  const isUnique = index.unique && !values.includes(null);
+  for (let i = 0; i < index.parts.length; i++) {
+    const part = index.parts[i] as KeyPart;
+    const value = values[isPlain ? part.column : i] as SqlValue;
+    if (value === null) isUnique = false;
+    writePart(writer, part, value);
+  }
   const uniqueKey = isUnique ? writer.finish() : undefined;
   writePrimaryKey(table.primaryKey, row);
   return uniqueKey === undefined ? [writer.finish(), EMPTY_BYTES] : [uniqueKey, writer.finish()];
@@ -119,12 +124,14 @@ function isExact(table: Table, { column, type, collation }: KeyPart): boolean {
  * leaves the others NULL.
  */
 export function indexDecoder(table: Table, index: Index): RowDecoder {
+  const isCovered = index.parts.map((part) => isExact(table, part));
   const nulls: Row = table.columns.map(() => null);
   return (key, value) => {
     const row = nulls.slice();
     reader.reset(key, index.prefix.length);
-    for (const part of index.parts) {
-      if (isExact(table, part)) row[part.column] = readPart(reader, part);
+    for (let i = 0; i < isCovered.length; i++) {
+      const part = index.parts[i] as KeyPart;
+      if (isCovered[i]) row[part.column] = readPart(reader, part);
       else skipPart(reader, part);
     }
     if (value.length > 0) reader.reset(value);

@@ -24,6 +24,8 @@ export interface Column {
   /** Absent for BINARY. */
   readonly collation?: Collation;
   readonly notNull: boolean;
+  /** Set if a generated ID, which is never NULL in any case, was declared NOT NULL. */
+  readonly declaredNotNull?: true;
   /** The ON CONFLICT clause of NOT NULL. */
   readonly onConflict?: ConflictClause;
   /** True for the key of a table without a primary key. Statements cannot name it; `*` omits it. */

@@ -1,6 +1,7 @@
 // The pragmas that describe tables, indexes and foreign keys. As in SQLite, a name that does not
 // exist produces no rows.
 
+import { idColumn } from '../change/row-rules.ts';
 import type { SqlContext } from '../context.ts';
 import { SqlError } from '../errors.ts';
 import type { Steps } from '../requests.ts';
@@ -130,7 +131,7 @@ function* extendedTableInfo(
     BigInt(i),
     column.name,
     typeName(relation, column),
-    flag(column.notNull),
+    flag(column === relation.columns[idColumn(relation)] ? column.declaredNotNull : column.notNull),
     column.defaultSql?.replace(/^\((.*)\)$/s, '$1').trim() ?? null,
     BigInt(key.indexOf(column) + 1),
     column.generated ? 2n + flag(column.generated.stored) : 0n,

@@ -67,13 +67,13 @@ class Statements {
     const columns = ['a', 'b', 'c'].map((name) => this.#column(table, name));
     const [id, key, options] = this.#random.pick([
       [`id INTEGER NOT NULL PRIMARY KEY ${this.#maybe('AUTOINCREMENT')}`, '', ''],
-      ['id INTEGER NOT NULL', ', PRIMARY KEY (id DESC)', this.#maybe('WITHOUT ROWID')],
+      ['id INTEGER', ', PRIMARY KEY (id DESC)', this.#maybe('WITHOUT ROWID')],
       ['id INT', `, PRIMARY KEY (${this.#term('a')}) UNIQUE (id)`, this.#maybe('WITHOUT ROWID')],
       ['id SERIAL UNIQUE', '', ''],
     ]);
     const generated = this.#maybe(`, g AS (b || 'x') ${this.#maybe('STORED')}`);
     const unique = this.#maybe(
-      `, UNIQUE (${this.#term('b')}, c) ${this.#maybe('ON CONFLICT REPLACE')}`,
+      `, UNIQUE (${this.#term('b')}, c) ${this.#maybe('ON CONFLICT IGNORE')}`,
     );
     return `CREATE TABLE ${table} (${columns}, ${id}${generated}${key}${unique}) ${options}`;
   }

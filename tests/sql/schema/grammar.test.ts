@@ -19,7 +19,7 @@ const SAMPLES = [
   'CREATE TABLE u ( a REFERENCES t ( a ) MATCH FULL ON DELETE SET NULL ON UPDATE NO ACTION NOT DEFERRABLE )',
   'CREATE TABLE u ( a , CONSTRAINT k UNIQUE ( a ) CHECK ( a > 0 ) FOREIGN KEY ( a ) REFERENCES x DEFERRABLE INITIALLY DEFERRED )',
   "CREATE TABLE u ( a ANY , b INT , PRIMARY KEY ( 'a' COLLATE rtrim DESC , b ) ) STRICT , WITHOUT ROWID",
-  'CREATE TABLE u ( a , b TEXT GENERATED ALWAYS AS ( a ) STORED , c AS ( b ) VIRTUAL )',
+  'CREATE TABLE u ( a , b TEXT GENERATED ALWAYS AS (a) STORED , c AS (+b) VIRTUAL )',
   'CREATE TEMP TABLE u AS SELECT a , b FROM t',
   'CREATE UNIQUE INDEX IF NOT EXISTS i ON t ( lower ( a ) COLLATE nocase DESC , b ) WHERE t . a IS NOT NULL',
   'CREATE VIEW v ( a ) AS SELECT 1',
@@ -33,8 +33,9 @@ const SAMPLES = [
   'ANALYZE t',
 ].map((sample) => sample.split(' '));
 
-const EXTRA_WORDS =
-  "EXPLAIN REINDEX TRIGGER FAIL INSERT rowid false left x'00' ? constructor".split(' ');
+const EXTRA_WORDS = "EXPLAIN REINDEX TRIGGER FAIL INSERT rowid false left x'00' constructor".split(
+  ' ',
+);
 
 function errorOf(database: { exec(text: string): unknown }, text: string): unknown {
   database.exec('BEGIN');

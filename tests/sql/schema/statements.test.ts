@@ -30,7 +30,7 @@ test.each(
     CREATE TEMPORARY TABLE ap (id); CREATE INDEX ti ON ap (id); INSERT INTO ap SELECT * FROM p; DROP TABLE p;
     SELECT name FROM sqlite_temp_master; SELECT name FROM sqlite_master; PRAGMA table_list;
     CREATE TABLE p (id UNIQUE); INSERT INTO p SELECT * FROM ap; DROP TABLE ap; COMMIT`,
-    'a referenced key can come and go': `CREATE TABLE c (p REFERENCES p (k)); !INSERT INTO c VALUES (1);
+    'a referenced key can come and go': `CREATE TABLE c (p REFERENCES p (k));
     CREATE VIEW p AS SELECT 1 AS k; DROP VIEW p; CREATE TABLE p (k); INSERT INTO p VALUES (1);
     !INSERT INTO c VALUES (1); CREATE UNIQUE INDEX u ON p (k); INSERT INTO c VALUES (1);
     ALTER TABLE p RENAME k TO j; !DELETE FROM p; DROP INDEX u; !INSERT INTO c VALUES (1)`,

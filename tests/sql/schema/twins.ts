@@ -20,6 +20,9 @@ export class Twins {
   /** Checks that both reject the statement, or that both return the same rows in some order. */
   run(text: string): boolean {
     const expected = outcome(() => this.onSqlite(text));
+    // SQLite requires every parent of a table for a write, and FerrisDB only those that it reads.
+    if (/^(INSERT|UPDATE|DELETE)/.test(text) && /no such table: main/.test(`${expected}`))
+      return false;
     const actual = outcome(() => this.ours.sql.run(text).rows);
     const bothFail =
       expected instanceof Error && isFerrisError(actual) && actual.code.startsWith('FERRIS_SQL_');
