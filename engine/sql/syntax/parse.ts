@@ -117,6 +117,9 @@ function parseExplain(parser: Parser): Explain {
   const start = parser.advance().span;
   const analyze = !parser.accept('QUERY', 'PLAN') && parser.accept('ANALYZE');
   const { keyword, span } = parser.token;
+  // SQLite reads `EXPLAIN ANALYZE t` as an explanation of the statement `ANALYZE t`.
+  if (analyze && parser.atName() && ['', ';'].includes(parser.peek().text))
+    throw unsupported('EXPLAIN of ANALYZE', start);
   if (UNPLANNED.has(keyword)) throw unsupported(`EXPLAIN of ${keyword}`, span);
   const statement = parseDataStatement(parser, 'SELECT, INSERT, UPDATE or DELETE');
   return { kind: 'explain', analyze, statement, span: parser.spanFrom(start) };

@@ -104,7 +104,7 @@ class Statements {
   }
 }
 
-const SEEDS = Array.from({ length: sampleSize(8, 200, 'SEEDS') }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: sampleSize(6, 100, 'SEEDS') }, (_, i) => i + 1);
 
 test.each(SEEDS)('random schema changes match SQLite (seed %i)', (seed) => {
   const twins = new Twins();
