@@ -1,6 +1,6 @@
 // The executor's entry point: runs one parsed statement as a sequence of requests (requests.ts).
 
-import type { Change } from './change/change.ts';
+import { type Change, runChange } from './change/change.ts';
 import { planInsert } from './change/insert.ts';
 import { planSequenceChange, SEQUENCE_TABLE_NAME } from './change/sequence-table.ts';
 import { planUpdateOrDelete } from './change/update-delete.ts';
@@ -47,7 +47,7 @@ export function* executeStatement(
     case 'delete': {
       const change = yield* planChange(statement, new Execution(context, parameters));
       const { columns } = change;
-      const { rows, changes, lastInsertId } = yield* change.run();
+      const { rows, changes, lastInsertId } = yield* runChange(change, context);
       if (rows.length > 0) yield { kind: 'rows', columns, rows };
       return lastInsertId === undefined ? { columns, changes } : { columns, changes, lastInsertId };
     }
@@ -93,7 +93,7 @@ function* explain(
   } else {
     const change = yield* planChange(statement, execution);
     const total: PlanActual = { rows: 0, keys: 0, roundTrips: 0, conflictRanges: 0 };
-    if (analyze) ({ changes } = yield* countReads(change.run(), total));
+    if (analyze) ({ changes } = yield* countReads(runChange(change, context), total));
     plan = change.explain();
     if (analyze) plan.actual = { ...withoutChildren(total, plan), rows: changes };
   }

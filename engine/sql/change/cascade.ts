@@ -74,10 +74,10 @@ function* startTask(tables: ChangedTables, { link, cause }: Task): Steps<Uint8Ar
   if (removed === undefined) return [];
   if (actionOf(link, cause) === 'RESTRICT') {
     const { transaction, session } = tables.execution.context;
-    if (!(transaction ?? session).defersForeignKeys) link.targets.requireNone(removed);
+    if (!(transaction ?? session).defersForeignKeys) link.children.requireNone(removed);
     return [];
   }
-  const keys = yield* link.targets.find(removed);
+  const keys = yield* link.children.find(removed);
   yield* prefetchRows(tables, link.writer, keys);
   return keys.sort((a, b) => compareBytes(b, a));
 }
@@ -114,10 +114,10 @@ function actionOf({ reference }: Link, { after }: RowChange): ForeignKeyAction {
 
 /** Returns the referenced key that a change takes from its row, if any. */
 function removedKey(reference: Reference, { before, after }: RowChange): Row | undefined {
-  const { positions, comparisons } = reference;
+  const { positions, referenced } = reference;
   const values = before && keyValues(before.row, positions);
   if (values === undefined || after === undefined) return values;
-  const isKept = comparisons.every(({ collation }, i) => {
+  const isKept = referenced.every(({ collation }, i) => {
     const old = collationKey(values[i] as SqlValue, collation);
     const current = collationKey(after.row[positions[i] as number] as SqlValue, collation);
     return compareValues(old, current) === 0;
@@ -159,10 +159,10 @@ function* unseenChildren(link: Link, causes: RowChange[], seen: Set<string>): St
   const removed = causes
     .map((cause) => removedKey(link.reference, cause))
     .filter((values) => values !== undefined);
-  yield* link.targets.load(removed);
+  yield* link.children.load(removed);
   const keys: Uint8Array[] = [];
   for (const values of removed)
-    for (const key of yield* link.targets.find(values)) {
+    for (const key of yield* link.children.find(values)) {
       const id = keyId(key);
       if (!seen.has(id)) keys.push(key);
       seen.add(id);

@@ -19,7 +19,6 @@ import type {
 } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import type { ChangedTables } from './changed-tables.ts';
-import { checkForeignKeys } from './foreign-keys.ts';
 import { type OwnReads, rejectTargetReads, watchOwnReads } from './own-reads.ts';
 import { assignedColumn, checkRow, convertRow, findColumnOrId, replaceNulls } from './row-rules.ts';
 
@@ -101,17 +100,20 @@ export function checkUpdated(
   return checkRow(table, row, execution, or);
 }
 
-/** Checks the foreign keys, hands the writes to the transaction, and updates the session. */
-export function* finishChange(tables: ChangedTables, changes: number): Steps<void> {
-  yield* checkForeignKeys(tables);
-  yield* tables.pending.flush();
-  recordChanges(tables.execution.context, changes);
-}
-
-/** Records a statement that has succeeded. PRAGMA defer_foreign_keys ends with its transaction. */
-export function recordChanges({ session, inTransaction }: SqlContext, changes: number): void {
-  session.changes = changes;
-  if (!inTransaction) session.defersForeignKeys = false;
+/** Runs a planned statement, and records its outcome in the session. */
+export function* runChange(
+  change: Change,
+  { session, inTransaction }: SqlContext,
+): Steps<ChangeResult> {
+  let result: ChangeResult | undefined;
+  try {
+    result = yield* change.run();
+    return result;
+  } finally {
+    session.changes = result?.changes ?? 0;
+    // PRAGMA defer_foreign_keys lasts for one transaction.
+    if (!inTransaction) session.defersForeignKeys = false;
+  }
 }
 
 export function* planReturning(

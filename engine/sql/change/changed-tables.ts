@@ -5,7 +5,6 @@ import { type Execution, MemoryAccount } from '../query/execution.ts';
 import type { Steps } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
 import { type ForeignKey, findColumn, referencedKey, type Table } from '../storage/schema.ts';
-import { comparisonAffinity } from '../values/affinity.ts';
 import { ChildRows } from './child-rows.ts';
 import { PendingWrites } from './pending-writes.ts';
 import { type Reference, resolveReference } from './references.ts';
@@ -16,10 +15,7 @@ export interface Link {
   readonly reference: Reference;
   /** The writer of the child table. */
   readonly writer: TableWriter;
-  /** The rows that violate the constraint if their parent is removed. */
   readonly children: ChildRows;
-  /** The rows to which an action applies. This is `children`, unless the column types differ. */
-  readonly targets: ChildRows;
 }
 
 export class ChangedTables {
@@ -76,8 +72,10 @@ export class ChangedTables {
       const writer = yield* this.#writerOf(name);
       for (const key of writer.table.foreignKeys) {
         if (key.parent !== table.name) continue;
-        if (referencedKey(table, key) || (isRequired(key) && !this.ignoresMismatches))
-          links.push(this.#link(resolveReference(writer.table, key, table), writer));
+        if (!referencedKey(table, key) && (this.ignoresMismatches || !isRequired(key))) continue;
+        const reference = resolveReference(writer.table, key, table);
+        const children = new ChildRows(reference, writer.changes, this.memory);
+        links.push({ reference, writer, children });
       }
     }
     this.links.set(parent, links);
@@ -96,21 +94,5 @@ export class ChangedTables {
       this.writers.push(writer);
     }
     return writer;
-  }
-
-  /** SQLite's actions ignore the affinity of the parent's column, unless it is the row ID. */
-  #link(reference: Reference, writer: TableWriter): Link {
-    const { child, parent, foreignKey, index, positions } = reference;
-    const children = new ChildRows(reference, writer.changes, this.memory);
-    const types = foreignKey.columns.map((column) => child.columns[column]?.type);
-    const haveSameTypes = positions.every((at, i) => parent.columns[at]?.type === types[i]);
-    if (haveSameTypes || (parent.generatesIds && index.id === 0))
-      return { reference, writer, children, targets: children };
-    const comparisons = reference.comparisons.map(({ collation }, i) => ({
-      affinity: comparisonAffinity(undefined, types[i]),
-      collation,
-    }));
-    const targets = new ChildRows({ child, foreignKey, comparisons }, writer.changes, this.memory);
-    return { reference, writer, children, targets };
   }
 }

@@ -65,7 +65,7 @@ function* checkValues(
 ): Steps<void> {
   const parent = yield* readTable(context, foreignKey.parent);
   if (parent === undefined) {
-    const key: ChildKey = { child, foreignKey, comparisons: [] };
+    const key: ChildKey = { child, foreignKey, referenced: [] };
     return yield* requireNoChildren(key, undefined);
   }
   const reference = resolveReference(child, foreignKey, parent);

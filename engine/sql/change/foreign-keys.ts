@@ -27,13 +27,12 @@ export function* checkForeignKeys(tables: ChangedTables): Steps<void> {
       yield* checkParents(tables, writer, foreignKey);
 
   for (const [{ changes }, links] of tables.links)
-    for (const { reference, children, targets } of links) {
+    for (const { reference, children } of links) {
       const identify = (values: Row): string => matchId(reference, values);
       const removed = netValues(changes, reference.positions, -1, identify);
       if (!deferCheck(context, reference, removed))
         for (const values of removed) children.requireNone(values);
       yield* children.check();
-      yield* targets.check();
     }
 }
 

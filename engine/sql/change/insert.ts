@@ -7,13 +7,7 @@ import type { Steps } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
 import type { Insert, Resolution } from '../syntax/ast.ts';
 import type { Row } from '../values/value.ts';
-import {
-  type Change,
-  type ChangeResult,
-  finishChange,
-  planReturning,
-  type Returning,
-} from './change.ts';
+import { type Change, type ChangeResult, planReturning, type Returning } from './change.ts';
 import { ChangedTables } from './changed-tables.ts';
 import {
   type KeyResolution,
@@ -21,6 +15,7 @@ import {
   prefetchReplaced,
   resolveDuplicates,
 } from './conflicts.ts';
+import { checkForeignKeys } from './foreign-keys.ts';
 import { type IdGenerator, StatementIds } from './ids.ts';
 import { planSource, type RowSource, targetColumns } from './insert-source.ts';
 import { checkInsertReads } from './own-reads.ts';
@@ -89,7 +84,8 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
     yield* source.forEachBatch((batch) => inserter.insert(batch));
     checkInsertReads(plan.statement, tables, inserter.rowCount);
     ids?.save?.();
-    yield* finishChange(tables, inserter.changes);
+    yield* checkForeignKeys(tables);
+    yield* pending.flush();
     succeeded = true;
   } finally {
     ids?.release?.(succeeded);

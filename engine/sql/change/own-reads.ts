@@ -31,13 +31,15 @@ export interface StartedSubquery {
 /** Watches the subqueries of one clause. */
 export class OwnReads {
   readonly #tables: ChangedTables;
-  readonly #expressions: readonly Expression[];
+  /** The expression that contains each subquery. */
+  readonly #uses = new Map<Select, Expression>();
   readonly #planned: RowExpressions;
   readonly #started = new Map<Select, StartedSubquery>();
 
   constructor(tables: ChangedTables, expressions: readonly Expression[], planned: RowExpressions) {
     this.#tables = tables;
-    this.#expressions = expressions;
+    for (const node of nodesIn(expressions))
+      if ('select' in node) this.#uses.set(node.select, node);
     this.#planned = planned;
   }
 
@@ -46,10 +48,11 @@ export class OwnReads {
     const found: StartedSubquery[] = [];
     for (const { select, correlated, hasRun } of this.#planned.subqueries) {
       if (!hasRun || this.#started.has(select)) continue;
+      const use = this.#uses.get(select);
       const subquery = {
         select,
         correlated,
-        reads: new QueryReads(select, this.#tables.execution),
+        reads: new QueryReads(use?.kind === 'exists' ? use : select, this.#tables.execution),
       };
       this.#started.set(select, subquery);
       found.push(subquery);
@@ -97,9 +100,7 @@ export class OwnReads {
     const env = { ...context.env, now: () => this.#tables.execution.now() };
     const execution = new Execution({ ...context, env }, parameters);
     const { root } = yield* planSelect(select, execution);
-    const use = nodesIn(this.#expressions).find(
-      (node) => 'select' in node && node.select === select,
-    );
+    const use = this.#uses.get(select);
     const rows = yield* new SubPlan(root, false, execution).firstRows(
       use?.kind === 'in-select' ? Infinity : 1,
     );

@@ -1,8 +1,8 @@
 // Follows a foreign key in both directions: from a child's values to its parent, which is a point
 // read of a unique key, and from a parent's key to its children, which is a scan.
 //
-// As in SQLite, text is compared by the collation of the parent's column. Without an index that
-// compares the referencing columns in the same way, the scan covers the whole child table.
+// Values are compared with the affinity and the collation of the parent's column. Without an index
+// that compares the referencing columns in the same way, the scan covers the whole child table.
 
 import { compareBytes } from '../../base/bytes.ts';
 import { invalid, type SqlError } from '../errors.ts';
@@ -17,8 +17,8 @@ import {
   referencedKey,
   type Table,
 } from '../storage/schema.ts';
-import { applyAffinity, type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
-import { type Collation, collationKey } from '../values/collation.ts';
+import { type Affinity, applyAffinity } from '../values/affinity.ts';
+import { collationKey } from '../values/collation.ts';
 import { rowHashKey } from '../values/compare.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import type { PendingWrites } from './pending-writes.ts';
@@ -28,8 +28,8 @@ import { constraintError } from './row-rules.ts';
 export interface ChildKey {
   readonly child: Table;
   readonly foreignKey: ForeignKey;
-  /** How each column is compared with the parent's. Without an entry, no conversion applies. */
-  readonly comparisons: readonly Comparison[];
+  /** The referenced columns, in the order of `foreignKey.columns`. Empty without a parent table. */
+  readonly referenced: readonly Column[];
 }
 
 /** A foreign key together with the unique key that it references. */
@@ -38,11 +38,6 @@ export interface Reference extends ChildKey {
   readonly index: Index;
   /** The positions of the referenced columns, in the order of `foreignKey.columns`. */
   readonly positions: readonly number[];
-}
-
-interface Comparison {
-  readonly affinity: ComparisonAffinity;
-  readonly collation: Collation | undefined;
 }
 
 /** For more values than this, scans read across the gaps between them to save round trips. */
@@ -58,11 +53,8 @@ export function resolveReference(child: Table, foreignKey: ForeignKey, parent: T
         `a foreign key must reference a primary or unique key of ${parent.name}`,
     );
   const { index, positions } = key;
-  const comparisons = foreignKey.columns.map((column, i): Comparison => {
-    const { type, collation } = parent.columns[positions[i] as number] as Column;
-    return { affinity: comparisonAffinity(type, child.columns[column]?.type), collation };
-  });
-  return { child, foreignKey, comparisons, parent, index, positions };
+  const referenced = positions.map((position) => parent.columns[position] as Column);
+  return { child, foreignKey, referenced, parent, index, positions };
 }
 
 /** Returns the values of `columns`, or undefined if one is NULL, which references nothing. */
@@ -76,23 +68,22 @@ export function matchId(key: ChildKey, values: Row): string {
   return rowHashKey(comparedValues(key, values));
 }
 
-function comparedValues({ comparisons }: ChildKey, values: Row): Row {
+function comparedValues({ referenced }: ChildKey, values: Row): Row {
   return values.map((value, i) =>
-    collationKey(applyAffinity(value, comparisons[i]?.affinity), comparisons[i]?.collation),
+    collationKey(applyAffinity(value, referenced[i]?.type), referenced[i]?.collation),
   );
 }
 
 /** Returns those of `references` that no parent row has as its key. It takes one round trip. */
 export function* withoutParents(
-  { parent, index, positions }: Reference,
+  reference: Reference,
   references: readonly Row[],
   pending: PendingWrites,
 ): Steps<Row[]> {
-  const types = positions.map((position) => parent.columns[position]?.type);
-  const keys = references.map((values) => {
-    const converted = values.map((value, i) => applyAffinity(value, types[i]));
-    return keyOf(index, positions, converted);
-  });
+  const { index, positions } = reference;
+  const keys = references.map((values) =>
+    keyOf(index, positions, comparedValues(reference, values)),
+  );
   const storable = keys.filter((key) => key !== undefined);
   yield* pending.prefetch(index.source, storable);
   const missing: Row[] = [];
@@ -136,22 +127,31 @@ export function* scanChildren(
 }
 
 /** Returns an index in which the children of one parent are adjacent, if there is one. */
-export function childIndex({ child, foreignKey, comparisons }: ChildKey): Index | undefined {
+export function childIndex({ child, foreignKey, referenced }: ChildKey): Index | undefined {
   const { columns } = foreignKey;
-  const serves = ({ parts }: Index, column: number, comparison?: Comparison): boolean => {
+  const serves = ({ parts }: Index, column: number, parent?: Column): boolean => {
     const part = parts.slice(0, columns.length).find((each) => each.column === column);
     const { type } = child.columns[column] as Column;
-    // '7' and '07' refer to the same number, and are far apart in an index of text.
-    const isConverted = comparison?.affinity === 'NUMERIC' && (type === 'TEXT' || type === 'BLOB');
-    return part !== undefined && part.collation === comparison?.collation && !isConverted;
+    return (
+      part !== undefined && part.collation === parent?.collation && !converts(parent?.type, type)
+    );
   };
   if (new Set(columns).size < columns.length) return undefined;
   return [child.primaryKey, ...child.indexes].find(
     (index) =>
       index.state === 'readable' &&
       index.whereSql === undefined &&
-      columns.every((column, i) => serves(index, column, comparisons[i])),
+      columns.every((column, i) => serves(index, column, referenced[i])),
   );
+}
+
+/**
+ * Reports whether the parent's affinity can change a value of the child's column. For example, '7'
+ * and '07' refer to the same integer, and are far apart in an index of text.
+ */
+function converts(parent: Affinity | undefined, child: Affinity): boolean {
+  if (parent === 'INTEGER' || parent === 'NUMERIC') return child === 'TEXT' || child === 'BLOB';
+  return parent !== child && parent !== 'BLOB';
 }
 
 /** Returns the error for a row without a parent. `side` is the table whose change caused it. */

@@ -14,7 +14,7 @@ import type { Delete, Insert, Span, Update } from '../syntax/ast.ts';
 import { applyAffinity } from '../values/affinity.ts';
 import { isTrue } from '../values/convert.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { type Change, planAssignments, recordChanges } from './change.ts';
+import { type Change, planAssignments } from './change.ts';
 import { ChangedTables } from './changed-tables.ts';
 import { planSource, targetColumns } from './insert-source.ts';
 import { newRow } from './row-rules.ts';
@@ -85,7 +85,6 @@ export function planSequenceChange(
       if (statement.kind === 'insert') yield* visitInserted(statement, execution, visit);
       else yield* visitMatches(statement, execution, visit);
       yield* write([...writes.values()]);
-      recordChanges(context, changes);
       return { changes, rows: [] };
     },
     explain: () => ({

@@ -29,12 +29,10 @@ import {
   type Change,
   type ChangeResult,
   checkUpdated,
-  finishChange,
   joinedAssignments,
   planAssignments,
   planReturning,
   type Returning,
-  recordChanges,
 } from './change.ts';
 import { ChangedTables } from './changed-tables.ts';
 import { type KeyResolution, keyResolutions, resolveDuplicates } from './conflicts.ts';
@@ -133,7 +131,8 @@ function* mayHaveChildren(context: SqlContext, table: Table): Steps<boolean> {
 
 function* run(plan: Plan): Steps<ChangeResult> {
   const changes = yield* changeMatches(plan);
-  yield* finishChange(plan.tables, changes);
+  yield* checkForeignKeys(plan.tables);
+  yield* plan.tables.pending.flush();
   if (plan.set) skipAssignedIds(plan.tables);
   return { changes, rows: plan.returning?.rows ?? [] };
 }
@@ -255,7 +254,6 @@ function* deleteAll(table: Table, query: Query, execution: Execution): Steps<Cha
   const range = prefixRange(dataPrefix(execution.context.prefix, table.id));
   if (changes > 0)
     yield* write([{ kind: 'deleteRange', source: table.primaryKey.source, ...range }]);
-  recordChanges(execution.context, changes);
   return { changes, rows: [] };
 }
 

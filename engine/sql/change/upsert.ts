@@ -98,9 +98,11 @@ export class Upsert {
 export function* planUpsert({ alias, onConflict }: Insert, tables: ChangedTables): Steps<Upsert> {
   const { execution } = tables;
   const { table } = tables.target;
+  const name = alias?.text ?? table.name;
   const named = [
-    { name: alias?.text ?? table.name, table },
-    { name: 'excluded', table, qualifiedOnly: true },
+    { name, table },
+    // A table that is itself called `excluded` hides the new row.
+    { name: foldName(name) === 'excluded' ? '' : 'excluded', table, qualifiedOnly: true },
   ] as const;
   const clauses: Clause[] = [];
   for (const { target, update } of onConflict) {

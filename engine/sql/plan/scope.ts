@@ -51,6 +51,8 @@ export interface Clause {
   readonly name: string;
   readonly allowsAliases: boolean;
   readonly allowsAggregates: boolean;
+  /** If true, the columns of `SET (a, b) = (SELECT ...)` share one run of their subquery. */
+  readonly runsOncePerRow?: boolean;
   readonly allowsWindows?: boolean;
 }
 
@@ -164,8 +166,9 @@ export class QueryScope implements FormatContext {
       columns: query.operands ?? query.columns,
       correlated,
       run: (row, limit) => {
+        const isRepeated = clause.runsOncePerRow && references.currentRow === row;
         references.currentRow = row;
-        return subplan.firstRows(limit);
+        return subplan.firstRows(limit, isRepeated);
       },
     };
     const planned = { subquery, subplan, references };
@@ -245,6 +248,8 @@ export class ExpressionScope implements Scope {
     this.#relations |= relation.bit;
     this.#lastSlot = slot;
     this.#slots.push(slot);
+    // As in SQLite, the columns of `excluded` have neither an affinity nor a collation.
+    if (relation.qualifiedOnly) return { evaluate: (row) => row[slot]! };
     const holdsJson = relation.call?.definition.columns[position]?.isJson;
     const isJson = holdsJson && ((row: Row) => holdsJson(row.slice(relation.offset)));
     return { evaluate: (row) => row[slot]!, affinity, collation, isJson };

@@ -54,6 +54,7 @@ const CHANGE: Clause = {
   name: 'VALUES, SET or RETURNING',
   allowsAliases: false,
   allowsAggregates: false,
+  runsOncePerRow: true,
 };
 
 export function* planSelect(select: Select, execution: Execution): Steps<Query> {

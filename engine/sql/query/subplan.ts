@@ -28,8 +28,8 @@ export class SubPlan extends Operator {
   }
 
   /** Returns the first `limit` rows. Only a correlated subquery runs more than once. */
-  *firstRows(limit: number): Steps<Row[]> {
-    if (this.#result !== undefined && !this.#correlated) return this.#result;
+  *firstRows(limit: number, isSameOuterRow = false): Steps<Row[]> {
+    if (this.#result !== undefined && (!this.#correlated || isSameOuterRow)) return this.#result;
     const result: Row[] = [];
     this.#memory.release();
     const add = (rows: Row[]): boolean => {

@@ -48,6 +48,15 @@ test.each([{ writeBytesMax: 2000 }, { memoryBytesMax: 20_000 }])(
   },
 );
 
+// This is SQLite's documented rule. Release 3.53 misses the integer, and leaves an orphan.
+test("children are found with the affinity of the parent's column", () => {
+  const db = new TestDatabase(`CREATE TABLE p (k TEXT PRIMARY KEY);
+    CREATE TABLE c (k UNIQUE REFERENCES p ON DELETE CASCADE);
+    INSERT INTO p VALUES ('3'), ('03'); INSERT INTO c VALUES (3), ('3'), ('03');
+    DELETE FROM p WHERE k = '3'`);
+  expect(db.column('SELECT k FROM c')).toEqual(['03']);
+});
+
 test('AUTOINCREMENT never reuses an ID that another connection has used', () => {
   const db = new TestDatabase(BLOG);
   db.connect().exec('INSERT INTO users VALUES (500); DELETE FROM users');

@@ -24,7 +24,9 @@ export const CHANGE_SCRIPTS: Record<string, string> = {
     WITH w AS (SELECT 5) REPLACE INTO t (a) SELECT * FROM w RETURNING oid; SELECT changes();
     INSERT INTO t (a) VALUES (last_insert_rowid()), (0); UPDATE OR IGNORE t SET rowid = NULL;
     UPDATE t SET (a, b) = (1, 2, 3); UPDATE t SET (a, b) = (SELECT 1); UPDATE t SET (b) = (a + 1);
-    SELECT rowid, *, last_insert_rowid() FROM t`,
+    SELECT rowid, *, last_insert_rowid() FROM t; UPDATE t SET b = 'no'; SELECT changes();
+    UPDATE t SET (a, b) = (SELECT x, x FROM (SELECT hex(t.a || random()) AS x LIMIT 1));
+    SELECT a = b FROM t`,
   AUTOINCREMENT: `
     CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, u INT UNIQUE); INSERT INTO t VALUES (-4, 0);
     SELECT * FROM sqlite_sequence; INSERT OR IGNORE INTO t (u) VALUES (1), (1), (2) RETURNING id;
