@@ -95,7 +95,8 @@ export function combineColumns(
           : returnsOnly(kind, column.source),
       );
     const collation = all.find((column) => column.collation)?.collation;
-    return { ...first, affinity: isMixed ? 'BLOB' : affinity, collation };
+    if (isMixed) return { ...first, affinity: 'BLOB', declaredType: undefined, collation };
+    return { ...first, affinity, collation };
   });
 }
 

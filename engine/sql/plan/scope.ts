@@ -25,7 +25,7 @@ import type {
   Select,
   WindowCall,
 } from '../syntax/ast.ts';
-import { checkLimit } from '../syntax/parser.ts';
+import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
 import { findNode, fingerprint } from '../syntax/walk.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { type ColumnMatch, findColumns, slotOf, unknownColumn } from './columns.ts';
@@ -36,8 +36,6 @@ import { Relation, type RelationSource, type ResolvedQuery } from './relation.ts
 const EXPRESSION_BYTES = 500;
 const RELATION_BYTES = 4000;
 const COLUMN_BYTES = 150;
-/** Each call can add an operator, and operators call each other recursively. */
-const WINDOW_CALLS_MAX = 200;
 
 /** Resolves a query, and looks up in `outer` the names that it does not define. */
 export type QueryResolver = (
@@ -347,7 +345,7 @@ export class ExpressionScope implements Scope {
       );
     let position = query.windowCalls.findIndex((call) => call.node === node);
     if (position < 0) position = query.windowCalls.push({ node, clause }) - 1;
-    checkLimit(position + 1, WINDOW_CALLS_MAX, 'window functions in a query', node.span);
+    checkLimit(position + 1, SYNTAX_LIMITS.columns, 'window functions in a query', node.span);
     return resultOf(node.call, (row) => row[query.windowSlot(position)]!);
   }
 

@@ -26,6 +26,7 @@ import { Sort, type SortKey } from '../query/sort.ts';
 import { Distinct, Filter, Project, ValuesScan } from '../query/streaming.ts';
 import { type PlannedWindow, WindowAggregate } from '../query/window.ts';
 import type { Expression, OrderTerm, Select, Values } from '../syntax/ast.ts';
+import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
 import { plainValues } from '../syntax/queries.ts';
 import { withoutCollate } from '../syntax/walk.ts';
 import type { Row, SqlValue } from '../values/value.ts';
@@ -65,7 +66,16 @@ export function resolveQuery(
   const values = plainValues(select);
   if (values) return resolveValues(values, scope);
   if (select.compound.length > 0 || select.values) return resolveCompound(select, scope);
-  return new SimpleSelect(select, scope);
+  execution.nestedTables += select.from.length;
+  checkLimit(
+    execution.nestedTables,
+    SYNTAX_LIMITS.nestedTables,
+    'tables in nested queries',
+    select.span,
+  );
+  const query = new SimpleSelect(select, scope);
+  execution.nestedTables -= select.from.length;
+  return query;
 }
 
 function resolveValues(values: Values, scope: QueryScope): ResolvedQuery {

@@ -6,6 +6,7 @@ import { WINDOW_FUNCTIONS } from '../expression/window-functions.ts';
 import type { PlannedExpression } from '../query/operator.ts';
 import type { PlannedWindow } from '../query/window.ts';
 import type { Call, Expression, Frame, FrameBound, Name, Select, Window } from '../syntax/ast.ts';
+import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
 import { findNode, windowOperands } from '../syntax/walk.ts';
 import { formatExpression } from './format-expression.ts';
 import { type QueryScope, sortKey } from './scope.ts';
@@ -45,6 +46,8 @@ export function planWindows(select: Select, scope: QueryScope): PlannedWindow[] 
       throw invalid('RANGE with an offset requires exactly one ORDER BY expression', over.span);
 
     const key = scope.fingerprint([partitionBy, orderBy]);
+    if (!windows.has(key))
+      checkLimit(++scope.execution.windowCount, SYNTAX_LIMITS.windows, 'windows', over.span);
     const window: PlannedWindow = windows.get(key) ?? {
       partitionBy: partitionBy.map(plan),
       orderBy: orderBy.map((term, at) =>

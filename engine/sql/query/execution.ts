@@ -27,6 +27,10 @@ export class Execution implements Environment {
   readonly expanding: (View | CommonTable)[] = [];
   /** True if an operator keeps its rows for the whole statement, so that the plan serves one run. */
   keepsResults = false;
+  /** The number of FROM items in the query that is being resolved and in those that enclose it. */
+  nestedTables = 0;
+  /** The number of windows planned so far. */
+  windowCount = 0;
   /** The number of subqueries planned so far. EXPLAIN labels them in this order. */
   subplanCount = 0;
   /** If this is true when planning ends, the plan is valid only for the current parameters. */

@@ -224,7 +224,9 @@ function parsePrefix(parser: Parser): Expression {
 function parsePrimary(parser: Parser): Expression {
   const { kind, keyword, value, span } = parser.token;
   if (kind === 'parameter') return parser.parameter();
-  if (kind === 'literal' || keyword === 'NULL') {
+  const isQualifier =
+    kind === 'literal' && typeof value === 'string' && parser.peek().keyword === '.';
+  if ((kind === 'literal' && !isQualifier) || keyword === 'NULL') {
     parser.advance();
     return { kind: 'literal', value: kind === 'literal' ? value : null, span };
   }

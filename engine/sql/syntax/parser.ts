@@ -38,6 +38,9 @@ export const SYNTAX_LIMITS = {
   compound: 500,
   /** The number of values in rows that are compared. */
   rowWidth: 100,
+  /** Each table and each window adds an operator, and operators call each other recursively. */
+  nestedTables: 500,
+  windows: 200,
 } as const;
 
 /** The approximate heap size of a node with its span, and the additional size of a name. */

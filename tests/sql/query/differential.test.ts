@@ -100,7 +100,7 @@ describe('specific queries', () => {
     'SELECT count(*) FROM t GROUP BY TRUE, FALSE',
     'SELECT true, -true, b IS true, b IN (true), (SELECT true), false, sum(true), sum(1) FROM odd WHERE true = b',
     'SELECT *, true FROM (SELECT TRUE, s COLLATE BINARY FROM t)',
-    'SELECT rowid, main.t.oid FROM main.t WHERE _rowid_ > 3',
+    "SELECT rowid, main.t.oid, 't'.'a' FROM main.t WHERE _rowid_ > 3",
     'SELECT min(n), max(n), min(n COLLATE BINARY), group_concat(n ORDER BY n DESC) FROM odd',
     'SELECT n FROM odd ORDER BY 1 COLLATE BINARY',
     "SELECT n FROM odd UNION SELECT 'a' UNION SELECT 'B'",

@@ -63,6 +63,16 @@ test.each<[string, number, (count: number) => string]>([
   expect(() => parse(statement(50_000))).toThrow('FERRIS_TOO_LARGE');
 });
 
+test.for<[string, string]>([
+  ['tables in nested queries', `SELECT DISTINCT 1 FROM ${'t CROSS JOIN '.repeat(24)} (`],
+  ['windows', `SELECT ${[...'0123456789'].map((i) => `rank() OVER (ORDER BY ${i})`)} FROM (`],
+])('the limit on %s keeps a plan within the stack', ([limit, level]) => {
+  const connection = connect('CREATE TABLE t (a INT); INSERT INTO t VALUES (1)');
+  const run = (depth: number) => connection.run(`${level.repeat(depth)}t${')'.repeat(depth)}`);
+  expect(run(20).rows).toHaveLength(1);
+  expect(() => run(200)).toThrow(limit);
+});
+
 const SAMPLES = [
   "SELECT DISTINCT t . * , count ( * ) AS n FROM t LEFT JOIN u ON a = b WHERE c NOT LIKE 'x' ESCAPE ? GROUP BY 1 HAVING n > 1.5 ORDER BY 2 DESC NULLS LAST LIMIT :n OFFSET 2",
   "SELECT CASE a WHEN 1 THEN CAST ( b AS TEXT ) ELSE - X'00' END FROM ( t , u ) WHERE a IN ( SELECT 1 ) OR EXISTS ( SELECT 1 ) AND b BETWEEN 1 AND 2 IS NOT NULL",
