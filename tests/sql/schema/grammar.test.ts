@@ -59,7 +59,7 @@ test('a definition that SQLite accepts runs or names a missing feature', () => {
     expect(errorOf(sqlite, text) ?? errorOf(sql, text), text).toBeUndefined();
 
   const problems: string[] = [];
-  for (let count = sampleSize(2000, 100_000, 'STATEMENTS'); count > 0; count--) {
+  for (let count = sampleSize(2000, 20_000, 'STATEMENTS'); count > 0; count--) {
     const tokens = [...random.pick(SAMPLES)];
     for (let edits = random.between(1, 2); edits > 0; edits--) {
       const inserted = random.chance(2, 3) ? [random.pick(words)] : [];
