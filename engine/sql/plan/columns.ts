@@ -41,7 +41,7 @@ export function findColumns(
   return matches.length === 0 && isRowidName(column) ? findRowid(relations, reference) : matches;
 }
 
-export function columnAt(relations: readonly Relation[], slot: number): ColumnMatch {
+function columnAt(relations: readonly Relation[], slot: number): ColumnMatch {
   const relation = relations.findLast(({ offset }) => offset <= slot)!;
   return { relation, position: slot - relation.offset };
 }
