@@ -168,7 +168,7 @@ function otherLeg(x: number): Fixed {
   return squareRoot(ONE - multiply(toFixed(x), toFixed(x)));
 }
 
-/** Sums x + sign x^3 / 3 + x^5 / 5 + ..., which is atanh(x) if `sign` is 1, and atan(x) if it is -1. */
+/** Sums x + sign x^3 / 3 + x^5 / 5 + ...: atanh(x) if `sign` is 1, and atan(x) if it is -1. */
 function arcSeries(x: bigint, sign: bigint, fractionBits: bigint = SHIFT): bigint {
   const ratio = sign * ((x * x) >> fractionBits);
   let sum = 0n;

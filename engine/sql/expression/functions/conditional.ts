@@ -78,6 +78,7 @@ function plannerHint([operand]: readonly Operand[]): Operand {
 /** Compares with the collation of the first argument that has one. */
 function comparatorFor(args: readonly Operand[]): (a: SqlValue, b: SqlValue) => number {
   const collation = args.find((argument) => argument.collation)?.collation;
+  if (!collation || collation === 'BINARY') return compareValues;
   return (a, b) => compareValues(collationKey(a, collation), collationKey(b, collation));
 }
 

@@ -126,7 +126,7 @@ function strftime([format, ...args]: Present[], site: CallSite): SqlValue {
   return result;
 }
 
-/** Returns the modifier, such as '+0001-02-03 04:05:06.000', that turns the second time into the first. */
+/** Returns the first time minus the second, as a modifier such as '+0001-02-03 04:05:06.000'. */
 function timediff(args: Present[], site: CallSite): SqlValue {
   const [end, start] = args.map((value) => Moment.from([value], site));
   if (!end || !start) return null;

@@ -83,7 +83,7 @@ function sign([value]: Present[]): SqlValue {
   return number === undefined ? null : BigInt(Math.sign(Number(number)));
 }
 
-/** log(x) has base 10. In log(base, x), SQLite requires a base above 1 and divides two logarithms. */
+/** log(x) has base 10. log(base, x) requires a base above 1 and divides two logarithms. */
 function log([first, second]: Present[]): SqlValue {
   const real = Number(numberOf(first!));
   if (second === undefined) return nullIfNaN(elementary.log10(real));

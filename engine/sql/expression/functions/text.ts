@@ -162,12 +162,18 @@ function unicode(text: string): SqlValue {
 
 /** Decodes the escapes with which `sqlite3 .dump` writes control characters. */
 function unistr(text: string, site: CallSite): string {
-  const escaped = beforeNul(text);
-  const decoded = escaped.replace(UNICODE_ESCAPE, (_, sequence: string = '') => {
-    if (sequence === '\\') return sequence;
-    const code = Number.parseInt(sequence.replace(/^u/i, ''), 16);
-    if (code <= CODE_POINT_MAX) return char(code, site);
-    throw invalid('invalid Unicode escape; write \\uXXXX, or \\\\ for a backslash', site.at);
-  });
-  return decoded + text.slice(escaped.length);
+  const parts: string[] = [];
+  let end = 0;
+  for (const match of beforeNul(text).matchAll(UNICODE_ESCAPE)) {
+    parts.push(text.slice(end, match.index) + decodeEscape(match[1] ?? '', site));
+    end = match.index + match[0].length;
+  }
+  return parts.join('') + text.slice(end);
+}
+
+function decodeEscape(sequence: string, site: CallSite): string {
+  if (sequence === '\\') return sequence;
+  const code = Number.parseInt(sequence.replace(/^u/i, ''), 16);
+  if (code <= CODE_POINT_MAX) return char(code, site);
+  throw invalid('invalid Unicode escape; write \\uXXXX, or \\\\ for a backslash', site.at);
 }

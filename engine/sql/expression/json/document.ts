@@ -63,7 +63,7 @@ export function tryParseJson(value: Present, at: Position): Json | undefined {
   }
 }
 
-/** The first four bits of SQLite's binary format are the payload's size, or 12 to 15 if it is large. */
+/** The first four bits of JSONB are the payload's size, or 12 to 15 if it is large. */
 function mayBeJsonb(bytes: Uint8Array): boolean {
   const size = (bytes[0] ?? 0) >> 4;
   return size >= 12 || size === bytes.length - 1;
@@ -171,7 +171,7 @@ export function toSqlValue(json: Json, at: Position): SqlValue {
   }
 }
 
-/** Converts a SQL value to JSON. Text becomes a string, unless it is already JSON (`Operand.isJson`). */
+/** Converts a SQL value to JSON. Text becomes a string, unless it is already JSON. */
 export function quoteJson(value: SqlValue, isJson: boolean, at: Position): Json {
   if (value === null) return 'null';
   if (typeof value === 'object') {
