@@ -60,7 +60,10 @@ async function exportRows(
   const [table = '', otherTable] = options.table ?? [];
   if (otherTable !== undefined)
     throw invalid('a CSV or TSV file holds one table; pass one --table, or --format sql');
-  const [first, second] = parseScript(options.query ?? `SELECT * FROM ${quoteName(table)}`);
+  const [first, second] = parseScript(
+    options.query ?? `SELECT * FROM ${quoteName(table)}`,
+    options.memoryBytesMax,
+  );
   if (first === undefined || second !== undefined || !isReadOnly(first))
     throw invalid('--query needs one SELECT; run other statements with the sql command');
   const { statement, parameters } = bind(first);

@@ -89,7 +89,7 @@ export class Shell {
   async run(piece: Piece): Promise<void> {
     if (piece.kind === 'command') return this.#command(piece.text);
     try {
-      await this.#statement(bind(parse(piece.text)), piece);
+      await this.#statement(bind(parse(piece.text, this.#options.memoryBytesMax)), piece);
     } catch (error) {
       this.#isAborted = this.isInTransaction;
       throw this.#located(error, piece);
@@ -145,11 +145,13 @@ export class Shell {
   async #commit({ pieces, mayWrite }: Collected): Promise<void> {
     if (this.#isAborted) throw invalid('a statement since BEGIN failed, so nothing was written');
     const { sql } = await this.#open(mayWrite);
+    const { memoryBytesMax } = this.#options;
     let running: Piece | undefined;
 
     async function attempt(): Promise<Completed[]> {
       const connection = new ConnectionScope(driverOf(sql));
-      const run = (text: string): Promise<Completed> => runOn(connection, bind(parse(text)));
+      const run = (text: string): Promise<Completed> =>
+        runOn(connection, bind(parse(text, memoryBytesMax)));
       try {
         const results: Completed[] = [];
         await run('BEGIN');

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { DUMP } from '../sql/api/sqlite-sample.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli, fileWith, numberedRows } from './in-process.ts';
 import { fingerprintOf, startCluster } from './servers.ts';
@@ -175,6 +176,7 @@ test('a dump of a directory loads into a cluster, which dumps the same script', 
   expect((await cli([flag, 'export', '--format', 'sql'])).stdout).toBe(input);
   await cli([flag, 'import', '-', '--table', 'rows', '--append'], { input: numberedRows(3) });
   expect(await rowsOf(flag, 'SELECT id FROM "rows"')).toHaveLength(1203);
+  expect((await cli([flag, 'load', '-'], { input: DUMP })).stderr).toContain('and 2 rows');
   expect((await cli([flag, 'export', '--dialect', 'postgresql'])).stdout).toContain('bigint');
   expect((await cli([flag, 'export', 'x.csv', '--dialect', 'sqlite'])).stderr).toContain(
     '--format sql',

@@ -170,6 +170,7 @@ test('SQL tables are shared by a program and the CLI', async () => {
   await db.close();
   assert.deepEqual(rows, [[1]]);
   assert.match(ferrisdb(directory, 'sql', 'SELECT item FROM orders WHERE id = 2'), /tea/);
+  assert.match(run([join(scratch(), 'copy'), 'load', '-', '--json'], script).stdout, /"rows":2/);
 });
 
 test('the CLI imports, exports, backs up and restores', () => {

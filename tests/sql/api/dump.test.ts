@@ -3,13 +3,15 @@
 import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
 import { dumpSql } from '../../../engine/sql/index.ts';
+import { APPLICATION, APPLICATION_QUERIES } from './sqlite-sample.ts';
 import { comparable, dumpText, emptySql, QUERIES, sampleSql } from './transfer-sample.ts';
 
 test('SQLite loads a dump with the same rows and constraints', async () => {
   const sql = await sampleSql();
   await sql`INSERT INTO notes (note) VALUES (${'a\0b'})`;
   using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
-  sqlite.exec(await dumpText(sql));
+  // In a transaction, the dump cannot turn foreign keys off.
+  sqlite.exec(`BEGIN; ${await dumpText(sql)} COMMIT`);
   for (const query of [...QUERIES, 'SELECT hex(note) FROM notes']) {
     const loaded = sqlite.prepare(query).all() as unknown as unknown[][];
     expect(comparable(loaded), query).toEqual(comparable((await sql.query(query)).rows));
@@ -29,6 +31,32 @@ test('FerrisDB loads a dump, and then dumps the same data', async () => {
   await copy.exec(await dumpText(sql));
   for (const query of QUERIES) expect(await copy.query(query)).toEqual(await sql.query(query));
   expect(await dumpText(copy)).toBe(await dumpText(sql));
+});
+
+test('views, sequences, cycles and rows without a parent survive a dump', async () => {
+  const sql = await emptySql();
+  await sql.exec(`${APPLICATION}
+    CREATE TABLE staff (badge INT);
+    CREATE UNIQUE INDEX by_badge ON staff (badge);
+    ALTER TABLE staff ADD boss INT REFERENCES staff (badge);
+    INSERT INTO staff VALUES (1, 2), (2, 1)`);
+  const dump = await dumpText(sql);
+  const copy = await emptySql();
+  await copy.exec(dump);
+  using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
+  sqlite.exec(dump);
+  for (const query of [
+    ...APPLICATION_QUERIES,
+    'SELECT * FROM staff',
+    'SELECT * FROM totals',
+    'INSERT INTO posts (price) VALUES (4) RETURNING id, doubled',
+    'PRAGMA user_version',
+  ]) {
+    const { rows } = await sql.query(query);
+    const loaded = sqlite.prepare(query).all() as unknown as unknown[][];
+    expect(comparable(loaded), query).toEqual(comparable(rows));
+    expect((await copy.query(query)).rows, query).toEqual(rows);
+  }
 });
 
 test('a dump reads one snapshot', async () => {
@@ -52,10 +80,21 @@ test('a dump of some tables must include the tables that they refer to', async (
 
 test.each([
   ["CREATE TABLE t (a TEXT); INSERT INTO t VALUES (CAST(X'00' AS TEXT))", 'NUL character'],
+  ["CREATE TABLE t (a DATE); INSERT INTO t VALUES (1), ('today')", 'INTEGER and TEXT values'],
   ['CREATE TABLE t (xmin REAL)', 'does not allow it'],
   [`CREATE TABLE t (${'é'.repeat(32)}a TEXT, ${'é'.repeat(32)}b TEXT)`, 'only 63 bytes'],
 ])('a dump for PostgreSQL rejects %s', async (script, message) => {
   const sql = await emptySql();
   await sql.exec(script);
+  await expect(dumpText(sql, { dialect: 'postgresql' })).rejects.toThrow(message);
+});
+
+test.each([
+  [1601, '1600 columns'],
+  [1018, 'PostgreSQL page'],
+])('a dump for PostgreSQL rejects a row of %i integers', async (count, message) => {
+  const sql = await emptySql({ transaction: { valueBytesMax: 1 << 20 } });
+  const columns = Array.from({ length: count }, (_, i) => `c${i} INT DEFAULT 1`);
+  await sql.exec(`CREATE TABLE t (${columns}); INSERT INTO t DEFAULT VALUES`);
   await expect(dumpText(sql, { dialect: 'postgresql' })).rejects.toThrow(message);
 });

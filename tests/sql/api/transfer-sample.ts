@@ -7,6 +7,7 @@ import {
   type DumpSqlOptions,
   dumpSql,
   type SqlDatabase,
+  type SqlOptions,
   type SqlParameter,
   sqlDatabase,
 } from '../../../engine/sql/index.ts';
@@ -53,10 +54,10 @@ const VALUES: SqlParameter[][] = [
   [1, 0.1 + 0.2, 'NULL', null],
 ];
 
-export async function emptySql(): Promise<SqlDatabase> {
+export async function emptySql(options?: SqlOptions): Promise<SqlDatabase> {
   const db = await open({ files: memoryFiles() });
   onTestFinished(() => db.close());
-  return sqlDatabase(db);
+  return sqlDatabase(db, options);
 }
 
 export async function sampleSql(): Promise<SqlDatabase> {

@@ -31,6 +31,7 @@ const ENTRY_POINTS = {
   'ferrisdb/drizzle': 'engine/sql/adapters/drizzle.ts',
   'ferrisdb/kysely': 'engine/sql/adapters/kysely.ts',
   'ferrisdb/level': 'engine/level.ts',
+  'ferrisdb/sql/load': 'engine/sql/transfer/load/index.ts',
   'ferrisdb/sql': 'engine/sql/index.ts',
 };
 

@@ -1,0 +1,137 @@
+// Tests the load command, piped dumps, the flags for limits, and the export of rows as CSV.
+
+import { existsSync, readFileSync, utimesSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { gzipSync } from 'node:zlib';
+import { describe, expect, test, vi } from 'vitest';
+import { SpillFile } from '../../cli/import/spill-file.ts';
+import { DUMP, numbers, sqliteFile } from '../sql/api/sqlite-sample.ts';
+import { scratch } from './ferrisdb.ts';
+import { cli, fileWith } from './in-process.ts';
+import { fingerprintOf } from './servers.ts';
+
+const DUMP_HEADER = 'PRAGMA foreign_keys=OFF;\nBEGIN TRANSACTION;\n';
+
+const newDirectory = () => join(scratch(), 'data');
+const csvOf = async (directory: string, query: string) =>
+  (await cli([directory, 'export', '--query', query])).stdout;
+
+describe('load', () => {
+  test.each(['WAL', 'DELETE'])(
+    'reads only the commits of an open database in %s mode',
+    async (mode) => {
+      const path = sqliteFile(
+        `PRAGMA page_size = 512; PRAGMA journal_mode = ${mode}; ${numbers(300)}`,
+      );
+      using writer = new DatabaseSync(path);
+      // With a small cache, the open transaction's pages reach the files.
+      writer.exec(
+        `PRAGMA cache_size = 1; UPDATE numbers SET n = 2; BEGIN; UPDATE numbers SET n = 3`,
+      );
+      const before = fingerprintOf(dirname(path));
+      const directory = newDirectory();
+      const { stdout } = await cli([directory, 'load', path, '--json']);
+      expect(JSON.parse(stdout)).toMatchObject({ rows: 300, warnings: [] });
+      expect(await csvOf(directory, 'SELECT DISTINCT n FROM numbers')).toBe('n\r\n2\r\n');
+      expect(fingerprintOf(dirname(path))).toEqual(before);
+    },
+  );
+
+  test('rejects a file that changes while it is read', async () => {
+    const path = sqliteFile(numbers(1));
+    using spy = vi.spyOn(SpillFile.prototype, 'write');
+    spy.mockImplementationOnce(() => utimesSync(path, 1, 1));
+    const directory = newDirectory();
+    expect((await cli([directory, 'load', path])).stderr).toContain(
+      'changed while it was being read',
+    );
+    expect(existsSync(directory)).toBe(false);
+  });
+
+  test('names the flag that loads a mismatched value', async () => {
+    const file = fileWith(
+      'a.sql.gz',
+      gzipSync("CREATE TABLE t (a INT); INSERT INTO t VALUES ('')"),
+    );
+    const words = [newDirectory(), 'load', file];
+    expect((await cli(words)).stderr).toMatch(/row 1.*pass --flexible-types.*nothing was loaded/);
+    expect(await cli([...words, '--flexible-types'])).toMatchObject({ status: 0 });
+  });
+
+  test.each([[['load', '-']], [['import', '-']], [['sql']]])(
+    '%s recognizes pg_dump',
+    async (words) => {
+      const input = '--\n-- PostgreSQL database dump\n--\n\n\\restrict abc\nSET a = 0;\n';
+      expect((await cli([newDirectory(), ...words], { input })).stderr).toContain('\\copy NAME');
+    },
+  );
+});
+
+describe('sql', () => {
+  test('loads a piped dump that exceeds one transaction', async () => {
+    const inserts = `INSERT INTO notes VALUES(NULL,'${'x'.repeat(500)}');\n`.repeat(50);
+    const input = DUMP.replace('PRAGMA writable', `${inserts}$&`);
+    const words = [newDirectory(), 'sql', '--transaction-bytes-max', '10K'];
+    expect((await cli(words, { input })).stderr).toMatch(/"touch".*and 52 rows/s);
+  });
+
+  test('runs a migration that starts like a dump in one transaction', async () => {
+    const directory = newDirectory();
+    await cli([directory, 'sql', 'CREATE TABLE t (a INT UNIQUE)']);
+    const migrate = (last: number) =>
+      cli([directory, 'sql'], {
+        input: `${DUMP_HEADER}CREATE TABLE u (a);\nINSERT INTO t VALUES(1);\nINSERT INTO t VALUES(${last});\nCOMMIT;\n`,
+      });
+    expect((await migrate(1)).stderr).toContain('rolled back');
+    expect(await migrate(2)).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  test('keeps a PRAGMA, and runs savepoints and deferred checks', async () => {
+    const directory = newDirectory();
+    const run = (input: string) => cli([directory, 'sql'], { input });
+    await run(
+      'CREATE TABLE t (a INT PRIMARY KEY, b INT REFERENCES t DEFERRABLE INITIALLY DEFERRED)',
+    );
+    const script =
+      'BEGIN; INSERT INTO t VALUES (1, 2); SAVEPOINT s; DELETE FROM t; ROLLBACK TO s; COMMIT';
+    expect((await run(script)).stderr).toContain('FOREIGN KEY');
+    await run(`PRAGMA foreign_keys = OFF; ${script}`);
+    expect(await csvOf(directory, 'SELECT * FROM t')).toBe('a,b\r\n1,2\r\n');
+  });
+
+  test('lists views', async () => {
+    const input = 'CREATE VIEW v AS SELECT 1;\n.tables\n.schema v\n';
+    const { stdout } = await cli([newDirectory(), 'sql'], { input });
+    expect(stdout).toBe('v\nCREATE VIEW "v" AS SELECT 1;\n');
+  });
+
+  test.each(['memory', 'write', 'value', 'transaction'])(
+    'an error names --%s-bytes-max',
+    async (name) => {
+      const flag = `--${name}-bytes-max`;
+      const script =
+        'CREATE TABLE t (a TEXT); INSERT INTO t VALUES (hex(zeroblob(30000))) RETURNING *';
+      expect((await cli([newDirectory(), 'sql', script, flag, '50K'])).stderr).toContain(
+        `raise ${flag}`,
+      );
+      expect(await cli([newDirectory(), 'sql', script, flag, '1M'])).toMatchObject({ status: 0 });
+    },
+  );
+});
+
+test('a CSV export escapes formulas in names and text, but not numbers', async () => {
+  const directory = newDirectory();
+  const script = `CREATE TABLE t ("=a", b);
+    INSERT INTO t VALUES ('=1+1', -1e-7), ('x;@y', 2.0), ('', NULL), (X'0A', -9007199254740993)`;
+  await cli([directory, 'sql', script]);
+  const file = join(scratch(), 't.csv');
+  expect((await cli([directory, 'export', file, '--table', 't'])).stderr).toContain('4 rows');
+  expect(readFileSync(file, 'utf8')).toBe(
+    `\ufeff'=a,b\r\n'=1+1,-1e-7\r\n"x;@y",2.0\r\n"",\r\nX'0A',-9007199254740993\r\n`,
+  );
+  expect(await csvOf(directory, 'SELECT b FROM t LIMIT 0')).toBe('b\r\n');
+  expect((await cli([directory, 'export', '--query', 'DELETE FROM t'])).stderr).toContain(
+    'one SELECT',
+  );
+});
