@@ -22,7 +22,7 @@ import type { ChangedTables, Link } from './changed-tables.ts';
 import { keyId } from './pending-writes.ts';
 import { keyValues, type Reference } from './references.ts';
 import { checkRow, convertRow, defaultValue } from './row-rules.ts';
-import type { KeyedRow, RowChange, TableWriter } from './table-writer.ts';
+import { type KeyedRow, keyBytes, type RowChange, type TableWriter } from './table-writer.ts';
 
 /** The action of one foreign key for one change to a parent row. */
 interface Task {
@@ -51,7 +51,7 @@ function* cascade(tables: ChangedTables, first: RowChange): Steps<void> {
     const { writer } = task.link;
     const before = yield* writer.find(key);
     if (before === undefined) continue; // another action has deleted it
-    tables.memory.add(rowBytes(before.row));
+    tables.memory.add(rowBytes(before.row) + keyBytes(before));
     yield* applyChange(tables, writer, childChange(tables, task, before), stack);
   }
 }
@@ -148,8 +148,11 @@ export function* prefetchActions(
       const deletesChildren = action === 'CASCADE' && first.after === undefined;
       if (!deletesChildren || link.writer.table.referencedBy.length === 0) continue;
       const deletes: RowChange[] = [];
-      for (const key of keys)
-        deletes.push({ before: yield* link.writer.read(key), after: undefined });
+      for (const key of keys) {
+        const before = yield* link.writer.read(key);
+        tables.memory.add(rowBytes(before.row) + keyBytes(before));
+        deletes.push({ before, after: undefined });
+      }
       levels.push({ writer: link.writer, changes: deletes });
     }
   }

@@ -15,6 +15,9 @@ import type { Expression, Insert, Select, Values } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { assignedColumn } from './row-rules.ts';
 
+/** A batch is encoded before the write limit applies to it, so its size must be bounded. */
+const VALUES_BATCH_ROWS = 5000;
+
 /** The rows of VALUES or SELECT. */
 export interface RowSource {
   readonly width: number;
@@ -82,5 +85,6 @@ function* consumeValues(
     if (value.kind === 'literal') return value.value;
     return (value.kind === 'parameter' ? parameters[value.index] : computed[next++]) ?? null;
   };
-  yield* consume(rows.map((row) => row.map(evaluate)));
+  for (let start = 0; start < rows.length; start += VALUES_BATCH_ROWS)
+    yield* consume(rows.slice(start, start + VALUES_BATCH_ROWS).map((row) => row.map(evaluate)));
 }

@@ -2,6 +2,7 @@
 // a batch will check, and the rows are then inserted in order, each seeing those before it.
 
 import { SqlError } from '../errors.ts';
+import { MemoryAccount } from '../query/execution.ts';
 import type { Execution } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
@@ -105,6 +106,7 @@ class Inserter {
   hasInserted = false;
   lastInsertId: bigint | undefined;
   readonly #plan: InsertPlan;
+  #memory: MemoryAccount | undefined;
   readonly #ids: IdGenerator | undefined;
   readonly #resolutions: KeyResolution[] | undefined;
 
@@ -149,6 +151,15 @@ class Inserter {
       if (ids && written === row) this.lastInsertId = row[id] as bigint;
       if (returning) yield* returning.add(written);
     }
+    if (this.changes === this.rowCount) return;
+    // The write limit does not bound the keys that were read for skipped rows.
+    this.#memory ??= new MemoryAccount(
+      execution,
+      'the set of keys that INSERT has checked',
+      REMEDY,
+    );
+    this.#memory.release();
+    this.#memory.add(tables.pending.readKeyBytes);
   }
 
   #newRow(values: Row): Row {

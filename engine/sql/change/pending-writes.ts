@@ -7,6 +7,7 @@
 
 import { SqlError } from '../errors.ts';
 import type { SqlLimits } from '../limits.ts';
+import { hashEntryBytes, rowBytes } from '../query/execution.ts';
 import { getKeys, type Source, type SqlWrite, type Steps, write } from '../requests.ts';
 
 /** Added to the size of each write, so that the limit also bounds the number of small writes. */
@@ -23,6 +24,8 @@ export class PendingWrites {
   /** The current value of each key that was read or written, or null if the key is absent. */
   readonly #known = new Map<string, Uint8Array | null>();
   readonly #writes: SqlWrite[] = [];
+  /** The estimated heap size of the keys that have been read. */
+  readKeyBytes = 0;
   #sizeBytes = 0;
   #lastKey: Uint8Array | undefined;
   #lastId = '';
@@ -38,7 +41,7 @@ export class PendingWrites {
     return this.#writes;
   }
 
-  /** Reads those of `keys` that are not known yet, in one round trip. Returns the bytes read. */
+  /** Reads those of `keys` that are not known yet, in one round trip. Returns their heap size. */
   *prefetch(source: Source, keys: readonly Uint8Array[]): Steps<number> {
     const ids: string[] = [];
     const unknown: Uint8Array[] = [];
@@ -46,16 +49,14 @@ export class PendingWrites {
       const id = keyId(key);
       if (this.#known.has(id)) continue;
       this.#known.set(id, null);
+      this.readKeyBytes += hashEntryBytes(id);
       ids.push(id);
       unknown.push(key);
     }
     const values = yield* getKeys(source, unknown);
-    let bytes = 0;
-    for (let i = 0; i < values.length; i++) {
-      this.#known.set(ids[i] as string, values[i] ?? null);
-      bytes += values[i]?.length ?? 0;
-    }
-    return bytes;
+    const found = values.map((value) => value ?? null);
+    for (let i = 0; i < found.length; i++) this.#known.set(ids[i] as string, found[i] ?? null);
+    return found.length > 0 ? rowBytes(ids) + rowBytes(found) : 0;
   }
 
   /** Saves the read of a key that a scan has shown to be absent, and that has not been written. */
@@ -75,6 +76,7 @@ export class PendingWrites {
     if (known !== undefined) return known ?? undefined;
     const [value] = yield* getKeys(source, [key]);
     this.#known.set(id, value ?? null);
+    this.readKeyBytes += hashEntryBytes(id);
     return value;
   }
 

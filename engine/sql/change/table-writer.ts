@@ -9,6 +9,7 @@
 import { equalBytes } from '../../base/bytes.ts';
 import { SqlError } from '../errors.ts';
 import { SQL_KEY_BYTES_MAX } from '../limits.ts';
+import { rowBytes } from '../query/execution.ts';
 import type { Entry, Steps } from '../requests.ts';
 import { indexedValues } from '../storage/expressions.ts';
 import {
@@ -210,6 +211,11 @@ export class TableWriter {
     const owner = state === 'write-only' ? yield* this.pending.get(source, key) : value;
     if (owner !== undefined && equalBytes(owner, value)) this.pending.delete(source, key);
   }
+}
+
+/** Estimates the heap size of a row's encoded keys. */
+export function keyBytes({ key, entries }: KeyedRow): number {
+  return rowBytes([key, ...entries.map((entry) => entry?.[0] ?? null)]);
 }
 
 /** Reports whether a change affects the value of a column. An insert or a delete always does. */

@@ -40,8 +40,9 @@ import { checkForeignKeys } from './foreign-keys.ts';
 import { StatementIds } from './ids.ts';
 import { planSearch } from './matches.ts';
 import type { StartedSubquery } from './own-reads.ts';
+import { WRITE_OVERHEAD_BYTES } from './pending-writes.ts';
 import { idColumn } from './row-rules.ts';
-import { changesColumn, type KeyedRow } from './table-writer.ts';
+import { changesColumn, type KeyedRow, keyBytes } from './table-writer.ts';
 
 interface Plan {
   readonly tables: ChangedTables;
@@ -211,7 +212,13 @@ function* addMatches(
     const row = from ? input.slice(0, target.table.columns.length) : input;
     const match: Match = { input, before: target.keyed(row), after: undefined, error: undefined };
     if (set && !set.ownReads) setNewVersion(plan, match, yield* set.apply(row, input));
+    // A row that may be skipped counts as memory. One whose SET waits takes at least one write.
     if (!set || match.after) target.expect(match.before, match.after);
+    else if (plan.resolutions || !set.ownReads) memory.add(keyBytes(match.before));
+    else
+      target.pending.checkRoom(
+        matches.length * (WRITE_OVERHEAD_BYTES + target.table.primaryKey.prefix.length),
+      );
     memory.add(rowBytes(input));
     matches.push(match);
   }

@@ -35,7 +35,7 @@ test.each(['DELETE FROM users', `REPLACE INTO users VALUES ${values(100, (i) => 
   },
 );
 
-test.each([{ writeBytesMax: 2000 }, { memoryBytesMax: 20_000 }])(
+test.each([{ writeBytesMax: 2000 }, { memoryBytesMax: 200_000 }])(
   'a cascade that exceeds %j changes nothing',
   (limits) => {
     const db = new TestDatabase(`${BLOG}; UPDATE posts SET user = 1`);

@@ -132,6 +132,7 @@ test('an oversized statement fails whole, before it has read the table', () => {
   });
   for (const text of [
     'UPDATE orders SET user = 2',
+    'UPDATE orders SET user = (SELECT user FROM orders WHERE id = 1)',
     'DELETE FROM orders WHERE id > 0',
     'INSERT INTO orders (user) SELECT user FROM orders',
   ]) {
@@ -144,6 +145,23 @@ test('an oversized statement fails whole, before it has read the table', () => {
   sql.exec('COMMIT; CREATE INDEX i ON orders (user)');
   expect(sql.run('DELETE FROM orders').changes).toBe(5000);
   expect(db.indexProblems()).toEqual([]);
+});
+
+test('a long VALUES list reaches the write limit before all of its rows are encoded', () => {
+  let keys = 0;
+  const sql = new TestDatabase(SHOP).connect({
+    limits: { writeBytesMax: 2000 },
+    onRequest: (request) => (keys += request.kind === 'get' ? request.keys.length : 0),
+  });
+  const text = `INSERT INTO orders (id) VALUES ${values(8000, String)}`;
+  expect(errorCode(() => sql.run(text))).toBe('FERRIS_TOO_LARGE');
+  expect(keys).toBeLessThan(8000);
+});
+
+test('the keys of skipped rows count toward the memory limit', () => {
+  const sql = new TestDatabase(SHOP).connect({ limits: { memoryBytesMax: 100_000 } });
+  const text = `INSERT OR IGNORE INTO users VALUES ${values(3000, (i) => `${i + 3}, 'a'`)}`;
+  expect(() => sql.run(text)).toThrow(/FERRIS_TOO_LARGE.*keys that INSERT/);
 });
 
 test('a key has a size limit, and other columns do not', () => {
