@@ -48,6 +48,8 @@ function detectEncoding(head: Buffer): string {
   const sample = head.subarray(0, 64);
   // An exported table is UTF-8 even if its values are full of zero bytes, as counters are.
   if (sample.length < 4 || /^(\ufeff|key.value)/.test(sample.toString())) return 'utf-8';
+  // A pg_dump archive is also full of zero bytes, and is recognized by its first characters.
+  if (/^(PGDMP|toc\.dat)/.test(sample.toString())) return 'utf-8';
   const countZeros = (parity: number): number =>
     sample.filter((byte, at) => at % 2 === parity && byte === 0).length;
   if (countZeros(1) > sample.length / 4) return 'utf-16le';

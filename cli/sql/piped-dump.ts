@@ -3,15 +3,13 @@
 // stay atomic. The difference is that a dump only creates objects and fills its own tables.
 
 import { SqlError } from '../../engine/sql/errors.ts';
-import { Lexer } from '../../engine/sql/syntax/lexer.ts';
+import { foldName } from '../../engine/sql/storage/schema.ts';
+import { Lexer, type Token } from '../../engine/sql/syntax/lexer.ts';
 import { piecesOf, type TextChunks } from '../../engine/sql/transfer/splitter.ts';
 
-const NAME = String.raw`("(?:[^"]|"")*"|'(?:[^']|'')*'|\x60(?:[^\x60]|\x60\x60)*\x60|\[[^\]]*\]|[^\s(]+)`;
-const CREATE_TABLE = new RegExp(
-  String.raw`^CREATE TABLE (?:IF NOT EXISTS )?${NAME}\s*(?:\(|--|/\*)`,
-);
-const CREATE_INDEX = new RegExp(String.raw`^CREATE (?:UNIQUE )?INDEX\b.*?\bON\b\s*${NAME}`, 'is');
-const INSERT = new RegExp(String.raw`^INSERT INTO ${NAME}(?:\(.*?\))? ?VALUES\(`, 's');
+/** Enough for an INSERT that lists the largest possible number of columns. */
+const HEAD_TOKENS_MAX = 5000;
+/** The statements of a dump that involve none of its tables. */
 const OTHER =
   /^(CREATE (VIEW|TRIGGER)\b|(ANALYZE|DELETE FROM|INSERT INTO) "?sqlite_|PRAGMA (foreign_keys=OFF|writable_schema=)|BEGIN TRANSACTION$)/;
 
@@ -30,20 +28,35 @@ export async function isDump(script: TextChunks): Promise<boolean> {
 /** @param tables the tables that the script has created, to which this function adds */
 function belongsInDump(statement: string, tables: Set<string>): boolean {
   if (OTHER.test(statement)) return true;
-  const [, created] = CREATE_TABLE.exec(statement) ?? [];
-  if (created !== undefined) {
-    tables.add(unquoted(created));
+  if (statement.startsWith('CREATE TABLE ')) {
+    const head = tokensBefore('(', statement);
+    const name = nameOf(head.at(-1));
+    if (name === undefined || head.some(({ keyword }) => keyword === 'AS')) return false;
+    tables.add(name);
     return true;
   }
-  const [, table] = INSERT.exec(statement) ?? CREATE_INDEX.exec(statement) ?? [];
-  return table !== undefined && tables.has(unquoted(table));
+  let table: string | undefined;
+  if (statement.startsWith('INSERT INTO ')) table = nameOf(tokensBefore('VALUES', statement)[2]);
+  if (/^CREATE (UNIQUE )?INDEX\b/.test(statement))
+    table = nameOf(tokensBefore('(', statement).at(-1));
+  return table !== undefined && tables.has(table);
 }
 
-function unquoted(name: string): string {
+/** Returns the tokens before a keyword, or none if the statement lacks it or is malformed. */
+function tokensBefore(keyword: string, statement: string): Token[] {
+  const lexer = new Lexer(statement);
+  const tokens: Token[] = [];
   try {
-    return String(new Lexer(name).next().value).toLowerCase();
+    for (let token = lexer.next(); token.kind !== 'end'; token = lexer.next()) {
+      if (token.keyword === keyword) return tokens;
+      if (tokens.push(token) > HEAD_TOKENS_MAX) break;
+    }
   } catch (error) {
-    if (error instanceof SqlError) return name;
-    throw error;
+    if (!(error instanceof SqlError)) throw error;
   }
+  return [];
+}
+
+function nameOf(token: Token | undefined): string | undefined {
+  return typeof token?.value === 'string' ? foldName(token.value) : undefined;
 }

@@ -70,6 +70,7 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
           'start/transactions',
           'start/live-queries',
           'start/sql',
+          'start/sql-data',
           'start/sql-apps',
           'start/storage',
           'start/level',

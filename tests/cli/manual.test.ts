@@ -64,7 +64,7 @@ test.each(['restore', 'recover'])('the backup page mentions every flag of %s', a
     expect(readFileSync(path, 'utf8')).toContain(flag);
 });
 
-test.each(['import', 'export', 'delete', 'sql'])(
+test.each(['import', 'export', 'delete', 'sql', 'load'])(
   'the page mentions every flag of %s',
   async (command) => {
     const { stdout } = await cli(['help', command]);

@@ -6,6 +6,7 @@ import { DatabaseSync } from 'node:sqlite';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test, vi } from 'vitest';
 import { SpillFile } from '../../cli/import/spill-file.ts';
+import { Database } from '../../engine/api/database.ts';
 import { DUMP, numbers, sqliteFile } from '../sql/api/sqlite-sample.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli, fileWith } from './in-process.ts';
@@ -63,7 +64,11 @@ describe('load', () => {
     '%s recognizes pg_dump',
     async (words) => {
       const input = '--\n-- PostgreSQL database dump\n--\n\n\\restrict abc\nSET a = 0;\n';
-      expect((await cli([newDirectory(), ...words], { input })).stderr).toContain('\\copy NAME');
+      expect((await cli([newDirectory(), ...words], { input })).stderr).toContain('\\copy');
+      const archive = `PGDMP\x01${'\0'.repeat(60)}`;
+      expect((await cli([newDirectory(), ...words], { input: archive })).stderr).toContain(
+        'pg_restore',
+      );
     },
   );
 });
@@ -98,6 +103,18 @@ describe('sql', () => {
     expect((await run(script)).stderr).toContain('FOREIGN KEY');
     await run(`PRAGMA foreign_keys = OFF; ${script}`);
     expect(await csvOf(directory, 'SELECT * FROM t')).toBe('a,b\r\n1,2\r\n');
+  });
+
+  test('shows an index whose build was interrupted', async () => {
+    const directory = newDirectory();
+    await cli([directory, 'sql', 'CREATE TABLE t (a INT); INSERT INTO t VALUES (1)']);
+    const { transact } = Database.prototype;
+    using spy = vi.spyOn(Database.prototype, 'transact');
+    spy.mockImplementationOnce(transact).mockRejectedValue(new Error('power failure'));
+    await cli([directory, 'sql', 'CREATE UNIQUE INDEX i ON t (a)']);
+    expect((await cli([directory, 'sql', '.schema'])).stdout).toMatch(
+      /INDEX "i" .*; -- unfinished/,
+    );
   });
 
   test('lists views', async () => {

@@ -56,6 +56,12 @@ test.each([
   expect(rows.flat()).toEqual([1, 'a;\nb', 2, 'c\nd', 6, null]);
 });
 
+test("a dump may refer to SQLite's own tables without creating them", async () => {
+  const dump = `CREATE TABLE t (a); DELETE FROM sqlite_sequence; ANALYZE sqlite_schema;
+    INSERT INTO sqlite_stat4 VALUES('t','i','1','0','0',X'00'); INSERT INTO t VALUES(1);`;
+  expect(await loadSqlite(await emptySql(), dump)).toMatchObject({ rows: 1, warnings: [] });
+});
+
 test("an application's table is not mistaken for a shadow table", async () => {
   const input = bytesOf(`CREATE TABLE docs_content (body); CREATE TABLE docs_node (id);
     CREATE VIRTUAL TABLE docs USING fts5(body, content='docs_content')`);
@@ -102,7 +108,7 @@ test.each([
   'v %s with the value %s needs the option that its error names',
   async (type, value, place, option, values) => {
     const input =
-      bytesOf(`CREATE TABLE first (a); CREATE TABLE t (id INTEGER PRIMARY KEY, v ${type});
+      bytesOf(`CREATE TABLE first (a 'default'); CREATE TABLE t (id INTEGER PRIMARY KEY, v ${type});
     INSERT INTO t VALUES (1, NULL), (7, ${value})`);
     const sql = await emptySql();
     const failing = loadSqlite(sql, input);
@@ -171,7 +177,7 @@ test('unusable input is explained, and writes nothing', async () => {
     [new Uint8Array(), 'empty'],
     ['shop.db', 'file name'],
     [DUMP.replace('COMMIT;', ''), 'ends before COMMIT'],
-    [DUMP.replace('COMMIT;', 'ROLLBACK; -- due to errors'), '.recover'],
+    [DUMP.replace('COMMIT;', 'ROLLBACK; -- due to errors'), 'damaged database'],
     [DUMP.slice(0, DUMP.indexOf('char(10)')), 'line 5'],
     [`ATTACH '${outside}' AS o; CREATE TABLE o.t (a)`, 'line 1'],
     ['.read other', 'command of the sqlite3 shell'],

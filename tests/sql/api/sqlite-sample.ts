@@ -41,14 +41,14 @@ PRAGMA writable_schema=ON;
 INSERT INTO sqlite_schema(type,name,tbl_name,rootpage,sql)VALUES('table','search','search',0,'CREATE VIRTUAL TABLE search USING fts4(body)');
 CREATE TABLE IF NOT EXISTS 'search_stat'(id INTEGER PRIMARY KEY, value BLOB);
 ANALYZE sqlite_schema;
-INSERT INTO sqlite_stat1 VALUES('notes','by_body','2 1');
+INSERT INTO sqlite_stat1 VALUES('notes','index on body','2 1');
 CREATE TABLE IF NOT EXISTS sqlite_sequence(name,seq);
 DELETE FROM sqlite_sequence;
 INSERT INTO sqlite_sequence VALUES('notes',5);
 CREATE TRIGGER touch AFTER INSERT ON notes BEGIN
   SELECT CASE WHEN 1 THEN 2 END; DELETE FROM notes; -- end;
 END;
-CREATE INDEX by_body on [notes](body);
+CREATE INDEX "index on body" on [notes](body);
 PRAGMA writable_schema=OFF;
 COMMIT;
 `;

@@ -45,11 +45,14 @@ export function* createTable(
 
   // A key with a flexible column allows NULL, as every key but the rowid does in SQLite.
   const key = table.columns.filter(({ isInKey }) => isInKey);
-  if (key.every(strictType) && key.some((column) => hasRow(`${quoteName(column.name)} IS NULL`))) {
+  const losesKey =
+    key.every(strictType) && key.some((column) => hasRow(`${quoteName(column.name)} IS NULL`));
+  if (losesKey) {
     for (const [i, clause] of clauses.entries()) clauses[i] = withUniqueKey(clause);
     warnings.push(`the primary key of ${name} contains NULL, so it became a UNIQUE constraint`);
   }
-  const columns = table.columns.map((column, i): SourceColumn => {
+  const columns = table.columns.map((original, i): SourceColumn => {
+    const column = losesKey ? { ...original, isInKey: false } : original;
     const type = policy.flexibleTypes ? strictType(column) : undefined;
     if (!type || !hasRow(`typeof(${quoteName(column.name)}) NOT IN ('null', '${type}')`))
       return column;
@@ -117,9 +120,7 @@ function clauseAt({ head, clauses }: Definition, offset: number | undefined): nu
 
 /** Returns the only type that the column would accept, as `typeof` spells it. */
 function strictType({ declaredType }: SourceColumn): string | undefined {
-  // The name of a strict type consists of words and a size. Any other name may need quotes.
-  if (!/^[a-z ]+(\([\d ,]+\))?$/i.test(declaredType)) return undefined;
-  const statement = parse(`CREATE TABLE t (c ${declaredType})`);
+  const statement = parse(`CREATE TABLE t (c ${quoteName(declaredType)})`);
   if (statement.kind !== 'create-table') return undefined;
   const { type, flexible } = columnType(statement.columns[0]!, false);
   return flexible ? undefined : type.toLowerCase();
@@ -144,5 +145,5 @@ function plainColumn({ name, declaredType }: SourceColumn, clause: string): stri
   const keywords = tokensOf(clause).map(({ keyword }) => keyword);
   const primary = keywords.includes('PRIMARY') ? ' PRIMARY KEY' : '';
   const unique = keywords.includes('UNIQUE') ? ' UNIQUE' : '';
-  return ` ${quoteName(name)} ${declaredType}${primary}${unique}`;
+  return ` ${quoteName(name)} ${declaredType && quoteName(declaredType)}${primary}${unique}`;
 }

@@ -27,6 +27,10 @@ const DECODED_CHUNK_BYTES = 1 << 20;
 
 /** Shell commands and statements that cannot affect the tables that a script creates. */
 const IGNORED = /^(\.(bail|dbconfig|echo|headers?|mode|nullvalue|print|timer|width)|VACUUM)\b/i;
+/** SQLite's own tables cannot be created, and not every build has all of those for statistics. */
+const INTERNAL = /^(CREATE TABLE (IF NOT EXISTS )?"?sqlite_|INSERT INTO "?sqlite_stat\d)/;
+/** A dump can write to sqlite_sequence although its last AUTOINCREMENT table has been dropped. */
+const CREATE_SEQUENCES = 'CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT); DROP TABLE t';
 
 /**
  * Opens a database file, a dump or another SQLite script, in memory. Close the result.
@@ -42,7 +46,7 @@ export async function openSqlite(
   if (!isText && isSqliteFile(input))
     return openDatabase({ database: [input], wal: wal && [wal] }, createFile);
   const head = isText
-    ? input.slice(0, HEAD_LENGTH)
+    ? input.substring(0, HEAD_LENGTH)
     : new TextDecoder(encodingOf(input)).decode(input.subarray(0, HEAD_LENGTH));
   const error = notScriptError(head);
   if (error !== undefined) throw error;
@@ -68,9 +72,10 @@ export function openDatabase(files: DatabaseFiles, createFile: CreateFile): Prom
 
 export function openScript(text: TextChunks, createFile: CreateFile): Promise<SqliteSource> {
   return stage(createFile, async (staging) => {
+    staging.exec(CREATE_SEQUENCES);
     let last: Piece | undefined;
     for await (const piece of piecesOf(text)) {
-      if (!IGNORED.test(piece.text)) runPiece(staging, piece);
+      if (!IGNORED.test(piece.text) && !INTERNAL.test(piece.text)) runPiece(staging, piece);
       last = piece;
     }
     if (last === undefined) throw invalid('the input is empty; check the program that produced it');
@@ -80,7 +85,7 @@ export function openScript(text: TextChunks, createFile: CreateFile): Promise<Sq
       );
     if (last.text === 'ROLLBACK')
       throw invalid(
-        'the input ends with ROLLBACK, as the dump of a damaged database does; load the output of "sqlite3 FILE .recover"',
+        'the input ends with ROLLBACK, as the dump of a damaged database does; dump another copy',
       );
     return [];
   });

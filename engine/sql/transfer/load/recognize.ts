@@ -5,7 +5,7 @@ import { FerrisError } from '../../../base/errors.ts';
 /** The number of bytes or characters that these functions examine. */
 export const HEAD_LENGTH = 1024;
 
-const FROM_POSTGRESQL = `export each table with psql -d DATABASE -c "\\copy NAME TO 'NAME.csv' CSV HEADER", and import the CSV files as tables`;
+const FROM_POSTGRESQL = `export each table in psql with \\copy "NAME" TO 'NAME.csv' CSV HEADER, and import the CSV files as tables`;
 
 const FOREIGN_DUMPS: readonly (readonly [signature: RegExp, problem: string])[] = [
   [
@@ -18,7 +18,7 @@ const FOREIGN_DUMPS: readonly (readonly [signature: RegExp, problem: string])[] 
   ],
   [
     /^(\/\*M?!.*\s+)?-- (MySQL dump|MariaDB dump|phpMyAdmin SQL Dump)\s/,
-    'a MySQL dump, which only MySQL or MariaDB can load; restore it with mysql, export each table with mysql DATABASE --batch -e "SELECT * FROM NAME" > NAME.tsv, and import the TSV files as tables',
+    'a MySQL dump, which only MySQL or MariaDB can load; restore it with mysql, export each table with mysql DATABASE --batch -e "SELECT * FROM NAME" > NAME.tsv, and import the files with --table NAME --no-quotes --missing NULL (tabs, newlines and backslashes in text stay escaped)',
   ],
 ];
 

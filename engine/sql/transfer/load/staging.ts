@@ -32,7 +32,7 @@ export class StagingError extends FerrisError {
     super(
       'FERRIS_INVALID_ARGUMENT',
       isDamage
-        ? `the SQLite database is truncated or damaged (${reason}); use another copy, or load the output of "sqlite3 FILE .recover"`
+        ? `the SQLite database is truncated or damaged (${reason}); use another copy`
         : `SQLite cannot read the database: ${reason}`,
     );
     this.reason = reason;
