@@ -104,3 +104,15 @@ test.each(SHORTCUTS)('the swarm detects the shortcut "%s"', { timeout: 120_000 }
   }
   expect.unreachable('no seed detected the shortcut');
 });
+
+test('a connection has savepoints, deferred foreign keys and a virtual clock', () => {
+  const simulation = new Simulation();
+  simulation.run('CREATE TABLE c (t INTEGER REFERENCES t DEFERRABLE INITIALLY DEFERRED)');
+  expect(simulation.run('BEGIN; SAVEPOINT s; INSERT INTO c VALUES (500)')?.changes).toBe(1);
+  expect(simulation.run('COMMIT')).toMatchObject({
+    error: { code: 'FERRIS_SQL_CONSTRAINT' },
+    inTransaction: true,
+  });
+  const result = simulation.run('ROLLBACK TO s; COMMIT; SELECT count(*), unixepoch() FROM c');
+  expect(result?.rows).toEqual([[0n, 2n]]);
+});
