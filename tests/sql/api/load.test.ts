@@ -62,6 +62,12 @@ test("a dump may refer to SQLite's own tables without creating them", async () =
   expect(await loadSqlite(await emptySql(), dump)).toMatchObject({ rows: 1, warnings: [] });
 });
 
+test('a dump may spell infinity as Inf', async () => {
+  const sql = await emptySql();
+  await loadSqlite(sql, "CREATE TABLE t (a, b, c); INSERT INTO t VALUES(Inf,',Inf,',-Inf)");
+  expect(await sql`SELECT * FROM t`).toEqual([{ a: Infinity, b: ',Inf,', c: -Infinity }]);
+});
+
 test("an application's table is not mistaken for a shadow table", async () => {
   const input = bytesOf(`CREATE TABLE docs_content (body); CREATE TABLE docs_node (id);
     CREATE VIRTUAL TABLE docs USING fts5(body, content='docs_content')`);

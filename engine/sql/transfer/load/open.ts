@@ -121,7 +121,8 @@ function readHeader(file: ScratchFile): { isWalMode: boolean } {
   return { isWalMode: header.getUint8(HEADER.readVersion) === WAL_READ_VERSION };
 }
 
-function runPiece(staging: Staging, { kind, text, line }: Piece): void {
+function runPiece(staging: Staging, piece: Piece): void {
+  const { kind, text, line } = piece;
   if (kind === 'command')
     throw invalid(
       `line ${line} is a command of the sqlite3 shell; run the script with sqlite3, and load the database file`,
@@ -136,10 +137,21 @@ function runPiece(staging: Staging, { kind, text, line }: Piece): void {
     staging.exec(text);
   } catch (error) {
     if (!(error instanceof StagingError)) throw error;
+    const corrected = error.reason === 'no such column: Inf' ? withInfinities(text) : text;
+    if (corrected !== text) {
+      runPiece(staging, { ...piece, text: corrected });
+      return;
+    }
     throw invalid(
       `SQLite rejects the statement on line ${line}: ${error.reason.slice(0, 200)}; check that the script is complete and written for SQLite, or load the database file`,
     );
   }
+}
+
+/** Some versions of the sqlite3 shell dump infinity as Inf, which SQLite reads as a column name. */
+function withInfinities(statement: string): string {
+  const quotedOrInfinity = /'[^']*'|"[^"]*"|(?<=[(,-])Inf(?=[,)])/g;
+  return statement.replace(quotedOrInfinity, (match) => (match === 'Inf' ? '9e999' : match));
 }
 
 /** Windows PowerShell saves redirected output as UTF-16 with a byte-order mark. */
