@@ -62,9 +62,7 @@ export function* planAssignments(
   const values = assignments.map(({ value }) => value);
   const expressions = yield* planExpressions(values, named, tables.execution);
   return {
-    *apply(row, input) {
-      return withValues(row, columns, yield* expressions.evaluate(input));
-    },
+    apply: (row, input) => assign(row, columns, expressions.evaluate(input)),
     ownReads: watchOwnReads(tables, values, expressions),
     explain: () => expressions.explain(),
   };
@@ -80,6 +78,11 @@ export function joinedAssignments(assignments: readonly Assignment[], table: Tab
     },
     explain: () => [],
   };
+}
+
+// This is not written inline because V8 takes microseconds to create a generator function.
+function* assign(row: Row, columns: readonly number[], values: Steps<Row>): Steps<Row> {
+  return withValues(row, columns, yield* values);
 }
 
 function withValues(row: Row, columns: readonly number[], values: Row): Row {

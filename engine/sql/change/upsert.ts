@@ -11,7 +11,7 @@ import {
   requireColumn,
   type Table,
 } from '../storage/schema.ts';
-import type { ConflictTarget, Expression, Insert } from '../syntax/ast.ts';
+import type { ConflictTarget, Expression, Insert, Span } from '../syntax/ast.ts';
 import { parseExpression } from '../syntax/parse.ts';
 import { operandsOf, sameExpression, withoutCollate } from '../syntax/walk.ts';
 import { isTrue } from '../values/convert.ts';
@@ -105,8 +105,8 @@ export function* planUpsert({ alias, onConflict }: Insert, tables: ChangedTables
     { name: foldName(name) === 'excluded' ? '' : 'excluded', table, qualifiedOnly: true },
   ] as const;
   const clauses: Clause[] = [];
-  for (const { target, update } of onConflict) {
-    const keys = target ? [targetKey(target, named[0])] : uniqueKeys(table);
+  for (const { target, update, span } of onConflict) {
+    const keys = target ? [targetKey(target, named[0], span)] : uniqueKeys(table);
     const { assignments = [], where } = update ?? {};
     const conditions = where ? [where] : [];
     const set = update && (yield* planAssignments(assignments, named, tables));
@@ -125,7 +125,7 @@ export function* planUpsert({ alias, onConflict }: Insert, tables: ChangedTables
  * Returns the unique key that has the target's terms, in any order. As in SQLite, a term without
  * COLLATE matches any collation, and the condition matters only for a partial index.
  */
-function targetKey({ terms, where, span }: ConflictTarget, named: NamedTable): Index {
+function targetKey({ terms, where }: ConflictTarget, named: NamedTable, span: Span): Index {
   const { table } = named;
   for (const expression of where ? [...terms, where] : terms) checkColumns(expression, named);
   const isTarget = ({ parts, whereSql }: Index): boolean =>

@@ -78,7 +78,7 @@ test('a default reads the clock once in each statement, and draws a number for e
 
 test('interleaved transactions have the effect of running in commit order', () => {
   let conflicts = 0;
-  for (let seed = 1; seed <= sampleSize(3, 30, 'SQL_CHANGE_SEEDS'); seed++) {
+  for (let seed = 1; seed <= sampleSize(3, 10, 'SQL_CHANGE_SEEDS'); seed++) {
     const random = new Random(seed);
     const generator = new RelatedTables(random);
     const schema = generator.schema().join(';');

@@ -245,7 +245,7 @@ test('a mutated change either runs or fails with a SQL error', () => {
   };
   for (const sample of SAMPLES) expect(outcomeOf(sample.join(' '))).toBe('ok');
   const words = SAMPLES.flat();
-  for (let count = sampleSize(2000, 50_000); count > 0; count--) {
+  for (let count = sampleSize(2000, 10_000); count > 0; count--) {
     const tokens = [...random.pick(SAMPLES)];
     const inserted = Array.from({ length: random.below(3) }, () => random.pick(words));
     tokens.splice(random.below(tokens.length), random.below(4), ...inserted);

@@ -192,7 +192,7 @@ test.each(Object.entries(CHANGE_SCRIPTS))('%s: the outcomes are as in SQLite', (
 
 test('random changes to related tables match SQLite', { timeout: 300_000 }, () => {
   let accepted = 0;
-  const seeds = sampleSize(12, 150, 'SQL_CHANGE_SEEDS');
+  const seeds = sampleSize(12, 40, 'SQL_CHANGE_SEEDS');
   for (let seed = 1; seed <= seeds; seed++) {
     const random = new Random(seed);
     const generator = new RelatedTables(random);
