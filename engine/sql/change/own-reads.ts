@@ -12,12 +12,14 @@ import { type SqlError, unsupported } from '../errors.ts';
 import { Execution, planSelect, type RowExpressions } from '../query/index.ts';
 import { SubPlan } from '../query/subplan.ts';
 import type { Steps } from '../requests.ts';
+import { isTable } from '../storage/catalog.ts';
 import type { Expression, Insert, Select, Span } from '../syntax/ast.ts';
 import { nodesIn } from '../syntax/walk.ts';
 import { formatLiteral } from '../values/format.ts';
 import type { ChangedTables } from './changed-tables.ts';
 import { withOverlay } from './overlay.ts';
 import { QueryReads } from './query-reads.ts';
+import { findColumnOrId } from './row-rules.ts';
 
 const REMEDY = 'read the values with a SELECT first, in the same transaction';
 
@@ -25,6 +27,8 @@ const REMEDY = 'read the values with a SELECT first, in the same transaction';
 export interface StartedSubquery {
   readonly select: Select;
   readonly correlated: boolean;
+  /** True for an IN that SQLite answers by searching an index for each row. */
+  readonly searchesIndex: boolean;
   readonly reads: QueryReads;
 }
 
@@ -52,6 +56,7 @@ export class OwnReads {
       const subquery = {
         select,
         correlated,
+        searchesIndex: use?.kind === 'in-select' && selectsIndex(select, this.#tables.execution),
         reads: new QueryReads(use?.kind === 'exists' ? use : select, this.#tables.execution),
       };
       this.#started.set(select, subquery);
@@ -70,14 +75,16 @@ export class OwnReads {
     }
   }
 
-  /** Checks that the changes so far cannot affect a correlated subquery. */
-  checkCorrelated(): void {
-    for (const { select, correlated, reads } of this.#started.values())
-      if (correlated && this.#seesChanges(reads))
-        throw unsupported('a correlated subquery of a column being updated', select.span, REMEDY);
+  /** Checks that the changes so far cannot affect a subquery that SQLite runs for each row. */
+  checkRepeated(): void {
+    for (const { select, correlated, searchesIndex, reads } of this.#started.values()) {
+      if (!(correlated || searchesIndex) || !this.#seesChanges(reads)) continue;
+      if (!correlated) throw ownReadError(select.span);
+      throw unsupported('a correlated subquery of a column being updated', select.span, REMEDY);
+    }
   }
 
-  /** Like `checkCorrelated`, if it is not known when SQLite would run the other subqueries. */
+  /** Like `checkRepeated`, if it is not known when SQLite would run the other subqueries. */
   checkAll(): void {
     this.takeStarted();
     for (const { select, reads } of this.#started.values())
@@ -87,7 +94,7 @@ export class OwnReads {
   /** Checks the subqueries of a clause that has just been evaluated for the next row to change. */
   *check(): Steps<void> {
     yield* this.checkUncorrelated(this.takeStarted());
-    this.checkCorrelated();
+    this.checkRepeated();
   }
 
   #seesChanges(reads: QueryReads): boolean {
@@ -155,6 +162,23 @@ export function checkInsertReads(statement: Insert, tables: ChangedTables, rowCo
   const reads = new QueryReads(later, execution);
   if (!reads.hasTable(target) && writers.some((writer) => reads.seesChanges(writer)))
     throw ownReadError(source.span);
+}
+
+/** Reports whether a query only lists columns of one table, and an index starts with one of them. */
+function selectsIndex(select: Select, execution: Execution): boolean {
+  const { from, columns, where, distinct, limit, groupBy, compound } = select;
+  if (where || distinct || limit || groupBy.length > 0 || compound.length > 0) return false;
+  const source = from.length === 1 ? from[0]?.source : undefined;
+  const table =
+    source?.kind === 'table' && !source.common ? execution.tables.get(source.name.key) : undefined;
+  if (!isTable(table)) return false;
+  const leading = [table.primaryKey, ...table.indexes].map(({ parts }) => parts[0]?.column);
+  return columns.some(
+    (result) =>
+      result.kind === 'star' ||
+      (result.expression.kind === 'column' &&
+        leading.includes(findColumnOrId(table, result.expression.column))),
+  );
 }
 
 function ownReadError(at: Span): SqlError {

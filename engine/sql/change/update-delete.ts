@@ -175,7 +175,7 @@ function* changeMatches(plan: Plan): Steps<number> {
     if (returning) yield* returning.add((after ?? match.before).row);
   }
   // SQLite may visit the rows in another order, so the change to the last row counts too.
-  if (matches.length > 1) set?.ownReads?.checkCorrelated();
+  if (matches.length > 1) set?.ownReads?.checkRepeated();
   if (hasStaleMatches) set?.ownReads?.checkAll();
   return changes;
 }

@@ -195,6 +195,7 @@ test.each([
     'INSERT INTO t VALUES (3, 30), (1, 0) ON CONFLICT DO UPDATE SET h = (SELECT max(h) FROM t)',
     'its own statement',
   ],
+  ['UPDATE t SET id = id - 1, h = 0 IN (SELECT id FROM t)', 'its own statement'],
   ['DELETE FROM t RETURNING (SELECT count(*) FROM v)', 'changed table in RETURNING'],
   ['DELETE FROM t RETURNING (SELECT count(*) FROM c)', 'its own statement'],
   ['REPLACE INTO t SELECT 3 - t, 0 FROM c', 'its own statement'],
