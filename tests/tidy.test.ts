@@ -73,7 +73,7 @@ test('import rule: an engine directory imports only from lower layers', () => {
   );
 });
 
-test('import rule: the engine depends only on the platform, fflate and idb', () => {
+test('import rule: the engine depends only on the platform and the listed packages', () => {
   const problems = sources('engine/**/*.ts').flatMap((source) =>
     importsOf(source).flatMap(({ line, specifier, target }) => {
       if (target) return [];

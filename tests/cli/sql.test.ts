@@ -39,11 +39,12 @@ describe('sql', () => {
     expect(fingerprintOf(directory)).toEqual(before);
   });
 
-  test('a query does not create a database, but a directory may be named sql', async () => {
+  test('a query does not create a database, but a directory may be named sql or load', async () => {
     const cwd = scratch();
     expect(await cli(['data', 'sql', 'SELECT 1'], { cwd })).toMatchObject({ status: 2 });
     expect(existsSync(join(cwd, 'data'))).toBe(false);
-    expect(await cli(['sql', 'put', 'a', '1'], { cwd })).toMatchObject({ status: 0 });
+    for (const name of ['sql', 'load'])
+      expect(await cli([name, 'put', 'a', '1'], { cwd })).toMatchObject({ status: 0 });
   });
 
   test('--json prints every value exactly', async () => {
