@@ -6,6 +6,7 @@ import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { GENERATES_ROWS, generatesRows, joinCount } from '../../../kit/worlds/sql/plan-cost.ts';
 import { customerRows, orderRows } from '../../../kit/worlds/sql/shop.ts';
 import { type QueryResult, ShopCluster, type Traffic } from './shop-cluster.ts';
 
@@ -54,18 +55,12 @@ function measure(script: string): Attempt {
   for (const _ of cluster.load(SHOP));
   for (const index of indexes) cluster.query(textOf(index));
   const plan = cluster.query(`EXPLAIN ${textOf(select)}`).plan as PlanNode;
+  if (generatesRows(plan)) return { verdict: incorrect(GENERATES_ROWS), plan };
   // Joins multiply rows in memory, so several could block the page for minutes.
   if (joinCount(plan) > 1) return { verdict: incorrect('The query needs only one join.'), plan };
   const traffic = cluster.measure();
   const { rows } = cluster.query(textOf(select));
   return { verdict: checkRows(rows) ?? checkBudget(traffic), plan };
-}
-
-function joinCount({ operator, children }: PlanNode): number {
-  return children.reduce(
-    (sum, child) => sum + joinCount(child),
-    /Join|Loop/.test(operator) ? 1 : 0,
-  );
 }
 
 function checkRows(rows: QueryResult['rows']): Verdict | undefined {

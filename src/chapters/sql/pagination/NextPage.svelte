@@ -13,7 +13,7 @@ const exercise = { id: 'pagination/next-page', title: 'Page through the largest 
 const hints = [
   'Replace OFFSET with a WHERE clause that compares each row with the last row of the previous page.',
   'Several orders have the same total, and a page can end among them.',
-  'An order comes later if its total is smaller, or if its total is equal and its ID is smaller. Use plain comparisons with AND and OR, which the planner can turn into a range.',
+  'An order comes later if its total is smaller, or if its total is equal and its ID is smaller. Use plain comparisons with AND and OR, or compare the pair (total, id) with the cursor.',
 ];
 </script>
 
@@ -30,8 +30,9 @@ const hints = [
   {#snippet solution()}
     <Statement text={SOLUTION} />
     <p>
-      Together, the conditions describe the index entries after the cursor, which are one range.
-      Written this way, the query also uses the index in PostgreSQL.
+      Together, the conditions describe the index entries after the cursor, which are one range. The
+      row comparison <code>(total, id) &lt; (:total, :id)</code> describes the same range. Both forms
+      also use the index in PostgreSQL.
     </p>
   {/snippet}
 </Exercise>

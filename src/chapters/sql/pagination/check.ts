@@ -1,10 +1,10 @@
 // Judges a query for the next page by paging through a whole table while orders are inserted.
 
-import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct } from '../../../kit/exercise/verdicts.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { keysRead } from '../../../kit/worlds/sql/events.ts';
+import { GENERATES_ROWS, generatesRows, joinCount } from '../../../kit/worlds/sql/plan-cost.ts';
 import { planOf } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { insertStatements, orderRows, shopStatements } from '../../../kit/worlds/sql/shop.ts';
 import {
@@ -64,9 +64,10 @@ function checkPage(trial: Trial, { text, statement }: AnswerStatement, number: n
     if (value === undefined) throw new WrongAnswer('The parameters are :id, :total and :offset.');
     return BigInt(value);
   });
+  const plan = planOf(trial.store, text, parameters);
+  if (generatesRows(plan)) throw new WrongAnswer(GENERATES_ROWS);
   // A join of the table with itself could run for minutes.
-  if (hasJoin(planOf(trial.store, text, parameters)))
-    throw new WrongAnswer('The query does not need a join.');
+  if (joinCount(plan) > 0) throw new WrongAnswer('The query does not need a join.');
 
   const { result, reads } = trial.query(text, parameters);
   const column = result.columns.findIndex((name) => name.toLowerCase() === 'id');
@@ -100,8 +101,4 @@ function mistakeIn(ids: readonly number[], offset: number): string | undefined {
     return `has ${plural(ids.length, 'row')} instead of ${expected.length}`;
   const isSorted = expected.every(([id], position) => ids[position] === id);
   return isSorted ? undefined : 'is not sorted by total and then id, both descending';
-}
-
-function hasJoin({ operator, children }: PlanNode): boolean {
-  return /Join|Loop/.test(operator) || children.some(hasJoin);
 }

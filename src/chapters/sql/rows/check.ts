@@ -48,6 +48,10 @@ export function tryTable(text: string): KeyAttempt {
     trial.runAnswer(text, 'create-table', 1);
     const table = storedTable(trial.store, 'orders');
     if (table === undefined) return incorrect('The table must be named orders.');
+    if (table.indexes.some(({ origin }) => origin === 'primary key'))
+      return incorrect(
+        'FerrisDB stores this primary key as a separate index. Declare its columns as INTEGER or TEXT, without a collation.',
+      );
     if (table.indexes.length > 0)
       return incorrect('A UNIQUE constraint creates an index. Use only the primary key.');
     const customers = insertOrders(trial);
@@ -56,6 +60,10 @@ export function tryTable(text: string): KeyAttempt {
     const { result, reads } = trial.query(QUERY);
     const keyCount = keysRead(readsIn(reads, table.name));
     const keys = storedKeys(trial.store, 'orders');
+    if (keys.length < ORDERS.length)
+      return incorrect(
+        `The table keeps only ${keys.length} of the ${ORDERS.length} orders, because several have the same key.`,
+      );
     const strip = { keys, reads: rangesIn(reads, table.name), customers };
     const cost = `The query read ${plural(keyCount, 'key')} to find customer 2’s ${plural(result.rowCount, 'order')}`;
     return keyCount === result.rowCount

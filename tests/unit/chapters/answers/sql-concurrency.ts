@@ -30,6 +30,10 @@ export const budget = answers<string>({
     'the solution': JOINED,
     'a comma join in lowercase, sorted': `${INDEX} select o.id, name from orders o, customers c
       where c.id = customer_id and customer_id > 40 and customer_id < 51 order by name`,
+    'a common table': `${INDEX} WITH ten AS (SELECT id, customer_id FROM orders o ${TEN})
+      SELECT ten.id, name FROM ten JOIN customers c ON c.id = customer_id`,
+    'a union of two joins': `${INDEX} SELECT o.id, c.name ${JOIN} ${TEN} AND o.id < 300
+      UNION SELECT o.id, c.name ${JOIN} ${TEN} AND o.id >= 300`,
     'a left join and a wider index': `CREATE INDEX wide ON orders (customer_id, day);
       SELECT o.id, c.name FROM orders o LEFT JOIN customers c ON c.id = o.customer_id ${TEN}`,
   },
@@ -45,6 +49,10 @@ export const budget = answers<string>({
     'the wrong column': [`${INDEX} SELECT c.id, c.name ${JOIN} ${TEN}`, 'is missing'],
     'deleting the other orders': [`DELETE FROM orders; ${START}`, 'Write one SELECT'],
     'a product of three tables': ['SELECT count(*) FROM orders a, orders b, orders c', 'one join'],
+    'endless recursion': [
+      'WITH n(id) AS (SELECT 1 UNION ALL SELECT id FROM n) SELECT max(id) FROM n',
+      'does not need recursion',
+    ],
     'a syntax error': ['SELECT FROM', 'The SQL failed'],
     nothing: ['', 'Write one SELECT'],
   },

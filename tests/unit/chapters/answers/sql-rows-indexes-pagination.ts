@@ -12,6 +12,7 @@ export const chooseKey = answers<string>({
   judge: (text) => judged(rows.tryTable(text)),
   right: {
     'the solution': rows.SOLUTION,
+    'WITHOUT ROWID': `${rows.SOLUTION} WITHOUT ROWID`,
     'by day within a customer': keyed('customer_id, day, id'),
     'descending columns': keyed('customer_id DESC, id DESC'),
     'other column order and spelling': `create table ORDERS (customer_id int, id int, day int,
@@ -22,6 +23,14 @@ export const chooseKey = answers<string>({
     'the customer second': [keyed('id, customer_id'), 'not sorted by customer first'],
     'the customer alone': [keyed('customer_id'), /Order 5, .* was rejected/],
     'every column but the ID': [keyed('customer_id, day, status, total'), /Order 18, .* rejected/],
+    'a key that replaces earlier orders': [
+      rows.START.replace('KEY (id)', 'KEY (customer_id) ON CONFLICT REPLACE'),
+      'keeps only 4 of the 18 orders',
+    ],
+    'a flexible key column': [
+      rows.SOLUTION.replace('_id INTEGER', '_id NUMERIC'),
+      'INTEGER or TEXT',
+    ],
     'a unique constraint': [keyed('id), UNIQUE (customer_id, id'), 'Use only the primary key'],
     'an index': [`${rows.START}; CREATE INDEX i ON orders (customer_id)`, '1 CREATE TABLE'],
     'another table': [rows.SOLUTION.replace('orders', 'sales'), 'must be named orders'],
@@ -39,6 +48,7 @@ export const twoIndexes = answers<string>({
   judge: (text) => judged(indexes.tryIndexes(text)),
   right: {
     'the solution': indexes.SOLUTION,
+    'a partial index': `${indexed('customer_id, day')} CREATE INDEX p ON orders (day) WHERE status = 'new'`,
     'descending days': indexed('status, day DESC', 'customer_id, day DESC'),
     'covering indexes': indexed(
       'customer_id, day, status, total',
@@ -53,6 +63,10 @@ export const twoIndexes = answers<string>({
     ],
     'no column for the sort': [indexed('customer_id, day', 'status'), 'Query 3 read'],
     'the sort column first': [indexed('customer_id, day', 'day, status'), 'Query 3 read'],
+    'a partial index of other rows': [
+      `${indexed('customer_id, day')} CREATE INDEX p ON orders (day) WHERE status = 'sent'`,
+      'Query 3 read',
+    ],
     'three indexes': [indexed('customer_id', 'customer_id, day', 'status, day'), 'at most 2'],
     'deleting the rows': ['DELETE FROM orders', 'CREATE INDEX statements and nothing else'],
     'an unknown column in the second statement': [indexed('day', 'state'), 'line 2'],
@@ -68,6 +82,7 @@ export const nextPage = answers<string>({
   judge: (text) => judged(pagination.tryNextPage(text)),
   right: {
     'the solution': pagination.SOLUTION,
+    'a row value': page('(total, id) < (:total, :id)'),
     'the standard OR form': page('total < :total OR (total = :total AND id < :id)'),
     'the tie first, with the operands swapped': page(
       '(:total = total AND :id > id) OR :total > total',
@@ -82,6 +97,11 @@ export const nextPage = answers<string>({
     'an expression that the index cannot serve': [
       page('total * 1000 + id < :total * 1000 + :id'),
       /is correct, but read \d+ keys/,
+    ],
+    'a row value that includes the cursor': [page('(total, id) <= (:total, :id)'), 'repeats order'],
+    'endless recursion': [
+      'WITH n(id) AS (SELECT 1 UNION ALL SELECT id FROM n) SELECT max(id) FROM n',
+      'does not need recursion',
     ],
     'a short page': [page(AFTER, 'ORDER BY total DESC, id DESC LIMIT 10'), '10 rows instead of 20'],
     'an unknown parameter': [page('id < :last'), 'The parameters are'],
