@@ -50,7 +50,7 @@ export class OwnReads {
   /** Returns the subqueries that have run for the first time since the previous call. */
   takeStarted(): StartedSubquery[] {
     const found: StartedSubquery[] = [];
-    for (const { select, correlated, hasRun } of this.#planned.subqueries) {
+    for (const { select, correlated, hasRun } of this.#planned.subqueries()) {
       if (!hasRun || this.#started.has(select)) continue;
       const use = this.#uses.get(select);
       const subquery = {
@@ -122,7 +122,7 @@ export function watchOwnReads(
   expressions: readonly Expression[],
   planned: RowExpressions,
 ): OwnReads | undefined {
-  if (planned.subqueries.length === 0) return undefined;
+  if (planned.subqueries().length === 0) return undefined;
   const { target, execution } = tables;
   const mayCascade = target.table.referencedBy.length > 0;
   const isAtRisk = mayCascade || new QueryReads(expressions, execution).hasTable(target);
@@ -134,7 +134,7 @@ export function rejectTargetReads(
   { target, execution }: ChangedTables,
   returning: RowExpressions,
 ): void {
-  for (const { select } of returning.subqueries)
+  for (const { select } of returning.subqueries())
     if (new QueryReads(select, execution).hasTable(target))
       throw unsupported('a subquery of the changed table in RETURNING', select.span, REMEDY);
 }

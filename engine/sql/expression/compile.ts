@@ -38,6 +38,7 @@ import {
   not,
   rowMembershipTest,
   type Test,
+  type Truth,
 } from './comparisons.ts';
 import { concat } from './functions/text.ts';
 import { compileCall, isVolatile } from './functions.ts';
@@ -46,7 +47,7 @@ import type { Evaluator, Operand, Scope, Subquery } from './scope.ts';
 import { evaluateWithSubqueries, subqueryResult } from './subqueries.ts';
 import { WINDOW_FUNCTIONS } from './window-functions.ts';
 
-/** A compiled expression. If it has a subquery, it caches the result, and so serves only one run. */
+/** A compiled expression. It keeps the results of subqueries until `Scope.onReset` fires. */
 export interface CompiledExpression extends Operand {
   /** If true, call `evaluateSteps` instead of `evaluate`. */
   readonly hasSubquery: boolean;
@@ -100,6 +101,7 @@ class Compiler {
   /** Compiles a node. A COLLATE in any of its operands also applies to the node itself. */
   compile(node: Expression): Operand {
     this.#reserve(NODE_BYTES);
+    if (isConstant(node)) return this.#node(node);
     const earlier = this.#collate;
     this.#collate = undefined;
     const operand = this.#node(expandRows(node, this.#widthOf));
@@ -166,7 +168,9 @@ class Compiler {
         return this.#scalarSubquery(node);
       case 'exists': {
         const subquery = this.#subquery(node);
-        return { evaluate: subqueryResult(subquery, 1, (rows) => (rows.length > 0 ? 1n : 0n)) };
+        return {
+          evaluate: subqueryResult(this.#scope, subquery, 1, (rows) => (rows.length > 0 ? 1n : 0n)),
+        };
       }
     }
   }
@@ -240,8 +244,16 @@ class Compiler {
   #inList({ list }: InList, left: Operand): Test {
     if (list.every(isConstant)) {
       this.#reserve(LIST_ITEM_BYTES * list.length);
-      const values = list.map((item) => this.#node(item).evaluate([]));
-      return membershipTest(values, conversionFor(left));
+      const readValues = (): SqlValue[] => list.map((item) => this.#node(item).evaluate([]));
+      // The set is built when a row first needs it, which is never if an index answers the list.
+      let test: ((value: SqlValue) => Truth) | undefined;
+      this.#scope.onReset?.(() => {
+        test = undefined;
+      });
+      return (value) => {
+        test ??= membershipTest(readValues(), conversionFor(left));
+        return test(value);
+      };
     }
     const items = list.map((item) => this.compile(item));
     // SQLite reads a list of one constant as `=`, so only then does the item's COLLATE apply.
@@ -259,7 +271,7 @@ class Compiler {
   #inSelect(node: InSelect, left: Operand): Test {
     const subquery = this.#subquery(node, 1);
     const conversion = conversionFor(left, subquery.columns[0]);
-    const members = subqueryResult(subquery, Infinity, (rows) => {
+    const members = subqueryResult(this.#scope, subquery, Infinity, (rows) => {
       const values = rows.map((row) => row[0]!);
       return membershipTest(values, conversion);
     });
@@ -270,7 +282,7 @@ class Compiler {
     const elements = rowElements(node.operand, width).map((element) => this.compile(element));
     const subquery = this.#subquery(node, width);
     const conversions = elements.map((element, at) => conversionFor(element, subquery.columns[at]));
-    const members = subqueryResult(subquery, Infinity, (rows) =>
+    const members = subqueryResult(this.#scope, subquery, Infinity, (rows) =>
       rowMembershipTest(rows, conversions),
     );
     return (row) => members(row)(elements.map(({ evaluate }) => evaluate(row)));
@@ -324,7 +336,7 @@ class Compiler {
   #scalarSubquery(node: ScalarSubquery): Operand {
     const { position = 0, width = 1 } = node.element ?? {};
     const subquery = this.#subquery(node, width);
-    const firstRow = subqueryResult(subquery, 1, (rows) => rows[0]);
+    const firstRow = subqueryResult(this.#scope, subquery, 1, (rows) => rows[0]);
     const evaluate: Evaluator = (row) => firstRow(row)?.[position] ?? null;
     const { affinity, collation } = subquery.columns[position]!;
     // As in SQLite, only a subquery that is a row value passes on its collations.

@@ -78,6 +78,8 @@ export interface Scope {
   window?(call: WindowCall): Operand;
   /** Plans a subquery. Omit it where subqueries are not allowed. */
   subquery?(select: Select): Subquery;
+  /** Registers a function that discards a value that was computed for one run of the statement. */
+  onReset?(discard: () => void): void;
   /** The account for the memory of compiled expressions. */
   readonly memory?: { add(bytes: number): void };
 }

@@ -10,7 +10,7 @@
 
 import type { Steps } from '../requests.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import type { Evaluator, Subquery } from './scope.ts';
+import type { Evaluator, Scope, Subquery } from './scope.ts';
 
 /** This is not an `Error`, because capturing a stack trace for every row would be slow. */
 class PendingSubquery {
@@ -27,11 +27,15 @@ class PendingSubquery {
 
 /** Returns a closure whose result is `summarize` applied to the subquery's first `limit` rows. */
 export function subqueryResult<T>(
+  scope: Scope,
   subquery: Subquery,
   limit: number,
   summarize: (rows: Row[]) => T,
 ): (row: Row) => T {
   let saved: { result: T } | undefined;
+  scope.onReset?.(() => {
+    saved = undefined;
+  });
   function* run(row: Row): Steps<void> {
     saved = { result: summarize(yield* subquery.run(row, limit)) };
   }

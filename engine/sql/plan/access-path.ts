@@ -34,7 +34,7 @@ export interface AccessPath {
   readonly kind: 'primary key' | 'covering index' | 'index';
   /** The index as the schema describes it. */
   readonly storedIndex: Index;
-  /** The same index, with every column of its keys in `parts` (see `searchable`). */
+  /** The same index, with every column of its keys in `parts` (see `Layout`). */
   readonly index: Index;
   /** The path reads the keys that satisfy any of these. */
   readonly alternatives: readonly KeyCondition[];
@@ -134,8 +134,7 @@ export function pathThrough(
   request: PathRequest,
 ): AccessPath {
   const { relation } = request;
-  const index = searchable(relation.table!, storedIndex);
-  const keys = index.parts.map((part) => partId(relation.table!, part));
+  const { searchable: index, keys } = layoutOf(relation.table!, storedIndex);
   let alternatives = [matchIndex(keys, terms)];
   let rank = rankOf(index, alternatives[0]!);
   for (const disjunction of disjunctions) {
@@ -165,9 +164,25 @@ export function pathThrough(
   };
 }
 
-/** The keys of a non-unique index end with the primary key, so a range can use those columns too. */
-function searchable(table: Table, index: Index): Index {
-  return index.unique ? index : { ...index, parts: entryParts(table, index) };
+/** The properties of an index that do not depend on the query. */
+interface Layout {
+  /** The keys of a non-unique index end with the primary key, so a range can use those columns too. */
+  readonly searchable: Index;
+  readonly keys: readonly KeyId[];
+  readonly covered: readonly number[];
+}
+
+const layouts = new WeakMap<Index, Layout>();
+
+function layoutOf(table: Table, index: Index): Layout {
+  let layout = layouts.get(index);
+  if (layout === undefined) {
+    const searchable = index.unique ? index : { ...index, parts: entryParts(table, index) };
+    const keys = searchable.parts.map((part) => partId(table, part));
+    layout = { searchable, keys, covered: coveredColumns(table, index) };
+    layouts.set(index, layout);
+  }
+  return layout;
 }
 
 /** Returns the columns that an index entry contains, in the order by which entries are sorted. */
@@ -177,7 +192,7 @@ function entryParts({ primaryKey }: Table, index: Index): readonly KeyPart[] {
 
 function kindOf(index: Index, { table, usedColumns }: Relation): AccessPath['kind'] {
   if (index === table!.primaryKey) return 'primary key';
-  const covered = coveredColumns(table!, index);
+  const { covered } = layoutOf(table!, index);
   for (const used of usedColumns) if (!covered.includes(used)) return 'index';
   return 'covering index';
 }

@@ -4,7 +4,9 @@
 // means the left column, or the right one in a right join, or either one in a full join.
 
 import { invalid, type SqlError, unsupported } from '../errors.ts';
+import type { CompiledExpression } from '../expression/compile.ts';
 import type { ColumnReference, Span } from '../syntax/ast.ts';
+import type { Row } from '../values/value.ts';
 import { isRowidName, type Relation } from './relation.ts';
 
 export interface ColumnMatch {
@@ -64,6 +66,28 @@ function findRowid(relations: readonly Relation[], reference: ColumnReference): 
     reference.span,
     'use the primary key',
   );
+}
+
+/** Returns a reader of a column, and records that the query uses the column. */
+export function readColumn(match: ColumnMatch): CompiledExpression {
+  const { relation, position } = match;
+  const slot = slotOf(match);
+  const evaluate: CompiledExpression['evaluate'] = (row) => row[slot]!;
+  relation.usedColumns.add(position);
+  // As in SQLite, the columns of `excluded` have neither an affinity nor a collation.
+  if (relation.qualifiedOnly) return { evaluate, hasSubquery: false };
+  const { affinity, collation = 'BINARY' } = relation.columns[position]!;
+  const holdsJson = relation.call?.definition.columns[position]?.isJson;
+  const isJson = holdsJson && ((row: Row) => holdsJson(row.slice(relation.offset)));
+  return {
+    evaluate,
+    affinity,
+    collation,
+    hasCollate: undefined,
+    isJson,
+    hasSubquery: false,
+    isVolatile: false,
+  };
 }
 
 /** Returns a reference that `findColumns` resolves to `matches`. */

@@ -126,7 +126,10 @@ export function planCompoundOrder(
     const { name, collation } = columns[position]!;
     const key = sortKey(
       term,
-      computed(name, (row) => row[position]!),
+      computed(
+        () => name,
+        (row) => row[position]!,
+      ),
       position,
     );
     return { ...key, collation: key.collation ?? collation };

@@ -7,7 +7,7 @@
 import { type Conversion, conversionFor } from '../expression/comparisons.ts';
 import { computed, type PlannedExpression } from '../query/operator.ts';
 import type { Steps } from '../requests.ts';
-import type { Expression, InList, InSelect, Span } from '../syntax/ast.ts';
+import type { Expression, InList, InSelect, Literal, Parameter, Span } from '../syntax/ast.ts';
 import { expandRows } from '../syntax/rows.ts';
 import { isConstant, splitAt, withoutCollate } from '../syntax/walk.ts';
 import { type ComparisonAffinity, comparisonAffinity } from '../values/affinity.ts';
@@ -173,11 +173,13 @@ export class TermFinder {
     // A list can be very long, so its constants do not each become an expression.
     scope.execution.planMemory.add(RANGE_BYTES * list.length);
     const format = (): string => formatExpression({ kind: 'row', elements: list, span }, scope);
-    const term = this.#term(operand, 'IN', [{ ...computed('', () => null), format }], conversion);
-    const values = list.map((item) =>
-      item.kind === 'literal' ? item.value : (scope.parameters[item.index] ?? null),
+    const term = this.#term(operand, 'IN', [computed(format, () => null)], conversion);
+    return (
+      term && {
+        ...term,
+        list: { length: list.length, read: () => constantValues(list, scope.parameters) },
+      }
     );
-    return term && { ...term, list: { length: list.length, read: () => known(values) } };
   }
 
   /** For `(a, b) IN (SELECT x, y ...)`, `a` must be some `x` and `b` some `y`, but that is not enough. */
@@ -236,9 +238,13 @@ export class TermFinder {
   }
 }
 
-// biome-ignore lint/correctness/useYield: constants need no requests
-function* known(values: SqlValue[]): Steps<SqlValue[]> {
-  return values;
+function* constantValues(
+  list: readonly (Literal | Parameter)[],
+  parameters: readonly SqlValue[],
+): Steps<SqlValue[]> {
+  return list.map((item) =>
+    item.kind === 'literal' ? item.value : (parameters[item.index] ?? null),
+  );
 }
 
 function* columnOf(rows: Steps<Row[]>, position: number): Steps<SqlValue[]> {

@@ -23,6 +23,8 @@ const RELATIONS_MAX = 30;
 
 const FROM: Clause = { name: 'FROM', allowsAliases: false, allowsAggregates: false };
 
+type Content = Pick<RelationSource, 'table' | 'query' | 'call'>;
+
 export function addRelations(from: readonly FromItem[], scope: QueryScope): void {
   if (from.length > RELATIONS_MAX) {
     const message = `a query can join at most ${RELATIONS_MAX} tables`;
@@ -30,13 +32,13 @@ export function addRelations(from: readonly FromItem[], scope: QueryScope): void
   }
   for (const { source, alias, join, using, isNestedJoin, span } of from) {
     // A subquery in FROM can refer to enclosing queries, but not to the other items of this FROM.
-    const content =
+    const { table, query, call }: Content =
       source.kind === 'table'
         ? resolveName(source, scope)
         : { query: scope.resolveQuery(source, scope.execution, scope.outer) };
     const name = alias?.text ?? (source.kind === 'table' ? source.name.text : '');
-    const relation = scope.addRelation({ name, join, isNestedJoin, ...content });
-    if (content.query?.correlated) scope.correlated = true;
+    const relation = scope.addRelation({ name, join, isNestedJoin, table, query, call });
+    if (query?.correlated) scope.correlated = true;
     if (using) relation.using = using === 'natural' ? commonColumns(relation, scope, span) : using;
   }
   for (const [position, { source, span }] of from.entries()) {
@@ -54,10 +56,7 @@ export function addRelations(from: readonly FromItem[], scope: QueryScope): void
   }
 }
 
-function resolveName(
-  reference: TableReference,
-  scope: QueryScope,
-): Pick<RelationSource, 'table' | 'query' | 'call'> {
+function resolveName(reference: TableReference, scope: QueryScope): Content {
   const { name, args, common } = reference;
   if (common) return { query: resolveCommonTable(reference, scope) };
   const stored = args ? undefined : scope.execution.tables.get(name.key);
@@ -96,6 +95,7 @@ export function planConditions({ from, where }: Select, scope: QueryScope): Cond
   const conditions: Condition[] = [];
   for (const [position, { on }] of from.entries()) {
     const relation = scope.relations[position]!;
+    if (on === undefined && relation.using.length === 0) continue;
     const clauses = on ? [on] : relation.using.map((name) => usingCondition(name, relation, scope));
     // The ON clause of an inner join means the same as WHERE, unless a right join follows it.
     const isFixed =

@@ -159,7 +159,10 @@ function store(table: CommonTable, query: ResolvedQuery, execution: Execution): 
     correlated: false,
     plan: () => new CommonTableScan(stored),
   };
-  execution.keepsResults = true;
+  execution.onReset(() => {
+    stored.rows = undefined;
+    memory.release();
+  });
   knownIn(execution).set(table, shared);
   return shared;
 }

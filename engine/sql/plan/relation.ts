@@ -58,13 +58,15 @@ export interface RelationSource {
   /** The alias or the table's name. It is empty for a subquery without an alias. */
   readonly name: string;
   readonly join: FromItem['join'];
-  readonly table?: Table;
-  readonly query?: ResolvedQuery;
-  readonly call?: {
-    readonly name: Name;
-    readonly definition: TableFunction;
-    readonly planView: ViewPlanner;
-  };
+  readonly table?: Table | undefined;
+  readonly query?: ResolvedQuery | undefined;
+  readonly call?:
+    | {
+        readonly name: Name;
+        readonly definition: TableFunction;
+        readonly planView: ViewPlanner;
+      }
+    | undefined;
   readonly isNestedJoin?: boolean | undefined;
   /** If true, an unqualified column name never refers to it. */
   readonly qualifiedOnly?: boolean | undefined;

@@ -28,7 +28,7 @@ import type {
 import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
 import { findNode, fingerprint } from '../syntax/walk.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { type ColumnMatch, findColumns, slotOf, unknownColumn } from './columns.ts';
+import { type ColumnMatch, findColumns, readColumn, slotOf, unknownColumn } from './columns.ts';
 import { type FormatContext, formatExpression } from './format-expression.ts';
 import { Relation, type RelationSource, type ResolvedQuery } from './relation.ts';
 
@@ -107,7 +107,26 @@ export class QueryScope implements FormatContext {
   }
 
   plan(expression: Expression, clause: Clause): PlannedExpression {
+    if (expression.kind === 'column') {
+      const matches = this.findColumns(expression);
+      if (matches.length === 1) return this.planColumn(expression, matches[0]!);
+    }
     return new ExpressionScope(this, clause).plan(expression);
+  }
+
+  /** Plans a reference to one column of a FROM item, which needs no compiler. */
+  planColumn(node: ColumnReference, match: ColumnMatch): PlannedExpression {
+    this.execution.planMemory.add(EXPRESSION_BYTES);
+    const slot = slotOf(match);
+    return {
+      compiled: readColumn(match),
+      node,
+      relations: match.relation.bit,
+      slot,
+      slots: [slot],
+      subplans: [],
+      format: () => formatExpression(node, this),
+    };
   }
 
   /** Plans an expression that cannot refer to any column, such as that of LIMIT. */
@@ -201,6 +220,10 @@ export class ExpressionScope implements Scope {
     return this.#query.execution;
   }
 
+  onReset(discard: () => void): void {
+    this.#query.execution.onReset(discard);
+  }
+
   get memory(): MemoryAccount {
     return this.#query.execution.planMemory;
   }
@@ -239,18 +262,10 @@ export class ExpressionScope implements Scope {
   }
 
   #read(match: ColumnMatch): Operand {
-    const { relation, position } = match;
-    const { affinity, collation = 'BINARY' } = relation.columns[position]!;
-    const slot = slotOf(match);
-    relation.usedColumns.add(position);
-    this.#relations |= relation.bit;
-    this.#lastSlot = slot;
-    this.#slots.push(slot);
-    // As in SQLite, the columns of `excluded` have neither an affinity nor a collation.
-    if (relation.qualifiedOnly) return { evaluate: (row) => row[slot]! };
-    const holdsJson = relation.call?.definition.columns[position]?.isJson;
-    const isJson = holdsJson && ((row: Row) => holdsJson(row.slice(relation.offset)));
-    return { evaluate: (row) => row[slot]!, affinity, collation, isJson };
+    this.#relations |= match.relation.bit;
+    this.#lastSlot = slotOf(match);
+    this.#slots.push(this.#lastSlot);
+    return readColumn(match);
   }
 
   /** Reads a column of FULL JOIN ... USING, which comes from whichever table has a row. */

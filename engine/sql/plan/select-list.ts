@@ -5,6 +5,7 @@ import { COLUMNS_MAX } from '../limits.ts';
 import type { PlannedExpression } from '../query/operator.ts';
 import type { Expression, Name, ResultColumn, Span } from '../syntax/ast.ts';
 import { withoutCollate } from '../syntax/walk.ts';
+import type { ColumnMatch } from './columns.ts';
 import { findColumns, referenceTo } from './columns.ts';
 import type { RelationColumn } from './relation.ts';
 import type { Clause, QueryScope } from './scope.ts';
@@ -54,18 +55,31 @@ function planOutput(
   const [match] =
     reference && source.kind !== 'collate' ? findColumns(scope.relations, reference) : [];
   const origin = match?.relation.columns[match.position];
-  const { affinity, collation, hasCollate } = value.compiled;
-  const column: RelationColumn = {
-    name: alias?.text ?? origin?.name ?? text,
-    nameInFrom: alias || origin ? undefined : reference?.column.text,
+  const nameInFrom = alias || origin ? undefined : reference?.column.text;
+  const column = describeOutput(alias?.text ?? origin?.name ?? text, nameInFrom, value, match);
+  return { column, alias: alias?.key, source, value };
+}
+
+/** @param match the column of a FROM item that the output copies, if any */
+function describeOutput(
+  name: string,
+  nameInFrom: string | undefined,
+  { compiled, node: source }: PlannedExpression,
+  match: ColumnMatch | undefined,
+): RelationColumn {
+  const { affinity, collation, hasCollate } = compiled;
+  const origin = match?.relation.columns[match.position];
+  const qualifier = origin?.qualifier ?? match?.relation.key;
+  return {
+    name,
+    nameInFrom,
     declaredType: origin?.declaredType,
-    qualifier: origin?.qualifier ?? match?.relation.key,
+    qualifier,
     source,
     affinity,
     collation,
     hasCollate,
   };
-  return { column, alias: alias?.key, source, value };
 }
 
 /** Expands `*` or `table.*`. A column that USING merges appears once in `*`, with the left table. */
@@ -74,6 +88,7 @@ function expandStar(table: Name | undefined, span: Span, scope: QueryScope): Out
   const outputs: Output[] = [];
   for (const [at, relation] of relations.entries()) {
     const later = relations.slice(at + 1);
+    const precedesRightJoin = later.some(({ isPreserved }) => isPreserved);
     const namesakes = later.filter(({ key }) => key !== '' && key === relation.key);
     for (const [position, { name, key, qualifier }] of relation.columns.entries()) {
       if (key === undefined) continue;
@@ -81,13 +96,21 @@ function expandStar(table: Name | undefined, span: Span, scope: QueryScope): Out
         continue;
       if (namesakes.some((other) => other.positionOf(key) >= 0 && !other.merges(key)))
         throw invalid(`ambiguous column name: ${relation.name}.${name}`, span);
-      const own = referenceTo([{ relation, position }], span);
-      const { column } = own;
-      const isMerged =
-        later.some((other) => other.merges(key)) && later.some((other) => other.isPreserved);
-      outputs.push(
-        planOutput(isMerged ? { kind: 'column', column, span } : own, column, name, scope),
-      );
+      const match = { relation, position };
+      const source = referenceTo([match], span);
+      if (precedesRightJoin && later.some((other) => other.merges(key))) {
+        outputs.push(
+          planOutput({ kind: 'column', column: source.column, span }, source.column, name, scope),
+        );
+        continue;
+      }
+      const value = scope.planColumn(source, match);
+      outputs.push({
+        column: describeOutput(name, undefined, value, match),
+        alias: key,
+        source,
+        value,
+      });
     }
   }
   if (outputs.length > 0) return outputs;

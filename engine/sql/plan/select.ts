@@ -179,7 +179,12 @@ class SimpleSelect implements ResolvedQuery {
     if (needsSort) root = new Sort(root, this.#sortKeys, limit !== undefined, execution);
     root = this.#applyLimit(root);
     if (!needsSort || this.#values.length === results.length) return root;
-    const withoutSortKeys = this.columns.map(({ name }, at) => computed(name, (row) => row[at]!));
+    const withoutSortKeys = this.columns.map(({ name }, at) =>
+      computed(
+        () => name,
+        (row) => row[at]!,
+      ),
+    );
     return new Project(root, withoutSortKeys);
   }
 
@@ -255,5 +260,11 @@ function withJsonFlag(results: PlannedExpression[]): PlannedExpression[] {
     return value;
   };
   const compiled = { ...result.compiled, evaluate: evaluateBoth };
-  return [{ ...result, compiled }, computed('is JSON', () => flag)];
+  return [
+    { ...result, compiled },
+    computed(
+      () => 'is JSON',
+      () => flag,
+    ),
+  ];
 }

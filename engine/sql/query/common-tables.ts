@@ -23,7 +23,7 @@ export interface StoredResult {
   readonly name: string;
   readonly input: Operator;
   readonly memory: MemoryAccount;
-  rows?: Row[];
+  rows?: Row[] | undefined;
   /** The reference under which EXPLAIN shows `input`. */
   explainedBy?: Operator;
 }

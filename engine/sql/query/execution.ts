@@ -9,7 +9,7 @@ import type { Row, SqlValue } from '../values/value.ts';
 
 /** The state of a running statement. A cached plan uses it again, with new parameters. */
 export class Execution implements Environment {
-  readonly context: SqlContext;
+  context: SqlContext;
   /** True for EXPLAIN ANALYZE, whose plan includes what each operator counted. */
   readonly analyze: boolean;
   /** The tables and views whose descriptors the planner has read, by folded name. */
@@ -25,8 +25,6 @@ export class Execution implements Environment {
   );
   /** The views and common tables whose queries are being planned, outermost first. */
   readonly expanding: (View | CommonTable)[] = [];
-  /** True if an operator keeps its rows for the whole statement, so that the plan serves one run. */
-  keepsResults = false;
   /** The number of FROM items in the query that is being resolved and in those that enclose it. */
   nestedTables = 0;
   /** The number of windows planned so far. */
@@ -41,6 +39,7 @@ export class Execution implements Environment {
   hasReadSession = false;
   #parameters: readonly SqlValue[];
   #nowMs: number | undefined;
+  readonly #resets: (() => void)[] = [];
 
   constructor(context: SqlContext, parameters: readonly SqlValue[], analyze = false) {
     this.context = context;
@@ -54,10 +53,22 @@ export class Execution implements Environment {
     return this.#parameters;
   }
 
-  /** Replaces the values of the parameters. */
-  bind(parameters: readonly SqlValue[]): void {
+  /** Prepares a cached plan for another run, which may be on another connection. */
+  bind(context: SqlContext, parameters: readonly SqlValue[]): void {
+    this.context = context;
     this.#parameters = parameters;
+  }
+
+  /** Registers a function that discards a result that is valid for only one run. */
+  onReset(discard: () => void): void {
+    this.#resets.push(discard);
+  }
+
+  /** Discards everything that belongs to the run that has just finished. */
+  reset(): void {
+    this.#parameters = [];
     this.#nowMs = undefined;
+    for (const discard of this.#resets) discard();
   }
 
   now(): number {

@@ -45,7 +45,7 @@ export interface RowExpressions {
   /** `row` is the columns of each table, concatenated. Returns one value per expression. */
   evaluate(row: Row): Steps<Row>;
   /** The subqueries, without those that are nested in them. */
-  readonly subqueries: readonly { select: Select; correlated: boolean; hasRun: boolean }[];
+  subqueries(): readonly { select: Select; correlated: boolean; hasRun: boolean }[];
   /** The plans of the subqueries, if any. */
   explain(): PlanNode[];
 }
@@ -96,7 +96,7 @@ export function* planExpressions(
   const planned = expressions.map((expression) => scope.plan(expression, CHANGE));
   return {
     evaluate: (row) => evaluateRow(planned, row),
-    get subqueries() {
+    subqueries() {
       return Array.from(scope.subqueries ?? [], ([select, { subquery, subplan }]) => ({
         select,
         correlated: subquery.correlated,

@@ -138,13 +138,13 @@ export function collationsOf(expressions: readonly PlannedExpression[]): Collati
 }
 
 /** Returns an expression for a value that the planner itself adds to a plan. */
-export function computed(name: string, evaluate: Evaluator): PlannedExpression {
+export function computed(format: () => string, evaluate: Evaluator): PlannedExpression {
   return {
     compiled: { evaluate, hasSubquery: false },
     relations: 0,
     slot: undefined,
     subplans: [],
-    format: () => name,
+    format,
   };
 }
 

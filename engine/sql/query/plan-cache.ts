@@ -6,8 +6,8 @@
 //
 // - a descriptor has changed
 // - the plan is in use, or its last run did not finish, because operators hold the state of a run
-// - the plan has a subquery or a stored common table, because it would keep the result
-// - the planner used the value of a parameter, as it does to build the set for `IN (?, ?)`
+// - the plan is large enough to count toward the memory limit
+// - the planner used the value of a parameter, as it does to choose a partial index
 
 import type { SqlContext } from '../context.ts';
 import { readNamedTables, tableNames } from '../plan/tables.ts';
@@ -37,13 +37,14 @@ export function* runSelect(
 
   if (plan?.isIdle && hasSameTables(plan, execution)) {
     plan.isIdle = false;
-    plan.execution.bind(parameters);
+    plan.execution.bind(context, parameters);
   } else {
     plan = { names, execution, query: planWithTables(select, execution), isIdle: false };
-    if (!execution.keepsResults && !execution.hasReadParameters) context.plans.set(select, plan);
+    if (execution.memoryBytes === 0 && !execution.hasReadParameters)
+      context.plans.set(select, plan);
   }
   yield* sendRows(plan.query);
-  plan.execution.bind([]); // a parameter can be large
+  plan.execution.reset();
   plan.isIdle = true;
   return plan.query.columns;
 }

@@ -17,10 +17,13 @@ export class SubPlan extends Operator {
   constructor(input: Operator, correlated: boolean, execution: Execution) {
     super();
     this.id = ++execution.subplanCount;
-    execution.keepsResults = true;
     this.#input = input;
     this.#correlated = correlated;
     this.#memory = new MemoryAccount(execution, 'the result of a subquery', 'use EXISTS or a join');
+    execution.onReset(() => {
+      this.#result = undefined;
+      this.#memory.release();
+    });
   }
 
   get hasRun(): boolean {

@@ -104,6 +104,7 @@ export class Lexer {
   }
 
   #number(text: string): bigint | number {
+    if (/^\d{1,18}$/.test(text)) return BigInt(text);
     // An underscore may separate two digits, as in 1_000_000.
     if (/^0x/i.test(text)) {
       const digits = text.replace(/(?<=[\da-f])_(?=[\da-f])/gi, '');

@@ -60,10 +60,15 @@ export function windowOperands({ partitionBy, orderBy, frame }: Window): Express
   return present([...keys, frame?.start.distance, frame?.end.distance]);
 }
 
-/** Returns the operands of a chain of ANDs or of ORs. */
-export function splitAt(operator: 'AND' | 'OR', node: Expression): Expression[] {
-  if (node.kind !== 'binary' || node.operator !== operator) return [node];
-  return splitAt(operator, node.left).concat(splitAt(operator, node.right));
+/** Appends the operands of a chain of ANDs or of ORs to `operands`, and returns that list. */
+export function splitAt(
+  operator: 'AND' | 'OR',
+  node: Expression,
+  operands: Expression[] = [],
+): Expression[] {
+  if (node.kind !== 'binary' || node.operator !== operator) operands.push(node);
+  else splitAt(operator, node.right, splitAt(operator, node.left, operands));
+  return operands;
 }
 
 export function withoutCollate(node: Expression): Expression {

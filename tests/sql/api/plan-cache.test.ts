@@ -35,6 +35,10 @@ test.each([
   ['SELECT id FROM items WHERE size IN (?, ?)', [10, 11], [1], [20, 21], [2, 3]],
   ['SELECT id FROM items ORDER BY size DESC, id LIMIT ?', [1], [2], [3], [2, 3, 1]],
   ['SELECT sum(id * ?), sum(id * ?) FROM items', [1, 1], [6, 6], [1, 2], [6, 12]],
+  ['SELECT name FROM items WHERE id IN (?, ?)', [1, 9], ['a'], [2, 3], ['b', 'c']],
+  ['SELECT name FROM items WHERE id IN (SELECT ?)', [1], ['a'], [2], ['b']],
+  ['SELECT id FROM items WHERE size IN (SELECT ?)', [10], [1], [20], [2, 3]],
+  ['WITH c AS MATERIALIZED (SELECT ?) SELECT * FROM c', [1], [1], [2], [2]],
   ['SELECT (SELECT name FROM items WHERE id = ?)', [1], ['a'], [2], ['b']],
   [
     'SELECT count(*) FROM items a JOIN items b ON a.size = b.size AND b.name > ?',
@@ -80,4 +84,13 @@ test('a run that fails leaves nothing behind', async () => {
   expect(await values(text, 1)).toEqual([1]);
   await expect(values(text, 3)).rejects.toMatchObject({ code: 'FERRIS_TOO_LARGE' });
   expect(await values(text, 1)).toEqual([1]);
+});
+
+test('a plan uses the session of the connection that runs it', async () => {
+  const { sql } = await openItems();
+  for (const id of [7, 8]) {
+    const connection = sql.connect();
+    await connection`INSERT INTO items (id) VALUES (${id})`;
+    expect(await connection`SELECT last_insert_rowid() AS id`).toEqual([{ id }]);
+  }
 });
