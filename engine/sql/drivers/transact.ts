@@ -90,7 +90,7 @@ export class TransactDriver {
     return foreignKeys && !defersForeignKeys;
   }
 
-  /** Returns a driver with its own session. It shares the table descriptors and the reserved IDs. */
+  /** Returns a driver with its own session. It shares descriptors, plans and reserved IDs. */
   newSession({ limits, transaction }: SqlConnectOptions = {}): TransactDriver {
     const options: TransactOptions = { ...this.#options, ...transaction };
     checkIsolation(options.isolation);
@@ -98,7 +98,6 @@ export class TransactDriver {
       ...this.context,
       session: createSession(),
       limits: resolveLimits({ ...this.context.limits, ...limits }),
-      plans: new WeakMap(), // a plan refers to the session and the limits
     };
     return new TransactDriver(this.#db, context, options, this.#inserts);
   }

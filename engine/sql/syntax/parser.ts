@@ -39,8 +39,8 @@ export const SYNTAX_LIMITS = {
   /** The number of values in rows that are compared. */
   rowWidth: 100,
   /** Each table and each window adds an operator, and operators call each other recursively. */
-  nestedTables: 500,
-  windows: 200,
+  nestedTables: 300,
+  windows: 100,
 } as const;
 
 /** The approximate heap size of a node with its span, and the additional size of a name. */

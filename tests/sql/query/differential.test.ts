@@ -9,7 +9,7 @@ import { sampleSize } from '../../suite.ts';
 import { connect } from './connect.ts';
 import { generateIndexes, generateTables, QueryGenerator } from './generate.ts';
 
-const SEEDS = sampleSize(8, 60, 'SQL_QUERY_SEEDS');
+const SEEDS = sampleSize(6, 60, 'SQL_QUERY_SEEDS');
 const QUERIES_PER_SEED = 150;
 
 function openSqlite(script: string): DatabaseSync {

@@ -56,7 +56,7 @@ test.each([
   ['a wrong hash', 'SELECT a FROM', 'SELECT a + 1 FROM', 'wrong', 25],
   ['a missing error', 'missing', 'a', 'wrong', 10],
   ['an unexpected error', 'SELECT a FROM', 'SELECT c FROM', 'wrong', 25],
-  ['an unsupported query', 'SELECT a FROM', 'SELECT 1 UNION SELECT a FROM', 'unsupported', 25],
+  ['an unsupported query', 'SELECT a FROM', 'SELECT 1 EXCEPT ALL SELECT a FROM', 'unsupported', 25],
 ])('%s is reported', (_, from, to, kind, line) => {
   expect(run(SCRIPT.replace(from, to)).failures).toMatchObject([{ kind, line }]);
 });

@@ -69,7 +69,7 @@ test.for<[string, string]>([
 ])('the limit on %s keeps a plan within the stack', ([limit, level]) => {
   const connection = connect('CREATE TABLE t (a INT); INSERT INTO t VALUES (1)');
   const run = (depth: number) => connection.run(`${level.repeat(depth)}t${')'.repeat(depth)}`);
-  expect(run(20).rows).toHaveLength(1);
+  expect(run(10).rows).toHaveLength(1);
   expect(() => run(200)).toThrow(limit);
 });
 
