@@ -9,7 +9,7 @@
 // same check against a store, which a coordinator does not have.
 
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
-import type { KeySpan } from '../../lsm/key-span.ts';
+import { type KeySpan, spansMeet } from '../../lsm/key-span.ts';
 import type { Version } from '../records.ts';
 
 /** For fewer writes than this, shifting the arrays for each is faster than one pass over them. */
@@ -60,19 +60,19 @@ export class WrittenRanges {
       for (const span of spans) this.add(span, version);
       return;
     }
-    const kept = this.#indexOf((spans[0] as KeySpan).start) + 1;
+    const ordered = inKeyOrder(spans);
+    const kept = this.#indexOf((ordered[0] as KeySpan).start) + 1;
     const starts = this.#starts.splice(kept);
     const versions = this.#versions.splice(kept);
     let next = 0;
     const restoreThrough = (end: Uint8Array | undefined): void => {
-      for (; next < starts.length; next++) {
-        const start = starts[next] as Uint8Array;
-        if (end !== undefined && compareBytes(start, end) > 0) return;
-        this.#starts.push(start);
+      const last = end === undefined ? starts.length - 1 : lastAtMost(starts, end, next - 1);
+      for (; next <= last; next++) {
+        this.#starts.push(starts[next] as Uint8Array);
         this.#versions.push(versions[next] as Version);
       }
     };
-    for (const span of spans) {
+    for (const span of ordered) {
       restoreThrough(span.end);
       this.add(span, version);
     }
@@ -125,13 +125,25 @@ export class WrittenRanges {
 
   /** Returns the index of the segment that contains `key`. */
   #indexOf(key: Uint8Array): number {
-    let low = 0;
-    let high = this.#starts.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1;
-      if (compareBytes(this.#starts[middle] as Uint8Array, key) <= 0) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    return lastAtMost(this.#starts, key, 0);
   }
+}
+
+/** Returns the last index after `first` whose start is at most `key`, or else `first`. */
+function lastAtMost(starts: readonly Uint8Array[], key: Uint8Array, first: number): number {
+  let low = first;
+  let high = starts.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >>> 1;
+    if (compareBytes(starts[middle] as Uint8Array, key) <= 0) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+
+/** Sorts the ranges unless some overlap, in which case their order determines the segments. */
+function inKeyOrder(spans: readonly KeySpan[]): readonly KeySpan[] {
+  const sorted = spans.toSorted((a, b) => compareBytes(a.start, b.start));
+  const overlaps = sorted.some((span, i) => i > 0 && spansMeet(sorted[i - 1] as KeySpan, span));
+  return overlaps ? spans : sorted;
 }

@@ -49,10 +49,10 @@ test('a large transaction leaves the same segments as its writes one by one', ()
   const segmentsOf = (ranges: WrittenRanges) => [...ranges].join(' ');
   for (let version = 1; version <= 20; version++) {
     const numbers = Array.from({ length: 300 }, () => random.between(1_000, 3_000));
-    if (version % 4 !== 0) numbers.sort();
-    const spans = numbers.map((number) => ({
+    const overlaps = version % 3 === 0;
+    const spans = [...new Set(numbers)].map((number) => ({
       start: utf8(`${number}`),
-      end: random.chance(1, 1_000) ? undefined : utf8(`${number + random.between(1, 4)}`),
+      end: random.chance(1, 1_000) ? undefined : utf8(`${number + (overlaps ? 4 : 1)}`),
     }));
     merged.addAll(spans, version);
     for (const span of spans) single.add(span, version);
