@@ -79,6 +79,23 @@ test('a visited page works offline, with its figures and the console', async ({ 
   await expect(page.locator('h1')).toHaveText('Skip list');
 });
 
+test('the SQL lab opens a database offline', { tag: '@long' }, async ({ page }) => {
+  await page.goto(`${site.home}lab/sql/`);
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await page.goto(site.home + SHELF);
+  const link = shelf(page).getByRole('link', { name: 'SQL lab' });
+  await expect(link).toBeVisible();
+  await site.stop();
+
+  await link.click();
+  const lab = await startFigure(page, 'sql-lab');
+  const buffer = Buffer.from('CREATE TABLE notes AS SELECT 1 AS id;');
+  await lab
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'notes.sql', mimeType: 'text/plain', buffer });
+  await expect(lab).toContainText('1 table and 1 row');
+});
+
 test('saving the book can be stopped and resumed', { tag: '@long' }, async ({ page }) => {
   await page.goto(site.home + SHELF);
   await shelf(page).getByRole('button', { name: 'Save the whole book' }).click();

@@ -1,9 +1,10 @@
 <script lang="ts">
 // The SQL lab: an editor, and what the latest statement did on a simulated cluster.
 
+import { tick } from 'svelte';
 import Figure from '../../kit/ui/Figure.svelte';
 import PlanTree from '../../kit/worlds/sql/PlanTree.svelte';
-import { type RunAction, runAction } from './actions.ts';
+import { type LabAction, type RunAction, runAction } from './actions.ts';
 import { counted } from './counted.ts';
 import { Draft } from './draft.svelte.ts';
 import type { LabEvent } from './events.ts';
@@ -45,9 +46,21 @@ function runExample(action: RunAction): void {
   player.act(action);
 }
 
-function showRows(text: string): void {
-  player.act(runAction(text, draft.who));
-  panels.scrollIntoView({ block: 'start' });
+/** Skips the playback, because the drawing is too far from the panels to be seen with them. */
+async function runAndReveal(action: LabAction): Promise<void> {
+  await player.perform(action);
+  if (player.problem) return;
+  player.seek(player.length);
+  await tick();
+  const hasAdvice = lab.tuning?.advice.length && !outcome?.failure;
+  const title = hasAdvice || action.do === 'try' ? 'Index advice' : 'Result';
+  panels.querySelector(`[data-panel="${title}"]`)?.scrollIntoView({ block: 'nearest' });
+}
+
+function runDraft(): void {
+  const action = runAction(draft.sql, draft.who);
+  if (lab.fileName) void runAndReveal(action);
+  else player.act(action);
 }
 
 async function openFile(files: readonly File[]): Promise<void> {
@@ -83,7 +96,7 @@ async function openFile(files: readonly File[]): Promise<void> {
         {draft}
         {lab}
         progress={isAboutFile ? '' : player.progress}
-        onrun={() => player.act(runAction(draft.sql, draft.who))}
+        onrun={runDraft}
         onstop={() => player.stop()}
       />
       {#if problem && !isAboutFile}<p class="problem" role="alert">{problem}</p>{/if}
@@ -96,12 +109,13 @@ async function openFile(files: readonly File[]): Promise<void> {
           >
             <ResultRows statement={latest} />
           </Panel>
-          <Panel title="Index advice" height="14rem">
+          <Panel title="Index advice" height={lab.fileName ? '4.25rem' : '16rem'}>
             {#if lab.tuning}
               <Advice
                 tuning={lab.tuning}
-                isBusy={player.progress !== '' || (player.playing && player.cursor < player.length)}
-                ontry={(text) => player.act({ do: 'try', text })}
+                progress={player.progress}
+                isPrimary={lab.fileName !== ''}
+                ontry={(text) => runAndReveal({ do: 'try', text })}
               />
             {:else}
               After a query, this panel shows the conditions that no index serves.
@@ -124,7 +138,7 @@ async function openFile(files: readonly File[]): Promise<void> {
         note={counted(lab.strips.filter(({ kind }) => kind === 'table').length, 'table')}
         height="4.25rem"
       >
-        <Schema schema={lab.schema} onrun={showRows} />
+        <Schema schema={lab.schema} onrun={(text) => runAndReveal(runAction(text, draft.who))} />
       </Panel>
     </div>
   {/snippet}

@@ -33,8 +33,13 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
   }
 
   override act(action: LabAction): void {
+    void this.perform(action);
+  }
+
+  /** Like `act`, but resolves once the action is on the timeline or has failed. */
+  perform(action: LabAction): Promise<void> {
     const timed = action.do === 'run' ? { ...action, timeMs: Date.now() } : action;
-    void this.#enqueue(() => this.#act(timed));
+    return this.#enqueue(() => this.#act(timed));
   }
 
   override open(fragment: string): Promise<void> {
@@ -50,11 +55,14 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
   openFile(files: readonly File[]): Promise<void> {
     return this.#enqueue(async () => {
       this.isAboutFile = true;
-      const { missing, strips, schema } = this.stateAt(this.length);
+      const { strips, schema } = this.stateAt(this.length);
       const taken = [...strips, ...schema].map(({ name }) => name);
       const { action, contents } = await readFiles(files, taken);
       this.#files.set(action.checksum, contents);
-      if (missing?.checksum === action.checksum) return this.#rerun();
+      const isMissing = this.entries.some(
+        ({ event }) => event.type === 'lab.rejected' && event.missing === action.checksum,
+      );
+      if (isMissing) return this.#rerun();
       await this.#act(action);
       this.seek(this.length);
     });

@@ -71,7 +71,7 @@ export function project(previous: LabState, { event }: Recorded<LabEvent>): LabS
   const state = { ...previous, statements, strips, schema, tuning, notice: '' };
   switch (event.type) {
     case 'lab.ready':
-      return { ...INITIAL, ...(state.missing && { missing: state.missing }) };
+      return INITIAL;
     case 'lab.open':
       return { ...state, fileName: event.name, warnings: event.warnings };
     case 'lab.load': {

@@ -12,6 +12,8 @@ import { gzipSync } from 'node:zlib';
 const ASSETS = '_astro/';
 const ENGINE = /^_astro\/engine\.\w+\/ferrisdb\.js$/;
 const NAME = /(?<![\w.~@-])[\w.~@-]+\.(?:js|css|woff2|wasm)\b/g;
+/** SQLite's package emits these workers, which the site never starts. */
+const UNUSED = /\/sqlite3-(worker1|opfs-async-proxy)/;
 /** Files that the browser requests for every page. */
 const ALWAYS = ['favicon.svg', 'icon.png', 'manifest.webmanifest'];
 /** The files that Pagefind's default search UI requests. */
@@ -29,7 +31,7 @@ export function editionOf(root, base) {
     .map((file) => String(file).split(sep).join('/'))
     .filter((file) => statSync(join(root, file)).isFile())
     .sort();
-  const assets = all.filter((file) => file.startsWith(ASSETS));
+  const assets = all.filter((file) => file.startsWith(ASSETS) && !UNUSED.test(file));
   const search = all.filter((file) => SEARCH.test(file));
   const pages = all.filter((file) => /(^|\/)index\.html$/.test(file));
 

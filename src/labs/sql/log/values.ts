@@ -6,7 +6,7 @@
 /** SQL literals by parameter name or by position, starting at "1". */
 export type LoggedValues = ReadonlyMap<string, string>;
 
-const TOKEN = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|./gs;
+const TOKEN = /"(?:[^"\\]|\\.)*"?|'(?:[^'\\]|\\.)*'?|./gs;
 const STRING = /^(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')$/s;
 /** Leading zeros indicate text, such as a postal code. */
 const NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?(e[+-]?\d+)?$/i;

@@ -41,6 +41,7 @@ export type OnProgress = (message: string) => void;
 const CRASH_AFTER_READS = 5;
 /** The default of five seconds is too short to scan the largest file over the lab's network. */
 const FILE_TRANSACTION_MS_MAX = 60_000;
+const PROGRESS_KEYS = 2_000;
 const PLANNED: readonly Statement['kind'][] = ['select', 'insert', 'update', 'delete'];
 
 export class LabCluster {
@@ -159,9 +160,13 @@ export class LabCluster {
     if (plan) observer.emit({ type: 'lab.plan', plan });
 
     const startMs = servers.nowMs;
+    let keysReported = 0;
     observer.isWatching = true;
     const result = servers.call(who, { text }, () => {
       if (crashes && observer.readCount >= CRASH_AFTER_READS) servers.crashLeader();
+      if (observer.keysRead < keysReported + PROGRESS_KEYS) return;
+      keysReported = observer.keysRead;
+      this.#onProgress(`Running: ${keysReported.toLocaleString('en')} keys read…`);
     });
     observer.isWatching = false;
     const elapsedMs = servers.nowMs - startMs;

@@ -24,12 +24,13 @@ export class KeySpace {
   /** Keys are in hexadecimal, which sorts like their bytes. */
   readonly #keys = new Set<string>();
   readonly #descriptors = new Map<string, Descriptor>();
-  #sorted: string[] | undefined;
+  #sorted: string[] = [];
+  /** The keys that `#sorted` lacks. Undefined after a delete, which requires a new sort. */
+  #added: string[] | undefined = [];
   #strips: Strip[] | undefined;
   #schema: Relation[] | undefined;
 
   apply(writes: readonly SqlWrite[]): void {
-    this.#sorted = undefined;
     this.#strips = undefined;
     this.#schema = undefined;
     for (const write of writes) {
@@ -98,6 +99,7 @@ export class KeySpace {
   }
 
   #put(key: string, value: Uint8Array): void {
+    if (!this.#keys.has(key)) this.#added?.push(key);
     this.#keys.add(key);
     if (key.startsWith(DESCRIPTOR_PREFIX))
       this.#descriptors.set(key, decodeDescriptor(DEFAULT_PREFIX, value));
@@ -105,6 +107,7 @@ export class KeySpace {
 
   #delete(key: string): void {
     this.#keys.delete(key);
+    this.#added = undefined;
     this.#descriptors.delete(key);
   }
 
@@ -127,7 +130,10 @@ export class KeySpace {
 
   /** Returns the number of keys before `key`. */
   #rank(key: Uint8Array): number {
-    this.#sorted ??= [...this.#keys].sort();
+    if (this.#added?.length !== 0) {
+      this.#sorted = (this.#added ? this.#sorted.concat(this.#added) : [...this.#keys]).sort();
+      this.#added = [];
+    }
     const wanted = hex(key);
     let [low, high] = [0, this.#sorted.length];
     while (low < high) {

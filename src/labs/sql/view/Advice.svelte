@@ -7,16 +7,27 @@ import type { Cost, Tuning } from '../events.ts';
 
 interface Props {
   tuning: Tuning;
-  isBusy: boolean;
+  /** The simulator's current task. Empty while it is idle. */
+  progress: string;
+  /** Whether a suggested index is the reader's next step. */
+  isPrimary: boolean;
   ontry: (text: string) => void;
 }
-let { tuning, isBusy, ontry }: Props = $props();
+let { tuning, progress, isPrimary, ontry }: Props = $props();
 
 const { advice, cost, trial } = $derived(tuning);
+const isBusy = $derived(progress !== '');
 const suggestions = $derived([...new Set(advice.flatMap(({ createIndex }) => createIndex ?? []))]);
 const suggestion = $derived(suggestions[0] ?? '');
 // The reader's edits last until the suggestion changes.
 let text = $derived(suggestion);
+let tryButton: HTMLElement;
+
+function drop(undo: string): void {
+  // The pressed button is about to disappear.
+  tryButton.focus();
+  ontry(undo);
+}
 </script>
 
 {#snippet bar(label: string, shown: Cost, other: Cost)}
@@ -46,24 +57,28 @@ let text = $derived(suggestion);
     </p>
     <p>{one.reason}</p>
   {/each}
-  <textarea
-    class="sql-text"
-    aria-label="Index to try"
-    placeholder="CREATE INDEX name ON table (column)"
-    rows="2"
-    maxlength={TEXT_LENGTH_MAX}
-    spellcheck="false"
-    autocapitalize="off"
-    bind:value={text}></textarea>
+  <label>
+    {trial ? 'Another index to try' : 'Index to try'}
+    <textarea
+      class="sql-text"
+      placeholder="CREATE INDEX name ON table (column)"
+      rows="2"
+      maxlength={TEXT_LENGTH_MAX}
+      spellcheck="false"
+      autocapitalize="off"
+      bind:value={text}></textarea>
+  </label>
   {#if tuning.problem}<p class="ui-bad" role="alert">{tuning.problem}</p>{/if}
   <div class="ui-row">
     <button
       class="action"
       type="button"
+      data-primary={isPrimary && text ? '' : undefined}
+      bind:this={tryButton}
       aria-disabled={isBusy}
       onclick={() => isBusy || ontry(text)}
     >
-      {isBusy ? 'Running…' : 'Try this index'}
+      {progress || 'Try this index'}
     </button>
     {#if suggestions.length > 1}
       {@const next = suggestions[(suggestions.indexOf(text) + 1) % suggestions.length] as string}
@@ -71,7 +86,7 @@ let text = $derived(suggestion);
     {/if}
     {#if trial?.undo}
       {@const { undo } = trial}
-      <button class="action" type="button" disabled={isBusy} onclick={() => ontry(undo)}>
+      <button class="action" type="button" disabled={isBusy} onclick={() => drop(undo)}>
         Drop the new index
       </button>
     {/if}
@@ -93,6 +108,7 @@ mark {
 }
 
 textarea {
+  margin-block-start: var(--space-1);
   max-height: 10rem;
   field-sizing: content;
 }

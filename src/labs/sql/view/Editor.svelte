@@ -53,7 +53,9 @@ function onkeydown(event: KeyboardEvent): void {
     <button
       class="action"
       type="button"
-      data-primary={lab.fileName ? '' : undefined}
+      data-primary={lab.fileName && !lab.tuning?.advice.some(({ createIndex }) => createIndex)
+        ? ''
+        : undefined}
       disabled={draft.isTooLong}
       onclick={run}
     >

@@ -21,12 +21,19 @@ let { lab, progress, problem, onfiles, onact, onstop }: Props = $props();
 
 let root: HTMLElement;
 let picker: HTMLInputElement;
+let openButton: HTMLElement;
 let isDragging = $state(false);
 
 function onchange(): void {
   if (picker.files?.length) onfiles([...picker.files]);
   // Choosing the same file again must fire another change event.
   picker.value = '';
+}
+
+/** The pressed button is about to disappear, so the focus moves to one that stays. */
+function act(action: LabAction): void {
+  openButton.focus();
+  onact(action);
 }
 
 function ondragover(event: DragEvent): void {
@@ -54,11 +61,16 @@ function ondrop(event: DragEvent): void {
         leaves your browser.
       </span>
     </p>
-    <button class="action" type="button" onclick={() => (progress ? onstop() : picker.click())}>
+    <button
+      class="action"
+      type="button"
+      bind:this={openButton}
+      onclick={() => (progress ? onstop() : picker.click())}
+    >
       {progress ? 'Stop' : 'Open a file'}
     </button>
     {#if lab.fileName}
-      <button class="action" type="button" onclick={() => onact({ do: 'sample' })}>
+      <button class="action" type="button" onclick={() => act({ do: 'sample' })}>
         Back to the sample
       </button>
     {/if}
@@ -74,7 +86,7 @@ function ondrop(event: DragEvent): void {
       {#each ['.', ','] as const as decimal (decimal)}
         {@const { imported, warnings } = lab}
         {#if imported && warnings.some((warning) => warning.includes(DECIMAL_LABELS[decimal]))}
-          <button class="action" type="button" onclick={() => onact({ ...imported, decimal })}>
+          <button class="action" type="button" onclick={() => act({ ...imported, decimal })}>
             {DECIMAL_LABELS[decimal]}
           </button>
         {/if}

@@ -53,6 +53,7 @@ label {
 
 input {
   min-height: var(--target);
+  margin-block-start: var(--space-1);
 }
 
 input:invalid {

@@ -22,6 +22,7 @@ function noteOf(relation: Relation): string {
   const { columns, indexes, rowCount, viewSql } = relation;
   if (!matches(relation)) return `has ${columns.find(matches)?.name}`;
   if (viewSql !== undefined) return 'view';
+  if (indexes.length === 0) return counted(rowCount, 'row');
   return `${counted(rowCount, 'row')}, ${counted(indexes.length, 'index', 'indexes')}`;
 }
 </script>

@@ -18,7 +18,7 @@ let { lab, requests, onact }: Props = $props();
   {#each SERVERS as server (server)}
     {@const isDown = lab.down === server}
     {@const isLeader = lab.leader === server}
-    <Server node={server} name="Server {server}" {isDown} {isLeader}>
+    <Server node={server} name="Server {server}" {isDown} {isLeader} isCompact>
       <div class="contents">
         <b>{isDown ? 'crashed' : isLeader ? 'leader' : 'follower'}</b>
         {counted(requests[server - 1] ?? 0, 'request')}

@@ -203,13 +203,16 @@ describe('migrations', () => {
   });
 });
 
-test('the old column of a migration cannot be dropped, and an INSERT must still set it', () => {
+test('an INSERT must set the old column of a migration until it is dropped', () => {
   const trial = new Trial(shopStatements({ customers: 1, orders: 1 }));
   trial.query('ALTER TABLE orders ADD COLUMN amount INTEGER');
-  for (const change of ['DROP COLUMN total', 'ALTER COLUMN total DROP NOT NULL'])
-    expect(() => trial.query(`ALTER TABLE orders ${change}`)).toThrow('FERRIS_UNSUPPORTED');
+  expect(() => trial.query('ALTER TABLE orders ALTER COLUMN total DROP NOT NULL')).toThrow(
+    'FERRIS_UNSUPPORTED',
+  );
   const insert =
     "INSERT INTO orders (id, customer_id, status, day, amount) VALUES (2, 1, 'new', 1, 5)";
   expect(() => trial.query(insert)).toThrow('NOT NULL constraint failed: orders.total');
+  trial.query('ALTER TABLE orders DROP COLUMN total');
+  expect(trial.query(insert).result.changes).toBe(1);
   trial.store.close();
 });
