@@ -172,7 +172,7 @@ function nameFor(table: Table, { parts }: Index): string {
 function whyNoIndex(node: Expression): string {
   const operator = node.kind === 'binary' || node.kind === 'unary' ? node.operator : '';
   if (('negated' in node && node.negated) || ['<>', 'IS NOT', 'NOT'].includes(operator))
-    return 'An index finds the values that a condition names, but this condition only excludes values. If few rows match, a partial index with this condition can help.';
+    return 'An index finds the values that a condition names, but this condition only excludes values.';
   if (node.kind === 'like' || (node.kind === 'call' && node.name === 'glob'))
     return "The planner does not use an index for a pattern. A prefix can be written as a range, such as name >= 'ab' AND name < 'ac', but text in the middle of a value always needs a scan.";
   if (operator === 'OR')

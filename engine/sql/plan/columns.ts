@@ -5,7 +5,8 @@
 
 import { invalid, type SqlError, unsupported } from '../errors.ts';
 import type { CompiledExpression } from '../expression/compile.ts';
-import type { ColumnReference, Span } from '../syntax/ast.ts';
+import type { PlannedExpression } from '../query/operator.ts';
+import type { ColumnReference, Name, Span } from '../syntax/ast.ts';
 import type { Row } from '../values/value.ts';
 import { isRowidName, type Relation } from './relation.ts';
 
@@ -94,6 +95,19 @@ export function readColumn(match: ColumnMatch): CompiledExpression {
 export function referenceTo(matches: readonly ColumnMatch[], span: Span): ColumnReference {
   const { name, key = '' } = matches[0]!.relation.columns[matches[0]!.position]!;
   return { kind: 'column', column: { text: name, key, span }, slots: matches.map(slotOf), span };
+}
+
+/** The values of the references that `bindReference` has created. */
+export const boundValues = new WeakMap<ColumnReference, CompiledExpression>();
+
+/** Returns a reference that means `value` in any query, whatever the names of its columns. */
+export function bindReference(value: PlannedExpression, span: Span): ColumnReference {
+  // Formatting reads the parameters, so doing it before EXPLAIN would prevent the plan's reuse.
+  const column = { key: '', span };
+  Object.defineProperty(column, 'text', { get: value.format });
+  const reference: ColumnReference = { kind: 'column', column: column as Name, slots: [], span };
+  boundValues.set(reference, value.compiled);
+  return reference;
 }
 
 export function unknownColumn(reference: ColumnReference): SqlError {

@@ -67,7 +67,7 @@ export class Condition {
   readonly expression: Expression;
   readonly test: PlannedExpression;
   /** The inner table of the outer join whose ON clause contains the condition, if any. */
-  readonly outerJoin: Relation | undefined;
+  outerJoin: Relation | undefined;
   /** The right and full joins that must add their unmatched rows before the condition applies. */
   readonly after: number = 0;
   /** The condition's place in the statement, unless it is in a view. */

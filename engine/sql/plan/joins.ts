@@ -32,8 +32,8 @@ import {
 } from './access-path.ts';
 import { adviseIndex } from './advice.ts';
 import { type Condition, WHERE } from './conditions.ts';
-import { restrictionsFor } from './pushdown.ts';
-import type { Relation } from './relation.ts';
+import { orderFor, restrictionsFor } from './pushdown.ts';
+import type { OfferedOrder, Relation } from './relation.ts';
 import type { QueryScope } from './scope.ts';
 
 export interface PlannedFrom {
@@ -79,16 +79,12 @@ class JoinPlanner {
   plan(isLimited: boolean): PlannedFrom {
     const first = this.#chooseNext();
     const path = this.#pathFor(first, 0);
-    const isOrdered = path?.isOrdered ?? this.#order.length === 0;
+    const offered = path ? undefined : orderFor(first, this.#order, isLimited);
     const conditions = this.#takeConditions(first, undefined);
     const order = isLimited ? this.#order : [];
-    let root = this.#read(first, path, conditions, {
-      relation: first,
-      conditions,
-      available: 0,
-      order,
-      scope: this.#scope,
-    });
+    const wanted = { relation: first, conditions, available: 0, order, scope: this.#scope };
+    let root = this.#read(first, path, conditions, wanted, offered);
+    const isOrdered = path?.isOrdered ?? offered?.isProvided ?? false;
     this.#isSelective = conditions.length > 0 || path === undefined || (isLimited && isOrdered);
     this.#joined = first.bit;
 
@@ -174,12 +170,14 @@ class JoinPlanner {
     path: AccessPath | undefined,
     conditions: readonly Condition[],
     wanted: PathRequest,
+    order?: OfferedOrder,
   ): Operator {
     const { width, execution } = this.#scope;
     if (relation.call) return filtered(new FunctionScan(relation, width, execution), conditions);
     if (path === undefined) {
       const input = relation.query!.plan({
         restrictions: restrictionsFor(relation, conditions, this.#scope),
+        order,
       });
       return filtered(new SubqueryScan(input, relation.name, relation.offset, width), conditions);
     }

@@ -40,11 +40,26 @@ export interface ResolvedQuery {
 export interface PlanRequest {
   /** The query may omit rows that fail these conditions. */
   readonly restrictions?: readonly Restriction[];
+  readonly order?: OfferedOrder | undefined;
   /** If true, a query of one column may append the value that `Subquery.columns` describes. */
   readonly reportsJson?: boolean;
 }
 
-/** A comparison of one result column with constants, in the enclosing query (pushdown.ts). */
+/** The order in which the enclosing query wants the rows. */
+export interface OfferedOrder {
+  readonly keys: readonly {
+    readonly position: number;
+    readonly collation: Comparand['collation'];
+    readonly descending: boolean;
+    readonly nullsFirst: boolean | undefined;
+  }[];
+  /** True if it needs only the first rows. */
+  readonly isLimited: boolean;
+  /** The query sets this if it returns its rows in that order. */
+  isProvided: boolean;
+}
+
+/** A comparison of one result column with fixed values, in the enclosing query (pushdown.ts). */
 export interface Restriction {
   readonly position: number;
   /** The comparison's place in the statement, unless it is in a view. */
@@ -81,7 +96,8 @@ export function isRowidName({ key }: Name): boolean {
 export class Relation {
   readonly name: string;
   readonly key: string;
-  readonly join: FromItem['join'];
+  /** The planner may replace a left join with an inner join (outer-joins.ts). */
+  join: FromItem['join'];
   readonly table: Table | undefined;
   readonly query: ResolvedQuery | undefined;
   readonly call: RelationSource['call'];

@@ -28,7 +28,14 @@ import type {
 import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
 import { findNode, fingerprint } from '../syntax/walk.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { type ColumnMatch, findColumns, readColumn, slotOf, unknownColumn } from './columns.ts';
+import {
+  boundValues,
+  type ColumnMatch,
+  findColumns,
+  readColumn,
+  slotOf,
+  unknownColumn,
+} from './columns.ts';
 import { type FormatContext, formatExpression } from './format-expression.ts';
 import { Relation, type RelationSource, type ResolvedQuery } from './relation.ts';
 
@@ -253,6 +260,7 @@ export class ExpressionScope implements Scope {
     const matches = query.findColumns(reference);
     if (matches.length === 1) return this.#read(matches[0]!);
     if (matches.length > 1) return this.#coalesce(matches);
+    if (reference.slots) return boundValues.get(reference)!;
     const aliased = this.#findAlias(reference);
     if (aliased !== undefined) return this.#alias(aliased);
     if (query.outer === undefined) throw unknownColumn(reference);

@@ -35,7 +35,14 @@ import { resolveCompound, resolveLimit } from './compound.ts';
 import { Condition } from './conditions.ts';
 import { addRelations, planConditions } from './from.ts';
 import { type PlannedFrom, planFrom } from './joins.ts';
-import type { PlanRequest, RelationColumn, ResolvedQuery, Restriction } from './relation.ts';
+import { simplifyLeftJoins } from './outer-joins.ts';
+import type {
+  OfferedOrder,
+  PlanRequest,
+  RelationColumn,
+  ResolvedQuery,
+  Restriction,
+} from './relation.ts';
 import { type Clause, type ExpressionScope, QueryScope, sortKey } from './scope.ts';
 import { aliasPosition, type Output, ordinalPosition, planSelectList } from './select-list.ts';
 import { hasAggregateInWindow, planWindows } from './windows.ts';
@@ -165,11 +172,13 @@ class SimpleSelect implements ResolvedQuery {
     );
   }
 
-  plan({ restrictions = [], reportsJson = false }: PlanRequest = {}): Operator {
+  plan({ restrictions = [], order, reportsJson = false }: PlanRequest = {}): Operator {
     const { distinct, limit } = this.#select;
     const { execution } = this.#scope;
     for (const restriction of restrictions) this.#restrict(restriction);
-    const input = this.#planRows();
+    simplifyLeftJoins(this.#conditions, this.#scope);
+    const hasOwnOrder = this.summarizes || distinct || limit || this.#sortKeys.length > 0;
+    const input = order && !hasOwnOrder ? this.#planRowsIn(order) : this.#planRows();
     const needsSort = this.#sortKeys.length > 0 && !input.isOrdered;
     const results = this.#values.slice(0, this.columns.length);
     const unsorted = reportsJson ? withJsonFlag(results) : results;
@@ -199,6 +208,14 @@ class SimpleSelect implements ResolvedQuery {
     const condition = new Condition(applyTo(source), this.#scope, undefined);
     condition.span = span;
     this.#conditions.push(condition);
+  }
+
+  /** Like `#planRows`, but tries to provide the order of the enclosing query. */
+  #planRowsIn(order: OfferedOrder): PlannedFrom {
+    const keys = order.keys.map((key) => ({ ...key, expression: this.#values[key.position]! }));
+    const input = planFrom(this.#scope, this.#conditions, keys, order.isLimited);
+    order.isProvided = input.isOrdered;
+    return input;
   }
 
   /** Plans the rows from which the select list is computed. */

@@ -106,7 +106,7 @@ export class QueryGenerator {
     const where = this.maybe(() => `WHERE ${this.conditions(['t'], 0)}`, 3);
     const keys = this.several(() => this.sortKey('t'));
     return {
-      text: `SELECT id FROM t ${where} ORDER BY ${keys.join()}, id LIMIT 9`,
+      text: `SELECT id FROM ${this.random.pick(['t', 't', 'view0', 'view2', 'view3'])} t ${where} ORDER BY ${keys.join()}, id LIMIT 9`,
       isOrdered: true,
     };
   }

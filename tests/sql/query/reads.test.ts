@@ -100,6 +100,16 @@ describe('index advice', () => {
   });
 });
 
+test.for([
+  'SELECT (SELECT orders FROM totals WHERE user_id = u.id) FROM users u WHERE id < 3',
+  'SELECT * FROM (SELECT id AS n, email FROM users) ORDER BY n DESC LIMIT 5',
+  'SELECT * FROM "order" LEFT JOIN users u ON u.id = user_id WHERE u.id = 7',
+  'SELECT * FROM "order" LEFT JOIN users u ON u.id = user_id LEFT JOIN users v ON v.id = u.id WHERE v.id = 7 OR v.id = 8',
+])('%s reads only the keys that it needs', (query) => {
+  const connection = connect(`${SHOP}; CREATE INDEX by_user ON "order" (user_id)`);
+  expect(analyze(connection, `EXPLAIN ANALYZE ${query}`).keys).toBeLessThan(20);
+});
+
 test('a partial index serves only the parameters that satisfy its condition', () => {
   const connection = connect(
     `${SHOP}; CREATE INDEX open ON "order" (placed) WHERE status = 'open'`,
