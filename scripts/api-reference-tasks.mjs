@@ -30,6 +30,10 @@ export const SQL_TASKS = {
   Errors: 'SqlError Position',
 };
 
+export const LOAD_TASKS = {
+  'Loading a database': 'loadSqlite LoadSqliteOptions LoadProgress LoadResult',
+};
+
 export const KYSELY_TASKS = { 'Running queries': 'FerrisDialect subscribe' };
 
 export const DRIZZLE_TASKS = {

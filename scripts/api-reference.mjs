@@ -11,6 +11,7 @@ import {
   DRIZZLE_TASKS,
   KYSELY_TASKS,
   LEVEL_TASKS,
+  LOAD_TASKS,
   SQL_TASKS,
 } from './api-reference-tasks.mjs';
 
@@ -42,6 +43,16 @@ const PAGES = [
     description: 'The functions, types and options that ferrisdb/sql exports.',
     introduction:
       'This page lists everything that `ferrisdb/sql` exports. Start with [`sqlDatabase`](#sqldatabase), or see [the SQL guide](/start/sql/).',
+  },
+  {
+    slug: 'sql-load',
+    module: 'engine/sql/transfer/load',
+    entryPoint: 'engine/sql/transfer/load/index.ts',
+    tasks: LOAD_TASKS,
+    title: 'SQLite loader reference',
+    description: 'The functions and types that ferrisdb/sql/load exports.',
+    introduction:
+      'This page lists everything that `ferrisdb/sql/load` exports. For an introduction, see [Loading a SQLite database](/start/sql-data/#loading-a-sqlite-database).',
   },
   {
     slug: 'kysely',

@@ -89,6 +89,7 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
           { label: 'API reference', link: '/reference/api/' },
           { label: 'Level API reference', link: '/reference/level/' },
           { label: 'SQL API reference', link: '/reference/sql-api/' },
+          { label: 'SQLite loader reference', link: '/reference/sql-load/' },
           { label: 'Kysely adapter reference', link: '/reference/kysely/' },
           { label: 'Drizzle adapter reference', link: '/reference/drizzle/' },
           'reference/console',
