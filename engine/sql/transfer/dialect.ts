@@ -29,6 +29,8 @@ export interface TablePlan {
   readonly create: readonly string[];
   /** The columns whose values are dumped. */
   readonly columns: readonly Column[];
+  /** Foreign keys are checked at the end of a statement, and a row may refer to a later row. */
+  readonly needsOneInsert?: boolean;
 }
 
 /** @throws FERRIS_UNSUPPORTED for a name or a value that the database cannot store */

@@ -1,5 +1,5 @@
-// Dumps tables and views as a SQL script. The schema and all rows come from one snapshot, and only one page of
-// rows is in memory at a time.
+// Dumps tables and views as a SQL script. The schema and all rows come from one snapshot, and only
+// one page of rows is in memory at a time.
 //
 // No single script suits both SQLite and PostgreSQL, because they disagree on the types and literals
 // for blobs and infinities. sqlite.ts and postgresql/ define the two dialects.
@@ -80,7 +80,10 @@ function select(all: DumpSchema, names: readonly string[]): DumpSchema {
   return { tables, views: all.views.filter((view) => selected.has(view)), isPartial: true };
 }
 
-function* dumpRows({ table, columns }: TablePlan, { literal }: DumpPlan): Steps<void> {
+function* dumpRows(
+  { table, columns, needsOneInsert }: TablePlan,
+  { literal }: DumpPlan,
+): Steps<void> {
   const names = quoteNames(columns.map(({ name }) => name));
   const head = `INSERT INTO ${quoteName(table.name)} (${names}) VALUES\n`;
   const positions = columns.map((column) => table.columns.indexOf(column));
@@ -94,7 +97,7 @@ function* dumpRows({ table, columns }: TablePlan, { literal }: DumpPlan): Steps<
     yield (rows === 0 ? head : ',\n') + tuple;
     rows++;
     characters += tuple.length;
-    if (rows < INSERT_ROWS && characters < INSERT_CHARACTERS) return;
+    if (needsOneInsert || (rows < INSERT_ROWS && characters < INSERT_CHARACTERS)) return;
     rows = 0;
     characters = 0;
     yield ';\n';

@@ -98,3 +98,44 @@ test.each([
   await sql.exec(`CREATE TABLE t (${columns}); INSERT INTO t DEFAULT VALUES`);
   await expect(dumpText(sql, { dialect: 'postgresql' })).rejects.toThrow(message);
 });
+
+test('a dump whose foreign keys hold as it loads can run one statement at a time', async () => {
+  const sql = await emptySql();
+  await sql.exec(`CREATE TABLE tasks (owner INT REFERENCES staff);
+    CREATE TABLE staff (id INTEGER PRIMARY KEY, boss INT REFERENCES staff);
+    INSERT INTO staff VALUES ${Array.from({ length: 600 }, (_, id) => `(${id}, 599)`)};
+    INSERT INTO tasks VALUES (1)`);
+  const dump = await dumpText(sql);
+  const copy = await emptySql();
+  for (const statement of dump.split(';\n').slice(0, -1)) await copy.query(statement);
+  expect(await dumpText(copy)).toBe(dump);
+});
+
+test.each([
+  ['a row without a parent', 'INSERT INTO t VALUES (1, 2, NULL)'],
+  ['a missing parent table', 'CREATE TABLE u (a REFERENCES missing); INSERT INTO u VALUES (NULL)'],
+  [
+    'a dropped parent key',
+    'CREATE UNIQUE INDEX i ON t (c); CREATE TABLE u (a REFERENCES t (c)); DROP INDEX i',
+  ],
+  [
+    'a cycle',
+    'CREATE TABLE u (a INT PRIMARY KEY REFERENCES t); ALTER TABLE t ADD d INT REFERENCES u',
+  ],
+  ['a table too large for one INSERT', 'INSERT INTO t VALUES (1, 1, hex(zeroblob(900)))'],
+])('a dump turns foreign keys off for %s', async (_name, script) => {
+  const sql = await emptySql({ limits: { writeBytesMax: 3000 } });
+  await sql.exec(
+    `PRAGMA foreign_keys = OFF; CREATE TABLE t (a INT PRIMARY KEY, b INT REFERENCES t, c); ${script}`,
+  );
+  expect(await dumpText(sql)).toMatch(/^PRAGMA foreign_keys = OFF/);
+});
+
+test('a dump splits a table that refers to itself if its INSERT would be too long to parse', async () => {
+  const sql = await emptySql();
+  await sql.exec(`CREATE TABLE t (a INTEGER PRIMARY KEY, b INT REFERENCES t, c TEXT);
+    INSERT INTO t (c) VALUES ${Array(25).fill("(printf('%.90000c', ''''))")}`);
+  const copy = await emptySql();
+  await copy.exec(await dumpText(sql));
+  expect(await copy`SELECT sum(length(c)) AS n FROM t`).toEqual([{ n: 2_250_000 }]);
+});
