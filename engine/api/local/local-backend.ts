@@ -4,6 +4,7 @@
 //     get, scan, snapshot    --->  the store, synchronously
 //     backup, verify, import --->  table-jobs.ts, imports.ts
 
+import { isFerrisError } from '../../base/errors.ts';
 import type { FilesSource, Volume } from '../../env/files.ts';
 import type { CheckpointReport } from '../../lsm/backup.ts';
 import { Batch, BatchHeader } from '../../lsm/batch.ts';
@@ -111,8 +112,8 @@ export class LocalBackend implements Backend {
   ): Promise<CommitResult> {
     const { snapshot, openEnded, ticket } = commit;
     const held = this.#readers.snapshot(snapshot);
+    const isEmpty = commit.writes.length === BatchHeader.size;
     try {
-      const isEmpty = commit.writes.length === BatchHeader.size;
       const seen = held?.sequence ?? 0;
       if (isEmpty && (sync !== 'full' || this.#store.durableSequence >= seen))
         return NOTHING_WRITTEN;
@@ -129,6 +130,10 @@ export class LocalBackend implements Backend {
         conflict,
         versionstamp: conflict === undefined ? versionstampOf(version) : undefined,
       };
+    } catch (error) {
+      // Read-only files cannot be synced, and have no pending writes to wait for.
+      if (isEmpty && isFerrisError(error, 'FERRIS_READ_ONLY')) return NOTHING_WRITTEN;
+      throw error;
     } finally {
       if (snapshot !== undefined) this.#readers.releaseSnapshot(snapshot);
     }

@@ -1,6 +1,7 @@
 // CREATE and DROP for tables and views. Each is an ordinary transaction on the catalog. Dropping a
 // table deletes one range of keys, however large the table is.
 
+import { sequenceWrite } from '../change/sequences.ts';
 import { deleteBeforeDrop } from '../change/update-delete.ts';
 import type { SqlContext } from '../context.ts';
 import { invalid } from '../errors.ts';
@@ -41,7 +42,11 @@ export function* newTable(
   change.put({ ...definition, referencedBy });
   yield* linkChildren(change, definition.name);
   yield* linkParents(change, definition.name, definition.foreignKeys);
-  return { table: yield* change.table(definition.name), writes: [...writes, ...change.writes()] };
+  const table = yield* change.table(definition.name);
+  // A table whose creation was rolled back had the same ID, and its reservations were not undone.
+  context.idBlocks.delete(id);
+  if (table.autoincrement) writes.push(sequenceWrite(context, table));
+  return { table, writes: [...writes, ...change.writes()] };
 }
 
 /** As in SQLite, the names in the query are resolved only when a statement reads the view. */

@@ -4,6 +4,8 @@ import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Random, SimulatedCluster, TICKS_PER_MS } from '../../../engine/index.ts';
 import { retryConflicts, sqlDatabase } from '../../../engine/sql/index.ts';
+import { nodeFiles, open } from '../../../package/node.ts';
+import { scratch } from '../../cli/ferrisdb.ts';
 import { sampleSize } from '../../suite.ts';
 import { BACKENDS, type BackendName, collect, openEmpty } from '../../unit/engine/api/backends.ts';
 
@@ -169,4 +171,29 @@ test('the concurrent AUTOINCREMENT inserts of one client take turns', async () =
     Array.from({ length: 30 }, () => client.connect()`INSERT INTO t VALUES (NULL)`),
   );
   expect(await sql`SELECT max(id) AS id FROM t`).toEqual([{ id: 30 }]);
+});
+
+test.each([
+  ['ROLLBACK; BEGIN', '9223372036854775807', ''],
+  ['ROLLBACK; BEGIN', 'NULL', 'AUTOINCREMENT'],
+  ['ROLLBACK TO s', 'NULL', 'AUTOINCREMENT'],
+])('after %s, a new table ignores the ID %s of a discarded table', async (undo, id, option) => {
+  const { connection } = await setUp();
+  await connection.exec(`BEGIN; SAVEPOINT s;
+    CREATE TABLE a (id INTEGER PRIMARY KEY); INSERT INTO a VALUES (${id}); ${undo};
+    CREATE TABLE b (id INTEGER PRIMARY KEY ${option}); INSERT INTO b VALUES (NULL); COMMIT`);
+  expect(await connection`SELECT id FROM b`).toEqual([{ id: 1 }]);
+});
+
+test('a read-only database runs queries and transactions that do not write', async () => {
+  const directory = scratch();
+  const writer = await open({ files: nodeFiles(directory) });
+  await sqlDatabase(writer).exec(SCHEMA);
+  await writer.close();
+  const reader = await open({ files: nodeFiles(directory, { readOnly: true }) });
+  onTestFinished(() => reader.close());
+  const sql = sqlDatabase(reader);
+  expect(await sql`SELECT n FROM parent`).toEqual([{ n: 0 }]);
+  await sql.exec('BEGIN; SELECT n FROM parent; COMMIT');
+  await expect(sql`UPDATE parent SET n = 1`).rejects.toThrow('FERRIS_READ_ONLY');
 });
