@@ -126,7 +126,8 @@ export async function importRows(
     // A cell that was read in the wrong format often explains why a row was rejected.
     if (isFerrisError(error, 'FERRIS_SQL_CONSTRAINT'))
       error.message = [error.message, ...warnings].join('; note: ');
-    if (error instanceof Error) error.message += ` (${outcome})`;
+    // An AbortError's message is read-only, so an assignment would throw.
+    if (error instanceof Error) Reflect.set(error, 'message', `${error.message} (${outcome})`);
     throw error;
   }
   return warnings.length > 0 ? { columns, rows, warnings } : { columns, rows };

@@ -92,3 +92,9 @@ test.each([{ decimal: 'comma' }, { missing: 'NA' }, { missing: [0] }, { delimite
     await expect(result).rejects.toThrow('FERRIS_INVALID_ARGUMENT');
   },
 );
+
+test('an import that a signal cancels fails with the AbortError', async () => {
+  const onProgress = () => AbortSignal.abort().throwIfAborted();
+  const importing = importCsv(await emptySql(), 't', rowsOf('1;2'), { onProgress });
+  await expect(importing).rejects.toMatchObject({ name: 'AbortError' });
+});

@@ -214,3 +214,18 @@ test('a file with random damage loads, or fails with a typed error and leaves no
     expect(await namesIn(sql), `run ${run}`).toHaveLength(names.length);
   }
 });
+
+test('after an unknown outcome, a load keeps a table that another client may have created', async () => {
+  const sql = await emptySql();
+  const { run } = TransactDriver.prototype;
+  using spy = vi.spyOn(TransactDriver.prototype, 'run');
+  spy.mockImplementation(async function (this: TransactDriver, bound, sink) {
+    if (bound.statement.kind !== 'create-table') return run.call(this, bound, sink);
+    spy.mockRestore();
+    await sql.exec('CREATE TABLE numbers (n); INSERT INTO numbers VALUES (7)');
+    throw new FerrisError('FERRIS_UNKNOWN_OUTCOME', 'the leader crashed');
+  });
+  const error = await loadSqlite(sql, numbers(1)).catch(String);
+  expect(await sql`SELECT n FROM numbers`).toEqual([{ n: 7 }]);
+  expect(error).toContain('"numbers" may have been created');
+});

@@ -48,6 +48,8 @@ class Load {
   readonly #policy: LoadPolicy;
   readonly #warnings: string[];
   readonly #created: SchemaObject[] = [];
+  /** The object whose CREATE statement had an unknown outcome. */
+  #uncertain: SchemaObject | undefined;
 
   constructor(source: SqliteSource, policy: LoadPolicy) {
     this.#source = source;
@@ -74,24 +76,27 @@ class Load {
 
   /** Drops what the load created, and describes the outcome. */
   *undo(): LoadSteps<string> {
+    const note = this.#uncertain
+      ? `; ${quoteName(this.#uncertain.name)} may have been created`
+      : '';
     try {
       for (const { type, name } of this.#created.toReversed()) {
         yield* run(`DROP ${type} IF EXISTS ${quoteName(name)}`);
         this.#created.pop();
       }
-      return 'nothing was loaded';
+      return `nothing was loaded${note}`;
     } catch {
       const names = quoteNames(this.#created.map(({ name }) => name));
-      return `the load is incomplete; before you retry, drop ${names}`;
+      return `the load is incomplete; before you retry, drop ${names}${note}`;
     }
   }
 
-  /** Runs the steps that create an object. If their outcome is unknown, `undo` drops it too. */
+  /** Runs the steps that create an object. After an unknown outcome, it may be another client's. */
   *#create<T>(object: SchemaObject, steps: LoadSteps<T>): LoadSteps<T> {
     try {
       return yield* steps;
     } catch (error) {
-      if (isFerrisError(error, 'FERRIS_UNKNOWN_OUTCOME')) this.#created.push(object);
+      if (isFerrisError(error, 'FERRIS_UNKNOWN_OUTCOME')) this.#uncertain = object;
       throw error;
     }
   }
