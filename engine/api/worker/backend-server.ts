@@ -105,7 +105,7 @@ export class BackendServer {
     },
     watchRange: async ({ id, start, end, ignoresExpiry }) => {
       await this.#backend().watchRange(id, start, end, ignoresExpiry);
-      return undefined;
+      return ignoresExpiry;
     },
     cancelWatch: async (id) => {
       this.#backend().cancelWatch(id);

@@ -85,7 +85,8 @@ export interface Calls {
   };
   watchRange: {
     request: { id: WatchId; start: Uint8Array; end: Uint8Array | undefined; ignoresExpiry?: true };
-    response: undefined;
+    /** Repeats `ignoresExpiry`, unless the owner's release does not have that option. */
+    response: true | undefined;
   };
   cancelWatch: { request: WatchId; response: undefined };
   snapshot: { request: undefined; response: SnapshotId };

@@ -36,6 +36,9 @@ import { GetBatcher } from './get-batcher.ts';
 import { type CallName, type Calls, joinGroup } from './protocol.ts';
 import type { WorkerClient } from './worker-client.ts';
 
+/** An owner without `ignoresExpiry` fires the watch of a large range at once, so it is polled. */
+const POLL_MS = 1000;
+
 /** Writes that will be sent together at the end of the tick. */
 interface PendingWrites {
   readonly sync: SyncMode | undefined;
@@ -146,7 +149,12 @@ export class RemoteBackend implements Backend {
     ignoresExpiry?: true,
   ): Promise<void> {
     const request = { id, start: copyOf(start), end: end && copyOf(end) };
-    await this.#call('watchRange', ignoresExpiry ? { ...request, ignoresExpiry } : request);
+    const pollAtMs = performance.now() + POLL_MS;
+    const isConfirmed = await this.#call(
+      'watchRange',
+      ignoresExpiry ? { ...request, ignoresExpiry } : request,
+    );
+    if (ignoresExpiry && !isConfirmed) await sleep(Math.max(0, pollAtMs - performance.now()));
   }
 
   cancelWatch(id: WatchId): void {
