@@ -171,6 +171,7 @@ function rulesOf(table: Table): CompiledRules {
 function ruleOf(sql: string, table?: Table): Rule {
   let current: Environment;
   const evaluate = compileRule(parseExpression(sql), table, {
+    isCheck: table !== undefined,
     now: () => current.now(),
     random: () => current.random(),
     utcOffsetMs: (timeMs) => current.utcOffsetMs(timeMs),

@@ -47,6 +47,8 @@ export interface Environment {
   utcOffsetMs(timeMs: number): number;
   /** The connection's counters, for `last_insert_rowid()` and `changes()`. */
   readonly session: { readonly lastInsertId: bigint | undefined; readonly changes: number };
+  /** True in a CHECK constraint, where the date functions reject 'now', 'localtime' and 'utc'. */
+  readonly isCheck?: boolean;
 }
 
 /** A planned subquery. */

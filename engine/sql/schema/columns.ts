@@ -36,7 +36,7 @@ export function* addColumn(context: SqlContext, statement: AddColumn): Steps<voi
   const change = new CatalogChange(context);
   change.put(addConstraints({ ...old, columns }, constraints, execution));
   const table = yield* change.table(old.name);
-  checkTruthNames(table, statement.span);
+  checkTruthNames(table, statement.span, old);
   yield* linkParents(change, table.name, table.foreignKeys.slice(old.foreignKeys.length));
 
   const pending = new PendingWrites(context.limits, 'copy the rows to a new table in batches');

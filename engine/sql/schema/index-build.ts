@@ -118,7 +118,7 @@ export function* defineIndex(
   };
   const indexes = [...table.indexes, added];
   const changed = tableOf(context.prefix, { ...table, indexes, lastIndexId: id });
-  checkTruthNames(changed, statement.span);
+  checkTruthNames(changed, statement.span, table);
   return { table: changed, index: changed.indexes.at(-1) as Index };
 }
 

@@ -61,7 +61,7 @@ export function* renameColumn(context: SqlContext, statement: RenameColumn): Ste
     ({ column }) =>
       column.key === oldName.key ? { span: column.span, text: quoteName(newName.text) } : undefined,
   );
-  checkTruthNames(table, newName.span);
+  checkTruthNames(table, newName.span, old);
   const change = new CatalogChange(context);
   change.put(renameKeys(old, table));
   const rename = (name: string): string => (foldName(name) === oldName.key ? newName.text : name);

@@ -68,10 +68,18 @@ export function editExpressions(
 /**
  * In stored text, TRUE and FALSE are always constants, so that a new column cannot change what an
  * index contains. SQLite would read a column with that name, so the combination is rejected.
+ * @param old the table before the statement, which may already have such a CHECK constraint
  */
-export function checkTruthNames(table: TableDefinition, at: Span): void {
+export function checkTruthNames(table: TableDefinition, at: Span, old?: Table): void {
+  if (countAmbiguous(table) <= (old ? countAmbiguous(old) : 0)) return;
+  const feature = 'TRUE or FALSE in the definition of a table with a column of that name';
+  throw unsupported(feature, at, 'enclose the name in double quotes, or write 1 or 0');
+}
+
+/** Counts the expressions in which TRUE or FALSE is also the name of a column. */
+function countAmbiguous(table: TableDefinition): number {
   const names = ['true', 'false'].filter((name) => findColumn(table, name) >= 0);
-  if (names.length === 0) return;
+  if (names.length === 0) return 0;
   const texts = [
     ...table.columns.map(({ generated }) => generated?.sql),
     ...table.checks.map(({ sql }) => sql),
@@ -80,7 +88,5 @@ export function checkTruthNames(table: TableDefinition, at: Span): void {
   ];
   const isAmbiguous = (node: Expression): boolean =>
     'unless' in node && names.includes(node.unless?.column.key ?? '');
-  if (!texts.some((sql) => sql && findNode(parseExpression(sql), isAmbiguous))) return;
-  const feature = 'TRUE or FALSE in the definition of a table with a column of that name';
-  throw unsupported(feature, at, 'enclose the name in double quotes, or write 1 or 0');
+  return texts.filter((sql) => sql && findNode(parseExpression(sql), isAmbiguous)).length;
 }

@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { memoryFiles, open } from '../../../engine/index.ts';
 import { createContext } from '../../../engine/sql/context.ts';
 import { sqlDatabase } from '../../../engine/sql/index.ts';
+import { write } from '../../../engine/sql/requests.ts';
 import { addIndex } from '../../../engine/sql/schema/index-build.ts';
+import { putDescriptor, requireTable } from '../../../engine/sql/storage/catalog.ts';
 import type { CreateIndex } from '../../../engine/sql/syntax/ast.ts';
 import { parse } from '../../../engine/sql/syntax/parse.ts';
 import { TestDatabase } from '../storage/harness.ts';
@@ -43,6 +45,10 @@ test.each(
     INSERT INTO s VALUES ('1', 1.0); CREATE TABLE t (a "x), y (", b 'NOT NULL', c BOOLEAN DEFAULT false, d DEFAULT +1);
     INSERT INTO t DEFAULT VALUES; !ALTER TABLE t ADD e DEFAULT CURRENT_TIME; ALTER TABLE t ADD e DEFAULT TRUE;
     CREATE TABLE u (a DEFAULT none, b DEFAULT "it's"); INSERT INTO u DEFAULT VALUES RETURNING *; DROP TABLE u`,
+    'the clock in a CHECK': `CREATE TABLE t (a, b DEFAULT (date('now') > ''));
+    CREATE TABLE u (a, b, CHECK (date(a, b) <> CURRENT_TIME)); INSERT INTO t (a) VALUES ('2020-01-01');
+    INSERT INTO u VALUES ('2020-01-01', '+1 day'); !INSERT INTO u VALUES ('now', '+1 day');
+    !INSERT INTO u VALUES ('2020-01-01', 'localtime')`,
     'generated columns': `CREATE TABLE t (a, b AS (a + 1)); INSERT INTO t VALUES (1); ALTER TABLE t ADD c AS (b * 2);
     !ALTER TABLE t ADD d AS (a) STORED; !ALTER TABLE t ADD d AS (NULL) NOT NULL; !ALTER TABLE t DROP b;
     !CREATE TABLE u (a, b AS (random())); PRAGMA table_info(t)`,
@@ -136,4 +142,14 @@ test.each([
   other.exec(`BEGIN; ${second}`);
   db.sql.run(first);
   expect(() => other.run('COMMIT')).toThrow('FERRIS_CONFLICT');
+});
+
+test('a stored CHECK with TRUE and a column of that name does not prevent other changes', () => {
+  const db = new TestDatabase('CREATE TABLE t ("true" INT, a INT)');
+  const context = createContext();
+  const table = db.transact(requireTable(context, 't'));
+  db.transact(write([putDescriptor(context, { ...table, checks: [{ sql: 'a = TRUE' }] })]));
+  db.sql.exec('CREATE INDEX i ON t (a); ALTER TABLE t ADD b INT; INSERT INTO t VALUES (5, 1, 0)');
+  expect(() => db.sql.run('INSERT INTO t VALUES (5, 5, 0)')).toThrow('CHECK');
+  expect(() => db.sql.run('CREATE INDEX j ON t (a) WHERE a = TRUE')).toThrow('TRUE or FALSE');
 });

@@ -50,7 +50,7 @@ const INVALID_DATE: CalendarDate = { year: Number.NaN, month: 1, day: 1 };
 /** SQLite consults the time zone only from 1970 until this instant, shortly before 2^31 seconds. */
 const ZONE_RULES_END = UNIX_EPOCH + 2_147_385_600_000;
 
-export class Moment {
+export class DateTime {
   instant: number = Number.NaN;
   /** Set by the 'subsec' modifier. */
   showsMilliseconds = false;
@@ -63,24 +63,24 @@ export class Moment {
   #zone: 'utc' | 'localtime' | undefined;
 
   /** Returns `undefined` if the arguments do not describe a valid time. */
-  static from([value = 'now', ...rest]: readonly Present[], site: CallSite): Moment | undefined {
-    const moment = new Moment(site);
+  static from([value = 'now', ...rest]: readonly Present[], site: CallSite): DateTime | undefined {
+    const dateTime = new DateTime(site);
     const modifiers = rest.map((modifier) => lowerAscii(beforeNul(toText(modifier))));
     const text = typeof value === 'number' ? '' : beforeNul(toText(value));
     const number = typeof value === 'number' ? value : parseNumber(text);
     if (number === undefined) {
-      moment.#readText(text, modifiers);
+      dateTime.#readText(text, modifiers);
     } else {
       const hasUnit = /^(auto|julianday|unixepoch)$/.test(modifiers[0] ?? '');
-      moment.#readNumber(Number(number), hasUnit ? modifiers.shift() : undefined);
+      dateTime.#readNumber(Number(number), hasUnit ? modifiers.shift() : undefined);
     }
     for (const [index, modifier] of modifiers.entries()) {
-      if (Number.isNaN(moment.instant)) return undefined;
+      if (Number.isNaN(dateTime.instant)) return undefined;
       const isRedundant = modifier === 'auto' && index === 0 && number === undefined;
-      if (!isRedundant) moment.#modify(modifier);
+      if (!isRedundant) dateTime.#modify(modifier);
     }
-    if (rest.length === 0 && moment.date.day > 28) moment.#date = undefined;
-    return isInRange(moment.instant) ? moment : undefined;
+    if (rest.length === 0 && dateTime.date.day > 28) dateTime.#date = undefined;
+    return isInRange(dateTime.instant) ? dateTime : undefined;
   }
 
   private constructor(site: CallSite) {
@@ -107,7 +107,7 @@ export class Moment {
   #readText(text: string, modifiers: readonly string[]): void {
     const word = lowerAscii(text);
     if (word === 'now' || SUBSECOND.test(word)) {
-      this.instant = UNIX_EPOCH + Math.floor(environmentOf(this.#site).now());
+      this.instant = UNIX_EPOCH + Math.floor(clockOf(this.#site).now());
       this.showsMilliseconds = word !== 'now';
       this.#zone = 'utc';
       return;
@@ -184,7 +184,7 @@ export class Moment {
   }
 
   #convertTo(zone: 'utc' | 'localtime'): void {
-    const environment = environmentOf(this.#site);
+    const environment = clockOf(this.#site);
     if (!isInRange(this.instant)) {
       // SQLite returns an unrelated date.
       const remedy = "for seconds since 1970, put 'unixepoch' first";
@@ -219,6 +219,12 @@ export class Moment {
   }
 }
 
+/** As in SQLite, a CHECK constraint can use CURRENT_DATE, but not `date('now')`. */
+function clockOf(site: CallSite): Environment {
+  const isRejected = site.environment?.isCheck && !site.name.startsWith('current_');
+  return environmentOf(isRejected ? { ...site, environment: undefined } : site);
+}
+
 /** Parses HH:MM, HH:MM:SS or HH:MM:SS.SSS, and an optional offset from UTC. */
 function parseTime(text: string): (TimeOfDay & { offsetMs?: number }) | undefined {
   const [, hour, minute, whole = 0, fraction = 0, zone] = TIME.exec(text) ?? [];
@@ -244,7 +250,7 @@ function excessDays(date: CalendarDate): number {
 
 /** Converts from UTC. A year without time zone rules borrows those of a year near 2000. */
 function localFields(
-  { instant, date, time }: Moment,
+  { instant, date, time }: DateTime,
   environment: Environment,
 ): [CalendarDate, TimeOfDay] {
   const hasRules = instant >= UNIX_EPOCH && instant <= ZONE_RULES_END;
