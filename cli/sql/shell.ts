@@ -12,7 +12,13 @@ import { driverOf } from '../../engine/sql/database.ts';
 import { checkControl, isControl } from '../../engine/sql/drivers/common.ts';
 import { type Bound, isReadOnly } from '../../engine/sql/drivers/transact.ts';
 import { invalid } from '../../engine/sql/errors.ts';
-import { retryConflicts, type SqlDatabase, SqlError, sqlDatabase } from '../../engine/sql/index.ts';
+import {
+  type PlanNode,
+  retryConflicts,
+  type SqlDatabase,
+  SqlError,
+  sqlDatabase,
+} from '../../engine/sql/index.ts';
 import { DEFAULT_LIMITS } from '../../engine/sql/limits.ts';
 import { executeStatement, type StatementResult } from '../../engine/sql/statement.ts';
 import { parse } from '../../engine/sql/syntax/parse.ts';
@@ -22,7 +28,7 @@ import type { Row } from '../../engine/sql/values/value.ts';
 import { type Database, FerrisError } from '../../package/node.ts';
 import { Failure, failureOf } from '../failure.ts';
 import type { Session } from '../session.ts';
-import { counted, quoted, tell, write } from '../terminal.ts';
+import { counted, printable, quoted, tell, write } from '../terminal.ts';
 import { type LimitFlags, sqlOptionsOf, withFlagNames } from './flags.ts';
 import { caretLines, JsonPrinter, type RowPrinter, TablePrinter } from './print.ts';
 import { printRelations } from './schema-commands.ts';
@@ -135,11 +141,13 @@ export class Shell {
     const { sql } = await this.#open(false);
     const printer = this.#printer();
     let columns: readonly string[] = [];
+    let plan: PlanNode | undefined;
     const pages = streamSteps(sql, function* (context) {
-      ({ columns } = yield* executeStatement(statement, parameters, context));
+      ({ columns, plan } = yield* executeStatement(statement, parameters, context));
     });
     for await (const page of pages) await printer.add(page.columns, page.rows);
     await printer.finish(columns);
+    this.#advise(plan);
   }
 
   async #commit({ pieces, mayWrite }: Collected): Promise<void> {
@@ -175,11 +183,12 @@ export class Shell {
     for (const result of results) await this.#print(result);
   }
 
-  async #print({ kind, columns, rows, changes, lastInsertId }: Completed): Promise<void> {
+  async #print({ kind, columns, rows, changes, lastInsertId, plan }: Completed): Promise<void> {
     if (columns.length > 0) {
       const printer = this.#printer();
       await printer.add(columns, rows);
       await printer.finish(columns);
+      this.#advise(plan);
     } else if (this.#options.json) {
       const id = lastInsertId === undefined ? '' : `,"lastInsertId":${lastInsertId}`;
       await write(`{"changes":${changes}${id}}\n`);
@@ -187,6 +196,15 @@ export class Shell {
       const isChange = ['insert', 'update', 'delete'].includes(kind);
       tell(isChange ? `${counted(changes, 'row')} changed` : 'ok');
     }
+  }
+
+  /** Prints the index advice of an EXPLAIN, if standard error is a terminal. */
+  #advise(plan: PlanNode | undefined): void {
+    if (plan === undefined || this.#options.json || !process.stderr.isTTY) return;
+    const { advice, children } = plan;
+    if (advice) tell(printable(`hint: table ${advice.table}: ${advice.reason}`));
+    if (advice?.createIndex) tell(`  ${printable(advice.createIndex)};`);
+    for (const child of children) this.#advise(child);
   }
 
   async #command(line: string): Promise<void> {

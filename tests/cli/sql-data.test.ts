@@ -117,6 +117,19 @@ describe('sql', () => {
     );
   });
 
+  test.each(['%', 'BEGIN; %; COMMIT'])(
+    'EXPLAIN gives advice only on a terminal: %s',
+    async (form) => {
+      const directory = newDirectory();
+      await cli([directory, 'sql', 'CREATE TABLE t (a INT)']);
+      const words = [directory, 'sql', form.replace('%', 'EXPLAIN SELECT * FROM t WHERE a = 1')];
+      const { stdout, stderr } = await cli(words, { isTTY: true });
+      expect(stderr).toMatch(/^hint: .*\n {2}CREATE INDEX .*;\n$/);
+      expect(await cli(words)).toEqual({ status: 0, stdout, stderr: '' });
+      expect((await cli([...words, '--json'], { isTTY: true })).stderr).toBe('');
+    },
+  );
+
   test('lists views', async () => {
     const input = 'CREATE VIEW v AS SELECT 1;\n.tables\n.schema v\n';
     const { stdout } = await cli([newDirectory(), 'sql'], { input });
