@@ -24,7 +24,7 @@ import { toResultObject } from '../api/values.ts';
 type Schema = Record<string, unknown>;
 type Query = Parameters<AsyncBatchRemoteCallback>[0][number];
 
-/** What the sessions of one Drizzle database share. */
+/** The state that the sessions of one Drizzle database share. */
 export interface SessionSetup {
   readonly sql: SqlDatabase;
   readonly dialect: SQLiteAsyncDialect;

@@ -1,4 +1,4 @@
-// The lock that makes Kysely's migrators take turns, for example in two tabs that open together.
+// The lock that serializes Kysely's migrators, for example in two tabs that open together.
 //
 // As on SQLite, migrations run outside a transaction, so that they can turn foreign keys off and
 // build indexes online. The lock is therefore a lease, in the `is_locked` column of Kysely's table:

@@ -1,7 +1,7 @@
 // Queues for the inserts into AUTOINCREMENT tables.
 //
 // Each such insert updates its table's counter, so only one of many concurrent inserts can commit,
-// and a large burst would run out of retries. The inserts of one client take turns instead.
+// and a large burst would run out of retries. The inserts of one client run serially instead.
 
 import type { SqlContext } from '../context.ts';
 import { isTable } from '../storage/catalog.ts';

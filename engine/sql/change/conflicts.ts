@@ -1,4 +1,4 @@
-// What happens to a row that violates a constraint. The OR clause of the statement decides, or
+// The handling of a row that violates a constraint. The OR clause of the statement decides, or
 // without one, the ON CONFLICT clause of the constraint:
 //
 //               UNIQUE, PRIMARY KEY       NOT NULL           CHECK

@@ -143,7 +143,7 @@ export interface MissingTable {
   readonly referencedBy: readonly string[];
 }
 
-/** What the catalog stores under a name. */
+/** The catalog entry for a name. */
 export type Descriptor = Table | View | MissingTable;
 
 /** An index without the fields that are derived from the others. */

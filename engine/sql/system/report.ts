@@ -1,4 +1,4 @@
-// What the system tables and the pragmas that describe the database have in common.
+// The definitions shared by the system tables and the pragmas that describe the database.
 
 import type { SqlContext } from '../context.ts';
 import type { Steps } from '../requests.ts';

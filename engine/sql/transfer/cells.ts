@@ -15,7 +15,7 @@ export type CellType = 'INTEGER' | 'REAL' | 'TEXT';
 
 export type DecimalMark = '.' | ',';
 
-/** How to convert the cells of one column. */
+/** The rules for converting the cells of one column. */
 export interface CellFormat {
   readonly type: CellType;
   /** Without a decimal mark, only plain numbers are converted. */
@@ -28,7 +28,7 @@ const FORMATTED: Record<DecimalMark, RegExp> = {
   '.': /^[-\u2212]?(\d+|[1-9]\d{0,2}([,'’\p{Zs}])\d{3}(\2\d{3}){0,5}|[1-9]\d?(,\d\d){1,7},\d{3})(\.\d+)?(e[+-]\d+)?$/iu,
   ',': /^[-\u2212]?(\d+|[1-9]\d{0,2}([.'’\p{Zs}])\d{3}(\2\d{3}){0,5})(,\d+)?(e[+-]\d+)?$/iu,
 };
-/** What spreadsheets, statistics packages and databases write for a missing value. */
+/** The text that spreadsheets, statistics packages and databases write for a missing value. */
 const COMMON_MARKER = /^(#?n\/a|na|n\.a\.|<na>|nan|null|none|\\n|--?|[–—?]|\.{1,3})$/i;
 const INTEGER = /^(0|-?[1-9]\d{0,18})$/;
 /** An exponent needs a sign, because identifiers such as 2E10 are common. */

@@ -35,7 +35,7 @@ export interface Remedies {
   text(column: string): string;
 }
 
-/** What the caller or an existing table requires of a column. */
+/** The requirements on a column, from the caller or an existing table. */
 export interface ColumnRule {
   /** The spelling of the name in an existing table. */
   readonly name?: string;
@@ -54,7 +54,7 @@ interface Example {
 const AMBIGUOUS = /^[-\u2212]?[1-9]\d{0,2}[.,]\d{3}$/;
 /** Phone numbers and other codes are often written in groups of three digits. */
 const GROUPED_CODE = /^\d{3}([ .]\d{3}){2,5}$/;
-/** What surrounds the number in an amount such as $5, 12 % or (3.50). */
+/** The characters around the number in an amount such as $5, 12 % or (3.50). */
 const DECORATION = /^[-+\u2212(<>.\s\p{Sc}]{1,4}|[-%)\s\p{Sc}]{1,3}$/gu;
 const SHOWN_CHARACTERS_MAX = 40;
 

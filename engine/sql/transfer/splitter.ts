@@ -22,7 +22,7 @@ const TOKEN = /--|\/\*|[\w$\u0080-\ufefe]+|\S/g;
 /** The only tokens that matter once a statement is known not to be a trigger. */
 const DELIMITER = /--|\/\*|[;'"`[]/g;
 
-/** What the tokens so far say about the statement. */
+/** The state of the splitter within a statement. */
 type Phase = 'start' | 'create' | 'ordinary' | 'trigger' | 'trigger ;' | 'trigger ; END';
 
 /** A statement or a command, and where it starts in the input. Lines and columns start at 1. */

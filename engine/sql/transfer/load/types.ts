@@ -1,6 +1,6 @@
 // The options and results of a load.
 
-/** What a load does with data that FerrisDB cannot store as it is. By default, the load fails. */
+/** The handling of data that FerrisDB cannot store as it is. By default, the load fails. */
 export interface LoadPolicy {
   /** Makes a column flexible if it has values of another type than its own. No value changes. */
   readonly flexibleTypes?: boolean | undefined;
@@ -13,7 +13,7 @@ export interface RunOptions extends LoadPolicy {
   readonly onProgress?: ((progress: LoadProgress) => void | Promise<void>) | undefined;
 }
 
-/** How far a load has come. */
+/** The progress of a load. */
 export interface LoadProgress {
   /** The table whose rows are being copied. */
   readonly table: string;
