@@ -76,7 +76,8 @@ export function defineTable(
     referencedBy: [],
     ...(declared?.autoincrement && { autoincrement: true }),
   };
-  checkConflictClauses(table, keys);
+  // An ID has no index in SQLite, so no constraint is merged with it.
+  checkConflictClauses(table, generatesIds ? keys.filter((key) => key !== rowKey) : keys);
   return addConstraints(definition, statement.constraints, environment);
 }
 
@@ -148,7 +149,11 @@ function checkConflictClauses(table: NamedColumns, keys: readonly KeyConstraint[
   for (const { columns, onConflict, span } of keys) {
     const id = keyIdentity(keyParts(table, columns));
     if (clauses.has(id) && clauses.get(id) !== onConflict)
-      throw unsupported('equal keys with different ON CONFLICT clauses', span, 'remove one');
+      throw unsupported(
+        'equal keys with different ON CONFLICT clauses',
+        span,
+        'give both the same clause, or remove one key',
+      );
     clauses.set(id, onConflict);
   }
 }

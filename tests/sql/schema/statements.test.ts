@@ -153,3 +153,23 @@ test('a stored CHECK with TRUE and a column of that name does not prevent other 
   expect(() => db.sql.run('INSERT INTO t VALUES (5, 5, 0)')).toThrow('CHECK');
   expect(() => db.sql.run('CREATE INDEX j ON t (a) WHERE a = TRUE')).toThrow('TRUE or FALSE');
 });
+
+const CLAUSES = ['', 'ON CONFLICT IGNORE', 'ON CONFLICT REPLACE'];
+
+test.each(CLAUSES)('an ID with "%s" can also be UNIQUE with another clause', (first) => {
+  for (const second of CLAUSES) {
+    const twins = new Twins();
+    twins.run(`CREATE TABLE t (id INTEGER PRIMARY KEY ${first}, n, UNIQUE (id) ${second})`);
+    for (const text of [
+      'INSERT INTO t VALUES (1, 1), (2, 2)',
+      'INSERT INTO t VALUES (1, 3)',
+      'INSERT INTO t VALUES (1, 4) ON CONFLICT (id) DO UPDATE SET n = 5',
+      'INSERT OR REPLACE INTO t VALUES (1, 6)',
+      'UPDATE t SET id = 1 WHERE id = 2',
+    ]) {
+      twins.run(text);
+      twins.run('SELECT * FROM t');
+    }
+    twins.compare();
+  }
+});
