@@ -57,9 +57,10 @@ export class OpenTransaction {
       await this.#outcome;
     } catch (error) {
       if (!isFerrisError(error, 'FERRIS_CONFLICT')) throw error;
-      const message =
-        'the transaction was rolled back because of a concurrent change; run it again from BEGIN';
-      throw new FerrisError('FERRIS_CONFLICT', message, {}, error);
+      // The remedies in the original message apply only to `transact`.
+      const [place = ''] = / on key .*(?=\);)/.exec(error.message) ?? [];
+      const message = `the transaction was rolled back because of a concurrent change${place}; run it again from BEGIN, for example with retryConflicts`;
+      throw new FerrisError('FERRIS_CONFLICT', message);
     }
   }
 

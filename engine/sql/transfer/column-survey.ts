@@ -130,11 +130,15 @@ export class ColumnSurvey {
   }
 
   /** Describes what is guessed or doubtful about reading the column in a format. */
-  *warnings({ type, mark, isMissing }: CellFormat, remedies: Remedies): Generator<string> {
+  *warnings(
+    { type, mark, isMissing }: CellFormat,
+    remedies: Remedies,
+    columns: readonly ColumnSurvey[],
+  ): Generator<string> {
     const { misfit, rewritten } = this.#readings[mark ?? 'plain'];
     const keepText = `to keep the column as text, ${remedies.text(this.name)}`;
     if (misfit) {
-      yield* this.#misfitWarning(type, remedies);
+      yield* this.#misfitWarning(type, remedies, columns);
     } else if (rewritten && mark && mark !== this.#options.decimal) {
       const problem = `was read as ${plainNumber(rewritten.cell, mark)}`;
       const otherwise = this.#readings.plain.misfit
@@ -149,6 +153,11 @@ export class ColumnSurvey {
       yield this.#describe(this.#marker, `cannot be NULL in a key; ${keepText}`);
     }
     if (type === 'TEXT') return;
+    const withPoint = this.#readings[','].misfit;
+    if (withPoint && mark === '.' && this.#options.decimal === ',') {
+      const problem = `has a decimal point, but was read as ${Number(withPoint.cell)}`;
+      yield this.#describe(withPoint, `${problem}; ${keepText}`);
+    }
     if (!mark && this.#ambiguous?.cell.includes('.')) {
       const problem = `is ambiguous, and was read as ${Number(this.#ambiguous.cell)}`;
       yield this.#describe(this.#ambiguous, `${problem}; ${choices(this.#ambiguous, remedies)}`);
@@ -173,7 +182,11 @@ export class ColumnSurvey {
   }
 
   /** Explains why a column in which most cells look like numbers is not read as numbers. */
-  *#misfitWarning(type: CellType, remedies: Remedies): Generator<string> {
+  *#misfitWarning(
+    type: CellType,
+    remedies: Remedies,
+    columns: readonly ColumnSurvey[],
+  ): Generator<string> {
     const { plain, '.': point, ',': comma } = this.#readings;
     const outcome = type === 'TEXT' ? ', so the column is TEXT' : '';
     if (!point.misfit || !comma.misfit) {
@@ -182,7 +195,8 @@ export class ColumnSurvey {
       const remedy = isAmbiguous
         ? choices(example, remedies)
         : `if it is a number, ${remedies.decimal(point.misfit ? ',' : '.')}`;
-      yield this.#describe(example, `is ambiguous${outcome}; ${remedy}`);
+      const problem = this.#disagreement(columns) ?? 'is ambiguous';
+      yield this.#describe(example, `${problem}${outcome}; ${remedy}`);
       return;
     }
     const example = point.misfit.row >= comma.misfit.row ? point.misfit : comma.misfit;
@@ -192,6 +206,15 @@ export class ColumnSurvey {
       ? `is not a plain number${outcome}; write all numbers in one format, without units or padding`
       : `is not a number${outcome}; if it marks a missing value, ${remedies.missing(shorten(example.cell))}`;
     yield this.#describe(example, `${problem}; if it is text, ${remedies.text(this.name)}`);
+  }
+
+  /** Names a cell in another column that rules out this column's decimal mark, if there is one. */
+  #disagreement(columns: readonly ColumnSurvey[]): string | undefined {
+    const mark = this.evidence;
+    const other = columns.find(({ evidence }) => evidence !== undefined && evidence !== mark);
+    if (mark === undefined || other === undefined) return undefined;
+    const cell = JSON.stringify(shorten(other.#readings[mark].misfit!.cell));
+    return `has a different decimal mark from ${cell} in column ${JSON.stringify(other.name)}`;
   }
 
   #fits(mark: DecimalMark): boolean {

@@ -118,7 +118,7 @@ export class TableSurvey {
       })),
       formats,
       warnings: this.#columns.flatMap((column, index) =>
-        mayBeNumeric(index) ? [...column.warnings(formats[index]!, remedies)] : [],
+        mayBeNumeric(index) ? [...column.warnings(formats[index]!, remedies, candidates)] : [],
       ),
     };
   }

@@ -34,6 +34,7 @@ describe.each(BACKENDS)('on the %s backend', (backend) => {
     await expect(connection`COMMIT`).rejects.toMatchObject({
       code: 'FERRIS_CONFLICT',
       retryable: true,
+      message: expect.stringMatching(/on key .*retryConflicts$/),
     });
     expect(connection.inTransaction).toBe(false);
     await connection`ROLLBACK`;
