@@ -49,14 +49,18 @@ export function tableNames(nodes: readonly Part[]): Name[] {
 }
 
 /** Like `readTables`, for the result of `tableNames`. */
-export function* readNamedTables(names: readonly Name[], execution: Execution): Steps<void> {
-  const queue = [...names];
-  for (const { key, text } of queue) {
-    if (execution.tables.has(key)) continue;
-    const relation = yield* readRelation(execution.context, text);
+export function* readNamedTables(
+  names: readonly Name[],
+  { context, tables }: Pick<Execution, 'context' | 'tables'>,
+): Steps<void> {
+  let queue = names;
+  for (let next = 0; next < queue.length; next++) {
+    const { key, text } = queue[next]!;
+    if (tables.has(key)) continue;
+    const relation = yield* readRelation(context, text);
     if (relation === undefined) continue;
-    execution.tables.set(key, relation);
-    if (isView(relation)) queue.push(...tableNames([relation.select]));
+    tables.set(key, relation);
+    if (isView(relation)) queue = queue.concat(tableNames([relation.select]));
   }
 }
 

@@ -32,13 +32,14 @@ export function* runSelect(
 ): Steps<string[]> {
   let plan = context.plans.get(select) as CachedPlan | undefined;
   const names = plan?.names ?? tableNames([select]);
-  const execution = new Execution(context, parameters);
-  yield* readNamedTables(names, execution);
+  const tables: Execution['tables'] = new Map();
+  yield* readNamedTables(names, { context, tables });
 
-  if (plan?.isIdle && hasSameTables(plan, execution)) {
+  if (plan?.isIdle && hasSameTables(plan, tables)) {
     plan.isIdle = false;
     plan.execution.bind(context, parameters);
   } else {
+    const execution = new Execution(context, parameters, false, tables);
     plan = { names, execution, query: planWithTables(select, execution), isIdle: false };
     if (execution.memoryBytes === 0 && !execution.hasReadParameters)
       context.plans.set(select, plan);
@@ -50,7 +51,7 @@ export function* runSelect(
 }
 
 /** The catalog returns the same object for as long as a descriptor is unchanged. */
-function hasSameTables({ execution }: CachedPlan, { tables }: Execution): boolean {
+function hasSameTables({ execution }: CachedPlan, tables: Execution['tables']): boolean {
   for (const [key, table] of tables) if (execution.tables.get(key) !== table) return false;
   return execution.tables.size === tables.size;
 }

@@ -67,6 +67,7 @@ export class Lexer {
 
   #skipSpace(): void {
     for (;;) {
+      while (this.#text[this.#offset] === ' ') this.#offset++;
       if (this.#text.startsWith('/*', this.#offset)) {
         // As in SQLite, the end of the text also ends a comment.
         const close = this.#text.indexOf('*/', this.#offset + 2);

@@ -67,7 +67,7 @@ function* parseStatements(text: string, memoryBytesMax?: number): Generator<Stat
     if (parser.at(';')) continue;
     const body = parseStatement(parser);
     if (!parser.atStatementEnd()) throw parser.expected('the end of the statement');
-    yield { ...body, text: parser.textOf(body.span), parameters: parser.parameters };
+    yield Object.assign(body, { text: parser.textOf(body.span), parameters: parser.parameters });
   }
 }
 

@@ -88,6 +88,7 @@ function parseCompound(parser: Parser): Select {
       `ORDER BY and LIMIT must follow the last query of ${next.keyword}`,
       next.span,
     );
+  if (compound.length === 0 && orderBy.length === 0 && !limit && !first.values) return first;
   const span = parser.spanFrom(first.span);
   return { ...first, compound, orderBy, limit, offset, height: parser.height, span };
 }
