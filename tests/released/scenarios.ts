@@ -14,7 +14,8 @@ export async function scenariosIn(checkout: string): Promise<Map<string, AnyScen
     'src/{widgets,exercise}/*/*.ts',
   ];
   for (const path of globSync(pattern, { cwd: checkout }).sort()) {
-    if (/worker|svelte|facts|harness/.test(path)) continue; // they work when they are imported
+    // These modules run simulations or need a browser as soon as they are imported.
+    if (/worker|svelte|facts|harness|predictions/.test(path)) continue;
     const module: Record<string, unknown> = await importFrom(checkout, path).catch(() => ({}));
     for (const value of Object.values(module))
       if (isScenario(value) && !found.has(value.id)) found.set(value.id, value);

@@ -25,7 +25,7 @@ test('every runtime dependency is imported by the engine or the CLI', () => {
   const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
   const imported = sources('{engine,cli}/**/*.ts').flatMap(importsOf);
   const problems = Object.keys(dependencies).filter(
-    (name) => !imported.some(({ specifier }) => specifier.split('/')[0] === name),
+    (name) => !imported.some(({ specifier }) => `${specifier}/`.startsWith(`${name}/`)),
   );
   expectNone(problems, 'The packages of the site and the tests belong into src/package.json.');
 });
