@@ -178,7 +178,7 @@ test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {
   const packages = readdirSync(join(folder, 'node_modules')).filter(
     (name) => !name.startsWith('.'),
   );
-  expect(packages).toEqual(['commander', 'ferrisdb', 'fflate', 'idb', 'papaparse']);
+  expect(packages).toEqual(['@sqlite.org', 'commander', 'ferrisdb', 'fflate', 'idb', 'papaparse']);
   expect(existsSync(join(folder, 'node_modules/.bin/node'))).toBe(false);
   expectOtherEntryPoints(folder);
   expectSql(folder);

@@ -71,16 +71,16 @@ const MUTANTS = [
     name: 'a key that was not there counts as not read',
     edits: one(
       'txn/store-transaction.ts',
-      'this.#state.get(keys)',
-      'this.#state.get(keys, keys.some((key) => this.#store.get(key, this.#snapshot)))',
+      'this.state.get(keys)',
+      'this.state.get(keys, keys.some((key) => this.#store.get(key, this.#snapshot)))',
     ),
   },
   {
     name: 'the snapshot is let go before the check',
     edits: one(
       'txn/store-transaction.ts',
-      '    const { commit, writes } = this.#state;\n',
-      '    const { commit, writes } = this.#state;\n    this.abandon();\n    this.#store.compactRange();\n    while (this.#store.workDue) this.#store.work();\n',
+      '    const { commit, writes } = this.state;\n',
+      '    const { commit, writes } = this.state;\n    this.abandon();\n    this.#store.compactRange();\n    while (this.#store.workDue) this.#store.work();\n',
     ),
   },
   {
