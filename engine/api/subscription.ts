@@ -39,7 +39,7 @@ export interface SubscriptionHome {
   readonly isClosed?: () => boolean;
 }
 
-/** What a subscription reads, such as a range or a query. It keeps its latest result. */
+/** The source of a subscription, such as a range or a query. It keeps its latest result. */
 export interface SubscriptionSource<T> {
   /** The form of the call, for error messages. */
   readonly usage: string;

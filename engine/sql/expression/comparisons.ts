@@ -15,7 +15,7 @@ export type Truth = 1n | 0n | null;
 /** Tests a value, which has already been computed, against operands that depend on the row. */
 export type Test = (value: SqlValue, row: Row) => Truth;
 
-/** What a comparison applies to both of its operands. */
+/** The conversion that a comparison applies to both of its operands. */
 export interface Conversion {
   readonly affinity: ComparisonAffinity;
   readonly collation: Collation;

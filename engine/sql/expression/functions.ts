@@ -23,7 +23,7 @@ const FUNCTIONS: ReadonlyMap<string, ScalarFunction> = new Map(
   }),
 );
 
-/** What to write in place of common functions of PostgreSQL, MySQL and SQL Server. */
+/** Replacements for common functions of PostgreSQL, MySQL and SQL Server. */
 const ALTERNATIVES: readonly [names: string, alternative: string][] = [
   ['now getdate sysdate', "datetime('now')"],
   ['curdate', "date('now')"],

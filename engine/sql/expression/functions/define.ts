@@ -1,4 +1,4 @@
-// What a scalar function is, and the usual ways to define one.
+// The interface of a scalar function, and the usual ways to define one.
 
 import { invalid, type Position } from '../../errors.ts';
 import type { Present } from '../../values/convert.ts';

@@ -11,7 +11,7 @@ import type {
   Values,
 } from './queries.ts';
 
-/** What a statement does with a row that violates a constraint (change/conflicts.ts). */
+/** The treatment of a row that violates a constraint (change/conflicts.ts). */
 export type Resolution = 'ABORT' | 'IGNORE' | 'REPLACE';
 
 export interface Insert extends Node {
