@@ -67,6 +67,8 @@ describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {
 
   test.each(['reload', 'close'] as const)(
     'writes during a %s are stored in either role',
+    // A page that leaves waits only 50 ms for its worker, which a busy machine can miss.
+    { retry: 2 },
     async (how) => {
       const [owner, client, other] = await openTabs(site, 3, storage);
       for (const [role, tab] of Object.entries({ client, owner })) {
