@@ -15,7 +15,7 @@
 // 4. The zeros are truncated when the last handle is closed. They remain if the process ends before
 //    that; see rule 9 in files.ts.
 //
-// docs/decisions/0015-logs-sync-into-a-reserve.md has the measurements.
+// docs/decisions/0015-log-preallocation.md has the measurements.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import type { File } from './files.ts';

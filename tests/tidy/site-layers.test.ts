@@ -1,4 +1,4 @@
-// The layers of the site (docs/decisions/0048-one-kit-and-narrated-steps.md), and the layout of the
+// The layers of the site (docs/decisions/0048-figure-kit-and-narration.md), and the layout of the
 // unit tests.
 
 import { existsSync, globSync } from 'node:fs';

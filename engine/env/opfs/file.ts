@@ -14,7 +14,7 @@
 // 3. A deleted file's buffer is discarded, because its handle may be reused for another file.
 // 4. A log's preallocated zeros (preallocation.ts) follow the data until its last handle is closed.
 //
-// docs/decisions/0014-a-task-is-written-at-once.md describes the consequences for writes.
+// docs/decisions/0014-opfs-write-buffering.md describes the consequences for writes.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { StoredFile } from '../directory.ts';

@@ -1,5 +1,5 @@
 // Runs a history, (version, scenario, seed, actions), to reproduce its events. For the rationale,
-// see docs/decisions/0003-a-history-is-its-actions.md.
+// see docs/decisions/0003-figure-histories.md.
 //
 //     actions   put         put    cut{after: 2}    restart
 //     entries   0 1 2 3 4 | 5 6 ✕ | 7 8          | 9 10 11 ...
