@@ -24,9 +24,8 @@ import { type AbstractDatabaseOptions, AbstractLevel, type AbstractSnapshot } fr
 import type { Backend } from './api/backend.ts';
 import { LocalBackend } from './api/local/local-backend.ts';
 import { openBackend } from './api/open.ts';
-import type { BackendOptions, OpenedBackend } from './api/open-options.ts';
+import { type BackendOptions, type OpenedBackend, runsInWorker } from './api/open-options.ts';
 import { returnAfterYield } from './api/scheduling.ts';
-import { runsInWorker } from './api/worker-only-storage.ts';
 import type { FilesKind } from './env/files.ts';
 import { LevelError, toLevelError, withLevelErrors } from './level/errors.ts';
 import { type Format, type Formatted, fromBytes, ownKey, toKey } from './level/formats.ts';

@@ -8,9 +8,9 @@ import type { FilesSource } from '../env/files.ts';
 import { BackupWriter, type RestoreReport } from '../lsm/backup-stream.ts';
 import type { Backend, OpenBackup } from './backend.ts';
 import { Restoration } from './local/restoration.ts';
+import { runsInWorker } from './open-options.ts';
 import { type ByteStream, chunksOf } from './streams.ts';
 import { WorkerClient } from './worker/worker-client.ts';
-import { runsInWorker } from './worker-only-storage.ts';
 
 /** The maximum number of file bytes in one chunk. */
 const CHUNK_BYTES = 256 << 10;

@@ -3,29 +3,33 @@
 // OPFS provides synchronous handles only in workers, so a page runs such a store in a worker.
 // fallback.ts decides what happens if a storage backend is unavailable.
 
-import { FerrisError } from '../base/errors.ts';
+import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
+import { describeIdb, setIdbRole } from '../env/idb/role.ts';
+import { existsInOpfs } from '../env/opfs/files-opfs.ts';
+import { canReachTabs } from '../env/sharing-group.ts';
+import { isWebLockHeld, takeWebLock } from '../env/web-lock.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { Backend } from './backend.ts';
 import { cloneable, Database } from './database.ts';
 import type { Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';
 import { chooseEncodings } from './encoding-pair.ts';
-import { openWithFallback } from './fallback.ts';
 import type * as InThread from './in-thread.ts';
 import { optionsOf } from './known-options.ts';
 import {
   type BackendOptions,
+  functionOptionError,
   OPEN_OPTIONS,
   type OpenBackend,
   type OpenedBackend,
   type OpenOptions,
   type OwnerOptions,
+  runsInWorker,
 } from './open-options.ts';
 import type * as Shared from './shared/open-shared.ts';
 import { warnOnce } from './warnings.ts';
 import { RemoteBackend } from './worker/remote-backend.ts';
 import { WorkerClient } from './worker/worker-client.ts';
-import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
 
 /** The code that only some options need. `open` has it already, and `openLazy` downloads it. */
 export interface OpenModules {
@@ -108,4 +112,137 @@ function noOpfs(): FerrisError {
     : 'it requires HTTPS or localhost';
   const message = `OPFS is not available; ${why}`;
   return new FerrisError('FERRIS_UNSUPPORTED', message);
+}
+
+// Chooses the storage backend of a browser database. If the requested backend is unavailable (OPFS
+// in a private window, for example), `open` falls back to the next one:
+//
+//     OPFS  ->  IndexedDB  ->  memory
+//
+// Availability changes between visits, so the choice follows the data:
+//
+//     data in OPFS    data in the fallback    result
+//     no              no                      the first backend that is available
+//     yes             no                      OPFS, or an error if it is unavailable
+//     no              yes                     IndexedDB, even if OPFS is available
+//     yes             yes                     OPFS, with a warning that says how to merge the two
+//
+// docs/decisions/0044 gives the reasons.
+
+/** Opens the database on one storage backend. @throws FERRIS_UNSUPPORTED if it is unavailable */
+type OpenOn = (kind: FilesKind) => Promise<Backend>;
+
+/** Opens `files` or one of its fallbacks. @throws as `open` does */
+export async function openWithFallback(
+  files: FilesSource,
+  mayFallBack: boolean,
+  openOn: OpenOn,
+): Promise<OpenedBackend> {
+  const { kind, name } = files;
+  if (kind === 'idb') return openIdb(name, mayFallBack, openOn);
+  if (kind !== 'opfs') return { backend: await openOn(kind), notice: undefined };
+  // Two concurrent openers could otherwise choose different backends.
+  const release = (await canReachTabs()) ? await takeWebLock('choice', name) : undefined;
+  try {
+    return await openOpfs(name, mayFallBack, openOn);
+  } finally {
+    await release?.();
+  }
+}
+
+/** Reports whether the database of `opfsFiles(name)` is in its fallback and not in OPFS. */
+export async function isInFallback(name: string): Promise<boolean> {
+  return (await isFallbackInUse(name)) && !(await isOpfsInUse(name));
+}
+
+/** An unsupported format version, whose error names a file, is not a reason to fall back. */
+export function isUnavailable(error: unknown): error is FerrisError {
+  return isFerrisError(error, 'FERRIS_UNSUPPORTED') && error.place.file === undefined;
+}
+
+/** A database that is open counts even if it is empty, because it can receive data at any time. */
+async function isOpfsInUse(name: string): Promise<boolean> {
+  return (await existsInOpfs(name)) || isWebLockHeld('opfs', name);
+}
+
+async function isFallbackInUse(name: string): Promise<boolean> {
+  const idb = await describeIdb(name);
+  if (idb === undefined || idb.role === 'own') return false;
+  return idb.hasFiles || isWebLockHeld('idb', name);
+}
+
+async function openOpfs(
+  name: string,
+  mayFallBack: boolean,
+  openOn: OpenOn,
+): Promise<OpenedBackend> {
+  const hasFallback = await isFallbackInUse(name);
+  if (hasFallback && mayFallBack && !(await isOpfsInUse(name))) {
+    const notice =
+      'The database is stored in IndexedDB. (OPFS was not available when it was created)';
+    return { backend: await openFallback(name, openOn), notice };
+  }
+  try {
+    const backend = await openOn('opfs');
+    return { backend, notice: hasFallback ? reportUnusedFallback(name) : undefined };
+  } catch (error) {
+    // An empty fallback would make the existing data appear lost.
+    if (!isUnavailable(error) || !mayFallBack || (await isOpfsInUse(name))) throw error;
+    return orInMemory(() => openFallback(name, openOn), [reasonOf(error)], openOn);
+  }
+}
+
+async function openFallback(name: string, openOn: OpenOn): Promise<Backend> {
+  const backend = await openOn('idb');
+  await setIdbRole(name, 'fallback');
+  return backend;
+}
+
+function openIdb(name: string, mayFallBack: boolean, openOn: OpenOn): Promise<OpenedBackend> {
+  const openOwn = async (): Promise<Backend> => {
+    const backend = await openOn('idb');
+    // If there is data in both places, the application may be here to merge them.
+    const idb = await describeIdb(name);
+    if (idb?.role === 'unknown' && !(idb.hasFiles && (await existsInOpfs(name))))
+      await setIdbRole(name, 'own');
+    return backend;
+  };
+  if (mayFallBack) return orInMemory(openOwn, [], openOn);
+  return openOwn().then((backend) => ({ backend, notice: undefined }));
+}
+
+/** @param reasons why the earlier backends were not used */
+async function orInMemory(
+  open: () => Promise<Backend>,
+  reasons: readonly string[],
+  openOn: OpenOn,
+): Promise<OpenedBackend> {
+  try {
+    return fellBack(await open(), reasons);
+  } catch (error) {
+    if (!isUnavailable(error)) throw error;
+    return fellBack(await openOn('memory'), [...reasons, reasonOf(error)]);
+  }
+}
+
+function fellBack(backend: Backend, reasons: readonly string[]): OpenedBackend {
+  if (reasons.length === 0) return { backend, notice: undefined };
+  const location =
+    backend.facts.kind === 'memory'
+      ? 'in memory and is lost when the page or process ends'
+      : 'in IndexedDB';
+  const notice = `The database is stored ${location}. (${reasons.join('; ')})`;
+  warnOnce(`${notice} To fail instead, pass { fallback: false } to open.`);
+  return { backend, notice };
+}
+
+function reportUnusedFallback(name: string): string {
+  const source = `idbFiles(${JSON.stringify(name)})`;
+  const notice = `The database is stored in OPFS, but IndexedDB has other data under the same name. To recover that data, open ${source}, copy its entries, and then call ${source}.destroy().`;
+  warnOnce(notice);
+  return notice;
+}
+
+function reasonOf({ code, message }: FerrisError): string {
+  return message.slice(code.length + 2);
 }

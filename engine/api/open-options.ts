@@ -1,5 +1,6 @@
 // The options of `open`, and the result of opening a backend with them.
 
+import { FerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { Backend } from './backend.ts';
@@ -69,3 +70,16 @@ export interface OwnerOptions {
 }
 
 export type OpenBackend = (options: BackendOptions, owner?: OwnerOptions) => Promise<OpenedBackend>;
+
+// Identifies the storage backends that a page can use only through a worker.
+
+/** Reports whether a store on this storage backend needs a worker, as OPFS does on a page. */
+export function runsInWorker(kind: FilesKind): boolean {
+  return kind === 'opfs' && typeof document !== 'undefined';
+}
+
+/** Returns the error for a function-valued option, which cannot be sent to a worker. */
+export function functionOptionError(option: string): FerrisError {
+  const message = `cannot send the \`${option}\` function to the worker that runs an OPFS store; call open in your own worker, or use idbFiles`;
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}

@@ -5,10 +5,10 @@ import { idbFiles } from '../env/idb/files-idb.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { RepairReport } from '../lsm/repair.ts';
 import type { Clock } from './clock.ts';
-import { isInFallback } from './fallback.ts';
-import { repairLocal } from './local/repair-local.ts';
+import { repairLocal } from './local/open-local.ts';
+import { isInFallback } from './open-database.ts';
+import { functionOptionError, runsInWorker } from './open-options.ts';
 import { WorkerClient } from './worker/worker-client.ts';
-import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
 
 export interface RepairSourceOptions {
   /** The time source for expiry and file headers. Default: the system clock. */

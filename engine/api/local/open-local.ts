@@ -1,10 +1,12 @@
 // Opens a store in the calling thread, on any storage backend.
 
 import type { FilesSource } from '../../env/files.ts';
+import type { UserMerge } from '../../lsm/operators.ts';
 import type { StoreOptions } from '../../lsm/options.ts';
+import { type RepairReport, repair } from '../../lsm/repair.ts';
 import { Store } from '../../lsm/store.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
-import { SYSTEM_CLOCK } from '../clock.ts';
+import { type Clock, SYSTEM_CLOCK } from '../clock.ts';
 import { LocalBackend } from './local-backend.ts';
 import { Receipts } from './receipts.ts';
 
@@ -25,5 +27,21 @@ export async function openLocal(source: FilesSource, options: LocalOptions): Pro
   } catch (error) {
     await volume.close().catch(() => {}); // report the original error
     throw error;
+  }
+}
+
+// Repairs a database in the calling thread, on any storage backend.
+
+/** @throws as the source's `mount` and `repair` in lsm/repair.ts do */
+export async function repairLocal(
+  source: FilesSource,
+  clock: Clock = SYSTEM_CLOCK,
+  merge?: UserMerge,
+): Promise<RepairReport> {
+  const volume = await source.mount();
+  try {
+    return repair({ files: volume.files, clock, merge });
+  } finally {
+    await volume.close();
   }
 }

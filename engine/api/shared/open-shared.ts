@@ -12,8 +12,13 @@ import { isFerrisError } from '../../base/errors.ts';
 import type { FilesSource } from '../../env/files.ts';
 import { canReachTabs } from '../../env/sharing-group.ts';
 import { settingsOf } from '../../lsm/options.ts';
-import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
-import { functionOptionError, runsInWorker } from '../worker-only-storage.ts';
+import {
+  type BackendOptions,
+  functionOptionError,
+  type OpenBackend,
+  type OpenedBackend,
+  runsInWorker,
+} from '../open-options.ts';
 import { notShared } from './errors.ts';
 import { Session, type SharedStore } from './session.ts';
 import { TabBackend } from './tab-backend.ts';

@@ -18,11 +18,15 @@ import { isAbsentFromIdb } from '../../env/idb/connection.ts';
 import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
 import { groupName, listenForDestroy } from '../../env/sharing-group.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
-import { isUnavailable } from '../fallback.ts';
-import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
+import { isUnavailable } from '../open-database.ts';
+import {
+  type BackendOptions,
+  type OpenBackend,
+  type OpenedBackend,
+  runsInWorker,
+} from '../open-options.ts';
 import { warnOnce } from '../warnings.ts';
 import type { WorkerClient } from '../worker/worker-client.ts';
-import { runsInWorker } from '../worker-only-storage.ts';
 import { closed, destroyed, unresponsive } from './errors.ts';
 import { type Member, Membership } from './membership.ts';
 import { followPageLifecycle } from './page-lifecycle.ts';
