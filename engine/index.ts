@@ -16,19 +16,19 @@ export type {
   ValueEncoding,
   ValueOptions,
 } from './api/encoding.ts';
-export { json } from './api/encoding-coders.ts';
+export { json } from './api/encoding.ts';
+export type { LatencyReport, LatencySummary, MeasuredKind } from './api/local/latencies.ts';
+export { type OpenOptions, open } from './api/open.ts';
+export type { BatchOperation, KeyRange, Operand } from './api/operations.ts';
+export type { DatabaseSnapshot, Reader, ReadOptions } from './api/reader.ts';
+export { type RepairSourceOptions, repair } from './api/repair.ts';
 export type {
   EntryScan,
   OrderedRange,
   ScanEncodings,
   ScanEntry,
   ScanOptions,
-} from './api/entry-scan.ts';
-export type { LatencyReport, LatencySummary, MeasuredKind } from './api/local/latencies.ts';
-export { type OpenOptions, open } from './api/open.ts';
-export type { BatchOperation, KeyRange, Operand } from './api/operations.ts';
-export type { DatabaseSnapshot, Reader, ReadOptions } from './api/reader.ts';
-export { type RepairSourceOptions, repair } from './api/repair.ts';
+} from './api/scan.ts';
 export type { ByteStream } from './api/streams.ts';
 export type { SubscribeOptions } from './api/subscription.ts';
 export type { TransactOptions } from './api/transact.ts';

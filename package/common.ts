@@ -35,19 +35,19 @@ export type {
   ValueEncoding,
   ValueOptions,
 } from '../engine/api/encoding.ts';
-export { json } from '../engine/api/encoding-coders.ts';
-export type {
-  EntryScan,
-  OrderedRange,
-  ScanEncodings,
-  ScanOptions,
-} from '../engine/api/entry-scan.ts';
+export { json } from '../engine/api/encoding.ts';
 // Opening a database.
 export { type OpenOptions, open } from '../engine/api/open.ts';
 export { openLazy } from '../engine/api/open-lazy.ts';
 export type { BatchOperation, KeyRange, Operand } from '../engine/api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from '../engine/api/reader.ts';
 export { type RepairSourceOptions, repair } from '../engine/api/repair.ts';
+export type {
+  EntryScan,
+  OrderedRange,
+  ScanEncodings,
+  ScanOptions,
+} from '../engine/api/scan.ts';
 export type { SubscribeOptions } from '../engine/api/subscription.ts';
 // Transactions, for `db.transact`.
 export type { TransactOptions } from '../engine/api/transact.ts';

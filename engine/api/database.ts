@@ -23,33 +23,21 @@ import {
 } from '../lsm/store-stats.ts';
 import type { VerifyReport } from '../lsm/verify.ts';
 import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
+import { type KnownOptions, optionsOf } from './arguments.ts';
 import type { Backend } from './backend.ts';
 import { backupChunks } from './backups.ts';
-import { type Clock, SYSTEM_CLOCK } from './clock.ts';
-import type {
-  Encodable,
-  Encoded,
-  Encoding,
-  EncodingChoice,
-  KeyEncoding,
-  ValueEncoding,
-  ValueOptions,
-} from './encoding.ts';
-import { EncodingPair } from './encoding-pair.ts';
 import {
-  type AnyScanOptions,
-  type EntryScan,
-  ORDERED_RANGE,
-  type OrderedRange,
-  rangeOf,
-  SCAN_ENCODINGS,
-  type ScanEncodings,
-  type ScanEntry,
-  type ScanOptions,
-} from './entry-scan.ts';
+  type Encodable,
+  type Encoded,
+  type Encoding,
+  type EncodingChoice,
+  EncodingPair,
+  type KeyEncoding,
+  type ValueEncoding,
+  type ValueOptions,
+} from './encoding.ts';
 import { exportChunks, importChunks, scanRangeOf } from './exports.ts';
 import { Handle } from './handle.ts';
-import { type KnownOptions, optionsOf } from './known-options.ts';
 import type { LatencyReport } from './local/latencies.ts';
 import {
   type BatchOperation,
@@ -61,9 +49,20 @@ import {
   type Operand,
 } from './operations.ts';
 import { BackendReader, DatabaseSnapshot, type Reader, type ReadOptions } from './reader.ts';
+import {
+  type AnyScanOptions,
+  type EntryScan,
+  ORDERED_RANGE,
+  type OrderedRange,
+  rangeOf,
+  SCAN_ENCODINGS,
+  type ScanEncodings,
+  type ScanEntry,
+  type ScanOptions,
+} from './scan.ts';
+import { type Clock, SYSTEM_CLOCK } from './scheduling.ts';
 import { type ByteStream, toStream } from './streams.ts';
-import { subscribe } from './subscribe.ts';
-import { SUBSCRIBE_OPTIONS, type SubscribeOptions } from './subscription.ts';
+import { SUBSCRIBE_OPTIONS, type SubscribeOptions, subscribe } from './subscription.ts';
 import { type TransactOptions, transact } from './transact.ts';
 import type { Transaction } from './transaction.ts';
 import { WATCH_OPTIONS, type WatchOptions, watch } from './watch.ts';

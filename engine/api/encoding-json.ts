@@ -11,8 +11,7 @@
 // The rules examine prototypes instead of using `instanceof`, so they hold for classes that this
 // file does not know, for objects from other realms, and for reactive proxies.
 
-import { describeType } from './encoding.ts';
-import { warnOnce } from './warnings.ts';
+import { describeType, warnOnce } from './arguments.ts';
 
 /** The signs that a class, or one that it extends, keeps data outside the fields of its instances. */
 interface Traits {

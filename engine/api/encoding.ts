@@ -9,9 +9,23 @@
 //
 // encoding-coders.ts implements each row, and encoding-pair.ts applies them to keys and values.
 
-import { isBytes, plain, utf8 } from '../base/bytes.ts';
+import {
+  compareBytes,
+  concatBytes,
+  copyOf,
+  isBytes,
+  plain,
+  prefixEnd,
+  show,
+  text,
+  utf8,
+} from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
-import type { TupleItem } from '../txn/tuple.ts';
+import { exactItemsOf } from '../txn/exact-items.ts';
+import { pack, packStamped, type TupleItem, unpack, Versionstamp } from '../txn/tuple.ts';
+import type { Stamped } from '../txn/versionstamp.ts';
+import { describeType, isThenable, warnOnce } from './arguments.ts';
+import { stringify } from './encoding-json.ts';
 
 /** A key or value, as bytes or as a string that is stored as UTF-8. */
 export type BytesLike = Uint8Array | string;
@@ -91,19 +105,6 @@ export function toBytes(role: Role, given: unknown): Uint8Array {
   );
 }
 
-/** Reports whether `await` would wait for `value`, whichever library or realm created it. */
-export function isThenable(value: unknown): value is PromiseLike<unknown> {
-  return typeof (value as PromiseLike<unknown> | null | undefined)?.then === 'function';
-}
-
-/** Describes the type of an invalid argument for an error message. */
-export function describeType(given: unknown): string {
-  if (given === null || typeof given !== 'object') return given === null ? 'null' : typeof given;
-  if (isThenable(given)) return 'a promise: await it first';
-  const name = given.constructor?.name ?? 'Object';
-  return name === 'Object' ? 'object' : name;
-}
-
 /**
  * Encodes a string key as UTF-8.
  * @throws FERRIS_INVALID_ARGUMENT if it contains a lone surrogate, which UTF-8 cannot represent, so
@@ -133,4 +134,335 @@ export function checkEncoding<E extends Encoding | EncodingChoice<KeyEncoding, V
     return encoding;
   const message = `encoding must be 'bytes' or 'utf8', not ${String(encoding)}; set other encodings with keyEncoding and valueEncoding`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
+
+// The key encoding and the value encoding of a database, or of one call that overrides them.
+//
+// Encoding happens in the calling thread, above the backend. Backends, the worker protocol and the
+// stored formats therefore see only bytes, and two clients may read one database differently.
+
+/** The options of `open` and `connect` that select encodings. */
+export interface DatabaseEncodings<
+  D extends Encoding = Encoding,
+  K extends KeyEncoding = KeyEncoding,
+  V extends ValueEncoding = ValueEncoding,
+> {
+  /** The default for `keyEncoding` and `valueEncoding`: 'bytes' (the default) or 'utf8'. */
+  readonly encoding?: D | undefined;
+  /** The encoding of keys: 'bytes', 'utf8', 'tuple' or a `Codec`. Default: `encoding`. */
+  readonly keyEncoding?: K | undefined;
+  /** The encoding of values: 'json', or any key encoding. Default: `encoding`. */
+  readonly valueEncoding?: V | undefined;
+}
+
+/** Applies the defaults, and validates the result before anything is opened. @throws FERRIS_INVALID_ARGUMENT */
+export function chooseEncodings<K extends KeyEncoding, V extends ValueEncoding>(
+  options: DatabaseEncodings<Encoding, K, V>,
+): EncodingChoice<K, V> {
+  EncodingPair.of(options);
+  const { encoding = 'bytes', keyEncoding, valueEncoding } = options;
+  return {
+    keyEncoding: keyEncoding ?? (encoding as K),
+    valueEncoding: valueEncoding ?? (encoding as V),
+  };
+}
+
+/** The fields of a range, as keys of type `Key`. */
+type Bounds<Key> = { readonly [Name in 'gte' | 'gt' | 'lte' | 'lt' | 'prefix']?: Key | undefined };
+
+/** No tuple element starts with this byte, whereas the rest of a string after a zero byte does. */
+const AFTER_ELEMENTS = /* @__PURE__ */ Uint8Array.of(0xff);
+
+/** The size of a counter that `add` stores. */
+const COUNTER_BYTES = 8;
+
+export class EncodingPair {
+  readonly keys: Coder;
+  readonly values: Coder;
+
+  constructor(keys: Coder, values: Coder) {
+    this.keys = keys;
+    this.values = values;
+  }
+
+  /** Returns the encodings that `open` or `connect` was given. @throws FERRIS_INVALID_ARGUMENT */
+  static of(options: DatabaseEncodings): EncodingPair {
+    const bytes = coderOf('keyEncoding', 'bytes');
+    return new EncodingPair(bytes, bytes).with(options);
+  }
+
+  /** Applies the overrides of one call. @throws FERRIS_INVALID_ARGUMENT */
+  with({ encoding, keyEncoding, valueEncoding }: DatabaseEncodings): EncodingPair {
+    const both = encoding === undefined || encoding === null ? undefined : checkEncoding(encoding);
+    const keys = keyEncoding ?? both;
+    const values = valueEncoding ?? both;
+    if (keys === undefined && values === undefined) return this;
+    return new EncodingPair(
+      keys === undefined ? this.keys : coderOf('keyEncoding', keys),
+      values === undefined ? this.values : coderOf('valueEncoding', values),
+    );
+  }
+
+  /** The result may share the caller's memory. @throws FERRIS_INVALID_ARGUMENT */
+  encodeKey(key: unknown): Uint8Array {
+    return this.keys.encode('key', key);
+  }
+
+  /** The result may share the caller's memory. @throws FERRIS_INVALID_ARGUMENT */
+  encodeValue(value: unknown): Uint8Array {
+    return this.values.encode('value', value);
+  }
+
+  /**
+   * Encodes the bounds of a range. They are copied, because a range is often read after the caller
+   * has reused its buffer. A prefix is converted to bounds.
+   * @throws FERRIS_INVALID_ARGUMENT
+   */
+  encodeRange(range: Bounds<unknown>): Omit<Bounds<Uint8Array>, 'prefix'> {
+    const gte = this.#encodeBound(range.gte);
+    const gt = this.#encodeBound(range.gt);
+    const lte = this.#encodeBound(range.lte);
+    const lt = this.#encodeBound(range.lt);
+    const prefix = this.#encodeBound(range.prefix);
+    // Two bounds on one side are left for the range's consumer to reject.
+    if (prefix === undefined || (gte && gt) || (lte && lt)) return { gte, gt, lte, lt };
+    const isTuple = this.keys.name === 'tuple' && Array.isArray(range.prefix);
+    // As bytes, ['a'] is a prefix of ['a\0'], so the range must end before that key.
+    const end = isTuple ? concatBytes(prefix, AFTER_ELEMENTS) : prefixEnd(prefix);
+    const lower = gte ?? gt;
+    const upper = lte ?? lt;
+    const isLowerInside = lower !== undefined && compareBytes(lower, prefix) >= 0;
+    const isUpperInside =
+      end === undefined || (upper !== undefined && compareBytes(upper, end) < 0);
+    return {
+      gte: isLowerInside ? gte : prefix,
+      gt: isLowerInside ? gt : undefined,
+      lte: isUpperInside ? lte : undefined,
+      lt: isUpperInside ? lt : end,
+    };
+  }
+
+  /** Decodes a key that the caller owns, unless the coder does not keep it. */
+  decodeKey(key: Uint8Array): unknown {
+    try {
+      return this.keys.decode(key);
+    } catch (error) {
+      throw undecodable(`key ${show(key)}`, error, "read it with { keyEncoding: 'bytes' }");
+    }
+  }
+
+  /** Like `decodeKey`, for a value. @param key identifies the entry in an error message */
+  decodeValue(value: Uint8Array, key: Uint8Array): unknown {
+    try {
+      return this.values.decode(value);
+    } catch (error) {
+      throw this.undecodableValue(value, key, error);
+    }
+  }
+
+  /** Decodes an entry whose bytes remain in use, by copying them where necessary. */
+  decodeEntry(key: Uint8Array, value: Uint8Array): [unknown, unknown] {
+    return [
+      this.decodeKey(this.keys.keepsBytes ? copyOf(key) : key),
+      this.decodeValue(this.values.keepsBytes ? copyOf(value) : value, key),
+    ];
+  }
+
+  /** Returns the error to report when the value coder has thrown `cause`. */
+  undecodableValue(value: Uint8Array, key: Uint8Array, cause: unknown): FerrisError {
+    const counter = value.length === COUNTER_BYTES ? ', or with getNumber if it is a counter' : '';
+    const remedy = `read it with { valueEncoding: 'bytes' }${counter}`;
+    return undecodable(`the value of key ${show(key)}`, cause, remedy);
+  }
+
+  /**
+   * Rejects a JSON number, whose digits `getNumber` would misread as a binary integer.
+   * @throws FERRIS_INVALID_ARGUMENT
+   */
+  checkCounter(value: Uint8Array, key: Uint8Array): Uint8Array {
+    if (this.values.name !== 'json' || !/^-?\d[\d.e+-]*$/.test(text(value))) return value;
+    const message = `key ${show(key)} holds a JSON number, not a counter; read it with get, or write it only with add`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
+
+  #encodeBound(bound: unknown): Uint8Array | undefined {
+    return bound === undefined ? undefined : copyOf(this.keys.encode('bound', bound));
+  }
+}
+
+/** The code is not FERRIS_CORRUPTION, because the stored bytes are those that were written. */
+function undecodable(what: string, cause: unknown, remedy: string): FerrisError {
+  const message = `cannot decode ${what}: ${reasonOf(cause)}; ${remedy}`;
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message, {}, cause);
+}
+
+// The implementation of each encoding. A `Coder` is the engine's view of an encoding, whether it
+// is built in or a custom `Codec`. It rejects input that would be stored as something else.
+
+export interface Coder {
+  readonly name: 'bytes' | 'utf8' | 'tuple' | 'json' | 'custom';
+  /** Whether `decode` may keep or modify its argument, which must then be a copy. */
+  readonly keepsBytes: boolean;
+  /** The result may share the caller's memory. @throws FERRIS_INVALID_ARGUMENT */
+  encode(role: Role, given: unknown): Uint8Array;
+  /** May throw any error if the bytes are not in this encoding. */
+  decode(bytes: Uint8Array): unknown;
+}
+
+const CODERS: Readonly<Record<Exclude<Coder['name'], 'custom'>, Coder>> = {
+  bytes: { name: 'bytes', keepsBytes: true, encode: toBytes, decode: (bytes) => bytes },
+  utf8: { name: 'utf8', keepsBytes: false, encode: toBytes, decode: decodeText },
+  tuple: { name: 'tuple', keepsBytes: false, encode: encodeTuple, decode: unpack },
+  json: { name: 'json', keepsBytes: false, encode: encodeJson, decode: decodeJson },
+};
+
+const JSON_CODEC: Codec<unknown> = {
+  encode: (value) => encodeJson('value', value),
+  decode: decodeJson,
+};
+
+/**
+ * Returns the 'json' encoding with a type for its values. The type is not checked at run time.
+ * @example
+ * const db = await open({ files: memoryFiles(), keyEncoding: 'tuple', valueEncoding: json() });
+ * await db.put(['todo', 1], { title: 'Buy milk', done: false });
+ */
+export function json<T = JsonValue>(): Codec<T> {
+  return JSON_CODEC as Codec<T>;
+}
+
+/** Returns the coder for the value of an option. @throws FERRIS_INVALID_ARGUMENT */
+export function coderOf(option: 'keyEncoding' | 'valueEncoding', encoding: ValueEncoding): Coder {
+  const isKey = option === 'keyEncoding';
+  if (typeof encoding === 'string') {
+    // JSON does not preserve order, and equal objects can have different text.
+    if (Object.hasOwn(CODERS, encoding) && !(isKey && encoding === 'json')) return CODERS[encoding];
+  } else if (isJsonCodec(encoding)) return CODERS.json;
+  else if (typeof encoding.encode === 'function' && typeof encoding.decode === 'function')
+    return customCoder(encoding);
+  const names = `'bytes', 'utf8', 'tuple'${isKey ? '' : ", 'json'"}`;
+  const given = typeof encoding === 'string' ? `'${encoding}'` : describeType(encoding);
+  throw invalid(
+    `${option} must be ${names} or an object with encode and decode functions, not ${given}`,
+  );
+}
+
+/** Returns the message of an error that a codec threw, without a FerrisDB error code. */
+export function reasonOf(error: unknown): string {
+  if (error instanceof FerrisError) return error.message.slice(error.code.length + 2);
+  return error instanceof Error ? error.message : String(error);
+}
+
+/** Packs a tuple that contains a `new Versionstamp()`. Returns undefined for any other input. */
+export function stampedOf(coder: Coder, role: Role, given: unknown): Stamped | undefined {
+  if (coder.name !== 'tuple' || !Array.isArray(given) || !checkTuple(role, given)) return undefined;
+  return packStamped(given);
+}
+
+/** Compares the functions, because the codec may be behind a proxy. */
+function isJsonCodec({ encode, decode }: Codec<unknown>): boolean {
+  return encode === JSON_CODEC.encode && decode === JSON_CODEC.decode;
+}
+
+function customCoder(codec: Codec<unknown>): Coder {
+  return {
+    name: 'custom',
+    keepsBytes: true,
+    encode(role, given) {
+      let bytes: unknown;
+      try {
+        bytes = codec.encode(given);
+      } catch (error) {
+        throw invalid(`the codec cannot encode this ${role}: ${reasonOf(error)}`, error);
+      }
+      // The codec may overwrite its buffer before the bytes are used.
+      if (isBytes(bytes)) return copyOf(bytes);
+      const type = isThenable(bytes) ? 'a promise' : describeType(bytes);
+      throw invalid(`a codec's encode function must return a Uint8Array, not ${type}`);
+    },
+    decode: (bytes) => codec.decode(bytes),
+  };
+}
+
+/** Bytes are accepted as an already packed tuple, such as the result of `Subspace.pack`. */
+function encodeTuple(role: Role, given: unknown): Uint8Array {
+  if (isBytes(given)) return plain(given);
+  if (!Array.isArray(given))
+    throw invalid(
+      `a tuple ${role} must be an array such as ['user', 7], or packed bytes, not ${describeType(given)}`,
+    );
+  if (!checkTuple(role, given)) return pack(given);
+  throw invalid('a new Versionstamp() has no value until the commit, so only tx.put accepts one');
+}
+
+/** Deeper nesting almost certainly means that an array contains itself. */
+const TUPLE_DEPTH_MAX = 100;
+
+/** Rejects tuples that cannot be packed faithfully. Returns true if one has a pending stamp. */
+function checkTuple(role: Role, items: readonly TupleItem[], depth = 1): boolean {
+  if (depth > TUPLE_DEPTH_MAX)
+    throw invalid(`a tuple ${role} can nest at most ${TUPLE_DEPTH_MAX} arrays; check for a cycle`);
+  let isStamped = false;
+  for (const item of exactItemsOf(items)) {
+    if (role !== 'value' && Object.is(item, -0))
+      warnOnce(
+        'a tuple key contains -0, which is a different key from 0; add 0 to the number to make it 0, or pass new tuple.Double(-0)',
+      );
+    if (typeof item === 'string' && !item.isWellFormed())
+      throw invalid(
+        `a tuple ${role} contains a lone surrogate (half a character); call toWellFormed() on the string`,
+      );
+    if (typeof item !== 'object') continue;
+    if (item instanceof Versionstamp && item.stamp === undefined) isStamped = true;
+    else if (Array.isArray(item) && checkTuple(role, item, depth + 1)) isStamped = true;
+  }
+  return isStamped;
+}
+
+function encodeJson(role: Role, given: unknown): Uint8Array {
+  let source: string | undefined;
+  try {
+    source = isJsonRoot(given) ? stringify(given) : undefined;
+  } catch (error) {
+    const remedy = 'convert the value first, or use a custom codec';
+    throw invalid(`cannot encode this ${role} as JSON: ${reasonOf(error)}; ${remedy}`, error);
+  }
+  if (source !== undefined) return utf8(source);
+  if (given === undefined)
+    throw invalid(`a JSON ${role} cannot be undefined; store null, or delete the key`);
+  const type = typeof given === 'number' ? given : describeType(given);
+  const remedy = isBytes(given) ? "; pass { valueEncoding: 'bytes' } for binary data" : '';
+  throw invalid(`a JSON ${role} cannot be ${type}${remedy}`);
+}
+
+/** Reports false for the values that are an error at the top level, but not inside another value. */
+function isJsonRoot(given: unknown): boolean {
+  if (typeof given === 'number') return Number.isFinite(given);
+  return !ArrayBuffer.isView(given) && !isThenable(given);
+}
+
+const strictDecoder = /* @__PURE__ */ new TextDecoder('utf-8', { ignoreBOM: true, fatal: true });
+
+function decodeJson(bytes: Uint8Array): unknown {
+  return JSON.parse(strictDecoder.decode(bytes));
+}
+
+let hasWarnedOfLoss = false;
+
+function decodeText(bytes: Uint8Array): string {
+  if (hasWarnedOfLoss) return text(bytes);
+  try {
+    return strictDecoder.decode(bytes);
+  } catch {
+    hasWarnedOfLoss = true;
+    warnOnce(
+      'a key or value is not valid UTF-8, so the string returned for it differs from the stored bytes; ' +
+        "read tuple keys with { keyEncoding: 'tuple' }, other binary data with { encoding: 'bytes' }, and counters with getNumber()",
+    );
+    return text(bytes);
+  }
+}
+
+function invalid(message: string, cause?: unknown): FerrisError {
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message, {}, cause);
 }

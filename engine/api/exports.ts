@@ -5,7 +5,7 @@ import type { Clock } from '../env/clock.ts';
 import { ExportReader, ExportWriter } from '../lsm/export-stream.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import type { Backend } from './backend.ts';
-import type { EncodingPair } from './encoding-pair.ts';
+import type { EncodingPair } from './encoding.ts';
 import { boundsOf, type KeyRange } from './operations.ts';
 import { type ByteStream, chunksOf } from './streams.ts';
 

@@ -10,12 +10,16 @@ import { existsInOpfs } from '../env/opfs/files-opfs.ts';
 import { canReachTabs } from '../env/sharing-group.ts';
 import { isWebLockHeld, takeWebLock } from '../env/web-lock.ts';
 import type { StoreOptions } from '../lsm/options.ts';
+import { optionsOf, warnOnce } from './arguments.ts';
 import type { Backend } from './backend.ts';
 import { cloneable, Database } from './database.ts';
-import type { Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';
-import { chooseEncodings } from './encoding-pair.ts';
+import {
+  chooseEncodings,
+  type Encoding,
+  type KeyEncoding,
+  type ValueEncoding,
+} from './encoding.ts';
 import type * as InThread from './in-thread.ts';
-import { optionsOf } from './known-options.ts';
 import {
   type BackendOptions,
   functionOptionError,
@@ -27,7 +31,6 @@ import {
   runsInWorker,
 } from './open-options.ts';
 import type * as Shared from './shared/open-shared.ts';
-import { warnOnce } from './warnings.ts';
 import { RemoteBackend } from './worker/remote-backend.ts';
 import { WorkerClient } from './worker/worker-client.ts';
 

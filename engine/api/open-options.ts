@@ -3,11 +3,10 @@
 import { FerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { StoreOptions } from '../lsm/options.ts';
+import type { KnownOptions } from './arguments.ts';
 import type { Backend } from './backend.ts';
 import { TUNING_OPTIONS } from './database.ts';
-import type { Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';
-import type { DatabaseEncodings } from './encoding-pair.ts';
-import type { KnownOptions } from './known-options.ts';
+import type { DatabaseEncodings, Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';
 import type { WorkerClient } from './worker/worker-client.ts';
 
 export interface OpenOptions<

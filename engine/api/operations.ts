@@ -21,9 +21,8 @@ import {
 import { expiresMsOf, expiringValue } from '../lsm/expiry.ts';
 import { type KeySpan, successor } from '../lsm/key-span.ts';
 import { type OperatorName, operatorNameOf, type UserMerge } from '../lsm/operators.ts';
-import { type BytesLike, describeType, toBytes } from './encoding.ts';
-import type { EncodingPair } from './encoding-pair.ts';
-import { type KnownOptions, optionsOf } from './known-options.ts';
+import { describeType, type KnownOptions, optionsOf } from './arguments.ts';
+import { type BytesLike, type EncodingPair, toBytes } from './encoding.ts';
 
 /** A merge operand: bytes, or an integer that is encoded as 8 little-endian bytes. */
 export type Operand = BytesLike | number | bigint;

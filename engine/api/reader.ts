@@ -1,16 +1,19 @@
 // The read methods that a database and its snapshots share.
 
 import { FerrisError } from '../base/errors.ts';
+import { checkIterable, type KnownOptions, optionsOf } from './arguments.ts';
 import { type Backend, isInThisThread, type SnapshotId } from './backend.ts';
 import type {
   Encodable,
   Encoded,
   Encoding,
+  EncodingPair,
   KeyEncoding,
   ValueEncoding,
   ValueOptions,
 } from './encoding.ts';
-import type { EncodingPair } from './encoding-pair.ts';
+import { Handle } from './handle.ts';
+import { numberOf } from './operations.ts';
 import {
   type AnyScanOptions,
   BackendPages,
@@ -20,11 +23,8 @@ import {
   SCAN_OPTIONS,
   type ScanEncodings,
   type ScanOptions,
-} from './entry-scan.ts';
-import { Handle } from './handle.ts';
-import { type KnownOptions, optionsOf } from './known-options.ts';
-import { mayBeLossy, recordLossyRead } from './lossy-reads.ts';
-import { numberOf } from './operations.ts';
+} from './scan.ts';
+import { mayBeLossy, recordLossyRead } from './watch.ts';
 
 export interface ReadOptions<E extends ValueEncoding> {
   /** The encoding of the returned value, 'bytes' or 'utf8'. Default: the database's. */
@@ -201,13 +201,6 @@ export class DatabaseSnapshot<K extends KeyEncoding, V extends ValueEncoding = K
   [Symbol.asyncDispose](): Promise<void> {
     return this.release();
   }
-}
-
-/** Rejects non-iterables and also strings, whose characters are rarely the intended keys. */
-export function checkIterable<Key>(keys: Iterable<Key>): Iterable<Key> {
-  if (typeof keys === 'object' && keys !== null && Symbol.iterator in keys) return keys;
-  const message = `getMany requires an array of keys, not ${keys === null ? 'null' : typeof keys}`;
-  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
 function noSyncReads(): FerrisError {

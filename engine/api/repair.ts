@@ -4,10 +4,10 @@ import type { FilesSource } from '../env/files.ts';
 import { idbFiles } from '../env/idb/files-idb.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { RepairReport } from '../lsm/repair.ts';
-import type { Clock } from './clock.ts';
 import { repairLocal } from './local/open-local.ts';
 import { isInFallback } from './open-database.ts';
 import { functionOptionError, runsInWorker } from './open-options.ts';
+import type { Clock } from './scheduling.ts';
 import { WorkerClient } from './worker/worker-client.ts';
 
 export interface RepairSourceOptions {

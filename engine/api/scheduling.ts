@@ -1,5 +1,7 @@
 // Event-loop scheduling: deferring a task, and yielding during long runs of synchronous work.
 
+import type { Clock } from '../env/clock.ts';
+
 /** The timer functions as they were on import, before a test could install fake timers. */
 const { setImmediate: initialSetImmediate, setTimeout: initialSetTimeout } = globalThis;
 
@@ -88,3 +90,10 @@ function newChannel(): MessageChannel {
   opened.port1.onmessage = () => waiting.shift()?.();
   return opened;
 }
+
+// The system clock, which a database uses unless it is given another one.
+
+export type { Clock } from '../env/clock.ts';
+
+/** Reports milliseconds since the Unix epoch. */
+export const SYSTEM_CLOCK: Clock = { nowMs: () => Date.now() };

@@ -17,17 +17,12 @@ import type { UserMerge } from '../lsm/operators.ts';
 import { SYNC_MODES, type SyncMode } from '../lsm/options.ts';
 import { DEFAULT_RETRY_LIMITS, Retries, type RetryLimits } from '../txn/retries.ts';
 import { ISOLATIONS, type Isolation } from '../txn/transaction-state.ts';
+import { checkSignal, isThenable, warnOnce } from './arguments.ts';
 import type { Backend } from './backend.ts';
-import type { Clock } from './clock.ts';
-import { isThenable, type KeyEncoding, type ValueEncoding } from './encoding.ts';
-import type { EncodingPair } from './encoding-pair.ts';
-import { checkSignal } from './entry-scan.ts';
-import { sleep } from './scheduling.ts';
+import type { EncodingPair, KeyEncoding, ValueEncoding } from './encoding.ts';
+import { type Clock, sleep } from './scheduling.ts';
 import { type Committed, Transaction } from './transaction.ts';
-import { AgeTimer } from './transaction-age.ts';
-import { Attempt, type AttemptLimits } from './transaction-attempt.ts';
-import { Nesting } from './transaction-nesting.ts';
-import { warnOnce } from './warnings.ts';
+import { Attempt, type AttemptLimits, Nesting } from './transaction-attempt.ts';
 
 /** The options of `transact`. */
 export interface TransactOptions extends Partial<AttemptLimits>, Partial<RetryLimits> {
@@ -206,3 +201,44 @@ function tooManyConflicts(tries: number, key: Uint8Array): FerrisError {
 function invalid(message: string): FerrisError {
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
+
+// The timer that enforces a transaction's `ageMsMax`.
+//
+//     run fn ───── first read ─ ─ waiting for a read version ─ ─ ───── ... ───> expired
+//           counts                 paused: nothing is read yet        counts
+
+export class AgeTimer {
+  readonly #onExpired: () => void;
+  #leftMs: number;
+  #sinceMs = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #hasEnded = false;
+
+  /** @param onExpired called once, when `ageMs` have elapsed */
+  constructor(ageMs: number, onExpired: () => void) {
+    this.#leftMs = ageMs;
+    this.#onExpired = onExpired;
+    this.#start();
+  }
+
+  /** Pauses the timer until `begun` settles. */
+  async pauseUntil(begun: Promise<unknown>): Promise<void> {
+    clearTimeout(this.#timer);
+    this.#leftMs -= performance.now() - this.#sinceMs;
+    await begun.catch(() => {}); // the read reports the error
+    if (!this.#hasEnded) this.#start();
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    clearTimeout(this.#timer);
+  }
+
+  #start(): void {
+    this.#sinceMs = performance.now();
+    this.#timer = setTimeout(this.#onExpired, Math.min(this.#leftMs, TIMER_MS_MAX));
+  }
+}
+
+/** Node fires a timer immediately if its delay is longer than this. */
+const TIMER_MS_MAX = 2 ** 31 - 1;

@@ -15,7 +15,7 @@ import { type KeyAndValue, OwnScan } from '../txn/own-scan.ts';
 import type { OwnWrites } from '../txn/own-writes.ts';
 import type { ScannedRange } from '../txn/read-set.ts';
 import { PAGE_BYTES } from './backend.ts';
-import { OFFSETS_PER_ENTRY, offsetsOf, type PageSource } from './entry-cursor.ts';
+import { OFFSETS_PER_ENTRY, offsetsOf, type PageSource } from './scan.ts';
 import type { Attempt, OpenScan } from './transaction-attempt.ts';
 
 /** The range and options of a scan. */

@@ -1,13 +1,10 @@
 // `db.watch`, which waits for the value of a key to change.
 
-import { copyOf, equalBytes } from '../base/bytes.ts';
+import { copyOf, equalBytes, hex, text, utf8 } from '../base/bytes.ts';
+import type { KnownOptions } from './arguments.ts';
+import { checkSignal } from './arguments.ts';
 import type { Backend, WatchId } from './backend.ts';
-import type { BytesLike, ValueEncoding, ValueOptions } from './encoding.ts';
-import type { Coder } from './encoding-coders.ts';
-import type { EncodingPair } from './encoding-pair.ts';
-import { checkSignal } from './entry-scan.ts';
-import type { KnownOptions } from './known-options.ts';
-import { mayBeLossy, originalBytes } from './lossy-reads.ts';
+import type { BytesLike, Coder, EncodingPair, ValueEncoding, ValueOptions } from './encoding.ts';
 
 export interface WatchOptions<Value = BytesLike> {
   /**
@@ -76,4 +73,47 @@ function storedForm(seen: Uint8Array, current: Uint8Array | undefined, coder: Co
   } catch {
     return seen; // a value that cannot be decoded differs from the one that was seen
   }
+}
+
+// Recovers the bytes behind a string that was decoded from invalid UTF-8, for `watch`.
+//
+//     const seen = await db.get('counter');     // 128 and 129 decode to the same string
+//     await db.watch('counter', { seen });
+//
+// Encoding `seen` again never gives the stored bytes, so the watch would resolve immediately.
+// Comparing decoded text would miss an increment between the two calls. Reads therefore record the
+// bytes of short lossy values, and the next watch on the key takes them.
+
+/** These limits bound the memory used by a program that reads binary data and never watches it. */
+const KEYS_MAX = 256;
+const ENTRY_BYTES_MAX = 1024;
+
+const lossyReads = new WeakMap<Backend, Map<string, Uint8Array>>();
+
+/** Reports whether `value` is a string with U+FFFD, the decoder's substitute for invalid bytes. */
+export function mayBeLossy(value: unknown): value is string {
+  return typeof value === 'string' && value.includes('\ufffd');
+}
+
+/** Records that `value` was returned as a lossy string. */
+export function recordLossyRead(backend: Backend, key: Uint8Array, value: Uint8Array): void {
+  if (key.length + value.length > ENTRY_BYTES_MAX) return;
+  const values = lossyReads.get(backend) ?? new Map<string, Uint8Array>();
+  lossyReads.set(backend, values);
+  values.set(hex(key), copyOf(value));
+  if (values.size > KEYS_MAX) values.delete(values.keys().next().value as string);
+}
+
+/** Returns the recorded or current value of `key` if it decodes to `seen`, else `seen` as UTF-8. */
+export async function originalBytes(
+  backend: Backend,
+  key: Uint8Array,
+  seen: string,
+): Promise<Uint8Array> {
+  const values = lossyReads.get(backend);
+  const recorded = values?.get(hex(key));
+  values?.delete(hex(key)); // a stale record must not resolve more than one watch
+  if (recorded !== undefined && text(recorded) === seen) return recorded;
+  const current = await backend.get(key, undefined);
+  return current !== undefined && text(current) === seen ? current : utf8(seen);
 }

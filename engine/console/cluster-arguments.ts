@@ -1,6 +1,6 @@
 // Argument validation for the cluster consoles. Each error message shows what to type instead.
 
-import { describeType } from '../api/encoding.ts';
+import { describeType } from '../api/arguments.ts';
 import { FerrisError } from '../base/errors.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { parseWorldAction, SURVIVALS, type Survival, type WorldAction } from '../sim/actions.ts';

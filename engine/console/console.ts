@@ -9,13 +9,13 @@
 // `open({ simulate: { seed } })` uses a simulated disk instead. `crash` then cuts the power, and
 // the seed determines whether unsynced data is kept, lost or torn.
 
+import { type KnownOptions, optionsOf } from '../api/arguments.ts';
 import type { Database, Properties, PutOptions, WriteOptions } from '../api/database.ts';
 import type { BytesLike } from '../api/encoding.ts';
-import type { ScanOptions } from '../api/entry-scan.ts';
-import { type KnownOptions, optionsOf } from '../api/known-options.ts';
 import { open } from '../api/open.ts';
 import type { BatchOperation, KeyRange, Operand } from '../api/operations.ts';
 import type { DatabaseSnapshot } from '../api/reader.ts';
+import type { ScanOptions } from '../api/scan.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
 import type { WatchOptions } from '../api/watch.ts';

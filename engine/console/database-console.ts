@@ -10,10 +10,10 @@
 //     d.system()                    the cluster's metadata, as keys and values
 //     d.link()                      the same run, as a figure on a page
 
+import type { KnownOptions } from '../api/arguments.ts';
 import type { Database, PutOptions } from '../api/database.ts';
 import type { BytesLike } from '../api/encoding.ts';
-import type { ScanOptions } from '../api/entry-scan.ts';
-import type { KnownOptions } from '../api/known-options.ts';
+import type { ScanOptions } from '../api/scan.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
 import { text } from '../base/bytes.ts';

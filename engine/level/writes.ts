@@ -2,7 +2,7 @@
 
 import { AbstractChainedBatch } from 'abstract-level';
 import type { Backend } from '../api/backend.ts';
-import { EncodingPair } from '../api/encoding-pair.ts';
+import { EncodingPair } from '../api/encoding.ts';
 import { encodeOperations } from '../api/operations.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Batch } from '../lsm/batch.ts';

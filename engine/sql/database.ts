@@ -10,9 +10,9 @@
 // This file assembles the parts in api/ around a driver (drivers/transact.ts). The types in
 // api/types.ts document the methods.
 
+import { describeType, type KnownOptions, optionsOf } from '../api/arguments.ts';
 import { Database } from '../api/database.ts';
-import { describeType, type KeyEncoding, type ValueEncoding } from '../api/encoding.ts';
-import { type KnownOptions, optionsOf } from '../api/known-options.ts';
+import type { KeyEncoding, ValueEncoding } from '../api/encoding.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import { copyOf } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';

@@ -2,7 +2,7 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Database } from '../../engine/api/database.ts';
-import { chooseEncodings } from '../../engine/api/encoding-pair.ts';
+import { chooseEncodings } from '../../engine/api/encoding.ts';
 import { openBackend } from '../../engine/api/open.ts';
 import { Session } from '../../engine/api/shared/session.ts';
 import { TabBackend } from '../../engine/api/shared/tab-backend.ts';

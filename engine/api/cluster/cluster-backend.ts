@@ -36,8 +36,8 @@ import type {
   SnapshotId,
   WatchId,
 } from '../backend.ts';
-import { SYSTEM_CLOCK } from '../clock.ts';
-import type { BackgroundRange } from '../subscribe.ts';
+import { SYSTEM_CLOCK } from '../scheduling.ts';
+import type { BackgroundRange } from '../subscription.ts';
 import { ClusterBackups } from './cluster-backups.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import {

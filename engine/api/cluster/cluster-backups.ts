@@ -12,8 +12,7 @@ import type { BackupFile } from '../../lsm/backup.ts';
 import { BackupTables } from '../../lsm/backup-tables.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import type { BackupId } from '../backend.ts';
-import { SYSTEM_CLOCK } from '../clock.ts';
-import { yieldIfDue } from '../scheduling.ts';
+import { SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
 
 interface OpenClusterBackup {
   readonly tables: BackupTables;

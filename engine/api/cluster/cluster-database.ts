@@ -3,10 +3,10 @@
 import { FerrisError } from '../../base/errors.ts';
 import type { AdminCall, AdminResult } from '../../distributed/client/admin.ts';
 import type { NodeId } from '../../env/program.ts';
+import { optionsOf } from '../arguments.ts';
 import type { Backend } from '../backend.ts';
 import { Database } from '../database.ts';
 import type { Encoding, EncodingChoice, KeyEncoding, ValueEncoding } from '../encoding.ts';
-import { optionsOf } from '../known-options.ts';
 import type { ByteStream } from '../streams.ts';
 import { ClusterBackend } from './cluster-backend.ts';
 import { type ClusterClient, type JsonTransport, jsonClient } from './cluster-client.ts';

@@ -9,7 +9,7 @@ import { copySpan } from '../../distributed/client/locations.ts';
 import type { ClientRequest } from '../../distributed/client/requests.ts';
 import type { Moment } from '../../distributed/messages.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
-import { SYSTEM_CLOCK } from '../clock.ts';
+import { SYSTEM_CLOCK } from '../scheduling.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import { accepted, noResponse } from './cluster-errors.ts';
 

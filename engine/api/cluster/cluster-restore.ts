@@ -20,11 +20,10 @@ import type { RestoreReport } from '../../lsm/backup-stream.ts';
 import { Batch, checkBatch, readBatch } from '../../lsm/batch.ts';
 import type { UserMerge } from '../../lsm/operators.ts';
 import { ReadSet } from '../../txn/read-set.ts';
+import { optionsOf } from '../arguments.ts';
 import type { Backend, SnapshotId } from '../backend.ts';
 import { restore } from '../backups.ts';
-import { SYSTEM_CLOCK } from '../clock.ts';
-import { optionsOf } from '../known-options.ts';
-import { yieldIfDue } from '../scheduling.ts';
+import { SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
 import type { ByteStream } from '../streams.ts';
 import type { ClusterClient } from './cluster-client.ts';
 

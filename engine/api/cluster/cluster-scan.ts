@@ -8,7 +8,7 @@ import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import { boundsOf, limitOf } from '../../lsm/scan.ts';
-import type { BackgroundRange } from '../subscribe.ts';
+import type { BackgroundRange } from '../subscription.ts';
 import type { ReadMoment } from './cluster-holds.ts';
 
 export interface ClusterScan {

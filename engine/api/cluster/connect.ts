@@ -4,9 +4,14 @@ import { addressOf, formatAddress } from '../../drivers/tcp/address.ts';
 import { requestNodeId } from '../../drivers/tcp/discovery.ts';
 import { Endpoint } from '../../drivers/tcp/endpoint.ts';
 import { keyOf } from '../../drivers/tcp/sockets.ts';
-import type { Encoding, KeyEncoding, ValueEncoding } from '../encoding.ts';
-import { chooseEncodings, type DatabaseEncodings } from '../encoding-pair.ts';
-import { optionsOf } from '../known-options.ts';
+import { optionsOf } from '../arguments.ts';
+import {
+  chooseEncodings,
+  type DatabaseEncodings,
+  type Encoding,
+  type KeyEncoding,
+  type ValueEncoding,
+} from '../encoding.ts';
 import type { ClusterDatabase } from './cluster-database.ts';
 import { restoreCluster } from './cluster-restore.ts';
 import { joinCluster } from './join-cluster.ts';

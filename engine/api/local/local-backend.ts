@@ -32,8 +32,7 @@ import type {
   WatchId,
   WriterReceipts,
 } from '../backend.ts';
-import { type Clock, SYSTEM_CLOCK } from '../clock.ts';
-import { returnAfterYield, yieldIfDue } from '../scheduling.ts';
+import { type Clock, returnAfterYield, SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
 import { Imports } from './imports.ts';
 import { Latencies, type LatencyReport } from './latencies.ts';
 import { OpenReaders } from './open-readers.ts';

@@ -6,7 +6,7 @@ import type { StoreOptions } from '../../lsm/options.ts';
 import { type RepairReport, repair } from '../../lsm/repair.ts';
 import { Store } from '../../lsm/store.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
-import { type Clock, SYSTEM_CLOCK } from '../clock.ts';
+import { type Clock, SYSTEM_CLOCK } from '../scheduling.ts';
 import { LocalBackend } from './local-backend.ts';
 import { Receipts } from './receipts.ts';
 

@@ -34,7 +34,6 @@ import { isYieldDue, later, soon } from '../scheduling.ts';
 import type { Imports, PauseHandler } from './imports.ts';
 import type { Latencies } from './latencies.ts';
 import type { Receipts } from './receipts.ts';
-import { WorkSlices } from './work-slices.ts';
 import { partsOf, type QueuedWrite, strongestSync, WriteQueue } from './write-queue.ts';
 
 /** With sync 'normal', the log is synced once it has been idle for this long. */
@@ -400,4 +399,64 @@ function notDurable(): FerrisError {
   const message =
     'the database was closed before this write was durable; open it again to check the write';
   return new FerrisError('FERRIS_IO', message);
+}
+
+// Time slicing for background work, so that flushes and compactions do not block the thread.
+//
+// A slice is measured in entries, so the core needs no clock, and its size adapts to how long the
+// previous slice took. The target is 4 ms. A browser frame lasts 16 ms, so even a slice that takes
+// twice the target goes unnoticed.
+
+const SLICE_MS = 4;
+const ENTRIES_MIN = 64;
+const ENTRIES_MAX = 1 << 14;
+/** The number of slices to run before each group of writes while compaction is behind. */
+const SLOWDOWN_SLICES = 4;
+
+export class WorkSlices {
+  readonly #store: Store;
+  readonly #latencies: Latencies;
+  /** The start time of the flush in progress. */
+  #flushBeganMs: number | undefined;
+  #entries = 512;
+  #sinceWrite = 0;
+
+  constructor(store: Store, latencies: Latencies) {
+    this.#store = store;
+    this.#latencies = latencies;
+  }
+
+  /** Runs one slice. @throws as `Store.work` does */
+  run(): void {
+    const { flushDue } = this.#store;
+    const beganMs = performance.now();
+    this.#store.work(this.#entries);
+    const endedMs = performance.now();
+    const tookMs = endedMs - beganMs;
+    if (flushDue) this.#flushed(beganMs, endedMs);
+    else this.#latencies.add('compactionSlice', beganMs, endedMs);
+    this.#sinceWrite++;
+    if (tookMs > SLICE_MS) this.#entries = Math.max(ENTRIES_MIN, this.#entries >> 1);
+    else if (tookMs < SLICE_MS / 2) this.#entries = Math.min(ENTRIES_MAX, this.#entries << 1);
+  }
+
+  /** Records a slice of a flush. A flush that a writer finishes to free space is not measured. */
+  #flushed(beganMs: number, endedMs: number): void {
+    this.#flushBeganMs ??= beganMs;
+    if (this.#store.flushDue) return;
+    this.#latencies.add('flush', this.#flushBeganMs, endedMs);
+    this.#flushBeganMs = undefined;
+  }
+
+  /** True if writes should wait for another slice. */
+  get isWriteHeld(): boolean {
+    const { pressure } = this.#store;
+    if (pressure === 'none') return false;
+    return pressure === 'stop' || this.#sinceWrite < SLOWDOWN_SLICES;
+  }
+
+  /** Records that a group of writes was admitted. */
+  wrote(): void {
+    this.#sinceWrite = 0;
+  }
 }

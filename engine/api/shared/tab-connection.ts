@@ -17,6 +17,7 @@ import { storageRemoved } from '../../env/health.ts';
 import { isAbsentFromIdb } from '../../env/idb/connection.ts';
 import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
 import { groupName, listenForDestroy } from '../../env/sharing-group.ts';
+import { warnOnce } from '../arguments.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
 import { isUnavailable } from '../open-database.ts';
 import {
@@ -25,7 +26,6 @@ import {
   type OpenedBackend,
   runsInWorker,
 } from '../open-options.ts';
-import { warnOnce } from '../warnings.ts';
 import type { WorkerClient } from '../worker/worker-client.ts';
 import { closed, destroyed, unresponsive } from './errors.ts';
 import { type Member, Membership } from './membership.ts';

@@ -1,8 +1,8 @@
 // The terms on which a store is shared, and the check that a later opener can accept them.
 
 import { FerrisError } from '../../base/errors.ts';
+import { warnOnce } from '../arguments.ts';
 import type { BackendOptions, OpenedBackend } from '../open-options.ts';
-import { warnOnce } from '../warnings.ts';
 
 /**
  * Tabs and module instances from different releases can meet. Increment this after a change to the

@@ -13,7 +13,7 @@ import {
 } from 'drizzle-orm';
 import { type BaseSQLiteDatabase, SQLiteAsyncDialect } from 'drizzle-orm/sqlite-core';
 import { type RemotePreparedQuery, SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy';
-import { type KnownOptions, optionsOf } from '../../api/known-options.ts';
+import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
 import type { SubscribeOptions } from '../../api/subscription.ts';
 import { subscribeToQuery } from '../api/live-query.ts';
 import { bind } from '../api/script.ts';

@@ -2,8 +2,7 @@
 // If the store runs in this thread, a point read returns its values directly instead of a promise.
 
 import { type Backend, isInThisThread, type SnapshotId } from '../../api/backend.ts';
-import type { PageSource } from '../../api/entry-cursor.ts';
-import { BackendPages } from '../../api/entry-scan.ts';
+import { BackendPages, type PageSource } from '../../api/scan.ts';
 import type { Attempt } from '../../api/transaction-attempt.ts';
 import { TransactionPages } from '../../api/transaction-scan.ts';
 import { assert } from '../../base/assert.ts';

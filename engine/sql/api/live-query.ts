@@ -12,7 +12,7 @@
 // A query whose ranges depend on the clock or on `random()` might repeat forever, so after two
 // misses in a row, the next run watches all tables.
 
-import { optionsOf } from '../../api/known-options.ts';
+import { optionsOf } from '../../api/arguments.ts';
 import {
   covers,
   type Reading,

@@ -1,7 +1,7 @@
 // `retryConflicts`, which gives the transactions of connections and ORMs the retry policy of
 // `db.transact`.
 
-import { type KnownOptions, optionsOf } from '../../api/known-options.ts';
+import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
 import { sleep } from '../../api/scheduling.ts';
 import { limitsOf } from '../../api/transact.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';

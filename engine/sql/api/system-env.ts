@@ -1,6 +1,6 @@
 // The real clock and randomness, for statements that run on a `Database`.
 
-import { SYSTEM_CLOCK } from '../../api/clock.ts';
+import { SYSTEM_CLOCK } from '../../api/scheduling.ts';
 import type { SqlEnv } from '../context.ts';
 
 /** Random numbers are drawn in bulk, because a call costs far more than a number. */

@@ -5,7 +5,7 @@
 //     7.5, 1e300, Infinity       REAL           7.5
 //     undefined, NaN, a Date     rejected, because any conversion would hide a mistake
 
-import { describeType } from '../../api/encoding.ts';
+import { describeType } from '../../api/arguments.ts';
 import { copyOf, isBytes } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { checkParameterCount } from '../drivers/common.ts';

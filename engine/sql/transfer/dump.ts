@@ -4,7 +4,7 @@
 // No single script suits both SQLite and PostgreSQL, because they disagree on the types and literals
 // for blobs and infinities. sqlite.ts and postgresql/ define the two dialects.
 
-import { type KnownOptions, optionsOf } from '../../api/known-options.ts';
+import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { SqlDatabase } from '../api/types.ts';
 import type { SqlContext } from '../context.ts';

@@ -6,7 +6,7 @@
 //    clients can therefore see the table while it is incomplete.
 // 3. If an import fails, it drops the table that it created. An error says what remains.
 
-import { type KnownOptions, optionsOf } from '../../api/known-options.ts';
+import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { SqlDatabase } from '../api/types.ts';
 import { findColumn, foldName } from '../storage/schema.ts';

@@ -3,8 +3,7 @@
 //
 //     file or dump ──open.ts──> staging database ──steps.ts──> statements ──run.ts──> FerrisDB
 
-import { describeType } from '../../../api/encoding.ts';
-import { type KnownOptions, optionsOf } from '../../../api/known-options.ts';
+import { describeType, type KnownOptions, optionsOf } from '../../../api/arguments.ts';
 import { isBytes } from '../../../base/bytes.ts';
 import { FerrisError } from '../../../base/errors.ts';
 import type { SqlDatabase } from '../../api/types.ts';

@@ -1,10 +1,10 @@
 // The transaction age limit on a cluster that responds slowly.
 
 import { expect, test } from 'vitest';
-import { SYSTEM_CLOCK } from '../../../../engine/api/clock.ts';
 import { ClusterBackend } from '../../../../engine/api/cluster/cluster-backend.ts';
 import { jsonClient } from '../../../../engine/api/cluster/cluster-client.ts';
-import { EncodingPair } from '../../../../engine/api/encoding-pair.ts';
+import { EncodingPair } from '../../../../engine/api/encoding.ts';
+import { SYSTEM_CLOCK } from '../../../../engine/api/scheduling.ts';
 import { transact } from '../../../../engine/api/transact.ts';
 import type { Transaction } from '../../../../engine/api/transaction.ts';
 import type { Moment } from '../../../../engine/distributed/messages.ts';

@@ -1,7 +1,7 @@
 // The JSON encoding and a browser's own objects. See also lossy-input.isolated.test.ts.
 
 import { expect, onTestFinished, test } from 'vitest';
-import { json } from '../../../../engine/api/encoding-coders.ts';
+import { json } from '../../../../engine/api/encoding.ts';
 
 const { encode, decode } = json<unknown>();
 
