@@ -3,7 +3,7 @@
 // A snapshot is a registered sequence number. Until it is released, flushes and compactions keep
 // every version that it can see (compaction/retention.ts).
 
-import { SnapshotStripes } from './compaction/snapshot-stripes.ts';
+import { SnapshotStripes } from './compaction/retention.ts';
 import { SEQUENCE_MAX } from './entry.ts';
 import type { KeySpan } from './key-span.ts';
 

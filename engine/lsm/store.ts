@@ -31,16 +31,14 @@
 
 import { FerrisError } from '../base/errors.ts';
 import { Health } from '../env/health.ts';
-import { Acknowledgments } from './acknowledgments.ts';
 import { Background, type Pressure } from './background.ts';
 import type { PinnedTables } from './backup.ts';
 import { type Batch, checkBatch, stampBatch } from './batch.ts';
 import { type CompactionRequest, Compactor } from './compaction/compactor.ts';
 import { rangeCompaction, tableCompaction } from './compaction/manual.ts';
-import { Flusher } from './flusher.ts';
-import { Logs } from './logs.ts';
+import { Flusher, MemtableRotation } from './flusher.ts';
+import { Acknowledgments, Logs } from './logs.ts';
 import type { Manifest } from './manifest/manifest.ts';
-import { MemtableRotation } from './memtable-rotation.ts';
 import { ObsoleteFiles } from './obsolete-files.ts';
 import {
   type Settings,

@@ -24,12 +24,10 @@ import { type RangeDelete, RangeDeletes } from '../range-deletes.ts';
 import type { Runs } from '../runs.ts';
 import type { TableInfo } from '../table/writer.ts';
 import type { TableCache } from '../table-cache.ts';
-import { DeeperTables } from './deeper-levels.ts';
 import { leveled } from './leveled.ts';
 import { type Choice, type CompactionPolicy, type Levels, totalBytes } from './policy.ts';
-import { RetentionPolicy } from './retention.ts';
+import { DeeperTables, RetentionPolicy, type SnapshotStripes } from './retention.ts';
 import { Rewrite } from './rewrite.ts';
-import type { SnapshotStripes } from './snapshot-stripes.ts';
 import { tiered } from './tiered.ts';
 
 const EVERYTHING = Number.MAX_SAFE_INTEGER;

@@ -19,15 +19,22 @@
 //
 // RocksDB's equivalent is CompactionIterator.
 
-import { EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
+import { compareBytes, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
 import type { Cursor } from '../cursor.ts';
-import { KIND_DELETE, KIND_EXPIRING, KIND_MERGE, KIND_PUT, type PointKind } from '../entry.ts';
+import {
+  KIND_DELETE,
+  KIND_EXPIRING,
+  KIND_MERGE,
+  KIND_PUT,
+  type PointKind,
+  SEQUENCE_MAX,
+} from '../entry.ts';
 import { isExpired } from '../expiry.ts';
+import { type KeyBounds, overlaps } from '../levels.ts';
 import { combine, fold, type UserMerge } from '../operators.ts';
 import type { RangeDelete, RangeDeletes } from '../range-deletes.ts';
 import { KeyBuffer } from '../table/key-buffer.ts';
-import type { SnapshotStripes } from './snapshot-stripes.ts';
 
 /** Decides whether to remove a put that no snapshot can see. It must be deterministic. */
 export type CompactionFilter = (key: Uint8Array, value: Uint8Array) => 'keep' | 'remove';
@@ -230,5 +237,98 @@ export class RetentionPolicy {
 
   #isObsolete({ start, end, sequence }: RangeDelete): boolean {
     return this.#rules.stripes.bottomOf(sequence) === 0 && !this.#rules.isRangeDeeper(start, end);
+  }
+}
+
+// Snapshot stripes: the ranges into which snapshots divide the sequence numbers. Within a stripe,
+// readers can see only the newest version of a key.
+//
+//     snapshots         |S=4            |S=9
+//     stripes     1..4        5..9          10...
+//
+// Each sequence number above `keptAfter` is a separate stripe, so a reader can use any of them
+// without holding a snapshot for each.
+
+export class SnapshotStripes {
+  readonly #snapshots: readonly number[];
+  readonly #keptAfter: number;
+
+  /**
+   * @param snapshots the sequence numbers of the live snapshots, ascending
+   * @param keptAfter every version written after this sequence number is retained
+   */
+  constructor(snapshots: readonly number[] = [], keptAfter = SEQUENCE_MAX) {
+    this.#snapshots = snapshots;
+    this.#keptAfter = keptAfter;
+  }
+
+  /** Returns the exclusive lower bound of the stripe of `sequence`, or 0 for the oldest stripe. */
+  bottomOf(sequence: number): number {
+    if (sequence > this.#keptAfter) return sequence - 1;
+    const first = this.#firstFrom(sequence);
+    return first === 0 ? 0 : (this.#snapshots[first - 1] as number);
+  }
+
+  /** Returns the inclusive upper bound of the stripe of `sequence`. */
+  topOf(sequence: number): number {
+    if (sequence > this.#keptAfter) return sequence;
+    const top = this.#snapshots[this.#firstFrom(sequence)] ?? SEQUENCE_MAX;
+    return Math.min(top, this.#keptAfter);
+  }
+
+  /** Returns true if a snapshot or a historical read may see an entry with this sequence number. */
+  isSeen(sequence: number): boolean {
+    return this.#keptAfter < SEQUENCE_MAX || sequence <= (this.#snapshots.at(-1) ?? 0);
+  }
+
+  /** Finds the first snapshot at or after `sequence`. Binary search, as it runs for every entry. */
+  #firstFrom(sequence: number): number {
+    let low = 0;
+    let high = this.#snapshots.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((this.#snapshots[middle] as number) < sequence) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}
+
+// Checks whether a key may exist in a run older than a compaction's output (LevelDB's
+// IsBaseLevelForKey).
+//
+// A compaction checks this before dropping each tombstone. The keys arrive in order, so one index
+// per level only moves forward, and a check costs one or two comparisons per level.
+
+/** The tables of runs that are older than the output of a compaction. */
+export class DeeperTables<T extends KeyBounds = KeyBounds> {
+  readonly #levels: readonly (readonly T[])[];
+  readonly #at: number[];
+
+  /** @param levels each sorted by key */
+  constructor(levels: readonly (readonly T[])[]) {
+    this.#levels = levels;
+    this.#at = levels.map(() => 0);
+  }
+
+  /** Returns true if any table's range includes `key`. Keys must be passed in ascending order. */
+  mayHold(key: Uint8Array): boolean {
+    return this.#levels.some((tables, level) => {
+      let at = this.#at[level] as number;
+      while (at < tables.length && compareBytes((tables[at] as T).largestKey, key) < 0) at++;
+      this.#at[level] = at;
+      return at < tables.length && compareBytes((tables[at] as T).smallestKey, key) <= 0;
+    });
+  }
+
+  /** Returns true if any table overlaps the range from `start` to `end`. */
+  mayHoldAny(start: Uint8Array, end: Uint8Array): boolean {
+    const range = { smallestKey: start, largestKey: end };
+    return this.#levels.some((tables) => tables.some((table) => overlaps(table, range)));
+  }
+
+  /** The tables that `bounds` overlaps. */
+  overlapping(bounds: KeyBounds): T[] {
+    return this.#levels.flatMap((tables) => tables.filter((table) => overlaps(table, bounds)));
   }
 }

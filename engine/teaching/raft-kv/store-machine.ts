@@ -13,7 +13,7 @@
 //    a backup stream (lsm/backup-stream.ts) while the store continues to accept writes.
 // 4. `restore` writes those files under the prefix of a new generation. The Raft log records the
 //    current generation, so an interrupted restore leaves only unused files.
-// 5. No two generations on a server use the same WAL number; see lsm/reserve-numbers.ts.
+// 5. No two generations on a server use the same WAL number; see lsm/manifest/manifest.ts.
 
 import { concatBytes } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -27,8 +27,8 @@ import { BackupFiles } from '../../lsm/backup.ts';
 import { BackupWriter, Restorer } from '../../lsm/backup-stream.ts';
 import { Batch } from '../../lsm/batch.ts';
 import { parseFileName } from '../../lsm/file-names.ts';
+import { reserveFileNumbers } from '../../lsm/manifest/manifest.ts';
 import type { TuningOptions } from '../../lsm/options.ts';
-import { reserveFileNumbers } from '../../lsm/reserve-numbers.ts';
 import { Store } from '../../lsm/store.ts';
 import type { Entry, LogIndex } from '../../raft/message.ts';
 import { generationPrefix, inGeneration } from '../../replication/file-names.ts';
