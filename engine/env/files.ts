@@ -126,6 +126,11 @@ export interface Volume {
   /** Performs asynchronous maintenance, such as refilling a handle pool or draining a queue. */
   upkeep(): Promise<void>;
   /**
+   * Writes lazily appended bytes now instead of at the end of the task. It never throws: if the
+   * disk is full, the bytes stay buffered and a later append or sync throws.
+   */
+  writeBuffered?(): void;
+  /**
    * Checks that the storage still exists. A backend has this method if writes can succeed after its
    * storage was removed. With `mayReuse`, it returns undefined if a check has only just succeeded.
    * @throws (rejects) the file system's `failure` if the storage was removed

@@ -8,7 +8,7 @@
 //
 // 1. Buffered bytes never outlast the task that appended them. A microtask writes them before the
 //    callbacks of any promise resolved after the append. They are also written when the buffer is
-//    full, and before a non-lazy append, a sync, or closing the pool.
+//    full, by `Volume.writeBuffered`, and before a non-lazy append, a sync, or closing the pool.
 // 2. If the disk is full, the bytes stay buffered and remain readable. The next append or sync
 //    retries the write and throws if it fails again.
 // 3. A deleted file's buffer is discarded, because its handle may be reused for another file.
@@ -45,6 +45,7 @@ export class OpfsFile implements StoredFile {
   #bufferedBytes = 0;
   /** True if writing the buffer at the end of a task failed. */
   #hasFailedWrite = false;
+  #isWriteQueued = false;
 
   constructor(name: string, pool: PoolFile) {
     this.name = name;
@@ -90,6 +91,7 @@ export class OpfsFile implements StoredFile {
 
   /** Writes the buffered bytes, and returns the error instead of throwing if that fails. */
   settle(): FerrisError | undefined {
+    if (this.#bufferedBytes === 0) return undefined;
     try {
       this.#attempt('append to', () => this.#writeBuffer());
       return undefined;
@@ -110,10 +112,18 @@ export class OpfsFile implements StoredFile {
   }
 
   #addToBuffer(bytes: Uint8Array): void {
-    if (this.#bufferedBytes === 0) queueMicrotask(() => this.settle());
+    if (!this.#isWriteQueued) this.#queueWrite();
     this.#buffer ??= new Uint8Array(BUFFER_BYTES_MAX);
     this.#buffer.set(bytes, this.#bufferedBytes);
     this.#bufferedBytes += bytes.length;
+  }
+
+  #queueWrite(): void {
+    this.#isWriteQueued = true;
+    queueMicrotask(() => {
+      this.#isWriteQueued = false;
+      this.settle();
+    });
   }
 
   #writeBuffer(): void {

@@ -269,6 +269,7 @@ function volumeOf(
         throw opfsError('open more files', {}, error);
       }
     },
+    writeBuffered: () => void files.settle(),
     confirm: (mayReuse) => presence.confirm(mayReuse),
     async close() {
       const loss = files.settle();

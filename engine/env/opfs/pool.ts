@@ -251,7 +251,7 @@ export class OpfsPool {
   #exhausted(name: string): Error {
     if (this.#refusal === undefined) {
       const message =
-        'no pre-opened file is free; await upkeep() of the volume, then create the file again';
+        'no pre-opened file is free, and OPFS cannot open more during a synchronous loop; await db.flush() regularly (with a Store, await upkeep() of its volume), then retry';
       return new FerrisError('FERRIS_NO_SPACE', message, { file: name });
     }
     const { reason } = this.#refusal;
