@@ -1,9 +1,12 @@
 // The engine's portable public API, which runs in browsers and in Node. It does not grow for the
 // site, which adds what it needs to src/kit/engine.ts. Tests import internal modules directly.
 
-export { restore } from './api/backups.ts';
-export { ClusterDatabase, type ClusterStatus } from './api/cluster/cluster-database.ts';
-export { type ClusterMembership, joinCluster } from './api/cluster/join-cluster.ts';
+export {
+  ClusterDatabase,
+  type ClusterMembership,
+  type ClusterStatus,
+  joinCluster,
+} from './api/cluster/cluster-database.ts';
 export { Database, type Properties, type PutOptions, type WriteOptions } from './api/database.ts';
 export type {
   BytesLike,
@@ -22,6 +25,7 @@ export { type OpenOptions, open } from './api/open.ts';
 export type { BatchOperation, KeyRange, Operand } from './api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from './api/reader.ts';
 export { type RepairSourceOptions, repair } from './api/repair.ts';
+export { restore } from './api/restore.ts';
 export type {
   EntryScan,
   OrderedRange,

@@ -9,19 +9,17 @@
 // This API is deliberately small. It contains what an application needs to store data, with an
 // example at each declaration. The rest of the engine is exported from `ferrisdb/engine`.
 
-// Restoring a backup.
-export { restore } from '../engine/api/backups.ts';
+export type { ClusterVerifyReport } from '../engine/api/cluster/cluster-admin.ts';
 // The types for `connect`, which node.ts and browser.ts export.
 export type { ClusterDatabase, ClusterStatus } from '../engine/api/cluster/cluster-database.ts';
+// A cluster on a network that the application provides.
+export { type ClusterMembership, joinCluster } from '../engine/api/cluster/cluster-database.ts';
 export type {
   ClusterRestoreOptions,
   ClusterRestoreReport,
   RestoreProgress,
 } from '../engine/api/cluster/cluster-restore.ts';
 export type { ClusterStatusOptions } from '../engine/api/cluster/cluster-status.ts';
-export type { ClusterVerifyReport } from '../engine/api/cluster/cluster-verify.ts';
-// A cluster on a network that the application provides.
-export { type ClusterMembership, joinCluster } from '../engine/api/cluster/join-cluster.ts';
 // Argument and result types.
 export type { Database, PutOptions, WriteOptions } from '../engine/api/database.ts';
 export type {
@@ -42,6 +40,8 @@ export { openLazy } from '../engine/api/open-lazy.ts';
 export type { BatchOperation, KeyRange, Operand } from '../engine/api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from '../engine/api/reader.ts';
 export { type RepairSourceOptions, repair } from '../engine/api/repair.ts';
+// Restoring a backup.
+export { restore } from '../engine/api/restore.ts';
 export type {
   EntryScan,
   OrderedRange,

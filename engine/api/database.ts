@@ -25,7 +25,6 @@ import type { VerifyReport } from '../lsm/verify.ts';
 import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
 import { type KnownOptions, optionsOf } from './arguments.ts';
 import type { Backend } from './backend.ts';
-import { backupChunks } from './backups.ts';
 import {
   type Encodable,
   type Encoded,
@@ -36,7 +35,6 @@ import {
   type ValueEncoding,
   type ValueOptions,
 } from './encoding.ts';
-import { exportChunks, importChunks, scanRangeOf } from './exports.ts';
 import { Handle } from './handle.ts';
 import type { LatencyReport } from './local/latencies.ts';
 import {
@@ -61,7 +59,14 @@ import {
   type ScanOptions,
 } from './scan.ts';
 import { type Clock, SYSTEM_CLOCK } from './scheduling.ts';
-import { type ByteStream, toStream } from './streams.ts';
+import {
+  type ByteStream,
+  backupChunks,
+  exportChunks,
+  importChunks,
+  scanRangeOf,
+  toStream,
+} from './streams.ts';
 import { SUBSCRIBE_OPTIONS, type SubscribeOptions, subscribe } from './subscription.ts';
 import { type TransactOptions, transact } from './transact.ts';
 import type { Transaction } from './transaction.ts';

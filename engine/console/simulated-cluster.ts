@@ -10,11 +10,13 @@
 // `onAct` to observe it.
 
 import { ClusterBackend } from '../api/cluster/cluster-backend.ts';
-import type { ClusterClient } from '../api/cluster/cluster-client.ts';
+import {
+  type ClusterClient,
+  PendingRequests,
+  unknownOutcome,
+} from '../api/cluster/cluster-client.ts';
 import { COMMIT_RELATIVE_CLOCK } from '../api/cluster/cluster-database.ts';
-import { unknownOutcome } from '../api/cluster/cluster-errors.ts';
-import { holdIds } from '../api/cluster/cluster-holds.ts';
-import { PendingRequests } from '../api/cluster/pending-requests.ts';
+import { holdIds } from '../api/cluster/cluster-reads.ts';
 import { Database } from '../api/database.ts';
 import { checkEncoding, type Encoding } from '../api/encoding.ts';
 import { Handle } from '../api/handle.ts';

@@ -52,7 +52,7 @@ test('no module that the worker imports starts a worker', () => {
     loadedWith(entry)
       .filter(({ text }) => text.includes('new Worker('))
       .map(({ path }) => path);
-  expect(starters('package/browser.ts')).toContain('engine/api/worker/start-worker.ts');
+  expect(starters('package/browser.ts')).toContain('engine/api/worker/worker-client.ts');
   expect(starters('engine/api/worker.ts')).toEqual([]);
 });
 

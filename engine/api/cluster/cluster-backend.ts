@@ -38,10 +38,10 @@ import type {
 } from '../backend.ts';
 import { SYSTEM_CLOCK } from '../scheduling.ts';
 import type { BackgroundRange } from '../subscription.ts';
-import { ClusterBackups } from './cluster-backups.ts';
-import type { ClusterClient } from './cluster-client.ts';
+import { ClusterBackups, verifyCluster } from './cluster-admin.ts';
 import {
   accepted,
+  type ClusterClient,
   closed,
   holdLost,
   noReplica,
@@ -51,16 +51,17 @@ import {
   tooOld,
   unknownOutcome,
   unsupported,
-} from './cluster-errors.ts';
-import { ALL_KEYS, ClusterHolds, type ReadMoment } from './cluster-holds.ts';
+} from './cluster-client.ts';
 import {
+  ALL_KEYS,
+  ClusterHolds,
   type ClusterScan,
   pageLimitOf,
+  type ReadMoment,
   scanAfter,
   scanOf,
   toLocalExpiries,
-} from './cluster-scan.ts';
-import { verifyCluster } from './cluster-verify.ts';
+} from './cluster-reads.ts';
 
 /** The default `windowTicks` of coordinators and storage servers, in milliseconds. */
 const VERSION_WINDOW_MS = 5_000;

@@ -22,7 +22,7 @@ import type { UserMerge } from '../../lsm/operators.ts';
 import { ReadSet } from '../../txn/read-set.ts';
 import { optionsOf } from '../arguments.ts';
 import type { Backend, SnapshotId } from '../backend.ts';
-import { restore } from '../backups.ts';
+import { restore } from '../restore.ts';
 import { SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
 import type { ByteStream } from '../streams.ts';
 import type { ClusterClient } from './cluster-client.ts';

@@ -15,8 +15,7 @@ import {
 } from '../../distributed/client/fault-tolerance.ts';
 import type { DatabaseStatus } from '../../distributed/client/status.ts';
 import type { NodeId } from '../../env/program.ts';
-import type { ClusterClient } from './cluster-client.ts';
-import { noLeader, type ProbedVoter } from './cluster-errors.ts';
+import { type ClusterClient, noLeader, type ProbedVoter } from './cluster-client.ts';
 
 /** The leader's view of the cluster. */
 export interface ClusterStatus extends DatabaseStatus {

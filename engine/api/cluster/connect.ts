@@ -12,9 +12,8 @@ import {
   type KeyEncoding,
   type ValueEncoding,
 } from '../encoding.ts';
-import type { ClusterDatabase } from './cluster-database.ts';
+import { type ClusterDatabase, joinCluster } from './cluster-database.ts';
 import { restoreCluster } from './cluster-restore.ts';
-import { joinCluster } from './join-cluster.ts';
 
 export interface ConnectOptions<
   D extends Encoding = 'bytes',

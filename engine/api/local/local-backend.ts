@@ -33,12 +33,11 @@ import type {
   WriterReceipts,
 } from '../backend.ts';
 import { type Clock, returnAfterYield, SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
-import { Imports } from './imports.ts';
 import { Latencies, type LatencyReport } from './latencies.ts';
+import { Imports, TableJobs } from './local-admin.ts';
 import { OpenReaders } from './open-readers.ts';
 import type { Receipts } from './receipts.ts';
 import { closed, StoreDriver } from './store-driver.ts';
-import { TableJobs } from './table-jobs.ts';
 import { Watches } from './watches.ts';
 
 const NOTHING_WRITTEN: CommitResult = { conflict: undefined, versionstamp: undefined };

@@ -31,8 +31,8 @@ import type { Store } from '../../lsm/store.ts';
 import type { Ticket } from '../backend.ts';
 import { closeRanges } from '../operations.ts';
 import { isYieldDue, later, soon } from '../scheduling.ts';
-import type { Imports, PauseHandler } from './imports.ts';
 import type { Latencies } from './latencies.ts';
+import type { Imports, PauseHandler } from './local-admin.ts';
 import type { Receipts } from './receipts.ts';
 import { partsOf, type QueuedWrite, strongestSync, WriteQueue } from './write-queue.ts';
 

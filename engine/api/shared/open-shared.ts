@@ -20,9 +20,9 @@ import {
   runsInWorker,
 } from '../open-options.ts';
 import { notShared } from './errors.ts';
+import { acceptTerms, noticeOf, type Terms, termsOf } from './link.ts';
 import { Session, type SharedStore } from './session.ts';
 import { TabBackend } from './tab-backend.ts';
-import { acceptTerms, noticeOf, type Terms, termsOf } from './terms.ts';
 
 interface RegisteredStore extends SharedStore {
   /** Every release must keep this field. */

@@ -17,6 +17,7 @@ import { storageRemoved } from '../../env/health.ts';
 import { isAbsentFromIdb } from '../../env/idb/connection.ts';
 import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
 import { groupName, listenForDestroy } from '../../env/sharing-group.ts';
+import type { Trace } from '../../trace/events.ts';
 import { warnOnce } from '../arguments.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
 import { isUnavailable } from '../open-database.ts';
@@ -26,12 +27,10 @@ import {
   type OpenedBackend,
   runsInWorker,
 } from '../open-options.ts';
-import type { WorkerClient } from '../worker/worker-client.ts';
+import { WorkerClient } from '../worker/worker-client.ts';
 import { closed, destroyed, unresponsive } from './errors.ts';
 import { type Member, Membership } from './membership.ts';
-import { followPageLifecycle } from './page-lifecycle.ts';
 import { PendingCalls } from './pending-calls.ts';
-import { SpareWorker } from './spare-worker.ts';
 
 const PING_MS = 1000;
 /** Pings are counted instead of time, so that a pause of this tab is not blamed on the owner. */
@@ -181,4 +180,81 @@ export class TabConnection implements Member {
       this.#unansweredPings = 0;
     }
   }
+}
+
+// An idle worker that a page keeps so that it can take over a database on OPFS. By the time of the
+// takeover, the page may be offline, or a new deployment may have removed the worker's script.
+//
+// The owner keeps one too, because it must end its worker when it is frozen.
+
+/** The interval at which a spare whose script could not be loaded is replaced. */
+const CHECK_MS = 5000;
+
+export class SpareWorker {
+  readonly #trace: Trace | undefined;
+  #worker: WorkerClient | undefined;
+  #timer: ReturnType<typeof setInterval> | undefined;
+
+  constructor(trace: Trace | undefined) {
+    this.#trace = trace;
+  }
+
+  /** Starts or stops keeping a spare. */
+  keep(isNeeded: boolean): void {
+    clearInterval(this.#timer);
+    if (isNeeded) {
+      this.#timer = setInterval(() => this.#replace(), CHECK_MS);
+      this.#replace();
+    } else this.#worker?.end();
+  }
+
+  /** Returns the spare, or else a new worker. @throws FERRIS_UNSUPPORTED if none can be started */
+  take(): WorkerClient {
+    const worker = this.#usable();
+    this.#worker = undefined;
+    return worker;
+  }
+
+  #replace(): void {
+    try {
+      this.#worker = this.#usable();
+    } catch {
+      // `take` reports the error.
+    }
+  }
+
+  #usable(): WorkerClient {
+    return this.#worker?.ended === false ? this.#worker : new WorkerClient(this.#trace);
+  }
+}
+
+// Reports when a page is frozen or enters the back/forward cache, and when it continues.
+
+/** Follows the page until `signal` is aborted. It does nothing in a worker, which gets no events. */
+export function followPageLifecycle(
+  suspend: () => void,
+  resume: () => void,
+  signal: AbortSignal,
+): void {
+  if (typeof document === 'undefined') return;
+  let isCached = false;
+  const suspendIfCached = (): void => {
+    if (isCached) suspend();
+  };
+  const hide = ({ persisted }: PageTransitionEvent): void => {
+    isCached = persisted;
+    if (document.visibilityState === 'hidden') suspendIfCached();
+    // Applications save their state in `pagehide` or in the `visibilitychange` that follows it. A
+    // listener that is added now runs after theirs.
+    addEventListener('visibilitychange', suspendIfCached, { signal, once: true });
+    setTimeout(suspendIfCached); // in case that event does not follow
+  };
+  const show = (): void => {
+    isCached = false;
+    resume();
+  };
+  addEventListener('pagehide', hide, { signal });
+  addEventListener('pageshow', show, { signal });
+  document.addEventListener('freeze', suspend, { signal });
+  document.addEventListener('resume', show, { signal });
 }

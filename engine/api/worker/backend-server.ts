@@ -4,11 +4,11 @@
 import type { EngineEvent } from '../../trace/events.ts';
 import type { Backend, SnapshotId } from '../backend.ts';
 import { returnAfterYield } from '../scheduling.ts';
-import { MessageBatcher } from './message-batcher.ts';
 import {
   type CallName,
   type Calls,
   joinValues,
+  MessageBatcher,
   type Request,
   splitGroup,
   toWire,

@@ -6,16 +6,14 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { EngineEvent } from '../../trace/events.ts';
-import { protectLastWrites } from './last-writes.ts';
-import { MessageBatcher } from './message-batcher.ts';
 import {
   type CallName,
   type Calls,
   fromWire,
+  MessageBatcher,
   type Request,
   type WorkerResponse,
 } from './protocol.ts';
-import { notStarted, startWorker } from './start-worker.ts';
 
 interface Pending {
   readonly call: CallName;
@@ -160,4 +158,90 @@ export class WorkerClient {
 
 function closed(): FerrisError {
   return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
+}
+
+// Locates and starts the worker that runs a store on OPFS.
+//
+// Bundlers detect a worker by the literal text `new Worker(new URL('…', import.meta.url)`. They
+// emit its script next to the application's and rewrite the URL. A manual deployment must copy both
+// files.
+//
+// Browsers do not start cross-origin workers, so in that case a small same-origin worker imports
+// the script. A page's Content Security Policy can forbid this with `worker-src` or `script-src`.
+
+/** A stand-in for `Worker` that captures the URL after the bundler has rewritten it. */
+class UrlProbe {
+  readonly address: string;
+
+  constructor(address: URL, _options: WorkerOptions) {
+    this.address = address.href;
+  }
+}
+
+/** Returns the URL of the worker's script. */
+function workerAddress(Worker: typeof UrlProbe = UrlProbe): string {
+  return new Worker(new URL('../worker.ts', import.meta.url), { type: 'module' }).address;
+}
+
+/**
+ * Starts the worker. A failure to load its script is reported later, as an error event.
+ * @throws FERRIS_UNSUPPORTED if the page is not allowed to start it
+ */
+function startWorker(): Worker {
+  const address = workerAddress();
+  try {
+    // Some bundlers, such as those of Next.js, replace the URL with a path.
+    const { href, origin } = new URL(address, globalThis.location?.href);
+    if (origin !== globalThis.origin) return startCrossOrigin(href);
+    return new Worker(new URL('../worker.ts', import.meta.url), {
+      type: 'module',
+      name: 'ferrisdb',
+    });
+  } catch (error) {
+    throw notStarted((error as Error).message, error);
+  }
+}
+
+function notStarted(reason: string, cause?: unknown): FerrisError {
+  const message = `the database's worker could not be started from ${workerAddress()} (${reason}); serve the file there and allow it in the page's CSP`;
+  return new FerrisError('FERRIS_UNSUPPORTED', message, {}, cause);
+}
+
+/** The blob URL of the same-origin loader, which all of a page's workers share. */
+let loaderUrl: string | undefined;
+
+function startCrossOrigin(address: string): Worker {
+  const code = `import ${JSON.stringify(address)};`;
+  loaderUrl ??= URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
+  return new Worker(loaderUrl, { type: 'module', name: 'ferrisdb' });
+}
+
+// Gives a worker the time to log the writes that its page makes while it leaves.
+//
+// The browser ends a worker together with its page, and discards the messages that it has not read.
+// A page that is leaving runs no further tasks and cannot await a response, so it blocks briefly.
+
+/** A worker normally logs a write within a millisecond. The sync may finish after the page. */
+const NAVIGATING_MS = 50;
+/** A tab that closes is already hidden, so the user does not wait. Its worker is ended sooner. */
+const CLOSING_MS = 200;
+
+/**
+ * Blocks in `pagehide` if a write is pending. Returns a function to call after each message to the
+ * worker, which does the same from then on.
+ */
+function protectLastWrites(isWriting: () => boolean, signal: AbortSignal): () => void {
+  let blockMs = 0;
+  const block = (): void => {
+    if (blockMs === 0 || !isWriting()) return;
+    for (const endMs = performance.now() + blockMs; performance.now() < endMs; );
+  };
+  const follow = ({ type }: Event): void => {
+    if (type === 'pageshow') blockMs = 0;
+    else blockMs = document.visibilityState === 'hidden' ? CLOSING_MS : NAVIGATING_MS;
+    block();
+  };
+  for (const type of ['pagehide', 'pageshow'])
+    globalThis.addEventListener?.(type, follow, { signal, capture: true });
+  return block;
 }

@@ -1,7 +1,7 @@
 // `verify` on a cluster. The swarm scenario `database-verify` checks it under concurrent changes.
 
 import { expect, test } from 'vitest';
-import type { ClusterVerifyReport } from '../../../../engine/api/cluster/cluster-verify.ts';
+import type { ClusterVerifyReport } from '../../../../engine/api/cluster/cluster-admin.ts';
 import { text, utf8 } from '../../../../engine/base/bytes.ts';
 import { userKey } from '../../../../engine/distributed/storage/keys.ts';
 import type { StorageView } from '../../../../engine/distributed/storage/view.ts';

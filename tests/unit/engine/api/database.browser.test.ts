@@ -1,10 +1,10 @@
 // The database in a real browser page, with the store in a worker on OPFS.
 
 import { afterEach, expect, test, vi } from 'vitest';
-import { restore } from '../../../../engine/api/backups.ts';
 import type { Database } from '../../../../engine/api/database.ts';
 import { open } from '../../../../engine/api/open.ts';
 import { repair } from '../../../../engine/api/repair.ts';
+import { restore } from '../../../../engine/api/restore.ts';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import { idbFiles } from '../../../../engine/env/idb/files-idb.ts';
 import { browseOpfs, opfsFiles } from '../../../../engine/env/opfs/files-opfs.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { GetBatcher } from '../../../../engine/api/worker/get-batcher.ts';
 import { joinValues, splitGroup, splitValues } from '../../../../engine/api/worker/protocol.ts';
+import { GetBatcher } from '../../../../engine/api/worker/remote-backend.ts';
 import type { WorkerClient } from '../../../../engine/api/worker/worker-client.ts';
 import { text, utf8 } from '../../../../engine/base/bytes.ts';
 

@@ -1,52 +1,11 @@
-// Streaming backup and restore.
-//
-//     const stream = db.backup();
-//     await restore(stream, opfsFiles('copy'));
+// `restore`, which turns the stream of a backup into the files of a database.
 
-import type { Clock } from '../env/clock.ts';
 import type { FilesSource } from '../env/files.ts';
-import { BackupWriter, type RestoreReport } from '../lsm/backup-stream.ts';
-import type { Backend, OpenBackup } from './backend.ts';
+import type { RestoreReport } from '../lsm/backup-stream.ts';
 import { Restoration } from './local/restoration.ts';
 import { runsInWorker } from './open-options.ts';
 import { type ByteStream, chunksOf } from './streams.ts';
 import { WorkerClient } from './worker/worker-client.ts';
-
-/** The maximum number of file bytes in one chunk. */
-const CHUNK_BYTES = 256 << 10;
-
-export async function* backupChunks(
-  backend: Backend,
-  clock: Clock,
-): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
-  const backup = await backend.openBackup();
-  try {
-    const writer = new BackupWriter();
-    yield writer.header(clock.nowMs());
-    let { files } = backup;
-    while (files.length > 0) {
-      for (const { name, sizeBytes } of files) {
-        yield writer.file(name, sizeBytes);
-        for await (const bytes of fileChunks(backend, backup, name, sizeBytes))
-          yield writer.bytes(bytes);
-      }
-      files = (await backend.nextOfBackup?.(backup.id)) ?? [];
-    }
-    yield writer.trailer();
-  } finally {
-    await backend.closeBackup(backup.id);
-  }
-}
-
-async function* fileChunks(
-  backend: Backend,
-  { id }: OpenBackup,
-  name: string,
-  sizeBytes: number,
-): AsyncGenerator<Uint8Array, void, void> {
-  for (let at = 0; at < sizeBytes; at += CHUNK_BYTES)
-    yield await backend.readBackup(id, name, at, Math.min(CHUNK_BYTES, sizeBytes - at));
-}
 
 /**
  * Restores a backup into empty storage. On failure, the files written so far are deleted.

@@ -4,14 +4,19 @@
 //     snapshot, backup, export      held before the first read
 //     scan                          held if it is still running after two seconds
 
-import { EMPTY_BYTES } from '../../base/bytes.ts';
+import { compareBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
+import { type Page, unreadPart } from '../../distributed/client/range-read.ts';
 import type { ClientRequest } from '../../distributed/client/requests.ts';
-import type { Moment } from '../../distributed/messages.ts';
+import type { EntryForm, Moment } from '../../distributed/messages.ts';
+import { walkBatch } from '../../lsm/batch.ts';
+import { KIND_EXPIRING } from '../../lsm/entry.ts';
+import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
+import { boundsOf, limitOf } from '../../lsm/scan.ts';
 import { SYSTEM_CLOCK } from '../scheduling.ts';
-import type { ClusterClient } from './cluster-client.ts';
-import { accepted, noResponse } from './cluster-errors.ts';
+import type { BackgroundRange } from '../subscription.ts';
+import { accepted, type ClusterClient, noResponse } from './cluster-client.ts';
 
 /** A read version and its time. */
 export interface ReadMoment extends Moment {
@@ -88,4 +93,55 @@ export class ClusterHolds {
   async #notify(request: ClientRequest): Promise<void> {
     await this.#client.request(request).catch(() => {});
   }
+}
+
+// The state of a cluster scan between two pages: the remaining range and the read version.
+
+export interface ClusterScan {
+  readonly span: KeySpan;
+  readonly reverse: boolean;
+  readonly limit: number;
+  readonly moment: ReadMoment;
+  readonly form?: EntryForm;
+  /** True if the scan owns the hold on its version, and must release it. */
+  readonly ownsHold?: boolean;
+  /** True if `close` does not wait for the scan's reads. */
+  readonly isBackground?: boolean;
+}
+
+const PAGE_ENTRIES = 1000;
+/** The page size for exports and backups, which always read to the end. */
+const EXPORT_PAGE_ENTRIES = 20_000;
+
+/** Returns the initial state of a scan, without a read version. */
+export function scanOf(range: BackgroundRange): Omit<ClusterScan, 'moment'> {
+  const { reverse = false, expiries, isBackground = false } = range;
+  const span: KeySpan = boundsOf(range);
+  const isEmpty = span.end !== undefined && compareBytes(span.start, span.end) >= 0;
+  const limit = isEmpty ? 0 : limitOf(range);
+  return { span, reverse, limit, form: expiries ? 'expiring' : 'value', isBackground };
+}
+
+/** Returns the number of entries to request for the next page. */
+export function pageLimitOf({ limit, form }: ClusterScan): number {
+  return Math.min(limit, form === 'expiring' ? EXPORT_PAGE_ENTRIES : PAGE_ENTRIES);
+}
+
+/** Returns the state of the scan after `page`, or undefined if the scan is complete. */
+export function scanAfter(scan: ClusterScan, page: Page): ClusterScan | undefined {
+  const range = { ...scan.span, reverse: scan.reverse, limit: pageLimitOf(scan) };
+  const { count, span } = unreadPart(range, page);
+  const limit = scan.limit - count;
+  return span === undefined || limit <= 0 ? undefined : { ...scan, span, limit };
+}
+
+/**
+ * Converts expiry times from the cluster's clock to the local one, preserving the time remaining.
+ */
+export function toLocalExpiries(entries: Uint8Array, { timeMs, localMs }: ReadMoment): void {
+  const laterMs = localMs - timeMs;
+  walkBatch(entries, (kind, _keyAt, _keyEnd, valueAt) => {
+    if (kind !== KIND_EXPIRING) return;
+    writeExpiry(entries, valueAt, expiresMsOf(entries.subarray(valueAt)) + laterMs);
+  });
 }
