@@ -219,8 +219,8 @@ export {
   type RecoveryReport,
 } from './lsm/wal/recovery-report.ts';
 export { LogWriter, type NewLog } from './lsm/wal/writer.ts';
+export { majority, voteResult } from './raft/configuration.ts';
 export type { Configuration } from './raft/message.ts';
-export { majority, voteResult } from './raft/quorum.ts';
 export { EntryHead, SnapshotHead } from './replication/entry-codec.ts';
 export { TRANSFER_LEADERSHIP } from './replication/leadership-transfer.ts';
 export { RaftRecord } from './replication/raft-record.ts';

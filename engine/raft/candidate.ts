@@ -13,11 +13,10 @@
 
 import type { NodeId } from '../env/program.ts';
 import type { RoleReason, VoteReason } from '../trace/events-raft.ts';
-import { isVoter, membersOf } from './configuration.ts';
+import { isVoter, majority, membersOf, voteResult } from './configuration.ts';
 import type { Core } from './core.ts';
 import { becomeLeader } from './leader.ts';
 import type { PreVote, PreVoteReply, Vote, VoteReply } from './message.ts';
-import { majority, voteResult } from './quorum.ts';
 
 /** Starts an election or a pre-vote when the election timer fires (paper, 5.2). */
 export function onElectionTimeout(core: Core): void {

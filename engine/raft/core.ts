@@ -22,14 +22,12 @@ import type {
   ReceivedChunk,
   RecoveredRaft,
   RefusalReason,
+  Settings,
   SnapshotSource,
 } from './effects.ts';
-import type { Leadership } from './leadership.ts';
-import { RaftLog } from './log.ts';
+import type { Leadership } from './leader-state.ts';
+import { entryBytes, HeldMessages, Persistence, RaftLog } from './log.ts';
 import type { Entry, LogIndex, Message, SnapshotMeta, Term } from './message.ts';
-import type { Settings } from './options.ts';
-import { HeldMessages, Persistence } from './persistence.ts';
-import { ForwardedReads } from './reads.ts';
 
 /** A snapshot that is being received. */
 export interface IncomingSnapshot {
@@ -299,3 +297,110 @@ export class Core {
 
 /** The `RaftInput` of the given type. */
 export type InputOf<T extends RaftInput['type']> = Extract<RaftInput, { type: T }>;
+
+/**
+ * The reads that a follower has forwarded to the leader. Their numbers on the wire differ from boot
+ * to boot, because a reply to a previous boot may still be in flight with an outdated index.
+ */
+export class ForwardedReads {
+  #waiting = new Map<number, { readonly context: number; readonly sinceTicks: number }>();
+  #nextNumber: number;
+
+  /** @param firstNumber chosen at random for each boot */
+  constructor(firstNumber: number) {
+    this.#nextNumber = firstNumber;
+  }
+
+  /** Registers a read and returns the number to send. */
+  add(context: number, nowTicks: number): number {
+    const number = this.#nextNumber++;
+    this.#waiting.set(number, { context, sinceTicks: nowTicks });
+    return number;
+  }
+
+  /** Removes a read and returns its context, or undefined if it is not pending. */
+  take(number: number): number | undefined {
+    const waiting = this.#waiting.get(number);
+    this.#waiting.delete(number);
+    return waiting?.context;
+  }
+
+  /** Removes the reads sent before `ticks` and returns their contexts, oldest first. */
+  expire(ticks: number): number[] {
+    const contexts: number[] = [];
+    for (const [number, { context, sinceTicks }] of this.#waiting) {
+      if (sinceTicks >= ticks) break;
+      this.#waiting.delete(number);
+      contexts.push(context);
+    }
+    return contexts;
+  }
+}
+
+// Hands committed entries to the state machine, and compacts the log after a snapshot.
+//
+//     committed and locally durable ─> applied ─> in a durable snapshot ─> compacted
+//
+// The state machine is never ahead of the log on its own disk, so a restarted server finds every
+// entry that it has applied in either its log or its snapshot.
+
+const NONE: readonly never[] = [];
+/** The share of `keptBytesMax` for an unresponsive follower, which may never return. */
+const UNRESPONSIVE_SHARE = 1 / 8;
+
+/** Returns the snapshot to restore, once the log on disk records that it starts after it. */
+export function takeRestore(core: Core): SnapshotMeta | undefined {
+  const { restoring } = core;
+  if (restoring === undefined || restoring.sequence > core.persistence.durableSequence)
+    return undefined;
+  core.restoring = undefined;
+  core.handedIndex = restoring.meta.index;
+  return restoring.meta;
+}
+
+/** Returns the entries to apply: committed (paper, figure 2, all servers) and locally durable. */
+export function takeCommitted(core: Core): readonly Entry[] {
+  const to = Math.min(core.commitIndex, core.persistence.persistedIndex);
+  if (to <= core.handedIndex || core.restoring !== undefined) return NONE;
+  const entries = core.log.slice(core.handedIndex + 1, to);
+  core.handedIndex = to;
+  return entries;
+}
+
+/** Discards log entries that a durable snapshot at `index` covers (paper, 7). */
+export function onCompact(core: Core, index: LogIndex): void {
+  assert(index <= core.handedIndex, 'snapshot index is beyond the applied index');
+  const term = core.log.termAt(index);
+  if (index <= core.snapshot.index || term === undefined) return;
+  core.snapshot = { index, term, configuration: core.configurations.at(index) };
+  core.persistence.compact(core.snapshot);
+  core.configurations.compact(index);
+  const start = index - keptEntries(core, index);
+  if (start > core.log.startIndex) core.compactLog(start);
+}
+
+/**
+ * The number of entries up to `index` that a leader retains for lagging followers. Entries are
+ * cheaper to send than a snapshot, and a follower that receives a snapshot continues from its end.
+ */
+function keptEntries(core: Core, index: LogIndex): number {
+  const { keptEntriesMax, keptBytesMax, electionTicksMax } = core.settings;
+  let kept = 0;
+  for (const { sending, matchIndex, heardTicks } of core.leadership?.peers ?? NONE) {
+    const needed = Math.min(index - (sending?.meta.index ?? matchIndex), keptEntriesMax);
+    const isResponsive = core.nowTicks - heardTicks < electionTicksMax;
+    const bytesMax = isResponsive ? keptBytesMax : keptBytesMax * UNRESPONSIVE_SHARE;
+    kept = Math.max(kept, countWithin(core.log, index, needed, bytesMax));
+  }
+  return kept;
+}
+
+/** Counts the entries, backward from `last`, that fit within both limits. */
+function countWithin(log: RaftLog, last: LogIndex, countMax: number, bytesMax: number): number {
+  let count = 0;
+  for (let bytes = 0; count < Math.min(countMax, last - log.startIndex); count++) {
+    bytes += entryBytes(log.entryAt(last - count)!);
+    if (bytes > bytesMax) break;
+  }
+  return count;
+}

@@ -19,7 +19,9 @@
 //   6. answers   Deliver the results of proposals and reads, matched by `context`.
 //   7. wake      At `wakeAtTicks`, call step({ type: 'wake' }).
 
+import { FerrisError } from '../base/errors.ts';
 import type { NodeId } from '../env/program.ts';
+import { type ConfigurationChange, checkConfiguration } from './configuration.ts';
 import type { Configuration, Entry, LogIndex, Message, SnapshotMeta, Term } from './message.ts';
 
 export type RaftInput =
@@ -40,19 +42,6 @@ export type RaftInput =
   | { readonly type: 'snapshot-received'; readonly meta: SnapshotMeta }
   /** The received snapshot is unusable and must be sent again from the start. */
   | { readonly type: 'snapshot-refused'; readonly meta: SnapshotMeta };
-
-/** A requested membership change. */
-export interface ConfigurationChange {
-  /** The complete set of new voters. */
-  readonly voters: readonly NodeId[];
-  /** If omitted, the current learners are kept, except for those that become voters. */
-  readonly learners?: readonly NodeId[];
-  /**
-   * `auto` makes the change in one step if at most one voter differs (thesis, 4.1), and otherwise
-   * uses joint consensus. `joint` stays in the joint configuration until `leave` (paper, 6).
-   */
-  readonly how?: 'auto' | 'joint' | 'leave';
-}
 
 /**
  * A change to append atomically to the log on disk and sync. Recovery must replay its parts in this
@@ -195,4 +184,72 @@ export interface RaftOptions {
    * false, they learn it from the next append or heartbeat, which saves a round trip. Default true.
    */
   readonly tellsCommits?: boolean;
+}
+
+// Defaults and validation for the Raft options. Invalid options are rejected before the first
+// message is sent.
+
+export type Settings = Required<RaftOptions>;
+
+const KIB = 1024;
+
+/** Fills in the defaults and validates the result. @throws FERRIS_INVALID_ARGUMENT */
+export function settingsOf(options: RaftOptions): Settings {
+  const settings: Settings = {
+    preVote: true,
+    checkQuorum: true,
+    leaseReads: false,
+    leaseTicks: options.electionTicksMin - Math.floor(options.electionTicksMin / 10),
+    inFlightMax: 8,
+    inFlightBytesMax: 1024 * KIB,
+    appendBytesMax: 64 * KIB,
+    chunkBytes: 16 * KIB,
+    uncommittedBytesMax: 8192 * KIB,
+    keptEntriesMax: 1000,
+    keptBytesMax: 65_536 * KIB,
+    tellsCommits: true,
+    ...options,
+  };
+  checkNumbers(settings);
+  checkTimes(settings);
+  const { voters, learners } = settings.configuration;
+  if (voters.length + learners.length > 0) checkConfiguration(settings.configuration);
+  return settings;
+}
+
+function checkNumbers(settings: Settings): void {
+  for (const [name, value] of Object.entries(settings)) {
+    if (typeof value !== 'number') continue;
+    const least = name === 'keptEntriesMax' ? 0 : 1;
+    checkOption(
+      Number.isSafeInteger(value) && value >= least,
+      `${name} must be an integer of at least ${least}, got ${value}`,
+    );
+  }
+}
+
+function checkTimes(settings: Settings): void {
+  const { electionTicksMin, electionTicksMax, heartbeatTicks, leaseTicks } = settings;
+  checkOption(
+    electionTicksMin <= electionTicksMax,
+    `electionTicksMin ${electionTicksMin} exceeds electionTicksMax ${electionTicksMax}`,
+  );
+  // Paper, 5.6: broadcast time << election timeout. One lost heartbeat must not cause an election.
+  checkOption(
+    heartbeatTicks * 2 <= electionTicksMin,
+    `heartbeatTicks ${heartbeatTicks} exceeds half of electionTicksMin ${electionTicksMin}, which would cause constant elections`,
+  );
+  if (!settings.leaseReads) return;
+  checkOption(
+    settings.checkQuorum,
+    'leaseReads needs checkQuorum, because a lease depends on followers rejecting votes',
+  );
+  checkOption(
+    leaseTicks <= electionTicksMin,
+    `leaseTicks ${leaseTicks} exceeds electionTicksMin ${electionTicksMin}, so another leader could be elected during a lease`,
+  );
+}
+
+function checkOption(isValid: boolean, message: string): asserts isValid {
+  if (!isValid) throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

@@ -8,10 +8,19 @@
 // 2. The commit index advances only as far as the append proves that the logs match.
 // 3. A follower acknowledges only entries that are durable on its disk.
 
+import { FerrisError } from '../base/errors.ts';
 import type { NodeId } from '../env/program.ts';
-import type { Core } from './core.ts';
-import { divergedLogError } from './log-loss.ts';
-import type { Append, AppendReply, Entry, LogIndex, Message } from './message.ts';
+import type { Core, IncomingSnapshot } from './core.ts';
+import type {
+  Append,
+  AppendReply,
+  Entry,
+  LogIndex,
+  LogLoss,
+  Message,
+  Snapshot,
+  SnapshotMeta,
+} from './message.ts';
 
 /**
  * Accepts `from` as the leader of this term. If it cannot be, drops the message and returns false.
@@ -127,4 +136,131 @@ export function rejectOldTerm(core: Core, from: NodeId, previousIndex: LogIndex)
     conflictTerm: 0,
     conflictIndex: 0,
   });
+}
+
+// Snapshot installation on a follower: the receiver of InstallSnapshot (paper, 7 and figure 13).
+//
+//     chunk 0 ─> chunk 1 ─> ... last ─> complete and durable ─> the log starts after it
+//       └── each reply carries the next expected offset, so a lost chunk is resent
+//
+// 1. A transfer belongs to one leader, because another leader's snapshot may have different bytes.
+// 2. If the log contains the snapshot's last entry, the snapshot only advances the commit index,
+//    and later entries are retained (paper, 7). Otherwise it replaces the whole log.
+// 3. The state machine is replaced only after the log on disk records the snapshot.
+
+/** Handles one chunk of InstallSnapshot. */
+export function onSnapshot(core: Core, from: NodeId, message: Snapshot): void {
+  if (!acceptLeader(core, from, message)) return;
+  const { meta, offsetBytes, totalBytes, bytes } = message;
+  // This server has already committed everything in the snapshot.
+  if (meta.index <= core.commitIndex) {
+    reply(core, from, message.round, meta.index, totalBytes, true);
+    return;
+  }
+  const incoming = incomingOf(core, from, message);
+  incoming.round = message.round;
+  if (offsetBytes === incoming.offsetBytes && (bytes.length > 0 || totalBytes === 0)) {
+    core.received.push({ meta, offsetBytes, totalBytes, bytes });
+    incoming.offsetBytes += bytes.length;
+  }
+  reply(core, from, message.round, meta.index, incoming.offsetBytes, false);
+}
+
+/** Returns the transfer that the chunk belongs to, starting a new one if necessary. */
+function incomingOf(core: Core, from: NodeId, message: Snapshot): IncomingSnapshot {
+  const { term, round, meta, totalBytes } = message;
+  const current = core.incoming;
+  if (current?.term === term && isSame(current.meta, meta)) return current;
+  core.incoming = { meta, term, from, round, totalBytes, offsetBytes: 0 };
+  return core.incoming;
+}
+
+function isSame(a: SnapshotMeta, b: SnapshotMeta): boolean {
+  return a.index === b.index && a.term === b.term;
+}
+
+function reply(
+  core: Core,
+  to: NodeId,
+  round: number,
+  index: LogIndex,
+  offsetBytes: number,
+  installed: boolean,
+): void {
+  const { term } = core;
+  const sequence = installed ? core.persistence.sequenceFor(index) : 0;
+  core.send(to, { type: 'snapshot-reply', term, round, index, offsetBytes, installed }, sequence);
+}
+
+/** Installs a complete, durable snapshot, unless its transfer has been superseded. */
+export function onSnapshotReceived(core: Core, meta: SnapshotMeta): void {
+  const { incoming } = core;
+  if (incoming === undefined || !isSame(incoming.meta, meta)) return;
+  core.incoming = undefined;
+  if (meta.index > core.commitIndex) install(core, meta);
+  // Reply only if the sender is still the leader.
+  if (core.leader === incoming.from && core.term === incoming.term)
+    reply(core, incoming.from, incoming.round, meta.index, incoming.totalBytes, true);
+}
+
+function install(core: Core, meta: SnapshotMeta): void {
+  const { index, term } = meta;
+  core.trace?.({ type: 'raft.snapshot.install', index, term });
+  // Paper, figure 13, 6: the log has the snapshot's last entry, so later entries are retained.
+  if (core.log.matches(index, term)) {
+    core.commitTo(index);
+    return;
+  }
+  core.replaceLog(meta); // Paper, figure 13, 7 and 8
+}
+
+/** Asks the leader to resend an unusable snapshot from the start. */
+export function onSnapshotRefused(core: Core, meta: SnapshotMeta): void {
+  const { incoming } = core;
+  if (incoming === undefined || !isSame(incoming.meta, meta)) return;
+  core.incoming = undefined;
+  if (core.leader === incoming.from && core.term === incoming.term)
+    reply(core, incoming.from, incoming.round, meta.index, 0, false);
+}
+
+// Detects a follower that has lost log entries after acknowledging them.
+//
+//     follower   acknowledges 9 ──> crashes; its disk had falsely reported 9 as durable
+//     leader     round 12: append after 9     <── rejected, too recently to be a delayed reply
+//                'amnesia': you had 9 ──>     the follower stops
+//
+// Raft's guarantees depend on stable storage (paper, figure 2: persistent state). The lost entries
+// may have been committed on the strength of this replica, and a disk that lost entries may also
+// have lost a vote. The leader therefore does not refill the log. Instead the follower stops with
+// an error. A server restarted under its old ID with an outdated or empty disk is detected in the
+// same way.
+//
+// Only the leader that received the acknowledgment can detect the loss. A later leader treats the
+// server as an ordinary lagging follower, so a deployed server keeps the verdict on its disk
+// (replication/log-watermark.ts).
+
+/**
+ * The remedy for a server that has lost its state. If it rejoined under its old ID with an empty
+ * disk, it could vote twice in one term and so allow two leaders.
+ */
+export const REPLACE_SERVER_ADVICE =
+  'remove this server from the cluster and add a new one with an empty disk and a new node ID';
+
+/** @throws FERRIS_CORRUPTION if the entry is indeed missing; the server must then stop */
+export function onLogLoss(core: Core, from: NodeId, message: LogLoss): void {
+  const { index, entryTerm } = message;
+  if (index < core.log.startIndex || core.log.matches(index, entryTerm)) {
+    core.drop(from, message, 'its entry is here');
+    return;
+  }
+  throw new FerrisError(
+    'FERRIS_CORRUPTION',
+    `log loss detected: this server acknowledged entry ${index} of term ${entryTerm} to server ${from}, but the entry is missing from its log, which ends at ${core.log.lastIndex}; the disk may also have lost a vote; ${REPLACE_SERVER_ADVICE}`,
+  );
+}
+
+/** A leader can contradict a committed entry only if several servers have lost theirs (paper, 5.4). */
+export function divergedLogError(index: LogIndex): FerrisError {
+  const message = `the leader's log contradicts the committed entry ${index}, so some servers were restored from older copies and the cluster has two histories; stop all servers, and recover the data from the directories that you trust`;
+  return new FerrisError('FERRIS_CORRUPTION', message);
 }

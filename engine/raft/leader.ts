@@ -14,16 +14,20 @@
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import type { NodeId } from '../env/program.ts';
-import type { Core } from './core.ts';
-import { Leadership } from './leadership.ts';
+import type { Core, InputOf } from './core.ts';
+import type { RefusalReason } from './effects.ts';
+import { Leadership, lastContactOf, matchOf, type Progress } from './leader-state.ts';
 import { entryBytes } from './log.ts';
-import { detectLogLoss } from './log-loss.ts';
-import { advanceChange, completeChange, probeNewcomers } from './membership.ts';
-import type { AppendReply, SnapshotReply } from './message.ts';
-import { lastContactOf, matchOf, type Progress } from './progress.ts';
+import {
+  advanceChange,
+  advanceTransfer,
+  completeChange,
+  handOver,
+  probeNewcomers,
+} from './membership.ts';
+import type { AppendReply, Entry, Propose, SnapshotReply } from './message.ts';
 import { beginRound, confirmRounds, startReadRound } from './read-index.ts';
 import { appendEntry, replicateAll, sendHeartbeat, traceProgress } from './replicate.ts';
-import { advanceTransfer, handOver } from './transfer.ts';
 
 /** Makes a candidate that has won its election the leader (paper, 5.2). */
 export function becomeLeader(core: Core): void {
@@ -135,6 +139,17 @@ function onReject(core: Core, leadership: Leadership, peer: Progress, message: A
   traceProgress(core, peer);
 }
 
+/** If a rejection proves that the follower has lost entries, notifies it and returns true. */
+function detectLogLoss(core: Core, peer: Progress, refusal: AppendReply): boolean {
+  const { index, round } = refusal;
+  const entryTerm = core.log.termAt(index);
+  if (!peer.hasLostEntries(index, round) || entryTerm === undefined) return false;
+  const { id, matchIndex } = peer;
+  core.trace?.({ type: 'raft.amnesia', peer: id, index, matchIndex });
+  core.send(id, { type: 'amnesia', term: core.term, index, entryTerm });
+  return true;
+}
+
 function onAccept(core: Core, leadership: Leadership, peer: Progress, index: number): void {
   const wasFull = peer.window.isFull;
   const hasChanged = peer.accept(index, leadership.round);
@@ -210,4 +225,49 @@ function onInstalled(core: Core, leadership: Leadership, peer: Progress, index: 
   leadership.isDue = true;
   traceProgress(core, peer);
   advanceCommit(core, leadership);
+}
+
+// Proposals: the leader appends commands to its log, and a follower forwards them to the leader.
+
+/** Handles a command from the local caller. */
+export function onPropose(core: Core, { context, data }: InputOf<'propose'>): void {
+  if (core.leadership === undefined) {
+    forward(core, context, data);
+    return;
+  }
+  const result = propose(core, core.leadership, data);
+  if (typeof result === 'string') {
+    core.refuse(context, result);
+    return;
+  }
+  core.answers.push({ type: 'proposed', context, index: result.index, term: result.term });
+}
+
+/** Paper, 5.1: "if a client contacts a follower, the follower redirects it to the leader". */
+function forward(core: Core, context: number, data: Uint8Array): void {
+  if (core.leader === 0) {
+    core.refuse(context, 'no leader');
+    return;
+  }
+  core.send(core.leader, { type: 'propose', term: core.term, data });
+  core.answers.push({ type: 'forwarded', context, to: core.leader });
+}
+
+/** Handles a command that a follower has forwarded. */
+export function onForwarded(core: Core, from: NodeId, message: Propose): void {
+  if (core.leadership === undefined) {
+    core.drop(from, message, 'this server leads no more');
+    return;
+  }
+  const result = propose(core, core.leadership, message.data);
+  if (typeof result === 'string') core.drop(from, message, result);
+}
+
+/** Appends a command and returns its entry, or the reason for rejecting it. */
+function propose(core: Core, leadership: Leadership, data: Uint8Array): Entry | RefusalReason {
+  if (leadership.transfer !== undefined) return 'transferring'; // Thesis, 3.10, step 1
+  const { uncommittedBytes } = leadership;
+  if (uncommittedBytes > 0 && uncommittedBytes + data.length > core.settings.uncommittedBytesMax)
+    return 'too much in flight';
+  return appendEntry(core, leadership, 'command', data);
 }

@@ -34,27 +34,44 @@ import type { Random } from '../base/random.ts';
 import type { NodeId } from '../env/program.ts';
 import type { WorldTrace } from '../trace/events.ts';
 import type { RaftRole } from '../trace/events-raft.ts';
-import { onCompact, takeCommitted, takeRestore } from './applying.ts';
-import { countOwnVote, onElectionTimeout } from './candidate.ts';
-import { Core } from './core.ts';
-import type {
-  RaftEffects,
-  RaftInput,
-  RaftOptions,
-  RecoveredRaft,
-  SnapshotSource,
+import {
+  countOwnVote,
+  onElectionTimeout,
+  onTimeoutNow,
+  onVoteReply,
+  onVoteRequest,
+} from './candidate.ts';
+import { Core, onCompact, takeCommitted, takeRestore } from './core.ts';
+import {
+  type RaftEffects,
+  type RaftInput,
+  type RaftOptions,
+  type RecoveredRaft,
+  type SnapshotSource,
+  settingsOf,
 } from './effects.ts';
-import { onSnapshotReceived, onSnapshotRefused } from './install.ts';
-import { flush, onHeartbeat, onOwnPersisted } from './leader.ts';
+import {
+  onAppend,
+  onLogLoss,
+  onSnapshot,
+  onSnapshotReceived,
+  onSnapshotRefused,
+  rejectOldTerm,
+} from './follower.ts';
+import {
+  flush,
+  onAppendReply,
+  onForwarded,
+  onHeartbeat,
+  onOwnPersisted,
+  onPropose,
+  onSnapshotReply,
+} from './leader.ts';
+import type { Progress } from './leader-state.ts';
 import type { RaftLog } from './log.ts';
-import { configure } from './membership.ts';
-import type { Configuration, LogIndex, SnapshotMeta, Term } from './message.ts';
-import { settingsOf } from './options.ts';
-import type { Progress } from './progress.ts';
-import { onPropose } from './proposals.ts';
-import { onRead } from './read-index.ts';
-import { onMessage } from './receive.ts';
-import { transfer } from './transfer.ts';
+import { configure, transfer } from './membership.ts';
+import type { Configuration, LogIndex, Message, SnapshotMeta, Term } from './message.ts';
+import { onRead, onReadIndex, onReadIndexReply } from './read-index.ts';
 
 /** A read-only view of a server's state. */
 export interface RaftStatus {
@@ -223,4 +240,91 @@ function onPersisted(core: Core, sequence: number): void {
   core.held.release(sequence, core.ready);
   countOwnVote(core);
   if (core.leadership !== undefined) onOwnPersisted(core, core.leadership);
+}
+
+// Checks the term of each incoming message and dispatches it to its handler.
+//
+// 1. Terms are compared first (paper, 5.1). A newer term makes the receiver a follower. An append
+//    or snapshot from an older term is rejected with the current term.
+// 2. Vote requests are the exception, because they can be rejected without adopting their term.
+// 3. Stale and invalid messages are dropped, with a `raft.drop` event.
+
+/** Handles a message from another server (paper, figure 2, all servers). */
+export function onMessage(core: Core, from: NodeId, message: Message): void {
+  if (from === core.id) {
+    core.drop(from, message, 'it comes from this server itself');
+    return;
+  }
+  if (message.type === 'vote' || message.type === 'pre-vote') {
+    onVoteRequest(core, from, message);
+    return;
+  }
+  // A granted pre-vote carries the requested term, which has not started yet (thesis, 9.6).
+  const isOfNextTerm = message.type === 'pre-vote-reply' && message.granted;
+  if (message.term < core.term) {
+    onOldTerm(core, from, message);
+    return;
+  }
+  if (message.term > core.term && !isOfNextTerm) {
+    const isLeader = message.type === 'append' || message.type === 'snapshot';
+    core.becomeFollower(message.term, isLeader ? from : 0, 'higher term');
+    if (isReply(message)) return; // this server has sent no request in the new term
+  }
+  dispatch(core, from, message);
+}
+
+function isReply({ type }: Message): boolean {
+  return (
+    type === 'append-reply' ||
+    type === 'vote-reply' ||
+    type === 'pre-vote-reply' ||
+    type === 'snapshot-reply'
+  );
+}
+
+/** Rejects an append or snapshot from an old term, and ignores anything else (paper, 5.1). */
+function onOldTerm(core: Core, from: NodeId, message: Message): void {
+  core.drop(from, message, 'it is of an old term');
+  if (message.type === 'append') rejectOldTerm(core, from, message.previousIndex);
+  if (message.type === 'snapshot') rejectOldTerm(core, from, message.meta.index);
+}
+
+function dispatch(
+  core: Core,
+  from: NodeId,
+  message: Exclude<Message, { type: 'vote' | 'pre-vote' }>,
+): void {
+  switch (message.type) {
+    case 'append':
+      onAppend(core, from, message);
+      return;
+    case 'append-reply':
+      onAppendReply(core, from, message);
+      return;
+    case 'vote-reply':
+    case 'pre-vote-reply':
+      onVoteReply(core, from, message);
+      return;
+    case 'snapshot':
+      onSnapshot(core, from, message);
+      return;
+    case 'snapshot-reply':
+      onSnapshotReply(core, from, message);
+      return;
+    case 'amnesia':
+      onLogLoss(core, from, message);
+      return;
+    case 'timeout-now':
+      onTimeoutNow(core);
+      return;
+    case 'propose':
+      onForwarded(core, from, message);
+      return;
+    case 'read-index':
+      onReadIndex(core, from, message);
+      return;
+    case 'read-index-reply':
+      onReadIndexReply(core, from, message);
+      return;
+  }
 }

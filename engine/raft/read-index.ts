@@ -1,12 +1,22 @@
-// Linearizable reads without a log entry, using ReadIndex (thesis, 6.4) or a lease (6.4.1). The
-// queues and their invariants are in reads.ts.
+// Linearizable reads without a log entry, using ReadIndex (thesis, 6.4) or a lease (6.4.1).
+//
+//     leader   read ─> queue ──── round 7 starts: index = commit index ──┐
+//                                   append, append, append               │
+//                                   <─ replies ─ a quorum has seen 7 ────┘ readable at index
+//
+// 1. The read index is the commit index at the start of the round, which is never before the read
+//    arrived. The leader must first commit an entry of its own term, because until then it does not
+//    know which entries are committed.
+// 2. The round starts after the read arrived. An acknowledgment from a quorum proves that no other
+//    leader can have committed anything before the round started.
+// 3. One round confirms all reads queued so far. Reads that arrive during it wait for the next.
+// 4. A lease replaces the round if the last confirmed round is recent enough. Followers vote for no
+//    other server until the lease expires, as measured by their own clocks (thesis, 6.4.1).
 
 import type { NodeId } from '../env/program.ts';
 import type { Core } from './core.ts';
-import type { Leadership } from './leadership.ts';
+import { type Leadership, type Read, roundOf } from './leader-state.ts';
 import type { LogIndex, ReadIndex, ReadIndexReply } from './message.ts';
-import { roundOf } from './progress.ts';
-import type { Read } from './reads.ts';
 import { sendHeartbeat } from './replicate.ts';
 
 /** Handles a read from the local caller. */

@@ -14,10 +14,9 @@
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import { isFerrisError } from '../base/errors.ts';
 import type { Core } from './core.ts';
-import type { Leadership } from './leadership.ts';
+import { BLIND_RESEND_BYTES_MAX, type Leadership, type Progress } from './leader-state.ts';
 import { entryBytes } from './log.ts';
 import type { Append, Entry, LogIndex } from './message.ts';
-import { BLIND_RESEND_BYTES_MAX, type Progress } from './progress.ts';
 
 const NO_ENTRIES: readonly Entry[] = [];
 

@@ -1,5 +1,5 @@
 // Moves leadership off a server that is about to stop. The Raft core transfers leadership to a
-// given follower (raft/transfer.ts); this file chooses the follower and decides when to stop waiting.
+// given follower (raft/membership.ts); this file chooses the follower and decides when to stop waiting.
 //
 // 1. The target is the reachable voter with the longest log. If the target becomes unreachable or is
 //    slow to take over, the next voter is tried.

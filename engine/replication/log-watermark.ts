@@ -13,7 +13,7 @@
 //    do not maintain it leave it behind the log, because log positions only increase.
 // 4. A new file is started with each log file and after a restart. Older ones are deleted once its
 //    first position is durable.
-// 5. If both files are rolled back together, only the leader can detect the loss (raft/log-loss.ts).
+// 5. If both files are rolled back together, only the leader can detect the loss (raft/follower.ts).
 //    Its verdict is kept in the file `log-loss`, because the next leader could not repeat it.
 
 import { crc32 } from '../base/crc32.ts';
@@ -21,7 +21,7 @@ import { FerrisError } from '../base/errors.ts';
 import { layout, u32, viewOf } from '../base/layout.ts';
 import type { File, Files } from '../env/files.ts';
 import { createMarker, discard, syncFile, syncNames } from '../env/sync.ts';
-import { REPLACE_SERVER_ADVICE } from '../raft/log-loss.ts';
+import { REPLACE_SERVER_ADVICE } from '../raft/follower.ts';
 import { serverFileName } from './file-names.ts';
 
 /** The end of a record in the Raft log. Both fields are 0 for a server without a log. */

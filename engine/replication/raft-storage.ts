@@ -42,7 +42,7 @@ import { discard, syncFile, syncNames } from '../env/sync.ts';
 import { readLog, type SingleLog } from '../lsm/wal/replay.ts';
 import { Durability, LogWriter } from '../lsm/wal/writer.ts';
 import type { PersistRequest } from '../raft/effects.ts';
-import { REPLACE_SERVER_ADVICE } from '../raft/log-loss.ts';
+import { REPLACE_SERVER_ADVICE } from '../raft/follower.ts';
 import { ByteWriter } from '../wire/byte-cursor.ts';
 import { numbersOf, raftLogSeal, serverFileName } from './file-names.ts';
 import { type LogPosition, LogWatermark, NO_LOG } from './log-watermark.ts';

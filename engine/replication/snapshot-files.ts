@@ -20,7 +20,7 @@ import type { File, Files } from '../env/files.ts';
 import { decodeHeader, encodeHeader, HEADER_BYTES } from '../env/header.ts';
 import { discard, syncFile, syncNames } from '../env/sync.ts';
 import type { ReceivedChunk, SnapshotSource } from '../raft/effects.ts';
-import { REPLACE_SERVER_ADVICE } from '../raft/log-loss.ts';
+import { REPLACE_SERVER_ADVICE } from '../raft/follower.ts';
 import type { LogIndex } from '../raft/message.ts';
 import { numbersOf, serverFileName } from './file-names.ts';
 import { SNAPSHOT_FORMAT, SnapshotTrailer } from './snapshot-format.ts';

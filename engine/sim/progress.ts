@@ -8,7 +8,7 @@
 //    form a majority. They must acknowledge another write.
 
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
-import { majority } from '../raft/quorum.ts';
+import { majority } from '../raft/configuration.ts';
 import type { RaftStatus } from '../raft/raft.ts';
 import type { ReplicaView } from '../teaching/raft-kv/replica.ts';
 import type { SwarmPlan } from './swarm.ts';

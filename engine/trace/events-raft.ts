@@ -6,7 +6,7 @@
 /** A server's role. A `pre-candidate` is running a pre-vote. */
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** The leader's replication mode for one follower; see raft/progress.ts. */
+/** The leader's replication mode for one follower; see raft/leader-state.ts. */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
 /** A plain copy of a configuration. */

@@ -81,7 +81,7 @@ export const MUTANTS: readonly Mutant[] = [
     why: 'entries written later count as durable when older ones at their place are',
     scenario: 'raft-5',
     edits: one(
-      'raft/persistence.ts',
+      'raft/log.ts',
       'for (const request of this.#pending) request.lastIndex = Math.min(request.lastIndex, index);',
       '',
     ),
@@ -130,14 +130,14 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'stale read after a transfer',
     why: 'the election that a transfer asks for doesn’t wait for the lease (thesis, 3.10)',
     scenario: 'raft-3-lease',
-    edits: one('raft/transfer.ts', 'leadership.leaseForfeited = true;', ''),
+    edits: one('raft/membership.ts', 'leadership.leaseForfeited = true;', ''),
   },
   {
     name: 'snapshot with an old membership',
     why: 'who starts from it counts the wrong voters (paper, 7: the configuration as of its last index)',
     scenario: 'raft-5-membership',
     edits: one(
-      'raft/applying.ts',
+      'raft/core.ts',
       'configuration: core.configurations.at(index) };',
       'configuration: core.snapshot.configuration };',
     ),
@@ -193,7 +193,7 @@ export const MUTANTS: readonly Mutant[] = [
     why: 'an entry is committed that a majority of voters lacks (thesis, 4.2.1)',
     scenario: 'raft-5-membership',
     edits: one(
-      'raft/leadership.ts',
+      'raft/leader-state.ts',
       'all.filter(({ id }) => configuration.voters.includes(id));',
       'all.filter(({ id }) => [...configuration.voters, ...configuration.learners].includes(id));',
     ),
@@ -203,7 +203,7 @@ export const MUTANTS: readonly Mutant[] = [
     why: 'the old voters can still elect somebody else (paper, 6)',
     scenario: 'raft-5-membership',
     edits: one(
-      'raft/quorum.ts',
+      'raft/configuration.ts',
       'return Math.min(majorityReached(voters, reached), majorityReached(outgoing, reached));',
       'return outgoing.length < 0 ? 0 : majorityReached(voters, reached);',
     ),
@@ -224,12 +224,12 @@ export const MUTANTS: readonly Mutant[] = [
     scenario: 'raft-5-membership',
     edits: [
       ...one(
-        'raft/leadership.ts',
+        'raft/leader-state.ts',
         'for (const id of membersOf(configuration))',
         'for (const id of new Set([this.#self, ...membersOf(configuration)]))',
       ),
       ...one(
-        'raft/leadership.ts',
+        'raft/leader-state.ts',
         'all.filter(({ id }) => configuration.voters.includes(id));',
         'all.filter(({ id }) => id === this.#self || configuration.voters.includes(id));',
       ),
@@ -276,7 +276,7 @@ export const MUTANTS: readonly Mutant[] = [
     why: 'what is applied can’t be taken back (paper, figure 2, all servers)',
     scenario: 'raft-3',
     edits: one(
-      'raft/applying.ts',
+      'raft/core.ts',
       'const to = Math.min(core.commitIndex, core.persistence.persistedIndex);',
       'const to = core.persistence.persistedIndex;',
     ),
@@ -286,7 +286,7 @@ export const MUTANTS: readonly Mutant[] = [
     why: 'the leader asks for the same place for ever, and the logs never meet: no progress (paper, 5.3)',
     scenario: 'raft-3',
     edits: one(
-      'raft/progress.ts',
+      'raft/leader-state.ts',
       "if (this.state === 'probe' && previousIndex !== this.nextIndex - 1) return false;",
       "if (this.state === 'probe') return false;",
     ),
@@ -295,7 +295,7 @@ export const MUTANTS: readonly Mutant[] = [
     name: 'in-flight window never released',
     why: 'a follower gets so many appends and no more: no progress',
     scenario: 'raft-3',
-    edits: one('raft/progress.ts', 'this.window.freeTo(index);', ''),
+    edits: one('raft/leader-state.ts', 'this.window.freeTo(index);', ''),
   },
   ...DATABASE_MUTANTS,
   ...OPERATIONS_MUTANTS,

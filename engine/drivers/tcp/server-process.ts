@@ -14,7 +14,7 @@ import { storageServer } from '../../distributed/storage/storage-server.ts';
 import { PRODUCTION_STORAGE } from '../../distributed/storage/tuning.ts';
 import type { Volume } from '../../env/files.ts';
 import { type NodeId, type Program, TICKS_PER_MS } from '../../env/program.ts';
-import { REPLACE_SERVER_ADVICE } from '../../raft/log-loss.ts';
+import { REPLACE_SERVER_ADVICE } from '../../raft/follower.ts';
 import { DEPLOYED_SERVER } from '../../replication/server.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import { type Driven, drive } from '../driver.ts';

@@ -9,7 +9,7 @@
 import { utf8 } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { NodeId } from '../../env/program.ts';
-import type { ConfigurationChange } from '../../raft/effects.ts';
+import type { ConfigurationChange } from '../../raft/configuration.ts';
 import { encodeCommand } from './commands.ts';
 import type { ClusterMessage } from './message.ts';
 

@@ -4,7 +4,7 @@ import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { layout, type Span, u8, u16, u64 } from '../../base/layout.ts';
 import type { NodeId } from '../../env/program.ts';
-import type { ConfigurationChange } from '../../raft/effects.ts';
+import type { ConfigurationChange } from '../../raft/configuration.ts';
 import type { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
 import type { Bodies } from '../../wire/message-codec.ts';
 import { describeCommand } from './commands.ts';

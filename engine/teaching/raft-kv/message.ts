@@ -1,7 +1,7 @@
 // The messages of the replicated key-value store: client requests, replies, and those of Raft.
 
 import type { NodeId } from '../../env/program.ts';
-import type { ConfigurationChange } from '../../raft/effects.ts';
+import type { ConfigurationChange } from '../../raft/configuration.ts';
 import type { Message } from '../../raft/message.ts';
 
 /** A client's request to execute a command. */

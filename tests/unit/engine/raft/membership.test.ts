@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
-import type { ConfigurationChange } from '../../../../engine/raft/effects.ts';
+import type { ConfigurationChange } from '../../../../engine/raft/configuration.ts';
 import { expectGolden } from '../../../golden.ts';
 import { Cluster, type ClusterOptions } from './cluster.ts';
 

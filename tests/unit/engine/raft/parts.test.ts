@@ -12,12 +12,14 @@ import {
   encodeConfiguration,
   leaveJoint,
 } from '../../../../engine/raft/configuration.ts';
-import type { PersistRequest, RaftOptions } from '../../../../engine/raft/effects.ts';
-import { RaftLog } from '../../../../engine/raft/log.ts';
+import {
+  type PersistRequest,
+  type RaftOptions,
+  settingsOf,
+} from '../../../../engine/raft/effects.ts';
+import { Inflights, Progress } from '../../../../engine/raft/leader-state.ts';
+import { Persistence, RaftLog } from '../../../../engine/raft/log.ts';
 import type { Configuration } from '../../../../engine/raft/message.ts';
-import { settingsOf } from '../../../../engine/raft/options.ts';
-import { Persistence } from '../../../../engine/raft/persistence.ts';
-import { Inflights, Progress } from '../../../../engine/raft/progress.ts';
 import { Raft } from '../../../../engine/raft/raft.ts';
 import { entryOf } from './disk.ts';
 

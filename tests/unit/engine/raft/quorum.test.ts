@@ -3,13 +3,13 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Configuration } from '../../../../engine/raft/message.ts';
 import {
   majority,
   majorityReached,
   quorumReached,
   voteResult,
-} from '../../../../engine/raft/quorum.ts';
+} from '../../../../engine/raft/configuration.ts';
+import type { Configuration } from '../../../../engine/raft/message.ts';
 
 const numbers = fc.array(fc.integer({ min: 0, max: 9 }), { minLength: 1, maxLength: 20 });
 const self = (value: number) => value;
