@@ -1,5 +1,5 @@
-// Cluster configurations: the voters and learners, the transitions between them, and their
-// encoding.
+// Cluster configurations: the voters and learners, the transitions between them, their encoding,
+// and their quorums.
 //
 //                one voter differs
 //     {1 2 3} ─────────────────────────────────────────────> {1 2 3 4}
@@ -234,6 +234,8 @@ export class Configurations {
     while (this.#history.length > 1 && this.#history[1]!.index <= index) this.#history.shift();
   }
 }
+
+// ----------------------------------------------------------------------------------------- quorums
 
 // Quorum arithmetic for simple and joint configurations (paper, 5.3 and 6).
 //

@@ -2,7 +2,7 @@
 //
 //     raft.ts        dispatches inputs and returns effects
 //       follower.ts  candidate.ts  leader.ts ...    the protocol rules, as functions of a Core
-//         core.ts    term, vote, log, commit index; sending; becoming a follower
+//         core.ts    term, vote, log, commit index; sending, stepping down, applying entries
 //
 // 1. The term and vote are updated together, and the term never decreases (paper, 5.1).
 // 2. No message is sent before its term is durable; `send` holds it until then.
@@ -298,46 +298,9 @@ export class Core {
 /** The `RaftInput` of the given type. */
 export type InputOf<T extends RaftInput['type']> = Extract<RaftInput, { type: T }>;
 
-/**
- * The reads that a follower has forwarded to the leader. Their numbers on the wire differ from boot
- * to boot, because a reply to a previous boot may still be in flight with an outdated index.
- */
-export class ForwardedReads {
-  #waiting = new Map<number, { readonly context: number; readonly sinceTicks: number }>();
-  #nextNumber: number;
+// ------------------------------------------------------------------------- applying and compacting
 
-  /** @param firstNumber chosen at random for each boot */
-  constructor(firstNumber: number) {
-    this.#nextNumber = firstNumber;
-  }
-
-  /** Registers a read and returns the number to send. */
-  add(context: number, nowTicks: number): number {
-    const number = this.#nextNumber++;
-    this.#waiting.set(number, { context, sinceTicks: nowTicks });
-    return number;
-  }
-
-  /** Removes a read and returns its context, or undefined if it is not pending. */
-  take(number: number): number | undefined {
-    const waiting = this.#waiting.get(number);
-    this.#waiting.delete(number);
-    return waiting?.context;
-  }
-
-  /** Removes the reads sent before `ticks` and returns their contexts, oldest first. */
-  expire(ticks: number): number[] {
-    const contexts: number[] = [];
-    for (const [number, { context, sinceTicks }] of this.#waiting) {
-      if (sinceTicks >= ticks) break;
-      this.#waiting.delete(number);
-      contexts.push(context);
-    }
-    return contexts;
-  }
-}
-
-// Hands committed entries to the state machine, and compacts the log after a snapshot.
+// In every role, an entry passes through these stages:
 //
 //     committed and locally durable ─> applied ─> in a durable snapshot ─> compacted
 //
@@ -403,4 +366,45 @@ function countWithin(log: RaftLog, last: LogIndex, countMax: number, bytesMax: n
     if (bytes > bytesMax) break;
   }
   return count;
+}
+
+// --------------------------------------------------------------------------------- forwarded reads
+
+/**
+ * The reads that a follower has forwarded to the leader. Their numbers on the wire differ from boot
+ * to boot, because a reply to a previous boot may still be in flight with an outdated index.
+ */
+class ForwardedReads {
+  #waiting = new Map<number, { readonly context: number; readonly sinceTicks: number }>();
+  #nextNumber: number;
+
+  /** @param firstNumber chosen at random for each boot */
+  constructor(firstNumber: number) {
+    this.#nextNumber = firstNumber;
+  }
+
+  /** Registers a read and returns the number to send. */
+  add(context: number, nowTicks: number): number {
+    const number = this.#nextNumber++;
+    this.#waiting.set(number, { context, sinceTicks: nowTicks });
+    return number;
+  }
+
+  /** Removes a read and returns its context, or undefined if it is not pending. */
+  take(number: number): number | undefined {
+    const waiting = this.#waiting.get(number);
+    this.#waiting.delete(number);
+    return waiting?.context;
+  }
+
+  /** Removes the reads sent before `ticks` and returns their contexts, oldest first. */
+  expire(ticks: number): number[] {
+    const contexts: number[] = [];
+    for (const [number, { context, sinceTicks }] of this.#waiting) {
+      if (sinceTicks >= ticks) break;
+      this.#waiting.delete(number);
+      contexts.push(context);
+    }
+    return contexts;
+  }
 }

@@ -143,6 +143,8 @@ export interface SnapshotSource {
   read(index: LogIndex, offsetBytes: number, sizeBytes: number): Uint8Array;
 }
 
+// ----------------------------------------------------------------------------------------- options
+
 export interface RaftOptions {
   readonly id: NodeId;
   /**
@@ -186,9 +188,7 @@ export interface RaftOptions {
   readonly tellsCommits?: boolean;
 }
 
-// Defaults and validation for the Raft options. Invalid options are rejected before the first
-// message is sent.
-
+/** The options with their defaults filled in. */
 export type Settings = Required<RaftOptions>;
 
 const KIB = 1024;

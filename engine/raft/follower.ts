@@ -1,4 +1,6 @@
-// Log replication on a follower: the receiver of AppendEntries (paper, 5.3 and figure 2).
+// The follower's rules, which make its log match the leader's. It normally receives AppendEntries
+// (paper, 5.3 and figure 2). It installs a snapshot if the leader has compacted the entries that it
+// needs, and it stops if it has lost entries that it acknowledged.
 //
 //     leader    1 1 2 3 3 3        append: previous (3, term 2), entries 4 5 6
 //     follower  1 1 2 2            (3, term 2) matches; 4 conflicts: truncate, then append
@@ -25,7 +27,7 @@ import type {
 /**
  * Accepts `from` as the leader of this term. If it cannot be, drops the message and returns false.
  */
-export function acceptLeader(core: Core, from: NodeId, message: Message): boolean {
+function acceptLeader(core: Core, from: NodeId, message: Message): boolean {
   const isOther = core.role === 'follower' && core.leader !== 0 && core.leader !== from;
   if (core.role === 'leader' || isOther) {
     core.drop(from, message, 'there is another leader in this term'); // Paper, 5.2: at most one
@@ -48,7 +50,7 @@ export function onAppend(core: Core, from: NodeId, message: Append): void {
   // Entries covered by the snapshot are committed, so they match the leader's log.
   const isCovered = message.previousIndex < start;
   if (!isCovered && !core.log.matches(message.previousIndex, message.previousTerm)) {
-    reject(core, from, message);
+    rejectAppend(core, from, message);
     return;
   }
   const matched = Math.max(
@@ -104,7 +106,7 @@ function acknowledge(core: Core, from: NodeId, message: Append, matched: LogInde
  * Rejects an append (paper, figure 2, AppendEntries, 2), with a hint that lets the leader skip a
  * whole term (end of 5.3).
  */
-function reject(core: Core, from: NodeId, message: Append): void {
+function rejectAppend(core: Core, from: NodeId, message: Append): void {
   const { previousIndex, previousTerm, round } = message;
   const matched = core.log.lastAtOrBelow(previousIndex - 1, previousTerm);
   const conflictTerm = core.log.termAt(matched) ?? 0;
@@ -138,7 +140,9 @@ export function rejectOldTerm(core: Core, from: NodeId, previousIndex: LogIndex)
   });
 }
 
-// Snapshot installation on a follower: the receiver of InstallSnapshot (paper, 7 and figure 13).
+// --------------------------------------------------------------------------------------- snapshots
+
+// The receiver of InstallSnapshot (paper, 7 and figure 13).
 //
 //     chunk 0 ─> chunk 1 ─> ... last ─> complete and durable ─> the log starts after it
 //       └── each reply carries the next expected offset, so a lost chunk is resent
@@ -154,7 +158,7 @@ export function onSnapshot(core: Core, from: NodeId, message: Snapshot): void {
   const { meta, offsetBytes, totalBytes, bytes } = message;
   // This server has already committed everything in the snapshot.
   if (meta.index <= core.commitIndex) {
-    reply(core, from, message.round, meta.index, totalBytes, true);
+    replyToSnapshot(core, from, message.round, meta.index, totalBytes, true);
     return;
   }
   const incoming = incomingOf(core, from, message);
@@ -163,23 +167,23 @@ export function onSnapshot(core: Core, from: NodeId, message: Snapshot): void {
     core.received.push({ meta, offsetBytes, totalBytes, bytes });
     incoming.offsetBytes += bytes.length;
   }
-  reply(core, from, message.round, meta.index, incoming.offsetBytes, false);
+  replyToSnapshot(core, from, message.round, meta.index, incoming.offsetBytes, false);
 }
 
 /** Returns the transfer that the chunk belongs to, starting a new one if necessary. */
 function incomingOf(core: Core, from: NodeId, message: Snapshot): IncomingSnapshot {
   const { term, round, meta, totalBytes } = message;
   const current = core.incoming;
-  if (current?.term === term && isSame(current.meta, meta)) return current;
+  if (current?.term === term && isSameSnapshot(current.meta, meta)) return current;
   core.incoming = { meta, term, from, round, totalBytes, offsetBytes: 0 };
   return core.incoming;
 }
 
-function isSame(a: SnapshotMeta, b: SnapshotMeta): boolean {
+function isSameSnapshot(a: SnapshotMeta, b: SnapshotMeta): boolean {
   return a.index === b.index && a.term === b.term;
 }
 
-function reply(
+function replyToSnapshot(
   core: Core,
   to: NodeId,
   round: number,
@@ -195,12 +199,12 @@ function reply(
 /** Installs a complete, durable snapshot, unless its transfer has been superseded. */
 export function onSnapshotReceived(core: Core, meta: SnapshotMeta): void {
   const { incoming } = core;
-  if (incoming === undefined || !isSame(incoming.meta, meta)) return;
+  if (incoming === undefined || !isSameSnapshot(incoming.meta, meta)) return;
   core.incoming = undefined;
   if (meta.index > core.commitIndex) install(core, meta);
   // Reply only if the sender is still the leader.
   if (core.leader === incoming.from && core.term === incoming.term)
-    reply(core, incoming.from, incoming.round, meta.index, incoming.totalBytes, true);
+    replyToSnapshot(core, incoming.from, incoming.round, meta.index, incoming.totalBytes, true);
 }
 
 function install(core: Core, meta: SnapshotMeta): void {
@@ -217,13 +221,15 @@ function install(core: Core, meta: SnapshotMeta): void {
 /** Asks the leader to resend an unusable snapshot from the start. */
 export function onSnapshotRefused(core: Core, meta: SnapshotMeta): void {
   const { incoming } = core;
-  if (incoming === undefined || !isSame(incoming.meta, meta)) return;
+  if (incoming === undefined || !isSameSnapshot(incoming.meta, meta)) return;
   core.incoming = undefined;
   if (core.leader === incoming.from && core.term === incoming.term)
-    reply(core, incoming.from, incoming.round, meta.index, 0, false);
+    replyToSnapshot(core, incoming.from, incoming.round, meta.index, 0, false);
 }
 
-// Detects a follower that has lost log entries after acknowledging them.
+// ---------------------------------------------------------------------------------------- log loss
+
+// The leader notifies a follower that has lost acknowledged entries (`detectLogLoss` in leader.ts).
 //
 //     follower   acknowledges 9 ──> crashes; its disk had falsely reported 9 as durable
 //     leader     round 12: append after 9     <── rejected, too recently to be a delayed reply
@@ -260,7 +266,7 @@ export function onLogLoss(core: Core, from: NodeId, message: LogLoss): void {
 }
 
 /** A leader can contradict a committed entry only if several servers have lost theirs (paper, 5.4). */
-export function divergedLogError(index: LogIndex): FerrisError {
+function divergedLogError(index: LogIndex): FerrisError {
   const message = `the leader's log contradicts the committed entry ${index}, so some servers were restored from older copies and the cluster has two histories; stop all servers, and recover the data from the directories that you trust`;
   return new FerrisError('FERRIS_CORRUPTION', message);
 }

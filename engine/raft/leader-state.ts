@@ -1,5 +1,5 @@
 // The volatile state of a leader (paper, figure 2), which is created at each election and discarded
-// when the leader steps down.
+// when the leader steps down. `Leadership` holds a `Progress` for each member, and the `ReadQueue`.
 
 import { FRAGMENT_BYTES, type NodeId } from '../env/program.ts';
 import type { ProgressState } from '../trace/events-raft.ts';
@@ -119,6 +119,8 @@ export class Leadership {
     return quorumReached(this.#voters, this.#outgoing, reached);
   }
 }
+
+// ------------------------------------------------------------------------------- follower progress
 
 // The leader's view of one follower's replication progress, and the flow control for it.
 //
@@ -324,7 +326,7 @@ export const matchOf = (progress: Progress): number => progress.matchIndex;
 export const lastContactOf = (progress: Progress): number => progress.heardTicks;
 export const roundOf = (progress: Progress): number => progress.round;
 
-// The queues of pending ReadIndex requests on a leader and on a follower (thesis, 6.4).
+// ----------------------------------------------------------------------------------- pending reads
 
 /** A pending read. `from` is 0 for the local caller. */
 export interface Read {
@@ -341,8 +343,8 @@ interface Batch {
   readonly reads: readonly Read[];
 }
 
-/** A leader's pending reads. */
-export class ReadQueue {
+/** A leader's pending reads (thesis, 6.4). See read-index.ts for the invariants. */
+class ReadQueue {
   #queue: Read[] = [];
   #batches: Batch[] = [];
   /** The unconfirmed rounds and their start times, oldest first. */

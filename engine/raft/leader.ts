@@ -1,5 +1,5 @@
-// The leader's rules: heartbeats, follower replies and commitment (paper, figure 2, "Leaders";
-// thesis, 6.2, 6.4 and 10.2.1).
+// The leader's rules: proposals, heartbeats, follower replies and commitment (paper, figure 2,
+// "Leaders"; thesis, 6.2, 6.4 and 10.2.1).
 //
 //     propose ─> log ─> appends to all ─> replies ─> a quorum has it ─> committed
 //                  └──> own disk ──────────────────────┘
@@ -42,6 +42,53 @@ export function becomeLeader(core: Core): void {
   appendEntry(core, leadership, 'noop', EMPTY_BYTES); // Paper, 8: a blank no-op entry
   beginRound(core, leadership);
 }
+
+// --------------------------------------------------------------------------------------- proposals
+
+/** Handles a command from the local caller, which a follower forwards to the leader. */
+export function onPropose(core: Core, { context, data }: InputOf<'propose'>): void {
+  if (core.leadership === undefined) {
+    forward(core, context, data);
+    return;
+  }
+  const result = propose(core, core.leadership, data);
+  if (typeof result === 'string') {
+    core.refuse(context, result);
+    return;
+  }
+  core.answers.push({ type: 'proposed', context, index: result.index, term: result.term });
+}
+
+/** Paper, 5.1: "if a client contacts a follower, the follower redirects it to the leader". */
+function forward(core: Core, context: number, data: Uint8Array): void {
+  if (core.leader === 0) {
+    core.refuse(context, 'no leader');
+    return;
+  }
+  core.send(core.leader, { type: 'propose', term: core.term, data });
+  core.answers.push({ type: 'forwarded', context, to: core.leader });
+}
+
+/** Handles a command that a follower has forwarded. */
+export function onForwarded(core: Core, from: NodeId, message: Propose): void {
+  if (core.leadership === undefined) {
+    core.drop(from, message, 'this server leads no more');
+    return;
+  }
+  const result = propose(core, core.leadership, message.data);
+  if (typeof result === 'string') core.drop(from, message, result);
+}
+
+/** Appends a command and returns its entry, or the reason for rejecting it. */
+function propose(core: Core, leadership: Leadership, data: Uint8Array): Entry | RefusalReason {
+  if (leadership.transfer !== undefined) return 'transferring'; // Thesis, 3.10, step 1
+  const { uncommittedBytes } = leadership;
+  if (uncommittedBytes > 0 && uncommittedBytes + data.length > core.settings.uncommittedBytesMax)
+    return 'too much in flight';
+  return appendEntry(core, leadership, 'command', data);
+}
+
+// -------------------------------------------------------------------------------------- heartbeats
 
 /** Runs the leader's periodic checks and sends heartbeats (paper, 5.2). */
 export function onHeartbeat(core: Core, leadership: Leadership): void {
@@ -92,6 +139,8 @@ export function flush(core: Core, leadership: Leadership): void {
   startReadRound(core, leadership);
   if (leadership.isDue) replicateAll(core, leadership);
 }
+
+// -------------------------------------------------------------------------- replies and commitment
 
 /** Any reply in this term proves that its sender still followed this leader in `round`. */
 function recordReply(core: Core, leadership: Leadership, peer: Progress, round: number): void {
@@ -225,49 +274,4 @@ function onInstalled(core: Core, leadership: Leadership, peer: Progress, index: 
   leadership.isDue = true;
   traceProgress(core, peer);
   advanceCommit(core, leadership);
-}
-
-// Proposals: the leader appends commands to its log, and a follower forwards them to the leader.
-
-/** Handles a command from the local caller. */
-export function onPropose(core: Core, { context, data }: InputOf<'propose'>): void {
-  if (core.leadership === undefined) {
-    forward(core, context, data);
-    return;
-  }
-  const result = propose(core, core.leadership, data);
-  if (typeof result === 'string') {
-    core.refuse(context, result);
-    return;
-  }
-  core.answers.push({ type: 'proposed', context, index: result.index, term: result.term });
-}
-
-/** Paper, 5.1: "if a client contacts a follower, the follower redirects it to the leader". */
-function forward(core: Core, context: number, data: Uint8Array): void {
-  if (core.leader === 0) {
-    core.refuse(context, 'no leader');
-    return;
-  }
-  core.send(core.leader, { type: 'propose', term: core.term, data });
-  core.answers.push({ type: 'forwarded', context, to: core.leader });
-}
-
-/** Handles a command that a follower has forwarded. */
-export function onForwarded(core: Core, from: NodeId, message: Propose): void {
-  if (core.leadership === undefined) {
-    core.drop(from, message, 'this server leads no more');
-    return;
-  }
-  const result = propose(core, core.leadership, message.data);
-  if (typeof result === 'string') core.drop(from, message, result);
-}
-
-/** Appends a command and returns its entry, or the reason for rejecting it. */
-function propose(core: Core, leadership: Leadership, data: Uint8Array): Entry | RefusalReason {
-  if (leadership.transfer !== undefined) return 'transferring'; // Thesis, 3.10, step 1
-  const { uncommittedBytes } = leadership;
-  if (uncommittedBytes > 0 && uncommittedBytes + data.length > core.settings.uncommittedBytesMax)
-    return 'too much in flight';
-  return appendEntry(core, leadership, 'command', data);
 }

@@ -1,4 +1,5 @@
-// The in-memory Raft log, which holds the entries after the snapshot.
+// The Raft log. `RaftLog` holds the entries after the snapshot in memory, `Persistence` tracks how
+// much of it is durable, and `HeldMessages` delays the messages that depend on the rest.
 //
 //            start                                   last
 //     ─────────┬──────────────────────────────────────┐
@@ -139,19 +140,7 @@ export class RaftLog {
   }
 }
 
-// Tracks which parts of the log and hard state (term and vote) are requested or durable on disk,
-// and holds back the messages that depend on them.
-//
-//     log in memory    1 2 3 4 5 6 7 8 9
-//                      ─────┘ │   │   └── not requested yet: goes into request 9
-//              persisted: 3 ──┘   └────── request 8: up to 7;  request 7: up to 5
-//
-// 1. Persist requests are numbered, and become durable in order.
-// 2. A truncation lowers the last index of every pending request. Otherwise, when such a request
-//    completed, a new leader's entry at the same index would be acknowledged before it was durable
-//    (etcd calls this the ABA problem of asynchronous storage writes).
-// 3. Every request includes the hard state, which must be "updated on stable storage before
-//    responding to RPCs" (paper, figure 2). `hardStateSequence` is the request to wait for.
+// -------------------------------------------------------------------------------------- durability
 
 interface HardState {
   readonly term: Term;
@@ -165,6 +154,20 @@ interface Pending {
   readonly hardState: HardState;
 }
 
+/**
+ * Tracks which parts of the log and hard state (term and vote) are requested or durable on disk.
+ *
+ *     log in memory    1 2 3 4 5 6 7 8 9
+ *                      ─────┘ │   │   └── not requested yet: goes into request 9
+ *              persisted: 3 ──┘   └────── request 8: up to 7;  request 7: up to 5
+ *
+ * 1. Persist requests are numbered, and become durable in order.
+ * 2. A truncation lowers the last index of every pending request. Otherwise, when such a request
+ *    completed, a new leader's entry at the same index would be acknowledged before it was durable
+ *    (etcd calls this the ABA problem of asynchronous storage writes).
+ * 3. Every request includes the hard state, which must be "updated on stable storage before
+ *    responding to RPCs" (paper, figure 2). `hardStateSequence` is the request to wait for.
+ */
 export class Persistence {
   /** The sequence numbers of the latest request issued and the latest that is durable. */
   #requested = 0;

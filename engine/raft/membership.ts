@@ -1,4 +1,5 @@
-// Membership changes on the leader (paper, 6; thesis, chapter 4).
+// Requests that change the servers' roles: membership changes (paper, 6; thesis, chapter 4), and
+// leadership transfer, which is also the last step in removing a leader.
 //
 // 1. A change is a log entry that takes effect when it is appended, and the next change must wait
 //    until it is committed. A leader must also commit an entry of its own term first. Otherwise two
@@ -155,7 +156,9 @@ function stepDown(core: Core, leadership: Leadership): void {
   core.becomeFollower(core.term, 0, 'removed');
 }
 
-// Leadership transfer (thesis, 3.10).
+// ----------------------------------------------------------------------------- leadership transfer
+
+// A transfer takes these steps (thesis, 3.10):
 //
 //     stop accepting proposals ─> the target catches up ─> timeout-now ─> the target campaigns
 //
@@ -175,7 +178,7 @@ export function transfer(core: Core, to: NodeId): void {
   if (!core.configurations.current.voters.includes(to))
     throw new FerrisError(
       'FERRIS_INVALID_ARGUMENT',
-      `server ${to} can't lead: it is no voter; name one of ${core.configurations.current.voters}`,
+      `server ${to} cannot become the leader because it is not a voter; choose one of ${core.configurations.current.voters}`,
     );
   const deadlineTicks = core.nowTicks + core.settings.electionTicksMin;
   leadership.transfer = { to, deadlineTicks, hasSentTimeoutNow: false };

@@ -125,7 +125,7 @@ export interface SnapshotReply {
   readonly offsetBytes: number;
   readonly installed: boolean;
 }
-/** Tells a follower that it rejected an entry that it had acknowledged (log-loss.ts). */
+/** Tells a follower that it rejected an entry that it had acknowledged (follower.ts). */
 export interface LogLoss {
   readonly type: 'amnesia';
   readonly term: Term;

@@ -5,21 +5,22 @@
 //     raft.step(nowTicks, { type: 'wake' });     the first step starts the timers
 //     raft.take()                                the work for the caller; see effects.ts
 //
-// The protocol is divided among these files:
+// The rules of the protocol:
 //
-//     receive.ts     term checks and message dispatch      paper, 5.1
-//     follower.ts    receiving AppendEntries               paper, 5.3
-//     candidate.ts   elections                             paper, 5.2 and 5.4.1
-//     leader.ts      commit, heartbeats, CheckQuorum       paper, 5.3 and 5.4.2
-//     proposals.ts   local and forwarded commands          paper, 5.1
-//     replicate.ts   sending entries and snapshots         paper, 5.3; thesis, 10.2.2
-//     install.ts     receiving InstallSnapshot             paper, 7
-//     applying.ts    applying entries, log compaction      paper, 5.3 and 7
-//     membership.ts  membership changes                    paper, 6; thesis, 4
-//     read-index.ts  linearizable reads                    thesis, 6.4
-//     transfer.ts    leadership transfer                   thesis, 3.10
-//     log-loss.ts    detecting lost entries on a follower
-//     core.ts        the shared state                      paper, figure 2
+//     raft.ts           term checks and message dispatch        paper, 5.1
+//     candidate.ts      elections                               paper, 5.2 and 5.4.1
+//     leader.ts         proposals, heartbeats, commitment       paper, 5.3 and 5.4.2; thesis, 6.2
+//     replicate.ts      sending entries and snapshots           paper, 5.3 and 7; thesis, 10.2.2
+//     follower.ts       receiving entries and snapshots         paper, 5.3 and 7
+//     membership.ts     membership changes, leader transfer     paper, 6; thesis, 3.10 and 4
+//     read-index.ts     linearizable reads                      thesis, 6.4
+//
+// The state on which they operate:
+//
+//     core.ts           all servers; applying and compacting    paper, figure 2, 5.3 and 7
+//     leader-state.ts   follower progress, pending reads        paper, figure 2
+//     log.ts            the log and its durability              paper, figure 2 and 5.3
+//     configuration.ts  voters, learners and quorums            paper, 6
 //
 // Comments cite sections of the Raft paper and of Ongaro's thesis; message.ts has the references.
 //
@@ -242,15 +243,15 @@ function onPersisted(core: Core, sequence: number): void {
   if (core.leadership !== undefined) onOwnPersisted(core, core.leadership);
 }
 
-// Checks the term of each incoming message and dispatches it to its handler.
-//
-// 1. Terms are compared first (paper, 5.1). A newer term makes the receiver a follower. An append
-//    or snapshot from an older term is rejected with the current term.
-// 2. Vote requests are the exception, because they can be rejected without adopting their term.
-// 3. Stale and invalid messages are dropped, with a `raft.drop` event.
-
-/** Handles a message from another server (paper, figure 2, all servers). */
-export function onMessage(core: Core, from: NodeId, message: Message): void {
+/**
+ * Checks the term of a message and dispatches it to its handler (paper, figure 2, all servers).
+ *
+ * 1. Terms are compared first (paper, 5.1). A newer term makes the receiver a follower. An append
+ *    or snapshot from an older term is rejected with the current term.
+ * 2. Vote requests are the exception, because they can be rejected without adopting their term.
+ * 3. Stale and invalid messages are dropped, with a `raft.drop` event.
+ */
+function onMessage(core: Core, from: NodeId, message: Message): void {
   if (from === core.id) {
     core.drop(from, message, 'it comes from this server itself');
     return;

@@ -9,7 +9,7 @@
 // 1. Only the leader handles requests, except for `measure`. Other coordinators redirect.
 // 2. A proposal gets its response when its entry is applied. A leader that steps down redirects
 //    pending commits at once; they may still commit, and the session deduplicates the retry.
-// 3. One confirmation by a majority serves all pending `begin` requests (raft/leader-state.ts). Without
+// 3. One confirmation by a majority serves all pending `begin` requests (raft/read-index.ts). Without
 //    it, a deposed leader would hide commits from read-only transactions.
 // 4. While the tail is over its limit, new commits are refused. Reads are not, and neither are the
 //    records that let the tail shrink.
