@@ -182,7 +182,7 @@ export {
   LookupResult,
   SEQUENCE_MAX,
 } from './lsm/entry.ts';
-export { LevelCursor } from './lsm/level-cursor.ts';
+export { LevelCursor } from './lsm/levels.ts';
 export { EditHeader, EditTable, type VersionEdit } from './lsm/manifest/edit.ts';
 export { type PlacedEdit, readEdits } from './lsm/manifest/read-edits.ts';
 export { applyEdit, EMPTY_VERSION, type Version } from './lsm/manifest/version.ts';

@@ -1,17 +1,27 @@
 // The read path of a store: lookups and scans over the current runs, and the pins that keep table
 // files alive for long-running readers.
 
-import { copyOf } from '../base/bytes.ts';
+import { copyOf, EMPTY_BYTES } from '../base/bytes.ts';
+import type { Clock } from '../env/clock.ts';
 import type { Health } from '../env/health.ts';
-import { Changes } from './changes.ts';
+import type { EventOf, Trace } from '../trace/events.ts';
+import {
+  KIND_EXPIRING,
+  KIND_MERGE,
+  KIND_NAMES,
+  KIND_PUT,
+  LookupResult,
+  type PointKind,
+} from './entry.ts';
+import { expiringValue, isExpired } from './expiry.ts';
 import type { KeySpan } from './key-span.ts';
-import { Lookup } from './lookup.ts';
 import type { ObsoleteFiles } from './obsolete-files.ts';
+import { fold, type UserMerge } from './operators.ts';
 import type { Settings } from './options.ts';
-import type { RunSet, Runs } from './runs.ts';
+import { MemtableRun, type Run, type RunSet, type Runs, TableRun } from './runs.ts';
 import { Scan, type ScanRange } from './scan.ts';
 import { scanRuns } from './scan-runs.ts';
-import type { ChangesSince } from './snapshots.ts';
+import { Changes, type ChangesSince } from './snapshots.ts';
 
 export class Reader implements ChangesSince {
   readonly #settings: Settings;
@@ -95,4 +105,117 @@ export class Reader implements ChangesSince {
     this.#obsoleteFiles.collect();
     this.#obsoleteFiles.purge();
   }
+}
+
+// Point lookups: reads one key as of a sequence number, searching runs from newest to oldest.
+//
+//     run          found                   so far
+//     memtable     merge +3                 [+3]
+//     table 9      merge +1, then put 5     [+3, +1] on 5      done: 9
+//     table 4      (not read)
+//
+// The search ends at the first put or delete. It also ends at the first run with a range delete
+// that covers the key, because everything in older runs predates it (docs/decisions/0007).
+//
+// A store reuses one `Lookup` for all reads, so a `get` allocates only its result.
+
+/** The source of a lookup's result. */
+export type FoundIn = 'memtable' | 'frozen' | 'table' | 'deleted' | 'nowhere';
+
+export class Lookup {
+  readonly #clock: Clock;
+  readonly #merge: UserMerge | undefined;
+  readonly #trace: Trace | undefined;
+  readonly #found = new LookupResult();
+  readonly #visit = (run: Run): boolean => this.#search(run);
+  #key: Uint8Array = EMPTY_BYTES;
+  #sequence = 0;
+  /** Entries with lower sequence numbers than this are deleted by a range delete. */
+  #covered = 0;
+  /** Merge operands, newest first. Undefined in the common case that there are none. */
+  #operands: Uint8Array[] | undefined;
+  #base: Uint8Array | undefined;
+  #run: Run | undefined;
+  /** The kind of the last entry found in the current run. */
+  #kind: PointKind | undefined;
+
+  constructor(clock: Clock, merge: UserMerge | undefined, trace?: Trace) {
+    this.#clock = clock;
+    this.#merge = merge;
+    this.#trace = trace;
+  }
+
+  /**
+   * Returns a view of the value of `key` as of `sequence`, or undefined if there is none.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO; FERRIS_INVALID_ARGUMENT or FERRIS_UNSUPPORTED from `fold`
+   */
+  get(set: RunSet, key: Uint8Array, sequence: number): Uint8Array | undefined {
+    this.#key = key;
+    this.#sequence = sequence;
+    this.#covered = 0;
+    this.#operands = undefined;
+    this.#base = undefined;
+    this.#run = undefined;
+    // When tracing, search even an empty memtable so that the step appears in the trace.
+    const skipsMemtable = set.memtable.isEmpty && this.#trace === undefined;
+    if (skipsMemtable || !this.#search(set.memtable)) set.walkBelow(key, this.#visit);
+    const operands = this.#operands as Uint8Array[] | undefined; // `walk` may have set it
+    if (operands === undefined) return this.#base;
+    return fold(key, this.#base, operands.reverse(), this.#merge);
+  }
+
+  /** Reports where in `set` the last `get` found its result. */
+  foundIn(set: RunSet, value: Uint8Array | undefined): FoundIn {
+    if (this.#run === undefined) return 'nowhere';
+    if (value === undefined) return 'deleted';
+    if (!(this.#run instanceof MemtableRun)) return 'table';
+    return this.#run === set.memtable ? 'memtable' : 'frozen';
+  }
+
+  /** Searches one run. Returns true if older runs cannot affect the result. */
+  #search(run: Run): boolean {
+    this.#kind = undefined;
+    const ends = this.#searchEntries(run);
+    this.#trace?.({ type: 'lookup.ask', ...nameOf(run), answer: this.#answer, ends });
+    return ends;
+  }
+
+  #searchEntries(run: Run): boolean {
+    const key = this.#key;
+    const found = this.#found;
+    const covering = run.rangeDeletes.covering(key, this.#sequence);
+    if (covering > this.#covered) this.#covered = covering;
+    let upTo = this.#sequence;
+    while (run.find(key, upTo, found)) {
+      if (found.sequence < this.#covered) break;
+      this.#run ??= run;
+      this.#kind = found.kind;
+      if (found.kind !== KIND_MERGE) {
+        this.#base = this.#valueOf(found);
+        return true;
+      }
+      this.#operands ??= [];
+      this.#operands.push(found.value);
+      upTo = found.sequence - 1;
+    }
+    if (this.#covered === 0) return false;
+    this.#run ??= run;
+    return true;
+  }
+
+  get #answer(): EventOf<'lookup.ask'>['answer'] {
+    if (this.#kind !== undefined) return KIND_NAMES[this.#kind];
+    return this.#covered > 0 ? 'range delete' : 'nothing';
+  }
+
+  #valueOf({ kind, value }: LookupResult): Uint8Array | undefined {
+    if (kind === KIND_PUT) return value;
+    if (kind !== KIND_EXPIRING || isExpired(value, this.#clock.nowMs())) return undefined;
+    return expiringValue(value);
+  }
+}
+
+function nameOf(run: Run): Pick<EventOf<'lookup.ask'>, 'run' | 'number'> {
+  if (run instanceof TableRun) return { run: 'table', number: run.record.number };
+  return { run: 'memtable', number: (run as MemtableRun).memtable.number };
 }

@@ -20,9 +20,9 @@ import { LookupResult } from './entry.ts';
 import { tableName } from './file-names.ts';
 import { Memtable } from './memtable/memtable.ts';
 import { Block } from './table/block.ts';
-import { BlockCursor } from './table/block-cursor.ts';
-import { openBlock } from './table/block-source.ts';
 import { Table } from './table/table.ts';
+import { BlockCursor } from './table/table-cursor.ts';
+import { openBlock } from './table/table-file.ts';
 
 /** The result of salvaging a table. */
 export interface SalvagedTable {

@@ -14,14 +14,13 @@
 
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes, prefixEnd } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
-import type { Cursor } from './cursor.ts';
+import { type Cursor, KeyBuffer } from './cursor.ts';
 import { KIND_EXPIRING, KIND_MERGE, KIND_PUT, SEQUENCE_MAX } from './entry.ts';
 import { expiresMsOf, expiringValue, isExpired } from './expiry.ts';
 import { type KeySpan, successor } from './key-span.ts';
 import { fold, type UserMerge } from './operators.ts';
-import { HIDDEN_KEYS_MIN, type RangeDeleteSkipper } from './range-delete-skipper.ts';
 import type { RangeDeletes } from './range-deletes.ts';
-import { KeyBuffer } from './table/key-buffer.ts';
+import { HIDDEN_KEYS_MIN, type RangeDeleteSkipper } from './scan-runs.ts';
 
 /** The keys to scan. Specify at most one lower and one upper bound, or a prefix. */
 export interface ScanRange {

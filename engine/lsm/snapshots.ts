@@ -3,9 +3,12 @@
 // A snapshot is a registered sequence number. Until it is released, flushes and compactions keep
 // every version that it can see (compaction/retention.ts).
 
+import { compareBytes } from '../base/bytes.ts';
 import { SnapshotStripes } from './compaction/retention.ts';
-import { SEQUENCE_MAX } from './entry.ts';
-import type { KeySpan } from './key-span.ts';
+import type { Cursor } from './cursor.ts';
+import { LookupResult, SEQUENCE_MAX } from './entry.ts';
+import { isBefore, type KeySpan, spansMeet } from './key-span.ts';
+import { type Run, type RunSet, TableRun } from './runs.ts';
 
 /** The point in the store's history at which a read takes place. */
 export interface Moment {
@@ -67,4 +70,84 @@ export class Snapshots {
     const sequences = new Set([...this.#taken].map(({ sequence }) => sequence));
     return [...sequences].sort((a, b) => a - b);
   }
+}
+
+// Detects whether keys were written after a given sequence number, for transaction conflict checks.
+//
+//     memtable     c@9   f@12  m@3         since 8:  c to d  changed (c@9)
+//     table 7      newest 8                          g to z  not changed
+//                  ^ has no newer entry, so it is skipped
+//
+// Every entry carries its sequence number, so the store already records when each key was written.
+// Transactions need no extra bookkeeping, and a database that uses none pays nothing.
+//
+// 1. The caller must hold a snapshot at `since`. Compaction then keeps the versions that the
+//    snapshot sees and the entries that shadow them. A key that was absent at the snapshot, then
+//    written and deleted, may be reported as unchanged. That is safe, because it reads the same.
+// 2. A table with no entry newer than `since` is not read.
+
+/** Finds changed keys. A store reuses one instance for all checks. */
+export class Changes {
+  readonly #found = new LookupResult();
+  #key: Uint8Array = new Uint8Array(0);
+  #since = 0;
+  #changed = false;
+  readonly #visit = (run: Run): boolean => this.#search(run);
+
+  /**
+   * Returns true if `key` was put, deleted or merged after `since`.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO
+   */
+  ofKey(set: RunSet, key: Uint8Array, since: number): boolean {
+    this.#key = key;
+    this.#since = since;
+    this.#changed = false;
+    set.walk(key, this.#visit);
+    return this.#changed;
+  }
+
+  /** Returns a key in the span that changed after `since`, or undefined. Throws like `ofKey`. */
+  ofSpan(set: RunSet, span: KeySpan, since: number): Uint8Array | undefined {
+    const { memtable, frozen, tables } = set;
+    const newer = tables.filter(
+      (table) => table.record.largestSequence > since && touches(table, span),
+    );
+    for (const run of frozen === undefined ? [memtable, ...newer] : [memtable, frozen, ...newer]) {
+      const key = deletedIn(run, span, since) ?? writtenIn(run.cursor(), span, since);
+      if (key !== undefined) return key;
+    }
+    return undefined;
+  }
+
+  /** Checks one run. Returns true if older runs cannot affect the result. */
+  #search(run: Run): boolean {
+    const since = this.#since;
+    if (run instanceof TableRun && run.record.largestSequence <= since) return true;
+    const found = run.find(this.#key, SEQUENCE_MAX, this.#found);
+    this.#changed =
+      (found && this.#found.sequence > since) ||
+      run.rangeDeletes.covering(this.#key, SEQUENCE_MAX) > since;
+    return this.#changed || found;
+  }
+}
+
+function touches({ smallestKey, largestKey }: TableRun, { start, end }: KeySpan): boolean {
+  return compareBytes(largestKey, start) >= 0 && isBefore(smallestKey, end);
+}
+
+function writtenIn(entries: Cursor, { start, end }: KeySpan, since: number) {
+  entries.seek(start, SEQUENCE_MAX);
+  for (; entries.valid; entries.next()) {
+    if (!isBefore(entries.key, end)) return undefined;
+    if (entries.sequence > since) return entries.key.slice();
+  }
+  return undefined;
+}
+
+function deletedIn({ rangeDeletes }: Run, span: KeySpan, since: number) {
+  for (const range of rangeDeletes) {
+    if (range.sequence <= since || !spansMeet(range, span)) continue;
+    return compareBytes(range.start, span.start) < 0 ? span.start : range.start;
+  }
+  return undefined;
 }

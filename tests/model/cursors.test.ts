@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { compareBytes, equalBytes } from '../../engine/base/bytes.ts';
 import { Random } from '../../engine/base/random.ts';
 import type { Cursor } from '../../engine/lsm/cursor.ts';
-import { LevelCursor, type LevelTable } from '../../engine/lsm/level-cursor.ts';
+import { LevelCursor, type LevelTable } from '../../engine/lsm/levels.ts';
 import { MergeCursor } from '../../engine/lsm/merge.ts';
 import {
   type Entry,

@@ -43,7 +43,7 @@ class Run {
     this.#disk = new FaultyFiles({ random: this.#random.fork('disk'), durability: 'at-once' });
     this.#store = this.#open();
     this.#committer = new Committer(this.#store);
-    // What is written and deleted again after an empty moment may be forgotten: see lsm/changes.ts.
+    // What is written and deleted again after an empty moment may be forgotten: see lsm/snapshots.ts.
     this.#store.write(new Batch().put(utf8('first'), utf8('1')), 'full');
   }
 

@@ -38,7 +38,7 @@ const MUTANTS = [
   {
     name: 'the conflict window is cut one too short',
     edits: one(
-      'lsm/changes.ts',
+      'lsm/snapshots.ts',
       '(found && this.#found.sequence > since)',
       '(found && this.#found.sequence > since + 1)',
     ),
@@ -46,7 +46,7 @@ const MUTANTS = [
   {
     name: 'what lies in tables is taken for old',
     edits: one(
-      'lsm/changes.ts',
+      'lsm/snapshots.ts',
       'if (run instanceof TableRun && run.record.largestSequence <= since) return true;',
       'if (run instanceof TableRun) return true;',
     ),
@@ -54,7 +54,7 @@ const MUTANTS = [
   {
     name: 'ranges are checked in memory alone',
     edits: one(
-      'lsm/changes.ts',
+      'lsm/snapshots.ts',
       '(table) => table.record.largestSequence > since',
       '(table) => table.record.largestSequence < 0',
     ),

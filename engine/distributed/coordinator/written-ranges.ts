@@ -5,7 +5,7 @@
 //     newest      0    |   9   |   0   |     12    |   0
 //
 // The key space is divided into segments at the boundaries of writes. A transaction with read
-// version R conflicts if it read from a segment that is newer than R. lsm/changes.ts performs the
+// version R conflicts if it read from a segment that is newer than R. lsm/snapshots.ts performs the
 // same check against a store, which a coordinator does not have.
 
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';

@@ -13,7 +13,7 @@
 import { isFerrisError } from '../../base/errors.ts';
 import type { Health } from '../../env/health.ts';
 import type { Cursor } from '../cursor.ts';
-import { LevelCursor } from '../level-cursor.ts';
+import { LevelCursor } from '../levels.ts';
 import type { TableRecord } from '../manifest/edit.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { levelsOf, type Version } from '../manifest/version.ts';

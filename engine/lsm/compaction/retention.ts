@@ -21,7 +21,7 @@
 
 import { compareBytes, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
-import type { Cursor } from '../cursor.ts';
+import { type Cursor, KeyBuffer } from '../cursor.ts';
 import {
   KIND_DELETE,
   KIND_EXPIRING,
@@ -34,7 +34,6 @@ import { isExpired } from '../expiry.ts';
 import { type KeyBounds, overlaps } from '../levels.ts';
 import { combine, fold, type UserMerge } from '../operators.ts';
 import type { RangeDelete, RangeDeletes } from '../range-deletes.ts';
-import { KeyBuffer } from '../table/key-buffer.ts';
 
 /** Decides whether to remove a put that no snapshot can see. It must be deterministic. */
 export type CompactionFilter = (key: Uint8Array, value: Uint8Array) => 'keep' | 'remove';

@@ -21,8 +21,7 @@
 import { putU32 } from '../../base/little-endian.ts';
 import { VARINT_BYTES_MAX, varintSize, writeVarint } from '../../base/varint.ts';
 import type { PointKind } from '../entry.ts';
-import { BlockTrailer } from './format.ts';
-import { TAG_BYTES_MAX, tagSize, writeTag } from './tag.ts';
+import { BlockTrailer, TAG_BYTES_MAX, tagSize, writeTag } from './format.ts';
 
 /** Maximum size of an entry's three lengths and its tag. */
 const HEADER_BYTES_MAX = 3 * VARINT_BYTES_MAX + TAG_BYTES_MAX;

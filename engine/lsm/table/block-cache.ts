@@ -1,3 +1,60 @@
+// An intrusive, doubly linked FIFO queue that supports removal from the middle.
+
+import { assert } from '../../base/assert.ts';
+import { SlabAllocator } from '../../base/slab-allocator.ts';
+import type { Trace } from '../../trace/events.ts';
+import type { Block } from './block.ts';
+import { type Section, SUB_BLOCK_RECORD_BYTES, SubBlockIndex } from './sub-block-index.ts';
+import type { TableIndex } from './table-index.ts';
+
+/** A queue member. It can be in only one queue at a time. */
+export abstract class Queued {
+  /** The member's weight, which must not change while it is queued. */
+  bytes = 0;
+  queue: Fifo<Queued> | undefined;
+  /** The adjacent members. */
+  older: Queued | undefined;
+  newer: Queued | undefined;
+}
+
+/** First in, first out. */
+export class Fifo<T extends Queued> {
+  /** Sum of its members' weights. */
+  bytes = 0;
+  count = 0;
+  #oldest: T | undefined;
+  #newest: T | undefined;
+
+  get oldest(): T | undefined {
+    return this.#oldest;
+  }
+
+  /** Appends a member that is not in any queue. */
+  push(member: T): void {
+    member.queue = this as unknown as Fifo<Queued>;
+    member.older = this.#newest;
+    member.newer = undefined;
+    if (this.#newest === undefined) this.#oldest = member;
+    else this.#newest.newer = member;
+    this.#newest = member;
+    this.bytes += member.bytes;
+    this.count++;
+  }
+
+  /** Removes a member from any position. */
+  remove(member: T): void {
+    if (member.older === undefined) this.#oldest = member.newer as T | undefined;
+    else member.older.newer = member.newer;
+    if (member.newer === undefined) this.#newest = member.older as T | undefined;
+    else member.newer.older = member.older;
+    member.queue = undefined;
+    member.older = undefined;
+    member.newer = undefined;
+    this.bytes -= member.bytes;
+    this.count--;
+  }
+}
+
 // The block cache holds decoded data blocks for all tables of a store, up to a capacity in bytes.
 //
 // A single scan can flush an LRU cache, because each block that it reads becomes the most recently
@@ -26,14 +83,6 @@
 //
 // Each table keeps its blocks and slots in its own arrays, so a hit is an array access instead of a
 // hash lookup, and dropping a table visits only its own slots.
-
-import { assert } from '../../base/assert.ts';
-import { SlabAllocator } from '../../base/slab-allocator.ts';
-import type { Trace } from '../../trace/events.ts';
-import type { Block } from './block.ts';
-import { Fifo, Queued } from './fifo.ts';
-import { type Section, SUB_BLOCK_RECORD_BYTES, SubBlockIndex } from './sub-block-index.ts';
-import type { TableIndex } from './table-index.ts';
 
 /** The small queue gets 1/10 of the capacity, as in the paper. */
 const SMALL_SHARE = 10;

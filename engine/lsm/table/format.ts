@@ -29,8 +29,18 @@
 import { assert } from '../../base/assert.ts';
 import { crc32 } from '../../base/crc32.ts';
 import { FerrisError } from '../../base/errors.ts';
-import { layout, magic, reserved, u8, u32, u64, viewOf } from '../../base/layout.ts';
-import type { FileFormat } from '../../env/header.ts';
+import {
+  type LayoutValue,
+  layout,
+  magic,
+  reserved,
+  u8,
+  u32,
+  u64,
+  viewOf,
+} from '../../base/layout.ts';
+import { type FileFormat, HEADER_BYTES } from '../../env/header.ts';
+import type { EntryKind } from '../entry.ts';
 
 export const TABLE_FORMAT: FileFormat = {
   magic: 'FDB_SST\0',
@@ -121,4 +131,103 @@ export function readFields<T>(read: () => T, file: string, offsetBytes: number):
 export function corruptTable(file: string, offsetBytes: number, what: string): FerrisError {
   const message = `${file} ${what}, at byte ${offsetBytes}; restore the file from a copy`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file, offsetBytes });
+}
+
+// Encodes and decodes the footer, the last 64 bytes of a table, which locates the metadata blocks.
+// See format.ts for the layout.
+
+/** The footer's fields, excluding the checksum and the magic number. */
+export type FooterValues = Omit<LayoutValue<typeof Footer.fields>, 'reserved0' | 'crc' | 'magic'>;
+
+export function encodeFooter(values: FooterValues): Uint8Array {
+  const bytes = new Uint8Array(FOOTER_BYTES);
+  const view = viewOf(bytes);
+  Footer.write(view, 0, { ...values, reserved0: 0, crc: 0, magic: TABLE_FORMAT.magic });
+  view.setUint32(Footer.at.crc, crc32(bytes, 0, Footer.at.crc), true);
+  return bytes;
+}
+
+/**
+ * Decodes and validates a footer.
+ * @param sizeBytes the size of the file, which the blocks must fill exactly
+ * @throws FERRIS_CORRUPTION
+ */
+export function decodeFooter(bytes: Uint8Array, sizeBytes: number, file: string): FooterValues {
+  const at = sizeBytes - FOOTER_BYTES;
+  const view = viewOf(bytes);
+  if (Footer.fields.magic.get(view, Footer.at.magic) !== TABLE_FORMAT.magic) {
+    throw corruptTable(file, at, 'does not end with a table footer: it was truncated or extended');
+  }
+  if (view.getUint32(Footer.at.crc, true) !== crc32(bytes, 0, Footer.at.crc)) {
+    throw corruptTable(file, at, 'has a corrupt footer: checksum mismatch');
+  }
+  const footer = readFields(() => Footer.read(view, 0), file, at);
+  if (!fills(footer, sizeBytes)) {
+    throw corruptTable(file, at, `has a footer that does not fit a file of ${sizeBytes} bytes`);
+  }
+  return footer;
+}
+
+/** Returns true if the filter, index, properties, range deletes and footer are contiguous. */
+function fills(footer: FooterValues, sizeBytes: number): boolean {
+  if (footer.filterOffset < HEADER_BYTES) return false;
+  if (footer.filterOffset + footer.filterBytes !== footer.indexOffset) return false;
+  if (footer.indexOffset + footer.indexBytes !== footer.propertiesOffset) return false;
+  const propertiesEnd = footer.propertiesOffset + footer.propertiesBytes;
+  return propertiesEnd + footer.rangeDeletesBytes + FOOTER_BYTES === sizeBytes;
+}
+
+// Tags, which pack an entry's sequence number and kind into one to eight bytes.
+//
+// A tag is the varint of sequence * 8 + kind. That value can exceed 2^53, so the first byte is
+// handled separately. It holds three bits of kind, the low four bits of the sequence number, and
+// the continuation bit.
+//
+//    sequence 300, kind 1    300 * 8 + 1 = 0b10010_1100001    ->    e1 12
+
+/** A 53-bit sequence number needs 4 bits in the first byte and 7 in each of 7 more. */
+export const TAG_BYTES_MAX = 8;
+
+const FIRST = 16; // sequence numbers that fit in the first byte
+
+/** Returns the size in bytes of the tag for `sequence`. */
+export function tagSize(sequence: number): number {
+  let size = 1;
+  for (let limit = FIRST; sequence >= limit; limit *= 128) size++;
+  return size;
+}
+
+/** Writes a tag at `offset`; returns the offset after it. */
+export function writeTag(
+  into: Uint8Array,
+  offset: number,
+  sequence: number,
+  kind: EntryKind,
+): number {
+  let at = offset;
+  let byte = (sequence & (FIRST - 1)) * 8 + kind; // `&` takes the low bits of any safe integer
+  let rest = Math.floor(sequence / FIRST);
+  while (rest > 0) {
+    into[at++] = byte | 0x80;
+    byte = rest & 0x7f;
+    rest = Math.floor(rest / 128);
+  }
+  into[at++] = byte;
+  return at;
+}
+
+/** Decodes a tag into an object, for cold paths. `EntryReader` decodes tags without allocating. */
+export function readTag(
+  bytes: Uint8Array,
+  offset: number,
+): { sequence: number; kind: number; size: number } {
+  let byte = bytes[offset] as number;
+  const kind = byte & 7;
+  let sequence = (byte >>> 3) & 0xf;
+  let size = 1;
+  for (let scale = FIRST; byte >= 0x80; scale *= 128) {
+    byte = bytes[offset + size++] as number;
+    sequence += (byte & 0x7f) * scale;
+  }
+  return { sequence, kind, size };
 }

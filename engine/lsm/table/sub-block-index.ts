@@ -21,8 +21,7 @@
 // The index exists only in memory.
 
 import { crc32 } from '../../base/crc32.ts';
-import type { Block } from './block.ts';
-import { indexEntries } from './block-entry-index.ts';
+import { type Block, indexEntries } from './block.ts';
 import { keyPrefixAt, sharedKeyPrefixBytes } from './key-prefixes.ts';
 import type { TableIndex } from './table-index.ts';
 

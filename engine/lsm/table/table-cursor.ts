@@ -1,10 +1,18 @@
 // A two-level cursor over a table: a block number, and a position within that block. It holds one
 // block in memory, and loads the next when it moves past the end.
 
-import type { KeyCursor } from '../cursor.ts';
+import { compareBytes, EMPTY_BYTES } from '../../base/bytes.ts';
+import { type Cursor, KeyBuffer, type KeyCursor } from '../cursor.ts';
 import type { PointKind } from '../entry.ts';
-import type { Block } from './block.ts';
-import { BlockCursor } from './block-cursor.ts';
+import {
+  type Block,
+  EntryReader,
+  MALFORMED_ENTRY,
+  prefetchArray,
+  prefetchBytes,
+  restartAmongSamePrefix,
+} from './block.ts';
+import { keyPrefixAt } from './key-prefixes.ts';
 import type { TableIndex } from './table-index.ts';
 
 /** The part of a table that a cursor uses. */
@@ -112,5 +120,178 @@ export class TableCursor implements KeyCursor {
       this.#index = index;
     }
     return true;
+  }
+}
+
+// A cursor over one data block.
+//
+//    restart 0            restart 1            restart 2
+//    |                    |                    |
+//    e0 e1 e2 ... e15     e16 e17 ...          e32 e33
+//
+// A seek searches the block's entry index (block-entry-index.ts). Keys are reassembled in a buffer,
+// and each step writes only the bytes that differ from the previous key. Stepping backward rescans
+// from the previous restart point.
+
+const NOWHERE = -1;
+
+/** A position in a block. Call `enter` to reuse the cursor for another block. */
+export class BlockCursor implements Cursor {
+  #block: Block | undefined;
+  #bytes: Uint8Array = EMPTY_BYTES;
+  #end = 0;
+  /** Offset of the current entry. */
+  #at = NOWHERE;
+  readonly #entry = new EntryReader();
+  readonly #key = new KeyBuffer();
+  /** False if the previously read entry had the same key. */
+  #isOtherKey = true;
+
+  /** Positions the cursor before the first entry of `block`. */
+  enter(block: Block): void {
+    prefetchArray(block.bytes, block.memory);
+    this.#block = block;
+    this.#bytes = block.bytes;
+    this.#end = block.entriesEnd;
+    this.leave();
+  }
+
+  /** Moves before the first entry. Keeps `key`, which `nextKey` compares against. */
+  leave(): void {
+    this.#entry.after = 0;
+    this.#at = NOWHERE;
+  }
+
+  get valid(): boolean {
+    return this.#at !== NOWHERE;
+  }
+
+  get key(): Uint8Array {
+    return this.#key.bytes;
+  }
+
+  get sequence(): number {
+    return this.#entry.sequence;
+  }
+
+  get kind(): PointKind {
+    return this.#entry.kind;
+  }
+
+  /** A view of the block's immutable bytes, which the caller can keep. */
+  get value(): Uint8Array {
+    const { valueAt, after } = this.#entry;
+    return (this.#block as Block).view(valueAt, after);
+  }
+
+  seekToFirst(): void {
+    this.leave();
+    this.next();
+  }
+
+  seekToLast(): void {
+    this.#walkTo((this.#block as Block).restarts.length - 1, this.#end);
+  }
+
+  seek(key: Uint8Array, sequence: number): void {
+    const block = this.#block as Block;
+    const { entryIndex } = block;
+    this.#at = NOWHERE;
+    const order = entryIndex.compareCommonPrefix(key);
+    if (order > 0) this.seekToFirst();
+    if (order !== 0) return;
+    const first = entryIndex.search(keyPrefixAt(key, entryIndex.commonPrefixBytes, key.length));
+    if (first === entryIndex.count) return;
+    prefetchBytes(block.bytes, entryIndex.offset(first));
+    const restart = restartAmongSamePrefix(block, first, key, sequence);
+    if (restart >= 0) this.#read(restart, 0);
+    else this.#readEntry(first);
+    while (this.valid && this.#compare(key, sequence) < 0) this.next();
+  }
+
+  seekBefore(key: Uint8Array, sequence: number): void {
+    this.seek(key, sequence);
+    if (this.valid) this.prev();
+    else this.seekToLast();
+  }
+
+  /** Moves to the next entry. Returns false at the end of the block. */
+  next(): boolean {
+    const { after } = this.#entry;
+    if (after < this.#end) this.#read(after, after === 0 ? 0 : this.#key.bytes.length);
+    else this.#at = NOWHERE;
+    return this.valid;
+  }
+
+  /** Moves to the next key. Returns false at the end of the block. */
+  nextKey(): boolean {
+    while (this.next() && !this.#isOtherKey);
+    return this.valid;
+  }
+
+  prev(): void {
+    const here = this.#at;
+    if (here === 0) this.#at = NOWHERE;
+    else this.#walkTo(this.#restartAbove(here) - 1, here);
+  }
+
+  /** Returns the first restart point at or after `offset`, or their count if there is none. */
+  #restartAbove(offset: number): number {
+    const { restarts } = this.#block as Block;
+    let low = 1; // no entry precedes the first restart point
+    let high = restarts.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((restarts[middle] as number) < offset) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  /** Scans from a restart point to the entry that ends at `end`. */
+  #walkTo(restart: number, end: number): void {
+    this.#readRestart(restart);
+    while (this.#entry.after < end) this.#read(this.#entry.after, this.#key.bytes.length);
+  }
+
+  /** Compares the current entry with (key, sequence). Negative if the entry sorts first. */
+  #compare(key: Uint8Array, sequence: number): number {
+    const byKey = compareBytes(this.#key.bytes, key);
+    return byKey === 0 ? sequence - this.#entry.sequence : byKey;
+  }
+
+  /** Moves to entry number `index`. */
+  #readEntry(index: number): void {
+    const { entryIndex, bytes, entriesEnd } = this.#block as Block;
+    const entry = this.#entry;
+    const at = entryIndex.offset(index);
+    entry.read(bytes, at, entriesEnd);
+    const { shared, unshared, keyAt } = entry;
+    if (shared > entryIndex.knownBytes) {
+      this.#walkTo(this.#restartAbove(at) - 1, entry.after);
+      return;
+    }
+    this.#key.resize(shared + unshared);
+    const key = this.#key.bytes;
+    entryIndex.writeKnown(index, shared, key);
+    for (let i = 0; i < unshared; i++) key[shared + i] = bytes[keyAt + i] as number;
+    this.#at = at;
+  }
+
+  /** Moves to the entry at restart point `index`. */
+  #readRestart(index: number): void {
+    this.#read((this.#block as Block).restarts[index] as number, 0);
+  }
+
+  /** Moves to the entry at offset `at`. The buffer holds `knownBytes` of the previous key. */
+  #read(at: number, knownBytes: number): void {
+    const entry = this.#entry;
+    this.#at = NOWHERE;
+    if (!entry.read(this.#bytes, at, this.#end) || entry.shared > knownBytes) {
+      throw (this.#block as Block).corrupt(at, MALFORMED_ENTRY);
+    }
+    const { shared, unshared, keyAt } = entry;
+    this.#isOtherKey = this.#key.extend(shared, this.#bytes, keyAt, unshared);
+    this.#at = at;
   }
 }

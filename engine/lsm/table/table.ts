@@ -27,15 +27,12 @@ import type { Trace } from '../../trace/events.ts';
 import type { KeyCursor } from '../cursor.ts';
 import type { LookupResult } from '../entry.ts';
 import type { RangeDelete } from '../range-deletes.ts';
-import { Block } from './block.ts';
+import { Block, findInBlock, walk } from './block.ts';
 import type { CachedBlocks } from './block-cache.ts';
-import { findInBlock, walk } from './block-find.ts';
-import { type BlockSource, FileBlocks } from './block-source.ts';
 import type { Bloom } from './bloom.ts';
-import { type Directory, readDirectory } from './directory.ts';
-import type { Properties } from './properties.ts';
-import { decodeRangeDeletes } from './range-delete-block.ts';
+import { decodeRangeDeletes, type Properties } from './meta-blocks.ts';
 import { type Blocks, type CursorOptions, TableCursor } from './table-cursor.ts';
+import { type BlockSource, type Directory, FileBlocks, readDirectory } from './table-file.ts';
 import type { TableIndex } from './table-index.ts';
 
 /** After this many consecutive hits, one wasted read costs less than the filter checks did. */

@@ -8,14 +8,13 @@
 // 6. The properties match the actual entries and range deletes.
 
 import { equalBytes } from '../../base/bytes.ts';
+import { KeyBuffer } from '../cursor.ts';
 import { compareEntries } from '../entry.ts';
 import type { RangeDelete } from '../range-deletes.ts';
 import type { Bloom } from './bloom.ts';
 import { corruptTable } from './format.ts';
-import { KeyBuffer } from './key-buffer.ts';
-import type { Properties } from './properties.ts';
+import { keyRange, type Properties, Tally } from './meta-blocks.ts';
 import { type Blocks, TableCursor } from './table-cursor.ts';
-import { keyRange, Tally } from './tally.ts';
 
 /** The part of a table that verification uses. */
 interface Verifiable extends Blocks {

@@ -15,27 +15,31 @@ import { putU32 } from '../../base/little-endian.ts';
 import type { File, Files } from '../../env/files.ts';
 import { encodeHeader } from '../../env/header.ts';
 import type { Trace } from '../../trace/events.ts';
+import { KeyBuffer } from '../cursor.ts';
 import type { PointKind } from '../entry.ts';
 import type { RangeDelete } from '../range-deletes.ts';
 import { BlockBuilder } from './block-builder.ts';
 import { BloomBuilder } from './bloom.ts';
 import { CODEC_NONE, type Codec, encodeContents } from './codec.ts';
-import { encodeFooter } from './footer.ts';
 import {
   BLOCK_BYTES,
   BlockTrailer,
   blockCrc,
+  encodeFooter,
   FILTER_BITS_PER_KEY,
   RESTART_INTERVAL,
   TABLE_FORMAT,
   type TableInfo,
 } from './format.ts';
-import { KeyBuffer } from './key-buffer.ts';
-import { Output } from './output.ts';
-import { encodeProperties, type Properties } from './properties.ts';
-import { compareRangeDeletes, encodeRangeDeletes } from './range-delete-block.ts';
+import {
+  compareRangeDeletes,
+  encodeProperties,
+  encodeRangeDeletes,
+  keyRange,
+  type Properties,
+  Tally,
+} from './meta-blocks.ts';
 import { BEFORE_ALL_VERSIONS, IndexBuilder, separatorBytes } from './table-index.ts';
-import { keyRange, Tally } from './tally.ts';
 
 export type { TableInfo } from './format.ts';
 
@@ -240,5 +244,44 @@ export class TableWriter {
     const keys = { smallestKey, largestKey, smallestSequence, largestSequence };
     const rangeDeletes = this.#rangeDeletes.length;
     return { number, sizeBytes, entries, tombstones, rangeDeletes, ...keys };
+  }
+}
+
+const CHUNK_BYTES = 128 << 10;
+
+/**
+ * Buffers small writes into large appends, because one OPFS call costs as much as copying tens of
+ * kilobytes.
+ */
+class Output {
+  readonly #file: File;
+  readonly #chunk = new Uint8Array(CHUNK_BYTES);
+  #used = 0;
+  #size = 0;
+
+  constructor(file: File) {
+    this.#file = file;
+  }
+
+  /** Number of bytes written so far, which is also the offset of the next write. */
+  get size(): number {
+    return this.#size;
+  }
+
+  /** Writes bytes. The caller can reuse the array as soon as this returns. */
+  put(bytes: Uint8Array): void {
+    if (this.#used + bytes.length > CHUNK_BYTES) this.flush();
+    if (bytes.length > CHUNK_BYTES) this.#file.append(bytes);
+    else {
+      this.#chunk.set(bytes, this.#used);
+      this.#used += bytes.length;
+    }
+    this.#size += bytes.length;
+  }
+
+  /** Appends the buffered bytes to the file. */
+  flush(): void {
+    if (this.#used > 0) this.#file.append(this.#chunk.subarray(0, this.#used));
+    this.#used = 0;
   }
 }

@@ -2,10 +2,9 @@ import { expect, test } from 'vitest';
 import { compareBytes } from '../../../../../engine/base/bytes.ts';
 import { Random } from '../../../../../engine/base/random.ts';
 import { compareEntries, KIND_PUT, LookupResult } from '../../../../../engine/lsm/entry.ts';
-import { Block } from '../../../../../engine/lsm/table/block.ts';
+import { Block, findInBlock } from '../../../../../engine/lsm/table/block.ts';
 import { BlockBuilder } from '../../../../../engine/lsm/table/block-builder.ts';
-import { BlockCursor } from '../../../../../engine/lsm/table/block-cursor.ts';
-import { findInBlock } from '../../../../../engine/lsm/table/block-find.ts';
+import { BlockCursor } from '../../../../../engine/lsm/table/table-cursor.ts';
 
 interface Entry {
   readonly key: Uint8Array;

@@ -12,14 +12,14 @@ import {
   SEQUENCE_MAX,
 } from '../../../../../engine/lsm/entry.ts';
 import { describeTable } from '../../../../../engine/lsm/table/describe.ts';
-import { encodeFooter } from '../../../../../engine/lsm/table/footer.ts';
 import {
   BlockTrailer,
   blockCrc,
+  encodeFooter,
   FOOTER_BYTES,
   Footer,
 } from '../../../../../engine/lsm/table/format.ts';
-import { PropertiesHeader } from '../../../../../engine/lsm/table/properties.ts';
+import { PropertiesHeader } from '../../../../../engine/lsm/table/meta-blocks.ts';
 import type { Table } from '../../../../../engine/lsm/table/table.ts';
 import { verifyTable } from '../../../../../engine/lsm/table/verify.ts';
 import {

@@ -9,7 +9,12 @@ import { Random } from '../../../../../engine/base/random.ts';
 import { KIND_DELETE, KIND_PUT, SEQUENCE_MAX } from '../../../../../engine/lsm/entry.ts';
 import { BlockBuilder } from '../../../../../engine/lsm/table/block-builder.ts';
 import { describeTable } from '../../../../../engine/lsm/table/describe.ts';
-import { readTag, TAG_BYTES_MAX, tagSize, writeTag } from '../../../../../engine/lsm/table/tag.ts';
+import {
+  readTag,
+  TAG_BYTES_MAX,
+  tagSize,
+  writeTag,
+} from '../../../../../engine/lsm/table/format.ts';
 import { verifyTable } from '../../../../../engine/lsm/table/verify.ts';
 import { hexdump } from '../../../../../engine/trace/hexdump.ts';
 import { expectGolden } from '../../../../golden.ts';

@@ -10,7 +10,7 @@ import {
   compareRangeDeletes,
   decodeRangeDeletes,
   encodeRangeDeletes,
-} from '../../../../../engine/lsm/table/range-delete-block.ts';
+} from '../../../../../engine/lsm/table/meta-blocks.ts';
 import { Table } from '../../../../../engine/lsm/table/table.ts';
 import { verifyTable } from '../../../../../engine/lsm/table/verify.ts';
 import { TableWriter } from '../../../../../engine/lsm/table/writer.ts';
