@@ -11,13 +11,13 @@ import { isBefore, type KeySpan, spansMeet } from './key-span.ts';
 import { type Run, type RunSet, TableRun } from './runs.ts';
 
 /** The point in the store's history at which a read takes place. */
-export interface Moment {
+export interface ReadPoint {
   /** Every write with a sequence number up to this one is visible. */
   readonly sequence: number;
 }
 
 /** A registered read point. Release it promptly, because it keeps old versions alive. */
-export interface Snapshot extends Moment {
+export interface Snapshot extends ReadPoint {
   /**
    * Returns true if `key` was written after the snapshot.
    * @throws FERRIS_CORRUPTION, FERRIS_IO, FERRIS_CLOSED

@@ -53,7 +53,7 @@ import { Reader } from './reader.ts';
 import { insertBatch, type RecoveredStore, recoverStore } from './recover-store.ts';
 import { Runs } from './runs.ts';
 import type { Scan, ScanRange } from './scan.ts';
-import { type Moment, type Snapshot, Snapshots } from './snapshots.ts';
+import { type ReadPoint, type Snapshot, Snapshots } from './snapshots.ts';
 import { contentStats, type StoreStats } from './store-stats.ts';
 import { BlockCache } from './table/block-cache.ts';
 import { TableCache } from './table-cache.ts';
@@ -201,7 +201,7 @@ export class Store {
    * Returns the value of `key` as of `snapshot` (default: now), or undefined. The result is a view
    * of the store's memory. Do not modify it, and copy it if you need it after the next write.
    */
-  get(key: Uint8Array, snapshot?: Moment): Uint8Array | undefined {
+  get(key: Uint8Array, snapshot?: ReadPoint): Uint8Array | undefined {
     return this.#readable().get(key, snapshot?.sequence ?? this.#lastSequence);
   }
 
@@ -209,7 +209,7 @@ export class Store {
    * Scans the visible keys of a range in order, as of `snapshot` (default: now). The scan pins
    * table files, so read it to the end or close it.
    */
-  scan(range: ScanRange = {}, snapshot?: Moment): Scan {
+  scan(range: ScanRange = {}, snapshot?: ReadPoint): Scan {
     return this.#readable().scan(range, snapshot?.sequence ?? this.#lastSequence);
   }
 
