@@ -1,4 +1,7 @@
-// Adapters between an application's byte streams and the engine's async generators.
+// A database as a stream of bytes: export, import and backup.
+//
+// Each page of a scan becomes one chunk of an export, and each chunk is imported as one batch. A
+// backup is read file by file. In all three cases, only one chunk is in memory at a time.
 
 import { isBytes, plain } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -15,6 +18,84 @@ export type ByteStream =
   | ReadableStream<Uint8Array>
   | AsyncIterable<Uint8Array>
   | Iterable<Uint8Array>;
+
+/** Returns the half-open range that an export scans. @throws FERRIS_INVALID_ARGUMENT */
+export function scanRangeOf(range: KeyRange<unknown>, encodings: EncodingPair): ScanRange {
+  const { start, end } = boundsOf(range, encodings);
+  return { gte: start, lt: end };
+}
+
+export async function* exportChunks(
+  backend: Backend,
+  range: ScanRange,
+  clock: Clock,
+): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
+  const writer = new ExportWriter();
+  let page = await backend.openScan({ ...range, expiries: true }, undefined);
+  try {
+    yield writer.header(clock.nowMs());
+    for (;;) {
+      yield writer.batch(page.entries);
+      if (page.scan === undefined) break;
+      page = await backend.nextPage(page.scan);
+    }
+    yield writer.trailer();
+  } finally {
+    if (page.scan !== undefined) await backend.closeScan(page.scan);
+  }
+}
+
+/** Adds batches to an import as they arrive, and completes it at the end of the stream. */
+export async function importChunks(backend: Backend, stream: ByteStream): Promise<number> {
+  const reader = new ExportReader();
+  const id = await backend.beginImport();
+  try {
+    for await (const chunk of chunksOf(stream))
+      for (const batch of reader.push(chunk)) await backend.addToImport(id, batch);
+    const entries = reader.finish();
+    await backend.endImport(id);
+    return entries;
+  } catch (error) {
+    await backend.cancelImport(id).catch(() => {}); // report the original error
+    throw error;
+  }
+}
+
+/** The maximum number of file bytes in one chunk. */
+const CHUNK_BYTES = 256 << 10;
+
+export async function* backupChunks(
+  backend: Backend,
+  clock: Clock,
+): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
+  const backup = await backend.openBackup();
+  try {
+    const writer = new BackupWriter();
+    yield writer.header(clock.nowMs());
+    let { files } = backup;
+    while (files.length > 0) {
+      for (const { name, sizeBytes } of files) {
+        yield writer.file(name, sizeBytes);
+        for await (const bytes of fileChunks(backend, backup, name, sizeBytes))
+          yield writer.bytes(bytes);
+      }
+      files = (await backend.nextOfBackup?.(backup.id)) ?? [];
+    }
+    yield writer.trailer();
+  } finally {
+    await backend.closeBackup(backup.id);
+  }
+}
+
+async function* fileChunks(
+  backend: Backend,
+  { id }: OpenBackup,
+  name: string,
+  sizeBytes: number,
+): AsyncGenerator<Uint8Array, void, void> {
+  for (let at = 0; at < sizeBytes; at += CHUNK_BYTES)
+    yield await backend.readBackup(id, name, at, Math.min(CHUNK_BYTES, sizeBytes - at));
+}
 
 /**
  * Wraps a generator in a stream that pulls only on demand, so an unread stream holds no resources.
@@ -75,90 +156,4 @@ async function* readAll(
 function notAStream(): FerrisError {
   const message = 'a stream must be a ReadableStream or an iterable of Uint8Arrays';
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-}
-
-// Streaming export and import. Each page of a scan becomes one chunk of the export, and each chunk
-// is imported as one batch (local/imports.ts), so only one is in memory at a time.
-
-/** Returns the half-open range that an export scans. @throws FERRIS_INVALID_ARGUMENT */
-export function scanRangeOf(range: KeyRange<unknown>, encodings: EncodingPair): ScanRange {
-  const { start, end } = boundsOf(range, encodings);
-  return { gte: start, lt: end };
-}
-
-export async function* exportChunks(
-  backend: Backend,
-  range: ScanRange,
-  clock: Clock,
-): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
-  const writer = new ExportWriter();
-  let page = await backend.openScan({ ...range, expiries: true }, undefined);
-  try {
-    yield writer.header(clock.nowMs());
-    for (;;) {
-      yield writer.batch(page.entries);
-      if (page.scan === undefined) break;
-      page = await backend.nextPage(page.scan);
-    }
-    yield writer.trailer();
-  } finally {
-    if (page.scan !== undefined) await backend.closeScan(page.scan);
-  }
-}
-
-/** Adds batches to an import as they arrive, and completes it at the end of the stream. */
-export async function importChunks(backend: Backend, stream: ByteStream): Promise<number> {
-  const reader = new ExportReader();
-  const id = await backend.beginImport();
-  try {
-    for await (const chunk of chunksOf(stream))
-      for (const batch of reader.push(chunk)) await backend.addToImport(id, batch);
-    const entries = reader.finish();
-    await backend.endImport(id);
-    return entries;
-  } catch (error) {
-    await backend.cancelImport(id).catch(() => {}); // report the original error
-    throw error;
-  }
-}
-
-// Streaming backup and restore.
-//
-//     const stream = db.backup();
-//     await restore(stream, opfsFiles('copy'));
-
-/** The maximum number of file bytes in one chunk. */
-const CHUNK_BYTES = 256 << 10;
-
-export async function* backupChunks(
-  backend: Backend,
-  clock: Clock,
-): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
-  const backup = await backend.openBackup();
-  try {
-    const writer = new BackupWriter();
-    yield writer.header(clock.nowMs());
-    let { files } = backup;
-    while (files.length > 0) {
-      for (const { name, sizeBytes } of files) {
-        yield writer.file(name, sizeBytes);
-        for await (const bytes of fileChunks(backend, backup, name, sizeBytes))
-          yield writer.bytes(bytes);
-      }
-      files = (await backend.nextOfBackup?.(backup.id)) ?? [];
-    }
-    yield writer.trailer();
-  } finally {
-    await backend.closeBackup(backup.id);
-  }
-}
-
-async function* fileChunks(
-  backend: Backend,
-  { id }: OpenBackup,
-  name: string,
-  sizeBytes: number,
-): AsyncGenerator<Uint8Array, void, void> {
-  for (let at = 0; at < sizeBytes; at += CHUNK_BYTES)
-    yield await backend.readBackup(id, name, at, Math.min(CHUNK_BYTES, sizeBytes - at));
 }

@@ -9,13 +9,13 @@
 // client emits the response as a `database.answer` event. The run is not recorded; pass `trace` and
 // `onAct` to observe it.
 
-import { ClusterBackend } from '../api/cluster/cluster-backend.ts';
+import { ClusterBackend, COMMIT_RELATIVE_CLOCK } from '../api/cluster/cluster-backend.ts';
 import {
   type ClusterClient,
   PendingRequests,
   unknownOutcome,
 } from '../api/cluster/cluster-client.ts';
-import { COMMIT_RELATIVE_CLOCK } from '../api/cluster/cluster-database.ts';
+
 import { holdIds } from '../api/cluster/cluster-reads.ts';
 import { Database } from '../api/database.ts';
 import { checkEncoding, type Encoding } from '../api/encoding.ts';

@@ -66,6 +66,9 @@ import {
 /** The default `windowTicks` of coordinators and storage servers, in milliseconds. */
 const VERSION_WINDOW_MS = 5_000;
 
+/** Expiry times are relative to the commit, so a transaction's clock always reads 0. */
+export const COMMIT_RELATIVE_CLOCK = { nowMs: () => 0 };
+
 /** Connecting recovers nothing, because each server recovers its own files. */
 const NO_RECOVERY: RecoveryReport = {
   mode: 'absolute',

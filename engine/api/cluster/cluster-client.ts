@@ -1,4 +1,8 @@
-// The promise interface through which a database handle sends requests to its client.
+// The promise interface through which a database handle sends requests to its client, and the
+// errors with which those requests fail.
+//
+// FERRIS_NO_QUORUM covers every case in which the cluster is unavailable and nothing was written,
+// because programs retry on that code. The message names the cause and the remedy.
 
 import { FerrisError } from '../../base/errors.ts';
 import { majorityOf } from '../../distributed/client/fault-tolerance.ts';
@@ -35,11 +39,6 @@ export function jsonClient(transport: JsonTransport): ClusterClient {
   };
 }
 
-// The requests that were sent to a client and have no response yet. Each has an ID and a promise.
-//
-//     start ──> send ──> ... ──> resolve: the promise resolves with the response
-//       └────── the signal aborts: the promise rejects, and the request is canceled
-
 /** Delivers requests to a client. */
 interface RequestSender {
   send(id: number, request: ClientRequest): void;
@@ -51,6 +50,12 @@ interface Resolvers {
   reject(error: unknown): void;
 }
 
+/**
+ * The requests that were sent to a client and have no response yet. Each has an ID and a promise.
+ *
+ *     start ──> send ──> ... ──> resolve: the promise resolves with the response
+ *       └────── the signal aborts: the promise rejects, and the request is canceled
+ */
 export class PendingRequests {
   readonly #sender: RequestSender;
   readonly #pending = new Map<number, Resolvers>();
@@ -100,11 +105,6 @@ export class PendingRequests {
     for (const id of [...this.#pending.keys()]) this.fail(id, error);
   }
 }
-
-// The errors of a cluster client. Each message names the cause and the remedy.
-//
-// FERRIS_NO_QUORUM covers every case in which the cluster is unavailable and nothing was written,
-// because programs retry on that code. The message tells the cases apart.
 
 const REJECTIONS: Record<Rejection, string> = {
   starting:

@@ -1,4 +1,11 @@
-// A cluster as a `Database`, with the methods that administer the cluster itself.
+// A cluster as a `Database`, with the methods that administer the cluster itself. `joinCluster`
+// opens one by running a client in this thread on the real clock.
+//
+//     drive(coordinator(...)), drive(storageServer(...))     elsewhere, each with its files
+//     const db = await joinCluster({ id: 100, coordinators: [1, 2, 3], channels });
+//     await db.transact(async (tx) => ...);
+//
+// The simulator runs the same client; here drivers/driver.ts supplies its clock and network.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { AdminCall, AdminResult } from '../../distributed/client/admin.ts';
@@ -22,7 +29,7 @@ import {
   type ClusterVerifyReport,
   verifyCluster,
 } from './cluster-admin.ts';
-import { ClusterBackend } from './cluster-backend.ts';
+import { ClusterBackend, COMMIT_RELATIVE_CLOCK } from './cluster-backend.ts';
 import {
   type ClusterClient,
   closed,
@@ -45,13 +52,10 @@ import {
   clusterStatus,
 } from './cluster-status.ts';
 
-/** Expiry times are relative to the commit, so a transaction's clock always reads 0. */
-export const COMMIT_RELATIVE_CLOCK = { nowMs: () => 0 };
-
-export type { AddressLookup, ClusterStatus };
+export type { ClusterStatus };
 
 /** `connect` passes this function in, which keeps its code out of browser bundles. */
-export type Restorer = typeof restoreCluster;
+type Restorer = typeof restoreCluster;
 
 export class ClusterDatabase<
   K extends KeyEncoding = 'bytes',
@@ -162,14 +166,6 @@ export class ClusterDatabase<
     return result;
   }
 }
-
-// Opens a cluster as a database, by running a client in this thread on the real clock.
-//
-//     drive(coordinator(...)), drive(storageServer(...))     elsewhere, each with its files
-//     const db = await joinCluster({ id: 100, coordinators: [1, 2, 3], channels });
-//     await db.transact(async (tx) => ...);
-//
-// The simulator runs the same client; here drivers/driver.ts supplies its clock and network.
 
 export type ClusterMembership<
   K extends KeyEncoding,

@@ -1,5 +1,7 @@
-// The versions that a database handle holds for long reads. By default a cluster keeps a version
-// for five seconds, which is enough for transactions (see distributed/client/held-version.ts).
+// The state of long reads on a cluster: the versions that they hold, and the position of a scan.
+//
+// By default a cluster keeps a version for five seconds, which is enough for transactions. Longer
+// reads hold their version (see distributed/client/held-version.ts):
 //
 //     snapshot, backup, export      held before the first read
 //     scan                          held if it is still running after two seconds
@@ -95,8 +97,7 @@ export class ClusterHolds {
   }
 }
 
-// The state of a cluster scan between two pages: the remaining range and the read version.
-
+/** The state of a scan between two pages: the remaining range and the read version. */
 export interface ClusterScan {
   readonly span: KeySpan;
   readonly reverse: boolean;

@@ -5,6 +5,8 @@
 // 2. Chromium discards the messages that arrive while a tab is stopped at a breakpoint. Messages
 //    are therefore numbered, and a gap breaks the link. A probe, which the owner's end echoes,
 //    reveals a gap at the end of the sequence.
+// 3. The owner's first message states the terms on which it shares the store, and the client checks
+//    that it can accept them. A later opener in the same page or process makes the same check.
 
 import { FerrisError } from '../../base/errors.ts';
 import { warnOnce } from '../arguments.ts';
@@ -106,8 +108,6 @@ export class Link<E extends End> {
     this.#closing.abort();
   }
 }
-
-// The terms on which a store is shared, and the check that a later opener can accept them.
 
 /**
  * Tabs and module instances from different releases can meet. Increment this after a change to the

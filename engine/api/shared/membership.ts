@@ -298,22 +298,8 @@ export class Membership {
   }
 }
 
-interface Deferred {
-  readonly promise: Promise<void>;
-  readonly resolve: () => void;
-}
-
-function deferred(): Deferred {
-  let resolve = (): void => {};
-  const promise = new Promise<void>((settle) => {
-    resolve = settle;
-  });
-  return { promise, resolve };
-}
-
-// The owner of a shared database, which serves each client's link from a session on the store.
-
-export class Owner {
+/** The role of the elected member, which serves each client's link from a session on the store. */
+class Owner {
   /** The session for the owner's own calls. */
   readonly session: Session;
   readonly #store: SharedStore;
@@ -390,4 +376,17 @@ export class Owner {
     this.crash().catch(() => {});
     if (kind === 'idb') surrenderWebLock(kind, name);
   }
+}
+
+interface Deferred {
+  readonly promise: Promise<void>;
+  readonly resolve: () => void;
+}
+
+function deferred(): Deferred {
+  let resolve = (): void => {};
+  const promise = new Promise<void>((settle) => {
+    resolve = settle;
+  });
+  return { promise, resolve };
 }

@@ -306,15 +306,8 @@ function safeSync(owner: Backend, sync: SyncMode | undefined): SyncMode | undefi
   return owner.facts.kind === 'idb' ? 'full' : sync;
 }
 
-// A tab's snapshots and scans, whose state is in the owner and is lost when the owner changes.
-//
-// 1. A snapshot cannot be recreated, so reading it fails.
-// 2. A transaction whose snapshot is lost runs again, whether its function throws or returns.
-// 3. A scan is repeated on the new owner. If the pages that it has already returned are unchanged,
-//    it continues, and its entries still come from one consistent view. Otherwise it fails.
-
 /** An ID that is valid only on one connection. */
-export interface OwnerId {
+interface OwnerId {
   readonly backend: Backend;
   readonly id: number;
 }
@@ -332,7 +325,15 @@ interface Scan {
   held: OwnerId;
 }
 
-export class TabReaders {
+/**
+ * A tab's snapshots and scans, whose state is in the owner and is lost when the owner changes.
+ *
+ * 1. A snapshot cannot be recreated, so reading it fails.
+ * 2. A transaction whose snapshot is lost runs again, whether its function throws or returns.
+ * 3. A scan is repeated on the new owner. If the pages that it has already returned are unchanged,
+ *    it continues, and its entries still come from one consistent view. Otherwise it fails.
+ */
+class TabReaders {
   readonly #snapshots = new Map<SnapshotId, Snapshot>();
   readonly #scans = new Map<ScanId, Scan>();
   #lastId = 0;

@@ -182,15 +182,16 @@ export class TabConnection implements Member {
   }
 }
 
-// An idle worker that a page keeps so that it can take over a database on OPFS. By the time of the
-// takeover, the page may be offline, or a new deployment may have removed the worker's script.
-//
-// The owner keeps one too, because it must end its worker when it is frozen.
-
 /** The interval at which a spare whose script could not be loaded is replaced. */
 const CHECK_MS = 5000;
 
-export class SpareWorker {
+/**
+ * An idle worker that a page keeps so that it can take over a database on OPFS. By the time of the
+ * takeover, the page may be offline, or a new deployment may have removed the worker's script.
+ *
+ * The owner keeps one too, because it must end its worker when it is frozen.
+ */
+class SpareWorker {
   readonly #trace: Trace | undefined;
   #worker: WorkerClient | undefined;
   #timer: ReturnType<typeof setInterval> | undefined;
@@ -228,14 +229,11 @@ export class SpareWorker {
   }
 }
 
-// Reports when a page is frozen or enters the back/forward cache, and when it continues.
-
-/** Follows the page until `signal` is aborted. It does nothing in a worker, which gets no events. */
-export function followPageLifecycle(
-  suspend: () => void,
-  resume: () => void,
-  signal: AbortSignal,
-): void {
+/**
+ * Reports when the page is frozen or enters the back/forward cache, and when it continues, until
+ * `signal` is aborted. It does nothing in a worker, which gets no such events.
+ */
+function followPageLifecycle(suspend: () => void, resume: () => void, signal: AbortSignal): void {
   if (typeof document === 'undefined') return;
   let isCached = false;
   const suspendIfCached = (): void => {

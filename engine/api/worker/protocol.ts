@@ -214,15 +214,12 @@ export function fromWire({ code, message, place }: WireError): Error {
   return new Error(message);
 }
 
-// Batches the messages of one event-loop tick into a single `postMessage` call, because most of
-// that call's cost is fixed.
-
 /** A smaller buffer is copied, which is cheaper than transferring it. */
 const TRANSFER_BYTES_MIN = 1024;
 
 type Post<M> = (messages: readonly M[], transfer: Transferable[]) => void;
 
-/** Collects messages and posts them together in a microtask. */
+/** Posts the messages of one tick together, because most of the cost of `postMessage` is fixed. */
 export class MessageBatcher<M> {
   readonly #post: Post<M>;
   readonly #onError: (message: M, error: unknown) => void;

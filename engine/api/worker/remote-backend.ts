@@ -1,6 +1,6 @@
 // The backend for a store that runs in a worker or in another tab.
 //
-// The calls of one event-loop tick are sent in order in a single message (message-batcher.ts).
+// The calls of one event-loop tick are sent in order in a single message (`MessageBatcher`).
 // Consecutive writes with the same sync mode are merged into one call, as are consecutive gets. Any
 // other request first sends the pending writes or gets, which preserves the order.
 //
@@ -309,16 +309,6 @@ export class RemoteBackend implements Backend {
   }
 }
 
-// Batches the gets of one event-loop tick into a single call to the worker. The cost of a message
-// grows with the number of objects in it, and 100 keys in one buffer are one object.
-//
-//     get a --+                                               +--> a
-//     get b --+--> joined keys --> worker --> joined values --+--> b
-//     get c --+                                               +--> c
-//
-// If the call fails, each get is retried separately, so a corrupt block fails only the gets that
-// read it.
-
 type Value = Uint8Array | undefined;
 
 interface PendingGets {
@@ -327,6 +317,17 @@ interface PendingGets {
   readonly resolvers: ((value: Value | Promise<Value>) => void)[];
 }
 
+/**
+ * Batches the gets of one event-loop tick into a single call to the worker. The cost of a message
+ * grows with the number of objects in it, and 100 keys in one buffer are one object.
+ *
+ *     get a --+                                               +--> a
+ *     get b --+--> joined keys --> worker --> joined values --+--> b
+ *     get c --+                                               +--> c
+ *
+ * If the call fails, each get is retried separately, so a corrupt block fails only the gets that
+ * read it.
+ */
 export class GetBatcher {
   readonly #client: WorkerClient;
   #pending: PendingGets | undefined;
