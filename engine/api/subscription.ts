@@ -13,8 +13,8 @@
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes } from '../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
 import { readBatch } from '../lsm/batch.ts';
-import { type KeySpan, successor } from '../lsm/key-span.ts';
-import { boundsOf, limitOf, type ScanRange } from '../lsm/scan.ts';
+import { boundsOf, type KeySpan, limitOf, successor } from '../lsm/key-span.ts';
+import type { ScanRange } from '../lsm/scan.ts';
 import type { KnownOptions } from './arguments.ts';
 import { checkSignal } from './arguments.ts';
 import type { Backend, PageRange, WatchId } from './backend.ts';

@@ -9,7 +9,7 @@ import type { CompactionFilter } from './compaction/retention.ts';
 import type { UserMerge } from './operators.ts';
 import { CODECS, type Codec, requireDeflate } from './table/codec.ts';
 import type { TableWriterOptions } from './table/writer.ts';
-import { RECOVERY_MODE_NAMES, type RecoveryMode } from './wal/recovery-report.ts';
+import type { RecoveryMode } from './wal/recovery-report.ts';
 
 /**
  * Controls when a write is acknowledged.
@@ -26,6 +26,14 @@ import { RECOVERY_MODE_NAMES, type RecoveryMode } from './wal/recovery-report.ts
  */
 export type SyncMode = 'none' | 'normal' | 'full';
 export const SYNC_MODES: readonly SyncMode[] = ['none', 'normal', 'full'];
+
+/** The keys of `RECOVERY_MODES`, listed here so that bundles can omit its descriptions. */
+export const RECOVERY_MODE_NAMES: readonly RecoveryMode[] = [
+  'tolerate-torn-tail',
+  'absolute',
+  'point-in-time',
+  'skip-corrupt',
+];
 
 /** Options that can be changed while a store is open; see `Store.setOptions`. */
 export interface TuningOptions {

@@ -15,10 +15,11 @@ import {
 } from './entry.ts';
 import { expiringValue, isExpired } from './expiry.ts';
 import type { KeySpan } from './key-span.ts';
+import { MemtableRun } from './memtable/memtable.ts';
 import type { ObsoleteFiles } from './obsolete-files.ts';
 import { fold, type UserMerge } from './operators.ts';
 import type { Settings } from './options.ts';
-import { MemtableRun, type Run, type RunSet, type Runs, TableRun } from './runs.ts';
+import { type Run, type RunSet, type Runs, TableRun } from './runs.ts';
 import { Scan, type ScanRange } from './scan.ts';
 import { scanRuns } from './scan-runs.ts';
 import { Changes, type ChangesSince } from './snapshots.ts';

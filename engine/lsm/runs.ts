@@ -23,8 +23,8 @@ import type { LookupResult } from './entry.ts';
 import { SortedTables } from './levels.ts';
 import type { TableRecord } from './manifest/edit.ts';
 import { levelsOf } from './manifest/version.ts';
-import type { Memtable } from './memtable/memtable.ts';
-import { type RangeDelete, RangeDeletes } from './range-deletes.ts';
+import { type Memtable, MemtableRun } from './memtable/memtable.ts';
+import { RangeDeletes } from './range-deletes.ts';
 import type { TableCache, TableHandle } from './table-cache.ts';
 
 /** A memtable or table that a lookup can search. */
@@ -36,37 +36,6 @@ export interface Run {
   /** The ranges that this run deletes. @throws FERRIS_CORRUPTION, FERRIS_IO */
   readonly rangeDeletes: RangeDeletes;
   cursor(): Cursor;
-}
-
-/** A memtable as a run. */
-export class MemtableRun implements Run {
-  readonly memtable: Memtable;
-  readonly #rangeDeletes = new RangeDeletes([]);
-  #rangeDeletesTaken = 0;
-
-  constructor(memtable: Memtable) {
-    this.memtable = memtable;
-  }
-
-  get isEmpty(): boolean {
-    return this.memtable.count === 0 && this.memtable.rangeDeletes.length === 0;
-  }
-
-  find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
-    return this.memtable.find(key, sequence, found);
-  }
-
-  get rangeDeletes(): RangeDeletes {
-    const { rangeDeletes } = this.memtable;
-    while (this.#rangeDeletesTaken < rangeDeletes.length) {
-      this.#rangeDeletes.add(rangeDeletes[this.#rangeDeletesTaken++] as RangeDelete);
-    }
-    return this.#rangeDeletes;
-  }
-
-  cursor(): Cursor {
-    return this.memtable.cursor();
-  }
 }
 
 /** A table as a run: its manifest record and its handle in the table cache. */

@@ -8,9 +8,10 @@ import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from './cursor.ts';
 import { SEQUENCE_MAX } from './entry.ts';
 import { firstAtOrAfter, LevelCursor } from './levels.ts';
+import type { MemtableRun } from './memtable/memtable.ts';
 import { MergeCursor } from './merge.ts';
 import { type RangeDelete, RangeDeletes } from './range-deletes.ts';
-import type { MemtableRun, RunSet, TableRun } from './runs.ts';
+import type { RunSet, TableRun } from './runs.ts';
 import type { ScanView } from './scan.ts';
 
 /**

@@ -12,28 +12,16 @@
 // error ends the scan, because continuing without the failed run could expose older versions or
 // deleted keys.
 
-import { compareBytes, copyOf, EMPTY_BYTES, equalBytes, prefixEnd } from '../base/bytes.ts';
-import { FerrisError } from '../base/errors.ts';
+import { compareBytes, EMPTY_BYTES, equalBytes } from '../base/bytes.ts';
 import { type Cursor, KeyBuffer } from './cursor.ts';
 import { KIND_EXPIRING, KIND_MERGE, KIND_PUT, SEQUENCE_MAX } from './entry.ts';
 import { expiresMsOf, expiringValue, isExpired } from './expiry.ts';
-import { type KeySpan, successor } from './key-span.ts';
+import { boundsOf, type KeySpan, limitOf, type ScanRange, successor } from './key-span.ts';
 import { fold, type UserMerge } from './operators.ts';
 import type { RangeDeletes } from './range-deletes.ts';
 import { HIDDEN_KEYS_MIN, type RangeDeleteSkipper } from './scan-runs.ts';
 
-/** The keys to scan. Specify at most one lower and one upper bound, or a prefix. */
-export interface ScanRange {
-  readonly gte?: Uint8Array | undefined;
-  readonly gt?: Uint8Array | undefined;
-  readonly lte?: Uint8Array | undefined;
-  readonly lt?: Uint8Array | undefined;
-  readonly prefix?: Uint8Array | undefined;
-  /** Scans in descending key order. */
-  readonly reverse?: boolean | undefined;
-  /** Maximum number of keys to return. */
-  readonly limit?: number | undefined;
-}
+export type { ScanRange };
 
 /** The inputs of a scan: its data, sequence number and time. */
 export interface ScanView {
@@ -343,28 +331,4 @@ export class Scan {
     const { end } = this.#bounds;
     return end !== undefined && compareBytes(key, end) >= 0;
   }
-}
-
-/** Returns the range's limit, or infinity if it has none. @throws FERRIS_INVALID_ARGUMENT */
-export function limitOf({ limit }: ScanRange): number {
-  if (limit === undefined) return Number.POSITIVE_INFINITY;
-  if (Number.isInteger(limit) && limit >= 0) return limit;
-  throw invalid(`limit must be a non-negative integer, not ${limit}`);
-}
-
-/** Converts a range's bounds to a half-open span. @throws FERRIS_INVALID_ARGUMENT */
-export function boundsOf({ gte, gt, lte, lt, prefix }: ScanRange): KeySpan {
-  if (gte !== undefined && gt !== undefined) throw invalid('specify gte or gt, not both');
-  if (lte !== undefined && lt !== undefined) throw invalid('specify lte or lt, not both');
-  if (prefix !== undefined) {
-    if (gte ?? gt ?? lte ?? lt) throw invalid('specify a prefix or bounds, not both');
-    return { start: copyOf(prefix), end: prefixEnd(prefix) };
-  }
-  const after = gt === undefined ? EMPTY_BYTES : successor(gt);
-  const through = lte === undefined ? undefined : successor(lte);
-  return { start: gte ? copyOf(gte) : after, end: lt ? copyOf(lt) : through };
-}
-
-function invalid(message: string): FerrisError {
-  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

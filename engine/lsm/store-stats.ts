@@ -3,7 +3,6 @@
 import type { StallStats } from './background.ts';
 import type { CompactionStats } from './compaction/compactor.ts';
 import type { TableRecord } from './manifest/edit.ts';
-import { levelsOf } from './manifest/version.ts';
 import type { Memtable } from './memtable/memtable.ts';
 import type { BlockCacheStats } from './table/block-cache.ts';
 import type { TableCacheStats } from './table-cache.ts';
@@ -43,10 +42,10 @@ export interface StoreStats extends CompactionStats, StallStats {
 }
 
 /** Summarizes the tables and the memtable. */
-export function contentStats(tables: readonly TableRecord[], memtable: Memtable) {
+export function contentStats(levels: readonly (readonly TableRecord[])[], memtable: Memtable) {
   return {
-    tables: tables.length,
-    levels: levelStats(levelsOf(tables)),
+    tables: levels.flat().length,
+    levels: levelStats(levels),
     memtableBytes: memtable.approximateBytes,
     memtableEntries: memtable.count,
   };

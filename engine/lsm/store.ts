@@ -39,6 +39,7 @@ import { rangeCompaction, tableCompaction } from './compaction/manual.ts';
 import { Flusher, MemtableRotation } from './flusher.ts';
 import { Acknowledgments, Logs } from './logs.ts';
 import type { Manifest } from './manifest/manifest.ts';
+import { levelsOf } from './manifest/version.ts';
 import { ObsoleteFiles } from './obsolete-files.ts';
 import {
   type Settings,
@@ -356,7 +357,7 @@ export class Store {
       ...this.#background.flusher.stats,
       ...this.#background.compactions,
       ...this.#background.stalls,
-      ...contentStats(version.tables, this.#runs.memtable),
+      ...contentStats(levelsOf(version.tables), this.#runs.memtable),
       snapshots: this.#snapshots.count,
       oldestSnapshot: this.#snapshots.sequences()[0],
       pinnedRunSets: this.#runs.pinnedCount,

@@ -24,9 +24,8 @@ import {
 } from '../lsm/entry.ts';
 import { expiringValue } from '../lsm/expiry.ts';
 import { type KeySpan, spansMeet, successor } from '../lsm/key-span.ts';
-import { Memtable } from '../lsm/memtable/memtable.ts';
+import { Memtable, MemtableRun } from '../lsm/memtable/memtable.ts';
 import { fold, type UserMerge } from '../lsm/operators.ts';
-import { MemtableRun } from '../lsm/runs.ts';
 
 /** The initial capacity of the memtable. Most transactions write little. */
 const CAPACITY_BYTES = 1 << 12;

@@ -3,8 +3,9 @@
 
 import type { Batch } from '../lsm/batch.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
+import { boundsOf } from '../lsm/key-span.ts';
 import type { SyncMode } from '../lsm/options.ts';
-import { boundsOf, type ScanRange } from '../lsm/scan.ts';
+import type { ScanRange } from '../lsm/scan.ts';
 import type { Snapshot } from '../lsm/snapshots.ts';
 import type { Store } from '../lsm/store.ts';
 import type { Committer } from './committer.ts';

@@ -15,7 +15,7 @@ import { walkBatch } from '../../lsm/batch.ts';
 import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
-import { boundsOf, limitOf } from '../../lsm/scan.ts';
+import { boundsOf, limitOf } from '../../lsm/key-span.ts';
 import { SYSTEM_CLOCK } from '../scheduling.ts';
 import type { BackgroundRange } from '../subscription.ts';
 import { accepted, type ClusterClient, noResponse } from './cluster-client.ts';

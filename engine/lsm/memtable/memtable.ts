@@ -13,7 +13,7 @@ import { Xoshiro } from '../../base/xoshiro.ts';
 import type { Trace } from '../../trace/events.ts';
 import type { Cursor } from '../cursor.ts';
 import { KIND_NAMES, type LookupResult, type PointKind, SEQUENCE_MAX } from '../entry.ts';
-import type { RangeDelete } from '../range-deletes.ts';
+import { type RangeDelete, RangeDeletes } from '../range-deletes.ts';
 import { coins, SkipList } from './skip-list.ts';
 import { type EntryReader, NONE, type SortedList } from './sorted-list.ts';
 
@@ -250,5 +250,36 @@ export class MemtableCursor implements Cursor {
   /** Finds the entry's slot again if an insert may have moved it. */
   #find(): void {
     if (this.#count !== this.#list.count) this.#moveTo(this.#list.seek(this.key, this.sequence));
+  }
+}
+
+/** A memtable as a `Run` (runs.ts), with its range deletes indexed for reads. */
+export class MemtableRun {
+  readonly memtable: Memtable;
+  readonly #rangeDeletes = new RangeDeletes([]);
+  #rangeDeletesTaken = 0;
+
+  constructor(memtable: Memtable) {
+    this.memtable = memtable;
+  }
+
+  get isEmpty(): boolean {
+    return this.memtable.count === 0 && this.memtable.rangeDeletes.length === 0;
+  }
+
+  find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
+    return this.memtable.find(key, sequence, found);
+  }
+
+  get rangeDeletes(): RangeDeletes {
+    const { rangeDeletes } = this.memtable;
+    while (this.#rangeDeletesTaken < rangeDeletes.length) {
+      this.#rangeDeletes.add(rangeDeletes[this.#rangeDeletesTaken++] as RangeDelete);
+    }
+    return this.#rangeDeletes;
+  }
+
+  cursor(): Cursor {
+    return this.memtable.cursor();
   }
 }

@@ -14,14 +14,6 @@ export const RECOVERY_MODES = {
 
 export type RecoveryMode = keyof typeof RECOVERY_MODES;
 
-/** The mode names on their own, so that bundles can omit the descriptions. */
-export const RECOVERY_MODE_NAMES: readonly RecoveryMode[] = [
-  'tolerate-torn-tail',
-  'absolute',
-  'point-in-time',
-  'skip-corrupt',
-];
-
 /** The recovery results for one log. */
 export interface LogReport {
   readonly log: number;

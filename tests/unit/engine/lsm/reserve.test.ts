@@ -7,10 +7,10 @@ import { fixedClock } from '../../../../engine/env/clock.ts';
 import { FaultyFiles } from '../../../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../../../engine/lsm/batch.ts';
 import { dumpLines } from '../../../../engine/lsm/dump-file.ts';
+import { RECOVERY_MODE_NAMES } from '../../../../engine/lsm/options.ts';
 import { repair } from '../../../../engine/lsm/repair.ts';
 import { Store } from '../../../../engine/lsm/store.ts';
 import { verifyFiles } from '../../../../engine/lsm/verify.ts';
-import { RECOVERY_MODE_NAMES } from '../../../../engine/lsm/wal/recovery-report.ts';
 
 const ZEROS = 70_000;
 const WRITES = 12;
