@@ -8,6 +8,7 @@ export {
   joinCluster,
 } from './api/cluster/cluster-database.ts';
 export { Database, type Properties, type PutOptions, type WriteOptions } from './api/database.ts';
+export type { BorrowOptions } from './api/direct.ts';
 export type {
   BytesLike,
   Codec,
@@ -23,7 +24,13 @@ export { json } from './api/encoding.ts';
 export type { LatencyReport, LatencySummary, MeasuredKind } from './api/local/latencies.ts';
 export { type OpenOptions, open } from './api/open.ts';
 export type { BatchOperation, KeyRange, Operand } from './api/operations.ts';
-export type { DatabaseSnapshot, Reader, ReadOptions } from './api/reader.ts';
+export type {
+  DatabaseSnapshot,
+  Reader,
+  ReadOptions,
+  SyncEntries,
+  SyncReader,
+} from './api/reader.ts';
 export { type RepairSourceOptions, repair } from './api/repair.ts';
 export { restore } from './api/restore.ts';
 export type {
@@ -35,8 +42,13 @@ export type {
 } from './api/scan.ts';
 export type { ByteStream } from './api/streams.ts';
 export type { SubscribeOptions } from './api/subscription.ts';
-export type { TransactOptions } from './api/transact.ts';
-export { type Committed, type Transaction, withVersionstamp } from './api/transaction.ts';
+export type { TransactOptions, TransactSyncOptions } from './api/transact.ts';
+export {
+  type Committed,
+  type SyncTransaction,
+  type Transaction,
+  withVersionstamp,
+} from './api/transaction.ts';
 export type { WatchOptions } from './api/watch.ts';
 export { compareBytes, concatBytes, equalBytes, hex, show, text, utf8 } from './base/bytes.ts';
 export { crc32 } from './base/crc32.ts';

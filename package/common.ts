@@ -22,6 +22,7 @@ export type {
 export type { ClusterStatusOptions } from '../engine/api/cluster/cluster-status.ts';
 // Argument and result types.
 export type { Database, PutOptions, WriteOptions } from '../engine/api/database.ts';
+export type { BorrowOptions } from '../engine/api/direct.ts';
 export type {
   BytesLike,
   Codec,
@@ -38,7 +39,13 @@ export { json } from '../engine/api/encoding.ts';
 export { type OpenOptions, open } from '../engine/api/open.ts';
 export { openLazy } from '../engine/api/open-lazy.ts';
 export type { BatchOperation, KeyRange, Operand } from '../engine/api/operations.ts';
-export type { DatabaseSnapshot, Reader, ReadOptions } from '../engine/api/reader.ts';
+export type {
+  DatabaseSnapshot,
+  Reader,
+  ReadOptions,
+  SyncEntries,
+  SyncReader,
+} from '../engine/api/reader.ts';
 export { type RepairSourceOptions, repair } from '../engine/api/repair.ts';
 // Restoring a backup.
 export { restore } from '../engine/api/restore.ts';
@@ -50,8 +57,13 @@ export type {
 } from '../engine/api/scan.ts';
 export type { SubscribeOptions } from '../engine/api/subscription.ts';
 // Transactions, for `db.transact`.
-export type { TransactOptions } from '../engine/api/transact.ts';
-export { type Committed, type Transaction, withVersionstamp } from '../engine/api/transaction.ts';
+export type { TransactOptions, TransactSyncOptions } from '../engine/api/transact.ts';
+export {
+  type Committed,
+  type SyncTransaction,
+  type Transaction,
+  withVersionstamp,
+} from '../engine/api/transaction.ts';
 export type { WatchOptions } from '../engine/api/watch.ts';
 // Errors.
 export { type ErrorCode, FerrisError, isFerrisError } from '../engine/base/errors.ts';

@@ -10,6 +10,7 @@ import type { StoreStats } from '../lsm/store-stats.ts';
 import type { VerifyReport } from '../lsm/verify.ts';
 import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
 import type { Commit } from '../txn/committer.ts';
+import type { KeyAndValue } from '../txn/own-scan.ts';
 import type { LatencyReport } from './local/latencies.ts';
 
 /** Identifies a snapshot that a backend holds. */
@@ -37,8 +38,6 @@ export interface PageRange extends ScanRange {
   readonly keysOnly?: boolean | undefined;
   /** Returns an entry that has a TTL as an expiring put, with its expiry time. */
   readonly expiries?: boolean | undefined;
-  /** The target size of the first page. Later pages grow to `PAGE_BYTES`, which is the default. */
-  readonly firstPageBytes?: number | undefined;
 }
 
 /** Identifies a write to a shared database, so that its outcome can be found after a takeover. */
@@ -105,6 +104,8 @@ export interface BackendFacts {
 
 export interface Backend {
   readonly facts: BackendFacts;
+  /** Present only if the store runs in this thread and is not shared. */
+  readonly direct?: DirectAccess;
   /**
    * Applies one encoded batch and resolves when its sync mode acknowledges it.
    * @param openEnded indexes of the range deletes that have no upper bound; see operations.ts
@@ -210,9 +211,44 @@ export interface Backend {
 /** The target size of a scan page: large enough to amortize a request, small enough to be quick. */
 export const PAGE_BYTES = 64 << 10;
 
-/** Reports whether the store can be read synchronously. */
-export function isInThisThread(
-  backend: Backend,
-): backend is Backend & Required<Pick<Backend, 'getNow'>> {
-  return backend.getNow !== undefined;
+/** Synchronous access to a store. The bytes that it returns must not be modified. */
+export interface DirectAccess {
+  /** The sequence number of the latest write or import. */
+  readonly sequence: number;
+  /** Reports whether all visible data is as durable as `sync` requires. */
+  isDurable(sync: SyncMode | undefined): boolean;
+  /** @throws FERRIS_CLOSED if the database was closed; FERRIS_IO if its storage was removed */
+  assertOpen(): void;
+  /** Returns a view of the value, which is valid until the next write. */
+  getNow(key: Uint8Array, snapshot: SnapshotId | undefined): Uint8Array | undefined;
+  scanNow(range: ScanRange, snapshot: SnapshotId | undefined): DirectCursor;
+  /** Like `scanNow`, but reads a page ahead and yields to the event loop between pages. */
+  scanPages(range: ScanRange, snapshot: SnapshotId | undefined): PageSource;
+  /**
+   * Applies the queued writes, calls `prepare`, and commits its result. No other write can
+   * intervene, so there is never a conflict.
+   */
+  commitNow(prepare: () => CommitRequest, sync: SyncMode | undefined): CommitResult;
+}
+
+/** A position in a range. It must be read to the end or closed. */
+export interface DirectCursor {
+  /** The current key, which the next step overwrites. */
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  /** Moves to the next entry. Returns false at the end of the range. */
+  next(): boolean;
+  close(): void;
+}
+
+/** Supplies the entries of one scan, as views that stay valid and must not be modified. */
+export interface PageSource {
+  /** False once `next` has returned the last page. */
+  readonly hasMore: boolean;
+  /** Returns the next page, which may be empty. */
+  next(): Promise<readonly KeyAndValue[]>;
+  /** Called as each entry is consumed. May throw. */
+  onEntry?(key: Uint8Array): void;
+  /** Called once. @param isExhausted whether the caller asked for an entry after the last one */
+  close(isExhausted: boolean): Promise<void> | undefined;
 }

@@ -25,6 +25,7 @@ import type { VerifyReport } from '../lsm/verify.ts';
 import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
 import { type KnownOptions, optionsOf } from './arguments.ts';
 import type { Backend } from './backend.ts';
+import type { BorrowOptions } from './direct.ts';
 import {
   type Encodable,
   type Encoded,
@@ -46,7 +47,14 @@ import {
   type KeyRange,
   type Operand,
 } from './operations.ts';
-import { BackendReader, DatabaseSnapshot, type Reader, type ReadOptions } from './reader.ts';
+import {
+  BackendReader,
+  DatabaseSnapshot,
+  type Reader,
+  type ReadOptions,
+  type SyncEntries,
+  type SyncReader,
+} from './reader.ts';
 import {
   type AnyScanOptions,
   type EntryScan,
@@ -68,8 +76,16 @@ import {
   toStream,
 } from './streams.ts';
 import { SUBSCRIBE_OPTIONS, type SubscribeOptions, subscribe } from './subscription.ts';
-import { type TransactOptions, transact } from './transact.ts';
-import type { Transaction } from './transaction.ts';
+import {
+  TRANSACT_OPTIONS,
+  TRANSACT_SYNC_OPTIONS,
+  type TransactionHome,
+  type TransactOptions,
+  type TransactSyncOptions,
+  transact,
+  transactSync,
+} from './transact.ts';
+import type { SyncTransaction, Transaction } from './transaction.ts';
 import { WATCH_OPTIONS, type WatchOptions, watch } from './watch.ts';
 
 export interface WriteOptions {
@@ -87,18 +103,6 @@ const PUT_OPTIONS: KnownOptions<PutOptions & ValueOptions<ValueEncoding>> = {
   sync: true,
   ttlMs: true,
   valueEncoding: true,
-};
-const TRANSACT_OPTIONS: KnownOptions<TransactOptions> = {
-  isolation: true,
-  sync: true,
-  signal: true,
-  seed: true,
-  triesMax: true,
-  retryMsMax: true,
-  ageMsMax: true,
-  bytesMax: true,
-  keyBytesMax: true,
-  valueBytesMax: true,
 };
 export const TUNING_OPTIONS: KnownOptions<TuningOptions> = {
   sync: true,
@@ -132,7 +136,7 @@ export interface Properties extends StoreStats {
 /** An open database. `K` and `V` are the encodings of its keys and values. */
 export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding = K>
   extends Handle
-  implements Reader<K, V>, AsyncDisposable
+  implements Reader<K, V>, SyncReader<K, V>, AsyncDisposable
 {
   /**
    * The reason why `open` fell back to another storage backend, or a report that the fallback has
@@ -143,7 +147,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   readonly #encodings: EncodingPair;
   readonly #reader: BackendReader<K, V>;
   readonly #clock: Clock;
-  readonly #merge: UserMerge | undefined;
+  readonly #home: TransactionHome;
   readonly #nowMs = (): number => this.#clock.nowMs();
   #isClosed = false;
 
@@ -155,11 +159,11 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     merge?: UserMerge,
   ) {
     super();
-    this.#merge = merge;
     this.#backend = backend;
     this.#encodings = EncodingPair.of(typeof encoding === 'object' ? encoding : { encoding });
     this.#reader = new BackendReader(backend, this.#encodings, undefined);
     this.#clock = clock;
+    this.#home = { backend, encodings: this.#encodings, clock, merge };
     this.notice = notice;
   }
 
@@ -308,15 +312,9 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     return this.self().#reader.get(key, options);
   }
 
-  /**
-   * Like `get`, but returns the value directly, and blocks the thread if it must read a file. It
-   * sees every write whose promise has resolved.
-   * @throws FERRIS_UNSUPPORTED if the store runs in a worker or on a cluster, or is shared
-   *   between tabs; the errors of `get`
-   */
   getSync<E extends ValueEncoding = V>(
     key: Encodable<K>,
-    options?: ReadOptions<E>,
+    options?: ReadOptions<E> & BorrowOptions,
   ): Encoded<E> | undefined {
     return this.self().#reader.getSync(key, options);
   }
@@ -346,6 +344,16 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     return this.self().#reader.scan(options as ScanOptions<never, never>);
   }
 
+  scanSync<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    options?: ScanOptions<never, Encodable<SK>> & ScanEncodings<SK, SV> & BorrowOptions,
+  ): SyncEntries<NoInfer<SK>, NoInfer<SV>>;
+  scanSync<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
+    options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV> & BorrowOptions,
+  ): SyncEntries<E, SV>;
+  scanSync(options?: AnyScanOptions & BorrowOptions): unknown {
+    return this.self().#reader.scanSync(options as ScanOptions<never, never>);
+  }
+
   /**
    * Runs `run` in a transaction, commits its writes and resolves with its result. Reads see one
    * snapshot plus the transaction's own writes. After a conflict, `run` is called again.
@@ -362,15 +370,26 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     run: (tx: Transaction<K, V>) => T | PromiseLike<T>,
     options: TransactOptions = {},
   ): Promise<T> {
-    const self = this.self();
-    const home = {
-      backend: self.#backend,
-      encodings: self.#encodings,
-      clock: self.#clock,
-      merge: self.#merge,
-    };
-    const given = optionsOf('transact', options, TRANSACT_OPTIONS);
-    return transact(home, run, given);
+    return transact(this.self().#home, run, optionsOf('transact', options, TRANSACT_OPTIONS));
+  }
+
+  /**
+   * Runs a synchronous function in a transaction, commits its writes and returns its result. It
+   * sees all earlier writes, and runs once, because nothing can conflict with it. The thread is
+   * blocked until the commit is acknowledged in its sync mode.
+   * @throws FERRIS_UNSUPPORTED where `getSync` does, and with sync 'full' on IndexedDB;
+   *   FERRIS_CONFLICT while an import is being installed; FERRIS_INVALID_ARGUMENT if `run` returns
+   *   a promise; any error from `run`, in which case nothing is written; and the errors of `put`
+   * @example
+   * const left = db.transactSync((tx) => {
+   *   const stock = Number(tx.getSync('stock', { encoding: 'utf8' }) ?? 3);
+   *   tx.put('stock', String(stock - 1));
+   *   return stock - 1;
+   * });
+   */
+  transactSync<T>(run: (tx: SyncTransaction<K, V>) => T, options?: TransactSyncOptions): T {
+    const given = optionsOf('transactSync', options, TRANSACT_SYNC_OPTIONS);
+    return transactSync(this.self().#home, run, given);
   }
 
   /**
@@ -572,7 +591,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
   ): Promise<void> {
     try {
       const encodings = this.#encodings.with({ valueEncoding });
-      const batch = encodeOperations(operations, encodings, this.#nowMs, this.#merge);
+      const batch = encodeOperations(operations, encodings, this.#nowMs, this.#home.merge);
       return this.#backend.write(batch.payload, checkSync(sync), batch.openEnded);
     } catch (error) {
       return Promise.reject(error);

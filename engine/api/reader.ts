@@ -1,8 +1,8 @@
 // The read methods that a database and its snapshots share.
 
-import { FerrisError } from '../base/errors.ts';
-import { checkIterable, type KnownOptions, optionsOf } from './arguments.ts';
-import { type Backend, isInThisThread, type SnapshotId } from './backend.ts';
+import { checkIterable, checkSignal, type KnownOptions, optionsOf } from './arguments.ts';
+import type { Backend, SnapshotId } from './backend.ts';
+import { type BorrowOptions, bytesToDecode, decodeEntries, directAccess } from './direct.ts';
 import type {
   Encodable,
   Encoded,
@@ -16,12 +16,13 @@ import { Handle } from './handle.ts';
 import { numberOf } from './operations.ts';
 import {
   type AnyScanOptions,
-  BackendPages,
   type Entries,
   EntryScan,
+  openPages,
   rangeOf,
   SCAN_OPTIONS,
   type ScanEncodings,
+  type ScanEntry,
   type ScanOptions,
 } from './scan.ts';
 import { mayBeLossy, recordLossyRead } from './watch.ts';
@@ -36,6 +37,16 @@ export interface ReadOptions<E extends ValueEncoding> {
 export const READ_OPTIONS: KnownOptions<ReadOptions<ValueEncoding>> = {
   encoding: true,
   valueEncoding: true,
+};
+
+export const GET_SYNC_OPTIONS: KnownOptions<ReadOptions<ValueEncoding> & BorrowOptions> = {
+  ...READ_OPTIONS,
+  borrow: true,
+};
+
+export const SCAN_SYNC_OPTIONS: KnownOptions<AnyScanOptions & BorrowOptions> = {
+  ...SCAN_OPTIONS,
+  borrow: true,
 };
 
 /** Read access to a database or a snapshot. `K` and `V` are its key and value encodings. */
@@ -80,10 +91,44 @@ export interface Reader<K extends KeyEncoding, V extends ValueEncoding = K> {
   ): Entries<E, SV>;
 }
 
+/** The result of `scanSync`, which can be iterated once. */
+export type SyncEntries<K extends KeyEncoding, V extends ValueEncoding = K> = Generator<
+  ScanEntry<K, V>,
+  void,
+  undefined
+>;
+
+/** Synchronous read access to a database, a snapshot or a transaction in the store's thread. */
+export interface SyncReader<K extends KeyEncoding, V extends ValueEncoding = K> {
+  /**
+   * Like `get`, but returns the value directly, and blocks the thread if it must read a file. On a
+   * database, it sees every write that has been acknowledged.
+   * @throws FERRIS_UNSUPPORTED if the store runs in a worker or on a cluster, or is shared
+   *   between tabs; the errors of `get`
+   */
+  getSync<E extends ValueEncoding = V>(
+    key: Encodable<K>,
+    options?: ReadOptions<E> & BorrowOptions,
+  ): Encoded<E> | undefined;
+  /**
+   * Like `scan`, for a loop without `await`. It reads the snapshot as of its first step, and keeps
+   * that snapshot's files until the loop ends. Throws the same errors as `getSync`.
+   * @example
+   * for (const [key, value] of db.scanSync({ prefix: 'order/' })) console.log(key, value);
+   */
+  scanSync<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    options?: ScanOptions<never, Encodable<SK>> & ScanEncodings<SK, SV> & BorrowOptions,
+  ): SyncEntries<NoInfer<SK>, NoInfer<SV>>;
+  /** Returns keys and values in the given `encoding` instead of the database's encodings. */
+  scanSync<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
+    options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV> & BorrowOptions,
+  ): SyncEntries<E, SV>;
+}
+
 /** Implements `Reader` on a backend. */
 export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
   extends Handle
-  implements Reader<K, V>
+  implements Reader<K, V>, SyncReader<K, V>
 {
   readonly #backend: Backend;
   readonly #encodings: EncodingPair;
@@ -107,22 +152,17 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     return value && (self.#decode(results, keyBytes, value) as Encoded<E>);
   }
 
-  /**
-   * Like `get`, but returns the value directly, and blocks the thread if it must read a file.
-   * @throws FERRIS_UNSUPPORTED unless the store runs in this thread; the errors of `get`
-   */
   getSync<E extends ValueEncoding = V>(
     key: Encodable<K>,
-    options?: ReadOptions<E>,
+    options?: ReadOptions<E> & BorrowOptions,
   ): Encoded<E> | undefined {
     const self = this.self();
-    const backend = self.#backend;
-    if (!isInThisThread(backend)) throw noSyncReads();
-    const results = self.#resultEncodings('getSync', options);
+    const direct = directAccess(self.#backend, 'get');
+    const results = self.#resultEncodings('getSync', options, GET_SYNC_OPTIONS);
     const keyBytes = self.#encodings.encodeKey(key);
-    const view = backend.getNow(keyBytes, self.#snapshot);
+    const view = direct.getNow(keyBytes, self.#snapshot);
     if (view === undefined) return undefined;
-    const value = results.values.keepsBytes ? view.slice() : view;
+    const value = bytesToDecode(view, results.values, options?.borrow);
     return self.#decode(results, keyBytes, value) as Encoded<E>;
   }
 
@@ -163,8 +203,24 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     const given: AnyScanOptions = optionsOf('scan', options, SCAN_OPTIONS);
     const results = self.#encodings.with(given);
     const range = rangeOf(given, self.#encodings.with({ keyEncoding: given.keyEncoding }));
-    const openPages = () => new BackendPages(self.#backend, range, self.#snapshot);
-    return new EntryScan(openPages, results, given.signal);
+    const openSource = () => openPages(self.#backend, range, self.#snapshot);
+    return new EntryScan(openSource, results, given.signal);
+  }
+
+  scanSync<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    options?: ScanOptions<never, Encodable<SK>> & ScanEncodings<SK, SV> & BorrowOptions,
+  ): SyncEntries<NoInfer<SK>, NoInfer<SV>>;
+  scanSync<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
+    options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV> & BorrowOptions,
+  ): SyncEntries<E, SV>;
+  scanSync(options?: AnyScanOptions & BorrowOptions): unknown {
+    const self = this.self();
+    const direct = directAccess(self.#backend, 'scan');
+    const given = optionsOf('scanSync', options, SCAN_SYNC_OPTIONS);
+    const results = self.#encodings.with(given);
+    const range = rangeOf(given, self.#encodings.with({ keyEncoding: given.keyEncoding }));
+    const openCursor = () => direct.scanNow(range, self.#snapshot);
+    return decodeEntries(direct, openCursor, results, given.borrow, checkSignal(given.signal));
   }
 
   #decode(results: EncodingPair, key: Uint8Array, value: Uint8Array): unknown {
@@ -174,9 +230,13 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     return decoded;
   }
 
-  #resultEncodings(call: string, options: ReadOptions<ValueEncoding> | undefined): EncodingPair {
+  #resultEncodings(
+    call: string,
+    options: ReadOptions<ValueEncoding> | undefined,
+    known = READ_OPTIONS,
+  ): EncodingPair {
     if (options === undefined) return this.#encodings;
-    const { encoding, valueEncoding } = optionsOf(call, options, READ_OPTIONS);
+    const { encoding, valueEncoding } = optionsOf(call, options, known);
     return this.#encodings.with({ encoding, valueEncoding });
   }
 }
@@ -201,10 +261,4 @@ export class DatabaseSnapshot<K extends KeyEncoding, V extends ValueEncoding = K
   [Symbol.asyncDispose](): Promise<void> {
     return this.release();
   }
-}
-
-function noSyncReads(): FerrisError {
-  const message =
-    'getSync needs a store in this thread, not one in a worker, shared between tabs or on a cluster; use await get()';
-  return new FerrisError('FERRIS_UNSUPPORTED', message);
 }

@@ -1,24 +1,22 @@
 // The result of `scan`: [key, value] pairs that are fetched page by page.
 //
+//     PageSource ──> pages of views ──> EntryCursor ──> all(), pages() or the async iterator
+//
+// A store in this thread supplies views of its own memory. Any other backend sends encoded pages,
+// and a transaction adds its own writes to either kind (transaction-scan.ts).
+//
 // A scan sees one consistent snapshot. The backend keeps it open between pages and closes it when
 // the loop finishes, exits early or is aborted.
 
-import { EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { walkBatch } from '../lsm/batch.ts';
 import type { ScanRange } from '../lsm/scan.ts';
+import type { KeyAndValue } from '../txn/own-scan.ts';
 import type { KnownOptions } from './arguments.ts';
 import { checkSignal } from './arguments.ts';
-import {
-  type Backend,
-  isInThisThread,
-  type PageRange,
-  type ScanId,
-  type SnapshotId,
-} from './backend.ts';
+import type { Backend, PageSource, ScanId, SnapshotId } from './backend.ts';
 import type {
   BytesLike,
-  Coder,
   Encoded,
   Encoding,
   EncodingPair,
@@ -74,6 +72,13 @@ export const SCAN_OPTIONS: KnownOptions<AnyScanOptions> = {
   ...SCAN_ENCODINGS,
   signal: true,
 };
+
+/** Converts scan options to a range with byte bounds. @throws FERRIS_INVALID_ARGUMENT */
+export function rangeOf(options: OrderedRange<unknown>, encodings: EncodingPair): ScanRange {
+  const { reverse, limit } = options;
+  const { gte, gt, lte, lt } = encodings.encodeRange(options);
+  return { gte, gt, lte, lt, reverse, limit };
+}
 
 /** A key and its value, as a scan returns them. */
 export type ScanEntry<K extends KeyEncoding, V extends ValueEncoding = K> = [
@@ -181,61 +186,16 @@ class EntryPage<T> implements IterableIterator<T> {
   }
 }
 
-/** A loop without a limit often exits early, and another page is cheap without a round trip. */
-const FIRST_PAGE_BYTES = 2 << 10;
-
-/** The pages of a backend's scan. */
-export class BackendPages implements PageSource {
-  hasMore = true;
-  readonly #backend: Backend;
-  readonly #range: PageRange;
-  readonly #snapshot: SnapshotId | undefined;
-  #scan: ScanId | undefined;
-
-  constructor(backend: Backend, range: PageRange, snapshot: SnapshotId | undefined) {
-    this.#backend = backend;
-    const startsSmall = range.limit === undefined && isInThisThread(backend);
-    this.#range = startsSmall ? { ...range, firstPageBytes: FIRST_PAGE_BYTES } : range;
-    this.#snapshot = snapshot;
-  }
-
-  async next(): Promise<Uint8Array> {
-    const { entries, scan } = await (this.#scan === undefined
-      ? this.#backend.openScan(this.#range, this.#snapshot)
-      : this.#backend.nextPage(this.#scan));
-    this.#scan = scan;
-    this.hasMore = scan !== undefined;
-    return entries;
-  }
-
-  close(): Promise<void> | undefined {
-    return this.#scan === undefined ? undefined : this.#backend.closeScan(this.#scan);
-  }
-}
-
-/** Converts scan options to a range with byte bounds. @throws FERRIS_INVALID_ARGUMENT */
-export function rangeOf(options: OrderedRange<unknown>, encodings: EncodingPair): ScanRange {
-  const { reverse, limit } = options;
-  const { gte, gt, lte, lt } = encodings.encodeRange(options);
-  return { gte, gt, lte, lt, reverse, limit };
-}
-
-// The async iterator of a scan, which returns one entry per step.
-//
-//     next()  ──> the page has another entry ──> return it immediately
-//        └──────> the page is exhausted ──> fetch the next page, then as above
-//
-// An async generator would be shorter, but it awaits three promises per entry, which takes longer
-// than reading the entry.
-//
-// 1. Calls made while a page is being fetched are queued and run in order.
-// 2. The cursor is closed when the loop finishes, exits early or fails.
-
 type Step<T> = IteratorResult<T, void>;
 
 const END = { done: true, value: undefined } as const;
 
-export class EntryIterator<T> implements AsyncGenerator<T, void, void> {
+/**
+ * The async iterator of a scan. An async generator would be shorter, but it awaits three promises
+ * per entry, which takes longer than reading the entry. As in a generator, calls made while a page
+ * is being fetched are queued and run in order.
+ */
+class EntryIterator<T> implements AsyncGenerator<T, void, void> {
   readonly #cursor: EntryCursor<T>;
   /** The number of calls that are running or queued. */
   #pending = 0;
@@ -308,44 +268,12 @@ export class EntryIterator<T> implements AsyncGenerator<T, void, void> {
   }
 }
 
-// A position in the pages of a scan. It decodes an entry only when the entry is taken, because
-// many scans stop early.
-//
-//     PageSource ──> encoded pages ──> EntryCursor ──> all(), pages() or the async iterator
-//
-// The source is either a backend's scan (entry-scan.ts) or a transaction's (transaction-scan.ts).
-
-/** Supplies the pages of one scan, each encoded as a `Batch` of puts. */
-export interface PageSource {
-  /** False once `next` has returned the last page. */
-  readonly hasMore: boolean;
-  /** Returns the next page, which may be empty. It is valid until the following call. */
-  next(): Promise<Uint8Array>;
-  /** Called with the position of each entry's key as the entry is consumed. May throw. */
-  onEntry?(page: Uint8Array, keyAt: number, keyEnd: number): void;
-  /** Called once. @param isExhausted whether the caller asked for an entry after the last one */
-  close(isExhausted: boolean): Promise<void> | undefined;
-}
-
-/** Each entry has four offsets into its page: the start and end of its key and of its value. */
-export const OFFSETS_PER_ENTRY = 4;
-
-/** Returns the offsets of all entries of a page. */
-export function offsetsOf(page: Uint8Array): number[] {
-  const offsets: number[] = [];
-  walkBatch(page, (_kind, keyAt, keyEnd, valueAt, valueEnd) => {
-    offsets.push(keyAt, keyEnd, valueAt, valueEnd);
-  });
-  return offsets;
-}
-
-/** `T` is the type of a decoded entry. */
-export class EntryCursor<T> {
+/** A position in the pages. It decodes an entry only when it is taken, as many scans stop early. */
+class EntryCursor<T> {
   readonly #source: PageSource;
   readonly #encodings: EncodingPair;
   readonly #signal: AbortSignal | undefined;
-  #page: Uint8Array = EMPTY_BYTES;
-  #offsets: number[] = [];
+  #page: readonly KeyAndValue[] = [];
   #at = 0;
   #isClosed = false;
   #closing: Promise<void> | undefined;
@@ -358,7 +286,7 @@ export class EntryCursor<T> {
 
   /** Whether the current page has another entry to `take`. */
   get hasEntry(): boolean {
-    return this.#at < this.#offsets.length;
+    return this.#at < this.#page.length;
   }
 
   /**
@@ -375,7 +303,8 @@ export class EntryCursor<T> {
         return false;
       }
       this.#signal?.removeEventListener('abort', this.#onAbort);
-      this.#load(await this.#source.next());
+      this.#page = await this.#source.next();
+      this.#at = 0;
       this.#signal?.throwIfAborted();
       if (this.#source.hasMore) this.#signal?.addEventListener('abort', this.#onAbort);
     }
@@ -384,16 +313,8 @@ export class EntryCursor<T> {
 
   /** Consumes and decodes the next entry. The caller must close the cursor if this throws. */
   take(): T {
-    const at = this.#consume();
-    const encodings = this.#encodings;
-    const key = encodings.decodeKey(this.#bytesFor(encodings.keys, at));
-    const value = this.#bytesFor(encodings.values, at + 2);
-    try {
-      return [key, encodings.values.decode(value)] as T;
-    } catch (error) {
-      const storedKey = this.#page.subarray(this.#offsets[at], this.#offsets[at + 1]);
-      throw encodings.undecodableValue(value, storedKey, error);
-    }
+    const entry = this.#consume();
+    return this.#encodings.decodeEntry(entry[0], entry[1]) as T;
   }
 
   /** Consumes the rest of the current page without decoding it. */
@@ -405,8 +326,7 @@ export class EntryCursor<T> {
   close(isExhausted = false): Promise<void> | undefined {
     if (this.#isClosed) return undefined;
     this.#isClosed = true;
-    this.#page = EMPTY_BYTES;
-    this.#offsets = [];
+    this.#page = [];
     this.#signal?.removeEventListener('abort', this.#onAbort);
     return this.#closing ?? this.#source.close(isExhausted);
   }
@@ -416,29 +336,54 @@ export class EntryCursor<T> {
     this.#closing = Promise.resolve(this.#source.close(false)).catch(() => {});
   };
 
-  #load(page: Uint8Array): void {
-    this.#page = page;
-    this.#offsets = offsetsOf(page);
-    this.#at = 0;
-  }
-
-  /** Advances past the next entry, and returns the index of its first offset. */
-  #consume(): number {
-    const at = this.#at;
+  #consume(): KeyAndValue {
+    const entry = this.#page[this.#at] as KeyAndValue;
     this.#signal?.throwIfAborted();
-    this.#source.onEntry?.(
-      this.#page,
-      this.#offsets[at] as number,
-      this.#offsets[at + 1] as number,
-    );
-    this.#at = at + OFFSETS_PER_ENTRY;
-    return at;
+    this.#source.onEntry?.(entry[0]);
+    this.#at++;
+    return entry;
+  }
+}
+
+/** Starts a scan of a backend. Nothing is read until the first page is requested. */
+export function openPages(
+  backend: Backend,
+  range: ScanRange,
+  snapshot: SnapshotId | undefined,
+): PageSource {
+  return backend.direct?.scanPages(range, snapshot) ?? new RemotePages(backend, range, snapshot);
+}
+
+class RemotePages implements PageSource {
+  hasMore = true;
+  readonly #backend: Backend;
+  readonly #range: ScanRange;
+  readonly #snapshot: SnapshotId | undefined;
+  #scan: ScanId | undefined;
+
+  constructor(backend: Backend, range: ScanRange, snapshot: SnapshotId | undefined) {
+    this.#backend = backend;
+    this.#range = range;
+    this.#snapshot = snapshot;
   }
 
-  /** Returns the bytes between the offsets at `at` and `at + 1`, copied if the coder keeps them. */
-  #bytesFor(coder: Coder, at: number): Uint8Array {
-    const from = this.#offsets[at];
-    const to = this.#offsets[at + 1];
-    return coder.keepsBytes ? this.#page.slice(from, to) : this.#page.subarray(from, to);
+  async next(): Promise<KeyAndValue[]> {
+    const { entries, scan } = await (this.#scan === undefined
+      ? this.#backend.openScan(this.#range, this.#snapshot)
+      : this.#backend.nextPage(this.#scan));
+    this.#scan = scan;
+    this.hasMore = scan !== undefined;
+    const page: KeyAndValue[] = [];
+    const { buffer, byteOffset } = entries;
+    // The constructor is faster than `subarray`, which looks up the class and the buffer each time.
+    const view = (at: number, end: number) => new Uint8Array(buffer, byteOffset + at, end - at);
+    walkBatch(entries, (_kind, keyAt, keyEnd, valueAt, valueEnd) => {
+      page.push([view(keyAt, keyEnd), view(valueAt, valueEnd)]);
+    });
+    return page;
+  }
+
+  close(): Promise<void> | undefined {
+    return this.#scan === undefined ? undefined : this.#backend.closeScan(this.#scan);
   }
 }

@@ -9,6 +9,8 @@
 //    committed, so the error goes to the caller.
 // 3. The promise always settles: it rejects after `ageMsMax` even if fn is still running.
 // 4. If a shared database changes its owner, fn starts over with fresh limits.
+//
+// `db.transactSync` holds the thread from the first read to the commit, so it runs fn exactly once.
 
 import { show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -17,11 +19,12 @@ import type { UserMerge } from '../lsm/operators.ts';
 import { SYNC_MODES, type SyncMode } from '../lsm/options.ts';
 import { DEFAULT_RETRY_LIMITS, Retries, type RetryLimits } from '../txn/retries.ts';
 import { ISOLATIONS, type Isolation } from '../txn/transaction-state.ts';
-import { checkSignal, isThenable, warnOnce } from './arguments.ts';
+import { checkSignal, isThenable, type KnownOptions, warnOnce } from './arguments.ts';
 import type { Backend } from './backend.ts';
+import { directAccess } from './direct.ts';
 import type { EncodingPair, KeyEncoding, ValueEncoding } from './encoding.ts';
 import { type Clock, sleep } from './scheduling.ts';
-import { type Committed, Transaction } from './transaction.ts';
+import { type SyncTransaction, Transaction } from './transaction.ts';
 import { Attempt, type AttemptLimits, Nesting } from './transaction-attempt.ts';
 
 /** The options of `transact`. */
@@ -43,6 +46,32 @@ export interface TransactOptions extends Partial<AttemptLimits>, Partial<RetryLi
   readonly seed?: number | undefined;
 }
 
+/** The options of `transactSync`, which has no conflicts, retries or time limit. */
+export type TransactSyncOptions = Pick<
+  TransactOptions,
+  'sync' | 'bytesMax' | 'keyBytesMax' | 'valueBytesMax'
+>;
+
+export const TRANSACT_OPTIONS: KnownOptions<TransactOptions> = {
+  isolation: true,
+  sync: true,
+  signal: true,
+  seed: true,
+  triesMax: true,
+  retryMsMax: true,
+  ageMsMax: true,
+  bytesMax: true,
+  keyBytesMax: true,
+  valueBytesMax: true,
+};
+
+export const TRANSACT_SYNC_OPTIONS: KnownOptions<TransactSyncOptions> = {
+  sync: true,
+  bytesMax: true,
+  keyBytesMax: true,
+  valueBytesMax: true,
+};
+
 /** The database that a transaction runs on. */
 export interface TransactionHome {
   readonly backend: Backend;
@@ -63,13 +92,23 @@ const LIMITS: AttemptLimits & RetryLimits = {
 const LIMIT_NAMES = /* @__PURE__ */ Object.keys(LIMITS) as (keyof typeof LIMITS)[];
 
 /** See `Database.transact`. */
-export async function transact<T, K extends KeyEncoding, V extends ValueEncoding>(
+export function transact<T, K extends KeyEncoding, V extends ValueEncoding>(
   home: TransactionHome,
   run: (tx: Transaction<K, V>) => T | PromiseLike<T>,
   options: TransactOptions,
 ): Promise<T> {
   if (typeof run !== 'function')
-    throw invalid('transact needs a function, such as async (tx) => …');
+    return Promise.reject(invalid('transact needs a function, such as async (tx) => …'));
+  const { encodings, clock } = home;
+  return runAttempts(home, (attempt) => run(new Transaction(attempt, encodings, clock)), options);
+}
+
+/** Calls `run` with one attempt after another, until one commits. */
+export async function runAttempts<T>(
+  home: Pick<TransactionHome, 'backend' | 'merge'>,
+  run: (attempt: Attempt) => T | PromiseLike<T>,
+  options: TransactOptions,
+): Promise<T> {
   Nesting.check(home.backend);
   const { isolation = 'serializable', signal } = options;
   if (!ISOLATIONS.includes(isolation))
@@ -91,12 +130,10 @@ export async function transact<T, K extends KeyEncoding, V extends ValueEncoding
   };
   for (;;) {
     const attempt = new Attempt(home.backend, isolation, limits, home.merge);
-    const callbacks: ((committed: Committed) => void)[] = [];
-    const tx = new Transaction<K, V>(attempt, home.encodings, home.clock, callbacks);
     let result: T;
     try {
       result = await runWithinLimits(attempt, signal, () =>
-        Nesting.run(home.backend, () => run(tx)),
+        Nesting.run(home.backend, () => run(attempt)),
       );
     } catch (error) {
       const { isSnapshotLost } = attempt;
@@ -111,7 +148,7 @@ export async function transact<T, K extends KeyEncoding, V extends ValueEncoding
       continue;
     }
     if (conflict === undefined) {
-      for (const callback of callbacks) callLater(callback, { versionstamp });
+      for (const callback of attempt.onCommit) callLater(callback, { versionstamp });
       return result;
     }
     retries ??= new Retries(limits, new Xoshiro(options.seed ?? startedMs * 1000), startedMs);
@@ -120,6 +157,36 @@ export async function transact<T, K extends KeyEncoding, V extends ValueEncoding
     if (pauseMs > 0) await sleep(pauseMs);
     signal?.throwIfAborted();
   }
+}
+
+/** See `Database.transactSync`. */
+export function transactSync<T, K extends KeyEncoding, V extends ValueEncoding>(
+  home: TransactionHome,
+  run: (tx: SyncTransaction<K, V>) => T,
+  options: TransactSyncOptions,
+): T {
+  const { backend } = home;
+  const direct = directAccess(backend, 'transact');
+  if (typeof run !== 'function') throw invalid('transactSync needs a function, such as (tx) => …');
+  Nesting.check(backend);
+  const attempt = new Attempt(backend, 'serializable', limitsOf(options), home.merge, true);
+  const tx = new Transaction<K, V>(attempt, home.encodings, home.clock);
+  let result: T | undefined;
+  const { versionstamp } = direct.commitNow(() => {
+    try {
+      result = Nesting.run(backend, () => run(tx));
+    } finally {
+      attempt.end();
+    }
+    if (!isThenable(result)) return attempt.takeRequest();
+    // The rest of the function fails when it uses tx, which must not also end the process.
+    Promise.resolve(result).catch(() => {});
+    throw invalid(
+      'the function of transactSync returned a promise, so nothing was committed; remove `async`, or use db.transact',
+    );
+  }, syncOf(options));
+  for (const callback of attempt.onCommit) callLater(callback, { versionstamp });
+  return result as T;
 }
 
 /** An invalid mode falls back to the database's default, so that it cannot weaken durability. */
@@ -176,6 +243,7 @@ function runWithinLimits<T>(
     } catch (error) {
       fail(error);
     }
+    age.arm();
   });
 }
 
@@ -202,41 +270,42 @@ function invalid(message: string): FerrisError {
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-// The timer that enforces a transaction's `ageMsMax`.
-//
-//     run fn ───── first read ─ ─ waiting for a read version ─ ─ ───── ... ───> expired
-//           counts                 paused: nothing is read yet        counts
-
-export class AgeTimer {
+/** Enforces `ageMsMax`. It pauses while the transaction waits for a read version. */
+class AgeTimer {
   readonly #onExpired: () => void;
   #leftMs: number;
-  #sinceMs = 0;
+  #sinceMs = performance.now();
   #timer: ReturnType<typeof setTimeout> | undefined;
+  #isPaused = false;
   #hasEnded = false;
 
   /** @param onExpired called once, when `ageMs` have elapsed */
   constructor(ageMs: number, onExpired: () => void) {
     this.#leftMs = ageMs;
     this.#onExpired = onExpired;
-    this.#start();
+  }
+
+  /** Sets the timer, which a function that has already returned does not need. */
+  arm(): void {
+    if (this.#hasEnded || this.#isPaused) return;
+    const leftMs = Math.ceil(this.#leftMs - (performance.now() - this.#sinceMs));
+    this.#timer = setTimeout(this.#onExpired, Math.min(Math.max(leftMs, 0), TIMER_MS_MAX));
   }
 
   /** Pauses the timer until `begun` settles. */
   async pauseUntil(begun: Promise<unknown>): Promise<void> {
     clearTimeout(this.#timer);
+    this.#isPaused = true;
     this.#leftMs -= performance.now() - this.#sinceMs;
     await begun.catch(() => {}); // the read reports the error
-    if (!this.#hasEnded) this.#start();
+    this.#isPaused = false;
+    this.#sinceMs = performance.now();
+    this.arm();
   }
 
   end(): void {
     this.#hasEnded = true;
     clearTimeout(this.#timer);
-  }
-
-  #start(): void {
-    this.#sinceMs = performance.now();
-    this.#timer = setTimeout(this.#onExpired, Math.min(this.#leftMs, TIMER_MS_MAX));
   }
 }
 

@@ -7,6 +7,7 @@
 // 3. A call that throws leaves the state unchanged, so the function may catch the error and commit.
 // 4. A missing `await` aborts the transaction: either a backend read is in flight when the function
 //    returns, or the transaction is used between that return and the commit.
+// 5. Nothing else can write during `transactSync`, so its attempt has no snapshot and no read set.
 
 import { FerrisError } from '../base/errors.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
@@ -14,9 +15,16 @@ import type { UserMerge } from '../lsm/operators.ts';
 import type { SyncMode } from '../lsm/options.ts';
 import { type Isolation, overLimit, TransactionState } from '../txn/transaction-state.ts';
 import { warnOnce } from './arguments.ts';
-import type { Backend, CommitResult, SnapshotId } from './backend.ts';
-import { BackendPages, type PageSource } from './scan.ts';
-import { later } from './scheduling.ts';
+import type {
+  Backend,
+  CommitRequest,
+  CommitResult,
+  DirectAccess,
+  PageSource,
+  SnapshotId,
+} from './backend.ts';
+import { openPages } from './scan.ts';
+import { later, soon } from './scheduling.ts';
 
 /** Limits on one attempt of a transaction. */
 export interface AttemptLimits {
@@ -38,10 +46,8 @@ export interface AttemptLimits {
 
 /** A scan that has started and is not yet closed. */
 export interface OpenScan {
-  /** Adds the entries that the caller has consumed so far to the read set. */
-  recordProgress(): void;
-  /** Closes the backend's scan, which the caller may never finish. */
-  release(): void;
+  /** Adds the consumed entries to the read set, and closes the scan on the caller's behalf. */
+  end(): void;
 }
 
 type Values = readonly (Uint8Array | undefined)[];
@@ -52,10 +58,16 @@ export class Attempt {
   /** The merge function that the database was opened with. */
   readonly merge: UserMerge | undefined;
   readonly limits: AttemptLimits;
+  /** True in `transactSync`. */
+  readonly isSync: boolean;
+  /** Whether the commit waits for a task to expose a missing `await`. A layer may turn it off. */
+  checksAwaits = true;
   /** Called when the transaction starts to wait for a read version from a cluster or a tab. */
   onBeginning: ((begun: Promise<unknown>) => void) | undefined;
   /** Checks that layers run after the function has returned. They may read, and throw to abort. */
   beforeCommit: Set<(attempt: Attempt) => Promise<void> | undefined> | undefined;
+  /** The callbacks to call after a successful commit. */
+  readonly onCommit: ((committed: Pick<CommitResult, 'versionstamp'>) => void)[] = [];
   #snapshot: SnapshotId | undefined;
   /** Backend reads in flight. */
   #reading = 0;
@@ -73,7 +85,9 @@ export class Attempt {
     isolation: Isolation,
     limits: AttemptLimits,
     merge: UserMerge | undefined,
+    isSync = false,
   ) {
+    this.isSync = isSync;
     this.backend = backend;
     this.limits = limits;
     this.merge = merge;
@@ -91,9 +105,28 @@ export class Attempt {
     isTracked: boolean,
     decode: (values: Values, keys: readonly Uint8Array[]) => T,
   ): Promise<T> {
+    this.assertAsync();
     this.#pendingGets++;
     const read = this.#read(encodeKeys, isTracked, decode);
     return Nesting.resume(this.backend, read, () => this.#pendingGets--);
+  }
+
+  /** Reads one key from a store in this thread. The view is valid until the next call. */
+  readNow(direct: DirectAccess, key: Uint8Array, isTracked: boolean): Uint8Array | undefined {
+    this.assertOpen();
+    const { writes } = this.state;
+    const own = writes.find(this.checkKey(key));
+    if (own?.hidesStored) return writes.apply(key, own, undefined);
+    if (isTracked && !this.isSync) this.state.addReadKeys([key]);
+    return writes.apply(key, own, direct.getNow(key, this.readSnapshot()));
+  }
+
+  /** Returns the snapshot for the next read, or undefined if it must see the latest data. */
+  readSnapshot(): SnapshotId | undefined {
+    if (this.isSync) return undefined;
+    // A snapshot that the first read takes is current, so read committed can use it for that read.
+    const needsLatest = this.state.isolation === 'read committed' && this.#snapshot !== undefined;
+    return needsLatest ? undefined : this.#begin();
   }
 
   /** Returns the snapshot to a layer that reads the backend itself and `track`s its calls. */
@@ -112,7 +145,7 @@ export class Attempt {
     };
     const snapshot = this.#begin();
     const needsLatest = this.state.isolation === 'read committed';
-    return new BackendPages(this.backend, range, needsLatest ? undefined : snapshot);
+    return openPages(this.backend, range, needsLatest ? undefined : snapshot);
   }
 
   /** Waits for a page of a scan or a layer's call. The function must not return before it ends. */
@@ -137,6 +170,7 @@ export class Attempt {
   /** Makes any write to the span since the transaction's first read a conflict. */
   addReadConflict(span: KeySpan): void {
     this.assertOpen();
+    if (this.isSync) return;
     this.#begin();
     this.state.addRead(span);
   }
@@ -154,8 +188,7 @@ export class Attempt {
     this.#isOpen = false;
     this.#isAwaitMissing ||= this.#reading > 0;
     for (const scan of this.#openScans ?? []) {
-      scan.recordProgress();
-      scan.release();
+      scan.end();
       this.#strayRead = 'scan';
     }
     if (this.#pendingGets > 0) this.#strayRead = 'get';
@@ -165,6 +198,17 @@ export class Attempt {
   commit(sync: SyncMode | undefined): Promise<CommitResult> {
     if (this.#strayRead === undefined || this.#isAwaitMissing) return this.#commit(sync);
     return this.#settleStrayReads().then(() => this.#commit(sync));
+  }
+
+  /** Returns the request to commit, which takes over the snapshot. */
+  takeRequest(): CommitRequest {
+    const { writes, reads, touched, stamps } = this.state.commit;
+    if (this.state.isolation === 'read committed' && reads.length === 0) this.#release();
+    const snapshot = this.#snapshot;
+    this.#snapshot = undefined; // the commit releases it
+    const unbounded = this.state.writes.openEnded;
+    const openEnded = unbounded.length > 0 ? unbounded : undefined;
+    return { writes, reads, touched, stamps, snapshot, openEnded };
   }
 
   /** Whether the snapshot was lost in a takeover, which another attempt can fix. */
@@ -185,8 +229,17 @@ export class Attempt {
 
   /** Like `assertOpen`, for a layer's call whose writes the `beforeCommit` checks must see. */
   assertRunning(): void {
+    this.assertAsync();
     if (this.#isChecking) this.#isOpen = false;
     this.assertOpen();
+  }
+
+  /** @throws FERRIS_INVALID_ARGUMENT in `transactSync` */
+  assertAsync(): void {
+    if (!this.isSync) return;
+    const message =
+      'transactSync cannot wait for an asynchronous call; read with tx.getSync or tx.scanSync, or use db.transact';
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 
   /** @throws FERRIS_CLOSED once the function has returned */
@@ -214,14 +267,8 @@ export class Attempt {
 
   #commit(sync: SyncMode | undefined): Promise<CommitResult> {
     this.#assertAwaited();
-    const { writes, reads, touched, stamps } = this.state.commit;
-    if (this.state.isolation === 'read committed' && reads.length === 0) this.#release();
-    const snapshot = this.#snapshot;
-    this.#snapshot = undefined; // the commit releases it
-    const unbounded = this.state.writes.openEnded;
-    const openEnded = unbounded.length > 0 ? unbounded : undefined;
-    const request = { writes, reads, touched, stamps, snapshot, openEnded };
-    return this.backend.commit(request, sync, () => this.#assertAwaited());
+    const validate = this.checksAwaits ? () => this.#assertAwaited() : undefined;
+    return this.backend.commit(this.takeRequest(), sync, validate);
   }
 
   /** Lets the code that awaits a stray read run, to find out whether it uses the transaction. */
@@ -270,9 +317,7 @@ export class Attempt {
   }
 
   #readStored(keys: readonly Uint8Array[]): Promise<Values> {
-    // A snapshot that the first read takes is current, so read committed can use it for that read.
-    const needsLatest = this.state.isolation === 'read committed' && this.#snapshot !== undefined;
-    const snapshot = needsLatest ? undefined : this.#begin();
+    const snapshot = this.readSnapshot();
     if (keys.length > 1) return this.backend.getMany(keys, snapshot);
     return this.backend.get(keys[0] as Uint8Array, snapshot).then((value) => [value]);
   }
@@ -288,25 +333,23 @@ export class Attempt {
   }
 }
 
-// Detects a transaction that is started inside another transaction on the same database.
-//
-// The inner transaction would commit independently of the outer one, and its writes would conflict
-// with the outer one's reads. JavaScript does not reveal on whose behalf code runs, but an async
-// function runs in segments, from one `await` to the next. This module starts the first segment,
-// and a segment that follows a read of `tx` runs immediately after that read resolves, so both
-// kinds are recognized. A segment that follows any other `await`, such as of a timer or
-// `Promise.all`, is not.
-
 /** The database whose transaction function is running now. */
 let running: object | undefined;
-
-/** In Node, `then` on this promise queues a microtask much faster than `queueMicrotask` does. */
-const RESOLVED = /* @__PURE__ */ Promise.resolve();
 
 function leave(): void {
   running = undefined;
 }
 
+/**
+ * Detects a transaction that is started inside another transaction on the same database.
+ *
+ * The inner transaction would commit independently of the outer one, and its writes would conflict
+ * with the outer one's reads. JavaScript does not reveal on whose behalf code runs, but an async
+ * function runs in segments, from one `await` to the next. `run` starts the first segment,
+ * and a segment that follows a read of `tx` runs immediately after that read resolves, so both
+ * kinds are recognized. A segment that follows any other `await`, such as of a timer or
+ * `Promise.all`, is not.
+ */
 export const Nesting = {
   /** @throws FERRIS_INVALID_ARGUMENT inside a transaction function of the same database */
   check(database: object, remedy = 'use the outer tx, or start this one after it ends'): void {
@@ -317,11 +360,12 @@ export const Nesting = {
 
   /** Runs the first segment of a transaction function. */
   run<T>(database: object, first: () => T): T {
+    const outer = running;
     running = database;
     try {
       return first();
     } finally {
-      running = undefined;
+      running = outer;
     }
   },
 
@@ -329,12 +373,12 @@ export const Nesting = {
   resume<T>(database: object, read: Promise<T>, onSettled: () => void): Promise<T> {
     return new Promise((resolve, reject) => {
       const between = (settle: () => void): void => {
-        void RESOLVED.then(() => {
+        soon(() => {
           running = database;
         });
         onSettled();
         settle();
-        void RESOLVED.then(leave);
+        soon(leave);
       };
       read.then(
         (value) => between(() => resolve(value)),

@@ -1,21 +1,20 @@
-// The pages of a scan in a transaction, and the part of its range that counts as read.
+// A scan in a transaction, and the part of its range that counts as read.
 //
 //     stored pages ──> does the transaction write in the range? ── no ──> pass them on
 //                          └── yes ──> merge its writes into new pages
 //
 // 1. The range counts as read up to the last entry that the caller has consumed, or completely if
 //    the caller has reached its end before the limit.
-// 2. Consuming an entry only notes its position. The read set is updated before that page is
-//    replaced, when the scan closes, and when the transaction's function returns.
+// 2. Consuming an entry of a page only notes its key. The read set is updated when the scan closes,
+//    and when the transaction's function returns.
 
-import { BATCH_BYTES_MAX, Batch } from '../lsm/batch.ts';
+import { EMPTY_BYTES } from '../base/bytes.ts';
 import { SEQUENCE_MAX } from '../lsm/entry.ts';
 import { isBefore, type KeySpan, successor } from '../lsm/key-span.ts';
 import { type KeyAndValue, OwnScan } from '../txn/own-scan.ts';
 import type { OwnWrites } from '../txn/own-writes.ts';
 import type { ScannedRange } from '../txn/read-set.ts';
-import { PAGE_BYTES } from './backend.ts';
-import { OFFSETS_PER_ENTRY, offsetsOf, type PageSource } from './scan.ts';
+import type { DirectAccess, DirectCursor, PageSource } from './backend.ts';
 import type { Attempt, OpenScan } from './transaction-attempt.ts';
 
 /** The range and options of a scan. */
@@ -37,21 +36,18 @@ export class TransactionPages implements PageSource, OpenScan {
   /** The scan's entry in the read set. Undefined until the first page is requested. */
   #scanned: ScannedRange | undefined;
   #source: PageSource | undefined;
-  #fetching: Promise<Uint8Array> | undefined;
+  #fetching: Promise<readonly KeyAndValue[]> | undefined;
   #consumed = 0;
-  /** The page of the last consumed key, until that key has been added to the read set. */
-  #page: Uint8Array | undefined;
-  #keyAt = 0;
-  #keyEnd = 0;
+  /** The last consumed key, until it has been added to the read set. */
+  #lastKey: Uint8Array | undefined;
 
   constructor(attempt: Attempt, request: ScanRequest) {
     this.#attempt = attempt;
     this.#request = request;
   }
 
-  async next(): Promise<Uint8Array> {
+  async next(): Promise<readonly KeyAndValue[]> {
     this.#attempt.assertOpen();
-    this.recordProgress();
     this.#source ??= this.#open();
     const fetching = this.#source.next();
     this.#fetching = fetching;
@@ -61,32 +57,21 @@ export class TransactionPages implements PageSource, OpenScan {
     return page;
   }
 
-  onEntry(page: Uint8Array, keyAt: number, keyEnd: number): void {
+  onEntry(key: Uint8Array): void {
     this.#attempt.assertOpen();
     this.#consumed++;
-    this.#page = page;
-    this.#keyAt = keyAt;
-    this.#keyEnd = keyEnd;
+    this.#lastKey = key;
   }
 
-  recordProgress(): void {
-    const scanned = this.#scanned;
-    if (scanned === undefined || this.#page === undefined) return;
-    const key = this.#page.slice(this.#keyAt, this.#keyEnd);
-    const { span, reverse } = this.#request;
-    scanned.start = reverse ? key : span.start;
-    scanned.end = reverse ? span.end : successor(key);
-    this.#page = undefined;
-  }
-
-  release(): void {
+  end(): void {
+    this.#recordProgress();
     this.#fetching?.then(() => this.#source?.close(false)).catch(() => {});
   }
 
   close(isExhausted: boolean): Promise<void> | undefined {
     const scanned = this.#scanned;
     if (scanned === undefined) return undefined;
-    this.recordProgress();
+    this.#recordProgress();
     const { span, limit } = this.#request;
     if (isExhausted && this.#consumed < limit) {
       scanned.start = span.start;
@@ -94,6 +79,16 @@ export class TransactionPages implements PageSource, OpenScan {
     }
     this.#attempt.removeScan(this);
     return this.#source?.close(isExhausted);
+  }
+
+  #recordProgress(): void {
+    const scanned = this.#scanned;
+    const key = this.#lastKey;
+    if (scanned === undefined || key === undefined) return;
+    const { span, reverse } = this.#request;
+    scanned.start = reverse ? key : span.start;
+    scanned.end = reverse ? span.end : successor(key);
+    this.#lastKey = undefined;
   }
 
   #open(): PageSource {
@@ -113,7 +108,7 @@ export class TransactionPages implements PageSource, OpenScan {
 /** The source for a limit of 0, which must not take the transaction's snapshot. */
 const NO_PAGES: PageSource = {
   hasMore: false,
-  next: async () => new Batch().bytes,
+  next: async () => [],
   close: () => undefined,
 };
 
@@ -132,7 +127,6 @@ class MergedPages implements PageSource {
   hasMore = true;
   readonly #stored: PageSource;
   readonly #own: OwnScan;
-  readonly #page = new Batch(undefined, BATCH_BYTES_MAX);
   /** The rest of the current stored page. */
   #merged: Iterator<KeyAndValue> | undefined;
   #remaining: number;
@@ -143,19 +137,18 @@ class MergedPages implements PageSource {
     this.#remaining = limit;
   }
 
-  async next(): Promise<Uint8Array> {
-    this.#merged ??= this.#own.merge(entriesOf(await this.#stored.next()), !this.#stored.hasMore);
-    const page = this.#page;
-    page.clear();
+  async next(): Promise<readonly KeyAndValue[]> {
+    this.#merged ??= this.#own.merge(await this.#stored.next(), !this.#stored.hasMore);
+    const page: KeyAndValue[] = [];
     const count = Math.min(this.#remaining, MERGED_ENTRIES_MAX);
-    while (this.#merged !== undefined && page.count < count && page.size < PAGE_BYTES) {
+    while (this.#merged !== undefined && page.length < count) {
       const step = this.#merged.next();
       if (step.done) this.#merged = undefined;
-      else page.put(step.value[0], step.value[1]);
+      else page.push(step.value);
     }
-    this.#remaining -= page.count;
+    this.#remaining -= page.length;
     this.hasMore = this.#remaining > 0 && (this.#merged !== undefined || this.#stored.hasMore);
-    return page.bytes;
+    return page;
   }
 
   close(isExhausted: boolean): Promise<void> | undefined {
@@ -163,12 +156,52 @@ class MergedPages implements PageSource {
   }
 }
 
-/** Yields views of a page's entries. They are created on demand, because many scans stop early. */
-function* entriesOf(page: Uint8Array): Generator<KeyAndValue, void, void> {
-  const offsets = offsetsOf(page);
-  for (let i = 0; i < offsets.length; i += OFFSETS_PER_ENTRY)
-    yield [
-      page.subarray(offsets[i], offsets[i + 1]),
-      page.subarray(offsets[i + 2], offsets[i + 3]),
-    ];
+/** The synchronous counterpart of `TransactionPages`, for a store in this thread. */
+export class TransactionCursor implements DirectCursor, OpenScan {
+  key: Uint8Array = EMPTY_BYTES;
+  value: Uint8Array = EMPTY_BYTES;
+  readonly #attempt: Attempt;
+  readonly #entries: Generator<KeyAndValue, void, void> | undefined;
+
+  constructor(attempt: Attempt, direct: DirectAccess, request: ScanRequest) {
+    const { span, reverse, limit, isTracked } = request;
+    attempt.assertOpen();
+    this.#attempt = attempt;
+    const scan = attempt.state.scan(span, reverse, limit, isTracked && !attempt.isSync);
+    if (scan.isAtLimit) return;
+    const range = { gte: span.start, lt: span.end, reverse };
+    const stored = entriesOf(() => direct.scanNow(range, attempt.readSnapshot()));
+    this.#entries = scan.merge(stored, true);
+    attempt.addScan(this);
+  }
+
+  next(): boolean {
+    this.#attempt.assertOpen();
+    const entry = this.#entries?.next().value;
+    if (entry === undefined) {
+      this.close();
+      return false;
+    }
+    this.key = entry[0];
+    this.value = entry[1];
+    return true;
+  }
+
+  close(): void {
+    this.#entries?.return();
+    this.#attempt.removeScan(this);
+  }
+
+  end(): void {
+    this.close();
+  }
+}
+
+function* entriesOf(openCursor: () => DirectCursor): Generator<KeyAndValue, void, void> {
+  const cursor = openCursor();
+  try {
+    while (cursor.next()) yield [cursor.key, cursor.value];
+  } finally {
+    cursor.close();
+  }
 }

@@ -1,4 +1,17 @@
-// The read methods of a transaction, which see its snapshot and its own writes.
+// The `tx` object that `db.transact` passes to its function: a private view of one snapshot.
+//
+//     await db.transact(async (tx) => {
+//       const left = (await tx.getNumber('stock')) ?? 0n;
+//       if (left === 0n) throw new Error('sold out');
+//       tx.add('stock', -1);
+//       tx.put('order/7', 'one crab');
+//     });
+//
+// Reads see the transaction's own writes. Writes are buffered until the function returns, so they
+// need no `await`, although one does no harm. A write that throws has no effect.
+//
+// Only `put` has options. The other writes accept them in their implementation signature only, to
+// warn a JavaScript caller who passes the options of the matching `Database` method.
 
 import { copyOf, isBytes } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -8,7 +21,8 @@ import { type KeySpan, limitOf, boundsOf as spanOf, successor } from '../lsm/key
 import type { OperatorName } from '../lsm/operators.ts';
 import type { Isolation } from '../txn/transaction-state.ts';
 import { Stamped } from '../txn/versionstamp.ts';
-import { checkIterable, describeType, optionsOf, warnOnce } from './arguments.ts';
+import { checkIterable, checkSignal, describeType, optionsOf, warnOnce } from './arguments.ts';
+import { type BorrowOptions, bytesToDecode, decodeEntries, directAccess } from './direct.ts';
 import {
   type BytesLike,
   type Coder,
@@ -34,7 +48,15 @@ import {
   type Operand,
   operandBytes,
 } from './operations.ts';
-import { READ_OPTIONS, type Reader, type ReadOptions } from './reader.ts';
+import {
+  GET_SYNC_OPTIONS,
+  READ_OPTIONS,
+  type Reader,
+  type ReadOptions,
+  SCAN_SYNC_OPTIONS,
+  type SyncEntries,
+  type SyncReader,
+} from './reader.ts';
 import {
   type AnyScanOptions,
   EntryScan,
@@ -45,12 +67,12 @@ import {
 } from './scan.ts';
 import type { Clock } from './scheduling.ts';
 import type { Attempt } from './transaction-attempt.ts';
-import { TransactionPages } from './transaction-scan.ts';
+import { type ScanRequest, TransactionCursor, TransactionPages } from './transaction-scan.ts';
 
 /** Reads from a transaction's snapshot, including the transaction's own writes. */
 export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = K>
   extends Handle
-  implements Reader<K, V>
+  implements Reader<K, V>, SyncReader<K, V>
 {
   protected readonly attempt: Attempt;
   protected readonly encodings: EncodingPair;
@@ -70,6 +92,19 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
   ): Promise<Encoded<E> | undefined> {
     const decode = this.self().#decoder('get', options);
     return this.self().#get(key, (value, keyBytes) => value && decode(value, keyBytes));
+  }
+
+  getSync<E extends ValueEncoding = V>(
+    key: Encodable<K>,
+    options?: ReadOptions<E> & BorrowOptions,
+  ): Encoded<E> | undefined {
+    const direct = directAccess(this.attempt.backend, 'get');
+    const { encoding, valueEncoding, borrow } = optionsOf('getSync', options, GET_SYNC_OPTIONS);
+    const results = this.encodings.with({ encoding, valueEncoding });
+    const keyBytes = this.encodings.encodeKey(key);
+    const view = this.attempt.readNow(direct, keyBytes, this.self().#isTracked);
+    if (view === undefined) return undefined;
+    return results.decodeValue(bytesToDecode(view, results.values, borrow), keyBytes) as Encoded<E>;
   }
 
   getMany<E extends ValueEncoding = V>(
@@ -103,16 +138,36 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
     options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
   ): EntryScan<E, SV>;
   scan(options?: AnyScanOptions): unknown {
+    this.attempt.assertAsync();
     const given: AnyScanOptions = optionsOf('scan', options, SCAN_OPTIONS);
     const results = this.encodings.with(given);
+    const request = this.self().#scanRequest(given);
+    return new EntryScan(() => new TransactionPages(this.attempt, request), results, given.signal);
+  }
+
+  scanSync<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    options?: ScanOptions<never, Encodable<SK>> & ScanEncodings<SK, SV> & BorrowOptions,
+  ): SyncEntries<NoInfer<SK>, NoInfer<SV>>;
+  scanSync<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
+    options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV> & BorrowOptions,
+  ): SyncEntries<E, SV>;
+  scanSync(options?: AnyScanOptions & BorrowOptions): unknown {
+    const direct = directAccess(this.attempt.backend, 'scan');
+    const given = optionsOf('scanSync', options, SCAN_SYNC_OPTIONS);
+    const results = this.encodings.with(given);
+    const request = this.self().#scanRequest(given);
+    const openCursor = () => new TransactionCursor(this.attempt, direct, request);
+    return decodeEntries(direct, openCursor, results, given.borrow, checkSignal(given.signal));
+  }
+
+  #scanRequest(given: AnyScanOptions): ScanRequest {
     const range = rangeOf(given, this.encodings.with({ keyEncoding: given.keyEncoding }));
-    const request = {
+    return {
       span: spanOf(range),
       reverse: range.reverse ?? false,
       limit: limitOf(range),
-      isTracked: this.self().#isTracked,
+      isTracked: this.#isTracked,
     };
-    return new EntryScan(() => new TransactionPages(this.attempt, request), results, given.signal);
   }
 
   #get<T>(
@@ -141,21 +196,6 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
       this.encodings.with({ encoding, valueEncoding }).decodeValue(value, key) as Encoded<E>;
   }
 }
-
-// The `tx` object that `db.transact` passes to its function: a private view of one snapshot.
-//
-//     await db.transact(async (tx) => {
-//       const left = (await tx.getNumber('stock')) ?? 0n;
-//       if (left === 0n) throw new Error('sold out');
-//       tx.add('stock', -1);
-//       tx.put('order/7', 'one crab');
-//     });
-//
-// Reads return promises. Writes are buffered until the function returns, so they are synchronous
-// and need no `await`, although one does no harm. A write that throws has no effect.
-//
-// Only `put` has options. The other writes accept them in their implementation signature only, to
-// warn a JavaScript caller who passes the options of the matching `Database` method.
 
 const PUT_OPTIONS = { ttlMs: true, valueEncoding: true } as const;
 
@@ -187,20 +227,13 @@ export class Transaction<
    * Reads the same data without adding it to the read set, so concurrent writes to it do not
    * conflict.
    */
-  readonly snapshot: Reader<K, V>;
+  readonly snapshot: Reader<K, V> & SyncReader<K, V>;
   readonly #clock: Clock;
-  readonly #onCommit: ((committed: Committed) => void)[];
 
-  constructor(
-    attempt: Attempt,
-    encodings: EncodingPair,
-    clock: Clock,
-    onCommit: ((committed: Committed) => void)[],
-  ) {
+  constructor(attempt: Attempt, encodings: EncodingPair, clock: Clock) {
     super(attempt, encodings, true);
     this.snapshot = new TransactionReader<K, V>(attempt, encodings, false);
     this.#clock = clock;
-    this.#onCommit = onCommit;
   }
 
   /** Returns the state of `tx`, for a layer that bypasses its encodings. @internal */
@@ -331,7 +364,7 @@ export class Transaction<
       const message = `onCommit needs a function, not ${describeType(then)}; write tx.onCommit(() => ...)`;
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
     }
-    this.self().#onCommit.push(then);
+    this.attempt.onCommit.push(then);
   }
 
   #merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options: unknown): void {
@@ -370,6 +403,12 @@ export class Transaction<
       state.addStamp(size - valueBytes.length + value.offsetBytes, span);
   }
 }
+
+/** The `tx` argument of `Database.transactSync`, which reads with `getSync` and `scanSync`. */
+export type SyncTransaction<K extends KeyEncoding = 'bytes', V extends ValueEncoding = K> = Omit<
+  Transaction<K, V>,
+  keyof Reader<K, V> | 'snapshot'
+>;
 
 /** Encodes an argument of `put`, which may contain a placeholder for the versionstamp. */
 function encodeStamped(coder: Coder, role: 'key' | 'value', given: unknown): Uint8Array | Stamped {

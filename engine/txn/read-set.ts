@@ -63,7 +63,7 @@ export class ReadSet {
   get bytes(): Uint8Array {
     for (const scan of this.#scans) this.addSpan(scan);
     if (this.#scans.length > 0) this.#scans = [];
-    return this.#bytes.subarray(0, this.#size);
+    return this.#size === 0 ? EMPTY_BYTES : this.#bytes.subarray(0, this.#size);
   }
 
   #add(start: Uint8Array, endCode: number, end: Uint8Array): void {

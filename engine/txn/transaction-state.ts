@@ -71,12 +71,16 @@ export class TransactionState {
    */
   get(keys: readonly Uint8Array[], isTracked = true): PointRead {
     const read = new PointRead(this.writes, keys);
-    if (!isTracked) return read;
-    let totalBytes = this.size;
-    for (const key of read.storedKeys) totalBytes += readKeySize(key);
-    if (totalBytes > this.#bytesMax) throw this.#overBytesMax(totalBytes);
-    for (const key of read.storedKeys) this.#reads.addKey(key);
+    if (isTracked) this.addReadKeys(read.storedKeys);
     return read;
+  }
+
+  /** Adds stored keys to the read set. @throws FERRIS_TOO_LARGE */
+  addReadKeys(keys: readonly Uint8Array[]): void {
+    let totalBytes = this.size;
+    for (const key of keys) totalBytes += readKeySize(key);
+    if (totalBytes > this.#bytesMax) throw this.#overBytesMax(totalBytes);
+    for (const key of keys) this.#reads.addKey(key);
   }
 
   /**

@@ -85,7 +85,7 @@ type WatchTarget =
   | { readonly span: KeySpan; readonly ignoresExpiry: true | undefined };
 
 /** Methods whose presence callers test. `await` tests for `then`. */
-const OPTIONAL_METHODS = new Set<string | symbol>(['getNow', 'isLost', 'then']);
+const OPTIONAL_METHODS = new Set<string | symbol>(['direct', 'getNow', 'isLost', 'then']);
 
 export class ClusterBackend {
   readonly facts: BackendFacts;

@@ -4,11 +4,13 @@
 //     get, scan, snapshot    --->  the store, synchronously
 //     backup, verify, import --->  table-jobs.ts, imports.ts
 
+import { copyOf } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
 import type { FilesSource, Volume } from '../../env/files.ts';
 import type { CheckpointReport } from '../../lsm/backup.ts';
 import { Batch, BatchHeader } from '../../lsm/batch.ts';
 import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
+import type { ScanRange } from '../../lsm/scan.ts';
 import type { Snapshot } from '../../lsm/snapshots.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { StoreStats } from '../../lsm/store-stats.ts';
@@ -22,9 +24,12 @@ import type {
   BackupId,
   CommitRequest,
   CommitResult,
+  DirectAccess,
+  DirectCursor,
   ImportId,
   OpenBackup,
   PageRange,
+  PageSource,
   ScanId,
   ScanPage,
   SnapshotId,
@@ -35,7 +40,7 @@ import type {
 import { type Clock, returnAfterYield, SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
 import { Latencies, type LatencyReport } from './latencies.ts';
 import { Imports, TableJobs } from './local-admin.ts';
-import { OpenReaders } from './open-readers.ts';
+import { LocalPages, OpenReaders } from './open-readers.ts';
 import type { Receipts } from './receipts.ts';
 import { closed, StoreDriver } from './store-driver.ts';
 import { Watches } from './watches.ts';
@@ -45,7 +50,8 @@ const NOTHING_WRITTEN: CommitResult = { conflict: undefined, versionstamp: undef
 /** A lookup takes only 1 to 2 microseconds, so the clock is not read after each one. */
 const LOOKUPS_PER_YIELD_CHECK = 64;
 
-export class LocalBackend implements Backend {
+export class LocalBackend implements Backend, DirectAccess {
+  readonly direct: DirectAccess = this;
   readonly facts: BackendFacts;
   readonly #volume: Volume;
   readonly #store: Store;
@@ -121,7 +127,14 @@ export class LocalBackend implements Backend {
         verdict = isEmpty ? undefined : this.#committer.decide(commit, held);
         return verdict?.conflict === undefined;
       };
-      await this.#driver.write(commit.writes, sync, openEnded, ticket, decide);
+      await this.#driver.write(
+        commit.writes,
+        sync,
+        openEnded,
+        ticket,
+        decide,
+        validate !== undefined,
+      );
       if (verdict === undefined) return NOTHING_WRITTEN;
       const { conflict, version } = verdict as Verdict;
       return {
@@ -135,6 +148,29 @@ export class LocalBackend implements Backend {
     } finally {
       if (snapshot !== undefined) this.#readers.releaseSnapshot(snapshot);
     }
+  }
+
+  commitNow(prepare: () => CommitRequest, sync = this.#store.options.sync): CommitResult {
+    return this.#driver.runExclusively(sync, () => {
+      const commit = prepare();
+      const isEmpty = commit.writes.length === BatchHeader.size;
+      if (isEmpty && this.isDurable(sync)) return NOTHING_WRITTEN;
+      const verdict = isEmpty ? undefined : this.#committer.decide(commit, undefined);
+      try {
+        this.#driver.writeNow(commit.writes, sync, commit.openEnded);
+      } catch (error) {
+        if (!isEmpty || !isFerrisError(error, 'FERRIS_READ_ONLY')) throw error;
+      }
+      return { conflict: undefined, versionstamp: verdict && versionstampOf(verdict.version) };
+    });
+  }
+
+  get sequence(): number {
+    return this.#usable().lastSequence;
+  }
+
+  isDurable(sync = this.#store.options.sync): boolean {
+    return sync !== 'full' || this.#store.durableSequence >= this.#store.lastSequence;
   }
 
   async receiptsOf(writer: string): Promise<WriterReceipts | undefined> {
@@ -162,7 +198,7 @@ export class LocalBackend implements Backend {
   }
 
   async get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined> {
-    const value = this.getNow(key, snapshot)?.slice();
+    const value = this.#getCopy(key, snapshot);
     return this.isYieldCheckDue ? returnAfterYield(value) : value;
   }
 
@@ -178,6 +214,11 @@ export class LocalBackend implements Backend {
     return this.#latencies.isGetDue() ? this.#measuredGet(key, view) : store.get(key, view);
   }
 
+  #getCopy(key: Uint8Array, snapshot: SnapshotId | undefined): Uint8Array | undefined {
+    const view = this.getNow(key, snapshot);
+    return view && copyOf(view);
+  }
+
   /** Separate from `getNow` so that its common path does not allocate a closure. */
   #measuredGet(key: Uint8Array, view: Snapshot | undefined): Uint8Array | undefined {
     return this.#latencies.measure('get', () => this.#store.get(key, view));
@@ -187,12 +228,25 @@ export class LocalBackend implements Backend {
     keys: readonly Uint8Array[],
     snapshot: SnapshotId | undefined,
   ): Promise<(Uint8Array | undefined)[]> {
-    return returnAfterYield(keys.map((key) => this.getNow(key, snapshot)?.slice()));
+    return returnAfterYield(keys.map((key) => this.#getCopy(key, snapshot)));
   }
 
   async has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
     const isThere = this.getNow(key, snapshot) !== undefined;
     return this.isYieldCheckDue ? returnAfterYield(isThere) : isThere;
+  }
+
+  scanNow(range: ScanRange, snapshot: SnapshotId | undefined): DirectCursor {
+    this.assertOpen();
+    return this.#readers.scan(range, snapshot);
+  }
+
+  scanPages(range: ScanRange, snapshot: SnapshotId | undefined): PageSource {
+    return new LocalPages(this.#readers, range, snapshot, (read) => this.#page(read));
+  }
+
+  assertOpen(): void {
+    this.#usable();
   }
 
   scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
@@ -207,7 +261,7 @@ export class LocalBackend implements Backend {
     return this.#page(() => this.#readers.nextPage(scan));
   }
 
-  async #page(read: () => ScanPage): Promise<ScanPage> {
+  async #page<Page>(read: () => Page): Promise<Page> {
     this.#usable();
     return returnAfterYield(this.#latencies.measure('scanPage', read));
   }

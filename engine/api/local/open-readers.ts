@@ -3,16 +3,21 @@
 // A scan keeps its position between pages, so the next page needs no seek. It has its own
 // consistent view and needs no snapshot. It also pins the sorted runs that it reads
 // (docs/decisions/0006), so a caller that stops early must close it.
+//
+// A page for another thread is encoded as a batch. A page for this thread is a list of views.
 
-import { EMPTY_BYTES } from '../../base/bytes.ts';
+import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { SlabAllocator } from '../../base/slab-allocator.ts';
 import { BATCH_BYTES_MAX, Batch } from '../../lsm/batch.ts';
-import type { Scan } from '../../lsm/scan.ts';
+import type { Scan, ScanRange } from '../../lsm/scan.ts';
 import type { Snapshot } from '../../lsm/snapshots.ts';
 import type { Store } from '../../lsm/store.ts';
+import type { KeyAndValue } from '../../txn/own-scan.ts';
 import {
   PAGE_BYTES,
   type PageRange,
+  type PageSource,
   type ScanId,
   type ScanPage,
   type SnapshotId,
@@ -22,9 +27,6 @@ import { closed } from './store-driver.ts';
 /** The page buffer is replaced if large values have grown it beyond this size. */
 const PAGE_KEPT_BYTES_MAX = 4 * PAGE_BYTES;
 
-/** The factor by which each page of a scan exceeds the previous one, up to `PAGE_BYTES`. */
-const PAGE_GROWTH = 4;
-
 function newPage(): Batch {
   return new Batch(undefined, BATCH_BYTES_MAX);
 }
@@ -33,8 +35,6 @@ function newPage(): Batch {
 interface OpenScan {
   readonly scan: Scan;
   readonly range: PageRange;
-  /** The target size of the next page. */
-  pageBytes: number;
 }
 
 /** The open snapshots and scans of one store, by ID. */
@@ -75,19 +75,28 @@ export class OpenReaders {
     this.#snapshots.delete(id);
   }
 
+  scan(range: ScanRange, snapshot: SnapshotId | undefined): Scan {
+    return this.#store.scan(range, this.snapshot(snapshot));
+  }
+
   /** Returns the first page of a range. With `keep`, an unfinished scan stays open under an ID. */
   firstPage(range: PageRange, snapshot: SnapshotId | undefined, keep: boolean): ScanPage {
-    const scan = this.#store.scan(range, this.snapshot(snapshot));
-    const open = { scan, range, pageBytes: range.firstPageBytes ?? PAGE_BYTES };
+    const scan = this.scan(range, snapshot);
+    const open = { scan, range };
     const more = this.#fill(open, scan.next());
-    const entries = this.#page.bytes.slice();
+    const entries = copyOf(this.#page.bytes);
     if (!more || !keep) {
       scan.close();
       return { entries, more, scan: undefined };
     }
+    return { entries, more, scan: this.keep(open) };
+  }
+
+  /** Registers an unfinished scan. */
+  keep(open: OpenScan): ScanId {
     const id = this.#nextId++;
     this.#scans.set(id, open);
-    return { entries, more, scan: id };
+    return id;
   }
 
   /** Returns a scan's next page, and closes the scan after the last. @throws FERRIS_CLOSED */
@@ -98,7 +107,7 @@ export class OpenReaders {
     try {
       const more = this.#fill(open, true);
       if (!more) this.closeScan(id);
-      return { entries: this.#page.bytes.slice(), more, scan: more ? id : undefined };
+      return { entries: copyOf(this.#page.bytes), more, scan: more ? id : undefined };
     } catch (error) {
       this.closeScan(id);
       throw error;
@@ -119,9 +128,7 @@ export class OpenReaders {
   }
 
   /** Fills the page from the scan's position, if it has one. Returns true if entries remain. */
-  #fill(open: OpenScan, hasEntry: boolean): boolean {
-    const { scan, range, pageBytes } = open;
-    open.pageBytes = Math.min(pageBytes * PAGE_GROWTH, PAGE_BYTES);
+  #fill({ scan, range }: OpenScan, hasEntry: boolean): boolean {
     if (this.#page.size > PAGE_KEPT_BYTES_MAX) this.#page = newPage();
     const page = this.#page;
     page.clear();
@@ -132,8 +139,73 @@ export class OpenReaders {
         page.putExpiring(scan.key, scan.value, expiresMs);
       else page.put(scan.key, range.keysOnly ? EMPTY_BYTES : scan.value);
       more = scan.next();
-      if (page.size >= pageBytes) break;
+      if (page.size >= PAGE_BYTES) break;
     }
     return more;
+  }
+}
+
+/** A loop without a limit often exits early, so its pages start small and grow to `PAGE_BYTES`. */
+const FIRST_PAGE_BYTES = 2 << 10;
+const PAGE_GROWTH = 4;
+/** Bounds the blocks that a page of small entries keeps in memory. */
+const PAGE_ENTRIES_MAX = 1024;
+
+/** A scan overwrites its key at each step, so a page needs copies of the keys. */
+const keySlabs = /* @__PURE__ */ new SlabAllocator(1 << 13);
+
+/** Runs the reading of one page, if the database is still open. */
+type PageRunner = (read: () => KeyAndValue[]) => Promise<KeyAndValue[]>;
+
+/** The pages of a scan for this thread. A scan that fits in one page never stays open. */
+export class LocalPages implements PageSource {
+  hasMore = true;
+  readonly #readers: OpenReaders;
+  readonly #range: ScanRange;
+  readonly #snapshot: SnapshotId | undefined;
+  readonly #run: PageRunner;
+  #scan: Scan | undefined;
+  #id: ScanId | undefined;
+  #pageBytes: number;
+
+  constructor(
+    readers: OpenReaders,
+    range: ScanRange,
+    snapshot: SnapshotId | undefined,
+    run: PageRunner,
+  ) {
+    this.#readers = readers;
+    this.#range = range;
+    this.#snapshot = snapshot;
+    this.#run = run;
+    this.#pageBytes = range.limit === undefined ? FIRST_PAGE_BYTES : PAGE_BYTES;
+  }
+
+  next(): Promise<KeyAndValue[]> {
+    return this.#run(() => this.#read());
+  }
+
+  close(): undefined {
+    if (this.#id !== undefined) this.#readers.closeScan(this.#id);
+  }
+
+  #read(): KeyAndValue[] {
+    if (this.#scan === undefined) {
+      this.#scan = this.#readers.scan(this.#range, this.#snapshot);
+      this.hasMore = this.#scan.next();
+    }
+    const scan = this.#scan;
+    const page: KeyAndValue[] = [];
+    let bytes = 0;
+    while (this.hasMore && bytes < this.#pageBytes && page.length < PAGE_ENTRIES_MAX) {
+      const { key, value } = scan;
+      page.push([keySlabs.copy(key), value]);
+      bytes += key.length + value.length;
+      this.hasMore = scan.next();
+    }
+    this.#pageBytes = Math.min(this.#pageBytes * PAGE_GROWTH, PAGE_BYTES);
+    if (this.hasMore) this.#id ??= this.#readers.keep({ scan, range: this.#range });
+    else this.close();
+    return page;
   }
 }

@@ -16,10 +16,12 @@
 // 5. A group normally waits for the next event-loop task, so that more writes can share its sync.
 //    A group that needs no sync gains little by waiting, so an idle driver commits it early, in a
 //    microtask. A loop of such writes still yields to the event loop every few milliseconds.
-// 6. A transaction never commits early, because the wait is what exposes a missing `await` in its
-//    function (transaction-attempt.ts).
+// 6. An application's transaction never commits early, because the wait is what exposes a missing
+//    `await` in its function (transaction-attempt.ts).
 // 7. If the volume's storage can be removed without notice, a write also waits for the volume to
 //    confirm that the storage exists. After a removal, reads fail too.
+// 8. `transactSync` cannot wait. It commits the queue and does any overdue background work itself,
+//    and then writes as a group of one. It does not wait for the confirmation in (7).
 //
 // On group commit, see Gawlick and Kinkade, "Varieties of Concurrency Control in IMS/VS Fast Path",
 // 1985, and DeWitt et al., 1984.
@@ -52,6 +54,7 @@ export class StoreDriver {
   readonly #volume: Volume;
   readonly #store: Store;
   readonly #imports: Imports;
+  readonly #latencies: Latencies;
   readonly #slices: WorkSlices;
   readonly #writes: WriteQueue;
   readonly #receipts: Receipts | undefined;
@@ -63,6 +66,7 @@ export class StoreDriver {
   #earlyCommits = 0;
   #ended = false;
   #hasCrashed = false;
+  #isExclusive = false;
   /**
    * Set while the store is being changed. It remains set if the browser interrupts the script, as
    * Firefox does when a page navigates, and the store's state in memory is then inconsistent.
@@ -87,6 +91,7 @@ export class StoreDriver {
     this.#volume = volume;
     this.#store = store;
     this.#imports = imports;
+    this.#latencies = latencies;
     this.#slices = new WorkSlices(store, latencies);
     this.#writes = new WriteQueue(latencies);
     store.onDurable = () => this.#onDurable();
@@ -101,23 +106,70 @@ export class StoreDriver {
     return this.#store;
   }
 
-  /** Implements `Backend.write`. @param decide see `WriteRequest` */
+  /** Implements `Backend.write`. See `WriteRequest` for the other parameters. */
   write(
     payload: Uint8Array,
     sync: SyncMode = this.#store.options.sync,
     openEnded?: readonly number[],
     ticket?: Ticket,
     decide?: () => boolean,
+    waitsForTask = false,
   ): Promise<void> {
     if (this.#ended) return Promise.reject(closed());
     const confirmed = this.#volume.confirm?.(sync !== 'full');
     const written = new Promise<void>((resolve, reject) => {
-      this.#writes.push({ payload, openEnded, sync, ticket, decide, resolve, reject });
+      this.#writes.push({
+        payload,
+        openEnded,
+        sync,
+        ticket,
+        decide,
+        waitsForTask,
+        resolve,
+        reject,
+      });
       if (this.#volume.isLeaving) soon(this.#commitAll);
       if (this.#writes.length === 1 && this.#writes.mayCommitEarly) soon(this.#commitEarly);
       this.#pump();
     });
     return confirmed === undefined ? written : written.finally(() => confirmed);
+  }
+
+  /** Applies the queued writes, and calls `run`. Only its own `writeNow` can change the store. */
+  runExclusively<T>(sync: SyncMode, run: () => T): T {
+    if (this.#ended) throw closed();
+    if (this.#isExclusive || this.#isChanging) throw reentered();
+    if (this.#imports.holdsWrites) throw importInProgress();
+    if (sync === 'full' && this.#volume.kind === 'idb') throw cannotSyncNow();
+    this.#isExclusive = true;
+    try {
+      while (this.#hasWork() && this.#slices.isWriteHeld) this.#workSlice();
+      this.#commitAll();
+      return run();
+    } finally {
+      this.#isExclusive = false;
+    }
+  }
+
+  /** Like `write`, but returns once the write is acknowledged. Call it within `runExclusively`. */
+  writeNow(payload: Uint8Array, sync: SyncMode, openEnded: readonly number[] | undefined): void {
+    const { store } = this;
+    const beganMs = performance.now();
+    this.#pump();
+    this.#slices.wrote();
+    this.#isChanging = true;
+    try {
+      const payloads = [openEnded === undefined ? payload : this.#closeRanges(payload, openEnded)];
+      store.writeGroup(payloads, sync);
+      this.#onWrote(payloads);
+    } finally {
+      this.#isChanging = false;
+    }
+    this.#volume.writeBuffered?.();
+    this.#earlyCommits++;
+    if (sync === 'normal') this.#syncWhenIdle();
+    if (sync === 'full' && store.durableSequence < store.lastSequence) throw notYetDurable();
+    this.#latencies.add('write', beganMs);
   }
 
   /** Resolves when every write queued so far has been applied or rejected. */
@@ -251,7 +303,7 @@ export class StoreDriver {
     this.#commitQueued();
   };
 
-  /** Commits every queued write now, because the page may not run another task. */
+  /** Commits every queued write now, for a caller or a page that cannot wait for another task. */
   readonly #commitAll = (): void => {
     while (this.#writes.length > 0 && !this.#imports.holdsWrites) this.#commitQueued();
   };
@@ -374,45 +426,17 @@ export class StoreDriver {
   }
 }
 
-/** Runs a transaction's conflict check. An aborted one is resolved here and writes nothing. */
-function isAllowed({ decide, resolve, reject }: QueuedWrite): boolean {
-  try {
-    if (decide === undefined || decide()) return true;
-    resolve();
-  } catch (error) {
-    reject(error);
-  }
-  return false;
-}
-
-/** Returns the error for a call on a closed database. */
-export function closed(): FerrisError {
-  return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
-}
-
-function interrupted(): FerrisError {
-  const message = 'the browser interrupted an earlier write; reload the page';
-  return new FerrisError('FERRIS_IO', message);
-}
-
-function notDurable(): FerrisError {
-  const message =
-    'the database was closed before this write was durable; open it again to check the write';
-  return new FerrisError('FERRIS_IO', message);
-}
-
-// Time slicing for background work, so that flushes and compactions do not block the thread.
-//
-// A slice is measured in entries, so the core needs no clock, and its size adapts to how long the
-// previous slice took. The target is 4 ms. A browser frame lasts 16 ms, so even a slice that takes
-// twice the target goes unnoticed.
-
+/** A browser frame lasts 16 ms, so even a slice that takes twice this long goes unnoticed. */
 const SLICE_MS = 4;
 const ENTRIES_MIN = 64;
 const ENTRIES_MAX = 1 << 14;
 /** The number of slices to run before each group of writes while compaction is behind. */
 const SLOWDOWN_SLICES = 4;
 
+/**
+ * Divides flushes and compactions into slices, so that they do not block the thread. A slice is
+ * measured in entries, so the core needs no clock, and adapts to how long the previous one took.
+ */
 export class WorkSlices {
   readonly #store: Store;
   readonly #latencies: Latencies;
@@ -459,4 +483,54 @@ export class WorkSlices {
   wrote(): void {
     this.#sinceWrite = 0;
   }
+}
+
+/** Runs a transaction's conflict check. An aborted one is resolved here and writes nothing. */
+function isAllowed({ decide, resolve, reject }: QueuedWrite): boolean {
+  try {
+    if (decide === undefined || decide()) return true;
+    resolve();
+  } catch (error) {
+    reject(error);
+  }
+  return false;
+}
+
+/** Returns the error for a call on a closed database. */
+export function closed(): FerrisError {
+  return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
+}
+
+function interrupted(): FerrisError {
+  const message = 'the browser interrupted an earlier write; reload the page';
+  return new FerrisError('FERRIS_IO', message);
+}
+
+function notDurable(): FerrisError {
+  const message =
+    'the database was closed before this write was durable; open it again to check the write';
+  return new FerrisError('FERRIS_IO', message);
+}
+
+function reentered(): FerrisError {
+  const message =
+    'transactSync cannot start during another write to this database; call it afterward';
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
+
+function importInProgress(): FerrisError {
+  const message = 'transactSync cannot wait for an import; await the import, or use db.transact';
+  return new FerrisError('FERRIS_CONFLICT', message);
+}
+
+function cannotSyncNow(): FerrisError {
+  const message =
+    "transactSync cannot wait for IndexedDB to make a write durable; use db.transact, or pass { sync: 'normal' }";
+  return new FerrisError('FERRIS_UNSUPPORTED', message);
+}
+
+function notYetDurable(): FerrisError {
+  const message =
+    'the transaction was applied but is not yet durable, because this storage syncs asynchronously; use db.transact';
+  return new FerrisError('FERRIS_UNKNOWN_OUTCOME', message);
 }

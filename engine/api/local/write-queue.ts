@@ -19,6 +19,8 @@ export interface WriteRequest {
   readonly ticket?: Ticket | undefined;
   /** A transaction's conflict check, run after all earlier writes are applied. False aborts. */
   readonly decide?: (() => boolean) | undefined;
+  /** Whether the write must wait for the next task, even if it needs no sync. */
+  readonly waitsForTask: boolean;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
 }
@@ -46,9 +48,9 @@ export class WriteQueue {
     return this.#queued.length;
   }
 
-  /** True unless a queued write needs a sync or is a transaction; see store-driver.ts. */
+  /** True unless a queued write needs a sync or waits for a task; see store-driver.ts. */
   get mayCommitEarly(): boolean {
-    return this.#queued.every(({ sync, decide }) => sync !== 'full' && decide === undefined);
+    return this.#queued.every(({ sync, waitsForTask }) => sync !== 'full' && !waitsForTask);
   }
 
   /** The most recent write that is waiting to be applied. */
@@ -63,8 +65,18 @@ export class WriteQueue {
 
   push(write: WriteRequest): void {
     const queuedMs = this.#queued[0]?.queuedMs ?? performance.now();
-    const { payload, openEnded, sync, ticket, decide, resolve, reject } = write;
-    this.#queued.push({ payload, openEnded, sync, ticket, decide, resolve, reject, queuedMs });
+    const { payload, openEnded, sync, ticket, decide, waitsForTask, resolve, reject } = write;
+    this.#queued.push({
+      payload,
+      openEnded,
+      sync,
+      ticket,
+      decide,
+      waitsForTask,
+      resolve,
+      reject,
+      queuedMs,
+    });
   }
 
   /**

@@ -1,14 +1,14 @@
 // The two sources from which the asynchronous driver answers requests: a transaction and a snapshot.
 // If the store runs in this thread, a point read returns its values directly instead of a promise.
 
-import { type Backend, isInThisThread, type SnapshotId } from '../../api/backend.ts';
-import { BackendPages, type PageSource } from '../../api/scan.ts';
+import type { Backend, PageSource, SnapshotId } from '../../api/backend.ts';
+import { openPages } from '../../api/scan.ts';
 import type { Attempt } from '../../api/transaction-attempt.ts';
 import { TransactionPages } from '../../api/transaction-scan.ts';
 import { assert } from '../../base/assert.ts';
-import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { SlabAllocator } from '../../base/slab-allocator.ts';
-import { BatchHeader, walkBatch } from '../../lsm/batch.ts';
+import { BatchHeader } from '../../lsm/batch.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import { appendWrites } from '../drivers/common.ts';
 import type { Entry, SqlRequest, SqlWrite } from '../requests.ts';
@@ -47,8 +47,7 @@ export class AttemptAccess implements Access {
 
   scan({ start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
     const request = { span: { start, end }, reverse, limit, isTracked: true };
-    // A page that was merged with the transaction's writes is overwritten by the next one.
-    return readEntries(new TransactionPages(this.#attempt, request), copyOf);
+    return readEntries(new TransactionPages(this.#attempt, request));
   }
 
   /** Adds all of the writes, or none if one of them exceeds a limit of the transaction. */
@@ -82,7 +81,7 @@ export class SnapshotAccess implements Access {
 
   scan({ start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
     const range = { gte: start, lt: end, reverse, limit };
-    return readEntries(new BackendPages(this.#backend, range, this.#snapshot), (page) => page);
+    return readEntries(openPages(this.#backend, range, this.#snapshot));
   }
 
   write(): never {
@@ -110,32 +109,23 @@ function readKeys(
   keys: readonly Uint8Array[],
   snapshot: SnapshotId,
 ): Values | Promise<Values> {
-  if (!isInThisThread(backend)) return backend.getMany(keys, snapshot);
+  const { direct } = backend;
+  if (direct === undefined) return backend.getMany(keys, snapshot);
   return keys.map((key) => {
-    const view = backend.getNow(key, snapshot);
+    const view = direct.getNow(key, snapshot);
     return view && slabs.copy(view);
   });
 }
 
-/**
- * Reads all pages of a scan, and returns the entries as views of the pages.
- * @param keep returns a page that stays valid after the next one is read
- */
-async function readEntries(
-  source: PageSource,
-  keep: (page: Uint8Array) => Uint8Array,
-): Promise<Entry[]> {
+/** Reads all pages of a scan. */
+async function readEntries(source: PageSource): Promise<Entry[]> {
   const entries: Entry[] = [];
   try {
     while (source.hasMore) {
-      const page = keep(await source.next());
-      const { buffer, byteOffset } = page;
-      // The constructor is faster than `subarray`, which looks up the class and the buffer each time.
-      const view = (at: number, end: number) => new Uint8Array(buffer, byteOffset + at, end - at);
-      walkBatch(page, (_kind, keyAt, keyEnd, valueAt, valueEnd) => {
-        source.onEntry?.(page, keyAt, keyEnd);
-        entries.push([view(keyAt, keyEnd), view(valueAt, valueEnd)]);
-      });
+      for (const entry of await source.next()) {
+        source.onEntry?.(entry[0]);
+        entries.push(entry);
+      }
     }
   } finally {
     const closing = source.close(!source.hasMore);
