@@ -1,7 +1,21 @@
 // The implementation of `open` and `openLazy`, which open a database on a storage backend.
 //
 // OPFS provides synchronous handles only in workers, so a page runs such a store in a worker.
-// fallback.ts decides what happens if a storage backend is unavailable.
+//
+// If the requested backend is unavailable (OPFS in a private window, for example), `open` falls
+// back to the next one:
+//
+//     OPFS  ->  IndexedDB  ->  memory
+//
+// Availability changes between visits, so the choice follows the data:
+//
+//     data in OPFS    data in the fallback    result
+//     no              no                      the first backend that is available
+//     yes             no                      OPFS, or an error if it is unavailable
+//     no              yes                     IndexedDB, even if OPFS is available
+//     yes             yes                     OPFS, with a warning that says how to merge the two
+//
+// docs/decisions/0044 gives the reasons.
 
 import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
@@ -116,21 +130,6 @@ function noOpfs(): FerrisError {
   const message = `OPFS is not available; ${why}`;
   return new FerrisError('FERRIS_UNSUPPORTED', message);
 }
-
-// Chooses the storage backend of a browser database. If the requested backend is unavailable (OPFS
-// in a private window, for example), `open` falls back to the next one:
-//
-//     OPFS  ->  IndexedDB  ->  memory
-//
-// Availability changes between visits, so the choice follows the data:
-//
-//     data in OPFS    data in the fallback    result
-//     no              no                      the first backend that is available
-//     yes             no                      OPFS, or an error if it is unavailable
-//     no              yes                     IndexedDB, even if OPFS is available
-//     yes             yes                     OPFS, with a warning that says how to merge the two
-//
-// docs/decisions/0044 gives the reasons.
 
 /** Opens the database on one storage backend. @throws FERRIS_UNSUPPORTED if it is unavailable */
 type OpenOn = (kind: FilesKind) => Promise<Backend>;

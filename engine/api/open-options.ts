@@ -1,4 +1,4 @@
-// The options of `open`, and the result of opening a backend with them.
+// The options of `open`, the thread in which they make the store run, and the result of opening it.
 
 import { FerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
@@ -69,8 +69,6 @@ export interface OwnerOptions {
 }
 
 export type OpenBackend = (options: BackendOptions, owner?: OwnerOptions) => Promise<OpenedBackend>;
-
-// Identifies the storage backends that a page can use only through a worker.
 
 /** Reports whether a store on this storage backend needs a worker, as OPFS does on a page. */
 export function runsInWorker(kind: FilesKind): boolean {

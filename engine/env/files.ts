@@ -156,6 +156,9 @@ export interface FilesSource {
   destroy(options?: DestroyOptions): Promise<void>;
 }
 
+/** The part of a storage backend that a store needs. */
+export type Mountable = Pick<FilesSource, 'mount'>;
+
 /** The options of `destroy`. */
 export interface DestroyOptions {
   /**

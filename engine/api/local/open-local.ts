@@ -1,6 +1,6 @@
-// Opens a store in the calling thread, on any storage backend.
+// Opens or repairs a store in the calling thread, on any storage backend.
 
-import type { FilesSource } from '../../env/files.ts';
+import type { Mountable } from '../../env/files.ts';
 import type { UserMerge } from '../../lsm/operators.ts';
 import type { StoreOptions } from '../../lsm/options.ts';
 import { type RepairReport, repair } from '../../lsm/repair.ts';
@@ -16,7 +16,7 @@ export interface LocalOptions extends Omit<StoreOptions, 'files'> {
 }
 
 /** @throws as `Store.open` and the source's `mount` do, after releasing any lock */
-export async function openLocal(source: FilesSource, options: LocalOptions): Promise<LocalBackend> {
+export async function openLocal(source: Mountable, options: LocalOptions): Promise<LocalBackend> {
   useDeflate();
   const volume = await source.mount();
   try {
@@ -30,11 +30,9 @@ export async function openLocal(source: FilesSource, options: LocalOptions): Pro
   }
 }
 
-// Repairs a database in the calling thread, on any storage backend.
-
 /** @throws as the source's `mount` and `repair` in lsm/repair.ts do */
 export async function repairLocal(
-  source: FilesSource,
+  source: Mountable,
   clock: Clock = SYSTEM_CLOCK,
   merge?: UserMerge,
 ): Promise<RepairReport> {

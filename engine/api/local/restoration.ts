@@ -1,6 +1,6 @@
 // Restores a backup in the calling thread, on any storage backend.
 
-import type { FilesSource, Volume } from '../../env/files.ts';
+import type { Mountable, Volume } from '../../env/files.ts';
 import { type RestoreReport, Restorer } from '../../lsm/backup-stream.ts';
 import { yieldIfDue } from '../scheduling.ts';
 
@@ -10,7 +10,7 @@ export class Restoration {
   readonly #restorer: Restorer;
 
   /** Mounts the target. Throws the same errors as `restore`. */
-  static async begin(target: FilesSource): Promise<Restoration> {
+  static async begin(target: Mountable): Promise<Restoration> {
     const volume = await target.mount();
     try {
       return new Restoration(volume, new Restorer(volume.files));

@@ -5,7 +5,8 @@
 // itself, and some bundlers hang on that cycle.
 
 import { FerrisError } from '../../base/errors.ts';
-import { opfsFiles } from '../../env/opfs/files-opfs.ts';
+import type { Mountable } from '../../env/files.ts';
+import { mountOpfs } from '../../env/opfs/files-opfs.ts';
 import type { EngineEvent } from '../../trace/events.ts';
 import type { LocalBackend } from '../local/local-backend.ts';
 import { openLocal, repairLocal } from '../local/open-local.ts';
@@ -15,7 +16,7 @@ import type { Request } from './protocol.ts';
 
 export type { Port };
 
-/** Serves one database over one port. */
+/** Serves one database at a time over one port. */
 export class WorkerServer {
   readonly #server: BackendServer;
   #backend: LocalBackend | undefined;
@@ -33,11 +34,11 @@ export class WorkerServer {
   readonly #handlers: StorageHandlers = {
     open: async ({ name, options, traced }) => {
       const trace = traced ? (event: EngineEvent) => this.#server.trace(event) : undefined;
-      this.#backend = await openLocal(opfsFiles(name), { ...options, trace });
+      this.#backend = await openLocal(storage(name), { ...options, trace });
       return { ...this.#backend.facts, runsIn: 'a worker' };
     },
     restoreBegin: async ({ name }) => {
-      this.#restoration = await Restoration.begin(opfsFiles(name));
+      this.#restoration = await Restoration.begin(storage(name));
       return undefined;
     },
     restorePart: async (bytes) => {
@@ -50,11 +51,15 @@ export class WorkerServer {
       if (restoration !== undefined) return restoration.end();
       throw new FerrisError('FERRIS_CLOSED', 'no restore is in progress; start one first');
     },
-    repair: ({ name }) => repairLocal(opfsFiles(name)),
+    repair: ({ name }) => repairLocal(storage(name)),
   };
 
   #open(): LocalBackend {
     if (this.#backend !== undefined) return this.#backend;
     throw new FerrisError('FERRIS_CLOSED', 'the worker has no open database; open one first');
   }
+}
+
+function storage(name: string): Mountable {
+  return { mount: () => mountOpfs(name) };
 }

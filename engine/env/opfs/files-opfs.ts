@@ -55,18 +55,21 @@ export function opfsFiles(name: string): FilesSource {
   return {
     kind: 'opfs',
     name,
-    async mount(): Promise<Volume> {
-      requireWorker();
-      const { root, release } = await begin(name);
-      try {
-        return await mountPool(name, root, release);
-      } catch (error) {
-        await release?.();
-        throw opfsError(`open the database "${name}"`, {}, error);
-      }
-    },
+    mount: () => mountOpfs(name),
     destroy: (options) => whileUnshared('opfs', name, options, () => destroyWithFallback(name)),
   };
+}
+
+/** Implements `mount`. The package's worker imports only this, so its script omits `destroy`. */
+export async function mountOpfs(name: string): Promise<Volume> {
+  requireWorker();
+  const { root, release } = await begin(name);
+  try {
+    return await mountPool(name, root, release);
+  } catch (error) {
+    await release?.();
+    throw opfsError(`open the database "${name}"`, {}, error);
+  }
 }
 
 /** Also deletes the fallback in IndexedDB, which the next `open` would otherwise find. */
