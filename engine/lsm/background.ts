@@ -38,7 +38,7 @@ export interface StallStats {
 }
 
 export class Background {
-  readonly flusher: Flusher;
+  readonly #flusher: Flusher;
   readonly compactor: Compactor;
   readonly #settings: Settings;
   #stalls = { slowdowns: 0, stops: 0 };
@@ -46,13 +46,13 @@ export class Background {
 
   constructor(settings: Settings, flusher: Flusher, compactor: Compactor) {
     this.#settings = settings;
-    this.flusher = flusher;
+    this.#flusher = flusher;
     this.compactor = compactor;
   }
 
   /** True when `step` has something to do. */
   get due(): boolean {
-    return this.flusher.due || this.compactor.due;
+    return this.#flusher.due || this.compactor.due;
   }
 
   get stalls(): StallStats {
@@ -68,7 +68,7 @@ export class Background {
    * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION
    */
   step(entriesMax: number): boolean {
-    if (this.flusher.due) this.flusher.step(entriesMax);
+    if (this.#flusher.due) this.#flusher.step(entriesMax);
     else this.compactor.step(entriesMax);
     return this.due;
   }
@@ -93,7 +93,7 @@ export class Background {
   }
 
   close(): void {
-    this.flusher.close();
+    this.#flusher.close();
     this.compactor.close();
   }
 

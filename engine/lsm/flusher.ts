@@ -1,8 +1,12 @@
-// The flusher writes the frozen memtable to a level 0 table and adds the table to the manifest.
+// The flusher replaces a full memtable with an empty one, and writes it to a level 0 table.
 //
-//     frozen memtable --rewrite--> finished table --manifest edit--> part of the database
+//     memtable --freeze--> frozen --rewrite--> finished table --manifest edit--> level 0
 //
-// 1. Either step can fail, for example on a full disk, and is retried on the next call. A failed
+// A new memtable starts with a new log, so the two hold the same entries and both can be dropped
+// after the flush. If the log reaches its size limit before the memtable does, only the log is
+// rotated, and the memtable then has several logs.
+//
+// 1. Each step can fail, for example on a full disk, and is retried on the next call. A failed
 //    rewrite is abandoned and its file is deleted. A finished table is kept until its edit
 //    succeeds, or is written again if it cannot be read back. No data is lost, because the log is
 //    kept until the edit is durable.
@@ -12,35 +16,28 @@
 // 4. Versions that no snapshot can see are dropped. A memtable that holds only tombstones with
 //    nothing to delete produces no table at all.
 
-import { assert } from '../base/assert.ts';
 import { isFerrisError } from '../base/errors.ts';
-import type { Health } from '../env/health.ts';
-import { recordOf } from './compaction/compactor.ts';
-import { DeeperTables, RetentionPolicy, type SnapshotStripes } from './compaction/retention.ts';
+import { type CompactorParts, recordOf } from './compaction/compactor.ts';
+import { DeeperTables, RetentionPolicy } from './compaction/retention.ts';
 import { Rewrite } from './compaction/rewrite.ts';
 import type { Logs } from './logs.ts';
-import type { Change, Manifest } from './manifest/manifest.ts';
+import type { Change } from './manifest/manifest.ts';
 import { levelsOf } from './manifest/version.ts';
 import type { Memtable } from './memtable/memtable.ts';
-import type { ObsoleteFiles } from './obsolete-files.ts';
-import { type Settings, writerOptions } from './options.ts';
+import { writerOptions } from './options.ts';
 import { RangeDeletes } from './range-deletes.ts';
 import { newMemtable } from './recover-store.ts';
-import type { Runs } from './runs.ts';
 import type { TableInfo } from './table/writer.ts';
-import type { TableCache } from './table-cache.ts';
 
 const EVERYTHING = Number.MAX_SAFE_INTEGER;
 
-export interface FlusherParts {
-  readonly settings: Settings;
-  readonly manifest: Manifest;
-  readonly runs: Runs;
-  readonly tables: TableCache;
-  readonly obsoleteFiles: ObsoleteFiles;
-  readonly health: Health;
-  /** Returns the current snapshot stripes. */
-  readonly stripes: () => SnapshotStripes;
+/** Closing flushes a memtable of this size or more, which limits replay to a few milliseconds. */
+const REPLAY_BYTES_MAX = 1 << 18;
+
+interface FlusherParts extends CompactorParts {
+  readonly logs: Logs;
+  /** Returns the sequence number of the newest entry. */
+  readonly lastSequence: () => number;
 }
 
 export class Flusher {
@@ -58,11 +55,6 @@ export class Flusher {
     this.#parts = parts;
   }
 
-  /** True when a memtable can be frozen. */
-  get ready(): boolean {
-    return this.#parts.runs.frozen === undefined && this.settled;
-  }
-
   /**
    * False while a manifest edit is not yet durable. A log or table created in that window could
    * survive a power failure without the edit, and the database would appear to have lost its
@@ -77,28 +69,59 @@ export class Flusher {
     return this.#parts.runs.frozen !== undefined && !this.#mustWait;
   }
 
-  /** Every entry with a sequence number up to this one is in a table. */
-  get flushedSequence(): number {
-    return this.#parts.manifest.version.lastSequence;
-  }
-
   get stats(): { readonly flushes: number; readonly flushedBytes: number } {
     return this.#stats;
   }
 
   /**
-   * Starts flushing the memtable that was just frozen. Its entries are in logs numbered below
-   * `logNumber`, and the last one has `lastSequence`.
+   * Rotates the memtable or the log before a write, if either is full. With asynchronous syncs,
+   * rotation may have to wait, and both then keep growing. @throws FERRIS_NO_SPACE, FERRIS_IO
    */
-  begin(logNumber: number, lastSequence: number): void {
-    assert(this.#parts.runs.frozen !== undefined, 'a memtable is frozen');
-    this.#logNumber = logNumber;
-    this.#frozenSequence = lastSequence;
+  makeRoom(): void {
+    const { settings, runs, logs, health } = this.#parts;
+    const { memtableBytes, logBytes } = settings.current;
+    if (runs.memtable.approximateBytes >= memtableBytes) {
+      this.#finish();
+      if (this.#canFreeze) this.#freeze();
+    } else if (logs.size >= logBytes && this.settled) {
+      health.guard(() => logs.rotate());
+    }
   }
 
-  /** Runs the current flush until it finishes or has to wait. @throws FERRIS_NO_SPACE, FERRIS_IO */
-  finish(): void {
-    while (this.step(EVERYTHING));
+  /** True when the next write would have to finish a flush first. */
+  get isFull(): boolean {
+    const { settings, runs } = this.#parts;
+    return this.due && runs.memtable.approximateBytes >= settings.current.memtableBytes;
+  }
+
+  /** Implements `Store.flush`. */
+  flush(upTo: number): boolean {
+    this.#finish();
+    if (this.#flushedSequence < upTo && this.#canFreeze) {
+      this.#freeze();
+      this.#finish();
+    }
+    return this.#flushedSequence >= upTo;
+  }
+
+  /** Flushes before closing to speed up the next open. On failure, the log still has the data. */
+  flushLongLog(): void {
+    const { runs, health, lastSequence } = this.#parts;
+    if (runs.memtable.approximateBytes < REPLAY_BYTES_MAX || !health.mayWrite) return;
+    try {
+      this.flush(lastSequence());
+    } catch (error) {
+      if (!isFerrisError(error)) throw error;
+    }
+  }
+
+  /** Flushes all entries and starts a new log, so that no existing log is needed again. */
+  retireLogs(): void {
+    const { runs, logs, health } = this.#parts;
+    const { memtable } = runs;
+    if (memtable.count > 0 || memtable.rangeDeletes.length > 0) this.#freeze();
+    else this.commit({ logNumber: health.guard(() => logs.rotate()) }, false);
+    this.#finish();
   }
 
   /**
@@ -117,12 +140,32 @@ export class Flusher {
   }
 
   /**
+   * Applies a manifest edit and recomputes the obsolete files. @throws FERRIS_NO_SPACE, FERRIS_IO
+   */
+  commit(change: Change, flushed: boolean): void {
+    const { health, manifest, runs, obsoleteFiles } = this.#parts;
+    health.guard(() => manifest.apply(change));
+    runs.install(manifest.version.tables, flushed);
+    obsoleteFiles.collect();
+  }
+
+  /**
    * Abandons any flush in progress, whose entries are still in the log. The table is kept if the
    * outcome of its manifest edit is unknown.
    */
   close(): void {
     if (this.#parts.health.mayWrite) this.#abandon();
     else this.#rewrite?.close();
+  }
+
+  /** True when a memtable can be frozen. */
+  get #canFreeze(): boolean {
+    return this.#parts.runs.frozen === undefined && this.settled;
+  }
+
+  /** Every entry with a sequence number up to this one is in a table. */
+  get #flushedSequence(): number {
+    return this.#parts.manifest.version.lastSequence;
   }
 
   /**
@@ -133,6 +176,21 @@ export class Flusher {
   get #mustWait(): boolean {
     const { directoryDurable } = this.#parts.settings.files;
     return !this.settled || (this.#finished !== undefined && !directoryDurable);
+  }
+
+  /** Freezes the memtable, and starts a new memtable and a new log. */
+  #freeze(): void {
+    const { settings, runs, logs, health, lastSequence } = this.#parts;
+    const next = newMemtable(settings, runs.memtable.number + 1);
+    const logNumber = health.guard(() => logs.rotate());
+    runs.freeze(next);
+    this.#logNumber = logNumber;
+    this.#frozenSequence = lastSequence();
+  }
+
+  /** Runs the current flush until it finishes or has to wait. @throws FERRIS_NO_SPACE, FERRIS_IO */
+  #finish(): void {
+    while (this.step(EVERYTHING));
   }
 
   #write(memtable: Memtable, entriesMax: number): void {
@@ -207,105 +265,5 @@ export class Flusher {
       table: this.#tableNumber,
       size: finished[0]?.sizeBytes ?? 0,
     });
-  }
-
-  /**
-   * Applies a manifest edit and recomputes the obsolete files. @throws FERRIS_NO_SPACE, FERRIS_IO
-   */
-  commit(change: Change, flushed: boolean): void {
-    const { health, manifest, runs, obsoleteFiles } = this.#parts;
-    health.guard(() => manifest.apply(change));
-    runs.install(manifest.version.tables, flushed);
-    obsoleteFiles.collect();
-  }
-}
-
-// Memtable rotation: replaces a full memtable and its log with new ones.
-//
-//     memtable 1, log 3  --freeze-->  memtable 2, log 5     the old pair waits for its flush
-//
-// A new memtable starts with a new log, so the two hold the same entries and both can be dropped
-// after the flush. If the log reaches its size limit before the memtable does, only the log is
-// rotated, and the memtable then has several logs.
-
-/** Closing flushes a memtable of this size or more, which limits replay to a few milliseconds. */
-const REPLAY_BYTES_MAX = 1 << 18;
-
-export interface MemtableRotationParts {
-  readonly settings: Settings;
-  readonly health: Health;
-  readonly runs: Runs;
-  readonly logs: Logs;
-  readonly flusher: Flusher;
-  /** Sequence number of the newest entry. */
-  readonly lastSequence: () => number;
-}
-
-export class MemtableRotation {
-  readonly #parts: MemtableRotationParts;
-
-  constructor(parts: MemtableRotationParts) {
-    this.#parts = parts;
-  }
-
-  /**
-   * Rotates the memtable or the log before a write, if either is full. With asynchronous syncs,
-   * rotation may have to wait, and both then keep growing. @throws FERRIS_NO_SPACE, FERRIS_IO
-   */
-  makeRoom(): void {
-    const { settings, runs, logs, flusher, health } = this.#parts;
-    const { memtableBytes, logBytes } = settings.current;
-    if (runs.memtable.approximateBytes >= memtableBytes) {
-      flusher.finish();
-      if (flusher.ready) this.#freeze();
-    } else if (logs.size >= logBytes && flusher.settled) {
-      health.guard(() => logs.rotate());
-    }
-  }
-
-  /** True when the next write would have to finish a flush first. */
-  get isFull(): boolean {
-    const { settings, runs, flusher } = this.#parts;
-    return flusher.due && runs.memtable.approximateBytes >= settings.current.memtableBytes;
-  }
-
-  /** Implements `Store.flush`. */
-  flush(upTo: number): boolean {
-    const { flusher } = this.#parts;
-    flusher.finish();
-    if (flusher.flushedSequence < upTo && flusher.ready) {
-      this.#freeze();
-      flusher.finish();
-    }
-    return flusher.flushedSequence >= upTo;
-  }
-
-  /** Flushes before closing to speed up the next open. On failure, the log still has the data. */
-  flushLongLog(): void {
-    const { runs, health, lastSequence } = this.#parts;
-    if (runs.memtable.approximateBytes < REPLAY_BYTES_MAX || !health.mayWrite) return;
-    try {
-      this.flush(lastSequence());
-    } catch (error) {
-      if (!isFerrisError(error)) throw error;
-    }
-  }
-
-  /** Flushes all entries and starts a new log, so that no existing log is needed again. */
-  retireLogs(): void {
-    const { runs, logs, flusher, health } = this.#parts;
-    const { memtable } = runs;
-    if (memtable.count > 0 || memtable.rangeDeletes.length > 0) this.#freeze();
-    else flusher.commit({ logNumber: health.guard(() => logs.rotate()) }, false);
-    flusher.finish();
-  }
-
-  /** Freezes the memtable, and starts a new memtable and a new log. */
-  #freeze(): void {
-    const { settings, runs, logs, flusher, health, lastSequence } = this.#parts;
-    const next = newMemtable(settings, runs.memtable.number + 1);
-    const logNumber = health.guard(() => logs.rotate());
-    runs.freeze(next);
-    flusher.begin(logNumber, lastSequence());
   }
 }

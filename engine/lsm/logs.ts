@@ -6,7 +6,6 @@
 // can depend on everything in the old one.
 
 import type { File } from '../env/files.ts';
-import type { Trace } from '../trace/events.ts';
 import { walName } from './file-names.ts';
 import type { Manifest } from './manifest/manifest.ts';
 import type { Settings, SyncMode } from './options.ts';
@@ -76,11 +75,7 @@ export class Logs {
   append(payloads: readonly Uint8Array[], lastSequence: number, sync: SyncMode): void {
     const log = this.#begin();
     const before = log.size;
-    const lazily = sync !== 'full';
-    const endBytes =
-      payloads.length === 1
-        ? log.append(payloads[0] as Uint8Array, lazily)
-        : log.appendAll(payloads, lazily);
+    const endBytes = log.appendAll(payloads, sync !== 'full');
     this.#bytes += endBytes - before;
     this.#durability.wrote(log, endBytes, lastSequence, log.syncRequestedBytes);
     const unsynced = endBytes - log.syncRequestedBytes;
@@ -140,37 +135,4 @@ function isStillVolatile(log: LogWriter | File): boolean {
   if (log.durableBytes < log.size) return true;
   log.close();
   return false;
-}
-
-// Emits a trace event when writes can be acknowledged.
-//
-// A write with sync 'full' is acknowledged once the durability watermark passes it. Other writes
-// are acknowledged immediately. The watermark passes writes in order, so tracking the newest
-// waiting write is enough.
-
-export class Acknowledgments {
-  readonly #trace: Trace | undefined;
-  /** Highest sequence number that has had to wait for durability, or 0 if none has. */
-  #awaitedSequence = 0;
-
-  constructor(trace: Trace | undefined) {
-    this.#trace = trace;
-  }
-
-  /** Records that writes are applied up to `lastSequence` and durable up to `durableSequence`. */
-  wrote(lastSequence: number, durableSequence: number, sync: SyncMode): void {
-    const durable = durableSequence >= lastSequence;
-    if (sync !== 'full' || durable) this.#acknowledge(lastSequence, durable);
-    else this.#awaitedSequence = lastSequence;
-  }
-
-  /** Records that the watermark moved from `before` to `durable`. */
-  advanced(before: number, durable: number): void {
-    if (durable > before && this.#awaitedSequence > before)
-      this.#acknowledge(Math.min(durable, this.#awaitedSequence), true);
-  }
-
-  #acknowledge(lastSequence: number, durable: boolean): void {
-    this.#trace?.({ type: 'store.write.acknowledge', lastSequence, durable });
-  }
 }

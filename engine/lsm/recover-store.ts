@@ -10,8 +10,7 @@
 
 import { FerrisError } from '../base/errors.ts';
 import type { File } from '../env/files.ts';
-import { checkBatch, walkBatch } from './batch.ts';
-import { KIND_DELETE_RANGE } from './entry.ts';
+import { checkBatch } from './batch.ts';
 import { parseFileName, tableName, walName } from './file-names.ts';
 import { Manifest } from './manifest/manifest.ts';
 import { Memtable } from './memtable/memtable.ts';
@@ -115,22 +114,10 @@ function replay(
   const report = recoverLogs(options, (payload) => {
     const { sequence, count } = checkBatch(payload);
     checkOrder(sequence, lastSequence, recovery === 'skip-corrupt');
-    insertBatch(memtable, payload);
+    memtable.insertBatch(payload);
     lastSequence = sequence + count - 1;
   });
   return { report, lastSequence };
-}
-
-/** Inserts a batch into a memtable. The batch must pass `checkBatch`. */
-export function insertBatch(memtable: Memtable, payload: Uint8Array): void {
-  walkBatch(payload, (kind, keyAt, keyEnd, valueAt, valueEnd, sequence) => {
-    if (kind !== KIND_DELETE_RANGE)
-      memtable.insertFrom(payload, kind, keyAt, keyEnd, valueAt, valueEnd, sequence);
-    else {
-      const end = payload.subarray(valueAt, valueEnd);
-      memtable.insertRangeDelete(sequence, payload.subarray(keyAt, keyEnd), end);
-    }
-  });
 }
 
 /** Checks that sequence numbers are contiguous, which detects a record that vanished entirely. */

@@ -24,10 +24,10 @@
 //    is reopened. Other failed operations can be retried.
 // 5. A file is deleted only when the edit that made it obsolete is durable and no scan is using it.
 //
-// The write path is in logs.ts, durability.ts and memtable-rotation.ts, and the read path is in
-// reader.ts, runs.ts and scan.ts. background.ts schedules flushes and compactions, and
-// env/health.ts tracks fatal errors. All calls are synchronous; api/database.ts wraps them in
-// promises.
+// A write passes through batch.ts, logs.ts and memtable/memtable.ts, and flusher.ts replaces a full
+// memtable. The read path is in reader.ts, runs.ts and scan.ts. background.ts schedules flushes and
+// compactions, and env/health.ts tracks fatal errors. All calls are synchronous; api/database.ts
+// wraps them in promises.
 
 import { FerrisError } from '../base/errors.ts';
 import { Health } from '../env/health.ts';
@@ -36,8 +36,8 @@ import type { PinnedTables } from './backup.ts';
 import { type Batch, checkBatch, stampBatch } from './batch.ts';
 import { type CompactionRequest, Compactor } from './compaction/compactor.ts';
 import { rangeCompaction, tableCompaction } from './compaction/manual.ts';
-import { Flusher, MemtableRotation } from './flusher.ts';
-import { Acknowledgments, Logs } from './logs.ts';
+import { Flusher } from './flusher.ts';
+import { Logs } from './logs.ts';
 import type { Manifest } from './manifest/manifest.ts';
 import { levelsOf } from './manifest/version.ts';
 import { ObsoleteFiles } from './obsolete-files.ts';
@@ -51,7 +51,7 @@ import {
   tuned,
 } from './options.ts';
 import { Reader } from './reader.ts';
-import { insertBatch, type RecoveredStore, recoverStore } from './recover-store.ts';
+import { type RecoveredStore, recoverStore } from './recover-store.ts';
 import { Runs } from './runs.ts';
 import type { Scan, ScanRange } from './scan.ts';
 import { type ReadPoint, type Snapshot, Snapshots } from './snapshots.ts';
@@ -87,10 +87,11 @@ export class Store {
   readonly #logs: Logs;
   readonly #obsoleteFiles: ObsoleteFiles;
   readonly #background: Background;
-  readonly #rotation: MemtableRotation;
-  readonly #acknowledgments: Acknowledgments;
+  readonly #flusher: Flusher;
   readonly #snapshots = new Snapshots(() => this.#readable());
   #lastSequence: number;
+  /** The newest write whose acknowledgment has had to wait for a sync, or 0 if none has. */
+  #awaitedSequence = 0;
   /** An ingest bypasses the log, so it becomes durable with its manifest edit instead. */
   #ingestSequence = 0;
   #durableIngestSequence = 0;
@@ -108,7 +109,7 @@ export class Store {
     const store = new Store(settings, recoverStore(settings));
     try {
       // After a lossy recovery, retire the corrupt logs before accepting any writes.
-      if (store.report.vouchedLoss) store.#rotation.retireLogs();
+      if (store.report.vouchedLoss) store.#flusher.retireLogs();
       return store;
     } catch (error) {
       settings.files.onDurable = undefined;
@@ -124,7 +125,6 @@ export class Store {
     this.#manifest = manifest;
     this.report = report;
     this.#lastSequence = lastSequence;
-    this.#acknowledgments = new Acknowledgments(trace);
     this.#blockCache = new BlockCache(blockCacheBytes, trace);
     const cache = { files, blockCache: this.#blockCache, maxOpen: openTablesMax, trace };
     const tables = new TableCache(cache);
@@ -139,18 +139,12 @@ export class Store {
     this.#reader = new Reader(settings, runs, obsoleteFiles, health);
     const stripes = () => this.#snapshots.stripes();
     const parts = { settings, manifest, runs, tables, obsoleteFiles, health, stripes };
-    const flusher = new Flusher(parts);
-    this.#background = new Background(settings, flusher, new Compactor(parts));
-    const logs = this.#logs;
-    const newest = () => this.#lastSequence;
-    this.#rotation = new MemtableRotation({
-      settings,
-      health,
-      runs,
-      logs,
-      flusher,
-      lastSequence: newest,
+    this.#flusher = new Flusher({
+      ...parts,
+      logs: this.#logs,
+      lastSequence: () => this.#lastSequence,
     });
+    this.#background = new Background(settings, this.#flusher, new Compactor(parts));
     files.onDurable = () => this.#afterDurable();
   }
 
@@ -245,7 +239,7 @@ export class Store {
       settings: this.#settings,
       runs: this.#runs,
       obsoleteFiles: this.#obsoleteFiles,
-      flusher: this.#background.flusher,
+      flusher: this.#flusher,
       wrote: (sequence) => {
         this.#lastSequence = sequence;
         this.#ingestSequence = sequence;
@@ -268,7 +262,7 @@ export class Store {
    */
   flush(upTo = this.#lastSequence): boolean {
     this.assertWritable();
-    return this.#rotation.flush(upTo);
+    return this.#flusher.flush(upTo);
   }
 
   /**
@@ -337,7 +331,7 @@ export class Store {
 
   /** True when the next slice of `work` is part of a flush rather than a compaction. */
   get flushDue(): boolean {
-    return this.#background.flusher.due;
+    return this.#flusher.due;
   }
 
   /**
@@ -345,7 +339,7 @@ export class Store {
    * the next write. On 'stop', run slices until the pressure drops. See the `driven` option.
    */
   get pressure(): Pressure {
-    return this.#rotation.isFull ? 'stop' : this.#background.pressure;
+    return this.#flusher.isFull ? 'stop' : this.#background.pressure;
   }
 
   /** Returns the store's counters and sizes. */
@@ -354,7 +348,7 @@ export class Store {
     return {
       ...this.#written,
       ...this.#logs.stats(),
-      ...this.#background.flusher.stats,
+      ...this.#flusher.stats,
       ...this.#background.compactions,
       ...this.#background.stalls,
       ...contentStats(levelsOf(version.tables), this.#runs.memtable),
@@ -377,7 +371,7 @@ export class Store {
   close(): void {
     if (this.#closed) return;
     try {
-      this.#rotation.flushLongLog();
+      this.#flusher.flushLongLog();
       if (this.durableSequence < this.#lastSequence) this.#logs.sync();
     } finally {
       this.#settings.trace?.({ type: 'store.close' });
@@ -401,7 +395,7 @@ export class Store {
       if (sync === 'full' && this.durableSequence < this.#lastSequence) this.sync();
       return this.#lastSequence;
     }
-    this.#rotation.makeRoom();
+    this.#flusher.makeRoom();
     this.#background.stall(count);
     const firstSequence = this.#lastSequence + 1;
     this.#settings.trace?.({ type: 'store.write.begin', firstSequence, count, sync });
@@ -410,14 +404,20 @@ export class Store {
     this.#health.guard(() => {
       this.#logs.append(payloads, sequence, sync);
       // The batches are in the log, so they can now become visible to readers.
-      for (const payload of payloads) insertBatch(this.#runs.memtable, payload);
+      for (const payload of payloads) this.#runs.memtable.insertBatch(payload);
     });
     for (const payload of payloads) this.#written.writtenBytes += payload.length;
     this.#lastSequence = sequence;
     this.#written.writeGroups++;
     this.#written.writtenEntries += count;
-    this.#acknowledgments.wrote(sequence, this.durableSequence, sync);
+    const durable = this.durableSequence >= sequence;
+    if (sync !== 'full' || durable) this.#acknowledge(sequence, durable);
+    else this.#awaitedSequence = sequence;
     return sequence;
+  }
+
+  #acknowledge(lastSequence: number, durable: boolean): void {
+    this.#settings.trace?.({ type: 'store.write.acknowledge', lastSequence, durable });
   }
 
   #advanceIngest(): void {
@@ -430,7 +430,8 @@ export class Store {
     const durable = this.#logs.advance();
     this.#advanceIngest();
     if (!this.#closed) this.#obsoleteFiles.purge();
-    this.#acknowledgments.advanced(before, durable);
+    if (durable > before && this.#awaitedSequence > before)
+      this.#acknowledge(Math.min(durable, this.#awaitedSequence), true);
     this.onDurable?.();
   }
 

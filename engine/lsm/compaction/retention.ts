@@ -239,15 +239,12 @@ export class RetentionPolicy {
   }
 }
 
-// Snapshot stripes: the ranges into which snapshots divide the sequence numbers. Within a stripe,
-// readers can see only the newest version of a key.
-//
-//     snapshots         |S=4            |S=9
-//     stripes     1..4        5..9          10...
-//
-// Each sequence number above `keptAfter` is a separate stripe, so a reader can use any of them
-// without holding a snapshot for each.
-
+/**
+ * The stripes into which snapshots divide the sequence numbers.
+ *
+ * Each sequence number above `keptAfter` is a separate stripe, so a reader can use any of them
+ * without holding a snapshot for each.
+ */
 export class SnapshotStripes {
   readonly #snapshots: readonly number[];
   readonly #keptAfter: number;
@@ -293,13 +290,13 @@ export class SnapshotStripes {
   }
 }
 
-// Checks whether a key may exist in a run older than a compaction's output (LevelDB's
-// IsBaseLevelForKey).
-//
-// A compaction checks this before dropping each tombstone. The keys arrive in order, so one index
-// per level only moves forward, and a check costs one or two comparisons per level.
-
-/** The tables of runs that are older than the output of a compaction. */
+/**
+ * Checks whether a key may exist in a run older than a compaction's output (LevelDB's
+ * IsBaseLevelForKey).
+ *
+ * A compaction checks this before dropping each tombstone. The keys arrive in order, so one index
+ * per level only moves forward, and a check costs one or two comparisons per level.
+ */
 export class DeeperTables<T extends KeyBounds = KeyBounds> {
   readonly #levels: readonly (readonly T[])[];
   readonly #at: number[];

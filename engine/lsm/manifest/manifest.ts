@@ -274,17 +274,15 @@ function damaged(file: string, offsetBytes: number): FerrisError {
   return new FerrisError('FERRIS_CORRUPTION', message, { file, offsetBytes });
 }
 
-// Reserves file numbers that a previous database used on the same disk.
-//
-// A log record's checksum is tied only to its log's file number and its offset
-// (docs/decisions/0002). After a power failure, a disk block can expose its previous contents. When
-// a database replaces another, its logs must therefore not reuse the old database's file numbers,
-// or stale records could pass as valid. For the same reason, RocksDB writes the log number into
-// each record of a recycled log.
-
 /**
  * Ensures that the database in `files`, which must be closed, numbers all new files above `number`.
  * The change is synced after all earlier sync requests.
+ *
+ * A log record's checksum is tied only to its log's file number and its offset
+ * (docs/decisions/0002). After a power failure, a disk block can expose its previous contents. When
+ * a database replaces another, its logs must therefore not reuse the old database's file numbers,
+ * or stale records could pass as valid. For the same reason, RocksDB writes the log number into
+ * each record of a recycled log.
  * @throws FERRIS_CORRUPTION, FERRIS_NO_SPACE, FERRIS_IO
  */
 export function reserveFileNumbers(files: Files, clock: Clock, number: number): void {

@@ -11,8 +11,15 @@ import { assert } from '../../base/assert.ts';
 import { copyOf } from '../../base/bytes.ts';
 import { Xoshiro } from '../../base/xoshiro.ts';
 import type { Trace } from '../../trace/events.ts';
+import { walkBatch } from '../batch.ts';
 import type { Cursor } from '../cursor.ts';
-import { KIND_NAMES, type LookupResult, type PointKind, SEQUENCE_MAX } from '../entry.ts';
+import {
+  KIND_DELETE_RANGE,
+  KIND_NAMES,
+  type LookupResult,
+  type PointKind,
+  SEQUENCE_MAX,
+} from '../entry.ts';
 import { type RangeDelete, RangeDeletes } from '../range-deletes.ts';
 import { coins, SkipList } from './skip-list.ts';
 import { type EntryReader, NONE, type SortedList } from './sorted-list.ts';
@@ -78,6 +85,18 @@ export class Memtable {
 
   get frozen(): boolean {
     return this.#frozen;
+  }
+
+  /** Inserts the entries of an encoded batch, which must pass `checkBatch`. */
+  insertBatch(payload: Uint8Array): void {
+    walkBatch(payload, (kind, keyAt, keyEnd, valueAt, valueEnd, sequence) => {
+      if (kind !== KIND_DELETE_RANGE)
+        this.insertFrom(payload, kind, keyAt, keyEnd, valueAt, valueEnd, sequence);
+      else {
+        const end = payload.subarray(valueAt, valueEnd);
+        this.insertRangeDelete(sequence, payload.subarray(keyAt, keyEnd), end);
+      }
+    });
   }
 
   /**
@@ -164,11 +183,11 @@ export class Memtable {
   }
 }
 
-// A cursor over a memtable. It records its entry, which never moves, and the entry's slot in the
-// list, which an insert can move. After an insert, the next step first searches for the slot again.
-
-/** A memtable cursor that keeps its position across inserts. */
-export class MemtableCursor implements Cursor {
+/**
+ * A cursor over a memtable. It records its entry, which never moves, and the entry's slot in the
+ * list, which an insert can move. After an insert, the next step first searches for the slot again.
+ */
+class MemtableCursor implements Cursor {
   readonly #list: SortedList;
   readonly #entries: EntryReader;
   #entry = NONE;

@@ -42,6 +42,29 @@ export const HEIGHT_MAX = 8;
 /** Coin flips per level. One entry in 16 is promoted, so blocks are about half full on average. */
 const COINS = 4;
 
+/** Block sizes. `Blocks` describes the layout. */
+const LEAF_WORDS = 64;
+const BRANCH_WORDS = 128;
+
+/** The bits of a slot's address that give its index in the block. */
+const SLOT_MASK = LEAF_WORDS - 1;
+
+/** Offsets of a block's header words. */
+const NEXT = 0;
+const COUNT = 1;
+
+/** Offsets of a slot's words, relative to its address. */
+const CODE = 2;
+const BLOCK_SLOTS = (LEAF_WORDS - CODE - 1) >>> 1;
+const ENTRY = CODE + BLOCK_SLOTS + 1;
+const BELOW = ENTRY + BLOCK_SLOTS;
+
+// This checks only constants, so bundlers can safely drop it.
+/* @__PURE__ */ assert(BELOW + BLOCK_SLOTS <= BRANCH_WORDS, 'a branch block fits its slots');
+
+/** An upper bound on all codes. */
+const CODE_MAX = 0x7fffffff;
+
 export interface SkipListOptions {
   /** A hint for the total size of the entries. */
   readonly capacityBytes: number;
@@ -267,46 +290,25 @@ export class SkipList implements SortedList {
   }
 }
 
-// The blocks that store a skip list's levels, so that neighboring entries are adjacent in memory.
-//
-// A block is an array of 32-bit words that holds up to 30 slots, one per entry:
-//
-//       0      1      2 ...       33 ...       63 ...
-//    +------+-------+-----------+-------------+---------------------------+
-//    | next | count | codes, 31 | entries, 30 | blocks below, 30          |
-//    | block|       |           |             | (not in a leaf: level 0)  |
-//    +------+-------+-----------+-------------+---------------------------+
-//
-// 1. A slot's address is its block's address plus its index. Blocks start at multiples of 64 words,
-//    so the address encodes both.
-// 2. Inserting an entry shifts the later slots in its block, with their codes, entries and links.
-// 3. A full block is split in two.
-// 4. After its own codes, a block stores the code of the next block's first slot, so most searches
-//    that reach the end of a block need not read the next one. The last block stores `CODE_MAX`.
-
-const LEAF_WORDS = 64;
-const BRANCH_WORDS = 128;
-
-/** The bits of a slot's address that give its index in the block. */
-export const SLOT_MASK = LEAF_WORDS - 1;
-
-/** Offsets of a block's header words. */
-export const NEXT = 0;
-export const COUNT = 1;
-
-/** Offsets of a slot's words, relative to its address. */
-export const CODE = 2;
-const BLOCK_SLOTS = (LEAF_WORDS - CODE - 1) >>> 1;
-export const ENTRY = CODE + BLOCK_SLOTS + 1;
-export const BELOW = ENTRY + BLOCK_SLOTS;
-
-// This checks only constants, so bundlers can safely drop it.
-/* @__PURE__ */ assert(BELOW + BLOCK_SLOTS <= BRANCH_WORDS, 'a branch block fits its slots');
-
-/** An upper bound on all codes. */
-const CODE_MAX = 0x7fffffff;
-
-export class Blocks {
+/**
+ * The blocks that store a skip list's levels, so that neighboring entries are adjacent in memory.
+ *
+ * A block is an array of 32-bit words that holds up to 30 slots, one per entry:
+ *
+ *       0      1      2 ...       33 ...       63 ...
+ *    +------+-------+-----------+-------------+---------------------------+
+ *    | next | count | codes, 31 | entries, 30 | blocks below, 30          |
+ *    | block|       |           |             | (not in a leaf: level 0)  |
+ *    +------+-------+-----------+-------------+---------------------------+
+ *
+ * 1. A slot's address is its block's address plus its index. Blocks start at multiples of 64 words,
+ *    so the address encodes both.
+ * 2. Inserting an entry shifts the later slots in its block, with their codes, entries and links.
+ * 3. A full block is split in two.
+ * 4. After its own codes, a block stores the code of the next block's first slot, so most searches
+ *    that reach the end of a block need not read the next one. The last block stores `CODE_MAX`.
+ */
+class Blocks {
   /** The raw memory, for hot loops. `cut` and `open` can replace it, so reread it after them. */
   words: Int32Array;
   #usedWords = LEAF_WORDS; // no block has address NONE

@@ -1,7 +1,7 @@
 // Write-ahead log recovery: replays all unflushed logs, oldest first.
 //
 // Recovery only reads and syncs. It never truncates or repairs a log, because the next log's header
-// will record where this one ended (see chain.ts). A database therefore opens on a full disk, and
+// will record where this one ended (`chainLogs`). A database therefore opens on a full disk, and
 // repeating a recovery gives the same result.
 //
 // 1. The replayed records are a prefix of those written, have no gaps, and include everything that
@@ -265,20 +265,6 @@ function provesItsHeader(log: ChainLog): boolean {
   return log.reader !== undefined && log.reader.survey(RECORDS_AT).promisedBytes >= RECORDS_AT;
 }
 
-// Reconstructs the chain of logs: their order, and the offset at which each one ended.
-//
-//    000003.wal            000005.wal            000008.wal
-//    previous 0       <--  previous 3       <--  previous 5
-//                          "3 ended at 900"      "5 ended at 4096"
-//
-// 1. The chain is followed backward from the newest log, using the links in the headers.
-// 2. The end offset that a header declares for the previous log is authoritative (the verdict
-//    'ended by decree'). Any bytes after it were discarded by an earlier recovery.
-// 3. A log that the links skip was discarded entirely, so its declared end is 0.
-// 4. A missing log, or one with a corrupt header, has no link. The log with the next lower number
-//    is assumed to precede it, and has no declared end.
-// 5. The chain stops at `fromLog`, because older logs have been flushed.
-
 /** A log file in the directory. */
 export interface LogFile {
   readonly fileNumber: number;
@@ -286,7 +272,7 @@ export interface LogFile {
 }
 
 /** One log of the chain. */
-export interface ChainLog extends LogFile {
+interface ChainLog extends LogFile {
   /** Undefined if a later header refers to this log but the file is missing. */
   readonly reader: LogReader | undefined;
   readonly file: File | undefined;
@@ -309,10 +295,24 @@ interface Link {
 }
 
 /**
+ * Reconstructs the chain of logs: their order, and the offset at which each one ended.
+ *
+ *    000003.wal            000005.wal            000008.wal
+ *    previous 0       <--  previous 3       <--  previous 5
+ *                          "3 ended at 900"      "5 ended at 4096"
+ *
+ * 1. The chain is followed backward from the newest log, using the links in the headers.
+ * 2. The end offset that a header declares for the previous log is authoritative (the verdict
+ *    'ended by decree'). Any bytes after it were discarded by an earlier recovery.
+ * 3. A log that the links skip was discarded entirely, so its declared end is 0.
+ * 4. A missing log, or one with a corrupt header, has no link. The log with the next lower number
+ *    is assumed to precede it, and has no declared end.
+ * 5. The chain stops at `fromLog`, because older logs have been flushed.
+ *
  * Opens the logs and returns them oldest first. The caller must close their files.
  * @throws FERRIS_IO, FERRIS_UNSUPPORTED
  */
-export function chainLogs(files: Files, logs: readonly LogFile[], fromLog: number): ChainLog[] {
+function chainLogs(files: Files, logs: readonly LogFile[], fromLog: number): ChainLog[] {
   const open = openLogs(files, logs, fromLog);
   const chain: ChainLog[] = [];
   let link: Link | undefined;
@@ -332,7 +332,7 @@ export function chainLogs(files: Files, logs: readonly LogFile[], fromLog: numbe
 }
 
 /** Closes the logs' files. */
-export function closeLogs(logs: readonly { readonly file: File | undefined }[]): void {
+function closeLogs(logs: readonly { readonly file: File | undefined }[]): void {
   for (const log of logs) log.file?.close();
 }
 

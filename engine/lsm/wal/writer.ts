@@ -1,4 +1,5 @@
-// The log writer, which frames records in one buffer and appends them in one call.
+// Writing a log. `LogWriter` frames records in one buffer and appends them in one call, and
+// `Durability` tracks which of them a sync has covered.
 //
 //    payloads  ->  | frame | payload | frame | payload |  ->  file.append
 //
@@ -108,9 +109,7 @@ export class LogWriter {
    *   log)
    */
   append(payload: Uint8Array, lazily?: boolean): number {
-    this.#begin(FRAME_BYTES + payload.length);
-    this.#frame(payload);
-    return this.#write(lazily);
+    return this.appendAll([payload], lazily);
   }
 
   /** Appends a group of records in one write, all or none. Throws the same errors as `append`. */
@@ -208,13 +207,7 @@ export class LogWriter {
   }
 }
 
-// Tracks which writes would survive a power failure.
-//
-// Each write group ends at some offset in some log. Syncs complete in order (env/files.ts, rule 3),
-// so groups also become durable in order. A single number therefore describes the state: every
-// write at or below the durable sequence is safe.
-
-/** The part of a log or file that this module reads. */
+/** The part of a log or file that `Durability` reads. */
 interface Watermark {
   readonly durableBytes: number;
 }
@@ -225,7 +218,13 @@ interface Group {
   readonly lastSequence: number;
 }
 
-/** Derives the durable sequence from the logs' watermarks. */
+/**
+ * Tracks which writes would survive a power failure.
+ *
+ * Each write group ends at some offset in some log. Syncs complete in order (env/files.ts, rule 3),
+ * so groups also become durable in order. A single number therefore describes the state: every
+ * write at or below the durable sequence is safe.
+ */
 export class Durability {
   #durableSequence: number;
   #groups: Group[] = [];

@@ -13,7 +13,7 @@
 //    a backup stream (lsm/backup-stream.ts) while the store continues to accept writes.
 // 4. `restore` writes those files under the prefix of a new generation. The Raft log records the
 //    current generation, so an interrupted restore leaves only unused files.
-// 5. No two generations on a server use the same WAL number; see lsm/manifest/manifest.ts.
+// 5. No two generations on a server use the same WAL number; see `reserveFileNumbers`.
 
 import { concatBytes } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
