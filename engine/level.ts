@@ -107,12 +107,12 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
 
   /** Writes the memtable as a sorted table. @throws LEVEL_DATABASE_NOT_OPEN, LEVEL_IO_ERROR */
   flush(): Promise<void> {
-    return withLevelErrors(() => this.#backend.flush());
+    return withLevelErrors(() => this.#backend.admin.flush());
   }
 
   /** Returns the store's counters since it was opened. @throws LEVEL_DATABASE_NOT_OPEN */
   stats(): Promise<StoreStats> {
-    return withLevelErrors(() => this.#backend.stats());
+    return withLevelErrors(() => this.#backend.admin.stats());
   }
 
   get #backend(): Backend {

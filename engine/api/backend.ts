@@ -1,7 +1,12 @@
-// The asynchronous interface between `Database` and a store. `LocalBackend` runs the store in this
-// thread, `RemoteBackend` forwards calls to a worker, and the backend in cluster/ sends them to a
-// cluster.
+// The asynchronous interfaces between `Database` and a store. `Backend` reads and writes data, and
+// its `Administration` maintains the store.
+//
+//     local/      runs the store in this thread
+//     worker/     sends each call to a local backend in a worker, or to another tab
+//     shared/     lets several openers and tabs use one of those backends
+//     cluster/    turns each call into requests to a cluster
 
+import { copyOf, isBytes } from '../base/bytes.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { BackupFile, CheckpointReport } from '../lsm/backup.ts';
 import type { SyncMode, Tuning, TuningOptions } from '../lsm/options.ts';
@@ -85,8 +90,10 @@ export type ImportId = number;
 /** A backup that is read file by file. The caller must close it. */
 export interface OpenBackup {
   readonly id: BackupId;
-  /** All files, or only the first ones if the backup is generated lazily; see `nextOfBackup`. */
+  /** All files, or only the first ones if the backup is generated lazily. */
   readonly files: readonly BackupFile[];
+  /** Returns the next files of a lazy backup, or none at the end. Read the previous files first. */
+  readonly nextFiles?: () => Promise<readonly BackupFile[]>;
 }
 
 /** Static information about a backend. */
@@ -102,8 +109,10 @@ export interface BackendFacts {
   readonly receiptsSince?: number | undefined;
 }
 
+/** The data operations of an open store. */
 export interface Backend {
   readonly facts: BackendFacts;
+  readonly admin: Administration;
   /** Present only if the store runs in this thread and is not shared. */
   readonly direct?: DirectAccess;
   /**
@@ -171,6 +180,20 @@ export interface Backend {
   isLost?(id: SnapshotId): boolean;
   snapshot(): Promise<SnapshotId>;
   releaseSnapshot(id: SnapshotId): Promise<void>;
+  /** Waits until all earlier writes are durable. Returns undefined if the store keeps no receipts. */
+  receiptsOf?(writer: string): Promise<WriterReceipts | undefined>;
+  /** Asks the owner of a shared database to reopen its store if its storage has failed. */
+  reopenIfFailed?(): void;
+  close(): Promise<void>;
+  /** Simulates a process crash: nothing is synced, flushed or shut down cleanly. */
+  crash(): Promise<void>;
+}
+
+/** The methods of `Backend` that read keys or a range at a snapshot, and keep nothing open. */
+export type ReadName = 'get' | 'getMany' | 'has' | 'scanPage';
+
+/** The operations that maintain, inspect and copy a store. */
+export interface Administration {
   flush(): Promise<void>;
   /** Compacts the tables that overlap `[start, end]` into one sorted run. */
   compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void>;
@@ -193,19 +216,60 @@ export interface Backend {
     offset: number,
     length: number,
   ): Promise<Uint8Array<ArrayBuffer>>;
-  /** Returns the next files, or none at the end. Absent if `openBackup` lists every file. */
-  nextOfBackup?(id: BackupId): Promise<readonly BackupFile[]>;
   closeBackup(id: BackupId): Promise<void>;
-  /** @throws FERRIS_UNSUPPORTED if the store runs in a worker */
+  /** @throws FERRIS_UNSUPPORTED unless the store runs in this thread */
   checkpoint(target: FilesSource): Promise<CheckpointReport>;
   verify(): Promise<VerifyReport>;
-  /** Waits until all earlier writes are durable. Returns undefined if the store keeps no receipts. */
-  receiptsOf?(writer: string): Promise<WriterReceipts | undefined>;
-  /** Asks the owner of a shared database to reopen its store if its storage has failed. */
-  reopenIfFailed?(): void;
-  close(): Promise<void>;
-  /** Simulates a process crash: nothing is synced, flushed or shut down cleanly. */
-  crash(): Promise<void>;
+}
+
+/** A name for each parameter of each method. The compiler reports a missing method or name. */
+export type ParameterNames<T> = {
+  readonly [N in keyof T]-?: Required<T>[N] extends (...args: infer A) => unknown
+    ? { readonly [I in keyof A]: string }
+    : never;
+};
+
+/** The methods that wrappers forward. These names are part of the worker protocol. */
+export const ADMIN_CALLS: ParameterNames<Administration> = {
+  flush: [],
+  compact: ['start', 'end'],
+  setOptions: ['options'],
+  stats: [],
+  latencies: [],
+  beginImport: [],
+  addToImport: ['id', 'batch'],
+  endImport: ['id'],
+  cancelImport: ['id'],
+  openBackup: [],
+  readBackup: ['id', 'name', 'offset', 'length'],
+  closeBackup: ['id'],
+  checkpoint: ['target'],
+  verify: [],
+};
+
+/** Builds an `Administration` from a function that returns the method for each name. */
+export function buildAdmin(
+  methodOf: (name: keyof Administration) => (...args: never) => Promise<unknown>,
+): Administration {
+  const admin: Partial<Record<keyof Administration, unknown>> = {};
+  for (const name of Object.keys(ADMIN_CALLS) as (keyof Administration)[])
+    admin[name] = methodOf(name);
+  return admin as Administration;
+}
+
+/** Returns an `Administration` that passes each call to `run`, which supplies the backend. */
+export function forwardAdmin(
+  run: (call: (backend: Backend) => Promise<unknown>) => Promise<unknown>,
+): Administration {
+  return buildAdmin((name) => {
+    return (...args) => run(({ admin }) => Reflect.apply(admin[name], admin, args));
+  });
+}
+
+/** Copies a buffer or a list of buffers, for a call that is sent after its caller has continued. */
+export function copyArgument<T>(argument: T): T {
+  if (Array.isArray(argument)) return argument.map(copyOf) as T;
+  return isBytes(argument) ? (copyOf(argument) as T) : argument;
 }
 
 /** The target size of a scan page: large enough to amortize a request, small enough to be quick. */

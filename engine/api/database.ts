@@ -464,7 +464,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @throws FERRIS_UNSUPPORTED on a cluster
    */
   flush(): Promise<void> {
-    return this.self().#backend.flush();
+    return this.self().#backend.admin.flush();
   }
 
   /**
@@ -474,7 +474,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    */
   async compact(range?: KeyRange<Encodable<K>>): Promise<void> {
     const { start, end } = boundsOf(optionsOf('compact', range, KEY_RANGE), this.self().#encodings);
-    await this.self().#backend.compact(start, end);
+    await this.self().#backend.admin.compact(start, end);
   }
 
   /**
@@ -483,7 +483,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    *   FERRIS_UNSUPPORTED on a cluster
    */
   async setOptions(options: TuningOptions): Promise<Tuning> {
-    return this.self().#backend.setOptions(
+    return this.self().#backend.admin.setOptions(
       cloneable(optionsOf('setOptions', options, TUNING_OPTIONS)),
     );
   }
@@ -523,7 +523,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    *   runs in a worker or on a cluster, where `backup` works instead
    */
   checkpoint(target: FilesSource): Promise<CheckpointReport> {
-    return this.self().#backend.checkpoint(target);
+    return this.self().#backend.admin.checkpoint(target);
   }
 
   /**
@@ -531,7 +531,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * cluster, compares the replicas of each range instead.
    */
   verify(): Promise<VerifyReport> {
-    return this.self().#backend.verify();
+    return this.self().#backend.admin.verify();
   }
 
   /**
@@ -539,7 +539,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    * @throws FERRIS_UNSUPPORTED on a cluster
    */
   stats(): Promise<StoreStats> {
-    return this.self().#backend.stats();
+    return this.self().#backend.admin.stats();
   }
 
   /**
@@ -548,8 +548,8 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    */
   async properties(): Promise<Properties> {
     const [stats, latencies] = await Promise.all([
-      this.self().#backend.stats(),
-      this.self().#backend.latencies(),
+      this.self().#backend.admin.stats(),
+      this.self().#backend.admin.latencies(),
     ]);
     return {
       ...stats,

@@ -9,7 +9,7 @@ import type { Clock } from '../env/clock.ts';
 import { BackupWriter } from '../lsm/backup-stream.ts';
 import { ExportReader, ExportWriter } from '../lsm/export-stream.ts';
 import type { ScanRange } from '../lsm/scan.ts';
-import type { Backend, OpenBackup } from './backend.ts';
+import type { Backend } from './backend.ts';
 import type { EncodingPair } from './encoding.ts';
 import { boundsOf, type KeyRange } from './operations.ts';
 
@@ -46,17 +46,17 @@ export async function* exportChunks(
 }
 
 /** Adds batches to an import as they arrive, and completes it at the end of the stream. */
-export async function importChunks(backend: Backend, stream: ByteStream): Promise<number> {
+export async function importChunks({ admin }: Backend, stream: ByteStream): Promise<number> {
   const reader = new ExportReader();
-  const id = await backend.beginImport();
+  const id = await admin.beginImport();
   try {
     for await (const chunk of chunksOf(stream))
-      for (const batch of reader.push(chunk)) await backend.addToImport(id, batch);
+      for (const batch of reader.push(chunk)) await admin.addToImport(id, batch);
     const entries = reader.finish();
-    await backend.endImport(id);
+    await admin.endImport(id);
     return entries;
   } catch (error) {
-    await backend.cancelImport(id).catch(() => {}); // report the original error
+    await admin.cancelImport(id).catch(() => {}); // report the original error
     throw error;
   }
 }
@@ -65,10 +65,10 @@ export async function importChunks(backend: Backend, stream: ByteStream): Promis
 const CHUNK_BYTES = 256 << 10;
 
 export async function* backupChunks(
-  backend: Backend,
+  { admin }: Backend,
   clock: Clock,
 ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
-  const backup = await backend.openBackup();
+  const backup = await admin.openBackup();
   try {
     const writer = new BackupWriter();
     yield writer.header(clock.nowMs());
@@ -76,25 +76,17 @@ export async function* backupChunks(
     while (files.length > 0) {
       for (const { name, sizeBytes } of files) {
         yield writer.file(name, sizeBytes);
-        for await (const bytes of fileChunks(backend, backup, name, sizeBytes))
-          yield writer.bytes(bytes);
+        for (let at = 0; at < sizeBytes; at += CHUNK_BYTES) {
+          const length = Math.min(CHUNK_BYTES, sizeBytes - at);
+          yield writer.bytes(await admin.readBackup(backup.id, name, at, length));
+        }
       }
-      files = (await backend.nextOfBackup?.(backup.id)) ?? [];
+      files = (await backup.nextFiles?.()) ?? [];
     }
     yield writer.trailer();
   } finally {
-    await backend.closeBackup(backup.id);
+    await admin.closeBackup(backup.id);
   }
-}
-
-async function* fileChunks(
-  backend: Backend,
-  { id }: OpenBackup,
-  name: string,
-  sizeBytes: number,
-): AsyncGenerator<Uint8Array, void, void> {
-  for (let at = 0; at < sizeBytes; at += CHUNK_BYTES)
-    yield await backend.readBackup(id, name, at, Math.min(CHUNK_BYTES, sizeBytes - at));
 }
 
 /**

@@ -87,12 +87,7 @@ export class SimulatedCluster extends Handle {
     const client: ClusterClient = { request: (request, signal) => self.#request(request, signal) };
     const backend = new ClusterBackend('a simulated cluster', client, undefined, self.#nextHoldId);
     self.#backends.push(backend);
-    return new Database(
-      backend.asBackend(),
-      checkEncoding(encoding),
-      undefined,
-      COMMIT_RELATIVE_CLOCK,
-    );
+    return new Database(backend, checkEncoding(encoding), undefined, COMMIT_RELATIVE_CLOCK);
   }
 
   /** The number of read versions in use by transactions and snapshots. */

@@ -1,4 +1,7 @@
-// Backups of a cluster: its contents at one version, written as the files of an embedded database.
+// The `Administration` of a cluster: import, backup and verification. The methods that manage a
+// single store's files, such as `flush` and `compact`, are rejected.
+//
+// A backup is the cluster's contents at one version, written as the files of an embedded database:
 //
 //     the cluster, at a held version ──> a table ──> read ──> the next table ──> ...
 //
@@ -13,11 +16,14 @@ import type { RangeComparison, SkipReason } from '../../distributed/client/compa
 import type { NodeId } from '../../env/program.ts';
 import type { BackupFile } from '../../lsm/backup.ts';
 import { BackupTables } from '../../lsm/backup-tables.ts';
+import { Batch, readBatch } from '../../lsm/batch.ts';
+import { KIND_EXPIRING } from '../../lsm/entry.ts';
+import { expiresMsOf, expiringValue } from '../../lsm/expiry.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import type { Problem, VerifyReport } from '../../lsm/verify.ts';
-import type { BackupId } from '../backend.ts';
+import type { Administration, BackupId, ImportId, OpenBackup } from '../backend.ts';
 import { SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
-import { accepted, type ClusterClient, noResponse } from './cluster-client.ts';
+import { accepted, type ClusterClient, noResponse, unsupported } from './cluster-client.ts';
 import type { AddressLookup } from './cluster-status.ts';
 
 interface OpenClusterBackup {
@@ -26,25 +32,98 @@ interface OpenClusterBackup {
   isComplete: boolean;
 }
 
-export class ClusterBackups {
-  readonly #open = new Map<BackupId, OpenClusterBackup>();
-  #nextId: BackupId = 1;
+/** The operations of the backend on which imports and backups are built. */
+interface ClusterData {
+  assertOpen(): void;
+  write(batch: Uint8Array): Promise<void>;
+  /** Holds the latest version, and returns its entries as puts and expiring puts in key order. */
+  readAll(): Promise<{ version: number; batches: OpenClusterBackup['batches'] }>;
+}
 
-  /** @param batches every entry at `version`, as puts and expiring puts in ascending key order */
-  open(version: number, batches: AsyncGenerator<Uint8Array, void, void>): BackupId {
-    useDeflate();
-    const id = this.#nextId++;
-    const tables = new BackupTables(version, SYSTEM_CLOCK);
-    this.#open.set(id, { tables, batches, isComplete: false });
-    return id;
+export class ClusterAdmin implements Administration {
+  readonly #client: ClusterClient;
+  readonly #data: ClusterData;
+  readonly #backups = new Map<BackupId, OpenClusterBackup>();
+  #lastId = 0;
+
+  constructor(client: ClusterClient, data: ClusterData) {
+    this.#client = client;
+    this.#data = data;
+  }
+
+  readonly flush = (): Promise<never> => Promise.reject(unsupported('flush'));
+  readonly compact = (): Promise<never> => Promise.reject(unsupported('compact'));
+  readonly setOptions = (): Promise<never> => Promise.reject(unsupported('setOptions'));
+  readonly stats = (): Promise<never> => Promise.reject(unsupported('stats'));
+  readonly latencies = (): Promise<never> => Promise.reject(unsupported('latencies'));
+  readonly checkpoint = (): Promise<never> => Promise.reject(unsupported('checkpoint'));
+
+  async beginImport(): Promise<ImportId> {
+    this.#data.assertOpen();
+    return ++this.#lastId;
   }
 
   /**
-   * Returns the next files, or none at the end. Read the previous files first.
-   * @throws FERRIS_CLOSED, and the errors of `batches`
+   * Commits each batch separately, so readers can see a partial import, and that part remains if
+   * the import fails.
    */
-  async next(id: BackupId): Promise<readonly BackupFile[]> {
-    const open = this.#get(id);
+  async addToImport(_id: ImportId, batch: Uint8Array): Promise<void> {
+    const nowMs = SYSTEM_CLOCK.nowMs();
+    const writes = new Batch(batch.length);
+    readBatch(batch, (kind, key, value) => {
+      if (kind !== KIND_EXPIRING) writes.put(key, value);
+      else writes.putExpiring(key, expiringValue(value), Math.max(0, expiresMsOf(value) - nowMs));
+    });
+    await this.#data.write(writes.bytes);
+  }
+
+  async endImport(): Promise<void> {}
+
+  async cancelImport(): Promise<void> {}
+
+  async openBackup(): Promise<OpenBackup> {
+    const { version, batches } = await this.#data.readAll();
+    useDeflate();
+    const id = ++this.#lastId;
+    const tables = new BackupTables(version, SYSTEM_CLOCK);
+    this.#backups.set(id, { tables, batches, isComplete: false });
+    try {
+      return { id, files: await this.#nextFiles(id), nextFiles: () => this.#nextFiles(id) };
+    } catch (error) {
+      await this.closeBackup(id);
+      throw error;
+    }
+  }
+
+  /** @throws FERRIS_CLOSED */
+  async readBackup(
+    id: BackupId,
+    name: string,
+    offset: number,
+    length: number,
+  ): Promise<Uint8Array<ArrayBuffer>> {
+    return this.#backup(id).tables.read(name, offset, length);
+  }
+
+  /** Does nothing if the backup is already closed. */
+  async closeBackup(id: BackupId): Promise<void> {
+    const open = this.#backups.get(id);
+    this.#backups.delete(id);
+    await open?.batches.return();
+  }
+
+  async verify(): Promise<VerifyReport> {
+    this.#data.assertOpen();
+    return verifyCluster(this.#client);
+  }
+
+  /** Closes the open backups. */
+  async close(): Promise<void> {
+    for (const id of [...this.#backups.keys()]) await this.closeBackup(id);
+  }
+
+  async #nextFiles(id: BackupId): Promise<readonly BackupFile[]> {
+    const open = this.#backup(id);
     while (!open.isComplete) {
       const { done, value } = await open.batches.next();
       open.isComplete = done === true;
@@ -55,39 +134,12 @@ export class ClusterBackups {
     return [];
   }
 
-  /** @throws FERRIS_CLOSED */
-  async read(
-    id: BackupId,
-    name: string,
-    offset: number,
-    length: number,
-  ): Promise<Uint8Array<ArrayBuffer>> {
-    return this.#get(id).tables.read(name, offset, length);
-  }
-
-  /** Does nothing if the backup is already closed. */
-  async close(id: BackupId): Promise<void> {
-    const open = this.#open.get(id);
-    this.#open.delete(id);
-    await open?.batches.return();
-  }
-
-  async closeAll(): Promise<void> {
-    for (const id of [...this.#open.keys()]) await this.close(id);
-  }
-
-  #get(id: BackupId): OpenClusterBackup {
-    const open = this.#open.get(id);
+  #backup(id: BackupId): OpenClusterBackup {
+    const open = this.#backups.get(id);
     if (open !== undefined) return open;
     throw new FerrisError('FERRIS_CLOSED', 'this backup has ended; start a new one');
   }
 }
-
-// `verify` on a cluster, which compares the replicas of one range after another
-// (distributed/client/compare-replicas.ts) and describes what it finds.
-//
-// Each range has its own version, so a long run keeps no old data on the servers, and a server that
-// restarts affects only the range that is being read.
 
 /**
  * A problem has the code FERRIS_CORRUPTION if replicas differ, and FERRIS_NO_QUORUM if a replica
@@ -112,7 +164,12 @@ const SKIPS: Record<SkipReason, string> = {
     'its store is damaged or being rebuilt; wait until status shows it as healthy, and run verify again',
 };
 
-/** @throws FERRIS_NO_QUORUM if no leader responds */
+/**
+ * Compares the replicas of one range after another (distributed/client/compare-replicas.ts). Each
+ * range has its own version, so a long run keeps no old data on the servers, and a server that
+ * restarts affects only the range that is being read.
+ * @throws FERRIS_NO_QUORUM if no leader responds
+ */
 export async function verifyCluster(
   client: ClusterClient,
   addressOf?: AddressLookup,

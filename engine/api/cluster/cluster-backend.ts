@@ -4,8 +4,7 @@
 //     get, scan      read at the snapshot's version, or else at the latest version
 //     commit         appends one log record: commits, aborts, or fails with FERRIS_UNKNOWN_OUTCOME
 //
-// Methods that manage a single store's files, such as `flush` and `compact`, are rejected. Every
-// key and batch is copied before it goes to the client, so callers may reuse their buffers.
+// Every key and batch is copied before it goes to the client, so callers may reuse their buffers.
 //
 // `close` rejects new calls and waits for the reads and commits in flight. Each of those ends by
 // itself, at the latest when the client's timeout expires. It does not wait for the reads of
@@ -14,22 +13,15 @@
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
 import { COMMIT_BYTES_MAX } from '../../distributed/records.ts';
-import type { BackupFile } from '../../lsm/backup.ts';
-import { Batch, BatchHeader, checkBatch, readBatch } from '../../lsm/batch.ts';
-import { KIND_EXPIRING } from '../../lsm/entry.ts';
-import { expiresMsOf, expiringValue } from '../../lsm/expiry.ts';
+import { BatchHeader, checkBatch, readBatch } from '../../lsm/batch.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
-import type { VerifyReport } from '../../lsm/verify.ts';
 import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
 import type {
   Backend,
   BackendFacts,
-  BackupId,
   CommitRequest,
   CommitResult,
-  ImportId,
-  OpenBackup,
   PageRange,
   ScanId,
   ScanPage,
@@ -38,7 +30,7 @@ import type {
 } from '../backend.ts';
 import { SYSTEM_CLOCK } from '../scheduling.ts';
 import type { BackgroundRange } from '../subscription.ts';
-import { ClusterBackups, verifyCluster } from './cluster-admin.ts';
+import { ClusterAdmin } from './cluster-admin.ts';
 import {
   accepted,
   type ClusterClient,
@@ -84,11 +76,9 @@ type WatchTarget =
   | { readonly key: Uint8Array; readonly seen: Uint8Array | undefined }
   | { readonly span: KeySpan; readonly ignoresExpiry: true | undefined };
 
-/** Methods whose presence callers test. `await` tests for `then`. */
-const OPTIONAL_METHODS = new Set<string | symbol>(['direct', 'getNow', 'isLost', 'then']);
-
-export class ClusterBackend {
+export class ClusterBackend implements Backend {
   readonly facts: BackendFacts;
+  readonly admin: ClusterAdmin;
   readonly #client: ClusterClient;
   readonly #end: () => Promise<void>;
   readonly #moments = new Map<SnapshotId, Promise<ReadMoment>>();
@@ -97,7 +87,6 @@ export class ClusterBackend {
   readonly #holds: ClusterHolds;
   readonly #scans = new Map<ScanId, ClusterScan>();
   readonly #watches = new Map<WatchId, AbortController>();
-  readonly #backups = new ClusterBackups();
   readonly #inFlight = new Set<Promise<unknown>>();
   #lastId = 0;
   #closing: Promise<void> | undefined;
@@ -123,18 +112,12 @@ export class ClusterBackend {
     this.#client = client;
     this.#holds = new ClusterHolds(client, nextHoldId);
     this.#end = end;
-  }
-
-  /** Returns a complete `Backend`, whose missing required methods throw FERRIS_UNSUPPORTED. */
-  asBackend(): Backend {
-    const reject = (call: string) => async () => {
-      throw unsupported(call);
-    };
-    return new Proxy(this as unknown as Backend, {
-      get: (_target, name) => {
-        const own = Reflect.get(this, name, this);
-        if (own === undefined) return OPTIONAL_METHODS.has(name) ? undefined : reject(String(name));
-        return typeof own === 'function' ? own.bind(this) : own;
+    this.admin = new ClusterAdmin(client, {
+      assertOpen: () => this.#assertOpen(),
+      write: (batch) => this.write(batch, undefined, undefined),
+      readAll: async () => {
+        const held = await this.#track(() => this.#holds.take(ALL_KEYS));
+        return { version: held.version, batches: this.#allEntriesAt(held) };
       },
     });
   }
@@ -275,61 +258,6 @@ export class ClusterBackend {
     this.#watches.get(id)?.abort();
   }
 
-  async beginImport(): Promise<ImportId> {
-    this.#assertOpen();
-    return ++this.#lastId;
-  }
-
-  /**
-   * Commits each batch separately, so readers can see a partial import, and that part remains if
-   * the import fails.
-   */
-  async addToImport(_id: ImportId, batch: Uint8Array): Promise<void> {
-    const nowMs = SYSTEM_CLOCK.nowMs();
-    const writes = new Batch(batch.length);
-    readBatch(batch, (kind, key, value) => {
-      if (kind !== KIND_EXPIRING) writes.put(key, value);
-      else writes.putExpiring(key, expiringValue(value), Math.max(0, expiresMsOf(value) - nowMs));
-    });
-    await this.write(writes.bytes, undefined, undefined);
-  }
-
-  async endImport(): Promise<void> {}
-
-  async cancelImport(): Promise<void> {}
-
-  async openBackup(): Promise<OpenBackup> {
-    const moment = await this.#track(() => this.#holds.take(ALL_KEYS));
-    const id = this.#backups.open(moment.version, this.#allEntriesAt(moment));
-    try {
-      return { id, files: await this.#backups.next(id) };
-    } catch (error) {
-      await this.#backups.close(id);
-      throw error;
-    }
-  }
-
-  nextOfBackup(id: BackupId): Promise<readonly BackupFile[]> {
-    return this.#backups.next(id);
-  }
-
-  async readBackup(
-    id: BackupId,
-    name: string,
-    offset: number,
-    length: number,
-  ): Promise<Uint8Array<ArrayBuffer>> {
-    return this.#backups.read(id, name, offset, length);
-  }
-
-  async closeBackup(id: BackupId): Promise<void> {
-    await this.#backups.close(id);
-  }
-
-  verify(): Promise<VerifyReport> {
-    return this.#track(() => verifyCluster(this.#client), true);
-  }
-
   snapshotNow(): SnapshotId {
     this.#assertOpen();
     const id = ++this.#lastId;
@@ -367,10 +295,14 @@ export class ClusterBackend {
     return this.#closing;
   }
 
+  async crash(): Promise<void> {
+    throw unsupported('crash');
+  }
+
   async #close(): Promise<void> {
     for (const ended of this.#watches.values()) ended.abort(closed());
     await Promise.all([...this.#inFlight].map((call) => call.catch(() => {})));
-    await this.#backups.closeAll();
+    await this.admin.close();
     await this.#holds.releaseAll();
     await this.#end();
   }

@@ -79,7 +79,7 @@ export class ClusterDatabase<
     restore?: Restorer,
   ) {
     const typed = typeof client === 'function' ? jsonClient(client) : client;
-    const backend = new ClusterBackend('a cluster', typed, end).asBackend();
+    const backend = new ClusterBackend('a cluster', typed, end);
     super(backend, encoding, undefined, COMMIT_RELATIVE_CLOCK);
     this.#client = typed;
     this.#backend = backend;

@@ -1,76 +1,151 @@
-// Backups, checkpoints and verification of a running store. These jobs read pinned tables in
-// slices, so other work continues in between.
+// The `Administration` of a store that runs in the calling thread.
+//
+// Backups, checkpoints and verification read pinned tables in slices, so other work continues in
+// between. An import is an ingest (lsm/ingest.ts) that becomes visible atomically when it ends:
+//
+//     begin      add, add, ...                  end
+//       |        tables are written while       writes are blocked while the
+//       |        other writes continue          tables are installed
+//
+// An import that is canceled or interrupted by a crash leaves no entries behind.
 
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Clock } from '../../env/clock.ts';
 import type { Files, FilesSource } from '../../env/files.ts';
-import {
-  BackupFiles,
-  type CheckpointReport,
-  checkpoint,
-  type PinnedTables,
-} from '../../lsm/backup.ts';
-import { Ingest, type Pause } from '../../lsm/ingest.ts';
+import { BackupFiles, type CheckpointReport, checkpoint } from '../../lsm/backup.ts';
+import { Ingest } from '../../lsm/ingest.ts';
+import type { Tuning, TuningOptions } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
+import type { StoreStats } from '../../lsm/store-stats.ts';
 import { type VerifyReport, verifyFiles } from '../../lsm/verify.ts';
-import type { BackupId, ImportId, OpenBackup } from '../backend.ts';
+import type { Administration, BackupId, ImportId, OpenBackup } from '../backend.ts';
 import { yieldIfDue } from '../scheduling.ts';
+import type { Latencies, LatencyReport } from './latencies.ts';
+import type { StoreDriver } from './store-driver.ts';
+import type { Watches } from './watches.ts';
 
-/** Tracks a store's open backups, and runs its checkpoints and verifications. */
-export class TableJobs {
+export class LocalAdmin implements Administration {
+  readonly #driver: StoreDriver;
   readonly #files: Files;
   readonly #clock: Clock;
-  readonly #open = new Map<BackupId, BackupFiles>();
-  #nextId: BackupId = 1;
+  readonly #latencies: Latencies;
+  readonly #watches: Watches;
+  readonly #imports = new Map<ImportId, Ingest>();
+  readonly #backups = new Map<BackupId, BackupFiles>();
+  #lastId = 0;
 
-  constructor(files: Files, clock: Clock) {
+  constructor(
+    driver: StoreDriver,
+    files: Files,
+    clock: Clock,
+    latencies: Latencies,
+    watches: Watches,
+  ) {
+    this.#driver = driver;
     this.#files = files;
     this.#clock = clock;
+    this.#latencies = latencies;
+    this.#watches = watches;
   }
 
-  /** The number of open backups. */
-  get count(): number {
-    return this.#open.size;
+  /** The number of open imports and backups. */
+  get heldCount(): number {
+    return this.#imports.size + this.#backups.size;
   }
 
-  open(pinned: PinnedTables): OpenBackup {
-    const files = new BackupFiles(pinned, this.#clock);
-    const id = this.#nextId++;
-    this.#open.set(id, files);
-    return { id, files: files.list };
+  flush(): Promise<void> {
+    return this.#driver.flush();
   }
 
-  /** @throws FERRIS_CLOSED, FERRIS_IO */
-  read(id: BackupId, name: string, offset: number, length: number): Uint8Array<ArrayBuffer> {
-    const files = this.#open.get(id);
-    if (files !== undefined) return files.read(name, offset, length);
-    throw new FerrisError('FERRIS_CLOSED', 'this backup has ended; start a new one');
+  compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
+    return this.#driver.compact(start, end);
   }
 
-  /** Closes a backup. Has no effect if it is already closed. */
-  close(id: BackupId): void {
-    this.#open.get(id)?.close();
-    this.#open.delete(id);
+  async setOptions(options: TuningOptions): Promise<Tuning> {
+    const store = this.#usable();
+    store.setOptions(options);
+    return store.options;
   }
 
-  closeAll(): void {
-    for (const id of this.#open.keys()) this.close(id);
+  async stats(): Promise<StoreStats> {
+    return this.#usable().stats();
   }
 
-  /** @param assertOpen throws if the store has been closed */
-  async checkpoint(
-    pinned: PinnedTables,
-    target: FilesSource,
-    assertOpen: () => void,
-  ): Promise<CheckpointReport> {
+  async latencies(): Promise<LatencyReport> {
+    this.#usable();
+    return this.#latencies.report();
+  }
+
+  async beginImport(): Promise<ImportId> {
+    const store = this.#usable();
+    await relievePressure(store, this.#driver);
+    const ingest = new Ingest(store);
+    while (!ingest.ready) await this.#driver.pause('until durable');
+    this.#imports.set(++this.#lastId, ingest);
+    return this.#lastId;
+  }
+
+  async addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
+    await yieldIfDue();
+    await this.#driver.maintainVolume();
+    this.#usable();
+    const ingest = this.#imports.get(id);
+    if (ingest === undefined) throw ended('import');
+    ingest.add(batch);
+  }
+
+  async endImport(id: ImportId): Promise<void> {
+    await this.#driver.maintainVolume();
+    this.#usable();
+    await this.#driver.withoutWrites(async () => {
+      try {
+        for (const pause of this.#imports.get(id)?.install() ?? []) await this.#driver.pause(pause);
+        this.#imports.delete(id);
+      } finally {
+        this.#release(id);
+      }
+    });
+    this.#watches.checkAll();
+  }
+
+  async cancelImport(id: ImportId): Promise<void> {
+    this.#release(id);
+  }
+
+  async openBackup(): Promise<OpenBackup> {
+    await this.flush();
+    const files = new BackupFiles(this.#usable().pinTables(), this.#clock);
+    this.#backups.set(++this.#lastId, files);
+    return { id: this.#lastId, files: files.list };
+  }
+
+  async readBackup(
+    id: BackupId,
+    name: string,
+    offset: number,
+    length: number,
+  ): Promise<Uint8Array<ArrayBuffer>> {
+    await yieldIfDue();
+    this.#usable();
+    const files = this.#backups.get(id);
+    if (files === undefined) throw ended('backup');
+    return files.read(name, offset, length);
+  }
+
+  async closeBackup(id: BackupId): Promise<void> {
+    this.#release(id);
+  }
+
+  async checkpoint(target: FilesSource): Promise<CheckpointReport> {
+    await this.flush();
+    const pinned = this.#usable().pinTables();
     try {
       const volume = await target.mount();
       try {
-        const upkeep = async () => {
-          assertOpen();
+        return await inSlices(checkpoint(pinned, volume.files, this.#clock), async () => {
+          this.#usable();
           if (volume.upkeepDue) await volume.upkeep();
-        };
-        return await inSlices(checkpoint(pinned, volume.files, this.#clock), upkeep);
+        });
       } finally {
         await volume.close();
       }
@@ -79,15 +154,38 @@ export class TableJobs {
     }
   }
 
-  /** @param assertOpen throws if the store has been closed */
-  async verify(pinned: PinnedTables, assertOpen: () => void): Promise<VerifyReport> {
+  async verify(): Promise<VerifyReport> {
+    await this.#driver.applied();
+    const pinned = this.#usable().pinTables();
     try {
       const slices = verifyFiles(this.#files, pinned.version, this.#clock);
-      return await inSlices(slices, async () => assertOpen());
+      return await inSlices(slices, async () => void this.#usable());
     } finally {
       pinned.release();
     }
   }
+
+  /** Ends the open backups and imports. */
+  close(): void {
+    for (const id of [...this.#backups.keys(), ...this.#imports.keys()]) this.#release(id);
+  }
+
+  /** Closes the backup or abandons the import with this ID, unless it has already ended. */
+  #release(id: BackupId | ImportId): void {
+    this.#backups.get(id)?.close();
+    this.#backups.delete(id);
+    this.#imports.get(id)?.abandon();
+    this.#imports.delete(id);
+  }
+
+  /** Returns the store. @throws FERRIS_CLOSED if the database was closed or has crashed */
+  #usable(): Store {
+    return this.#driver.store;
+  }
+}
+
+function ended(what: 'import' | 'backup'): FerrisError {
+  return new FerrisError('FERRIS_CLOSED', `this ${what} has ended; start a new one`);
 }
 
 /** Runs a generator to completion, yielding to the event loop between steps when due. */
@@ -107,82 +205,11 @@ async function inSlices<T>(
   }
 }
 
-// Bulk imports into a local store. Each import is an ingest (lsm/ingest.ts) that becomes visible
-// atomically when it ends.
-//
-//     begin      add, add, ...                  end
-//       |        tables are written while       writes are blocked while the
-//       |        other writes continue          tables are installed
-//
-// An import that is canceled or interrupted by a crash leaves no entries behind.
-
-/**
- * Yields to other tasks, or waits until more data is durable.
- * @throws FERRIS_CLOSED if the store has been closed
- */
-export type PauseHandler = (pause: Pause) => Promise<void>;
-
-/** The imports in progress on one store. */
-export class Imports {
-  readonly #open = new Map<ImportId, Ingest>();
-  #nextId: ImportId = 1;
-  #ending = 0;
-
-  get count(): number {
-    return this.#open.size;
-  }
-
-  /** True while an import is being installed, which blocks writes. */
-  get holdsWrites(): boolean {
-    return this.#ending > 0;
-  }
-
-  /** @param ahead the sequence numbers to leave for concurrent writes; see `Ingest` */
-  async begin(store: Store, onPause: PauseHandler, ahead?: number): Promise<ImportId> {
-    await relievePressure(store, onPause);
-    const ingest = new Ingest(store, ahead);
-    while (!ingest.ready) await onPause('until durable');
-    const id = this.#nextId++;
-    this.#open.set(id, ingest);
-    return id;
-  }
-
-  /** Adds a batch whose keys follow those of the previous batch. @throws as `Ingest.add` */
-  add(id: ImportId, batch: Uint8Array): void {
-    const ingest = this.#open.get(id);
-    if (ingest === undefined)
-      throw new FerrisError('FERRIS_CLOSED', 'this import has ended; start a new one');
-    ingest.add(batch);
-  }
-
-  /** Resolves when the whole import is visible and durable. @throws as `Ingest.install` */
-  async end(id: ImportId, onPause: PauseHandler): Promise<void> {
-    this.#ending++;
-    try {
-      for (const pause of this.#open.get(id)?.install() ?? []) await onPause(pause);
-      this.#open.delete(id);
-    } finally {
-      this.#ending--;
-      this.cancel(id);
-    }
-  }
-
-  /** Abandons an import. Has no effect if the import has already ended. */
-  cancel(id: ImportId): void {
-    this.#open.get(id)?.abandon();
-    this.#open.delete(id);
-  }
-
-  cancelAll(): void {
-    for (const id of this.#open.keys()) this.cancel(id);
-  }
-}
-
 /**
  * Applies the back-pressure that an ingest would otherwise bypass. Without it, a program that only
  * opens, imports and closes would add tables to level 0 without ever compacting them.
  */
-async function relievePressure(store: Store, onPause: PauseHandler): Promise<void> {
+async function relievePressure(store: Store, driver: StoreDriver): Promise<void> {
   // Concurrent writes drive compaction themselves, and could sustain the pressure indefinitely.
   const { lastSequence } = store;
   while (store.workDue && store.pressure !== 'none' && store.lastSequence === lastSequence) {
@@ -192,6 +219,6 @@ async function relievePressure(store: Store, onPause: PauseHandler): Promise<voi
       if (isFerrisError(error)) return; // a failed compaction does not block writers
       throw error;
     }
-    await onPause('slice');
+    await driver.pause('slice');
   }
 }

@@ -1,33 +1,27 @@
 // The backend for a store that runs in the calling thread.
 //
-//     write, flush, compact  --->  store-driver.ts: group commit and background work
+//     write, commit          --->  store-driver.ts: group commit and background work
 //     get, scan, snapshot    --->  the store, synchronously
-//     backup, verify, import --->  table-jobs.ts, imports.ts
+//     admin                  --->  local-admin.ts
 
 import { copyOf } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
-import type { FilesSource, Volume } from '../../env/files.ts';
-import type { CheckpointReport } from '../../lsm/backup.ts';
+import type { Volume } from '../../env/files.ts';
 import { Batch, BatchHeader } from '../../lsm/batch.ts';
-import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
+import type { SyncMode } from '../../lsm/options.ts';
 import type { ScanRange } from '../../lsm/scan.ts';
 import type { Snapshot } from '../../lsm/snapshots.ts';
 import type { Store } from '../../lsm/store.ts';
-import type { StoreStats } from '../../lsm/store-stats.ts';
-import type { VerifyReport } from '../../lsm/verify.ts';
 import type { Trace } from '../../trace/events.ts';
 import { Committer, type Verdict } from '../../txn/committer.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
 import type {
   Backend,
   BackendFacts,
-  BackupId,
   CommitRequest,
   CommitResult,
   DirectAccess,
   DirectCursor,
-  ImportId,
-  OpenBackup,
   PageRange,
   PageSource,
   ScanId,
@@ -37,9 +31,9 @@ import type {
   WatchId,
   WriterReceipts,
 } from '../backend.ts';
-import { type Clock, returnAfterYield, SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
-import { Latencies, type LatencyReport } from './latencies.ts';
-import { Imports, TableJobs } from './local-admin.ts';
+import { type Clock, returnAfterYield, SYSTEM_CLOCK } from '../scheduling.ts';
+import { Latencies } from './latencies.ts';
+import { LocalAdmin } from './local-admin.ts';
 import { LocalPages, OpenReaders } from './open-readers.ts';
 import type { Receipts } from './receipts.ts';
 import { closed, StoreDriver } from './store-driver.ts';
@@ -53,11 +47,10 @@ const LOOKUPS_PER_YIELD_CHECK = 64;
 export class LocalBackend implements Backend, DirectAccess {
   readonly direct: DirectAccess = this;
   readonly facts: BackendFacts;
+  readonly admin: LocalAdmin;
   readonly #volume: Volume;
   readonly #store: Store;
   readonly #readers: OpenReaders;
-  readonly #jobs: TableJobs;
-  readonly #imports = new Imports();
   readonly #latencies = new Latencies();
   readonly #committer: Committer;
   readonly #watches: Watches;
@@ -77,20 +70,13 @@ export class LocalBackend implements Backend, DirectAccess {
     this.#store = store;
     this.#receipts = receipts;
     this.#readers = new OpenReaders(store);
-    this.#jobs = new TableJobs(volume.files, clock);
     this.#committer = new Committer(store, trace);
     const watches = new Watches(store, clock);
     this.#watches = watches;
     const onWrote = (payloads: readonly Uint8Array[]): void => watches.wrote(payloads);
-    this.#driver = new StoreDriver(
-      volume,
-      store,
-      this.#imports,
-      this.#latencies,
-      onWrote,
-      receipts,
-    );
+    this.#driver = new StoreDriver(volume, store, this.#latencies, onWrote, receipts);
     this.#driver.onRemoved = (failure) => watches.rejectAll(failure);
+    this.admin = new LocalAdmin(this.#driver, volume.files, clock, this.#latencies, watches);
     this.facts = {
       kind: volume.kind,
       name: volume.name,
@@ -272,7 +258,7 @@ export class LocalBackend implements Backend, DirectAccess {
 
   /** The number of open snapshots, scans, backups, imports and watches. */
   get heldCount(): number {
-    return this.#readers.count + this.#jobs.count + this.#imports.count + this.#watches.count;
+    return this.#readers.count + this.admin.heldCount + this.#watches.count;
   }
 
   async snapshot(): Promise<SnapshotId> {
@@ -287,80 +273,6 @@ export class LocalBackend implements Backend, DirectAccess {
 
   async releaseSnapshot(id: SnapshotId): Promise<void> {
     this.#readers.releaseSnapshot(id);
-  }
-
-  flush(): Promise<void> {
-    return this.#driver.flush();
-  }
-
-  compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
-    return this.#driver.compact(start, end);
-  }
-
-  async setOptions(options: TuningOptions): Promise<Tuning> {
-    this.#usable().setOptions(options);
-    return this.#store.options;
-  }
-
-  async beginImport(ahead?: number): Promise<ImportId> {
-    return this.#imports.begin(this.#usable(), this.#driver.onPause, ahead);
-  }
-
-  async addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
-    await yieldIfDue();
-    await this.#driver.maintainVolume();
-    this.#usable();
-    this.#imports.add(id, batch);
-  }
-
-  async endImport(id: ImportId): Promise<void> {
-    await this.#driver.maintainVolume();
-    this.#usable();
-    await this.#imports.end(id, this.#driver.onPause).finally(() => this.#driver.resume());
-    this.#watches.checkAll();
-  }
-
-  async cancelImport(id: ImportId): Promise<void> {
-    this.#imports.cancel(id);
-  }
-
-  async openBackup(): Promise<OpenBackup> {
-    await this.flush();
-    return this.#jobs.open(this.#usable().pinTables());
-  }
-
-  async readBackup(
-    id: BackupId,
-    name: string,
-    offset: number,
-    length: number,
-  ): Promise<Uint8Array<ArrayBuffer>> {
-    await yieldIfDue();
-    this.#usable();
-    return this.#jobs.read(id, name, offset, length);
-  }
-
-  async closeBackup(id: BackupId): Promise<void> {
-    this.#jobs.close(id);
-  }
-
-  async checkpoint(target: FilesSource): Promise<CheckpointReport> {
-    await this.flush();
-    return this.#jobs.checkpoint(this.#usable().pinTables(), target, () => this.#usable());
-  }
-
-  async verify(): Promise<VerifyReport> {
-    await this.#driver.applied();
-    return this.#jobs.verify(this.#usable().pinTables(), () => this.#usable());
-  }
-
-  async stats(): Promise<StoreStats> {
-    return this.#usable().stats();
-  }
-
-  async latencies(): Promise<LatencyReport> {
-    this.#usable();
-    return this.#latencies.report();
   }
 
   close(): Promise<void> {
@@ -379,8 +291,7 @@ export class LocalBackend implements Backend, DirectAccess {
     await this.#driver.end();
     this.#watches.rejectAll(closed());
     this.#readers.close();
-    this.#jobs.closeAll();
-    this.#imports.cancelAll();
+    this.admin.close();
     await this.#driver.close();
   }
 

@@ -28,13 +28,13 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { Volume } from '../../env/files.ts';
+import type { Pause } from '../../lsm/ingest.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { Ticket } from '../backend.ts';
 import { closeRanges } from '../operations.ts';
 import { isYieldDue, later, soon } from '../scheduling.ts';
 import type { Latencies } from './latencies.ts';
-import type { Imports, PauseHandler } from './local-admin.ts';
 import type { Receipts } from './receipts.ts';
 import { partsOf, type QueuedWrite, strongestSync, WriteQueue } from './write-queue.ts';
 
@@ -53,7 +53,6 @@ export class StoreDriver {
   onRemoved: ((failure: FerrisError) => void) | undefined;
   readonly #volume: Volume;
   readonly #store: Store;
-  readonly #imports: Imports;
   readonly #latencies: Latencies;
   readonly #slices: WorkSlices;
   readonly #writes: WriteQueue;
@@ -61,6 +60,8 @@ export class StoreDriver {
   readonly #onWrote: (payloads: readonly Uint8Array[]) => void;
   /** Callbacks to run when more data becomes durable or the file system fails. */
   #durabilityWaiters: (() => void)[] = [];
+  /** The number of imports that are being installed, which blocks writes. */
+  #installs = 0;
   #pumping = false;
   /** The number of early commits since the last step. */
   #earlyCommits = 0;
@@ -81,7 +82,6 @@ export class StoreDriver {
   constructor(
     volume: Volume,
     store: Store,
-    imports: Imports,
     latencies: Latencies,
     onWrote: (payloads: readonly Uint8Array[]) => void,
     receipts?: Receipts,
@@ -90,7 +90,6 @@ export class StoreDriver {
     this.#onWrote = onWrote;
     this.#volume = volume;
     this.#store = store;
-    this.#imports = imports;
     this.#latencies = latencies;
     this.#slices = new WorkSlices(store, latencies);
     this.#writes = new WriteQueue(latencies);
@@ -139,7 +138,7 @@ export class StoreDriver {
   runExclusively<T>(sync: SyncMode, run: () => T): T {
     if (this.#ended) throw closed();
     if (this.#isExclusive || this.#isChanging) throw reentered();
-    if (this.#imports.holdsWrites) throw importInProgress();
+    if (this.#installs > 0) throw importInProgress();
     if (sync === 'full' && this.#volume.kind === 'idb') throw cannotSyncNow();
     this.#isExclusive = true;
     try {
@@ -199,18 +198,30 @@ export class StoreDriver {
     }
   }
 
+  /** Blocks writes while an import is installed. @throws FERRIS_IO if the storage was removed */
+  async withoutWrites(install: () => Promise<void>): Promise<void> {
+    this.#installs++;
+    try {
+      await install();
+    } finally {
+      this.#installs--;
+      this.#pump();
+      await this.#volume.confirm?.();
+    }
+  }
+
   /** Pauses an import between two steps. */
-  readonly onPause: PauseHandler = async (pause) => {
+  async pause(pause: Pause): Promise<void> {
     this.#assertImportable();
     if (pause === 'slice') await new Promise<void>(later);
     else await new Promise<void>((wake) => this.#durabilityWaiters.push(wake));
     await this.maintainVolume();
     this.#assertImportable();
-  };
+  }
 
   /** Closing lets an import finish its installation, which may already have taken effect. */
   #assertImportable(): void {
-    if (this.#hasCrashed || (this.#ended && !this.#imports.holdsWrites)) throw closed();
+    if (this.#hasCrashed || (this.#ended && this.#installs === 0)) throw closed();
     this.#store.assertWritable();
   }
 
@@ -219,16 +230,10 @@ export class StoreDriver {
     if (this.#volume.upkeepDue) await this.#volume.upkeep().catch(() => {});
   }
 
-  /** Resumes the writes that an import blocked. @throws FERRIS_IO if the storage was removed */
-  async resume(): Promise<void> {
-    this.#pump();
-    await this.#volume.confirm?.();
-  }
-
   /** Stops accepting writes, and resolves when the queued ones have been applied. */
   async end(): Promise<void> {
     this.#ended = true;
-    while (this.#pumping || this.#imports.holdsWrites) await new Promise<void>(later);
+    while (this.#pumping || this.#installs > 0) await new Promise<void>(later);
     clearTimeout(this.#idleTimer);
     clearTimeout(this.#firstTimer);
   }
@@ -286,7 +291,7 @@ export class StoreDriver {
   async #step(): Promise<void> {
     if (this.#volume.upkeepDue) await this.maintainVolume();
     this.#earlyCommits = 0;
-    const { holdsWrites } = this.#imports;
+    const holdsWrites = this.#installs > 0;
     if (!holdsWrites && (!this.#hasWork() || !this.#slices.isWriteHeld)) this.#commitQueued();
     this.#workSlice();
     if ((this.#writes.length > 0 && !holdsWrites) || this.#hasWork())
@@ -297,7 +302,7 @@ export class StoreDriver {
   /** Commits the queued group now if nothing is due before it, or else leaves it to `#step`. */
   readonly #commitEarly = (): void => {
     if (!this.#writes.mayCommitEarly || this.#earlyCommits >= EARLY_COMMITS_MAX) return;
-    if (this.#imports.holdsWrites || this.#volume.upkeepDue || this.#hasWork()) return;
+    if (this.#installs > 0 || this.#volume.upkeepDue || this.#hasWork()) return;
     if (isYieldDue()) return;
     this.#earlyCommits++;
     this.#commitQueued();
@@ -305,7 +310,7 @@ export class StoreDriver {
 
   /** Commits every queued write now, for a caller or a page that cannot wait for another task. */
   readonly #commitAll = (): void => {
-    while (this.#writes.length > 0 && !this.#imports.holdsWrites) this.#commitQueued();
+    while (this.#writes.length > 0 && this.#installs === 0) this.#commitQueued();
   };
 
   #commitQueued(): void {

@@ -12,6 +12,7 @@ import { isFerrisError } from '../../base/errors.ts';
 import type { FilesSource } from '../../env/files.ts';
 import { canReachTabs } from '../../env/sharing-group.ts';
 import { settingsOf } from '../../lsm/options.ts';
+import { type Administration, type Backend, forwardAdmin } from '../backend.ts';
 import {
   type BackendOptions,
   functionOptionError,
@@ -52,6 +53,7 @@ export async function openShared(
     if (current !== undefined) acceptTerms(current.terms, options);
     current?.backend.reopenIfFailed?.();
     const joined = current ?? (await openStore(options, openBackend));
+    bridgeReleases(joined.backend);
     joined.sessions++;
     return joined;
   });
@@ -60,6 +62,18 @@ export async function openShared(
     crash: () => crash(key, store),
   });
   return { backend, notice: noticeOf(store.terms) };
+}
+
+/**
+ * An earlier release in the same page or process has no `admin`, and expects those methods on the
+ * backend itself. This adds whichever form is missing, so either release can open the store first.
+ */
+function bridgeReleases(backend: Backend & Partial<Administration>): void {
+  if (backend.admin === undefined) Object.assign(backend, { admin: backend });
+  else if (backend.flush === undefined) {
+    const methods = forwardAdmin((call) => call(backend));
+    Object.assign(backend, methods);
+  }
 }
 
 /** Checks the options now, because an opener may not run the store until much later. */

@@ -10,29 +10,26 @@
 //    class. A session converts those errors, so that `isFerrisError` recognizes them.
 
 import { FerrisError } from '../../base/errors.ts';
-import type { FilesSource } from '../../env/files.ts';
-import type { CheckpointReport } from '../../lsm/backup.ts';
 import { Batch } from '../../lsm/batch.ts';
-import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
-import type { StoreStats } from '../../lsm/store-stats.ts';
-import type { VerifyReport } from '../../lsm/verify.ts';
-import type {
-  Backend,
-  BackendFacts,
-  BackupId,
-  CommitRequest,
-  CommitResult,
-  ImportId,
-  OpenBackup,
-  PageRange,
-  ScanId,
-  ScanPage,
-  SnapshotId,
-  Ticket,
-  WatchId,
-  WriterReceipts,
+import type { SyncMode } from '../../lsm/options.ts';
+import {
+  type Administration,
+  type Backend,
+  type BackendFacts,
+  type BackupId,
+  type CommitRequest,
+  type CommitResult,
+  forwardAdmin,
+  type ImportId,
+  type PageRange,
+  type ReadName,
+  type ScanId,
+  type ScanPage,
+  type SnapshotId,
+  type Ticket,
+  type WatchId,
+  type WriterReceipts,
 } from '../backend.ts';
-import type { LatencyReport } from '../local/latencies.ts';
 import { closed } from './errors.ts';
 
 /** The state that all sessions of a store have in common. */
@@ -104,21 +101,10 @@ export class Session implements Backend {
     });
   }
 
-  get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Value> {
-    return this.#call((backend) => backend.get(key, this.#storeSnapshot(snapshot)));
-  }
-
-  getMany(keys: readonly Uint8Array[], snapshot: SnapshotId | undefined): Promise<Value[]> {
-    return this.#call((backend) => backend.getMany(keys, this.#storeSnapshot(snapshot)));
-  }
-
-  has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
-    return this.#call((backend) => backend.has(key, this.#storeSnapshot(snapshot)));
-  }
-
-  scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
-    return this.#call((backend) => backend.scanPage(range, this.#storeSnapshot(snapshot)));
-  }
+  readonly get = this.#forwardRead('get');
+  readonly getMany = this.#forwardRead('getMany');
+  readonly has = this.#forwardRead('has');
+  readonly scanPage = this.#forwardRead('scanPage');
 
   async openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
     const page = await this.#call((backend) =>
@@ -190,73 +176,34 @@ export class Session implements Backend {
     if (storeId !== undefined) await this.#backend.releaseSnapshot(storeId);
   }
 
-  flush(): Promise<void> {
-    return this.#call((backend) => backend.flush());
-  }
-
-  compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
-    return this.#call((backend) => backend.compact(start, end));
-  }
-
-  async setOptions(options: TuningOptions): Promise<Tuning> {
-    const tuning = await this.#call((backend) => backend.setOptions(options));
-    this.#sync = options.sync ?? this.#sync;
-    return { ...tuning, sync: this.#sync };
-  }
-
-  stats(): Promise<StoreStats> {
-    return this.#call((backend) => backend.stats());
-  }
-
-  latencies(): Promise<LatencyReport> {
-    return this.#call((backend) => backend.latencies());
-  }
-
-  async beginImport(): Promise<ImportId> {
-    const id = await this.#call((backend) => backend.beginImport());
-    this.#hold(this.#imports, id);
-    return id;
-  }
-
-  addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
-    return this.#call((backend) => backend.addToImport(id, batch));
-  }
-
-  async endImport(id: ImportId): Promise<void> {
-    await this.#write('full', (backend) => backend.endImport(id));
-    this.#imports.delete(id);
-  }
-
-  async cancelImport(id: ImportId): Promise<void> {
-    if (this.#imports.delete(id)) await this.#backend.cancelImport(id);
-  }
-
-  async openBackup(): Promise<OpenBackup> {
-    const backup = await this.#call((backend) => backend.openBackup());
-    this.#hold(this.#backups, backup.id);
-    return backup;
-  }
-
-  readBackup(
-    id: BackupId,
-    name: string,
-    offset: number,
-    length: number,
-  ): Promise<Uint8Array<ArrayBuffer>> {
-    return this.#call((backend) => backend.readBackup(id, name, offset, length));
-  }
-
-  async closeBackup(id: BackupId): Promise<void> {
-    if (this.#backups.delete(id)) await this.#backend.closeBackup(id);
-  }
-
-  checkpoint(target: FilesSource): Promise<CheckpointReport> {
-    return this.#call((backend) => backend.checkpoint(target));
-  }
-
-  verify(): Promise<VerifyReport> {
-    return this.#call((backend) => backend.verify());
-  }
+  readonly admin: Administration = {
+    ...forwardAdmin((call) => this.#call(call)),
+    setOptions: async (options) => {
+      const tuning = await this.#call(({ admin }) => admin.setOptions(options));
+      this.#sync = options.sync ?? this.#sync;
+      return { ...tuning, sync: this.#sync };
+    },
+    beginImport: async () => {
+      const id = await this.#call(({ admin }) => admin.beginImport());
+      this.#hold(this.#imports, id);
+      return id;
+    },
+    endImport: async (id) => {
+      await this.#write('full', ({ admin }) => admin.endImport(id));
+      this.#imports.delete(id);
+    },
+    cancelImport: async (id) => {
+      if (this.#imports.delete(id)) await this.#backend.admin.cancelImport(id);
+    },
+    openBackup: async () => {
+      const backup = await this.#call(({ admin }) => admin.openBackup());
+      this.#hold(this.#backups, backup.id);
+      return backup;
+    },
+    closeBackup: async (id) => {
+      if (this.#backups.delete(id)) await this.#backend.admin.closeBackup(id);
+    },
+  };
 
   receiptsOf(writer: string): Promise<WriterReceipts | undefined> {
     return this.#call(async (backend) => backend.receiptsOf?.(writer));
@@ -317,8 +264,8 @@ export class Session implements Backend {
     void Promise.allSettled([
       ...[...this.#snapshots.keys()].map((id) => this.releaseSnapshot(id)),
       ...[...this.#scans].map((id) => this.closeScan(id)),
-      ...[...this.#imports].map((id) => this.cancelImport(id)),
-      ...[...this.#backups].map((id) => this.closeBackup(id)),
+      ...[...this.#imports].map((id) => this.admin.cancelImport(id)),
+      ...[...this.#backups].map((id) => this.admin.closeBackup(id)),
     ]);
   }
 
@@ -326,6 +273,12 @@ export class Session implements Backend {
   #hold(held: Set<number>, id: number): void {
     held.add(id);
     if (!this.#isOpen) void this.end();
+  }
+
+  #forwardRead<N extends ReadName>(name: N): Backend[N] {
+    const read = (target: never, snapshot: SnapshotId | undefined): Promise<unknown> =>
+      this.#call<unknown>((backend) => backend[name](target, this.#storeSnapshot(snapshot)));
+    return read as Backend[N];
   }
 
   #storeSnapshot(id: SnapshotId | undefined): SnapshotId | undefined {

@@ -3,31 +3,30 @@
 //
 // Keys are copied, because a call may be sent after the caller has reused its buffer.
 
-import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
 import { FerrisError } from '../../base/errors.ts';
-import type { CheckpointReport } from '../../lsm/backup.ts';
 import { BatchHeader } from '../../lsm/batch.ts';
-import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
-import type { StoreStats } from '../../lsm/store-stats.ts';
-import type { VerifyReport } from '../../lsm/verify.ts';
+import type { SyncMode } from '../../lsm/options.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
-import type {
-  Backend,
-  BackendFacts,
-  BackupId,
-  CommitRequest,
-  CommitResult,
-  ImportId,
-  OpenBackup,
-  PageRange,
-  ScanId,
-  ScanPage,
-  SnapshotId,
-  Ticket,
-  WatchId,
+import {
+  type Administration,
+  type Backend,
+  type BackendFacts,
+  type BackupId,
+  type CommitRequest,
+  type CommitResult,
+  copyArgument,
+  forwardAdmin,
+  type ImportId,
+  type PageRange,
+  type ReadName,
+  type ScanId,
+  type ScanPage,
+  type SnapshotId,
+  type Ticket,
+  type WatchId,
 } from '../backend.ts';
-import type { LatencyReport } from '../local/latencies.ts';
 import type { BackendOptions, OpenBackend, OpenedBackend } from '../open-options.ts';
 import { lostInTakeover } from './errors.ts';
 import type { PendingCalls } from './pending-calls.ts';
@@ -110,28 +109,10 @@ export class TabBackend implements Backend {
     }
   }
 
-  get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Value> {
-    const copy = copyOf(key);
-    return this.#calls.read((owner) => owner.get(copy, this.#readers.snapshotOn(owner, snapshot)));
-  }
-
-  getMany(keys: readonly Uint8Array[], snapshot: SnapshotId | undefined): Promise<Value[]> {
-    const copies = keys.map(copyOf);
-    return this.#calls.read((owner) =>
-      owner.getMany(copies, this.#readers.snapshotOn(owner, snapshot)),
-    );
-  }
-
-  has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
-    const copy = copyOf(key);
-    return this.#calls.read((owner) => owner.has(copy, this.#readers.snapshotOn(owner, snapshot)));
-  }
-
-  scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
-    return this.#calls.read((owner) =>
-      owner.scanPage(range, this.#readers.snapshotOn(owner, snapshot)),
-    );
-  }
+  readonly get = this.#forwardRead('get');
+  readonly getMany = this.#forwardRead('getMany');
+  readonly has = this.#forwardRead('has');
+  readonly scanPage = this.#forwardRead('scanPage');
 
   openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
     return this.#calls.read((owner) => this.#readers.openScan(owner, range, snapshot));
@@ -143,7 +124,7 @@ export class TabBackend implements Backend {
   }
 
   async closeScan(scan: ScanId): Promise<void> {
-    this.#release(this.#readers.removeScan(scan), 'closeScan');
+    this.#release(this.#readers.removeScan(scan), (held) => held.backend.closeScan(held.id));
   }
 
   watch(id: WatchId, key: Uint8Array, seen: Value): Promise<void> {
@@ -187,79 +168,38 @@ export class TabBackend implements Backend {
   }
 
   async releaseSnapshot(id: SnapshotId): Promise<void> {
-    this.#release(this.#readers.removeSnapshot(id), 'releaseSnapshot');
-  }
-
-  flush(): Promise<void> {
-    return this.#calls.read((owner) => owner.flush());
-  }
-
-  compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
-    return this.#calls.read((owner) => owner.compact(start, end));
-  }
-
-  setOptions(options: TuningOptions): Promise<Tuning> {
-    return this.#calls.read((owner) => owner.setOptions(options));
-  }
-
-  stats(): Promise<StoreStats> {
-    return this.#calls.read((owner) => owner.stats());
-  }
-
-  latencies(): Promise<LatencyReport> {
-    return this.#calls.read((owner) => owner.latencies());
-  }
-
-  beginImport(): Promise<ImportId> {
-    return this.#calls.read(async (owner) => this.#addJob(owner, await owner.beginImport()));
-  }
-
-  addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
-    return this.#calls.read((owner) => owner.addToImport(this.#jobOn(owner, id, 'import'), batch));
-  }
-
-  async endImport(id: ImportId): Promise<void> {
-    await this.#calls.write((owner) => owner.endImport(this.#jobOn(owner, id, 'import')));
-    this.#jobs.delete(id);
-  }
-
-  async cancelImport(id: ImportId): Promise<void> {
-    this.#release(this.#jobs.get(id), 'cancelImport');
-    this.#jobs.delete(id);
-  }
-
-  openBackup(): Promise<OpenBackup> {
-    return this.#calls.read(async (owner) => {
-      const { id, files } = await owner.openBackup();
-      return { id: this.#addJob(owner, id), files };
-    });
-  }
-
-  readBackup(
-    id: BackupId,
-    name: string,
-    offset: number,
-    length: number,
-  ): Promise<Uint8Array<ArrayBuffer>> {
-    return this.#calls.read((owner) =>
-      owner.readBackup(this.#jobOn(owner, id, 'backup'), name, offset, length),
+    this.#release(this.#readers.removeSnapshot(id), (held) =>
+      held.backend.releaseSnapshot(held.id),
     );
   }
 
-  async closeBackup(id: BackupId): Promise<void> {
-    this.#release(this.#jobs.get(id), 'closeBackup');
-    this.#jobs.delete(id);
-  }
-
-  async checkpoint(): Promise<CheckpointReport> {
-    const message =
-      'checkpoint is not supported for a database that is shared between tabs; use backup and restore';
-    throw new FerrisError('FERRIS_UNSUPPORTED', message);
-  }
-
-  verify(): Promise<VerifyReport> {
-    return this.#calls.read((owner) => owner.verify());
-  }
+  readonly admin: Administration = {
+    ...forwardAdmin((call) => this.#calls.read(call)),
+    beginImport: () =>
+      this.#calls.read(async (owner) => this.#addJob(owner, await owner.admin.beginImport())),
+    addToImport: (id, batch) =>
+      this.#calls.read((owner) => owner.admin.addToImport(this.#jobOn(owner, id, 'import'), batch)),
+    endImport: async (id) => {
+      await this.#calls.write((owner) => owner.admin.endImport(this.#jobOn(owner, id, 'import')));
+      this.#jobs.delete(id);
+    },
+    cancelImport: async (id) => this.#releaseJob(id, 'cancelImport'),
+    openBackup: () =>
+      this.#calls.read(async (owner) => {
+        const { id, files } = await owner.admin.openBackup();
+        return { id: this.#addJob(owner, id), files };
+      }),
+    readBackup: (id, ...part) =>
+      this.#calls.read((owner) =>
+        owner.admin.readBackup(this.#jobOn(owner, id, 'backup'), ...part),
+      ),
+    closeBackup: async (id) => this.#releaseJob(id, 'closeBackup'),
+    checkpoint: async () => {
+      const message =
+        'checkpoint is not supported for a database that is shared between tabs; use backup and restore';
+      throw new FerrisError('FERRIS_UNSUPPORTED', message);
+    },
+  };
 
   reopenIfFailed(): void {
     this.#calls.read(async (owner) => owner.reopenIfFailed?.()).catch(() => {});
@@ -273,6 +213,16 @@ export class TabBackend implements Backend {
     return this.#connection.end('crash');
   }
 
+  #forwardRead<N extends ReadName>(name: N): Backend[N] {
+    const read = (target: never, snapshot: SnapshotId | undefined): Promise<unknown> => {
+      const copy = copyArgument(target);
+      return this.#calls.read<unknown>((owner) =>
+        owner[name](copy, this.#readers.snapshotOn(owner, snapshot)),
+      );
+    };
+    return read as Backend[N];
+  }
+
   #addJob(backend: Backend, id: number): number {
     this.#jobs.set(++this.#lastJobId, { backend, id });
     return this.#lastJobId;
@@ -284,13 +234,14 @@ export class TabBackend implements Backend {
     return job.id;
   }
 
+  #releaseJob(jobId: number, call: 'cancelImport' | 'closeBackup'): void {
+    this.#release(this.#jobs.get(jobId), ({ backend, id }) => backend.admin[call](id));
+    this.#jobs.delete(jobId);
+  }
+
   /** Does not wait for the response, which a dead owner would never send. */
-  #release(
-    held: OwnerId | undefined,
-    call: 'releaseSnapshot' | 'closeScan' | 'cancelImport' | 'closeBackup',
-  ): void {
-    if (held !== undefined && held.backend === this.#calls.backend)
-      held.backend[call](held.id).catch(() => {});
+  #release(held: OwnerId | undefined, send: (held: OwnerId) => Promise<void>): void {
+    if (held !== undefined && held.backend === this.#calls.backend) send(held).catch(() => {});
   }
 }
 

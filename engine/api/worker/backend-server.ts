@@ -2,14 +2,18 @@
 // uses it to serve its page, and the owner of a shared database to serve the other tabs.
 
 import type { EngineEvent } from '../../trace/events.ts';
-import type { Backend, SnapshotId } from '../backend.ts';
+import { ADMIN_CALLS, type Backend, type SnapshotId } from '../backend.ts';
 import { returnAfterYield } from '../scheduling.ts';
 import {
+  argumentsOf,
   type CallName,
   type Calls,
+  type CustomCalls,
   joinValues,
   MessageBatcher,
+  type MethodName,
   type Request,
+  type StorageCalls,
   splitGroup,
   toWire,
   type WorkerResponse,
@@ -29,9 +33,7 @@ type Handlers<Names extends CallName> = {
   [N in Names]: (body: Calls[N]['request']) => Promise<Calls[N]['response']>;
 };
 
-/** The calls that work on storage instead of an open database, which only a worker serves. */
-type StorageCall = 'open' | 'restoreBegin' | 'restorePart' | 'restoreEnd' | 'repair';
-export type StorageHandlers = Handlers<StorageCall>;
+export type StorageHandlers = Handlers<keyof StorageCalls>;
 
 /** Serves one backend over one port. */
 export class BackendServer {
@@ -54,9 +56,7 @@ export class BackendServer {
   async handle(request: Request): Promise<void> {
     const { id } = request;
     try {
-      const handlers = this.#handlers as Handlers<CallName>;
-      const handler = handlers[request.call] as (body: unknown) => Promise<unknown>;
-      const body = await handler(request.body);
+      const body = await this.#dispatch(request);
       this.#batcher.add({ id, ok: true, body }, transferables(body));
     } catch (error) {
       this.#fail(id, error);
@@ -68,11 +68,19 @@ export class BackendServer {
     this.#batcher.add({ events: [event] }, []);
   }
 
+  #dispatch({ call, body }: Request): unknown {
+    if (Object.hasOwn(this.#handlers, call))
+      return this.#handlers[call as keyof CustomCalls](body as never);
+    const args = argumentsOf(call as MethodName, body);
+    const target = call in ADMIN_CALLS ? this.#backend().admin : this.#backend();
+    return Reflect.get(target, call)?.apply(target, args); // some methods are optional
+  }
+
   #fail(id: number, error: unknown): void {
     this.#batcher.add({ id, ok: false, error: toWire(error) }, []);
   }
 
-  readonly #handlers: Handlers<Exclude<CallName, StorageCall>> = {
+  readonly #handlers: Handlers<keyof CustomCalls> = {
     write: async ({ group, sync, openEnded, tickets }) => {
       const backend = this.#backend();
       const payloads = splitGroup(group);
@@ -81,7 +89,6 @@ export class BackendServer {
       );
       return undefined;
     },
-    get: ({ key, snapshot }) => this.#backend().get(key, snapshot),
     getJoined: async ({ keys, snapshot }) => {
       const backend = this.#backend();
       const parts = splitGroup(keys);
@@ -89,76 +96,12 @@ export class BackendServer {
         return joinedResponse(await backend.getMany(parts, snapshot));
       return returnAfterYield(joinedResponse(parts.map((key) => backend.getNow?.(key, snapshot))));
     },
-    getMany: ({ keys, snapshot }) => this.#backend().getMany(keys, snapshot),
-    scanPage: ({ range, snapshot }) => this.#backend().scanPage(range, snapshot),
-    has: ({ key, snapshot }) => this.#backend().has(key, snapshot),
-    openScan: ({ range, snapshot }) => this.#backend().openScan(range, snapshot),
-    nextPage: (scan) => this.#backend().nextPage(scan),
-    closeScan: async (scan) => {
-      await this.#backend().closeScan(scan);
-      return undefined;
-    },
-    commit: ({ commit, sync }) => this.#backend().commit(commit, sync),
-    watch: async ({ id, key, seen }) => {
-      await this.#backend().watch(id, key, seen);
-      return undefined;
-    },
     watchRange: async ({ id, start, end, ignoresExpiry }) => {
       await this.#backend().watchRange(id, start, end, ignoresExpiry);
       return ignoresExpiry;
     },
-    cancelWatch: async (id) => {
-      this.#backend().cancelWatch(id);
-      return undefined;
-    },
-    snapshot: () => this.#backend().snapshot(),
     snapshotNow: async (id) => {
       this.#backend().snapshotNow(id);
-      return undefined;
-    },
-    releaseSnapshot: async (id) => {
-      await this.#backend().releaseSnapshot(id);
-      return undefined;
-    },
-    flush: async () => {
-      await this.#backend().flush();
-      return undefined;
-    },
-    compact: async ({ start, end }) => {
-      await this.#backend().compact(start, end);
-      return undefined;
-    },
-    setOptions: (options) => this.#backend().setOptions(options),
-    stats: () => this.#backend().stats(),
-    latencies: () => this.#backend().latencies(),
-    beginImport: () => this.#backend().beginImport(),
-    addToImport: async ({ id, batch }) => {
-      await this.#backend().addToImport(id, batch);
-      return undefined;
-    },
-    endImport: async (id) => {
-      await this.#backend().endImport(id);
-      return undefined;
-    },
-    cancelImport: async (id) => {
-      await this.#backend().cancelImport(id);
-      return undefined;
-    },
-    openBackup: () => this.#backend().openBackup(),
-    readBackup: ({ id, name, offset, length }) =>
-      this.#backend().readBackup(id, name, offset, length),
-    closeBackup: async (id) => {
-      await this.#backend().closeBackup(id);
-      return undefined;
-    },
-    verify: () => this.#backend().verify(),
-    receiptsOf: async (writer) => this.#backend().receiptsOf?.(writer),
-    reopenIfFailed: async () => {
-      this.#backend().reopenIfFailed?.();
-      return undefined;
-    },
-    close: async () => {
-      await this.#backend().close();
       return undefined;
     },
   };

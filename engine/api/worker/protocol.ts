@@ -1,7 +1,15 @@
 // The protocol between a page and the worker that runs its store.
 //
-// Every request has an ID and receives one response with that ID. The writes of one event-loop tick
-// are sent as a single buffer, which is transferred rather than copied:
+// Every request has an ID and receives one response with that ID. Most requests call the backend
+// method of the same name. Both sides derive their format from `DATA_CALLS` and `ADMIN_CALLS`:
+//
+//     flush()               { id, call: 'flush' }
+//     nextPage(7)           { id, call: 'nextPage', body: 7 }
+//     has(key, snapshot)    { id, call: 'has', body: { key, snapshot } }
+//
+// Tabs of different releases also use this protocol, so these names must not change.
+//
+// The writes of one event-loop tick are sent as one buffer, which is transferred instead of copied:
 //
 //    +------------+---------+------------+---------+-- - -
 //    | length u32 | batch 1 | length u32 | batch 2 |
@@ -14,39 +22,60 @@ import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { type ErrorCode, type ErrorPlace, FerrisError } from '../../base/errors.ts';
 import { viewOf } from '../../base/layout.ts';
 import type { RestoreReport } from '../../lsm/backup-stream.ts';
-import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
+import type { SyncMode } from '../../lsm/options.ts';
 import type { RepairReport } from '../../lsm/repair.ts';
-import type { StoreStats } from '../../lsm/store-stats.ts';
-import type { VerifyReport } from '../../lsm/verify.ts';
 import type { EngineEvent } from '../../trace/events.ts';
-import type {
-  BackendFacts,
-  BackupId,
-  CommitRequest,
-  CommitResult,
-  ImportId,
-  OpenBackup,
-  PageRange,
-  ScanId,
-  ScanPage,
-  SnapshotId,
-  Ticket,
-  WatchId,
-  WriterReceipts,
+import {
+  ADMIN_CALLS,
+  type Administration,
+  type Backend,
+  type BackendFacts,
+  type ParameterNames,
+  type SnapshotId,
+  type Ticket,
+  type WatchId,
 } from '../backend.ts';
-import type { LatencyReport } from '../local/latencies.ts';
 import type { LocalOptions } from '../local/open-local.ts';
 import { soon } from '../scheduling.ts';
 
 /** The store options that can be sent to a worker, which excludes functions. */
 type RemoteOptions = Omit<LocalOptions, 'clock' | 'trace' | 'merge' | 'compactionFilter'>;
 
-/** The request and response types of each call. */
-export interface Calls {
-  open: {
-    request: { name: string; options: RemoteOptions; traced: boolean };
-    response: BackendFacts;
-  };
+/** The members of `Backend` that the calling side implements by itself or omits. */
+type Unsent =
+  | 'facts'
+  | 'admin'
+  | 'getNow'
+  | 'direct'
+  | 'markBackground'
+  | 'begun'
+  | 'isLost'
+  | 'crash';
+
+/** The methods whose arguments and results are sent as they are. */
+export type Methods = Required<Omit<Backend, Unsent | keyof CustomCalls>> & Administration;
+export type MethodName = keyof Methods;
+
+const DATA_CALLS: ParameterNames<Omit<Methods, keyof Administration>> = {
+  get: ['key', 'snapshot'],
+  getMany: ['keys', 'snapshot'],
+  has: ['key', 'snapshot'],
+  scanPage: ['range', 'snapshot'],
+  openScan: ['range', 'snapshot'],
+  nextPage: ['scan'],
+  closeScan: ['scan'],
+  commit: ['commit', 'sync'],
+  watch: ['id', 'key', 'seen'],
+  cancelWatch: ['id'],
+  snapshot: [],
+  releaseSnapshot: ['id'],
+  receiptsOf: ['writer'],
+  reopenIfFailed: [],
+  close: [],
+};
+
+/** The calls to an open database that have a format of their own. */
+export interface CustomCalls {
   write: {
     request: {
       group: Uint8Array<ArrayBuffer>;
@@ -58,70 +87,38 @@ export interface Calls {
     };
     response: undefined;
   };
-  get: {
-    request: { key: Uint8Array; snapshot: SnapshotId | undefined };
-    response: Uint8Array | undefined;
-  };
   /** The gets of one tick. Keys are joined into one buffer, as are the values if they are small. */
   getJoined: {
     request: { keys: Uint8Array<ArrayBuffer>; snapshot: SnapshotId | undefined };
     response: Uint8Array | (Uint8Array | undefined)[];
-  };
-  getMany: {
-    request: { keys: Uint8Array[]; snapshot: SnapshotId | undefined };
-    response: (Uint8Array | undefined)[];
-  };
-  has: { request: { key: Uint8Array; snapshot: SnapshotId | undefined }; response: boolean };
-  scanPage: { request: { range: PageRange; snapshot: SnapshotId | undefined }; response: ScanPage };
-  openScan: { request: { range: PageRange; snapshot: SnapshotId | undefined }; response: ScanPage };
-  nextPage: { request: ScanId; response: ScanPage };
-  closeScan: { request: ScanId; response: undefined };
-  commit: {
-    request: { commit: CommitRequest; sync: SyncMode | undefined };
-    response: CommitResult;
-  };
-  watch: {
-    request: { id: WatchId; key: Uint8Array; seen: Uint8Array | undefined };
-    response: undefined;
   };
   watchRange: {
     request: { id: WatchId; start: Uint8Array; end: Uint8Array | undefined; ignoresExpiry?: true };
     /** Repeats `ignoresExpiry`, unless the owner's release does not have that option. */
     response: true | undefined;
   };
-  cancelWatch: { request: WatchId; response: undefined };
-  snapshot: { request: undefined; response: SnapshotId };
   /** Takes a snapshot under an ID that the page chose, so that the page need not wait. */
   snapshotNow: { request: SnapshotId; response: undefined };
-  releaseSnapshot: { request: SnapshotId; response: undefined };
-  flush: { request: undefined; response: undefined };
-  compact: {
-    request: { start: Uint8Array | undefined; end: Uint8Array | undefined };
-    response: undefined;
+}
+
+/** The calls that work on storage instead of an open database, which only a worker serves. */
+export interface StorageCalls {
+  open: {
+    request: { name: string; options: RemoteOptions; traced: boolean };
+    response: BackendFacts;
   };
-  setOptions: { request: TuningOptions; response: Tuning };
-  stats: { request: undefined; response: StoreStats };
-  latencies: { request: undefined; response: LatencyReport };
-  beginImport: { request: undefined; response: ImportId };
-  addToImport: { request: { id: ImportId; batch: Uint8Array }; response: undefined };
-  endImport: { request: ImportId; response: undefined };
-  cancelImport: { request: ImportId; response: undefined };
-  openBackup: { request: undefined; response: OpenBackup };
-  readBackup: {
-    request: { id: BackupId; name: string; offset: number; length: number };
-    response: Uint8Array<ArrayBuffer>;
-  };
-  closeBackup: { request: BackupId; response: undefined };
-  verify: { request: undefined; response: VerifyReport };
-  receiptsOf: { request: string; response: WriterReceipts | undefined };
-  reopenIfFailed: { request: undefined; response: undefined };
-  close: { request: undefined; response: undefined };
   /** Starts a restore, which needs no open database. `restorePart` and `restoreEnd` follow. */
   restoreBegin: { request: { name: string }; response: undefined };
   restorePart: { request: Uint8Array; response: undefined };
   restoreEnd: { request: undefined; response: RestoreReport };
   repair: { request: { name: string }; response: RepairReport };
 }
+
+/** The request and response types of every call. */
+export type Calls = CustomCalls &
+  StorageCalls & {
+    [N in MethodName]: { request: unknown; response: Awaited<ReturnType<Methods[N]>> };
+  };
 
 export type CallName = keyof Calls;
 
@@ -141,6 +138,28 @@ export interface WireError {
   readonly code: ErrorCode | undefined;
   readonly message: string;
   readonly place: ErrorPlace;
+}
+
+/** Returns the body of a request that calls a method. */
+export function bodyOf<N extends MethodName>(call: N, args: Parameters<Methods[N]>): unknown {
+  const names = parametersOf(call);
+  if (names.length <= 1) return args[0];
+  const body: Record<string, unknown> = {};
+  for (const [i, name] of names.entries()) body[name] = args[i];
+  return body;
+}
+
+/** The inverse of `bodyOf`. @throws FERRIS_UNSUPPORTED for a call that a later release added */
+export function argumentsOf(call: MethodName, body: unknown): unknown[] {
+  const names = parametersOf(call);
+  return names.length === 1 ? [body] : names.map((name) => Reflect.get(body as object, name));
+}
+
+function parametersOf(call: MethodName): readonly string[] {
+  const names = Reflect.get(DATA_CALLS, call) ?? Reflect.get(ADMIN_CALLS, call);
+  if (Array.isArray(names)) return names;
+  const message = `the tab or worker that runs the database does not support ${call}; reload all tabs of this site`;
+  throw new FerrisError('FERRIS_UNSUPPORTED', message);
 }
 
 /** Joins batches or keys into one buffer of length-prefixed parts. */

@@ -10,29 +10,29 @@ import { copyOf } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { storageRemoved } from '../../env/health.ts';
 import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
-import type { CheckpointReport } from '../../lsm/backup.ts';
-import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
-import type { StoreStats } from '../../lsm/store-stats.ts';
-import type { VerifyReport } from '../../lsm/verify.ts';
-import type {
-  Backend,
-  BackendFacts,
-  BackupId,
-  CommitRequest,
-  CommitResult,
-  ImportId,
-  OpenBackup,
-  PageRange,
-  ScanId,
-  ScanPage,
-  SnapshotId,
-  Ticket,
-  WatchId,
-  WriterReceipts,
+import type { SyncMode } from '../../lsm/options.ts';
+import {
+  type Administration,
+  type Backend,
+  type BackendFacts,
+  buildAdmin,
+  type CommitRequest,
+  type CommitResult,
+  copyArgument,
+  type SnapshotId,
+  type Ticket,
+  type WatchId,
 } from '../backend.ts';
-import type { LatencyReport } from '../local/latencies.ts';
 import { sleep, soon } from '../scheduling.ts';
-import { type CallName, type Calls, joinGroup, splitValues } from './protocol.ts';
+import {
+  bodyOf,
+  type CallName,
+  type Calls,
+  joinGroup,
+  type MethodName,
+  type Methods,
+  splitValues,
+} from './protocol.ts';
 import type { WorkerClient } from './worker-client.ts';
 
 /** An owner without `ignoresExpiry` fires the watch of a large range at once, so it is polled. */
@@ -80,6 +80,29 @@ export class RemoteBackend implements Backend {
     this.#client.onFailure = listener;
   }
 
+  readonly getMany = this.#stub('getMany');
+  readonly has = this.#stub('has');
+  readonly scanPage = this.#stub('scanPage');
+  readonly openScan = this.#stub('openScan');
+  readonly nextPage = this.#stub('nextPage');
+  readonly watch = this.#stub('watch');
+  readonly snapshot = this.#stub('snapshot');
+  readonly receiptsOf = this.#stub('receiptsOf');
+  readonly closeScan = this.#releaseStub('closeScan');
+  readonly releaseSnapshot = this.#releaseStub('releaseSnapshot');
+
+  readonly admin: Administration = {
+    ...buildAdmin((name) => this.#stub(name)),
+    setOptions: (options) => this.#call('setOptions', { ...options }),
+    cancelImport: this.#releaseStub('cancelImport'),
+    closeBackup: this.#releaseStub('closeBackup'),
+    checkpoint: async () => {
+      const message =
+        'checkpoint is not supported for a store that runs in a worker; use backup and restore';
+      throw new FerrisError('FERRIS_UNSUPPORTED', message);
+    },
+  };
+
   write(
     payload: Uint8Array,
     sync: SyncMode | undefined,
@@ -100,33 +123,6 @@ export class RemoteBackend implements Backend {
     return this.#gets.add(key, snapshot);
   }
 
-  getMany(
-    keys: readonly Uint8Array[],
-    snapshot: SnapshotId | undefined,
-  ): Promise<(Uint8Array | undefined)[]> {
-    return this.#call('getMany', { keys: keys.map(copyOf), snapshot });
-  }
-
-  scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
-    return this.#call('scanPage', { range, snapshot });
-  }
-
-  has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
-    return this.#call('has', { key: copyOf(key), snapshot });
-  }
-
-  openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
-    return this.#call('openScan', { range, snapshot });
-  }
-
-  nextPage(scan: ScanId): Promise<ScanPage> {
-    return this.#call('nextPage', scan);
-  }
-
-  async closeScan(scan: ScanId): Promise<void> {
-    if (!this.#client.ended) await this.#call('closeScan', scan);
-  }
-
   commit(request: CommitRequest, sync: SyncMode | undefined): Promise<CommitResult> {
     const { writes, reads, touched } = request;
     const bytes = {
@@ -134,11 +130,7 @@ export class RemoteBackend implements Backend {
       reads: copyOf(reads),
       touched: touched && copyOf(touched),
     };
-    return this.#call('commit', { commit: { ...request, ...bytes }, sync });
-  }
-
-  async watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {
-    await this.#call('watch', { id, key: copyOf(key), seen: seen && copyOf(seen) });
+    return this.#call('commit', bodyOf('commit', [{ ...request, ...bytes }, sync]));
   }
 
   async watchRange(
@@ -166,81 +158,6 @@ export class RemoteBackend implements Backend {
     // If this call fails, the reads that use the snapshot fail too.
     this.#call('snapshotNow', id).catch(() => {});
     return id;
-  }
-
-  snapshot(): Promise<SnapshotId> {
-    return this.#call('snapshot', undefined);
-  }
-
-  async releaseSnapshot(id: SnapshotId): Promise<void> {
-    if (!this.#client.ended) await this.#call('releaseSnapshot', id);
-  }
-
-  flush(): Promise<void> {
-    return this.#call('flush', undefined);
-  }
-
-  compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
-    return this.#call('compact', { start, end });
-  }
-
-  setOptions(options: TuningOptions): Promise<Tuning> {
-    return this.#call('setOptions', { ...options });
-  }
-
-  stats(): Promise<StoreStats> {
-    return this.#call('stats', undefined);
-  }
-
-  latencies(): Promise<LatencyReport> {
-    return this.#call('latencies', undefined);
-  }
-
-  beginImport(): Promise<ImportId> {
-    return this.#call('beginImport', undefined);
-  }
-
-  addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
-    return this.#call('addToImport', { id, batch: copyOf(batch) });
-  }
-
-  endImport(id: ImportId): Promise<void> {
-    return this.#call('endImport', id);
-  }
-
-  async cancelImport(id: ImportId): Promise<void> {
-    if (!this.#client.ended) await this.#call('cancelImport', id);
-  }
-
-  openBackup(): Promise<OpenBackup> {
-    return this.#call('openBackup', undefined);
-  }
-
-  readBackup(
-    id: BackupId,
-    name: string,
-    offset: number,
-    length: number,
-  ): Promise<Uint8Array<ArrayBuffer>> {
-    return this.#call('readBackup', { id, name, offset, length });
-  }
-
-  async closeBackup(id: BackupId): Promise<void> {
-    if (!this.#client.ended) await this.#call('closeBackup', id);
-  }
-
-  async checkpoint(): Promise<CheckpointReport> {
-    const message =
-      'checkpoint is not supported for a store that runs in a worker; use backup and restore';
-    throw new FerrisError('FERRIS_UNSUPPORTED', message);
-  }
-
-  verify(): Promise<VerifyReport> {
-    return this.#call('verify', undefined);
-  }
-
-  receiptsOf(writer: string): Promise<WriterReceipts | undefined> {
-    return this.#call('receiptsOf', writer);
   }
 
   /** An owner of version 0.1.0 does not know this call and responds with an error. */
@@ -296,6 +213,20 @@ export class RemoteBackend implements Backend {
   async #sendGroup({ payloads, sync, openEnded, tickets }: PendingWrites): Promise<void> {
     const group = joinGroup(payloads);
     await this.#call('write', { group, sync, openEnded, tickets }, [group.buffer]);
+  }
+
+  /** Returns a function that calls a method of the backend on the other side. */
+  #stub<N extends MethodName>(
+    name: N,
+  ): (...args: Parameters<Methods[N]>) => Promise<Calls[N]['response']> {
+    return (...args) => this.#call(name, bodyOf(name, args.map(copyArgument) as typeof args));
+  }
+
+  /** Like `#stub`, for a method that frees a resource. The end of the worker frees all of them. */
+  #releaseStub(name: MethodName): (id: number) => Promise<void> {
+    return async (id) => {
+      if (!this.#client.ended) await this.#call(name, id);
+    };
   }
 
   #call<N extends CallName>(
@@ -376,6 +307,6 @@ export class GetBatcher {
 
   #sendEach({ keys, snapshot, resolvers }: PendingGets): void {
     for (const [i, settle] of resolvers.entries())
-      settle(this.#client.call('get', { key: keys[i] as Uint8Array, snapshot }));
+      settle(this.#client.call('get', bodyOf('get', [keys[i] as Uint8Array, snapshot])));
   }
 }

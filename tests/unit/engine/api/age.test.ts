@@ -23,7 +23,7 @@ function outcomeOf(
   const client = jsonClient(({ ask }) =>
     ask === 'begin' ? later(beginMs, moment) : Promise.resolve(page),
   );
-  const backend = new ClusterBackend('a cluster', client).asBackend();
+  const backend = new ClusterBackend('a cluster', client);
   const encodings = EncodingPair.of({ encoding: 'utf8' });
   const home = { backend, encodings, clock: SYSTEM_CLOCK, merge: undefined };
   return transact(home, run, { ageMsMax: 40 }).catch(({ code }) => code);
