@@ -8,6 +8,10 @@
 //     write        none
 //     rows         none
 //     separately   the `Outcome` of one attempt to run the steps in a separate transaction
+//
+// A request and its response pass through every generator that has delegated with `yield*`, and a
+// short statement spends much of its time there. Functions on its path therefore return the steps
+// of another function instead of delegating to them, and yield their own `get` requests.
 
 import type { Row } from './values/value.ts';
 
@@ -21,6 +25,9 @@ export interface Source {
 
 /** A stored key and its value. The executor does not modify either. */
 export type Entry = readonly [key: Uint8Array, value: Uint8Array];
+
+/** The response to a `get` request. */
+export type StoredValues = (Uint8Array | undefined)[];
 
 /** The keys from `start` up to, but not including, `end`. */
 export interface KeyRange {
@@ -73,10 +80,16 @@ export type Steps<T> = Generator<SqlRequest, T, unknown>;
 const PAGE_ENTRIES_MIN = 64;
 const PAGE_ENTRIES_MAX = 1024;
 
+/** Returns `value` without a request. */
+// biome-ignore lint/correctness/useYield: the caller needs steps, but the result is already known
+export function* finished<T>(value: T): Steps<T> {
+  return value;
+}
+
 /** Reads `keys` in one round trip, or in none if there are no keys. */
-export function* getKeys(source: Source, keys: Uint8Array[]): Steps<(Uint8Array | undefined)[]> {
+export function* getKeys(source: Source, keys: Uint8Array[]): Steps<StoredValues> {
   if (keys.length === 0) return [];
-  return (yield { kind: 'get', source, keys }) as (Uint8Array | undefined)[];
+  return (yield { kind: 'get', source, keys }) as StoredValues;
 }
 
 /** Reads the first `limit` entries of a range, or the last ones in descending order. */

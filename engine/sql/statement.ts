@@ -9,9 +9,9 @@ import { invalid } from './errors.ts';
 import type { PlanActual, PlanNode } from './plan/plan-node.ts';
 import { Execution, forEachBatch, planRows, planSelect, viewPlanner } from './query/index.ts';
 import { runSelect } from './query/plan-cache.ts';
-import type { Entry, Steps } from './requests.ts';
+import { type Entry, finished, type Steps } from './requests.ts';
 import { changeSchema } from './schema/index.ts';
-import type { Delete, Explain, Insert, Statement, Update } from './syntax/ast.ts';
+import type { Delete, Explain, Insert, Select, Statement, Update } from './syntax/ast.ts';
 import { runPragma } from './system/pragma.ts';
 import type { SqlValue } from './values/value.ts';
 
@@ -34,14 +34,21 @@ export interface StatementResult {
  * handles BEGIN, COMMIT and ROLLBACK itself. Outside an explicit transaction, CREATE INDEX yields
  * only `separately` requests, for as long as the build takes, so it needs no transaction around it.
  */
-export function* executeStatement(
+export function executeStatement(
   statement: Statement,
   parameters: readonly SqlValue[],
   context: SqlContext,
 ): Steps<StatementResult> {
+  if (statement.kind === 'select') return runSelect(statement, parameters, context);
+  return executeCommand(statement, parameters, context);
+}
+
+function* executeCommand(
+  statement: Exclude<Statement, Select>,
+  parameters: readonly SqlValue[],
+  context: SqlContext,
+): Steps<StatementResult> {
   switch (statement.kind) {
-    case 'select':
-      return { columns: yield* runSelect(statement, parameters, context), changes: 0 };
     case 'insert':
     case 'update':
     case 'delete': {
@@ -70,9 +77,10 @@ export function* executeStatement(
   }
 }
 
-function* planChange(statement: Insert | Update | Delete, execution: Execution): Steps<Change> {
-  if (statement.table.key === SEQUENCE_TABLE_NAME) return planSequenceChange(statement, execution);
-  return yield* statement.kind === 'insert'
+function planChange(statement: Insert | Update | Delete, execution: Execution): Steps<Change> {
+  if (statement.table.key === SEQUENCE_TABLE_NAME)
+    return finished(planSequenceChange(statement, execution));
+  return statement.kind === 'insert'
     ? planInsert(statement, execution)
     : planUpdateOrDelete(statement, execution);
 }

@@ -35,11 +35,7 @@ export function targetColumns(
   table: Table,
   width: number,
 ): number[] {
-  const columns =
-    names?.map((name) => assignedColumn(table, name)) ??
-    [...table.columns.keys()].filter(
-      (column) => !table.columns[column]?.hidden && !table.columns[column]?.generated,
-    );
+  const columns = names?.map((name) => assignedColumn(table, name)) ?? assignableColumns(table);
   const repeated = names?.find((_, i) => columns.indexOf(columns[i] as number) < i);
   if (repeated) throw invalid(`column ${repeated.text} is listed twice`, repeated.span);
   if (columns.length === width) return columns;
@@ -47,6 +43,14 @@ export function targetColumns(
     ? `${width} values for ${columns.length} columns`
     : `table ${table.name} has ${columns.length} columns but ${width} values were supplied`;
   throw invalid(message, source.span);
+}
+
+function assignableColumns({ columns }: Table): number[] {
+  const positions: number[] = [];
+  columns.forEach(({ hidden, generated }, position) => {
+    if (!hidden && !generated) positions.push(position);
+  });
+  return positions;
 }
 
 function* planQuery(select: Select, execution: Execution): Steps<RowSource> {

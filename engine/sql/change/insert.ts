@@ -122,7 +122,7 @@ class Inserter {
 
   /** Inserts a batch of the source's rows. */
   *insert(batch: Row[]): Steps<void> {
-    const { tables, or, returning } = this.#plan;
+    const { tables, or, upsert, returning } = this.#plan;
     const { target, execution } = tables;
     const { table } = target;
     const ids = this.#ids;
@@ -143,7 +143,10 @@ class Inserter {
       }
       ids?.offered?.(row[id] as bigint);
       if (!checkRow(table, row, execution, or)) continue;
-      const written = yield* this.#insertRow(keyed ?? target.keyed(row));
+      keyed ??= target.keyed(row);
+      let written: Row | undefined = row;
+      if (upsert || this.#resolutions) written = yield* this.#insertOrResolve(keyed);
+      else yield* target.change({ before: undefined, after: keyed });
       if (written === undefined) continue;
       this.changes++;
       ids?.written(written[id] as bigint);
@@ -190,8 +193,8 @@ class Inserter {
     return keyedRows;
   }
 
-  /** Returns the row that was inserted or updated, if any. */
-  *#insertRow(keyed: KeyedRow): Steps<Row | undefined> {
+  /** Inserts a row that may be a duplicate. Returns the row that was inserted or updated, if any. */
+  *#insertOrResolve(keyed: KeyedRow): Steps<Row | undefined> {
     const { tables, upsert } = this.#plan;
     const conflict = upsert && (yield* upsert.findConflict(keyed));
     if (upsert && conflict) return yield* upsert.resolve(conflict, keyed.row);

@@ -8,7 +8,14 @@
 import { SqlError } from '../errors.ts';
 import type { SqlLimits } from '../limits.ts';
 import { hashEntryBytes, rowBytes } from '../query/execution.ts';
-import { getKeys, type Source, type SqlWrite, type Steps, write } from '../requests.ts';
+import {
+  getKeys,
+  type Source,
+  type SqlWrite,
+  type Steps,
+  type StoredValues,
+  write,
+} from '../requests.ts';
 
 /** Added to the size of each write, so that the limit also bounds the number of small writes. */
 export const WRITE_OVERHEAD_BYTES = 16;
@@ -74,7 +81,7 @@ export class PendingWrites {
     const id = this.#idOf(key);
     const known = this.#known.get(id);
     if (known !== undefined) return known ?? undefined;
-    const [value] = yield* getKeys(source, [key]);
+    const value = ((yield { kind: 'get', source, keys: [key] }) as StoredValues)[0];
     this.#known.set(id, value ?? null);
     this.readKeyBytes += hashEntryBytes(id);
     return value;

@@ -4,7 +4,7 @@
 import { JSON_TABLES } from '../expression/json/tables.ts';
 import type { Execution } from '../query/execution.ts';
 import type { Steps } from '../requests.ts';
-import { isView, readRelation } from '../storage/catalog.ts';
+import { isTable, isView, readDescriptor } from '../storage/catalog.ts';
 import type { CommonTable, Expression, Name, Select } from '../syntax/ast.ts';
 import { operandsOf, windowOperands } from '../syntax/walk.ts';
 import { SYSTEM_TABLES } from '../system/tables.ts';
@@ -57,8 +57,8 @@ export function* readNamedTables(
   for (let next = 0; next < queue.length; next++) {
     const { key, text } = queue[next]!;
     if (tables.has(key)) continue;
-    const relation = yield* readRelation(context, text);
-    if (relation === undefined) continue;
+    const relation = yield* readDescriptor(context, text);
+    if (!isTable(relation) && !isView(relation)) continue;
     tables.set(key, relation);
     if (isView(relation)) queue = queue.concat(tableNames([relation.select]));
   }

@@ -14,7 +14,23 @@ import { keyRange, matchingKey } from '../storage/keys.ts';
 import type { Table } from '../storage/schema.ts';
 import { applyAffinity } from '../values/affinity.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { project } from './operator.ts';
+import { hasSubquery, project } from './operator.ts';
+
+/** Reports whether a path reads at most one key, which can be computed without a request. */
+export function hasSingleKey({ isLookup, alternatives }: AccessPath): boolean {
+  if (!isLookup || alternatives.length !== 1) return false;
+  return alternatives[0]!.equalities.every(
+    ({ operator, values }) => operator === '=' && !hasSubquery(values),
+  );
+}
+
+/** Returns the key of a path for which `hasSingleKey` is true, or undefined if none can match. */
+export function singleKey({ index, alternatives }: AccessPath, outer: Row): Uint8Array | undefined {
+  const key = alternatives[0]!.equalities.map(({ values, affinity }) =>
+    applyAffinity(values[0]!.compiled.evaluate(outer), affinity),
+  );
+  return key.includes(null) ? undefined : matchingKey(index, key);
+}
 
 /** Returns the complete keys that a path with `isLookup` reads, in the order of the scan. */
 export function* lookupKeys(path: AccessPath, outer: Row): Steps<Uint8Array[]> {

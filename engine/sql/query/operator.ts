@@ -12,7 +12,7 @@
 import { type CompiledExpression, evaluateSteps } from '../expression/compile.ts';
 import type { Evaluator } from '../expression/scope.ts';
 import type { OperatorName, PlanActual, PlanNode } from '../plan/plan-node.ts';
-import type { Steps } from '../requests.ts';
+import { finished, type Steps } from '../requests.ts';
 import type { Expression } from '../syntax/ast.ts';
 import { isTrue } from '../values/convert.ts';
 import type { Collations } from '../values/order.ts';
@@ -64,11 +64,11 @@ export abstract class Operator {
   abstract explain(execution: Execution): PlanNode;
 
   /** Counts `rows` and sends them to `sink`. Returns false if the operator should stop. */
-  protected *emit(rows: Row[], sink: Sink): Steps<boolean> {
-    if (rows.length === 0) return true;
+  protected emit(rows: Row[], sink: Sink): Steps<boolean> {
+    if (rows.length === 0) return finished(true);
     this.actual.rows += rows.length;
     const result = sink(rows);
-    return typeof result === 'boolean' ? result : yield* result;
+    return typeof result === 'boolean' ? finished(result) : result;
   }
 
   /** Sends rows that are already in memory, in batches. */
@@ -94,6 +94,11 @@ export function explainSubplans(
 ): PlanNode[] {
   const subplans = new Set(expressions.flatMap((expression) => expression.subplans));
   return [...subplans].map((subplan) => subplan.explain(execution));
+}
+
+/** Reports whether evaluating one of `expressions` can make requests. */
+export function hasSubquery(expressions: readonly PlannedExpression[]): boolean {
+  return expressions.some(({ compiled }) => compiled.hasSubquery);
 }
 
 /** Evaluates `expressions` for each row, and returns one row of results for each. */

@@ -29,7 +29,7 @@ export function* runSelect(
   select: Select,
   parameters: readonly SqlValue[],
   context: SqlContext,
-): Steps<string[]> {
+): Steps<{ columns: string[]; changes: 0 }> {
   let plan = context.plans.get(select) as CachedPlan | undefined;
   const names = plan?.names ?? tableNames([select]);
   const tables: Execution['tables'] = new Map();
@@ -47,7 +47,7 @@ export function* runSelect(
   yield* sendRows(plan.query);
   plan.execution.reset();
   plan.isIdle = true;
-  return plan.query.columns;
+  return { columns: plan.query.columns, changes: 0 };
 }
 
 /** The catalog returns the same object for as long as a descriptor is unchanged. */

@@ -16,13 +16,20 @@ import { FerrisError } from '../../base/errors.ts';
 import { type AccessPath, formatKeyConditions, termsOf } from '../plan/access-path.ts';
 import type { IndexAdvice, OperatorName, PlanNode } from '../plan/plan-node.ts';
 import type { Relation } from '../plan/relation.ts';
-import { getKeys, rangeAfter, type Source, type Steps, scanPage } from '../requests.ts';
+import {
+  rangeAfter,
+  type Source,
+  type SqlRequest,
+  type Steps,
+  type StoredValues,
+  scanPage,
+} from '../requests.ts';
 import { indexDecoder, type RowDecoder, rowDecoder, rowKeyOfEntry } from '../storage/rows.ts';
 import type { Table } from '../storage/schema.ts';
 import { isTrue } from '../values/convert.ts';
 import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';
-import { lookupKeys, scanRanges } from './key-ranges.ts';
+import { hasSingleKey, lookupKeys, scanRanges, singleKey } from './key-ranges.ts';
 import {
   BATCH_ROWS_MAX,
   nullRow,
@@ -48,7 +55,8 @@ export class Scan extends Operator {
   readonly #relation: Relation;
   readonly #table: Table;
   readonly #path: AccessPath;
-  readonly #width: number;
+  readonly #hasSingleKey: boolean;
+  readonly #blank: Row;
   readonly #decode: RowDecoder;
   /** Reports whether an entry can pass the Filter above this scan. */
   #screen: ((entry: Found) => boolean) | undefined;
@@ -59,7 +67,8 @@ export class Scan extends Operator {
     this.#relation = relation;
     this.#table = relation.table!;
     this.#path = path;
-    this.#width = width;
+    this.#hasSingleKey = hasSingleKey(path);
+    this.#blank = nullRow(width);
     this.#decode =
       path.kind === 'covering index'
         ? indexDecoder(this.#table, path.storedIndex)
@@ -79,16 +88,15 @@ export class Scan extends Operator {
     const columns = new Set(tests.flatMap(({ slots }) => slots!.map((slot) => slot - offset)));
     if (columns.size === usedColumns.size) return;
     const decode = rowDecoder(this.#table, columns);
-    const blank = nullRow(this.#width);
     this.#screen = ({ key, value }) => {
-      const row = withValues(blank, offset, decode(key, value!));
+      const row = withValues(this.#blank, offset, decode(key, value!));
       for (const { compiled } of tests) if (!isTrue(compiled.evaluate(row))) return false;
       return true;
     };
   }
 
-  *run(sink: Sink, wanted: number): Steps<void> {
-    yield* this.#read([nullRow(this.#width)], (rows) => this.emit(rows, sink), wanted);
+  run(sink: Sink, wanted: number): Steps<void> {
+    return this.#hasSingleKey ? this.#readOne(sink) : this.#readAll(sink, wanted);
   }
 
   /** Finds the rows for each outer row of a join, in order. Returns false if `sink` did. */
@@ -98,6 +106,26 @@ export class Scan extends Operator {
       return sink(rows, owners);
     };
     return this.#read(outerRows, count, Math.max(wanted, outerRows.length));
+  }
+
+  /** Makes the same requests as `#readAll`, without the cost of forming batches. */
+  *#readOne(sink: Sink): Steps<void> {
+    const path = this.#path;
+    let key = singleKey(path, this.#blank);
+    if (key === undefined) return;
+    let value = ((yield this.#get(path.index.source, [key])) as StoredValues)[0];
+    if (value === undefined) return;
+    if (path.kind === 'index') {
+      key = rowKeyOfEntry(this.#table, path.storedIndex, key, value);
+      value = ((yield this.#get(this.#table.primaryKey.source, [key])) as StoredValues)[0];
+      if (value === undefined) throw missingRow(this.#table, path);
+    }
+    const row = withValues(this.#blank, this.#relation.offset, this.#decode(key, value));
+    yield* this.emit([row], sink);
+  }
+
+  *#readAll(sink: Sink, wanted: number): Steps<void> {
+    yield* this.#read([this.#blank], (rows) => this.emit(rows, sink), wanted);
   }
 
   *#read(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
@@ -150,13 +178,7 @@ export class Scan extends Operator {
         value: undefined,
       }));
       entries = yield* this.#fetch(table.primaryKey.source, references, mayRepeat);
-      if (entries.length < references.length) {
-        const message = `index ${path.index.name} refers to a row that is not in ${table.name}`;
-        throw new FerrisError(
-          'FERRIS_CORRUPTION',
-          `${message}; drop the index and create it again`,
-        );
-      }
+      if (entries.length < references.length) throw missingRow(table, path);
     }
     if (this.#screen !== undefined) {
       const { length } = entries;
@@ -184,12 +206,17 @@ export class Scan extends Operator {
       return requested.get(name)!;
     });
 
-    const values = yield* getKeys(source, keys);
+    const values = (yield this.#get(source, keys)) as StoredValues;
+    for (let at = 0; at < entries.length; at++) entries[at]!.value = values[positions[at]!];
+    return entries.filter(({ value }) => value !== undefined);
+  }
+
+  /** Returns the request for `keys`, and counts it. */
+  #get(source: Source, keys: Uint8Array[]): SqlRequest {
     this.actual.roundTrips++;
     this.actual.keys += keys.length;
     this.actual.conflictRanges += keys.length;
-    for (let at = 0; at < entries.length; at++) entries[at]!.value = values[positions[at]!];
-    return entries.filter(({ value }) => value !== undefined);
+    return { kind: 'get', source, keys };
   }
 
   explain(execution: Execution): PlanNode {
@@ -211,6 +238,11 @@ export class Scan extends Operator {
     const advice = this.advise?.();
     return advice ? { ...node, advice } : node;
   }
+}
+
+function missingRow(table: Table, { index }: AccessPath): FerrisError {
+  const message = `index ${index.name} refers to a row that is not in ${table.name}; drop the index and create it again`;
+  return new FerrisError('FERRIS_CORRUPTION', message);
 }
 
 function operatorName(path: AccessPath): OperatorName {

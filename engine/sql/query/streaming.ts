@@ -13,6 +13,7 @@ import { type Execution, hashEntryBytes, MemoryAccount } from './execution.ts';
 import {
   explainSubplans,
   findMatches,
+  hasSubquery,
   nullRow,
   Operator,
   type PlannedExpression,
@@ -121,7 +122,11 @@ export class Project extends Operator {
   }
 
   run(sink: Sink, wanted: number): Steps<void> {
-    return this.#input.run((rows) => this.#compute(rows, sink), wanted);
+    const expressions = this.#expressions;
+    if (hasSubquery(expressions))
+      return this.#input.run((rows) => this.#compute(rows, sink), wanted);
+    const evaluate = (row: Row): Row => expressions.map(({ compiled }) => compiled.evaluate(row));
+    return this.#input.run((rows) => this.emit(rows.map(evaluate), sink), wanted);
   }
 
   *#compute(rows: Row[], sink: Sink): Steps<boolean> {

@@ -7,7 +7,14 @@
 import { equalBytes } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
 import { invalid, type Position, unsupported } from '../errors.ts';
-import { getKeys, type Source, type SqlWrite, type Steps, scanAll } from '../requests.ts';
+import {
+  getKeys,
+  type Source,
+  type SqlWrite,
+  type Steps,
+  type StoredValues,
+  scanAll,
+} from '../requests.ts';
 import { checkFormat, decodeDescriptor, encodeDescriptor, LAYOUT_VERSION } from './descriptor.ts';
 import { prefixRange, schemaKey } from './keys.ts';
 import {
@@ -30,7 +37,8 @@ export function* readDescriptor(context: SqlContext, name: string): Steps<Descri
   const folded = foldName(name);
   const cached = context.tables.get(folded);
   const key = cached?.key ?? schemaKey(context.prefix, 'table', folded);
-  const [value] = yield* getKeys({ kind: 'schema', table: name }, [key]);
+  const source: Source = { kind: 'schema', table: name };
+  const value = ((yield { kind: 'get', source, keys: [key] }) as StoredValues)[0];
   if (value === undefined) {
     context.tables.delete(folded);
     yield* readFormat(context);
