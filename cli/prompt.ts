@@ -108,7 +108,7 @@ class Lines {
  * Splits a line into words like a shell: quotes preserve spaces, and \ escapes the next character.
  * @throws FERRIS_INVALID_ARGUMENT for an unterminated quote
  */
-export function wordsOf(line: string): string[] {
+function wordsOf(line: string): string[] {
   const words = line.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+|["'\\]/g) ?? [];
   return words.map((word) => {
     if (/^["'\\]$/.test(word))

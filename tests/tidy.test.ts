@@ -5,20 +5,10 @@ import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { test } from 'vitest';
 import { ERROR_CODES } from '../engine/base/errors.ts';
+import { deadExports } from './tidy/dead-exports.ts';
 import { expectNone } from './tidy/expect-none.ts';
 import { forbiddenImport } from './tidy/import-rule.ts';
-import {
-  at,
-  type Export,
-  exportsOf,
-  identifierCounts,
-  importsOf,
-  lineOf,
-  paths,
-  type Source,
-  sources,
-  walk,
-} from './tidy/sources.ts';
+import { at, importsOf, lineOf, paths, type Source, sources, walk } from './tidy/sources.ts';
 
 const TEXT = [
   '{engine,cli,package}/**/*.{ts,cts,md}',
@@ -241,36 +231,39 @@ test('every error code is documented, and thrown somewhere', () => {
 
 // -------------------------------------------------------------------------------------- size and waste
 
-test('no dead exports: every engine export is imported by another file', () => {
-  const importers = sources(
-    '{engine,cli}/**/*.ts',
-    'package/**/*.{ts,cts}',
-    'src/**/*.{ts,svelte,astro}',
-    '{tests,bench}/**/*.ts',
-    'scripts/**/*.ts',
-    '*.ts',
+/** Modules that are loaded by path or as text: entry points, and the workshops' code for readers. */
+const ENTRY_POINTS = [
+  /^engine\/sql\/adapters\/(drizzle|kysely)\.ts$/,
+  /^src\/workshop\/(start\.ts|(raft\/)?solutions\/|project\/(files\/|(raft-)?judge\.ts))/,
+];
+
+/** Checkers and inspectors that only tests call, but that depend on their module's internals. */
+const TEST_SUPPORT: Record<string, readonly string[]> = {
+  'engine/lsm/expiry.ts': ['ExpiryHeader'],
+  'engine/lsm/memtable/picture.ts': ['headOf', 'stepsOf'],
+  'engine/sql/schema/index-build.ts': ['copyRows'],
+  'engine/sql/storage/check-indexes.ts': ['checkIndexes'],
+  'src/kit/play/check-scenario.ts': ['checkCuts'],
+};
+
+test('no dead exports, and no code that only tests use', () => {
+  const modules = sources('{engine/*,cli,src}/**/*.ts').filter(
+    ({ path }) => !ENTRY_POINTS.some((pattern) => pattern.test(path)),
   );
-  const taken = new Map<string, Set<string> | 'all'>();
-  for (const { target, names } of importers.flatMap(importsOf)) {
-    if (!target?.startsWith('engine/')) continue;
-    const known = taken.get(target);
-    if (!names || known === 'all') taken.set(target, 'all');
-    else taken.set(target, new Set([...(known ?? []), ...names]));
-  }
-  const problems = sources('engine/*/**/*.ts').flatMap((source) => {
-    const names = taken.get(source.path);
-    if (names === 'all') return [];
-    const counts = identifierCounts(source);
-    // A type that other declarations of its file name belongs to them: it is there to be read.
-    const isNeeded = ({ name, isType }: Export) =>
-      names?.has(name) || (isType && counts.get(name)! > 1);
-    return exportsOf(source)
-      .filter((exported) => !isNeeded(exported))
-      .map(({ name, line }) => `${source.path}:${line} exports ${name}`);
-  });
+  const importers = sources(
+    '{engine,cli,package,src,tests,bench,scripts}/**/*.{ts,cts,mjs,svelte,astro}',
+    'content/**/*.mdx',
+    '*.{ts,mjs}',
+  );
+  const problems = deadExports(modules, importers)
+    .filter(({ path, name, isTested }) => !(isTested && TEST_SUPPORT[path]?.includes(name)))
+    .map(
+      ({ path, line, name, isTested }) =>
+        `${path}:${line} exports ${name}, which ${isTested ? 'only tests use' : 'no file imports'}`,
+    );
   expectNone(
     problems,
-    'Nobody imports it: drop the word export, or the code if nothing here uses it.',
+    'Remove `export` if its own file uses it. Otherwise delete it, or move it into tests/.',
   );
 });
 
@@ -294,10 +287,7 @@ test('byte parameters are copied with copyOf', () => {
     });
     return found;
   });
-  expectNone(
-    problems,
-    'They may be a Buffer, whose slice() shares its memory: message copyOf(bytes).',
-  );
+  expectNone(problems, 'They may be a Buffer, whose slice() shares its memory: use copyOf(bytes).');
 });
 
 const FUNCTION_LINES_MAX = 70;

@@ -1,8 +1,8 @@
 // The engine's trace events, as one union of plain data.
 //
-// Figures fold these events into pictures, tests print them as transcripts, checkers extract
-// histories from them, and metrics count them. An event therefore holds only numbers, strings and
-// copied bytes, never a live object, and uses the same names as the code.
+// Figures fold these events into pictures, tests print them as transcripts, and checkers extract
+// histories from them. An event therefore holds only numbers, strings and copied bytes, never a
+// live object, and uses the same names as the code.
 //
 // Code emits an event through one optional function:
 //

@@ -1,7 +1,8 @@
 // The project's own files as text and as syntax trees, for tests/tidy.test.ts.
 //
 // Only parsing, no type checking: the whole tree takes a few hundred milliseconds. Of a Svelte or
-// Astro file the scripts are parsed, in place, so that line numbers stay right.
+// Astro file the scripts are parsed, in place, so that line numbers stay right. Of an MDX page, only
+// the relative imports are parsed.
 
 import { globSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -40,12 +41,17 @@ export function sources(...patterns: string[]): Source[] {
     const known = cache.get(path);
     if (known) return known;
     const text = readFileSync(path, 'utf8');
-    const code = /\.(svelte|astro)$/.test(path) ? onlyScripts(text) : text;
+    const code = codeOf(path, text);
     const tree = ts.createSourceFile(path, code, ts.ScriptTarget.Latest, true, ts.ScriptKind.TS);
     const source = { path, text, tree };
     cache.set(path, source);
     return source;
   });
+}
+
+function codeOf(path: string, text: string): string {
+  if (path.endsWith('.mdx')) return text.match(/^import [^;']*'\.[^']*'/gm)?.join('\n') ?? '';
+  return /\.(svelte|astro)$/.test(path) ? onlyScripts(text) : text;
 }
 
 /** Blanks everything but the frontmatter and the script elements; keeps the line breaks. */
@@ -88,7 +94,7 @@ export function importsOf(source: Source): Import[] {
     const target = path.startsWith('.') ? posix.join(posix.dirname(source.path), path) : undefined;
     imports.push({ line: lineOf(source, node), specifier: text, target, names });
   };
-  walk(source, (node) => {
+  const visit = (node: ts.Node): void => {
     if (ts.isImportDeclaration(node) && ts.isStringLiteral(node.moduleSpecifier))
       add(node, node.moduleSpecifier.text, importedNames(node.importClause));
     if (
@@ -104,7 +110,10 @@ export function importsOf(source: Source): Import[] {
     if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument))
       if (ts.isStringLiteral(node.argument.literal))
         add(node, node.argument.literal.text, undefined);
-  });
+  };
+  // Only a dynamic import or an import type can occur below the top level.
+  if (source.text.includes('import(')) walk(source, visit);
+  else source.tree.statements.forEach(visit);
   return imports;
 }
 

@@ -23,7 +23,7 @@
 
 import { text, utf8 } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
-import { layout, magic, type Span, u8, u16, u32, u64, viewOf } from '../../base/layout.ts';
+import { layout, magic, u16, u32, u64, viewOf } from '../../base/layout.ts';
 import { FILE_NAME_BYTES_MAX } from '../files.ts';
 
 const MAGIC = 'FDB_OPF\0';
@@ -38,13 +38,9 @@ const PoolHeader = layout('pool file header', {
   sequence: u64('sequence number of the name', 'sequence'),
 });
 
-/** The deletion mark has its own sector, so writing it cannot tear the rest of the header. */
-const PoolMark = /* @__PURE__ */ layout('pool file mark', {
-  deleted: u8('1 when the file was deleted', 'type'),
-});
-
 /** The offset of the content. It is page-aligned so that table blocks stay aligned. */
 export const POOL_HEADER_BYTES = 4096;
+/** The deletion mark has its own sector, so writing it cannot tear the rest of the header. */
 export const POOL_MARK_AT = 512;
 
 /** The logical name of a pool file. */
@@ -75,44 +71,6 @@ export function decodePoolHeader(bytes: Uint8Array, contentBytes: number): PoolS
     return { name: text(bytes.subarray(PoolHeader.size, PoolHeader.size + nameBytes)), sequence };
   }
   return contentBytes > 0 ? 'damaged' : 'blank';
-}
-
-/** Annotates a header. `bytes` must hold all 4096 bytes, but their contents may be corrupt. */
-export function describePoolHeader(bytes: Uint8Array): Span {
-  const view = viewOf(bytes);
-  const valid = isValid(bytes);
-  const nameBytes = valid ? view.getUint16(PoolHeader.at.nameBytes, true) : 0;
-  const nameEnd = PoolHeader.size + nameBytes;
-  const children: Span[] = [
-    ...PoolHeader.spans(view, 0),
-    {
-      ...span('name', PoolHeader.size, nameEnd, 'UTF-8'),
-      kind: 'key',
-      value: text(bytes.subarray(PoolHeader.size, nameEnd)),
-    },
-    span('padding', nameEnd, POOL_MARK_AT, 'zero, so that the mark has its own sector'),
-    ...PoolMark.spans(view, POOL_MARK_AT),
-    span(
-      'padding',
-      POOL_MARK_AT + PoolMark.size,
-      POOL_HEADER_BYTES,
-      'zero, so that the content is page-aligned',
-    ),
-  ];
-  const doc = valid ? 'names a pool file' : 'is not a valid header: the file is blank, or damaged';
-  const kind = valid ? 'header' : 'padding';
-  return {
-    name: 'header',
-    kind,
-    offset: 0,
-    size: POOL_HEADER_BYTES,
-    doc,
-    children: children.filter(({ size }) => size > 0),
-  };
-}
-
-function span(name: string, offset: number, end: number, doc: string): Span {
-  return { name, kind: 'padding', offset, size: end - offset, doc };
 }
 
 function isValid(bytes: Uint8Array): boolean {

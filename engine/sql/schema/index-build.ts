@@ -157,7 +157,7 @@ export function* backfillBatch(
 
 /**
  * Indexes up to `rowsMax` rows from the row key `start`, with no cursor and whatever the catalog
- * says. A build never does this; the migrations chapter uses it to run the steps out of order.
+ * says. A build never does this; a test uses it to run the steps out of order.
  */
 export function* copyRows(
   context: SqlContext,

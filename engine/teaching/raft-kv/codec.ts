@@ -21,9 +21,6 @@ export const CLUSTER_CODEC = new MessageCodec<ClusterMessage>({
   ...CLIENT_BODIES,
 });
 
-export const encodeMessage = (from: NodeId, to: NodeId, message: ClusterMessage) =>
-  CLUSTER_CODEC.encode(from, to, message);
-
 export const decodeMessage = (bytes: Uint8Array, from: NodeId, to: NodeId) =>
   CLUSTER_CODEC.decode(bytes, from, to);
 

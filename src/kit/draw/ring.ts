@@ -16,8 +16,6 @@ export interface Point {
 
 export const RING_WIDTH = 460;
 export const RING_HEIGHT = 396;
-/** Half the width of a server. */
-export const SERVER_RADIUS = 33;
 const CENTER: Point = { x: RING_WIDTH / 2, y: 198 };
 const RING_RADIUS = 138;
 /** Distance of a message from the center of a node (EDGE) and from its chord (ASIDE). */

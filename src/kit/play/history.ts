@@ -270,11 +270,3 @@ export function actionsAt<A extends AnyAction, E extends AnyEvent>(
   const { after: _, ...between } = action as A & Cut;
   return [...kept, (inside ? { ...between, after: cursor - last.first } : between) as A];
 }
-
-/** Index of the action that emitted the entry before `cursor`; -1 if none did. */
-export function actionAt<A extends AnyAction, E extends AnyEvent>(
-  run: Run<A, E>,
-  cursor: number,
-): number {
-  return run.spans.findIndex((span) => span.first < cursor && cursor <= span.end);
-}

@@ -22,7 +22,7 @@ export function nextSpeed(speed: Speed): Speed {
   return SPEEDS[(SPEEDS.indexOf(speed) + 1) % SPEEDS.length] as Speed;
 }
 
-export function wordCount(caption: Caption): number {
+function wordCount(caption: Caption): number {
   return captionText(caption).match(/\S+/g)?.length ?? 0;
 }
 

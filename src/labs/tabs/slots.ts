@@ -15,7 +15,7 @@ import type { NodeId } from '../../kit/engine.ts';
 
 /** The server slots, which are also the coordinators' node IDs. A quorum is two. */
 export const SERVERS: readonly NodeId[] = [1, 2, 3];
-export const SLOTS: readonly number[] = [...SERVERS, 4, 5, 6, 7];
+const SLOTS: readonly number[] = [...SERVERS, 4, 5, 6, 7];
 
 export const isServer = (slot: number) => SERVERS.includes(slot);
 export const storageOf = (slot: number): NodeId => 10 + slot;

@@ -93,7 +93,7 @@ function preset(
 }
 
 /** The limit on a workload's total key and value size, because it uses the reader's disk. */
-export const LOGICAL_BYTES_MAX = 256 << 20;
+const LOGICAL_BYTES_MAX = 256 << 20;
 
 /** Validates the settings. Returns an error message, or undefined if they are valid. */
 export function validateLoad(load: LoadSettings): string | undefined {

@@ -23,7 +23,7 @@ export function previews(): AstroIntegration {
 }
 
 /** Returns the number of images. */
-export async function writePreviews(root: string): Promise<number> {
+async function writePreviews(root: string): Promise<number> {
   // Imported here, so that the development server does not load the native renderer.
   const { renderCard } = await import('./card.ts');
   const pages = globSync('**/index.html', { cwd: root })

@@ -6,7 +6,7 @@ import type { Rules } from '../judge/play.ts';
 import { damaged } from '../judge/rot.ts';
 import type { Check } from './check.ts';
 
-export const SYNCED: Rules = { promise: 'synced', scans: false };
+const SYNCED: Rules = { promise: 'synced', scans: false };
 const NEWEST: Rules = { promise: 'newest', scans: false };
 
 const FEW = [put('ada', '5'), put('bo', '2000'), put('ada', '7')];

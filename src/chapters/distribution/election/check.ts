@@ -8,7 +8,7 @@ import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import { latency, threeSplits } from './scenario.ts';
 
-export const SPLITS_WANTED = 3;
+const SPLITS_WANTED = 3;
 
 export function splitsThrice({ state }: ClusterResult): Verdict {
   const run = longestRun(state.terms);

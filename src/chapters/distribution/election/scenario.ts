@@ -92,7 +92,7 @@ export const preVote = pairScenario({
 });
 
 /** The message latency ranges that the exercise offers. */
-export const MESSAGE_MS = [
+const MESSAGE_MS = [
   [6, 14],
   [30, 60],
   [150, 300],

@@ -12,16 +12,13 @@ import { leases, READ_AGAIN } from './lease-scenario.ts';
 export { RIGHT_CLOCKS } from './lease-scenario.ts';
 
 /** Runs the actions on both clusters and returns the events of one of them. */
-function side(actions: readonly ClusterAction[], which: 0 | 1) {
+export function eventsOfSide(actions: readonly ClusterAction[], which: 0 | 1) {
   return eventsOf(run(leases, { ...scriptOf(leases), actions }).entries, which);
 }
 
-export const verdictOf = (actions: readonly ClusterAction[], which: 0 | 1) =>
-  judge(side(actions, which)).verdict.verdict;
-
 /** Returns the latency of the run's last call. */
 function lastCall(actions: readonly ClusterAction[], which: 0 | 1): string {
-  const { operations } = judge(side(actions, which));
+  const { operations } = judge(eventsOfSide(actions, which));
   const last = operations.at(-1);
   return msText((last?.returnedTicks ?? 0) - (last?.invokedTicks ?? 0));
 }

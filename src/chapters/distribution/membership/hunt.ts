@@ -21,7 +21,7 @@ import { foundersOf, STEPS, type StepName } from './founders.ts';
 import { doMove, type Move, STILL } from './moves.ts';
 
 /** The candidates: one existing server and one new server. */
-export const CANDIDATES = [1, 4] as const;
+const CANDIDATES = [1, 4] as const;
 export const SEED = 1;
 /** The maximum number of messages in a path, which is the length of the counterexample. */
 export const DEPTH_MAX = 6;
@@ -40,7 +40,7 @@ export interface HuntReport {
 }
 
 /** Creates a world in which both candidates are waiting for votes. */
-export function makeWorld(name: StepName): World {
+function makeWorld(name: StepName): World {
   const step = STEPS[name];
   const watch = raftInvariants()();
   const seen = { node: 0, timeTicks: 0 };

@@ -56,7 +56,7 @@ class Detections {
   }
 }
 
-export function measureDetection(entries: readonly Recorded<MessagesEvent>[]): Values {
+function measureDetection(entries: readonly Recorded<MessagesEvent>[]): Values {
   const found = new Detections();
   for (const entry of entries) found.see(entry);
   const { delays, falseCount } = found;

@@ -63,7 +63,7 @@ export const realLog = clusterScenario({
 export const DISK_NAMES = ['honest disks', 'disks that lie'] as const;
 
 /** A and B elect A, B loses power, and then B and C hold another election. */
-export const TWICE: readonly ClusterAction[] = [
+const TWICE: readonly ClusterAction[] = [
   { do: 'partition', groups: [[A, B], [C]], forTicks: ms(10) },
   hurry(A),
   put('1', ms(150)),

@@ -12,7 +12,7 @@ import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import { keepOne } from './scenario.ts';
 
 /** The number of crashes or link cuts required between the write and the read. */
-export const FAULTS_WANTED = 3;
+const FAULTS_WANTED = 3;
 
 export function keepsOne({ entries, state }: ClusterResult): Verdict {
   const answered = state.operations.filter(({ outcome }) => outcome === 'ok');

@@ -13,7 +13,7 @@ import { catchUpEvents, costFor } from './cost.ts';
 import { byLog, C, catchUp } from './scenario.ts';
 import { stage } from './stages.ts';
 
-export const COST_MAX_PERCENT = 50;
+const COST_MAX_PERCENT = 50;
 
 export function catchesUpCheaply({ entries, state, history }: ClusterResult): Verdict {
   const isWhole = state.network.severed.length === 0;

@@ -5,7 +5,7 @@ import { FIRST_CLIENT, peekMessage, TICKS_PER_MS } from '../../../kit/engine.ts'
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
 
-export const WRITES = 8;
+const WRITES = 8;
 const WAIT_TICKS = 2000 * TICKS_PER_MS;
 /** The maximum wait for a chunk, which spans several heartbeats. */
 const CHUNK_TICKS = 300 * TICKS_PER_MS;

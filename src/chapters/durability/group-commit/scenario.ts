@@ -13,9 +13,9 @@ export type GroupAction = ({ readonly do: 'rules' } & Rules) | ({ readonly do: '
 export type GroupScenario = Scenario<Machine, GroupAction, GroupState, GroupEvent>;
 
 /** The limit on clients: more than a figure can show distinctly, and more than a sweep uses. */
-export const CLIENTS_MAX = 400;
+const CLIENTS_MAX = 400;
 /** Large enough that the log does not rotate. */
-export const LOG_BYTES = 1 << 20;
+const LOG_BYTES = 1 << 20;
 
 export const RULES: Rules = { syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: LOG_BYTES };
 const LOAD: Load = { clients: 24, everyTicks: 6, even: false };

@@ -61,7 +61,7 @@ export function stateAfter(before: CrashState, { entries }: Outcome): CrashState
 }
 
 /** Returns the store's expected contents after the first `count` writes. */
-export function mapAfter(writes: readonly WriteState[], count: number): MapEntry[] {
+function mapAfter(writes: readonly WriteState[], count: number): MapEntry[] {
   const map = new Map<string, string>();
   for (const { operations } of writes.slice(0, count)) {
     for (const [key, value] of operations) {

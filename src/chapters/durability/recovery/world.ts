@@ -45,8 +45,8 @@ export type MapEntry = readonly [key: string, value: string];
 
 export const HONEST_DISK: DiskChoice = { keeps: 'chance', roll: 11, lies: false };
 
-export const LOG_BYTES = 256;
-export const SYNC_EVERY_BYTES = 64;
+const LOG_BYTES = 256;
+const SYNC_EVERY_BYTES = 64;
 const SIZES = {
   logBytes: LOG_BYTES,
   syncEveryBytes: SYNC_EVERY_BYTES,

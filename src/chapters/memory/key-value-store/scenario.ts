@@ -139,7 +139,7 @@ export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFig
 };
 
 /** Formats an action as a JavaScript call. */
-export function callText(action: HashAction): string {
+function callText(action: HashAction): string {
   switch (action.do) {
     case 'put':
       return `put(${JSON.stringify(action.key)}, ${JSON.stringify(action.value)})`;

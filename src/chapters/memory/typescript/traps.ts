@@ -6,7 +6,7 @@ import source from './traps.ts?raw';
 
 type Print = (...values: readonly unknown[]) => void;
 
-export const TRAPS = {
+const TRAPS = {
   copies(print: Print) {
     const log = new Uint8Array([1, 2, 3]);
     const copy = log.slice(0, 2);

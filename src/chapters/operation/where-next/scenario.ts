@@ -43,7 +43,7 @@ const decide = (decision: DecisionId, option: string): DecideAction => ({
   option,
 });
 
-export const decisionOf = (id: DecisionId) => DECISIONS.find((one) => one.id === id) as Decision;
+const decisionOf = (id: DecisionId) => DECISIONS.find((one) => one.id === id) as Decision;
 
 /** Reports whether all seven decisions have been made. */
 export function isWhole(choices: Partial<Choices>): choices is Choices {

@@ -10,8 +10,8 @@ import { GENERATES_ROWS, generatesRows, joinCount } from '../../../kit/worlds/sq
 import { customerRows, orderRows } from '../../../kit/worlds/sql/shop.ts';
 import { type QueryResult, ShopCluster, type Traffic } from './shop-cluster.ts';
 
-export const SHOP = { customers: 200, orders: 600 };
-export const BUDGET = { roundTrips: 10, keys: 200 };
+const SHOP = { customers: 200, orders: 600 };
+const BUDGET = { roundTrips: 10, keys: 200 };
 const [FIRST_CUSTOMER, LAST_CUSTOMER] = [41, 50];
 const INDEXES_MAX = 3;
 

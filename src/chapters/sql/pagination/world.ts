@@ -18,7 +18,7 @@ import {
 } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/sql/shop.ts';
 
-export const PAGE_ROWS = 3;
+const PAGE_ROWS = 3;
 export const PAGES_MAX = 5;
 export const ORDERS = orderRows({ customers: 4, orders: 18 });
 export const ORDERS_AT_START = PAGE_ROWS * PAGES_MAX;

@@ -20,7 +20,7 @@ export interface Job {
 /** A structure and its memtable or page size: `lsm 4096`, `btree 512`. */
 export type ChoiceName = `${SideName} ${number}`;
 
-export const MEMORY_BYTES = 24576;
+const MEMORY_BYTES = 24576;
 export const CHOICES: readonly ChoiceName[] = [
   'lsm 1024',
   'lsm 4096',
@@ -66,7 +66,7 @@ export const JOBS: readonly Job[] = [
 export type Choices = Readonly<Record<string, ChoiceName | undefined>>;
 
 /** Runs a job on the chosen structure and returns its I/O counts. The result is deterministic. */
-export function doJob(job: Job, choice: ChoiceName): Counted {
+function doJob(job: Job, choice: ChoiceName): Counted {
   const [name, size] = choice.split(' ') as [SideName, string];
   const bytes = Number(size);
   const sizes: Sizes = { memtableBytes: bytes, pageBytes: bytes, memoryBytes: MEMORY_BYTES };

@@ -52,7 +52,7 @@ export const readShare: Sweep = {
 };
 
 /** Computes the bytes written and read per operation during the last load. */
-export function measureBoth(entries: readonly Recorded<BothEvent>[]): Values {
+function measureBoth(entries: readonly Recorded<BothEvent>[]): Values {
   const start = entries.findLastIndex(({ event }) => event.type === 'client.load');
   const [before, after] = [entries.slice(0, start), entries].map((part) =>
     part.map(({ event }) => event).findLast((event) => event.type === 'client.measure'),

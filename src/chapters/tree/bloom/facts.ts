@@ -37,7 +37,7 @@ export function expectedAt(bitsPerKey: number, probes: number): string {
 }
 
 /** Returns the total size of the blocks in the plain and in the compressed table. */
-export function blockBytesOf(write: TablesAction): { plain: number; packed: number } {
+function blockBytesOf(write: TablesAction): { plain: number; packed: number } {
   const { entries } = run(blocks, { ...scriptOf(blocks), actions: [write] });
   const { tables } = entries.reduce(blocks.project, NO_TABLES);
   const [plain = 0, packed = 0] = tables.map(dataBytes);

@@ -25,7 +25,7 @@ export interface PickerState {
   readonly runsMax: number;
 }
 
-export const NO_PICKER: PickerState = {
+const NO_PICKER: PickerState = {
   tree: NO_LEVELS,
   writes: 0,
   runs: 0,

@@ -27,7 +27,7 @@ export interface RetentionState {
   readonly judged: readonly Judged[];
 }
 
-export const NO_RETENTION: RetentionState = {
+const NO_RETENTION: RetentionState = {
   entries: [],
   snapshots: [],
   judged: [],

@@ -14,7 +14,7 @@ import {
   UNNAMED,
 } from './world.ts';
 
-export const CUTS_MAX = 2;
+const CUTS_MAX = 2;
 
 const WANTED: readonly (readonly [LeftoverReason, string])[] = [
   [NEVER, 'a table that was never part of a version'],

@@ -77,7 +77,7 @@ export interface Places {
 
 export type DamageEvent = EngineEvent | (ClientEvent & Places);
 
-export const KEYS = 60;
+const KEYS = 60;
 const WRITE_KEYS = 12;
 const WRITE_STEP = 7;
 const FIRST_WRITES = 4;

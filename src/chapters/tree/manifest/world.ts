@@ -103,7 +103,7 @@ const OF_LOGS: ReadonlySet<string> = new Set(['file.create', 'file.delete', 'pow
 
 /** The number of keys per fill. The key ranges of successive fills overlap. */
 const FILL_KEYS = 5;
-export const KEYS = 24;
+const KEYS = 24;
 const FILL_STEP = 6;
 
 /** Unwinds the engine's stack after the power cut of a `crash` action. */

@@ -61,7 +61,7 @@ function passedBy({ passed }: MergeState, at: Version | null): readonly number[]
 }
 
 /** Reports whether a move is a step to an adjacent entry rather than a seek. */
-export function isStep(move: Move): boolean {
+function isStep(move: Move): boolean {
   return move === 'next' || move === 'prev';
 }
 

@@ -14,7 +14,7 @@ const perGet = (value: number) => String(Number(value.toFixed(2)));
 const round = (value: number) => Number(value.toPrecision(6));
 
 /** Computes the block reads per get with the engine's cache and with an LRU list. */
-export function measureReads(entries: readonly Recorded<ReadEvent>[]): Values {
+function measureReads(entries: readonly Recorded<ReadEvent>[]): Values {
   const { totals } = entries.reduce(projectReads, NOTHING_READ);
   const { gets, reads, hits, lruHits, filterNos, filterMistakes } = totals;
   if (gets === 0) return {};

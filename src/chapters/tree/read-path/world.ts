@@ -98,7 +98,7 @@ export type ReadEvent = EngineEvent | ReaderEvent;
 export const orderKey = (number: number) => `order ${String(number).padStart(3, '0')}`;
 
 /** Keys in four different blocks, which the block cache figure reads repeatedly. */
-export const HOT_KEYS: readonly string[] = [8, 40, 72, 104].map(orderKey);
+const HOT_KEYS: readonly string[] = [8, 40, 72, 104].map(orderKey);
 
 /** Predicates that select the orders in each run. Some have several versions, and some none. */
 const LEVEL_2 = (n: number) => n % 2 === 0;
@@ -119,7 +119,7 @@ export const THERE: readonly number[] = orders(
 /** Suffixes that no stored key has. Appending one yields a missing key near a present one. */
 const ENDINGS: readonly string[] = [...'abcdefghijklmnopqrstuvwxyz'];
 /** The hot orders: every tenth one, spread over the key space. */
-export const HOT: readonly number[] = THERE.filter((_, index) => index % 10 === 3);
+const HOT: readonly number[] = THERE.filter((_, index) => index % 10 === 3);
 
 function orders(holds: (n: number) => boolean): number[] {
   return Array.from({ length: ORDERS }, (_, n) => n).filter(holds);

@@ -29,7 +29,7 @@ export interface CostState {
   readonly sum: number;
 }
 
-export const NO_COST: CostState = {
+const NO_COST: CostState = {
   keys: 0,
   odds: 2,
   levels: [],

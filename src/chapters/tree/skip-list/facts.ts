@@ -57,7 +57,7 @@ export interface CodeRow {
 }
 
 /** Returns each key with the engine's code for it relative to the previous key. */
-export function codeRows(keys: readonly string[]): CodeRow[] {
+function codeRows(keys: readonly string[]): CodeRow[] {
   return keys.map((key, i) => {
     const bytes = utf8(key);
     const before = utf8(keys[i - 1] ?? '');

@@ -45,8 +45,8 @@ export const STOCK: readonly (readonly [key: string, value: string])[] = [
   ['squid:giant', '2'],
 ];
 
-export const TABLE_NUMBER = 4;
-export const FILE_NAME = '000004.sst';
+const TABLE_NUMBER = 4;
+const FILE_NAME = '000004.sst';
 export const BLOCK_BYTES = 96;
 export const RESTART_INTERVAL = 2;
 /** The maximum length of a lookup key. */
@@ -86,7 +86,7 @@ export type LookupEvent =
 export type TableFigureEvent = EngineEvent | LookupEvent;
 
 /** Writes the table. The bytes are the same on every call. */
-export function writeStock(files: Files): void {
+function writeStock(files: Files): void {
   const writer = new TableWriter(files, FILE_NAME, TABLE_NUMBER, {
     blockBytes: BLOCK_BYTES,
     restartInterval: RESTART_INTERVAL,
@@ -97,7 +97,7 @@ export function writeStock(files: Files): void {
 }
 
 /** Writes the table in memory and returns its structure. */
-export function stockShape(): TableShape {
+function stockShape(): TableShape {
   const files = new MemoryFiles();
   writeStock(files);
   const file = files.open(FILE_NAME);

@@ -64,7 +64,7 @@ export function scenarioOf(run: RecordedRun): Scenario<Trace, Replay, RunState, 
 }
 
 /** Returns the initial cursor position: the last power cut, or else the last operation. */
-export function momentOf(types: readonly string[]): number {
+function momentOf(types: readonly string[]): number {
   const cut = types.lastIndexOf('power.cut');
   return cut < 0 ? types.length - 1 : cut + 1;
 }

@@ -23,7 +23,7 @@ export interface OperationView {
 }
 
 /** Number of recent operations to keep. */
-export const OPERATIONS_MAX = 80;
+const OPERATIONS_MAX = 80;
 
 type Operations = readonly OperationView[];
 

@@ -75,7 +75,7 @@ export interface NodeView {
   readonly spans: readonly NodeSpan[];
 }
 
-export const SPANS_MAX = 48;
+const SPANS_MAX = 48;
 
 export function newNode(id: number): NodeView {
   return {

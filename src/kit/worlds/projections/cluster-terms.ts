@@ -20,7 +20,7 @@ export interface TermView {
   readonly votes: readonly (readonly [voter: number, candidate: number])[];
 }
 
-export const TERMS_MAX = 32;
+const TERMS_MAX = 32;
 
 type Terms = readonly TermView[];
 

@@ -39,7 +39,7 @@ export const entryText = (request: Request | undefined): string =>
 export const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-export const isRequest = (value: unknown): value is Request =>
+const isRequest = (value: unknown): value is Request =>
   isFields(value) && 'client' in value && 'seq' in value && isCall(value.call);
 
 const isCall = (value: unknown): value is Call =>

@@ -74,7 +74,7 @@ export function expectStableLeader(run: TestRun): void {
 }
 
 /** Every running server must apply every request that some server has applied by now. */
-export function expectAllToApply(run: TestRun): void {
+function expectAllToApply(run: TestRun): void {
   const { running } = run;
   const entries = [...run.applied];
   if (entries.length === 0) {

@@ -46,7 +46,7 @@ export interface DoneStep extends Step {
 }
 
 /** Reports whether an event is more than a timer being set or firing. */
-export const isEffect = ({ type }: ClusterEvent): boolean =>
+const isEffect = ({ type }: ClusterEvent): boolean =>
   type !== 'timer' && type !== 'fire' && type !== 'log';
 
 export class Trial {

@@ -14,9 +14,10 @@ import {
   SOLUTION,
 } from '../../../../src/chapters/distribution/linearizability/check.ts';
 import {
+  eventsOfSide,
   RIGHT_CLOCKS,
-  verdictOf,
 } from '../../../../src/chapters/distribution/linearizability/facts.ts';
+import { judge } from '../../../../src/chapters/distribution/linearizability/judged.ts';
 import {
   breakLease,
   LEADER,
@@ -31,7 +32,11 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
+
+const verdictOf = (actions: readonly ClusterAction[], which: 0 | 1) =>
+  judge(eventsOfSide(actions, which)).verdict.verdict;
 
 const verdictAfter = (...actions: BenchAction[]) => madeBy(bench, actions).state.verdict?.verdict;
 

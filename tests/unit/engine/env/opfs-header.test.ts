@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Span } from '../../../../engine/base/layout.ts';
 import {
   decodePoolHeader,
-  describePoolHeader,
   encodePoolHeader,
   POOL_HEADER_BYTES,
   POOL_MARK_AT,
@@ -10,26 +8,10 @@ import {
 
 const entry = { name: 'Größe/000001.wal', sequence: 7 };
 
-function expectTiled({ offset, size, children }: Span): void {
-  if (children === undefined) return;
-  let at = offset;
-  for (const child of children) {
-    expect(child.offset, child.name).toBe(at);
-    expectTiled(child);
-    at += child.size;
-  }
-  expect(at).toBe(offset + size);
-}
-
-test('a header survives a round trip, and its spans cover it', () => {
+test('a header survives a round trip', () => {
   const bytes = encodePoolHeader(entry);
   expect(bytes).toHaveLength(POOL_HEADER_BYTES);
   expect(decodePoolHeader(bytes, 0)).toEqual(entry);
-  const span = describePoolHeader(bytes);
-  expectTiled(span);
-  const values = Object.fromEntries((span.children ?? []).map(({ name, value }) => [name, value]));
-  expect(values).toMatchObject({ ...entry, deleted: 0, version: 1, nameBytes: 18 });
-  expectTiled(describePoolHeader(new Uint8Array(POOL_HEADER_BYTES)));
 });
 
 test('the longest name does not overwrite the marker', () => {

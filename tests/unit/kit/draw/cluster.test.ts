@@ -9,13 +9,15 @@ import {
   placeNodes,
   RING_HEIGHT,
   RING_WIDTH,
-  SERVER_RADIUS,
   wallOf,
 } from '../../../../src/kit/draw/ring.ts';
 import { bandsOf, lanePlace, MessageLayout, ticksOf } from '../../../../src/kit/draw/space-time.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { enterTerm, win } from '../../../../src/kit/worlds/projections/cluster-terms.ts';
 import { clusterScenario } from '../../../../src/kit/worlds/raft/world.ts';
+
+/** Half the width of a server. */
+const SERVER_RADIUS = 33;
 
 const servers = [1, 2, 3, 4, 5];
 const places = placeNodes(servers, [100, 101]);

@@ -1,13 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkCuts, checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import {
-  actionAt,
-  actionsAt,
-  EVENTS_MAX,
-  run,
-  scriptOf,
-} from '../../../../src/kit/play/history.ts';
+import { actionsAt, EVENTS_MAX, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { type LedgerAction, ledger } from './ledger.ts';
 
 const script = scriptOf(ledger);
@@ -141,10 +135,6 @@ describe('actionsAt', () => {
         if (action.do === 'cut') expect(forked.entries[cursor]?.event.type).toBe('power.cut');
       }
     }
-  });
-
-  test('actionAt names the action of the current event', () => {
-    expect([0, 1, 5, 6, 14].map((cursor) => actionAt(played, cursor))).toEqual([-1, 0, 0, 1, 2]);
   });
 });
 

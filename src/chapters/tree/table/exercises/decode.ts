@@ -102,7 +102,7 @@ const MISTAKES: readonly (readonly [field: keyof Decoded, message: string])[] = 
  * grid (`24`, `0x24` or `24 00 00 00`). If both readings are valid, either is accepted, unless the
  * number is marked as hexadecimal.
  */
-export function readingsOf(typed: string): number[] {
+function readingsOf(typed: string): number[] {
   const text = typed
     .trim()
     .toLowerCase()

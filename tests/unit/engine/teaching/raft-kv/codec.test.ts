@@ -10,9 +10,9 @@ import type { Span } from '../../../../../engine/base/layout.ts';
 import { encodeConfiguration } from '../../../../../engine/raft/configuration.ts';
 import type { Configuration, Entry } from '../../../../../engine/raft/message.ts';
 import {
+  CLUSTER_CODEC,
   decodeMessage,
   describeMessage,
-  encodeMessage,
 } from '../../../../../engine/teaching/raft-kv/codec.ts';
 import { encodeCommand } from '../../../../../engine/teaching/raft-kv/commands.ts';
 import type { ClusterMessage } from '../../../../../engine/teaching/raft-kv/message.ts';
@@ -123,7 +123,7 @@ function expectTiled(span: Span, offset: number, size: number): void {
 test('a message decodes only for its original sender and recipient', () => {
   fc.assert(
     fc.property(message, id, id, (sent, from, to) => {
-      const wire = encodeMessage(from, to, sent);
+      const wire = CLUSTER_CODEC.encode(from, to, sent);
       expect(decodeMessage(wire, from, to)).toEqual(sent);
       expect(decodeMessage(wire, from, to === 1 ? 2 : 1)).toBeUndefined();
       expect(decodeMessage(wire, from === 1 ? 2 : 1, to)).toBeUndefined();
@@ -135,7 +135,7 @@ test('a message decodes only for its original sender and recipient', () => {
 test('every bit flip and truncation is detected', () => {
   fc.assert(
     fc.property(message, (sent) => {
-      const wire = encodeMessage(1, 2, sent);
+      const wire = CLUSTER_CODEC.encode(1, 2, sent);
       for (let bit = 0; bit < wire.length * 8; bit++) {
         const damaged = wire.slice();
         damaged[bit >> 3]! ^= 1 << (bit & 7);
@@ -152,7 +152,7 @@ test('arbitrary input never throws, and every byte is labeled', () => {
   const damaged = fc
     .tuple(message, fc.nat(), fc.nat(255), fc.nat(80))
     .map(([sent, at, mask, cut]) => {
-      const wire = encodeMessage(1, 2, sent);
+      const wire = CLUSTER_CODEC.encode(1, 2, sent);
       wire[at % wire.length]! ^= mask;
       return cut < wire.length ? wire.slice(0, wire.length - (cut % 7)) : wire;
     });
@@ -171,7 +171,7 @@ test('arbitrary input never throws, and every byte is labeled', () => {
 test('a layout table names each encoded and decoded field', () => {
   fc.assert(
     fc.property(message, (sent) => {
-      const wire = encodeMessage(1, 2, sent);
+      const wire = CLUSTER_CODEC.encode(1, 2, sent);
       const [, body] = describeMessage(wire).children ?? [];
       const fields = sent as unknown as Record<string, unknown>;
       for (const { name, value } of body?.children ?? []) {
@@ -231,7 +231,7 @@ const EXAMPLES: Record<string, ClusterMessage> = {
 
 test('golden: messages, byte by byte', () => {
   const dumps = Object.entries(EXAMPLES).map(([name, example]) => {
-    const wire = encodeMessage(1, 2, example);
+    const wire = CLUSTER_CODEC.encode(1, 2, example);
     const { name: called, note } = nameMessage(wire);
     return `# ${name}: ${called}, ${note}\n${hexdump(wire, describeMessage(wire))}`;
   });
@@ -240,7 +240,7 @@ test('golden: messages, byte by byte', () => {
 
 test('an outgoing message gets the same label without being decoded', () => {
   for (const example of Object.values(EXAMPLES)) {
-    const wire = encodeMessage(1, 2, example);
+    const wire = CLUSTER_CODEC.encode(1, 2, example);
     expect(nameSent(wire)).toEqual(nameMessage(wire));
   }
   const far = 2 ** 40 + 7;
@@ -257,7 +257,7 @@ test('an outgoing message gets the same label without being decoded', () => {
     { ...reply, round: 1, rejected: false },
     { ...reply, round: 1, rejected: true },
   ] as ClusterMessage[]) {
-    const wire = encodeMessage(1, 2, message);
+    const wire = CLUSTER_CODEC.encode(1, 2, message);
     expect(nameSent(wire)).toEqual(nameMessage(wire));
     expect(nameSent(wire).note).toContain(String(far));
   }
@@ -271,14 +271,14 @@ test('a cached label is not reused for a message with different numbers', () => 
     const entry: Entry = { index: first, term, kind: 'noop', data: utf8('') };
     const entries = Array.from({ length: 1 + more }, () => entry);
     const head = { term, previousIndex: first - 1, previousTerm: 1, commitIndex, round: 1 };
-    const { note } = nameSent(encodeMessage(1, 2, { type: 'append', ...head, entries }));
+    const { note } = nameSent(CLUSTER_CODEC.encode(1, 2, { type: 'append', ...head, entries }));
     expect(note).toBe(`term ${term}, entries ${first}..${first + more}, commit ${commitIndex}`);
   });
   fc.assert(named, { seed: 7, numRuns: 300 });
 });
 
 test('golden: a message with a flipped bit', () => {
-  const wire = encodeMessage(1, 2, EXAMPLES['append'] as ClusterMessage);
+  const wire = CLUSTER_CODEC.encode(1, 2, EXAMPLES['append'] as ClusterMessage);
   wire[BODY_AT + 3]! ^= 1;
   expectGolden('cluster/damaged_message.dump.txt', hexdump(wire, describeMessage(wire)));
 });
@@ -287,7 +287,9 @@ test('version 1 of the messages stays readable', () => {
   // Written once. If this test fails, the format has changed: give it a new version.
   const path = join(import.meta.dirname, '../../../../fixtures/messages-v1.hex');
   const lines = readFileSync(path, 'utf8').trim().split('\n');
-  const written = Object.values(EXAMPLES).map((example) => hex(encodeMessage(1, 2, example)));
+  const written = Object.values(EXAMPLES).map((example) =>
+    hex(CLUSTER_CODEC.encode(1, 2, example)),
+  );
   expect(lines).toEqual(written);
   const read = lines.map((line) => decodeMessage(Uint8Array.from(Buffer.from(line, 'hex')), 1, 2));
   expect(read).toEqual(Object.values(EXAMPLES));
