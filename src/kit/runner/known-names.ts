@@ -1,7 +1,7 @@
 // Completion lookup for the API that an exercise provides to the reader's code.
 //
 //     { name: 'append', of: 'File', signature: 'append(bytes: Uint8Array): void',
-//       say: 'Adds bytes at the end of the file.' }
+//       message: 'Adds bytes at the end of the file.' }
 //
 // There is no type checker, so a receiver's type is inferred in one of three ways:
 //

@@ -14,7 +14,7 @@ import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import Beliefs from './Beliefs.svelte';
 import QuorumScene from './QuorumScene.svelte';
-import { changeOf } from './story.ts';
+import { changeOf } from './quorums.ts';
 
 function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   const { old, next, isCommitted } = changeOf(state);

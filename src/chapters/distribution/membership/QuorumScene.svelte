@@ -7,7 +7,7 @@ import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cl
 import Scene from '../../../kit/worlds/raft/Scene.svelte';
 import { confirmsEntries, type Labeler, type Spots } from '../../../kit/worlds/raft/scene.ts';
 import Tally from '../../../kit/worlds/raft/Tally.svelte';
-import { changeOf } from './story.ts';
+import { changeOf } from './quorums.ts';
 
 let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();
 

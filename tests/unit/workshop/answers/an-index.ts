@@ -1,15 +1,15 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
 import { changed, flushEvery, solutionOf } from './solution.ts';
-import { closures, halves, versions } from './stores.ts';
+import { binarySearchStore, denseIndexStore, multiVersionStore } from './stores.ts';
 
 const SOLUTION = solutionOf(7);
 
 export const anIndex: StepAnswers = {
   step: 7,
   right: {
-    'a dense index in a separate file': closures,
-    'an index at the end, of blocks in JSON': versions,
-    'no index: the file is searched by halves': halves,
+    'a dense index in a separate file': denseIndexStore,
+    'an index at the end, of blocks in JSON': multiVersionStore,
+    'no index: the file is searched by halves': binarySearchStore,
   },
   variants: {
     'the index is read when the store is opened': changed(SOLUTION, [
@@ -82,7 +82,7 @@ export const anIndex: StepAnswers = {
       /open reads [\d,]+ of the .* The limit is 30,000: store the index in a file/,
     ],
     'a search that does not get over a damaged line break': [
-      changed(halves, [
+      changed(binarySearchStore, [
         'const isAll = bytes.length === file.size;',
         `const isAll = bytes.length === file.size;
          for (let next = at; isAll && bytes[next] !== 10; ) next++;`,
@@ -91,7 +91,7 @@ export const anIndex: StepAnswers = {
       'corrupt byte in a table',
     ],
     'the index is durable before its blocks are': [
-      changed(versions, [/file\.sync\(\); \/\/ a table.*/, '']),
+      changed(multiVersionStore, [/file\.sync\(\); \/\/ a table.*/, '']),
       /After the power cut, .*throws/,
       'power cut during a flush',
     ],

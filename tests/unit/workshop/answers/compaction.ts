@@ -1,6 +1,6 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
 import { changed, solutionOf } from './solution.ts';
-import { closures, halves, versions } from './stores.ts';
+import { binarySearchStore, denseIndexStore, multiVersionStore } from './stores.ts';
 
 const SOLUTION = solutionOf(9);
 const ONE_TABLE = 'this.tables = [writeTable(this.files, name, this.scan())];';
@@ -9,13 +9,13 @@ const DELETE_REPLACED = 'for (const { file } of replaced) this.files.delete(file
 export const compaction: StepAnswers = {
   step: 9,
   right: {
-    'all into one, key by key': closures,
-    'a flush that takes the place of all tables': halves,
-    'the two newest tables': versions,
+    'all into one, key by key': denseIndexStore,
+    'a flush that takes the place of all tables': binarySearchStore,
+    'the two newest tables': multiVersionStore,
   },
   variants: {
     'the two oldest tables': changed(
-      versions,
+      multiVersionStore,
       ['this.tables.slice(-2)', 'this.tables.slice(0, 2)'],
       ['const isOldest = this.tables.length === 2;', 'const isOldest = true;'],
       ['this.tables.splice(-2, 2,', 'this.tables.splice(0, 2,'],
@@ -51,7 +51,10 @@ export const compaction: StepAnswers = {
       /the files occupy [\d,]+ bytes\. The limit is 8,000/,
     ],
     'deleted keys are dropped while an older table has the key': [
-      changed(versions, ['const isOldest = this.tables.length === 2;', 'const isOldest = true;']),
+      changed(multiVersionStore, [
+        'const isOldest = this.tables.length === 2;',
+        'const isOldest = true;',
+      ]),
       'scan() returns the key "ada" with the value "5", but that key should not exist.',
     ],
   },

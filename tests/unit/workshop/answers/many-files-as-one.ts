@@ -1,6 +1,6 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
 import { changed, solutionOf } from './solution.ts';
-import { closures, halves, versions } from './stores.ts';
+import { binarySearchStore, denseIndexStore, multiVersionStore } from './stores.ts';
 
 const SOLUTION = solutionOf(8);
 const PUSH_TABLE =
@@ -9,9 +9,9 @@ const PUSH_TABLE =
 export const manyFilesAsOne: StepAnswers = {
   step: 8,
   right: {
-    'deleted keys as null, all in closures': closures,
-    'heads of sorted runs, merged as a generator': versions,
-    'entries put into a sorted array, the newest last': halves,
+    'deleted keys as null, all in closures': denseIndexStore,
+    'heads of sorted runs, merged as a generator': multiVersionStore,
+    'entries put into a sorted array, the newest last': binarySearchStore,
   },
   variants: {
     'the newest table is the first in the list': changed(

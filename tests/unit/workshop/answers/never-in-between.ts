@@ -1,6 +1,6 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
 import { changed, solutionOf } from './solution.ts';
-import { closures, halves, versions } from './stores.ts';
+import { binarySearchStore, denseIndexStore, multiVersionStore } from './stores.ts';
 
 const SOLUTION = solutionOf(10);
 const SYNC_NAMES = 'this.files.syncDirectory();\n';
@@ -24,13 +24,13 @@ const NEW_LIST = /const list = files\.create\(.*\);/;
 export const neverInBetween: StepAnswers = {
   step: 10,
   right: {
-    'each manifest in a new file': closures,
-    'the list comes last in the numbers of all files': halves,
-    'no list: the names say what replaces what': versions,
+    'each manifest in a new file': denseIndexStore,
+    'the list comes last in the numbers of all files': binarySearchStore,
+    'no list: the names say what replaces what': multiVersionStore,
   },
   variants: {
     'one list that grows': changed(
-      closures,
+      denseIndexStore,
       ['const [found] = linesOf(files, list);', 'const found = wholeLines(list).at(-1);'],
       ['function remember() {', WHOLE_LINES],
       [
@@ -40,7 +40,7 @@ export const neverInBetween: StepAnswers = {
       ],
     ),
     'two lists that are written in turn': changed(
-      closures,
+      denseIndexStore,
       [
         'for (const list of lists) {',
         `let turn = 0;
@@ -80,7 +80,7 @@ export const neverInBetween: StepAnswers = {
       /After the power cut, get\("\w+"\) returns undefined/,
     ],
     'the only list is deleted and made again': [
-      changed(closures, [
+      changed(denseIndexStore, [
         NEW_LIST,
         `if (files.exists('list-0')) files.delete('list-0');
          const list = files.create('list-0');`,
@@ -93,7 +93,7 @@ export const neverInBetween: StepAnswers = {
     ],
     'of two neighbors, the old ones are deleted first': [
       changed(
-        versions,
+        multiVersionStore,
         [/\n *for \(const \{ file \} of two\).*/, ''],
         [
           'this.tables.splice(-2, 2,',

@@ -1,6 +1,6 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
 import { changed, solutionOf } from './solution.ts';
-import { closures, halves, versions } from './stores.ts';
+import { binarySearchStore, denseIndexStore, multiVersionStore } from './stores.ts';
 
 const SOLUTION = solutionOf(11);
 const COPY = 'new View(new Map(memory), tables';
@@ -10,9 +10,9 @@ const SNAPSHOT =
 export const snapshots: StepAnswers = {
   step: 11,
   right: {
-    'what is overwritten is kept for those who may ask': closures,
-    'names of tables that are still read': halves,
-    'a number, and versions in the keys': versions,
+    'what is overwritten is kept for those who may ask': denseIndexStore,
+    'names of tables that are still read': binarySearchStore,
+    'a number, and versions in the keys': multiVersionStore,
   },
   variants: {
     'a copy of everything': changed(SOLUTION, [
@@ -47,7 +47,7 @@ export const snapshots: StepAnswers = {
       /snap\.\w+\(.*\) throws: FerrisError: FERRIS_CLOSED/,
     ],
     'a scan of a snapshot ignores its bounds': [
-      changed(closures, ['of scan(from, to)) then.set', 'of scan()) then.set']),
+      changed(denseIndexStore, ['of scan(from, to)) then.set', 'of scan()) then.set']),
       /snap\d\.scan\(.+\) returns the key "\w", which is outside the range/,
     ],
     'closing one snapshot releases the tables of another': [
@@ -59,11 +59,11 @@ export const snapshots: StepAnswers = {
       /the files occupy [\d,]+ bytes\. The limit is 8,000: delete the files that only closed snapshots were using/,
     ],
     'the tables of a snapshot are deleted': [
-      changed(halves, ['pinned.push(...then.tables);', '']),
+      changed(binarySearchStore, ['pinned.push(...then.tables);', '']),
       'snap.get("bo") throws: Error: your store has deleted the file "000003.table".',
     ],
     'a compaction keeps only the newest versions': [
-      changed(versions, [
+      changed(multiVersionStore, [
         'if (!newer || isRead) kept.push(version);',
         'if (!newer) kept.push(version);',
       ]),

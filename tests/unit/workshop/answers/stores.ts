@@ -1,10 +1,13 @@
+// The source text of correct stores whose designs differ from the workshop's solutions. The checks
+// must accept all of them.
+
 import { readFileSync } from 'node:fs';
 import { changed, solutionOf } from './solution.ts';
 
 /** Complete stores that pass every step, in different styles. */
-export const closures = readFileSync('tests/unit/workshop/stores/closures.ts', 'utf8');
-export const halves = readFileSync('tests/unit/workshop/stores/halves.ts', 'utf8');
-export const versions = readFileSync('tests/unit/workshop/stores/versions.ts', 'utf8');
+export const denseIndexStore = readFileSync('tests/unit/workshop/stores/closures.ts', 'utf8');
+export const binarySearchStore = readFileSync('tests/unit/workshop/stores/halves.ts', 'utf8');
+export const multiVersionStore = readFileSync('tests/unit/workshop/stores/versions.ts', 'utf8');
 
 /** The last solution, which also flushes when its memtable has 100 entries. */
 export const flushesWhenFull = changed(solutionOf(12), [
@@ -14,14 +17,14 @@ export const flushesWhenFull = changed(solutionOf(12), [
 ]);
 
 /** Creates many small tables, and merges only two of them per compaction. */
-export const flushesOften = changed(versions, [
+export const flushesOften = changed(multiVersionStore, [
   /(?<=this\.memory\.push\(\.\.\.batch\);\n.*);/,
   '; if (this.memory.length >= 20) this.flush();',
 ]);
 
 /** Every third flush merges all tables. Like LevelDB, the store flushes its log when it opens. */
 export const compactsAutomatically = changed(
-  halves,
+  binarySearchStore,
   [
     'flush: () => rewrite(memory, state.tables),',
     'flush: () => (state.tables.length < 3 ? rewrite(memory, state.tables) : store.compact()),',

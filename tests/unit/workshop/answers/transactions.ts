@@ -1,12 +1,12 @@
 import type { StepAnswers } from '../answers.extended.test.ts';
 import { changed, solutionOf } from './solution.ts';
 import {
-  closures,
+  binarySearchStore,
   compactsAutomatically,
+  denseIndexStore,
   flushesOften,
   flushesWhenFull,
-  halves,
-  versions,
+  multiVersionStore,
 } from './stores.ts';
 
 const SOLUTION = solutionOf(12);
@@ -18,9 +18,9 @@ const MISSED_CONFLICT = /t\d\.commit\(\) returns true, although t\d read "\w" as
 export const transactions: StepAnswers = {
   step: 12,
   right: {
-    'everything is read again, and compared': closures,
-    'the first committer wins, with what was read': versions,
-    'an open transaction gathers what others write': halves,
+    'everything is read again, and compared': denseIndexStore,
+    'the first committer wins, with what was read': multiVersionStore,
+    'an open transaction gathers what others write': binarySearchStore,
     'a full memtable is flushed automatically': flushesWhenFull,
     'frequent automatic flushes, and compaction in pairs': flushesOften,
     'automatic compaction, and a flush on open': compactsAutomatically,
@@ -57,7 +57,7 @@ export const transactions: StepAnswers = {
     ],
     'a write is compared with what was read before it, and not after': [
       changed(
-        halves,
+        binarySearchStore,
         ['const others = new Set<{ changed: string[] }>();', 'const others = new Set();'],
         [
           /for \(const \{ changed \} of others\).*/,
@@ -74,7 +74,7 @@ export const transactions: StepAnswers = {
       't1.commit() returns true, although t1 read "ada" as "5", and the value is now "6".',
     ],
     'a range without an end has nothing in it': [
-      changed(halves, ['(to === undefined || key < to)', 'key < to']),
+      changed(binarySearchStore, ['(to === undefined || key < to)', 'key < to']),
       /commit\(\) returns true, although t\d read/,
     ],
     'the last one wins': [
@@ -86,7 +86,7 @@ export const transactions: StepAnswers = {
       /commit\(\) returns true, although t\d read/,
     ],
     'a scan remembers only the keys that it found': [
-      changed(versions, [
+      changed(multiVersionStore, [
         /scan\(from = '', to\?: string\) \{\n *this\.ranges\.push\(\[from, to\]\);\n(.*)\n/,
         `scan(from = '', to?: string) {
            const all = new Map<string, string | undefined>(this.view.scan(from, to));
