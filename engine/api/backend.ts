@@ -113,7 +113,7 @@ export interface BackendFacts {
 export interface Backend {
   readonly facts: BackendFacts;
   readonly admin: Administration;
-  /** Present only if the store runs in this thread and is not shared. */
+  /** Present only if the store runs in this thread and is not shared between tabs. */
   readonly direct?: DirectAccess;
   /**
    * Applies one encoded batch and resolves when its sync mode acknowledges it.
@@ -128,8 +128,8 @@ export interface Backend {
   /** Returns a copy of the value, which the caller may keep and modify. */
   get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined>;
   /**
-   * Returns a view of the value, which is valid until the next write. Absent unless the store runs
-   * in this thread.
+   * The same as `direct.getNow`. An earlier release that shares a store in this thread has no
+   * `direct`, and both calls and provides this method.
    */
   getNow?(key: Uint8Array, snapshot: SnapshotId | undefined): Uint8Array | undefined;
   /** Returns the values of several keys, in order, from one consistent view. */

@@ -157,10 +157,10 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     options?: ReadOptions<E> & BorrowOptions,
   ): Encoded<E> | undefined {
     const self = this.self();
-    const direct = directAccess(self.#backend, 'get');
+    const direct = self.#backend.getNow ? self.#backend : directAccess(self.#backend, 'get');
     const results = self.#resultEncodings('getSync', options, GET_SYNC_OPTIONS);
     const keyBytes = self.#encodings.encodeKey(key);
-    const view = direct.getNow(keyBytes, self.#snapshot);
+    const view = direct.getNow?.(keyBytes, self.#snapshot);
     if (view === undefined) return undefined;
     const value = bytesToDecode(view, results.values, options?.borrow);
     return self.#decode(results, keyBytes, value) as Encoded<E>;

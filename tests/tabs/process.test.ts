@@ -4,11 +4,13 @@ import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type OpenOptions, open } from '../../engine/api/open.ts';
 import { memoryFiles } from '../../engine/env/files-memory.ts';
 import { nodeFiles } from '../../engine/env/node/files-node.ts';
 import { faultyFiles } from '../../engine/env/simulated/faulty-source.ts';
+import { Scan } from '../../engine/lsm/scan.ts';
+import { checkOut } from '../released/checkout.ts';
 
 type Options = Pick<OpenOptions, 'files' | 'sync' | 'merge' | 'memtableBytes'>;
 
@@ -83,6 +85,36 @@ test('each opener has its own sync mode, and closing makes its writes durable', 
   expect(await unsynced()).toBe(0);
 });
 
+test('synchronous calls use the snapshots and the sync mode of their opener', async () => {
+  const files = memoryFiles('direct');
+  const strict = await openShared({ files });
+  const relaxed = await openShared({ files, sync: 'none' });
+  await strict.snapshot();
+  strict.transactSync((tx) => tx.put('a', '1'));
+  const snapshot = await relaxed.snapshot();
+  relaxed.transactSync((tx) => tx.put('a', `${tx.getSync('a')}2`));
+  expect([...strict.scanSync()]).toEqual([['a', '12']]);
+  expect([...snapshot.scanSync()]).toEqual([['a', '1']]);
+  expect(await snapshot.scan().all()).toEqual([['a', '1']]);
+  expect(() => strict.transactSync(() => relaxed.transactSync(() => {}))).toThrow('FERRIS_');
+  expect(await strict.stats()).toMatchObject({ lastSequence: 2, durableSequence: 1 });
+  await relaxed.close();
+  expect(await strict.stats()).toMatchObject({ durableSequence: 2 });
+  expect(() => relaxed.transactSync((tx) => tx.put('a', '3'))).toThrow('FERRIS_CLOSED');
+});
+
+test('closing an opener ends its unfinished scans, although the store stays open', async () => {
+  const files = memoryFiles('scans');
+  const [first, second] = [await openShared({ files }), await openShared({ files })];
+  for (const key of ['a', 'b', 'c']) await second.put(key, 'x'.repeat(100_000));
+  const scans = [first.scanSync()[Symbol.iterator](), first.scan()[Symbol.asyncIterator]()];
+  for (const scan of scans) await scan.next();
+  using closes = vi.spyOn(Scan.prototype, 'close');
+  await first.close();
+  expect(closes).toHaveBeenCalledTimes(2);
+  for (const scan of scans) await expect(async () => scan.next()).rejects.toThrow('FERRIS_CLOSED');
+});
+
 test('a crash closes every opener, and the next open recovers', async () => {
   const files = memoryFiles('crash');
   const [first, second] = [await openShared({ files }), await openShared({ files })];
@@ -118,4 +150,29 @@ test('a second instance of the package shares the store and recognizes its error
   const error = await second.setOptions({ memtableBytes: -1 }).catch((thrown) => thrown);
   expect(isFerrisError(error, 'FERRIS_INVALID_ARGUMENT')).toBe(true);
   await second.close();
+});
+
+test('release 9ec5d873 shares a store with this version, whichever opens it first', async (context) => {
+  const load = createRequire(join(checkOut('9ec5d873', context), 'engine/'));
+  const openReleased: typeof open = load('./api/open.ts').open;
+  for (const [openFirst, openSecond] of [
+    [open, openReleased],
+    [openReleased, open],
+  ] as const) {
+    const options = {
+      files: nodeFiles(temporaryDirectory()),
+      shared: true,
+      encoding: 'utf8',
+    } as const;
+    await using first = await openFirst(options);
+    await using second = await openSecond(options);
+    await first.put('a', '1');
+    await second.transact(async (tx) => tx.put('a', `${await tx.get('a')}2`));
+    expect(second.getSync('a')).toBe('12');
+    expect(await second.scan().all()).toEqual([['a', '12']]);
+    await second.compact();
+    expect(await second.import(first.export())).toBe(1);
+    expect((await new Response(second.backup()).blob()).size).toBeGreaterThan(0);
+    expect((await second.verify()).problems).toEqual([]);
+  }
 });

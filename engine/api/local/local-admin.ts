@@ -32,7 +32,8 @@ export class LocalAdmin implements Administration {
   readonly #watches: Watches;
   readonly #imports = new Map<ImportId, Ingest>();
   readonly #backups = new Map<BackupId, BackupFiles>();
-  #lastId = 0;
+  #lastImportId: ImportId = 0;
+  #lastBackupId: BackupId = 0;
 
   constructor(
     driver: StoreDriver,
@@ -81,8 +82,8 @@ export class LocalAdmin implements Administration {
     await relievePressure(store, this.#driver);
     const ingest = new Ingest(store);
     while (!ingest.ready) await this.#driver.pause('until durable');
-    this.#imports.set(++this.#lastId, ingest);
-    return this.#lastId;
+    this.#imports.set(++this.#lastImportId, ingest);
+    return this.#lastImportId;
   }
 
   async addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
@@ -102,21 +103,21 @@ export class LocalAdmin implements Administration {
         for (const pause of this.#imports.get(id)?.install() ?? []) await this.#driver.pause(pause);
         this.#imports.delete(id);
       } finally {
-        this.#release(id);
+        this.#abandonImport(id);
       }
     });
     this.#watches.checkAll();
   }
 
   async cancelImport(id: ImportId): Promise<void> {
-    this.#release(id);
+    this.#abandonImport(id);
   }
 
   async openBackup(): Promise<OpenBackup> {
     await this.flush();
     const files = new BackupFiles(this.#usable().pinTables(), this.#clock);
-    this.#backups.set(++this.#lastId, files);
-    return { id: this.#lastId, files: files.list };
+    this.#backups.set(++this.#lastBackupId, files);
+    return { id: this.#lastBackupId, files: files.list };
   }
 
   async readBackup(
@@ -133,7 +134,8 @@ export class LocalAdmin implements Administration {
   }
 
   async closeBackup(id: BackupId): Promise<void> {
-    this.#release(id);
+    this.#backups.get(id)?.close();
+    this.#backups.delete(id);
   }
 
   async checkpoint(target: FilesSource): Promise<CheckpointReport> {
@@ -167,13 +169,13 @@ export class LocalAdmin implements Administration {
 
   /** Ends the open backups and imports. */
   close(): void {
-    for (const id of [...this.#backups.keys(), ...this.#imports.keys()]) this.#release(id);
+    for (const files of this.#backups.values()) files.close();
+    this.#backups.clear();
+    for (const id of this.#imports.keys()) this.#abandonImport(id);
   }
 
-  /** Closes the backup or abandons the import with this ID, unless it has already ended. */
-  #release(id: BackupId | ImportId): void {
-    this.#backups.get(id)?.close();
-    this.#backups.delete(id);
+  /** Has no effect if the import has already ended. */
+  #abandonImport(id: ImportId): void {
     this.#imports.get(id)?.abandon();
     this.#imports.delete(id);
   }

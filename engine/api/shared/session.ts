@@ -9,6 +9,7 @@
 // 3. The store may belong to another instance of this module, whose `FerrisError` is a different
 //    class. A session converts those errors, so that `isFerrisError` recognizes them.
 
+import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { Batch } from '../../lsm/batch.ts';
 import type { SyncMode } from '../../lsm/options.ts';
@@ -19,9 +20,12 @@ import {
   type BackupId,
   type CommitRequest,
   type CommitResult,
+  type DirectAccess,
+  type DirectCursor,
   forwardAdmin,
   type ImportId,
   type PageRange,
+  type PageSource,
   type ReadName,
   type ScanId,
   type ScanPage,
@@ -53,7 +57,8 @@ interface Watch {
 type Value = Uint8Array | undefined;
 
 export class Session implements Backend {
-  /** Present if the store has it. */
+  /** These two members are present if the store has them. */
+  readonly direct?: DirectAccess;
   readonly getNow?: (key: Uint8Array, snapshot: SnapshotId | undefined) => Value;
   readonly #store: SharedStore;
   readonly #backend: Backend;
@@ -61,6 +66,7 @@ export class Session implements Backend {
   readonly #snapshots = new Map<SnapshotId, SnapshotId>();
   readonly #watches = new Map<WatchId, Watch>();
   readonly #scans = new Set<ScanId>();
+  readonly #directScans = new Set<DirectCursor | PageSource>();
   readonly #imports = new Set<ImportId>();
   readonly #backups = new Set<BackupId>();
   readonly #writes = new Set<Promise<unknown>>();
@@ -75,6 +81,7 @@ export class Session implements Backend {
     this.#backend = store.backend;
     this.#sync = sync;
     this.#ending = ending;
+    if (store.backend.direct !== undefined) this.direct = this.#wrapDirect(store.backend.direct);
     if (store.backend.getNow !== undefined)
       this.getNow = (key, snapshot) =>
         this.#callNow((backend) => backend.getNow?.(key, this.#storeSnapshot(snapshot)));
@@ -260,6 +267,8 @@ export class Session implements Backend {
       this.cancelWatch(id);
       reject(closed());
     }
+    for (const scan of this.#directScans) void scan.close(false);
+    this.#directScans.clear();
     // A release fails only if the store has closed, which releases everything.
     void Promise.allSettled([
       ...[...this.#snapshots.keys()].map((id) => this.releaseSnapshot(id)),
@@ -273,6 +282,70 @@ export class Session implements Backend {
   #hold(held: Set<number>, id: number): void {
     held.add(id);
     if (!this.#isOpen) void this.end();
+  }
+
+  #wrapDirect(direct: DirectAccess): DirectAccess {
+    const sequence = (): number => this.#callNow(() => direct.sequence);
+    return {
+      get sequence() {
+        return sequence();
+      },
+      isDurable: (sync = this.#sync) => direct.isDurable(sync),
+      assertOpen: () => this.#callNow(() => direct.assertOpen()),
+      getNow: (key, snapshot) =>
+        this.#callNow(() => direct.getNow(key, this.#storeSnapshot(snapshot))),
+      scanNow: (range, snapshot) =>
+        this.#callNow(() => this.#wrapCursor(direct.scanNow(range, this.#storeSnapshot(snapshot)))),
+      scanPages: (range, snapshot) =>
+        this.#wrapPages(() => direct.scanPages(range, this.#storeSnapshot(snapshot))),
+      commitNow: (prepare, sync = this.#sync) => {
+        const result = this.#callNow(() => direct.commitNow(prepare, sync));
+        this.#hasUnsyncedWrites ||= sync !== 'full';
+        return result;
+      },
+    };
+  }
+
+  #wrapCursor(cursor: DirectCursor): DirectCursor {
+    this.#directScans.add(cursor);
+    const wrapper = {
+      key: EMPTY_BYTES as Uint8Array,
+      value: EMPTY_BYTES as Uint8Array,
+      next: (): boolean => this.#callNow(step),
+      close: (): void => {
+        if (this.#directScans.delete(cursor)) cursor.close();
+      },
+    };
+    const step = (): boolean => {
+      if (!cursor.next()) {
+        wrapper.close();
+        return false;
+      }
+      wrapper.key = cursor.key;
+      wrapper.value = cursor.value;
+      return true;
+    };
+    return wrapper;
+  }
+
+  /** Calls `open` for the first page, so that its errors reject the scan's promise. */
+  #wrapPages(open: () => PageSource): PageSource {
+    let pages: PageSource | undefined;
+    const wrapper = {
+      hasMore: true,
+      next: () =>
+        this.#call(async () => {
+          pages ??= open();
+          this.#directScans.add(pages);
+          const page = await pages.next();
+          wrapper.hasMore = pages.hasMore;
+          if (!pages.hasMore) await wrapper.close(true);
+          return page;
+        }),
+      close: (isExhausted: boolean): Promise<void> | undefined =>
+        pages && this.#directScans.delete(pages) ? pages.close(isExhausted) : undefined,
+    };
+    return wrapper;
   }
 
   #forwardRead<N extends ReadName>(name: N): Backend[N] {

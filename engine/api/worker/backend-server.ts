@@ -92,9 +92,9 @@ export class BackendServer {
     getJoined: async ({ keys, snapshot }) => {
       const backend = this.#backend();
       const parts = splitGroup(keys);
-      if (backend.getNow === undefined)
-        return joinedResponse(await backend.getMany(parts, snapshot));
-      return returnAfterYield(joinedResponse(parts.map((key) => backend.getNow?.(key, snapshot))));
+      const { direct } = backend;
+      if (direct === undefined) return joinedResponse(await backend.getMany(parts, snapshot));
+      return returnAfterYield(joinedResponse(parts.map((key) => direct.getNow(key, snapshot))));
     },
     watchRange: async ({ id, start, end, ignoresExpiry }) => {
       await this.#backend().watchRange(id, start, end, ignoresExpiry);
