@@ -3,8 +3,10 @@
 
 import type { PeerResult, WorkloadResult } from './measure.ts';
 
-/** FerrisDB through its public API. */
+/** FerrisDB through its default calls, which return promises and bytes that the caller owns. */
 export const OURS = 'ferrisdb';
+/** FerrisDB through `getSync`, `scanSync` and `transactSync`, with borrowed bytes. */
+export const OURS_SYNC = 'ferrisdb (synchronous)';
 
 /** FerrisDB's other interfaces and the in-memory store are shown, but are not compared. */
 const isCompetitor = (peer: string): boolean => !peer.startsWith(OURS) && peer !== 'memory-level';
@@ -18,8 +20,8 @@ export interface Comparison {
 }
 
 /** Compares FerrisDB with every other store that ran, least favorable first. */
-export function comparisons({ peers, unit }: WorkloadResult): Comparison[] {
-  const ours = peers[OURS];
+export function comparisons({ peers, unit }: WorkloadResult, row = OURS): Comparison[] {
+  const ours = peers[row];
   if (!ours) return [];
   return Object.keys(peers)
     .filter(isCompetitor)
@@ -28,8 +30,8 @@ export function comparisons({ peers, unit }: WorkloadResult): Comparison[] {
 }
 
 /** Returns the comparison with the best other store, or undefined if none was measured. */
-export function best(workload: WorkloadResult): Comparison | undefined {
-  return comparisons(workload)[0];
+export function best(workload: WorkloadResult, row = OURS): Comparison | undefined {
+  return comparisons(workload, row)[0];
 }
 
 /**

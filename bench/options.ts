@@ -15,7 +15,7 @@ type Part = (typeof PARTS)[number];
 const SUITES: readonly Part[] = ['node', 'page', 'worker'];
 
 /** Names that `--peers` also accepts for the public API. */
-const PUBLIC_API_ALIASES = ['ferrisdb (page)', 'ferrisdb (promises)'];
+const PUBLIC_API_ALIASES = ['ferrisdb (page)', 'ferrisdb (promises)', 'ferrisdb (async get)'];
 
 export const LONG: Record<'browser' | 'node', LongOptions> = {
   browser: { records: 200_000, overwrites: 1_000_000, samples: 50 },

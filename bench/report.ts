@@ -1,6 +1,6 @@
 // Prints the result tables: throughput in thousands of operations per second, and ratios.
 
-import { best } from './compare.ts';
+import { best, OURS_SYNC } from './compare.ts';
 import type { LongResult } from './long.ts';
 import type { PeerResult, SuiteResult, WorkloadResult } from './measure.ts';
 import type { MicroResult } from './micro/run.ts';
@@ -16,7 +16,7 @@ export function printSuite({ suite, sizes, settings, workloads }: SuiteResult): 
   );
   const compared = workloads.some((workload) => best(workload) !== undefined);
   table([
-    ['workload', ...peers, ...(compared ? ['ratio', 'best peer'] : [])],
+    ['workload', ...peers, ...(compared ? ['ratio', 'synchronous', 'best peer'] : [])],
     ...workloads.map((workload) => [
       titled(workload),
       ...peers.map((peer) => figure(workload, workload.peers[peer])),
@@ -42,7 +42,8 @@ const titled = ({ name, unit }: WorkloadResult) => (unit === 'ops/s' ? name : `$
 
 function compare(workload: WorkloadResult): string[] {
   const other = best(workload);
-  return other ? [times(other.ratio), other.peer] : ['-', '-'];
+  const sync = best(workload, OURS_SYNC);
+  return [other ? times(other.ratio) : '-', sync ? times(sync.ratio) : '-', other?.peer ?? '-'];
 }
 
 export function printMicro(results: readonly MicroResult[]): void {

@@ -6,7 +6,6 @@ import type { SuiteResult } from './measure.ts';
 import type { MicroResult } from './micro/run.ts';
 import type { SimSpeeds } from './sim/run.ts';
 
-/** The method and date of a part's measurement. */
 /** The size of some minified JavaScript. */
 export interface BundleResult {
   readonly name: string;
@@ -14,6 +13,7 @@ export interface BundleResult {
   readonly gzippedBytes: number;
 }
 
+/** The method and date of a part's measurement. */
 export interface Run {
   /** The command that reproduces the part. */
   command: string;

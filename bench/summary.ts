@@ -1,7 +1,7 @@
 // The main figures of a run: the summary that the benchmark prints, and the README's table.
 // Figures that the results do not contain are omitted.
 
-import { comparisons, ratio } from './compare.ts';
+import { comparisons, OURS, OURS_SYNC, ratio } from './compare.ts';
 import { SCANS, TUPLES } from './micro/parts.ts';
 import { type Results, suiteKey } from './results.ts';
 
@@ -19,14 +19,15 @@ const README = [
   ['page 20000', 'readrandom', 'Random reads from a Chromium page, one at a time'],
   ['worker 20000', 'readrandom', 'Random reads in a Chromium worker'],
   ['node 100000', 'fillsync', 'Durable single-key writes in Node'],
+  ['node 100000', 'readseq', 'A full scan in Node'],
   ['node 1000000', 'readrandom', 'Random reads of 1,000,000 records in Node'],
 ] as const;
 
 /** Returns the comparison with the best other store, if the results contain the workload. */
-function bestIn({ suites }: Results, key: string, name: string) {
+function bestIn({ suites }: Results, key: string, name: string, row = OURS) {
   const suite = suites.find((each) => suiteKey(each) === key);
   const workload = suite?.workloads.find((each) => each.name === name);
-  return workload && comparisons(workload)[0];
+  return workload && comparisons(workload, row)[0];
 }
 
 /** Returns rows of a label, a figure and what the figure is relative to. */
@@ -51,7 +52,10 @@ export function summaryRows(results: Results): string[][] {
 /** Returns the Markdown rows that the README's performance table must contain. */
 export function readmeRows(results: Results): string[] {
   return README.flatMap(([key, name, label]) => {
-    const found = bestIn(results, key, name);
-    return found ? [`| ${label} | ${found.ratio.toFixed(1)}× \`${found.peer}\` |`] : [];
+    const cells = [OURS, OURS_SYNC].map((row) => {
+      const found = bestIn(results, key, name, row);
+      return found ? `${found.ratio.toFixed(1)}× \`${found.peer}\`` : '';
+    });
+    return cells[0] ? [`| ${label} | ${cells.join(' | ')} |`] : [];
   });
 }

@@ -198,7 +198,7 @@ export const PLANS: readonly Plan[] = [
     suite: 'node',
     sizes: { records: 1_000_000, syncs: 500, gets: 200_000, seeks: 20_000, timeLimitMs: 2000 },
     workloads: only('fillrandom-100', ...READS, 'readmissing', 'readseq', 'overwrite', 'ycsb-a'),
-    omittedPeers: ['ferrisdb (async get)', 'ferrisdb (Store)', 'ferrisdb (level)', 'memory-level'],
+    omittedPeers: ['ferrisdb (Store)', 'ferrisdb (level)', 'memory-level'],
   },
   { suite: 'page', sizes: BROWSER_SMALL, workloads: only(...BROWSER, 'get-100', 'put-100') },
   {

@@ -9,6 +9,7 @@ export const API_TASKS = {
     'EntryScan ScanOptions KeyRange OrderedRange ReadOptions DatabaseSnapshot Reader SubscribeOptions WatchOptions',
   Writing: 'PutOptions WriteOptions SyncMode BatchOperation Operand',
   Transactions: 'Transaction TransactOptions Isolation withVersionstamp Committed',
+  'Synchronous calls': 'SyncReader SyncEntries BorrowOptions SyncTransaction TransactSyncOptions',
   Encodings:
     'json Codec Encoding KeyEncoding ValueEncoding ValueOptions ScanEncodings Encodable Encoded BytesLike JsonValue',
   'Tuple keys':
@@ -45,7 +46,8 @@ export const LEVEL_TASKS = { 'Opening a database': 'FerrisLevel FerrisLevelOptio
 
 /** The methods of every class, so that `Database` and `Transaction` list theirs in the same order. */
 export const MEMBER_TASKS = {
-  'Read and write': 'get put delete scan transact batch deleteRange getMany has getSync close',
+  'Read and write': 'get put delete scan transact batch deleteRange getMany has close',
+  'Read and write synchronously': 'getSync scanSync transactSync',
   'Follow changes': 'subscribe watch snapshot',
   'Update atomically': 'add getNumber min max and or xor merge',
   'Copy and check': 'backup export import checkpoint verify',

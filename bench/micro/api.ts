@@ -22,11 +22,14 @@ export function tupleSpeed(row: string): Promise<number> {
   return throughput(KEYS, row === 'tuple.pack' ? pack : unpack);
 }
 
-/** Returns thousands of entries per second for `db.scan` or `tx.scan`, over one cached table. */
+/** Returns thousands of entries per second for one kind of scan, over one cached table. */
 export async function scanSpeed(row: string): Promise<number> {
   const data = new Data(SCAN_RECORDS);
   const db = await open({ files: memoryFiles() });
-  await db.batch(data.keys.map((key, i) => ({ type: 'put' as const, key, value: data.value(i) })));
+  const isText = row.endsWith('utf8');
+  const valueAt = (i: number) =>
+    isText ? data.value(i).map((byte) => byte & 0x7f) : data.value(i);
+  await db.batch(data.keys.map((key, i) => ({ type: 'put' as const, key, value: valueAt(i) })));
   await db.flush();
   const expected = data.ascending.reduce((sum, i) => sum + checksum(data.value(i)), 0);
   const read = async (entries: AsyncIterable<[Uint8Array, Uint8Array]>) => {
@@ -34,9 +37,21 @@ export async function scanSpeed(row: string): Promise<number> {
     for await (const [, value] of entries) sum += checksum(value);
     check(sum === expected, 'the scan returned the wrong entries');
   };
-  const scan =
-    row === 'db.scan' ? () => read(db.scan()) : () => db.transact((tx) => read(tx.scan()));
-  const speed = await throughput(SCAN_RECORDS, scan);
+  const readSync = (borrow: boolean) => {
+    let sum = 0;
+    for (const [, value] of db.scanSync({ borrow })) sum += checksum(value);
+    check(sum === expected, 'the scan returned the wrong entries');
+  };
+  const readText = async () => {
+    let length = 0;
+    for await (const [, value] of db.scan({ encoding: 'utf8' })) length += value.length;
+    check(length === SCAN_RECORDS * data.value(0).length, 'the scan returned the wrong text');
+  };
+  const speed = await throughput(SCAN_RECORDS, () => {
+    if (row === 'db.scan') return read(db.scan());
+    if (row === 'tx.scan') return db.transact((tx) => read(tx.scan()));
+    return isText ? readText() : readSync(row.endsWith('borrowed'));
+  });
   await db.close();
   return speed;
 }

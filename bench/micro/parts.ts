@@ -7,7 +7,11 @@ export const SCANS = 'a scan of 10,000 entries';
 
 export const PARTS = [
   { name: TUPLES, unit: 'thousand/s', rows: ['tuple.pack', 'tuple.unpack'] },
-  { name: SCANS, unit: 'thousand entries/s', rows: ['db.scan', 'tx.scan'] },
+  {
+    name: SCANS,
+    unit: 'thousand entries/s',
+    rows: ['db.scan', 'tx.scan', 'db.scan, utf8', 'db.scanSync', 'db.scanSync, borrowed'],
+  },
   {
     name: AFTER_DELETED,
     unit: 'µs',

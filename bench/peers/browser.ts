@@ -2,18 +2,17 @@
 
 import { opfsFootprint } from '../footprint.ts';
 import type { Peer } from '../peer.ts';
-import type { FerrisOptions } from './ferris.ts';
 
-async function ferris(name: string, get: FerrisOptions['get']): Promise<Peer> {
+async function ferris(name: string, peer: 'Ferris' | 'FerrisSync'): Promise<Peer> {
   const { opfsFiles } = await import('../../engine/index.ts');
-  const { Ferris } = await import('./ferris.ts');
+  const peers = await import('./ferris.ts');
   const footprint = () => opfsFootprint(['ferrisdb', name]);
-  return new Ferris({ files: opfsFiles(name), get, footprint });
+  return new peers[peer]({ files: opfsFiles(name), footprint });
 }
 
 /** Stores that are called from a page's main thread. */
 export const PAGE_PEERS: Record<string, () => Promise<Peer>> = {
-  ferrisdb: () => ferris('bench-page', 'get'),
+  ferrisdb: () => ferris('bench-page', 'Ferris'),
   indexeddb: async () => new (await import('./indexeddb.ts')).IndexedDb(),
   idb: async () => new (await import('./idb.ts')).Idb(),
   dexie: async () => new (await import('./dexie.ts')).DexiePeer(),
@@ -22,7 +21,8 @@ export const PAGE_PEERS: Record<string, () => Promise<Peer>> = {
 
 /** Stores that run in the worker that calls them. */
 export const WORKER_PEERS: Record<string, () => Promise<Peer>> = {
-  ferrisdb: () => ferris('bench', 'getSync'),
+  ferrisdb: () => ferris('bench', 'Ferris'),
+  'ferrisdb (synchronous)': () => ferris('bench-sync', 'FerrisSync'),
   'sqlite-wasm': async () => new (await import('./sqlite-wasm.ts')).SqliteWasm(),
   'wa-sqlite': async () => new (await import('./wa-sqlite.ts')).WaSqlite(),
   pglite: async () => new (await import('./pglite.ts')).Pglite(),

@@ -1,46 +1,37 @@
-// FerrisDB through its public API, `open()`. Every ratio in the results uses this peer.
-//
-// Where the store runs in the calling thread (Node and workers), sequential gets use `getSync`, as
-// they do for the synchronous peers. From a page, the store runs in a worker and every call is a
-// message.
+// FerrisDB through its public API, `open()`. Every ratio in the results uses one of these peers:
+// the default calls, which return promises, or the synchronous calls with borrowed bytes.
 
 import { type Database, type FilesSource, open } from '../../engine/index.ts';
 import { CACHE_BYTES } from '../cache.ts';
 import type { Data } from '../data.ts';
 import type { Footprint, Maybe, Mode, Peer, Visit } from '../peer.ts';
+import { skipsAllBut } from '../workloads.ts';
 
 export interface FerrisOptions {
   readonly files: FilesSource;
-  /** The method that sequential gets call. */
-  readonly get: 'get' | 'getSync';
   readonly footprint: () => Promise<Footprint>;
-  readonly skips?: Record<string, string>;
 }
 
 export class Ferris implements Peer {
   readonly settings: Peer['settings'];
-  readonly skips: Record<string, string>;
   readonly overlaps = true;
   readonly hasPromises = true;
   readonly footprint: () => Promise<Footprint>;
   readonly #files: FilesSource;
-  readonly #usesGetSync: boolean;
-  #db!: Database;
+  protected db!: Database;
 
-  constructor({ files, get, footprint, skips = {} }: FerrisOptions) {
+  constructor({ files, footprint }: FerrisOptions) {
     this.#files = files;
-    this.#usesGetSync = get === 'getSync';
     this.footprint = footprint;
-    this.skips = skips;
     const cache = `${CACHE_BYTES >> 10} KiB cache`;
     this.settings = {
-      unsynced: `sync: 'none', ${cache}, ${get}, DEFLATE only in space-half`,
+      unsynced: `sync: 'none', ${cache}, DEFLATE only in space-half`,
       synced: `sync: 'full', ${cache}`,
     };
   }
 
   async open(mode: Mode, compress = false): Promise<void> {
-    this.#db = await open({
+    this.db = await open({
       files: this.#files,
       sync: mode === 'synced' ? 'full' : 'none',
       codec: compress ? 'deflate' : 'none',
@@ -50,7 +41,7 @@ export class Ferris implements Peer {
   }
 
   put(key: Uint8Array, value: Uint8Array): Promise<void> {
-    return this.#db.put(key, value);
+    return this.db.put(key, value);
   }
 
   batch(data: Data, order: Uint32Array, from: number, to: number): Promise<void> {
@@ -58,11 +49,11 @@ export class Ferris implements Peer {
       const key = data.keys[index] as Uint8Array;
       return { type: 'put' as const, key, value: data.value(index) };
     });
-    return this.#db.batch(operations);
+    return this.db.batch(operations);
   }
 
-  transact(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): Promise<void> {
-    return this.#db.transact(async (tx) => {
+  transact(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): Maybe<void> {
+    return this.db.transact(async (tx) => {
       tx.put(key, change((await tx.get(key)) as Uint8Array));
     });
   }
@@ -70,32 +61,55 @@ export class Ferris implements Peer {
   beginReads(): void {}
 
   get(key: Uint8Array): Maybe<Uint8Array | undefined> {
-    return this.#usesGetSync ? this.#db.getSync(key) : this.#db.get(key);
+    return this.db.get(key);
   }
 
-  getAsync(key: Uint8Array): Promise<Uint8Array | undefined> {
-    return this.#db.get(key);
+  scan(start: Uint8Array | undefined, limit: number, visit: Visit): Maybe<void> {
+    return this.#scan(start, limit, visit);
   }
 
-  async scan(start: Uint8Array | undefined, limit: number, visit: Visit): Promise<void> {
-    for await (const [key, value] of this.#db.scan({ gte: start, limit })) visit(key, value);
+  async #scan(start: Uint8Array | undefined, limit: number, visit: Visit): Promise<void> {
+    for await (const [key, value] of this.db.scan({ gte: start, limit })) visit(key, value);
   }
 
   endReads(): void {}
 
   async iterate(visit: Visit): Promise<void> {
-    for await (const [key, value] of this.#db.scan()) visit(key, value);
+    for await (const [key, value] of this.db.scan()) visit(key, value);
   }
 
   settle(): Promise<void> {
-    return this.#db.compact();
+    return this.db.compact();
   }
 
   close(): Promise<void> {
-    return this.#db.close();
+    return this.db.close();
   }
 
   destroy(): Promise<void> {
     return this.#files.destroy();
+  }
+}
+
+/** Needs the store in the calling thread, as in Node and in a worker. */
+export class FerrisSync extends Ferris {
+  readonly skips = skipsAllBut(
+    ['readcold', 'readrandom', 'readmissing', 'readseq', 'seek', 'rmw', 'rmwsync'],
+    'measured only for sequential reads and transactions',
+  );
+
+  override transact(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): void {
+    this.db.transactSync((tx) => {
+      tx.put(key, change(tx.getSync(key, { borrow: true }) as Uint8Array));
+    });
+  }
+
+  override get(key: Uint8Array): Uint8Array | undefined {
+    return this.db.getSync(key, { borrow: true });
+  }
+
+  override scan(start: Uint8Array | undefined, limit: number, visit: Visit): void {
+    for (const [key, value] of this.db.scanSync({ gte: start, limit, borrow: true }))
+      visit(key, value);
   }
 }

@@ -54,7 +54,7 @@ export class Lmdb implements Peer {
   /** Concurrent transactions share a commit and its flush when they use the asynchronous API. */
   transact(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): Maybe<void> {
     const run = (): void => {
-      this.#db.put(key, change(this.#db.getBinary(key) as Uint8Array) as Buffer);
+      this.#db.put(key, change(this.#db.getBinaryFast(key) as Uint8Array) as Buffer);
     };
     if (this.#isSynced) return this.#db.transaction(run);
     this.#db.transactionSync(run);

@@ -3,28 +3,22 @@
 import { rmSync } from 'node:fs';
 import { directoryFootprint } from '../node/directory.ts';
 import type { Peer } from '../peer.ts';
-import { skipsAllBut } from '../workloads.ts';
-import type { FerrisOptions } from './ferris.ts';
 
-async function ferris(
-  directory: string,
-  options: Pick<FerrisOptions, 'get' | 'skips'>,
-): Promise<Peer> {
+async function ferris(directory: string, peer: 'Ferris' | 'FerrisSync'): Promise<Peer> {
   const { nodeFiles } = await import('../../engine/node.ts');
-  const { Ferris } = await import('./ferris.ts');
+  const peers = await import('./ferris.ts');
   const footprint = () => directoryFootprint(directory);
-  return new Ferris({ ...options, files: nodeFiles(directory), footprint });
+  return new peers[peer]({ files: nodeFiles(directory), footprint });
 }
 
 export const NODE_PEERS: Record<string, (directory: string) => Promise<Peer>> = {
-  ferrisdb: (directory) => ferris(directory, { get: 'getSync' }),
+  ferrisdb: (directory) => ferris(directory, 'Ferris'),
+  'ferrisdb (synchronous)': (directory) => ferris(directory, 'FerrisSync'),
   'classic-level': async (directory) => new (await import('./classic-level.ts')).Level(directory),
   lmdb: async (directory) => new (await import('./lmdb.ts')).Lmdb(directory),
   rocksdb: async (directory) => new (await import('./rocksdb.ts')).Rocks(directory),
   'better-sqlite3': async (directory) =>
     new (await import('./better-sqlite3.ts')).BetterSqlite(directory),
-  'ferrisdb (async get)': (directory) =>
-    ferris(directory, { get: 'get', skips: skipsAllBut(['readrandom'], 'reference row') }),
   'ferrisdb (Store)': async (directory) => {
     const { nodeFiles } = await import('../../engine/node.ts');
     const { FerrisStore } = await import('./ferris-store.ts');

@@ -68,7 +68,7 @@ export async function run(onStep: (step: Step) => void, signal: AbortSignal): Pr
 /** Runs both stores on the page. An abort takes effect when the current step has finished. */
 function pageHost(signal: AbortSignal): Host {
   const footprint = () => opfsFootprint(['ferrisdb', DATABASE]);
-  const ferris = new Ferris({ files: opfsFiles(DATABASE), get: 'get', footprint });
+  const ferris = new Ferris({ files: opfsFiles(DATABASE), footprint });
   const handlers: Record<string, Handler> = {
     ferrisdb: handlerFor(ferris, () => ({})),
     idb: handlerFor(new Idb(`ferrisdb-${DATABASE}`), () => ({})),

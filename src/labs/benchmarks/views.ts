@@ -1,7 +1,7 @@
 // The tables and sentences of the benchmark page. All are derived from the run's JSON, so the page
 // has no hard-coded numbers.
 
-import { comparisons, OURS, ratio } from '../../../bench/compare.ts';
+import { comparisons, OURS, OURS_SYNC, ratio } from '../../../bench/compare.ts';
 import type { PeerResult, SuiteResult, WorkloadResult } from '../../../bench/measure.ts';
 import type { Results, Run } from '../../../bench/results.ts';
 
@@ -34,10 +34,23 @@ export const titleOf = ({ suite, sizes }: SuiteResult): string =>
   `${ENVIRONMENTS[suite]}, ${sizes.records.toLocaleString('en')} records`;
 
 export function ratioRows({ workloads }: SuiteResult): RatioRow[] {
-  return workloads.flatMap((workload) => {
-    const [best] = comparisons(workload);
-    return best ? [{ name: workload.name, doc: workload.doc, ...best }] : [];
-  });
+  return workloads.flatMap(rowsOf);
+}
+
+/** Returns a row for the default calls, and one for the synchronous calls if they were measured. */
+function rowsOf(workload: WorkloadResult): RatioRow[] {
+  const { name, doc } = workload;
+  const [best] = comparisons(workload);
+  const [sync] = comparisons(workload, OURS_SYNC);
+  const rows = best ? [{ name, doc, ...best }] : [];
+  if (sync)
+    rows.push({ name: `${name}, synchronous`, doc: `${doc}, with ${syncCallOf(name)}`, ...sync });
+  return rows;
+}
+
+function syncCallOf(workload: string): string {
+  if (workload.startsWith('rmw')) return 'transactSync';
+  return workload === 'readseq' || workload === 'seek' ? 'scanSync' : 'getSync';
 }
 
 /** Returns a bar per store: FerrisDB first, and then the others from best to worst. */
@@ -50,7 +63,7 @@ export function bars(workload: WorkloadResult): Bar[] {
     .sort(([a, { value: x }], [b, { value: y }]) => rank(a) - rank(b) || sign * (x - y))
     .map(([store, result]) => ({
       store,
-      isOurs: store === OURS,
+      isOurs: store === OURS || store === OURS_SYNC,
       isBest: store === best,
       value: result.value,
       text: figure(result.value, unit),
@@ -69,7 +82,7 @@ export function bars(workload: WorkloadResult): Bar[] {
   return [...measured, ...notRun];
 }
 
-const rank = (store: string) => (store === OURS ? 0 : 1);
+const rank = (store: string) => -[OURS_SYNC, OURS].indexOf(store);
 
 function noteOf({ timedOut, ops, latencies }: PeerResult): string {
   const notes = [
