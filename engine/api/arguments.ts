@@ -1,4 +1,5 @@
-// Warnings about unknown options. An unknown option is ignored, and its warning is printed once:
+// Checks of the arguments that several calls share, and warnings about calls that succeed but
+// probably do not do what the program intends. For example, an unknown option is ignored:
 //
 //     db.put('a', '1', { ttl: 5 })
 //     put has no option "ttl", so it has no effect; valid options include ttlMs
@@ -35,8 +36,6 @@ function unknownOption(call: string, name: string, known: readonly string[]): st
   const suggestions = (similar.length > 0 ? similar : known).join(', ');
   return `${call} has no option "${name}", so it has no effect; valid options include ${suggestions}`;
 }
-
-// Warnings report calls that succeed but probably don't do what the program intends.
 
 const printed = new Set<string>();
 

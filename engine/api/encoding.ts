@@ -1,4 +1,4 @@
-// The types that describe how keys and values are encoded, and the conversion of strings to bytes.
+// Encodings, which convert between an application's keys and values and the stored bytes.
 //
 //     encoding     accepts                  returns
 //     'bytes'      bytes or a string        Uint8Array
@@ -7,9 +7,13 @@
 //     'json'       a JSON value             JSON value
 //     Codec<T>     T                        T
 //
-// encoding-coders.ts implements each row, and encoding-pair.ts applies them to keys and values.
+// A `Coder` implements one row, and an `EncodingPair` applies two of them to keys and values.
+//
+// Encoding happens in the calling thread, above the backend. Backends, the worker protocol and the
+// stored formats therefore see only bytes, and two clients may read one database differently.
 
 import {
+  asciiAt,
   compareBytes,
   concatBytes,
   copyOf,
@@ -136,11 +140,6 @@ export function checkEncoding<E extends Encoding | EncodingChoice<KeyEncoding, V
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-// The key encoding and the value encoding of a database, or of one call that overrides them.
-//
-// Encoding happens in the calling thread, above the backend. Backends, the worker protocol and the
-// stored formats therefore see only bytes, and two clients may read one database differently.
-
 /** The options of `open` and `connect` that select encodings. */
 export interface DatabaseEncodings<
   D extends Encoding = Encoding,
@@ -176,6 +175,7 @@ const AFTER_ELEMENTS = /* @__PURE__ */ Uint8Array.of(0xff);
 /** The size of a counter that `add` stores. */
 const COUNTER_BYTES = 8;
 
+/** The key and value encodings of a database, or of one call that overrides them. */
 export class EncodingPair {
   readonly keys: Coder;
   readonly values: Coder;
@@ -256,7 +256,10 @@ export class EncodingPair {
     try {
       return this.values.decode(value);
     } catch (error) {
-      throw this.undecodableValue(value, key, error);
+      const counter =
+        value.length === COUNTER_BYTES ? ', or with getNumber if it is a counter' : '';
+      const remedy = `read it with { valueEncoding: 'bytes' }${counter}`;
+      throw undecodable(`the value of key ${show(key)}`, error, remedy);
     }
   }
 
@@ -266,13 +269,6 @@ export class EncodingPair {
       this.decodeKey(this.keys.keepsBytes ? copyOf(key) : key),
       this.decodeValue(this.values.keepsBytes ? copyOf(value) : value, key),
     ];
-  }
-
-  /** Returns the error to report when the value coder has thrown `cause`. */
-  undecodableValue(value: Uint8Array, key: Uint8Array, cause: unknown): FerrisError {
-    const counter = value.length === COUNTER_BYTES ? ', or with getNumber if it is a counter' : '';
-    const remedy = `read it with { valueEncoding: 'bytes' }${counter}`;
-    return undecodable(`the value of key ${show(key)}`, cause, remedy);
   }
 
   /**
@@ -296,9 +292,7 @@ function undecodable(what: string, cause: unknown, remedy: string): FerrisError 
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message, {}, cause);
 }
 
-// The implementation of each encoding. A `Coder` is the engine's view of an encoding, whether it
-// is built in or a custom `Codec`. It rejects input that would be stored as something else.
-
+/** A built-in encoding or a `Codec`. It rejects input that would be stored as something else. */
 export interface Coder {
   readonly name: 'bytes' | 'utf8' | 'tuple' | 'json' | 'custom';
   /** Whether `decode` may keep or modify its argument, which must then be a copy. */
@@ -332,7 +326,7 @@ export function json<T = JsonValue>(): Codec<T> {
 }
 
 /** Returns the coder for the value of an option. @throws FERRIS_INVALID_ARGUMENT */
-export function coderOf(option: 'keyEncoding' | 'valueEncoding', encoding: ValueEncoding): Coder {
+function coderOf(option: 'keyEncoding' | 'valueEncoding', encoding: ValueEncoding): Coder {
   const isKey = option === 'keyEncoding';
   if (typeof encoding === 'string') {
     // JSON does not preserve order, and equal objects can have different text.
@@ -447,9 +441,14 @@ function decodeJson(bytes: Uint8Array): unknown {
   return JSON.parse(strictDecoder.decode(bytes));
 }
 
+/** Up to this length, which covers most keys, a loop is faster than a call to the decoder. */
+const SHORT_TEXT_BYTES_MAX = 32;
+
 let hasWarnedOfLoss = false;
 
 function decodeText(bytes: Uint8Array): string {
+  const ascii = bytes.length > SHORT_TEXT_BYTES_MAX ? undefined : asciiAt(bytes, 0, bytes.length);
+  if (ascii !== undefined) return ascii;
   if (hasWarnedOfLoss) return text(bytes);
   try {
     return strictDecoder.decode(bytes);

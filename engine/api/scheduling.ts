@@ -1,4 +1,4 @@
-// Event-loop scheduling: deferring a task, and yielding during long runs of synchronous work.
+// Real time for the API: the system clock, deferred tasks, and yielding during synchronous work.
 
 import type { Clock } from '../env/clock.ts';
 
@@ -90,8 +90,6 @@ function newChannel(): MessageChannel {
   opened.port1.onmessage = () => waiting.shift()?.();
   return opened;
 }
-
-// The system clock, which a database uses unless it is given another one.
 
 export type { Clock } from '../env/clock.ts';
 

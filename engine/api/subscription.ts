@@ -240,11 +240,6 @@ function printError(error: unknown): void {
   console.error('FerrisDB: error in a subscription (pass onError to handle it):', error);
 }
 
-// `db.subscribe`, which keeps a listener up to date with the entries of a range.
-//
-// The range is the source of a subscription (subscription.ts), and each result is one scan. A result
-// that reached its `limit` depends only on the keys up to its last one, so only those are watched.
-
 /** The range of a subscription's scan, which `close` does not have to wait for. */
 export interface BackgroundRange extends PageRange {
   readonly isBackground?: boolean;
@@ -274,6 +269,10 @@ export function subscribe<T>(
   return startSubscription(home, new LiveRange(home.backend, range, decode), listener, options);
 }
 
+/**
+ * The source of `db.subscribe`, whose every result is one scan. A result that reached its `limit`
+ * depends only on the keys up to its last one, so only those are watched.
+ */
 class LiveRange<T> implements SubscriptionSource<T[]> {
   readonly usage = 'subscribe(range, listener, { onError })';
   spans: readonly [KeySpan];

@@ -1,4 +1,13 @@
 // `db.watch`, which waits for the value of a key to change.
+//
+// A string that was decoded from invalid UTF-8 needs special care:
+//
+//     const seen = await db.get('counter');     // 128 and 129 decode to the same string
+//     await db.watch('counter', { seen });
+//
+// Encoding `seen` again never gives the stored bytes, so the watch would resolve immediately.
+// Comparing decoded text would miss an increment between the two calls. Reads therefore record the
+// bytes of short lossy values, and the next watch on the key takes them.
 
 import { copyOf, equalBytes, hex, text, utf8 } from '../base/bytes.ts';
 import type { KnownOptions } from './arguments.ts';
@@ -75,15 +84,6 @@ function storedForm(seen: Uint8Array, current: Uint8Array | undefined, coder: Co
   }
 }
 
-// Recovers the bytes behind a string that was decoded from invalid UTF-8, for `watch`.
-//
-//     const seen = await db.get('counter');     // 128 and 129 decode to the same string
-//     await db.watch('counter', { seen });
-//
-// Encoding `seen` again never gives the stored bytes, so the watch would resolve immediately.
-// Comparing decoded text would miss an increment between the two calls. Reads therefore record the
-// bytes of short lossy values, and the next watch on the key takes them.
-
 /** These limits bound the memory used by a program that reads binary data and never watches it. */
 const KEYS_MAX = 256;
 const ENTRY_BYTES_MAX = 1024;
@@ -105,11 +105,7 @@ export function recordLossyRead(backend: Backend, key: Uint8Array, value: Uint8A
 }
 
 /** Returns the recorded or current value of `key` if it decodes to `seen`, else `seen` as UTF-8. */
-export async function originalBytes(
-  backend: Backend,
-  key: Uint8Array,
-  seen: string,
-): Promise<Uint8Array> {
+async function originalBytes(backend: Backend, key: Uint8Array, seen: string): Promise<Uint8Array> {
   const values = lossyReads.get(backend);
   const recorded = values?.get(hex(key));
   values?.delete(hex(key)); // a stale record must not resolve more than one watch

@@ -33,12 +33,17 @@ const codeArrays: number[][] = [];
 
 /** Decodes `bytes[start, end)` like `text`. Short ASCII text needs neither a view nor a decoder. */
 export function textAt(bytes: Uint8Array, start: number, end: number): string {
+  const ascii = end - start > ASCII_LOOP_LENGTH_MAX ? undefined : asciiAt(bytes, start, end);
+  return ascii ?? text(bytes.subarray(start, end));
+}
+
+/** Decodes a short `bytes[start, end)` if it is ASCII, and otherwise returns undefined. */
+export function asciiAt(bytes: Uint8Array, start: number, end: number): string | undefined {
   const length = end - start;
-  if (length > ASCII_LOOP_LENGTH_MAX) return text(bytes.subarray(start, end));
   const codes = (codeArrays[length] ??= Array.from({ length }, () => 0));
   for (let i = 0; i < length; i++) {
     const code = bytes[start + i] as number;
-    if (code > 0x7f) return text(bytes.subarray(start, end));
+    if (code > 0x7f) return undefined;
     codes[i] = code;
   }
   return String.fromCharCode(...codes);

@@ -442,7 +442,7 @@ const SLOWDOWN_SLICES = 4;
  * Divides flushes and compactions into slices, so that they do not block the thread. A slice is
  * measured in entries, so the core needs no clock, and adapts to how long the previous one took.
  */
-export class WorkSlices {
+class WorkSlices {
   readonly #store: Store;
   readonly #latencies: Latencies;
   /** The start time of the flush in progress. */

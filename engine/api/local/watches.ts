@@ -1,10 +1,10 @@
-// The watches on a local store, each of which waits for the value of one key to change. Watches on
-// ranges are passed on to range-watches.ts.
+// The watches on a local store. A key watch waits for one value to change, and a range watch wakes
+// a subscription.
 //
 //     watch k, last seen 1   --->   sorted by key   <--- matched against each group of writes
 //                                   a   k   k   x          put k 2  ->  both watches on k resolve
 //
-// 1. A watch compares values, so writing the same value again does not trigger it.
+// 1. A key watch compares values, so writing the same value again does not trigger it.
 // 2. If there are no watches, a write costs two extra integer comparisons.
 // 3. Expiry counts as a change, even though no write occurs.
 
@@ -158,12 +158,6 @@ export class Watches {
   }
 }
 
-// The range watches on a local store, on which subscriptions (../subscribe.ts) are built.
-//
-// 1. A watch resolves after any write to its range, even one that changes no value, and when a
-//    value in the range expires, unless it ignores expiry.
-// 2. A written key that is in no watched range costs one binary search.
-
 interface RangeWatch extends KeySpan {
   readonly id: WatchId;
   readonly resolve: () => void;
@@ -175,10 +169,14 @@ interface RangeWatch extends KeySpan {
 const TIMER_MS_MAX = 10_000;
 
 /** Returns how long to wait before checking whether a value has expired. */
-export function expiryDelayMs(clock: Clock, expiresMs: number): number {
+function expiryDelayMs(clock: Clock, expiresMs: number): number {
   return Math.min(Math.max(expiresMs - clock.nowMs(), 0) + 1, TIMER_MS_MAX);
 }
 
+/**
+ * A range watch resolves after any write to its range, even one that changes no value, and when a
+ * value in the range expires, unless it ignores expiry. Any other write costs one binary search.
+ */
 export class RangeWatches {
   readonly #store: Store;
   readonly #clock: Clock;
