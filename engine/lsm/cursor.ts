@@ -40,21 +40,21 @@ export interface KeyCursor extends Cursor {
   nextKey(): void;
 }
 
-// A reusable buffer for the current key of a cursor or writer.
-//
-//    keys of one length        the buffer itself is the key
-//    keys of several lengths   views of a larger buffer, cached by length
-//
-// Creating a view costs more than decoding an entry. Most databases use one key length or a few, so
-// views are created lazily, which keeps short scans cheap.
-
 /** Views are cached for keys up to this length. */
 const VIEW_BYTES_MAX = 256;
 
 /** Minimum capacity once the buffer has had to grow. */
 const BUFFER_BYTES_MIN = 64;
 
-/** Holds the most recently written key. */
+/**
+ * A reusable buffer for the current key of a cursor or writer.
+ *
+ *    keys of one length        the buffer itself is the key
+ *    keys of several lengths   views of a larger buffer, cached by length
+ *
+ * Creating a view costs more than decoding an entry. Most databases use one key length or a few, so
+ * views are created lazily, which keeps short scans cheap.
+ */
 export class KeyBuffer {
   /** The key. The view is valid until the next change. */
   bytes: Uint8Array = EMPTY_BYTES;

@@ -1,4 +1,4 @@
-// Finds the tables of a level that overlap a key or a range.
+// Reads a level: finds the tables that overlap a key or a range, and iterates over their entries.
 //
 // Level 0 is searched table by table. Deeper levels are sorted, so they use binary search. Adjacent
 // tables can share a boundary key; see manifest/version.ts.
@@ -87,20 +87,21 @@ export class SortedTables<T extends KeyBounds> {
   }
 }
 
-// A cursor that concatenates the tables of a level into one sorted run.
-//
-//     level 2   [a-b][c--f][g-----n][p------z]
-//                      ^ the cursor is in one table at a time
-//
-// A table is opened only when the cursor reaches it, so a short scan opens one table per level,
-// regardless of the level's size. Tables that hold only range deletes are skipped.
-
 /** A table within a level. */
 export interface LevelTable extends KeyBounds {
   cursor(): KeyCursor;
 }
 
-/** A cursor over sorted, disjoint tables. A failed read leaves it invalid. */
+/**
+ * A cursor that concatenates the tables of a level into one sorted run.
+ *
+ *     level 2   [a-b][c--f][g-----n][p------z]
+ *                      ^ the cursor is in one table at a time
+ *
+ * A table is opened only when the cursor reaches it, so a short scan opens one table per level,
+ * regardless of the level's size. Tables that hold only range deletes are skipped. A failed read
+ * leaves the cursor invalid.
+ */
 export class LevelCursor implements KeyCursor {
   readonly #tables: readonly LevelTable[];
   #index = -1;
@@ -143,14 +144,14 @@ export class LevelCursor implements KeyCursor {
   seek(key: Uint8Array, sequence: number): void {
     this.#enter(firstAtOrAfter(this.#tables, key))?.seek(key, sequence);
     // If two tables share a boundary key, the key's versions may be in the second table.
-    while (this.#isOff) this.#enter(this.#index + 1)?.seek(key, sequence);
+    while (this.#isOff()) this.#enter(this.#index + 1)?.seek(key, sequence);
   }
 
   seekBefore(key: Uint8Array, sequence: number): void {
     let index = Math.min(firstAtOrAfter(this.#tables, key), this.#tables.length - 1);
     while (this.#beginsUpTo(index + 1, key)) index++;
     this.#enter(index)?.seekBefore(key, sequence);
-    while (this.#isOff) this.#enter(this.#index - 1)?.seekBefore(key, sequence);
+    while (this.#isOff()) this.#enter(this.#index - 1)?.seekBefore(key, sequence);
   }
 
   next(): void {
@@ -172,8 +173,8 @@ export class LevelCursor implements KeyCursor {
     return this.#table as KeyCursor;
   }
 
-  /** True when the cursor has moved past either end of its current table. */
-  get #isOff(): boolean {
+  /** Returns true if the cursor has moved past either end of its current table. */
+  #isOff(): boolean {
     return this.#table !== undefined && !this.#table.valid;
   }
 
@@ -183,11 +184,11 @@ export class LevelCursor implements KeyCursor {
   }
 
   #settleForward(): void {
-    while (this.#isOff) this.#enter(this.#index + 1)?.seekToFirst();
+    while (this.#isOff()) this.#enter(this.#index + 1)?.seekToFirst();
   }
 
   #settleBackward(): void {
-    while (this.#isOff) this.#enter(this.#index - 1)?.seekToLast();
+    while (this.#isOff()) this.#enter(this.#index - 1)?.seekToLast();
   }
 
   /**

@@ -1,5 +1,16 @@
 // The read path of a store: lookups and scans over the current runs, and the pins that keep table
 // files alive for long-running readers.
+//
+// A lookup reads one key as of a sequence number, searching the runs (runs.ts) from newest to
+// oldest.
+//
+//     run          found                   so far
+//     memtable     merge +3                 [+3]
+//     table 9      merge +1, then put 5     [+3, +1] on 5      done: 9
+//     table 4      (not read)
+//
+// The search ends at the first put or delete. It also ends at the first run with a range delete
+// that covers the key, because everything in older runs predates it (docs/decisions/0007).
 
 import { copyOf, EMPTY_BYTES } from '../base/bytes.ts';
 import type { Clock } from '../env/clock.ts';
@@ -108,22 +119,11 @@ export class Reader implements ChangesSince {
   }
 }
 
-// Point lookups: reads one key as of a sequence number, searching runs from newest to oldest.
-//
-//     run          found                   so far
-//     memtable     merge +3                 [+3]
-//     table 9      merge +1, then put 5     [+3, +1] on 5      done: 9
-//     table 4      (not read)
-//
-// The search ends at the first put or delete. It also ends at the first run with a range delete
-// that covers the key, because everything in older runs predates it (docs/decisions/0007).
-//
-// A store reuses one `Lookup` for all reads, so a `get` allocates only its result.
-
 /** The source of a lookup's result. */
-export type FoundIn = 'memtable' | 'frozen' | 'table' | 'deleted' | 'nowhere';
+type FoundIn = 'memtable' | 'frozen' | 'table' | 'deleted' | 'nowhere';
 
-export class Lookup {
+/** The state of a point lookup. It is reused, so that a `get` allocates only its result. */
+class Lookup {
   readonly #clock: Clock;
   readonly #merge: UserMerge | undefined;
   readonly #trace: Trace | undefined;
@@ -157,9 +157,7 @@ export class Lookup {
     this.#operands = undefined;
     this.#base = undefined;
     this.#run = undefined;
-    // When tracing, search even an empty memtable so that the step appears in the trace.
-    const skipsMemtable = set.memtable.isEmpty && this.#trace === undefined;
-    if (skipsMemtable || !this.#search(set.memtable)) set.walkBelow(key, this.#visit);
+    set.walk(key, this.#visit);
     const operands = this.#operands as Uint8Array[] | undefined; // `walk` may have set it
     if (operands === undefined) return this.#base;
     return fold(key, this.#base, operands.reverse(), this.#merge);
@@ -177,7 +175,7 @@ export class Lookup {
   #search(run: Run): boolean {
     this.#kind = undefined;
     const ends = this.#searchEntries(run);
-    this.#trace?.({ type: 'lookup.ask', ...nameOf(run), answer: this.#answer, ends });
+    this.#trace?.({ type: 'lookup.ask', ...nameOf(run), answer: this.#answer(), ends });
     return ends;
   }
 
@@ -204,7 +202,7 @@ export class Lookup {
     return true;
   }
 
-  get #answer(): EventOf<'lookup.ask'>['answer'] {
+  #answer(): EventOf<'lookup.ask'>['answer'] {
     if (this.#kind !== undefined) return KIND_NAMES[this.#kind];
     return this.#covered > 0 ? 'range delete' : 'nothing';
   }

@@ -17,7 +17,6 @@
 // by Bigtable (Chang et al., 2006) and LevelDB.
 
 import { assert } from '../base/assert.ts';
-import { sharedPrefixBytes } from '../base/bytes.ts';
 import type { Cursor, KeyCursor } from './cursor.ts';
 import type { LookupResult } from './entry.ts';
 import { SortedTables } from './levels.ts';
@@ -44,8 +43,6 @@ export class TableRun implements Run {
   readonly smallestKey: Uint8Array;
   readonly largestKey: Uint8Array;
   readonly handle: TableHandle;
-  /** Length of the prefix that all its keys share. */
-  readonly #sharedBytes: number;
   #rangeDeletes: RangeDeletes | undefined;
 
   constructor(record: TableRecord, handle: TableHandle) {
@@ -53,13 +50,11 @@ export class TableRun implements Run {
     this.smallestKey = record.smallestKey;
     this.largestKey = record.largestKey;
     this.handle = handle;
-    this.#sharedBytes = sharedPrefixBytes(this.smallestKey, this.largestKey);
     if (!record.hasRangeDeletes) this.#rangeDeletes = RangeDeletes.EMPTY;
   }
 
-  /** `key` must be within the table's key range. */
   find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
-    return this.handle.find(key, sequence, found, this.#sharedBytes);
+    return this.handle.find(key, sequence, found);
   }
 
   get rangeDeletes(): RangeDeletes {
@@ -126,11 +121,7 @@ export class RunSet {
 
   /** Visits each run that may hold `key`, newest first, until `visit` returns true. */
   walk(key: Uint8Array, visit: (run: Run) => boolean): void {
-    if (!visit(this.memtable)) this.walkBelow(key, visit);
-  }
-
-  /** Like `walk`, but skips the memtable. */
-  walkBelow(key: Uint8Array, visit: (run: Run) => boolean): void {
+    if (visit(this.memtable)) return;
     if (this.frozen !== undefined && visit(this.frozen)) return;
     for (const run of this.#sorted) if (run.visitCovering(key, visit)) return;
   }

@@ -1,5 +1,5 @@
 // Prepares a set of runs for a scan: a merged cursor over their entries, their range deletes, and a
-// skipper for deleted ranges (range-delete-skipper.ts).
+// skipper for deleted ranges.
 //
 // Most databases have no range deletes and most scans are short, so the common case creates little
 // more than one cursor per run.
@@ -12,12 +12,18 @@ import type { MemtableRun } from './memtable/memtable.ts';
 import { MergeCursor } from './merge.ts';
 import { type RangeDelete, RangeDeletes } from './range-deletes.ts';
 import type { RunSet, TableRun } from './runs.ts';
-import type { ScanView } from './scan.ts';
 
-/**
- * Builds the parts of a `ScanView` that come from the runs. @throws FERRIS_CORRUPTION, FERRIS_IO
- */
-export function scanRuns(set: RunSet): Pick<ScanView, 'entries' | 'rangeDeletes' | 'skipper'> {
+/** The data that a scan reads. */
+export interface ScanSource {
+  /** Every point entry of the runs. */
+  readonly entries: Cursor;
+  readonly rangeDeletes: Pick<RangeDeletes, 'covering'>;
+  /** Skips long deleted ranges. If absent, the scan steps through them. */
+  readonly skipper?: RangeDeleteSkipper | undefined;
+}
+
+/** @throws FERRIS_CORRUPTION, FERRIS_IO */
+export function scanRuns(set: RunSet): ScanSource {
   const rangeDeletes = rangeDeletesOf(set);
   const runs: ScannedRun[] | undefined = rangeDeletes === RangeDeletes.EMPTY ? undefined : [];
   const cursors = openRuns(set, runs);
@@ -59,7 +65,7 @@ function openMemtable(run: MemtableRun, cursors: Cursor[], runs: ScannedRun[] | 
   runs?.push({ cursor, covered: (key, sequence) => run.rangeDeletes.covered(key, sequence) });
 }
 
-function rangeDeletesOf({ memtable, deletedBelow }: RunSet): ScanView['rangeDeletes'] {
+function rangeDeletesOf({ memtable, deletedBelow }: RunSet): ScanSource['rangeDeletes'] {
   if (memtable.memtable.rangeDeletes.length === 0) return deletedBelow;
   const { rangeDeletes } = memtable;
   if (deletedBelow === RangeDeletes.EMPTY) return rangeDeletes;
@@ -91,31 +97,29 @@ class ScannedTables implements ScannedRun {
   }
 }
 
-// Lets a scan skip a deleted range with one seek per run instead of one step per entry.
-//
-//     memtable        [  . . . . . delete . . . . . )   s        newest first
-//     level 0      b  |  d       m                  |      u
-//     level 1    a    |  c e g h i j k l n p q r    |    t   v
-//                        ^ from here                 ^ to here
-//
-// 1. Everything in the runs below a range delete is older than the delete (runs.ts, 1), so those
-//    runs can seek straight to the end of the range. Runs above it may hold newer entries, and are
-//    not moved.
-// 2. The run that holds the range delete can mix newer and older entries. A memtable cursor can
-//    skip the older ones quickly. A table has few, because flushes and compactions drop them.
-// 3. A seek costs as much as a few dozen steps, so the scan first steps through several keys.
-
-/** Number of consecutive hidden keys after which a scan skips ahead. */
-export const HIDDEN_KEYS_MIN = 16;
-
 /** A run as seen by one scan. */
-export interface ScannedRun {
+interface ScannedRun {
   /** Undefined if the run has no point entries. */
   readonly cursor: Cursor | undefined;
   /** Returns the run's deleted range that covers `key` as of `sequence`, if any. */
   covered(key: Uint8Array, sequence: number): RangeDelete | undefined;
 }
 
+/**
+ * Lets a scan skip a deleted range with one seek per run instead of one step per entry.
+ *
+ *     memtable        [  . . . . . delete . . . . . )   s        newest first
+ *     level 0      b  |  d       m                  |      u
+ *     level 1    a    |  c e g h i j k l n p q r    |    t   v
+ *                        ^ from here                 ^ to here
+ *
+ * 1. Everything in the runs below a range delete is older than the delete (runs.ts, 1), so those
+ *    runs can seek straight to the end of the range. Runs above it may hold newer entries, and are
+ *    not moved.
+ * 2. The run that holds the range delete can mix newer and older entries. A memtable cursor can
+ *    skip the older ones quickly. A table has few, because flushes and compactions drop them.
+ * 3. A seek costs as much as a few dozen steps, so the scan first steps through several keys.
+ */
 export class RangeDeleteSkipper {
   readonly #runs: readonly ScannedRun[];
   readonly #entries: Cursor;

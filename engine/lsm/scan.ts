@@ -18,18 +18,15 @@ import { KIND_EXPIRING, KIND_MERGE, KIND_PUT, SEQUENCE_MAX } from './entry.ts';
 import { expiresMsOf, expiringValue, isExpired } from './expiry.ts';
 import { boundsOf, type KeySpan, limitOf, type ScanRange, successor } from './key-span.ts';
 import { fold, type UserMerge } from './operators.ts';
-import type { RangeDeletes } from './range-deletes.ts';
-import { HIDDEN_KEYS_MIN, type RangeDeleteSkipper } from './scan-runs.ts';
+import type { ScanSource } from './scan-runs.ts';
 
 export type { ScanRange };
 
+/** Number of consecutive hidden keys after which a scan skips ahead. */
+const HIDDEN_KEYS_MIN = 16;
+
 /** The inputs of a scan: its data, sequence number and time. */
-export interface ScanView {
-  /** Every point entry of the runs. */
-  readonly entries: Cursor;
-  readonly rangeDeletes: Pick<RangeDeletes, 'covering'>;
-  /** Skips long deleted ranges. If absent, the scan steps through them. */
-  readonly skipper?: RangeDeleteSkipper | undefined;
+export interface ScanView extends ScanSource {
   /** Entries with higher sequence numbers are not visible. */
   readonly sequence: number;
   /** The time against which expiry is checked. */
@@ -82,7 +79,7 @@ export class Scan {
     this.#left = limitOf(range);
   }
 
-  /** The current key. The view is valid until `next` is called again. */
+  /** The current key. The view is valid until this scan's next call of `next` or `seek`. */
   get key(): Uint8Array {
     return this.#key;
   }

@@ -2,6 +2,20 @@
 //
 // A snapshot is a registered sequence number. Until it is released, flushes and compactions keep
 // every version that it can see (compaction/retention.ts).
+//
+// A snapshot also detects whether keys were written after it, for transaction conflict checks.
+//
+//     memtable     c@9   f@12  m@3         since 8:  c to d  changed (c@9)
+//     table 7      newest 8                          g to z  not changed
+//                  ^ has no newer entry, so it is skipped
+//
+// Every entry carries its sequence number, so the store already records when each key was written.
+// Transactions need no extra bookkeeping, and a database that uses none pays nothing.
+//
+// 1. While the snapshot at `since` is live, compaction keeps the versions that the
+//    snapshot sees and the entries that shadow them. A key that was absent at the snapshot, then
+//    written and deleted, may be reported as unchanged. That is safe, because it reads the same.
+// 2. A table with no entry newer than `since` is not read.
 
 import { compareBytes } from '../base/bytes.ts';
 import { SnapshotStripes } from './compaction/retention.ts';
@@ -28,15 +42,21 @@ export interface Snapshot extends ReadPoint {
   release(): void;
 }
 
-/** Finds writes made after a sequence number; see changes.ts. */
+/** Finds writes made after a sequence number; see `Changes`. */
 export interface ChangesSince {
   hasChanged(key: Uint8Array, since: number): boolean;
   changeIn(span: KeySpan, since: number): Uint8Array | undefined;
 }
 
+/** A live snapshot's sequence number and its position in the list of live snapshots. */
+interface Registration extends ReadPoint {
+  index: number;
+}
+
 /** The set of live snapshots. */
 export class Snapshots {
-  readonly #taken = new Set<Snapshot>();
+  /** An unordered array, because every transaction takes a snapshot and a `Set` is slower. */
+  readonly #taken: Registration[] = [];
   /** All versions after this sequence number are kept, so reads can use any later sequence. */
   keptAfter = SEQUENCE_MAX;
   readonly #changes: () => ChangesSince;
@@ -46,18 +66,27 @@ export class Snapshots {
   }
 
   get count(): number {
-    return this.#taken.size;
+    return this.#taken.length;
   }
 
   take(sequence: number): Snapshot {
-    const snapshot: Snapshot = {
+    const registration: Registration = { sequence, index: this.#taken.length };
+    this.#taken.push(registration);
+    return {
       sequence,
       hasChanged: (key) => this.#changes().hasChanged(key, sequence),
       changeIn: (span) => this.#changes().changeIn(span, sequence),
-      release: () => void this.#taken.delete(snapshot),
+      release: () => this.#release(registration),
     };
-    this.#taken.add(snapshot);
-    return snapshot;
+  }
+
+  #release(registration: Registration): void {
+    const taken = this.#taken;
+    if (taken[registration.index] !== registration) return; // already released
+    const last = taken.pop() as Registration;
+    if (last === registration) return;
+    last.index = registration.index;
+    taken[last.index] = last;
   }
 
   /** Returns the stripes that the live snapshots define. */
@@ -67,24 +96,10 @@ export class Snapshots {
 
   /** Returns the distinct sequence numbers of the live snapshots, in ascending order. */
   sequences(): readonly number[] {
-    const sequences = new Set([...this.#taken].map(({ sequence }) => sequence));
+    const sequences = new Set(this.#taken.map(({ sequence }) => sequence));
     return [...sequences].sort((a, b) => a - b);
   }
 }
-
-// Detects whether keys were written after a given sequence number, for transaction conflict checks.
-//
-//     memtable     c@9   f@12  m@3         since 8:  c to d  changed (c@9)
-//     table 7      newest 8                          g to z  not changed
-//                  ^ has no newer entry, so it is skipped
-//
-// Every entry carries its sequence number, so the store already records when each key was written.
-// Transactions need no extra bookkeeping, and a database that uses none pays nothing.
-//
-// 1. The caller must hold a snapshot at `since`. Compaction then keeps the versions that the
-//    snapshot sees and the entries that shadow them. A key that was absent at the snapshot, then
-//    written and deleted, may be reported as unchanged. That is safe, because it reads the same.
-// 2. A table with no entry newer than `since` is not read.
 
 /** Finds changed keys. A store reuses one instance for all checks. */
 export class Changes {

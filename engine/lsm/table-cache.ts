@@ -151,8 +151,8 @@ export class TableHandle implements Blocks {
   }
 
   /** See `Table.find`. */
-  find(key: Uint8Array, sequence: number, found: LookupResult, sharedBytes = 0): boolean {
-    return this.#use().find(key, sequence, found, sharedBytes);
+  find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
+    return this.#use().find(key, sequence, found);
   }
 
   /** Returns a cursor over all point entries. It holds at most one block in memory. */

@@ -282,10 +282,6 @@ export class MemtableRun {
     this.memtable = memtable;
   }
 
-  get isEmpty(): boolean {
-    return this.memtable.count === 0 && this.memtable.rangeDeletes.length === 0;
-  }
-
   find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
     return this.memtable.find(key, sequence, found);
   }

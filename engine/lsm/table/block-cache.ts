@@ -1,60 +1,3 @@
-// An intrusive, doubly linked FIFO queue that supports removal from the middle.
-
-import { assert } from '../../base/assert.ts';
-import { SlabAllocator } from '../../base/slab-allocator.ts';
-import type { Trace } from '../../trace/events.ts';
-import type { Block } from './block.ts';
-import { type Section, SUB_BLOCK_RECORD_BYTES, SubBlockIndex } from './sub-block-index.ts';
-import type { TableIndex } from './table-index.ts';
-
-/** A queue member. It can be in only one queue at a time. */
-export abstract class Queued {
-  /** The member's weight, which must not change while it is queued. */
-  bytes = 0;
-  queue: Fifo<Queued> | undefined;
-  /** The adjacent members. */
-  older: Queued | undefined;
-  newer: Queued | undefined;
-}
-
-/** First in, first out. */
-export class Fifo<T extends Queued> {
-  /** Sum of its members' weights. */
-  bytes = 0;
-  count = 0;
-  #oldest: T | undefined;
-  #newest: T | undefined;
-
-  get oldest(): T | undefined {
-    return this.#oldest;
-  }
-
-  /** Appends a member that is not in any queue. */
-  push(member: T): void {
-    member.queue = this as unknown as Fifo<Queued>;
-    member.older = this.#newest;
-    member.newer = undefined;
-    if (this.#newest === undefined) this.#oldest = member;
-    else this.#newest.newer = member;
-    this.#newest = member;
-    this.bytes += member.bytes;
-    this.count++;
-  }
-
-  /** Removes a member from any position. */
-  remove(member: T): void {
-    if (member.older === undefined) this.#oldest = member.newer as T | undefined;
-    else member.older.newer = member.newer;
-    if (member.newer === undefined) this.#newest = member.older as T | undefined;
-    else member.newer.older = member.older;
-    member.queue = undefined;
-    member.older = undefined;
-    member.newer = undefined;
-    this.bytes -= member.bytes;
-    this.count--;
-  }
-}
-
 // The block cache holds decoded data blocks for all tables of a store, up to a capacity in bytes.
 //
 // A single scan can flush an LRU cache, because each block that it reads becomes the most recently
@@ -83,6 +26,13 @@ export class Fifo<T extends Queued> {
 //
 // Each table keeps its blocks and slots in its own arrays, so a hit is an array access instead of a
 // hash lookup, and dropping a table visits only its own slots.
+
+import { assert } from '../../base/assert.ts';
+import { SlabAllocator } from '../../base/slab-allocator.ts';
+import type { Trace } from '../../trace/events.ts';
+import type { Block } from './block.ts';
+import { type Section, SUB_BLOCK_RECORD_BYTES, SubBlockIndex } from './sub-block-index.ts';
+import type { TableIndex } from './table-index.ts';
 
 /** The small queue gets 1/10 of the capacity, as in the paper. */
 const SMALL_SHARE = 10;
@@ -114,24 +64,65 @@ export interface BlockCacheStats {
 }
 
 /** A block's queue entry. A slot without a block is a ghost. */
-class Slot extends Queued {
+class Slot {
   readonly owner: CachedBlocks;
   readonly index: number;
   block: Block | undefined;
+  /** The memory that is charged for the block. It must not change while the slot is queued. */
+  bytes = 0;
+  queue: Fifo | undefined;
+  older: Slot | undefined;
+  newer: Slot | undefined;
 
   constructor(owner: CachedBlocks, index: number) {
-    super();
     this.owner = owner;
     this.index = index;
+  }
+}
+
+/** A FIFO queue of slots. It is doubly linked, so a slot can be removed from any position. */
+class Fifo {
+  /** Total size of the slots. */
+  bytes = 0;
+  count = 0;
+  #oldest: Slot | undefined;
+  #newest: Slot | undefined;
+
+  get oldest(): Slot | undefined {
+    return this.#oldest;
+  }
+
+  /** Appends a slot that is not in any queue. */
+  push(slot: Slot): void {
+    slot.queue = this;
+    slot.older = this.#newest;
+    slot.newer = undefined;
+    if (this.#newest === undefined) this.#oldest = slot;
+    else this.#newest.newer = slot;
+    this.#newest = slot;
+    this.bytes += slot.bytes;
+    this.count++;
+  }
+
+  remove(slot: Slot): void {
+    if (slot.older === undefined) this.#oldest = slot.newer;
+    else slot.older.newer = slot.newer;
+    if (slot.newer === undefined) this.#newest = slot.older;
+    else slot.newer.older = slot.older;
+    slot.queue = undefined;
+    slot.older = undefined;
+    slot.newer = undefined;
+    this.bytes -= slot.bytes;
+    this.count--;
   }
 }
 
 export class BlockCache {
   readonly capacityBytes: number;
   readonly trace: Trace | undefined;
-  readonly #small = new Fifo<Slot>();
-  readonly #main = new Fifo<Slot>();
-  readonly #ghost = new Fifo<Slot>();
+  readonly #small = new Fifo();
+  readonly #main = new Fifo();
+  readonly #ghost = new Fifo();
   /** Updated by each table's `CachedBlocks`. */
   hits = 0;
   misses = 0;
@@ -152,7 +143,14 @@ export class BlockCache {
   get stats(): BlockCacheStats {
     const { capacityBytes, hits, misses } = this;
     const blocks = this.#small.count + this.#main.count;
-    return { capacityBytes, bytes: this.#bytes, blocks, hits, misses, evictions: this.#evictions };
+    return {
+      capacityBytes,
+      bytes: this.#usedBytes(),
+      blocks,
+      hits,
+      misses,
+      evictions: this.#evictions,
+    };
   }
 
   /** Creates the empty partition for a table. */
@@ -185,7 +183,7 @@ export class BlockCache {
 
   /** Returns true if admitting a block of about this size would evict another. */
   isFullFor(size: number): boolean {
-    return this.#bytes + 2 * (size + OVERHEAD_BYTES) > this.capacityBytes;
+    return this.#usedBytes() + 2 * (size + OVERHEAD_BYTES) > this.capacityBytes;
   }
 
   /** Allocates a table's sub-block index, evicting blocks. Returns undefined if over budget. */
@@ -195,7 +193,7 @@ export class BlockCache {
     if (capacityBytes < SUB_BLOCK_INDEX_FROM_BYTES || bytes * SUB_BLOCK_INDEX_SHARE > capacityBytes)
       return undefined;
     this.subBlockIndexBytes = bytes;
-    while (this.#bytes > capacityBytes) this.#evict();
+    while (this.#usedBytes() > capacityBytes) this.#evict();
     return new SubBlockIndex(blockCount);
   }
 
@@ -208,7 +206,7 @@ export class BlockCache {
       slot.owner.drop(slot);
       return;
     }
-    while (this.#bytes + slot.bytes > this.capacityBytes) this.#evict();
+    while (this.#usedBytes() + slot.bytes > this.capacityBytes) this.#evict();
     slot.block = block;
     slot.owner.update(slot);
     block.hits = 0;
@@ -222,7 +220,7 @@ export class BlockCache {
     });
   }
 
-  get #bytes(): number {
+  #usedBytes(): number {
     return this.#small.bytes + this.#main.bytes + this.subBlockIndexBytes;
   }
 

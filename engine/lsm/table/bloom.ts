@@ -37,8 +37,8 @@ export class Bloom {
     hasher.hash(key);
     const bits = this.#bits;
     const count = (bits.length * 8) >>> 0;
-    const step = hasher.b;
-    let hash = hasher.a;
+    const step = hasher.b >>> 0;
+    let hash = hasher.a >>> 0; // tells V8 that `%` can use integer division
     for (let i = 0; i < this.probes; i++) {
       const position = hash % count;
       if (((bits[position >>> 3] as number) & (1 << (position & 7))) === 0) return false;

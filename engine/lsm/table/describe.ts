@@ -3,7 +3,7 @@
 // It reads the footer, then the index, then the blocks that the index lists. Bytes that cannot be
 // reached because of corruption become one 'corrupt' span. A compressed block is shown as stored,
 // and `describeBlockContents` shows its decompressed contents. Blocks outside the requested window
-// are not decoded.
+// are not decoded. Contents that pass their checksum but are malformed also become 'corrupt' spans.
 
 import { show } from '../../base/bytes.ts';
 import { type ByteWindow, type Span, type SpanKind, viewOf } from '../../base/layout.ts';
@@ -86,7 +86,7 @@ export function describeTable(
 }
 
 /** Builds a list of contiguous, non-empty spans. */
-export class SpanList {
+class SpanList {
   readonly spans: Span[] = [];
   at: number;
 
@@ -261,9 +261,6 @@ function attempt<T>(read: () => T): T | undefined {
   }
 }
 
-// Describes the contents of each kind of block as named byte ranges. The caller has verified the
-// checksum, and anything that is still malformed becomes a 'corrupt' span.
-
 /** The name of each entry kind, and a description of its value. */
 const KINDS: Readonly<Record<PointKind, { readonly verb: string; readonly doc: string }>> = {
   [KIND_DELETE]: { verb: 'delete', doc: 'a delete has no value' },
@@ -273,7 +270,7 @@ const KINDS: Readonly<Record<PointKind, { readonly verb: string; readonly doc: s
 };
 
 /** Describes a data block's entries and restart points. `offset` is its position in the file. */
-export function describeData(contents: Uint8Array, offset: number): Span[] {
+function describeData(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const restarts = contents.length < 4 ? 0 : countAtEnd(contents);
   const entriesEnd = contents.length - 4 - 4 * restarts;
@@ -338,7 +335,7 @@ function readLengths(bytes: Uint8Array, at: number): [number, number, number] | 
 }
 
 /** Describes a filter block: its bits and its probe count. */
-export function describeFilter(contents: Uint8Array, offset: number): Span[] {
+function describeFilter(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const bytes = Math.max(0, contents.length - 1);
   let ones = 0;
@@ -351,7 +348,7 @@ export function describeFilter(contents: Uint8Array, offset: number): Span[] {
 }
 
 /** Describes an index block: the separator keys, then one record per data block. */
-export function describeIndex(contents: Uint8Array, offset: number): Span[] {
+function describeIndex(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const count = contents.length < 4 ? 0 : countAtEnd(contents);
   const keysEnd = contents.length - 4 - count * IndexRecord.size;
@@ -386,7 +383,7 @@ function recordSpans(view: DataView, at: number, offset: number): Span[] {
 }
 
 /** Describes a properties block: the counts, then the smallest and largest keys. */
-export function describeProperties(contents: Uint8Array, offset: number): Span[] {
+function describeProperties(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   if (contents.length < PropertiesHeader.size) {
     return allCorrupt(list, contents.length, 'too short for the fixed-size fields');
@@ -405,7 +402,7 @@ export function describeProperties(contents: Uint8Array, offset: number): Span[]
 }
 
 /** Describes a range delete block: the range deletes, then their count. */
-export function describeRangeDeletes(contents: Uint8Array, offset: number): Span[] {
+function describeRangeDeletes(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const end = rangeDeletesEnd(contents);
   if (end < 0) return allCorrupt(list, contents.length, 'too short for a count');

@@ -18,11 +18,18 @@
 // where it was written, and stale bytes from another table are detected. Only data blocks can be
 // compressed (codec.ts).
 //
-//    data block      sorted entries              block-builder.ts, block-cursor.ts
+//    data block      sorted entries              block-builder.ts, block.ts
 //    filter          a Bloom filter              bloom.ts
 //    index           the offset of each block    table-index.ts
-//    properties      counts and the key range    properties.ts
-//    range deletes   range tombstones            range-delete-block.ts
+//    properties      counts and the key range    meta-blocks.ts
+//    range deletes   range tombstones            meta-blocks.ts
+//
+// In a block, a tag packs the sequence number and kind of an entry into one to eight bytes.
+// The tag is the varint of sequence * 8 + kind. That value can exceed 2^53, so the first byte is
+// handled separately. It holds three bits of kind, the low four bits of the sequence number, and
+// the continuation bit.
+//
+//    sequence 300, kind 1    300 * 8 + 1 = 0b10010_1100001    ->    e1 12
 //
 // The layout follows the tables of LevelDB and Bigtable.
 
@@ -133,9 +140,6 @@ export function corruptTable(file: string, offsetBytes: number, what: string): F
   return new FerrisError('FERRIS_CORRUPTION', message, { file, offsetBytes });
 }
 
-// Encodes and decodes the footer, the last 64 bytes of a table, which locates the metadata blocks.
-// See format.ts for the layout.
-
 /** The footer's fields, excluding the checksum and the magic number. */
 export type FooterValues = Omit<LayoutValue<typeof Footer.fields>, 'reserved0' | 'crc' | 'magic'>;
 
@@ -177,23 +181,16 @@ function fills(footer: FooterValues, sizeBytes: number): boolean {
   return propertiesEnd + footer.rangeDeletesBytes + FOOTER_BYTES === sizeBytes;
 }
 
-// Tags, which pack an entry's sequence number and kind into one to eight bytes.
-//
-// A tag is the varint of sequence * 8 + kind. That value can exceed 2^53, so the first byte is
-// handled separately. It holds three bits of kind, the low four bits of the sequence number, and
-// the continuation bit.
-//
-//    sequence 300, kind 1    300 * 8 + 1 = 0b10010_1100001    ->    e1 12
-
 /** A 53-bit sequence number needs 4 bits in the first byte and 7 in each of 7 more. */
 export const TAG_BYTES_MAX = 8;
 
-const FIRST = 16; // sequence numbers that fit in the first byte
+/** How many sequence numbers fit in the first byte of a tag. */
+const FIRST_BYTE_SEQUENCES = 16;
 
 /** Returns the size in bytes of the tag for `sequence`. */
 export function tagSize(sequence: number): number {
   let size = 1;
-  for (let limit = FIRST; sequence >= limit; limit *= 128) size++;
+  for (let limit = FIRST_BYTE_SEQUENCES; sequence >= limit; limit *= 128) size++;
   return size;
 }
 
@@ -205,8 +202,8 @@ export function writeTag(
   kind: EntryKind,
 ): number {
   let at = offset;
-  let byte = (sequence & (FIRST - 1)) * 8 + kind; // `&` takes the low bits of any safe integer
-  let rest = Math.floor(sequence / FIRST);
+  let byte = (sequence & (FIRST_BYTE_SEQUENCES - 1)) * 8 + kind; // `&` is exact up to 2^53
+  let rest = Math.floor(sequence / FIRST_BYTE_SEQUENCES);
   while (rest > 0) {
     into[at++] = byte | 0x80;
     byte = rest & 0x7f;
@@ -225,7 +222,7 @@ export function readTag(
   const kind = byte & 7;
   let sequence = (byte >>> 3) & 0xf;
   let size = 1;
-  for (let scale = FIRST; byte >= 0x80; scale *= 128) {
+  for (let scale = FIRST_BYTE_SEQUENCES; byte >= 0x80; scale *= 128) {
     byte = bytes[offset + size++] as number;
     sequence += (byte & 0x7f) * scale;
   }

@@ -44,17 +44,3 @@ export function countBelow(keyPrefixes: Float64Array, keyPrefix: number): number
 export function sharedKeyPrefixBytes(a: number, b: number): number {
   return Math.clz32(a ^ b) >>> 3;
 }
-
-/** Returns the length of the common prefix of `bytes[at, at + count)` and `key[from...]`. */
-export function matchedBytes(
-  bytes: Uint8Array,
-  at: number,
-  count: number,
-  key: Uint8Array,
-  from: number,
-): number {
-  const most = Math.min(count, key.length - from);
-  let matched = 0;
-  while (matched < most && bytes[at + matched] === key[from + matched]) matched++;
-  return matched;
-}

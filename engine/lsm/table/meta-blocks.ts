@@ -1,8 +1,28 @@
-// The properties block, which holds a table's statistics and its smallest and largest keys.
+// The two meta blocks that follow a table's index: its properties and its range deletes.
+//
+// The properties block holds a table's statistics and its smallest and largest keys.
 //
 //    +----------------------+--------------+-------------+
 //    | numbers, fixed size  | smallest key | largest key |
 //    +----------------------+--------------+-------------+
+//
+// The range delete block is optional, and most tables do not have one.
+//
+//    +--------------+--------------+-----+-------+
+//    | range delete | range delete | ... | count |
+//    |              |              |     | u32   |
+//    +--------------+--------------+-----+-------+
+//
+//    range delete:  start bytes varint | end bytes varint | tag | start | end
+//
+// Range deletes are sorted by start key, then by sequence number descending. They can overlap, so
+// readers split them into disjoint pieces (range-deletes.ts).
+//
+// Worked example, ["b", "d") deleted at sequence number 5:
+//
+//    01 01 2c 62 64  01 00 00 00        1 byte, 1 byte, tag 5*8+4, "b", "d"; count 1
+//
+// RocksDB also stores range deletes in a meta block.
 
 import { compareBytes, copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { layout, u32, u64, viewOf } from '../../base/layout.ts';
@@ -65,9 +85,10 @@ export function decodeProperties(contents: Uint8Array, file: string, offset: num
   return { ...numbers, smallestKey, largestKey: copyOf(contents.subarray(middle)) };
 }
 
-// Accumulates a table's properties while it is written or verified.
-
-/** Running totals for the entries so far. The sequence bounds also cover range deletes. */
+/**
+ * Accumulates a table's properties while it is written or verified. The sequence bounds also cover
+ * range deletes.
+ */
 export class Tally {
   entries = 0;
   tombstones = 0;
@@ -108,24 +129,6 @@ export function keyRange(
   }
   return { smallestKey: smallest ?? EMPTY_BYTES, largestKey: largest ?? EMPTY_BYTES };
 }
-
-// The optional block that holds a table's range deletes. Most tables do not have one.
-//
-//    +--------------+--------------+-----+-------+
-//    | range delete | range delete | ... | count |
-//    |              |              |     | u32   |
-//    +--------------+--------------+-----+-------+
-//
-//    range delete:  start bytes varint | end bytes varint | tag | start | end
-//
-// Range deletes are sorted by start key, then by sequence number descending. They can overlap, so
-// readers split them into disjoint pieces (range-deletes.ts).
-//
-// Worked example, ["b", "d") deleted at sequence number 5:
-//
-//    01 01 2c 62 64  01 00 00 00        1 byte, 1 byte, tag 5*8+4, "b", "d"; count 1
-//
-// RocksDB also stores range deletes in a meta block.
 
 const COUNT_BYTES = 4;
 

@@ -5,7 +5,7 @@
 // can be divided into sections, and about 100 bytes record each section's first key, offset and
 // checksum:
 //
-//    block          | mango  mangle | marble  marmot | mast  match |   common prefix "ma"
+//    block          | mangle  mango | marble  marmot | mast  match |   common prefix "ma"
 //
 //    key prefixes                    "rble"           "st"             see key-prefixes.ts
 //    offsets        0                510              1024          1530
@@ -13,15 +13,13 @@
 //
 // 1. Section checksums are computed from a block that passed its own checksum. On a mismatch, the
 //    whole block is read, which detects and reports the corruption.
-// 2. A section starts only where the key prefix changes. All versions of a key are therefore in one
-//    section, and the key prefix covers every byte that the section's first key shares with the
-//    previous key.
+// 2. All versions of a key are in one section, which can be decoded on its own (`Block.divide`).
 // 3. A block that is requested often, or twice in a row, is read in full and admitted to the cache.
 //
 // The index exists only in memory.
 
 import { crc32 } from '../../base/crc32.ts';
-import { type Block, indexEntries } from './block.ts';
+import type { Block } from './block.ts';
 import { keyPrefixAt, sharedKeyPrefixBytes } from './key-prefixes.ts';
 import type { TableIndex } from './table-index.ts';
 
@@ -66,9 +64,10 @@ export class SubBlockIndex {
 
   /** Records that block `index` was read in full. @throws FERRIS_CORRUPTION */
   note(index: number, block: Block, table: TableIndex): void {
-    const record = this.#words.subarray(index * WORDS, (index + 1) * WORDS);
-    if (record[COUNT] === 0) divide(record, block, table.commonPrefixBytes(index));
-    if (record[COUNT] !== 1) record[READS_LEFT] = SECTION_READS_MAX;
+    const words = this.#words;
+    const record = index * WORDS;
+    if (words[record + COUNT] === 0) this.#divide(record, block, table.commonPrefixBytes(index));
+    if (words[record + COUNT] !== 1) words[record + READS_LEFT] = SECTION_READS_MAX;
   }
 
   /** Returns the section of block `index` that would hold `key`, or undefined to read it all. */
@@ -91,27 +90,18 @@ export class SubBlockIndex {
         commonPrefixBytes + sharedKeyPrefixBytes(words[at + KEY_PREFIXES] as number, keyPrefix),
     };
   }
-}
 
-/**
- * Divides a block into sections of similar size. Its keys, and all keys that are looked up in it,
- * must share a prefix of the given length.
- */
-function divide(record: Uint32Array, block: Block, commonPrefixBytes: number): void {
-  const { bytes, entriesEnd } = block;
-  const pairs = indexEntries(block, commonPrefixBytes);
-  let count = 1;
-  for (let i = 2; i < pairs.length; i += 2) {
-    const keyPrefix = pairs[i] as number;
-    const offset = pairs[i + 1] as number;
-    if (keyPrefix === pairs[i - 2] || offset * SECTIONS < entriesEnd * count) continue;
-    record[KEY_PREFIXES + count] = keyPrefix;
-    record[OFFSETS + count] = offset;
-    count++;
+  #divide(record: number, block: Block, commonPrefixBytes: number): void {
+    const words = this.#words;
+    const sections = block.divide(SECTIONS, commonPrefixBytes);
+    const count = sections.length >>> 1;
+    for (let i = 0; i < count; i++) {
+      const end = sections[2 * i + 2] as number;
+      words[record + KEY_PREFIXES + i] = sections[2 * i + 1] as number;
+      words[record + OFFSETS + i + 1] = end;
+      words[record + CHECKSUMS + i] = crc32(block.bytes, sections[2 * i], end);
+    }
+    words[record + COMMON_PREFIX_BYTES] = commonPrefixBytes;
+    words[record + COUNT] = count;
   }
-  record[OFFSETS + count] = entriesEnd;
-  for (let i = 0; i < count; i++)
-    record[CHECKSUMS + i] = crc32(bytes, record[OFFSETS + i], record[OFFSETS + i + 1]);
-  record[COMMON_PREFIX_BYTES] = commonPrefixBytes;
-  record[COUNT] = count;
 }

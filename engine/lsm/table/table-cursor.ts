@@ -1,18 +1,17 @@
 // A two-level cursor over a table: a block number, and a position within that block. It holds one
 // block in memory, and loads the next when it moves past the end.
+//
+//    restart 0            restart 1            restart 2
+//    |                    |                    |
+//    e0 e1 e2 ... e15     e16 e17 ...          e32 e33
+//
+// Keys are reassembled in a buffer, and each step writes only the bytes that differ from the
+// previous key. Stepping backward rescans from the previous restart point.
 
-import { compareBytes, EMPTY_BYTES } from '../../base/bytes.ts';
+import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { type Cursor, KeyBuffer, type KeyCursor } from '../cursor.ts';
 import type { PointKind } from '../entry.ts';
-import {
-  type Block,
-  EntryReader,
-  MALFORMED_ENTRY,
-  prefetchArray,
-  prefetchBytes,
-  restartAmongSamePrefix,
-} from './block.ts';
-import { keyPrefixAt } from './key-prefixes.ts';
+import { type Block, EntryReader } from './block.ts';
 import type { TableIndex } from './table-index.ts';
 
 /** The part of a table that a cursor uses. */
@@ -123,16 +122,6 @@ export class TableCursor implements KeyCursor {
   }
 }
 
-// A cursor over one data block.
-//
-//    restart 0            restart 1            restart 2
-//    |                    |                    |
-//    e0 e1 e2 ... e15     e16 e17 ...          e32 e33
-//
-// A seek searches the block's entry index (block-entry-index.ts). Keys are reassembled in a buffer,
-// and each step writes only the bytes that differ from the previous key. Stepping backward rescans
-// from the previous restart point.
-
 const NOWHERE = -1;
 
 /** A position in a block. Call `enter` to reuse the cursor for another block. */
@@ -149,7 +138,6 @@ export class BlockCursor implements Cursor {
 
   /** Positions the cursor before the first entry of `block`. */
   enter(block: Block): void {
-    prefetchArray(block.bytes, block.memory);
     this.#block = block;
     this.#bytes = block.bytes;
     this.#end = block.entriesEnd;
@@ -190,23 +178,19 @@ export class BlockCursor implements Cursor {
   }
 
   seekToLast(): void {
-    this.#walkTo((this.#block as Block).restarts.length - 1, this.#end);
+    this.#walkTo((this.#block as Block).restartCount - 1, this.#end);
   }
 
   seek(key: Uint8Array, sequence: number): void {
-    const block = this.#block as Block;
-    const { entryIndex } = block;
+    const entry = this.#entry;
     this.#at = NOWHERE;
-    const order = entryIndex.compareCommonPrefix(key);
-    if (order > 0) this.seekToFirst();
-    if (order !== 0) return;
-    const first = entryIndex.search(keyPrefixAt(key, entryIndex.commonPrefixBytes, key.length));
-    if (first === entryIndex.count) return;
-    prefetchBytes(block.bytes, entryIndex.offset(first));
-    const restart = restartAmongSamePrefix(block, first, key, sequence);
-    if (restart >= 0) this.#read(restart, 0);
-    else this.#readEntry(first);
-    while (this.valid && this.#compare(key, sequence) < 0) this.next();
+    if ((this.#block as Block).seek(entry, key, sequence) === 'end') return;
+    const { shared, unshared, keyAt } = entry;
+    this.#key.resize(shared + unshared);
+    const { bytes } = this.#key;
+    for (let i = 0; i < shared; i++) bytes[i] = key[i] as number;
+    this.#key.extend(shared, this.#bytes, keyAt, unshared);
+    this.#at = entry.at;
   }
 
   seekBefore(key: Uint8Array, sequence: number): void {
@@ -237,12 +221,12 @@ export class BlockCursor implements Cursor {
 
   /** Returns the first restart point at or after `offset`, or their count if there is none. */
   #restartAbove(offset: number): number {
-    const { restarts } = this.#block as Block;
+    const block = this.#block as Block;
     let low = 1; // no entry precedes the first restart point
-    let high = restarts.length;
+    let high = block.restartCount;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if ((restarts[middle] as number) < offset) low = middle + 1;
+      if (block.restart(middle) < offset) low = middle + 1;
       else high = middle;
     }
     return low;
@@ -250,37 +234,8 @@ export class BlockCursor implements Cursor {
 
   /** Scans from a restart point to the entry that ends at `end`. */
   #walkTo(restart: number, end: number): void {
-    this.#readRestart(restart);
+    this.#read((this.#block as Block).restart(restart), 0);
     while (this.#entry.after < end) this.#read(this.#entry.after, this.#key.bytes.length);
-  }
-
-  /** Compares the current entry with (key, sequence). Negative if the entry sorts first. */
-  #compare(key: Uint8Array, sequence: number): number {
-    const byKey = compareBytes(this.#key.bytes, key);
-    return byKey === 0 ? sequence - this.#entry.sequence : byKey;
-  }
-
-  /** Moves to entry number `index`. */
-  #readEntry(index: number): void {
-    const { entryIndex, bytes, entriesEnd } = this.#block as Block;
-    const entry = this.#entry;
-    const at = entryIndex.offset(index);
-    entry.read(bytes, at, entriesEnd);
-    const { shared, unshared, keyAt } = entry;
-    if (shared > entryIndex.knownBytes) {
-      this.#walkTo(this.#restartAbove(at) - 1, entry.after);
-      return;
-    }
-    this.#key.resize(shared + unshared);
-    const key = this.#key.bytes;
-    entryIndex.writeKnown(index, shared, key);
-    for (let i = 0; i < unshared; i++) key[shared + i] = bytes[keyAt + i] as number;
-    this.#at = at;
-  }
-
-  /** Moves to the entry at restart point `index`. */
-  #readRestart(index: number): void {
-    this.#read((this.#block as Block).restarts[index] as number, 0);
   }
 
   /** Moves to the entry at offset `at`. The buffer holds `knownBytes` of the previous key. */
@@ -288,7 +243,7 @@ export class BlockCursor implements Cursor {
     const entry = this.#entry;
     this.#at = NOWHERE;
     if (!entry.read(this.#bytes, at, this.#end) || entry.shared > knownBytes) {
-      throw (this.#block as Block).corrupt(at, MALFORMED_ENTRY);
+      throw (this.#block as Block).corrupt(at);
     }
     const { shared, unshared, keyAt } = entry;
     this.#isOtherKey = this.#key.extend(shared, this.#bytes, keyAt, unshared);

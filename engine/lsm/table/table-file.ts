@@ -1,8 +1,11 @@
-// Reads, verifies and decompresses the blocks of a table file. The block cache sits above this
-// layer, and the codecs sit below it.
+// Reads, verifies and decompresses the parts of a table file. The block cache sits above this layer,
+// and the codecs sit below it.
 //
-//    table, cursor  ->  BlockSource  ->  file
-//                       read, check, decode
+//    header   data blocks ...   filter | index | properties | range deletes   footer
+//    1st read                   3rd read                                      2nd read
+//
+// Opening a table takes three reads, because its metadata blocks are contiguous. Data blocks are
+// read on demand.
 //
 // Sequential readers, such as compactions, use read-ahead to fetch many blocks at once, because one
 // read call costs as much as copying tens of kilobytes.
@@ -15,7 +18,6 @@ import { SlabAllocator } from '../../base/slab-allocator.ts';
 import type { File } from '../../env/files.ts';
 import { decodeHeader, HEADER_BYTES } from '../../env/header.ts';
 import type { Trace } from '../../trace/events.ts';
-import type { Entries } from './block.ts';
 import { Bloom } from './bloom.ts';
 import { CODEC_NONE, CODECS, inflateContents } from './codec.ts';
 import {
@@ -30,24 +32,6 @@ import { decodeProperties, type Properties } from './meta-blocks.ts';
 import type { Section } from './sub-block-index.ts';
 import { TableIndex } from './table-index.ts';
 
-/** Provides verified, decoded block contents, which callers must not modify. */
-export interface BlockSource {
-  /**
-   * Returns the contents of the block at `offset`. `size` includes the trailer.
-   * @param buffer `size` bytes to read into; without it, the block shares a slab with other blocks
-   * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED for a codec from a newer release, FERRIS_IO
-   */
-  read(offset: number, size: number, buffer?: Uint8Array): Uint8Array;
-  /** Like `read`, but reads ahead for a sequential reader, no further than offset `end`. */
-  readSequential(offset: number, size: number, end: number): Uint8Array;
-  /**
-   * Reads a section of the block at `offset`. The result is valid until the next section is read.
-   * Returns undefined if the section is too large or fails its checksum.
-   * @throws FERRIS_CORRUPTION, FERRIS_IO
-   */
-  readSection(offset: number, section: Section): Entries | undefined;
-}
-
 /** Slab size. Blocks up to a quarter of this size share a slab. */
 const SLAB_BYTES_MAX = 1 << 16;
 
@@ -56,10 +40,9 @@ const AHEAD_BYTES = 1 << 16;
 
 /** Shared by all lookups, which is safe because a lookup is synchronous. */
 const sectionMemory = new ArrayBuffer(1 << 14);
-const sectionView = (at: number, end: number) => new Uint8Array(sectionMemory, at, end - at);
 
-/** Reads blocks from the file. */
-export class FileBlocks implements BlockSource {
+/** Reads the data blocks of a file. Callers must not modify the contents that it returns. */
+export class BlockReader {
   readonly #file: File;
   readonly #fileNumber: number;
   readonly #trace: Trace | undefined;
@@ -74,12 +57,18 @@ export class FileBlocks implements BlockSource {
     this.#trace = trace;
   }
 
+  /**
+   * Returns the contents of the block at `offset`. `size` includes the trailer.
+   * @param buffer `size` bytes to read into; without it, the block shares a slab with other blocks
+   * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED for a codec from a newer release, FERRIS_IO
+   */
   read(offset: number, size: number, buffer?: Uint8Array): Uint8Array {
     const bytes = buffer ?? this.#slabs.allocate(size);
     fillFrom(this.#file, offset, bytes);
     return this.#open(bytes, offset);
   }
 
+  /** Like `read`, but reads ahead for a sequential reader, no further than offset `end`. */
   readSequential(offset: number, size: number, end: number): Uint8Array {
     const at = offset - this.#aheadAt;
     if (at < 0 || at + size > this.#ahead.length) {
@@ -95,16 +84,20 @@ export class FileBlocks implements BlockSource {
     return contents;
   }
 
-  readSection(blockOffset: number, { start, end, crc }: Section): Entries | undefined {
+  /**
+   * Reads a section of a block. The result is valid until the next section of any table is read.
+   * Returns undefined if the section is too large or fails its checksum.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO
+   */
+  readSection(blockOffset: number, { start, end, crc }: Section): Uint8Array | undefined {
     const offset = blockOffset + start;
     const size = end - start;
     if (size > sectionMemory.byteLength) return undefined;
-    const bytes = sectionView(0, size);
+    const bytes = new Uint8Array(sectionMemory, 0, size);
     fillFrom(this.#file, offset, bytes);
     if (crc32(bytes) !== crc) return undefined;
     this.#traceRead(offset, size);
-    const corrupt = (at: number, what: string) => corruptTable(this.#file.name, offset + at, what);
-    return { bytes, entriesEnd: size, view: sectionView, corrupt };
+    return bytes;
   }
 
   /**
@@ -136,7 +129,7 @@ export class FileBlocks implements BlockSource {
 }
 
 /** Reads exactly `size` bytes at `offset`. @throws FERRIS_CORRUPTION if the file is too short */
-export function readExactly(file: File, offset: number, size: number): Uint8Array {
+function readExactly(file: File, offset: number, size: number): Uint8Array {
   const bytes = new Uint8Array(size);
   fillFrom(file, offset, bytes);
   return bytes;
@@ -157,7 +150,14 @@ export function openBlock(
   file: string,
   offset: number,
 ): Uint8Array {
-  const { stored, codec } = checkBlock(bytes, fileNumber, file, offset);
+  const size = bytes.length - BlockTrailer.size;
+  if (size < 0) throw corruptTable(file, offset, 'has a block shorter than its trailer');
+  const stored = bytes.subarray(0, size);
+  const codec = bytes[size] as number;
+  const crc = u32At(bytes, size + BlockTrailer.at.crc);
+  if (crc !== blockCrc(stored, codec, fileNumber, offset)) {
+    throw corruptTable(file, offset, 'has a corrupt block: checksum mismatch');
+  }
   if (codec === CODEC_NONE) return stored;
   if (CODECS[codec] === undefined) {
     const message = `${file} has a block with unsupported codec ${codec}; open the database with a later version of FerrisDB`;
@@ -168,35 +168,8 @@ export function openBlock(
   throw corruptTable(file, offset, 'has a block that cannot be decompressed');
 }
 
-/** Verifies a block and returns a view of its still-encoded contents. @throws FERRIS_CORRUPTION */
-function checkBlock(
-  bytes: Uint8Array,
-  fileNumber: number,
-  file: string,
-  offset: number,
-): { readonly stored: Uint8Array; readonly codec: number } {
-  const size = bytes.length - BlockTrailer.size;
-  if (size < 0) throw corruptTable(file, offset, 'has a block shorter than its trailer');
-  const stored = bytes.subarray(0, size);
-  const codec = bytes[size] as number;
-  const crc = u32At(bytes, size + BlockTrailer.at.crc);
-  if (crc !== blockCrc(stored, codec, fileNumber, offset)) {
-    throw corruptTable(file, offset, 'has a corrupt block: checksum mismatch');
-  }
-  return { stored, codec };
-}
-
-// Loads the metadata that an open table keeps in memory: everything between the data blocks and the
-// footer. These blocks are contiguous, so one read fetches them all.
-//
-//    header   data blocks ...   filter | index | properties | range deletes   footer
-//    1st read                   3rd read                                      2nd read
-
-/**
- * A table's metadata. The filter is verified and decoded lazily, and range deletes are decoded
- * lazily.
- */
-export interface Directory {
+/** The metadata that an open table keeps in memory. */
+export interface Metadata {
   /** Verifies and decodes the filter, which is the largest part. @throws FERRIS_CORRUPTION */
   readonly readBloom: () => Bloom;
   readonly index: TableIndex;
@@ -210,7 +183,7 @@ export interface Directory {
  * @throws FERRIS_CORRUPTION if they are corrupt or belong to another table, FERRIS_UNSUPPORTED if a
  *   newer release wrote the file
  */
-export function readDirectory(file: File, number: number): Directory {
+export function readMetadata(file: File, number: number): Metadata {
   checkHeader(file, number);
   const { name, size } = file;
   const footer = decodeFooter(readExactly(file, size - FOOTER_BYTES, FOOTER_BYTES), size, name);

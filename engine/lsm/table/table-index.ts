@@ -123,13 +123,10 @@ export class TableIndex {
   }
 
   /** Returns the block with the first entry at or after (key, sequence), or the block before it. */
-  find(key: Uint8Array, sequence: number, sharedBytes = 0): number {
+  find(key: Uint8Array, sequence: number): number {
     const keyPrefixes = this.#keyPrefixes;
     const commonPrefix = this.#commonPrefix;
-    const shared =
-      sharedBytes >= commonPrefix.length
-        ? commonPrefix.length
-        : sharedPrefixBytes(commonPrefix, key);
+    const shared = sharedPrefixBytes(commonPrefix, key);
     if (shared < commonPrefix.length)
       return (key[shared] ?? -1) < (commonPrefix[shared] as number) ? 0 : this.count - 1;
     const keyPrefix = longKeyPrefixAt(key, shared, key.length);
@@ -157,7 +154,12 @@ export class TableIndex {
   /** Returns the length of the prefix shared by all keys that `find` maps to this block. */
   commonPrefixBytes(index: number): number {
     if (index === this.count - 1) return 0;
-    return sharedPrefixBytes(this.separatorKey(index), this.separatorKey(index + 1));
+    const start = this.#keyStart(index);
+    const next = this.#keyStart(index + 1);
+    const length = Math.min(next - start, this.#keyEnd(index + 1) - next);
+    let shared = 0;
+    while (shared < length && this.#bytes[start + shared] === this.#bytes[next + shared]) shared++;
+    return shared;
   }
 
   separatorKey(index: number): Uint8Array {

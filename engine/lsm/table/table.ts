@@ -10,14 +10,6 @@
 // kept in the block cache if there is one. A lookup reads at most one block, or one section of a
 // block (sub-block-index.ts).
 //
-// The filter only exists to avoid reads, so it is skipped when it is unlikely to pay off:
-//
-// - when the previous lookup found its key and the block is already cached;
-// - after a long streak of lookups that all found their keys;
-// - for the first few lookups, because verifying the filter takes as long as reading ten blocks.
-//
-// With tracing enabled, the filter is always consulted.
-//
 // The design is Bigtable's SSTable (Chang et al., 2006).
 
 import { assert } from '../../base/assert.ts';
@@ -27,22 +19,22 @@ import type { Trace } from '../../trace/events.ts';
 import type { KeyCursor } from '../cursor.ts';
 import type { LookupResult } from '../entry.ts';
 import type { RangeDelete } from '../range-deletes.ts';
-import { Block, findInBlock, walk } from './block.ts';
+import { Block, EntryReader } from './block.ts';
 import type { CachedBlocks } from './block-cache.ts';
 import type { Bloom } from './bloom.ts';
 import { decodeRangeDeletes, type Properties } from './meta-blocks.ts';
 import { type Blocks, type CursorOptions, TableCursor } from './table-cursor.ts';
-import { type BlockSource, type Directory, FileBlocks, readDirectory } from './table-file.ts';
+import { BlockReader, type Metadata, readMetadata } from './table-file.ts';
 import type { TableIndex } from './table-index.ts';
-
-/** After this many consecutive hits, one wasted read costs less than the filter checks did. */
-const HIT_STREAK_MAX = 128;
 
 /** Below this block size, reading a section is no faster than reading the whole block. */
 const SECTIONS_FROM_BYTES = 1024;
 
-/** Number of lookups that skip the filter after a table is opened. */
-const FREE_LOOKUPS = 8;
+/** Cache hits after which a block gets an entry index. Many blocks are searched only once. */
+const INDEXED_FROM_HITS = 3;
+
+/** Shared by all lookups, which is safe because a lookup is synchronous. */
+const entry = new EntryReader();
 
 /** An open table file. Call `close` to release it. */
 export class Table implements Blocks {
@@ -50,16 +42,13 @@ export class Table implements Blocks {
   readonly properties: Properties;
   readonly index: TableIndex;
   readonly #file: File;
-  readonly #blocks: BlockSource;
+  readonly #blocks: BlockReader;
   readonly #cached: CachedBlocks | undefined;
   readonly #trace: Trace | undefined;
-  readonly #readBloom: Directory['readBloom'];
+  readonly #readBloom: Metadata['readBloom'];
   #bloom: Bloom | undefined;
-  #freeLookups: number;
-  readonly #rangeDeletesBlock: Directory['rangeDeletes'];
+  readonly #rangeDeletesBlock: Metadata['rangeDeletes'];
   #rangeDeletes: readonly RangeDelete[] | undefined;
-  /** Number of consecutive lookups that found their key. Always 0 when tracing. */
-  #hitStreak = 0;
 
   /**
    * Opens a table. Corruption in data blocks or the filter is detected only when they are read.
@@ -89,14 +78,13 @@ export class Table implements Blocks {
     trace: Trace | undefined,
     cached: CachedBlocks | undefined,
   ) {
-    const { readBloom, index, properties, rangeDeletes } = readDirectory(file, number);
+    const { readBloom, index, properties, rangeDeletes } = readMetadata(file, number);
     this.#file = file;
-    this.#blocks = new FileBlocks(file, number, trace);
+    this.#blocks = new BlockReader(file, number, trace);
     this.#cached = cached;
     this.#trace = trace;
     this.#rangeDeletesBlock = rangeDeletes;
     this.#readBloom = readBloom;
-    this.#freeLookups = trace === undefined ? FREE_LOOKUPS : 0;
     this.index = index;
     this.properties = properties;
     this.number = number;
@@ -107,48 +95,64 @@ export class Table implements Blocks {
    * Fills `found` with the newest entry for `key` at or below `sequence`, ignoring range deletes.
    * Returns false if there is none. The value can be a view that keeps its whole block in memory,
    * so copy it if you keep it for long.
-   * @param sharedBytes the number of leading bytes that `key` is known to share with all keys in
-   *   the table
+   * @param _sharedBytes deprecated and ignored
    * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_IO, FERRIS_CLOSED
    */
-  find(key: Uint8Array, sequence: number, found: LookupResult, sharedBytes = 0): boolean {
-    const streak = this.#hitStreak;
-    if (streak === 0 && (!this.#mayContain(key) || this.index.count === 0)) return false;
-    const at = this.index.find(key, sequence, sharedBytes);
-    const isInDoubt = streak > 0 && streak < HIT_STREAK_MAX;
-    if (isInDoubt && this.#cached?.peek(at) === undefined && !this.#mayContain(key)) {
-      this.#hitStreak = 1; // ends the streak, but cached blocks still skip the filter
-      return false;
-    }
-    const block = this.#cached?.get(at);
-    const isFound =
-      block === undefined
-        ? this.#findInFile(at, key, sequence, found)
-        : findInBlock(block, key, sequence, found, sharedBytes) && this.#handOut(found, block);
-    const counts = isFound && this.#trace === undefined;
-    this.#hitStreak = counts ? Math.min(streak + 1, HIT_STREAK_MAX) : 0;
-    return isFound;
+  find(key: Uint8Array, sequence: number, found: LookupResult, _sharedBytes?: number): boolean {
+    if (!this.#mayContain(key) || this.index.count === 0) return false;
+    const index = this.index.find(key, sequence);
+    const block = this.#cachedBlock(index);
+    const value = block
+      ? this.#searchBlock(block, key, sequence)
+      : this.#searchFile(index, key, sequence);
+    if (value === undefined) return false;
+    found.sequence = entry.sequence;
+    found.kind = entry.kind;
+    found.value = value;
+    return true;
   }
 
-  #findInFile(index: number, key: Uint8Array, sequence: number, found: LookupResult): boolean {
+  #mayContain(key: Uint8Array): boolean {
+    const maybe = this.bloom.mayContain(key);
+    this.#trace?.({
+      type: 'table.bloom',
+      table: this.number,
+      key: copyOf(key),
+      verdict: maybe ? 'maybe' : 'no',
+    });
+    return maybe;
+  }
+
+  #cachedBlock(index: number): Block | undefined {
+    const block = this.#cached?.get(index);
+    if (block !== undefined && !block.isIndexed && block.hits >= INDEXED_FROM_HITS)
+      block.buildIndex(this.index.commonPrefixBytes(index));
+    return block;
+  }
+
+  /** Moves `entry` to the wanted version of `key` and returns its value, if the block has one. */
+  #searchBlock(block: Block, key: Uint8Array, sequence: number): Uint8Array | undefined {
+    if (block.seek(entry, key, sequence) !== 'found') return undefined;
+    const value = block.view(entry.valueAt, entry.after);
+    return block.isLent || !this.#cached ? value : this.#cached.handOut(value, block);
+  }
+
+  /** Like `#searchBlock`, after a cache miss. Reads a section if it can, or else the whole block. */
+  #searchFile(index: number, key: Uint8Array, sequence: number): Uint8Array | undefined {
     const cached = this.#cached;
     const { offset, size } = this.index.block(index);
     const section = cached?.section(index, size, key);
-    const entries = section && this.#blocks.readSection(offset, section);
-    if (cached && section && entries) {
-      if (!walk(entries, 0, section.matched, key, sequence, found)) return false;
-      found.value = cached.copy(found.value);
-      return true;
+    const bytes = section && this.#blocks.readSection(offset, section);
+    if (cached && section && bytes) {
+      entry.startAt(0, section.matched);
+      // The entries cannot be malformed, because they were validated when the block was divided.
+      if (entry.seek(bytes, bytes.length, key, sequence) !== 'found') return undefined;
+      return cached.copy(bytes.subarray(entry.valueAt, entry.after));
     }
     const block = this.#read(index, true);
     if (this.#hasSections(block, size)) cached?.indexSections(index, block, this.index);
     cached?.put(index, block);
-    return findInBlock(block, key, sequence, found) && this.#handOut(found, block);
-  }
-
-  #handOut(found: LookupResult, block: Block): true {
-    if (!block.isLent && this.#cached) found.value = this.#cached.handOut(found.value, block);
-    return true;
+    return this.#searchBlock(block, key, sequence);
   }
 
   /**
@@ -163,21 +167,6 @@ export class Table implements Blocks {
   get bloom(): Bloom {
     this.#bloom ??= this.#readBloom();
     return this.#bloom;
-  }
-
-  #mayContain(key: Uint8Array): boolean {
-    if (this.#bloom === undefined && this.#freeLookups > 0) {
-      this.#freeLookups--;
-      return true;
-    }
-    const maybe = this.bloom.mayContain(key);
-    this.#trace?.({
-      type: 'table.bloom',
-      table: this.number,
-      key: copyOf(key),
-      verdict: maybe ? 'maybe' : 'no',
-    });
-    return maybe;
   }
 
   /** Returns a cursor over all versions of all keys. Its values can be kept; see `find`. */
@@ -197,7 +186,7 @@ export class Table implements Blocks {
    * Returns data block `index`, verified and decoded. For `keep`, see `Blocks`. Throws like `find`.
    */
   block(index: number, keep: boolean): Block {
-    const held = keep ? this.#cached?.get(index) : this.#cached?.peek(index);
+    const held = keep ? this.#cachedBlock(index) : this.#cached?.peek(index);
     const block = held ?? this.#read(index, keep);
     block.isLent = true;
     if (keep && held === undefined) this.#cached?.put(index, block);

@@ -51,3 +51,42 @@ test('a returned value never changes, however many blocks are read afterward', (
   scan?.close();
   expect(store.stats().blockCache.evictions).toBeGreaterThan(5000);
 });
+
+test.each([false, true])("other operations preserve a scan's entry (reverse: %s)", (reverse) => {
+  const random = new Random(8);
+  const store = Store.open({ files: new MemoryFiles(), blockCacheBytes: 10_000 });
+  const put = (number: number): void => {
+    const batch = new Batch();
+    batch.put(keyOf(number), random.bytes(300));
+    store.write(batch, 'none');
+  };
+  for (let i = 0; i < 100; i++) put(i);
+  store.flush();
+  // The first scan reads one table, and the second merges several runs.
+  for (let round = 0; round < 2; round++) {
+    for (const scan = store.scan({ reverse }); scan.next(); ) {
+      const { key, value } = scan;
+      const before = [key.join(), value.join()];
+      put(random.below(100));
+      store.get(keyOf(random.below(100)));
+      for (const other = store.scan({ gte: key, limit: 3 }); other.next(); );
+      if (key[1] === 50) store.compactRange();
+      store.work();
+      expect([key.join(), value.join()]).toEqual(before);
+    }
+  }
+});
+
+test('snapshots can be released in any order, and more than once', () => {
+  const random = new Random(9);
+  const store = Store.open({ files: new MemoryFiles() });
+  const all = Array.from({ length: 20 }, (_, i) => store.snapshot(i >> 1));
+  const live = new Set(all);
+  while (live.size > 0) {
+    const snapshot = random.pick(all);
+    snapshot.release();
+    live.delete(snapshot);
+    const oldestSnapshot = [...live][0]?.sequence;
+    expect(store.stats()).toMatchObject({ snapshots: live.size, oldestSnapshot });
+  }
+});

@@ -174,7 +174,7 @@ describe('a full table scan', () => {
     for (let i = 0; i < index.count; i++) {
       const read = () => handle.block(i, false);
       if (i === bad) expect(read).toThrow(/a bad sector/);
-      else expect(read().entryIndex.count).toBeGreaterThan(0);
+      else expect(read().entriesEnd).toBeGreaterThan(0);
     }
   });
 });

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { compareBytes } from '../../../../../engine/base/bytes.ts';
 import { Random } from '../../../../../engine/base/random.ts';
-import { compareEntries, KIND_PUT, LookupResult } from '../../../../../engine/lsm/entry.ts';
-import { Block, findInBlock } from '../../../../../engine/lsm/table/block.ts';
+import { compareEntries, KIND_PUT } from '../../../../../engine/lsm/entry.ts';
+import { Block, EntryReader } from '../../../../../engine/lsm/table/block.ts';
 import { BlockBuilder } from '../../../../../engine/lsm/table/block-builder.ts';
 import { BlockCursor } from '../../../../../engine/lsm/table/table-cursor.ts';
 
@@ -49,15 +49,18 @@ test.each([0, 3, 14, 63, 64, 90])(
       const block = blockOf(entries);
       const cursor = new BlockCursor();
       cursor.enter(block);
-      for (const key of [...keys, Uint8Array.of(), Uint8Array.of(6), Uint8Array.of(8)]) {
+      // An entry index requires every target to have the common prefix.
+      if (round % 2 === 0) block.buildIndex(Math.max(0, prefix - random.below(5)));
+      else keys.push(Uint8Array.of(), Uint8Array.of(6), Uint8Array.of(8));
+      for (const key of keys) {
         for (const sequence of [0, 1, 2, 33, 80]) {
           const next = entries.find((e) => compareEntries(e.key, e.sequence, key, sequence) >= 0);
           cursor.seek(key, sequence);
           expect(cursor.valid).toBe(next !== undefined);
           if (next) expect([...cursor.key, cursor.sequence]).toEqual([...next.key, next.sequence]);
-          const found = new LookupResult();
+          const found = new EntryReader();
           const isHere = next !== undefined && compareBytes(next.key, key) === 0;
-          expect(findInBlock(block, key, sequence, found)).toBe(isHere);
+          expect(block.seek(found, key, sequence) === 'found').toBe(isHere);
           if (isHere) expect(found.sequence).toBe(next.sequence);
         }
       }

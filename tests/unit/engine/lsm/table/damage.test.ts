@@ -236,15 +236,13 @@ describe('corruption with a valid checksum', () => {
     expect(() => verifyTable(table)).toThrow(/FERRIS_CORRUPTION.*filter that is missing/);
   });
 
-  test('the first lookups skip the filter, so a corrupt filter is detected later', () => {
+  test('a corrupt filter fails every lookup', () => {
     const { offset } = (describeTable(whole).children ?? [])[part('filter')] as Span;
     const table = openBytes(flipped(whole, offset, 1));
     const found = Array.from({ length: 20 }, () =>
       orDamage(() => lookup(table, sorted[0]?.key as Uint8Array, SEQUENCE_MAX)),
     );
-    const met = found.indexOf('damaged');
-    expect(met).toBeGreaterThan(0);
-    expect(found.slice(met).every((answer) => answer === 'damaged')).toBe(true);
+    expect(found.every((answer) => answer === 'damaged')).toBe(true);
     expect(orDamage(() => verifyTable(table))).toBe('damaged');
   });
 

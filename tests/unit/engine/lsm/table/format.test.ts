@@ -107,7 +107,7 @@ test('tags take one to eight bytes and survive a round trip', () => {
   }
   expect([tagSize(15), tagSize(16), tagSize(SEQUENCE_MAX)]).toEqual([1, 2, TAG_BYTES_MAX]);
   writeTag(into, 0, 300, KIND_PUT);
-  expect(hex(into.subarray(0, 2))).toBe('e112'); // as the head of tag.ts has it
+  expect(hex(into.subarray(0, 2))).toBe('e112'); // as the head of format.ts has it
 });
 
 test('spans cover a table and agree with the reader', () => {

@@ -36,7 +36,7 @@ function put(key: string, sequence: number): Entry {
   return { key: utf8(key), sequence, kind: KIND_PUT, value: utf8(`${key} ${sequence}`) };
 }
 
-test('the worked example at the head of range-delete-block.ts', () => {
+test('the worked example at the head of meta-blocks.ts', () => {
   expect(hex(encodeRangeDeletes([rangeDelete('b', 'd', 5)]))).toBe('01012c6264' + '01000000');
 });
 

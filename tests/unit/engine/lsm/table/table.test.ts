@@ -11,6 +11,7 @@ import {
   VALUE_BYTES_MAX,
 } from '../../../../../engine/lsm/entry.ts';
 import { BlockCache } from '../../../../../engine/lsm/table/block-cache.ts';
+import { Bloom } from '../../../../../engine/lsm/table/bloom.ts';
 import { Table } from '../../../../../engine/lsm/table/table.ts';
 import { verifyTable } from '../../../../../engine/lsm/table/verify.ts';
 import { TableWriter, type TableWriterOptions } from '../../../../../engine/lsm/table/writer.ts';
@@ -348,25 +349,27 @@ test('a failed open leaks no file handle', () => {
   expect(closed).toBe(1);
 });
 
-test('after a hit, the next lookup skips the filter unless it would have to read a block', () => {
+test('lookups consult the filter and read the same blocks whether or not they are traced', () => {
   const entries = Array.from({ length: 200 }, (_, i): Entry => {
     const key = utf8(String(2 * i).padStart(6, '0'));
     return { key, sequence: i, kind: KIND_PUT, value: new Uint8Array(50) };
   });
-  const { files } = writeTable(entries, { blockBytes: 512, bloomBitsPerKey: 20 });
-  const cache = new BlockCache(1 << 20);
-  const table = Table.open(files, NAME, NUMBER, undefined, cache.part(NUMBER));
-  const asked = vi.spyOn(table.bloom, 'mayContain');
-  const find = (number: number) => lookup(table, utf8(String(number).padStart(6, '0')), 999);
-  const look = (number: number) => {
-    asked.mockClear();
-    const isFound = find(number) !== undefined;
-    return { isFound, asked: asked.mock.calls.length, blocks: cache.stats.blocks };
+  const { files } = writeTable(entries, { blockBytes: 512 });
+  // Misses in a newly opened table, a long series of hits, and then both in turn.
+  const numbers = [1, 101, ...entries.map((_, i) => 2 * i), ...entries.map((_, i) => i)];
+  const observe = (trace?: () => void) => {
+    const cache = new BlockCache(4096, trace);
+    const table = Table.open(files, NAME, NUMBER, trace, cache.part(NUMBER));
+    const filter = vi.spyOn(Bloom.prototype, 'mayContain');
+    const steps = numbers.map((number) => ({
+      sequence: lookup(table, utf8(String(number).padStart(6, '0')), 999)?.sequence,
+      filterChecks: filter.mock.calls.length,
+      ...cache.stats,
+    }));
+    filter.mockRestore();
+    return steps;
   };
-  expect(look(0)).toEqual({ isFound: true, asked: 1, blocks: 1 });
-  expect(look(2)).toEqual({ isFound: true, asked: 0, blocks: 1 });
-  expect(look(301)).toEqual({ isFound: false, asked: 1, blocks: 1 }); // its block is not in memory
-  expect(look(3)).toEqual({ isFound: false, asked: 0, blocks: 1 });
-  expect(look(5)).toEqual({ isFound: false, asked: 1, blocks: 1 }); // the last one wasn't there
-  expect(look(300)).toEqual({ isFound: true, asked: 1, blocks: 2 });
+  const untraced = observe();
+  expect(untraced).toEqual(observe(() => {}));
+  expect(untraced.at(-1)?.filterChecks).toBe(numbers.length);
 });
