@@ -42,6 +42,14 @@ export interface Span {
   readonly children?: readonly Span[];
 }
 
+/** Returns a copy of a span and its children with `by` added to their offsets. */
+export function shifted(span: Span, by: number): Span {
+  const { children } = span;
+  const offset = span.offset + by;
+  if (children === undefined) return { ...span, offset };
+  return { ...span, offset, children: children.map((child) => shifted(child, by)) };
+}
+
 /** The half-open range `[from, to)` of offsets in a file. */
 export interface ByteWindow {
   readonly from: number;

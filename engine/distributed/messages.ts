@@ -15,12 +15,35 @@
 // The sender numbers its requests, and a response repeats the number. `refused` implies nothing
 // about the outcome: the sender retries the same bytes, either at the named leader or after a
 // pause.
+//
+// To add a message, add an entry with an unused kind to `DATABASE_BODIES` (see wire/fields.ts).
 
-import type { NodeId } from '../env/program.ts';
-import type { KeySpan } from '../lsm/key-span.ts';
-import type { Decision } from './coordinator/state.ts';
-import type { TailEntry } from './coordinator/tail.ts';
-import type { ServerId, Version } from './records.ts';
+import { text, utf8 } from '../base/bytes.ts';
+import { readMany } from '../wire/byte-cursor.ts';
+import {
+  body,
+  bytes,
+  converted,
+  type Field,
+  flag,
+  group,
+  label,
+  list,
+  type MessagesOf,
+  oneOf,
+  optional,
+  remainingBytes,
+  remainingList,
+  struct,
+  u8,
+  u16,
+  u32,
+  u64,
+  type ValueOf,
+  valueAt,
+} from '../wire/fields.ts';
+import { decision, keySpan, tailEntry } from './fields.ts';
+import { describeRecord, type Version } from './records.ts';
 
 /** A point in the database's history at which to read. */
 export interface Moment {
@@ -29,155 +52,217 @@ export interface Moment {
   readonly timeMs: number;
 }
 
+const request = u64('request ID, counted per sender', 'sequence');
+const version = u64('the read version', 'sequence');
+const timeMs = u64('cluster time at that version', 'sequence');
+
 /** The location of a current or former replica. */
-export interface Place {
-  readonly server: ServerId;
-  readonly node: NodeId;
+export type Place = ValueOf<typeof replicaLocation>;
+const replicaLocation = struct({
+  server: u64(),
+  node: u16(),
   /** False if the replica is incomplete or has left. It may still serve some versions. */
-  readonly serves: boolean;
-}
+  serves: flag(),
+});
 
-export type Refusal =
-  | 'not leader'
-  /** Too many requests are in flight; retry later. */
-  | 'busy'
-  /** Too few storage servers have enlisted so far. */
-  | 'starting'
-  /** The request is invalid. A correct client never sends one. */
-  | 'unreadable';
-
-interface Numbered {
-  readonly request: number;
-}
-
-export type DatabaseMessage =
-  | ({ readonly type: 'begin' } & Numbered)
-  | ({ readonly type: 'begun' } & Numbered & Moment)
-  /**
-   * With `before`, locates the range just before `key`, or the last range if `key` is undefined.
-   */
-  | ({
-      readonly type: 'locate';
-      readonly key: Uint8Array | undefined;
-      readonly before: boolean;
-    } & Numbered)
-  | ({
-      readonly type: 'located';
-      readonly start: Uint8Array;
-      readonly end: Uint8Array | undefined;
-      /** The version at which the range last changed. */
-      readonly changed: Version;
-      readonly places: readonly Place[];
-    } & Numbered)
-  | ({ readonly type: 'read' } & Numbered & ReadRequest)
-  | ({
-      readonly type: 'page';
-      readonly outcome: 'ok' | 'too old' | 'moved';
-      /** True if the rest of the range needs another request. */
-      readonly more: boolean;
-      /** A batch of puts, in the order of the read. */
-      readonly entries: Uint8Array;
-    } & Numbered)
-  | ({
-      readonly type: 'watch';
-      readonly key: Uint8Array;
-      /** The value that the client saw at `version`; undefined if the key was absent. */
-      readonly seen: Uint8Array | undefined;
-    } & Numbered &
-      Moment)
-  | ({ readonly type: 'changed'; readonly outcome: 'changed' | 'moved' } & Numbered)
-  /** Requests `changed` once the range may differ from what it was at `version`. */
-  | ({ readonly type: 'watch range' } & Numbered & Moment & KeySpan)
-  /** A `watch range` that ignores expiry. The server does not scan the range, so it can be large. */
-  | ({ readonly type: 'watch writes' } & Numbered & Moment & KeySpan)
-  /**
-   * Acknowledges a request whose response follows later: a `watch range` that has not fired, or a
-   * `propose` that waits for replication over a slow link.
-   */
-  | ({ readonly type: 'watching' } & Numbered)
-  /** Cancels the `watch range` with this request ID. It has no response. */
-  | ({ readonly type: 'unwatch' } & Numbered)
-  /** The client renews a hold periodically for as long as it needs the version. */
-  | ({
-      readonly type: 'hold';
-      /** The hold's ID, chosen by the sender. */
-      readonly hold: number;
-      /** False releases the hold. */
-      readonly isWanted: boolean;
-    } & Numbered &
-      Moment)
-  | ({
-      readonly type: 'held';
-      /** The hold expires after this long unless it is renewed. */
-      readonly lapseMs: number;
-      /** The ranges that this server can serve at the version. Empty if it has no hold. */
-      readonly parts: readonly KeySpan[];
-    } & Numbered)
-  | ({ readonly type: 'propose'; readonly record: Uint8Array } & Numbered)
-  | ({ readonly type: 'decided'; readonly decision: Decision } & Numbered)
-  | ({
-      readonly type: 'pull';
-      readonly server: ServerId;
-      /** The newest version that the server has applied. */
-      readonly after: Version;
-      /** The newest version that the server has persisted. */
-      readonly durable: Version;
-      /** The load of each replica, for the controller. Undefined if there is no new report. */
-      readonly loads: readonly RangeLoad[] | undefined;
-    } & Numbered)
-  | ({
-      readonly type: 'versions';
-      readonly after: Version;
-      /** `entries` contains everything for this server up to this version. */
-      readonly upTo: Version;
-      /** The cluster time at `upTo`. */
-      readonly timeMs: number;
-      readonly entries: readonly TailEntry[];
-    } & Numbered)
-  /** The log no longer has the server's next version, so the server must restart empty. */
-  | ({
-      readonly type: 'trimmed';
-      readonly version: Version;
-      /** True if the range map still lists a replica on the server, whose disk has lost writes. */
-      readonly isMissed: boolean;
-    } & Numbered)
-  | ({ readonly type: 'refused'; readonly reason: Refusal; readonly leader: NodeId } & Numbered)
-  | ({ readonly type: 'inspect' } & Numbered)
-  | ({ readonly type: 'measure' } & Numbered)
-  | ({ readonly type: 'coordinate'; readonly nodes: readonly NodeId[] } & Numbered)
-  /** JSON. */
-  | ({ readonly type: 'view'; readonly text: string } & Numbered);
-
-/** A range read at one version. */
-export interface ReadRequest extends Moment {
-  readonly start: Uint8Array;
-  readonly end: Uint8Array | undefined;
-  readonly reverse: boolean;
-  /** The maximum number of entries. */
-  readonly limit: number;
-  readonly form: EntryForm;
-}
+export type Refusal = ValueOf<typeof refusal>;
+const refusal = oneOf([
+  'not leader',
+  // Too many requests are in flight; retry later.
+  'busy',
+  // Too few storage servers have registered so far.
+  'starting',
+  // The request is invalid. A correct client never sends one.
+  'unreadable',
+]);
 
 /**
  * The form of a page's entries. `value` has only the values. `expiring` adds expiry times, for an
  * export. `stored` also keeps merges separate from their base values, for copying a replica.
  */
-export type EntryForm = 'value' | 'expiring' | 'stored';
+export type EntryForm = (typeof FORMS)[number];
+const FORMS = ['value', 'stored', 'expiring'] as const;
+
+const readFlags = group<{ reverse: boolean; form: EntryForm }>('flags', {
+  head: { flags: u8('1: reverse; 2: as stored; 4: with expiry times', 'type') },
+  write: (writer, { reverse, form }) => writer.u8((reverse ? 1 : 0) | (FORMS.indexOf(form) << 1)),
+  read(reader) {
+    const flags = reader.u8();
+    return { reverse: (flags & 1) > 0, form: valueAt(FORMS, flags >> 1) };
+  },
+});
 
 /** The size and traffic of one replica. */
-export interface RangeLoad {
-  readonly start: Uint8Array;
+export type RangeLoad = ValueOf<typeof rangeLoad>;
+const rangeLoad = struct({
+  start: bytes,
   /** The approximate size. */
-  readonly bytes: number;
+  bytes: u64(),
   /** A split key that halves the size, or undefined if there is none. */
-  readonly middle: Uint8Array | undefined;
+  middle: optional(bytes),
   /** Reads and writes per second. */
-  readonly perSecond: number;
+  perSecond: u32(),
   /** A split key that halves the traffic, or undefined if there is none. */
-  readonly busyMiddle: Uint8Array | undefined;
-}
+  busyMiddle: optional(bytes),
+});
 
+/** Replaces the count of load reports when the previous reports still apply. */
+const UNCHANGED = 0xffffffff;
+
+const loads: Field<readonly RangeLoad[] | undefined> = {
+  write(writer, loads) {
+    writer.u32(loads?.length ?? UNCHANGED);
+    for (const load of loads ?? []) rangeLoad.write(writer, load);
+  },
+  read(reader) {
+    const count = reader.u32();
+    return count === UNCHANGED ? undefined : readMany(reader, count, rangeLoad.read);
+  },
+};
+
+const rangeWatch = {
+  request,
+  version: u64('report changes after this version', 'sequence'),
+  timeMs,
+  ...keySpan,
+};
+
+export const DATABASE_BODIES = {
+  begin: body(64, { request }),
+  begun: body(65, { request, version, timeMs }),
+  /** With `before`, locates the range just before `key`, or the last one if `key` is undefined. */
+  locate: body(
+    66,
+    { request, before: flag('1: locate the keys just before it'), key: optional(bytes) },
+    label('key', 'key', 'the key to locate'),
+  ),
+  located: body(
+    67,
+    {
+      request,
+      ...keySpan,
+      changed: u64('the version at which the range last changed'),
+      places: list(replicaLocation, u16()),
+    },
+    label('range', 'value', 'its bounds and replicas'),
+  ),
+  read: body(
+    68,
+    {
+      request,
+      version,
+      timeMs,
+      limit: u32('maximum number of entries', 'length'),
+      ...readFlags,
+      ...keySpan,
+    },
+    label('range', 'key', 'the keys to read'),
+  ),
+  page: body(
+    69,
+    {
+      request,
+      outcome: oneOf(['ok', 'too old', 'moved']),
+      more: flag('1: more entries remain'),
+      /** A batch of puts, in the order of the read. */
+      entries: remainingBytes,
+    },
+    label('entries', 'value', 'a batch of puts'),
+  ),
+  /** `seen` is the value that the client saw at `version`, or undefined if the key was absent. */
+  watch: body(
+    70,
+    { request, version, timeMs, key: bytes, seen: optional(bytes) },
+    label('key', 'key', 'the watched key and its last seen value'),
+  ),
+  changed: body(71, { request, outcome: oneOf(['changed', 'moved']) }),
+  propose: body(72, { request, record: remainingBytes }, (message, offset) =>
+    describeRecord(message.subarray(offset), offset),
+  ),
+  decided: body(
+    73,
+    { request, decision },
+    label('decision', 'value', 'the outcome of the proposal'),
+  ),
+  pull: body(
+    74,
+    {
+      request,
+      server: u64('ID of the storage server', 'sequence'),
+      after: u64('its newest applied version', 'sequence'),
+      durable: u64('its newest durable version', 'sequence'),
+      /** The load of each replica, for the controller. Undefined if there is no new report. */
+      loads,
+    },
+    label('loads', 'value', 'the load of each of its replicas'),
+  ),
+  versions: body(
+    75,
+    {
+      request,
+      after: u64('the entries follow this version', 'sequence'),
+      upTo: u64('the entries are complete up to this version', 'sequence'),
+      timeMs,
+      entries: list(tailEntry, u32('number of entries', 'length')),
+    },
+    label('versions', 'value', 'the writes of each version'),
+  ),
+  /** The log no longer has the server's next version, so the server must restart empty. */
+  trimmed: body(76, {
+    request,
+    version: u64('the retained log starts after this version', 'sequence'),
+    /** If true, the server's disk has lost writes. */
+    isMissed: flag('1: the range map still lists a replica on the server'),
+  }),
+  refused: body(77, {
+    request,
+    reason: refusal,
+    leader: u16('the leader known to the sender; 0: none'),
+  }),
+  inspect: body(78, { request }),
+  view: body(
+    79,
+    { request, text: converted(remainingBytes, utf8, text) },
+    label('text', 'value', 'JSON'),
+  ),
+  measure: body(80, { request }),
+  coordinate: body(81, { request, nodes: remainingList(u16()) }, label('nodes', 'key', 'u16 each')),
+  /** The client renews a hold periodically for as long as it needs the version. */
+  hold: body(82, {
+    request,
+    version: u64('the version to hold', 'sequence'),
+    timeMs,
+    hold: u32('hold ID, chosen by the sender'),
+    isWanted: flag('0: release the hold'),
+  }),
+  held: body(
+    83,
+    {
+      request,
+      lapseMs: u32('the hold expires after this long unless renewed'),
+      /** The ranges that this server can serve at the version. Empty if it has no hold. */
+      parts: list(struct(keySpan), u32('number of ranges', 'length')),
+    },
+    label('ranges', 'key', 'held by this server'),
+  ),
+  /** Requests `changed` once the range may differ from what it was at `version`. */
+  'watch range': body(84, rangeWatch, label('range', 'key', 'the watched keys')),
+  /**
+   * Acknowledges a request whose response follows later: a `watch range` that has not fired, or a
+   * `propose` that waits for replication over a slow link.
+   */
+  watching: body(85, { request }),
+  /** Cancels the `watch range` with this request ID. It has no response. */
+  unwatch: body(86, { request }),
+  /** A `watch range` that ignores expiry. The server does not scan the range, so it can be large. */
+  'watch writes': body(87, rangeWatch, label('range', 'key', 'the watched keys')),
+};
+
+export type DatabaseMessage = MessagesOf<typeof DATABASE_BODIES>;
 export type MessageOf<T extends DatabaseMessage['type']> = Extract<DatabaseMessage, { type: T }>;
+
+/** A range read at one version. */
+export type ReadRequest = Omit<MessageOf<'read'>, 'type' | 'request'>;
 
 /**
  * Reports whether a commit was refused because storage servers are too far behind. The leader marks

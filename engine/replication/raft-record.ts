@@ -15,7 +15,7 @@
 import { assert } from '../base/assert.ts';
 import { copyOf } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
-import { layout, type Span, u8, u32, u64, viewOf } from '../base/layout.ts';
+import { layout, type Span, shifted, u8, u32, u64, viewOf } from '../base/layout.ts';
 import type { NodeId } from '../env/program.ts';
 import type { PersistRequest } from '../raft/effects.ts';
 import type { Entry, LogIndex, SnapshotMeta, Term } from '../raft/message.ts';
@@ -189,13 +189,6 @@ export class RaftImage {
     for (const entry of entries) this.#entries.push(entry);
     assert(this.lastIndex === entries.at(-1)?.index, 'entries are not contiguous');
   }
-}
-
-function shifted(span: Span, by: number): Span {
-  const { children } = span;
-  const offset = span.offset + by;
-  if (children === undefined) return { ...span, offset };
-  return { ...span, offset, children: children.map((child) => shifted(child, by)) };
 }
 
 function damaged(what: string): FerrisError {

@@ -1,4 +1,4 @@
-// A table-driven codec for any set of message types.
+// The codec for a table of message declarations (fields.ts).
 //
 //     codec.encode(from, to, message)  ->  | envelope | body |
 //     codec.decode(bytes, from, to)    ->  the message, or undefined if it must be dropped
@@ -7,6 +7,7 @@
 // 2. The entries, values and chunks of a decoded message are views into the received bytes.
 // 3. The spans from `describe` cover every byte exactly once, even in a damaged message.
 
+import { assert } from '../base/assert.ts';
 import { isFerrisError } from '../base/errors.ts';
 import { type Span, viewOf } from '../base/layout.ts';
 import type { NodeId } from '../env/program.ts';
@@ -20,27 +21,16 @@ import {
   kindOf,
   sealEnvelope,
 } from './envelope.ts';
+import type { Body } from './fields.ts';
 
 /** A message of any type. */
 export interface AnyMessage {
   readonly type: string;
 }
 
-/** The encoding of one message type. */
-export interface Body<M extends AnyMessage = AnyMessage> {
-  /** The type's number in the envelope. Numbers are never reused. */
-  readonly kind: number;
-  readonly fixed: { readonly size: number; spans(view: DataView, offset: number): Span[] };
-  write(writer: ByteWriter, message: M): void;
-  /** @throws FERRIS_CORRUPTION */
-  read(reader: ByteReader): M;
-  /** Describes the variable-length part, which starts at `offset`. */
-  describeRest?(bytes: Uint8Array, offset: number): Span[];
-}
-
 /** The encodings of all types in a message union. */
 export type Bodies<M extends AnyMessage> = {
-  readonly [K in M['type']]: Body<Extract<M, { type: K }>>;
+  readonly [K in M['type']]: Body<Omit<Extract<M, { type: K }>, 'type'>>;
 };
 
 const scratch = new ByteWriter(1 << 12);
@@ -53,6 +43,7 @@ export class MessageCodec<M extends AnyMessage> {
   constructor(bodies: Bodies<M>) {
     this.#bodies = bodies as Readonly<Record<string, Body>>;
     for (const [type, body] of Object.entries(this.#bodies)) {
+      assert(this.#byKind[body.kind] === undefined, 'each message type has its own kind');
       this.#byKind[body.kind] = body;
       this.#names[body.kind] = type;
     }
@@ -97,7 +88,7 @@ export class MessageCodec<M extends AnyMessage> {
     if (body === undefined) return undefined;
     const reader = new ByteReader(bytes, BODY_AT);
     try {
-      const message = body.read(reader);
+      const message = body.read(reader, this.#names[kind] as string);
       reader.finish();
       return message as M;
     } catch (error) {

@@ -137,8 +137,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ),
   bug('a snapshot without the ranges written', 'a restored coordinator decides otherwise', [
     'coordinator/snapshot.ts',
-    'state.written = WrittenRanges.from(list(reader, readWritten));',
-    'list(reader, readWritten);',
+    'state.written = WrittenRanges.from(WRITTEN.read(reader));',
+    'WRITTEN.read(reader);',
   ]),
   bug('a snapshot without sessions', 'a restored coordinator makes a request again', [
     'coordinator/snapshot.ts',

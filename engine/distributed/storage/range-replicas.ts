@@ -13,8 +13,9 @@ import type { Batch } from '../../lsm/batch.ts';
 import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
 import type { Store } from '../../lsm/store.ts';
 import { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
+import { bytes, converted, type Field, flag, optional, struct, u64 } from '../../wire/fields.ts';
 import type { RoleChange } from '../coordinator/range-map.ts';
-import { readBytes, readEnd, writeBytes, writeEnd } from '../coordinator/snapshot.ts';
+import { keySpan } from '../fields.ts';
 import type { Version } from '../records.ts';
 import { COPY_PREFIX, userSpan } from './keys.ts';
 
@@ -252,25 +253,25 @@ function keyOf({ joined, start }: StoredCopy): Uint8Array {
   return concatBytes(COPY_PREFIX, scratch.written, start);
 }
 
+const descriptor: Field<StoredCopy> = struct({
+  serves: flag(),
+  ...keySpan,
+  copiedTo: optional(bytes),
+  joined: u64(),
+  from: u64(),
+  until: converted(
+    u64(),
+    (until: Version) => (until === STILL_LISTED ? 0 : until),
+    (until) => (until === 0 ? STILL_LISTED : until),
+  ),
+});
+
 function encodeCopy(copy: StoredCopy): Uint8Array {
-  const { start, end, joined, copiedTo, from, until, serves } = copy;
   scratch.clear();
-  scratch.u8(serves ? 1 : 0);
-  writeBytes(scratch, start);
-  writeEnd(scratch, end);
-  writeEnd(scratch, copiedTo);
-  for (const version of [joined, from, until === STILL_LISTED ? 0 : until]) scratch.u64(version);
+  descriptor.write(scratch, copy);
   return scratch.take();
 }
 
-function decodeCopy(bytes: Uint8Array): StoredCopy {
-  const reader = new ByteReader(copyOf(bytes));
-  const serves = reader.u8() === 1;
-  const start = readBytes(reader);
-  const end = readEnd(reader);
-  const copiedTo = readEnd(reader);
-  const joined = reader.u64();
-  const from = reader.u64();
-  const until = reader.u64();
-  return { start, end, joined, copiedTo, from, until: until === 0 ? STILL_LISTED : until, serves };
+function decodeCopy(value: Uint8Array): StoredCopy {
+  return descriptor.read(new ByteReader(copyOf(value)));
 }

@@ -4,9 +4,8 @@ import type { Span } from '../../base/layout.ts';
 import type { NodeId } from '../../env/program.ts';
 import { describeAppended, RAFT_BODIES } from '../../replication/raft-messages.ts';
 import { MessageCodec } from '../../wire/message-codec.ts';
-import { CLIENT_BODIES } from './client-messages.ts';
 import { describeCommand } from './commands.ts';
-import type { ClusterMessage } from './message.ts';
+import { CLIENT_BODIES, type ClusterMessage } from './message.ts';
 
 export const CLUSTER_CODEC = new MessageCodec<ClusterMessage>({
   ...RAFT_BODIES,

@@ -8,7 +8,7 @@
 //    key:      size u32 | size of value u32 | key | value
 
 import { copyOf } from '../../base/bytes.ts';
-import { layout, type Span, u8, u32, u64, viewOf } from '../../base/layout.ts';
+import { layout, type Span, shifted, u8, u32, u64, viewOf } from '../../base/layout.ts';
 import type { Entry, LogIndex } from '../../raft/message.ts';
 import type { FrozenState } from '../../replication/state-machine.ts';
 import { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
@@ -205,13 +205,6 @@ function nameOf(key: Uint8Array): string {
   let name = '';
   for (let i = 0; i < key.length; i++) name += String.fromCharCode(key[i] as number);
   return name;
-}
-
-function shifted(span: Span, by: number): Span {
-  const { children } = span;
-  const offset = span.offset + by;
-  if (children === undefined) return { ...span, offset };
-  return { ...span, offset, children: children.map((child) => shifted(child, by)) };
 }
 
 function rest(offset: number, size: number): Span {
