@@ -273,9 +273,10 @@ export function isCommit(bytes: Uint8Array): boolean {
 export function describeRecord(bytes: Uint8Array, offset: number): Span[] {
   const view = viewOf(bytes);
   const type = typeOf(bytes);
-  const spans = RecordHead.spans(view, 0);
+  const hasHead = bytes.length >= RecordHead.size;
+  const spans = hasHead ? RecordHead.spans(view, 0) : [];
   if (type === undefined || bytes.length < RecordHead.size + RECORDS[type].fixed.size) {
-    spans.push(...describeInvalid(bytes, RecordHead.size));
+    spans.push(...describeInvalid(bytes, hasHead ? RecordHead.size : 0));
   } else {
     const { fixed, describeRest = describeKey } = RECORDS[type];
     const restAt = RecordHead.size + fixed.size;

@@ -85,3 +85,14 @@ test('invalid records fail only with FERRIS_CORRUPTION', () => {
     { numRuns: 1000, seed: 4 },
   );
 });
+
+test('a proposal that is shorter than a record header is labeled as corrupt', () => {
+  const wire = DATABASE_CODEC.encode(1, 2, {
+    type: 'propose',
+    request: 1,
+    record: Uint8Array.of(7),
+  });
+  const span = DATABASE_CODEC.describe(wire);
+  expectTiled(span, 0, wire.length);
+  expect(span.children?.at(-1)?.children?.at(-1)?.kind).toBe('corrupt');
+});
