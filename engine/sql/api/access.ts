@@ -1,26 +1,29 @@
 // The two sources from which the asynchronous driver answers requests: a transaction and a snapshot.
 // If the store runs in this thread, a point read returns its values directly instead of a promise.
 
-import type { Backend, PageSource, SnapshotId } from '../../api/backend.ts';
+import type { Backend, DirectAccess, PageSource, SnapshotId } from '../../api/backend.ts';
 import { openPages } from '../../api/scan.ts';
 import type { Attempt } from '../../api/transaction-attempt.ts';
 import { TransactionPages } from '../../api/transaction-scan.ts';
 import { assert } from '../../base/assert.ts';
-import { EMPTY_BYTES } from '../../base/bytes.ts';
+import { EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import { SlabAllocator } from '../../base/slab-allocator.ts';
 import { BatchHeader } from '../../lsm/batch.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import { appendWrites } from '../drivers/common.ts';
-import type { Entry, SqlRequest, SqlWrite } from '../requests.ts';
+import type { Entry, Source, SqlRequest, SqlWrite } from '../requests.ts';
 
 type Values = readonly (Uint8Array | undefined)[];
+type GetRequest = Extract<SqlRequest, { kind: 'get' }>;
 type ScanRequest = Extract<SqlRequest, { kind: 'scan' }>;
 
 /** Answers the read and write requests of ../requests.ts. */
 export interface Access {
-  get(keys: readonly Uint8Array[]): Values | Promise<Values>;
+  get(request: GetRequest): Values | Promise<Values>;
   scan(request: ScanRequest): Promise<Entry[]>;
   write(writes: readonly SqlWrite[]): void;
+  /** Called before the statement yields to the event loop, where other code may write. */
+  hold?(): void;
 }
 
 /** For a statement that makes only `separately` requests. */
@@ -34,12 +37,16 @@ export class AttemptAccess implements Access {
     this.#attempt = attempt;
   }
 
-  get(keys: readonly Uint8Array[]): Values | Promise<Values> {
-    const attempt = this.#attempt;
-    const snapshot = attempt.openSnapshot();
-    const read = attempt.state.get(keys);
+  get({ source, keys }: GetRequest): Values | Promise<Values> {
+    const { backend, state } = this.#attempt;
+    const snapshot = this.#attempt.openSnapshot();
+    if (state.writes.count === 0) {
+      state.addReadKeys(keys);
+      return readKeys(backend, source, keys, snapshot);
+    }
+    const read = state.get(keys);
     if (read.storedKeys.length === 0) return read.values([]);
-    const stored = readKeys(attempt.backend, read.storedKeys, snapshot);
+    const stored = readKeys(backend, source, read.storedKeys, snapshot);
     return stored instanceof Promise
       ? stored.then((found) => read.values(found))
       : read.values(stored);
@@ -65,23 +72,36 @@ export class AttemptAccess implements Access {
 
 const NO_WRITES = /* @__PURE__ */ new Uint8Array(BatchHeader.size);
 
-/** Reads from a snapshot. The owner must end it with `commit` or `release`. */
+/**
+ * Reads from a snapshot. The owner must end it with `commit` or `release`.
+ *
+ * A store in this thread cannot change until the statement waits, so the snapshot is taken only
+ * then, and most lookups need none.
+ */
 export class SnapshotAccess implements Access {
   readonly #backend: Backend;
-  readonly #snapshot: SnapshotId;
+  #snapshot: SnapshotId | undefined;
 
-  constructor(backend: Backend, snapshot: SnapshotId) {
+  /** @param snapshot defaults to the current state */
+  constructor(backend: Backend, snapshot?: SnapshotId) {
     this.#backend = backend;
     this.#snapshot = snapshot;
+    if (backend.direct === undefined) this.hold();
+    else backend.direct.assertOpen();
   }
 
-  get(keys: readonly Uint8Array[]): Values | Promise<Values> {
-    return readKeys(this.#backend, keys, this.#snapshot);
+  hold(): SnapshotId {
+    this.#snapshot ??= this.#backend.snapshotNow();
+    return this.#snapshot;
+  }
+
+  get({ source, keys }: GetRequest): Values | Promise<Values> {
+    return readKeys(this.#backend, source, keys, this.#snapshot);
   }
 
   scan({ start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
     const range = { gte: start, lt: end, reverse, limit };
-    return readEntries(openPages(this.#backend, range, this.#snapshot));
+    return readEntries(openPages(this.#backend, range, this.hold()));
   }
 
   write(): never {
@@ -89,15 +109,16 @@ export class SnapshotAccess implements Access {
   }
 
   /** Commits as a read-only transaction, which with sync 'full' waits until its data is durable. */
-  commit(sync: SyncMode | undefined): Promise<unknown> {
-    const snapshot = this.#snapshot;
+  commit(sync: SyncMode | undefined): Promise<unknown> | undefined {
+    if (this.#snapshot === undefined && this.#backend.direct?.isDurable(sync)) return undefined;
+    const snapshot = this.hold();
     const request = { writes: NO_WRITES, reads: EMPTY_BYTES, snapshot, openEnded: undefined };
     return this.#backend.commit(request, sync);
   }
 
   release(): void {
     // A database that was closed has already released it.
-    this.#backend.releaseSnapshot(this.#snapshot).catch(() => {});
+    if (this.#snapshot !== undefined) this.#backend.releaseSnapshot(this.#snapshot).catch(() => {});
   }
 }
 
@@ -106,15 +127,47 @@ const slabs = /* @__PURE__ */ new SlabAllocator(1 << 15);
 
 function readKeys(
   backend: Backend,
+  source: Source,
   keys: readonly Uint8Array[],
-  snapshot: SnapshotId,
+  snapshot: SnapshotId | undefined,
 ): Values | Promise<Values> {
   const { direct } = backend;
   if (direct === undefined) return backend.getMany(keys, snapshot);
   return keys.map((key) => {
+    if (source.kind === 'schema') return readSchemaKey(direct, key, snapshot);
     const view = direct.getNow(key, snapshot);
     return view && slabs.copy(view);
   });
+}
+
+interface SchemaValue {
+  readonly value: Uint8Array;
+  /** A sequence number of the store at which the key had this value. */
+  sequence: number | undefined;
+}
+
+/** The catalog of each `sqlDatabase` reuses one key object for all reads of a descriptor. */
+const schemaValues = new WeakMap<Uint8Array, SchemaValue>();
+
+/**
+ * Every statement reads a descriptor, which is larger than most rows and rarely changes. This returns
+ * the previous copy if it is unchanged, and skips the lookup if nothing has been written since.
+ */
+function readSchemaKey(
+  direct: DirectAccess,
+  key: Uint8Array,
+  snapshot: SnapshotId | undefined,
+): Uint8Array | undefined {
+  let known = schemaValues.get(key);
+  if (snapshot === undefined && known?.sequence === direct.sequence) return known.value;
+  const view = direct.getNow(key, snapshot);
+  if (view === undefined) return undefined;
+  if (known === undefined || !equalBytes(known.value, view)) {
+    known = { value: slabs.copy(view), sequence: undefined };
+    schemaValues.set(key, known);
+  }
+  if (snapshot === undefined) known.sequence = direct.sequence;
+  return known.value;
 }
 
 /** Reads all pages of a scan. */

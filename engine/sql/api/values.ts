@@ -13,9 +13,6 @@ import type { Statement } from '../syntax/ast.ts';
 import { fitsInteger, type Row, type SqlValue } from '../values/value.ts';
 import type { ResultRow, ResultValue } from './types.ts';
 
-const SAFE_MAX = 2n ** 53n - 1n;
-const SAFE_MIN = -SAFE_MAX;
-
 /**
  * Returns one SQL value for each parameter of `statement`.
  * @param given an array or an object of values, or undefined if there are none
@@ -40,6 +37,7 @@ export function bindParameters({ parameters }: Statement, given: unknown = []): 
 function toSqlValue(value: unknown, parameter: number | string): SqlValue {
   switch (typeof value) {
     case 'number':
+      if ((value | 0) === value) return BigInt(value | 0); // V8 converts 32 bits inline
       if (Number.isSafeInteger(value)) return BigInt(value);
       if (!Number.isNaN(value)) return value;
       throw invalid(`parameter ${parameter} is NaN, which is not a SQL value; pass null for NULL`);
@@ -70,7 +68,8 @@ function remedyFor(value: unknown): string {
 
 /** Converts an INTEGER to a number if that is exact. */
 export function toResultInteger(integer: bigint): number | bigint {
-  return integer >= SAFE_MIN && integer <= SAFE_MAX ? Number(integer) : integer;
+  const number = Number(integer);
+  return Number.isSafeInteger(number) ? number : integer;
 }
 
 function toResultValue(value: SqlValue): ResultValue {

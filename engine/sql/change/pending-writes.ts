@@ -22,7 +22,10 @@ export const WRITE_OVERHEAD_BYTES = 16;
 
 /** Returns a string that identifies `key` in a `Map`. */
 export function keyId(key: Uint8Array): string {
-  return String.fromCharCode.apply(null, key as unknown as number[]);
+  // V8 spreads a plain array much faster than a typed one.
+  const codes: number[] = new Array(key.length);
+  for (let i = 0; i < key.length; i++) codes[i] = key[i] as number;
+  return String.fromCharCode.apply(null, codes);
 }
 
 export class PendingWrites {

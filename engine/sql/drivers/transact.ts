@@ -6,13 +6,16 @@
 //     CREATE INDEX         one `transact` for each batch of rows
 //     any other            one `transact`, which retries after a conflict
 //     in `sql.in(tx)`      the caller's transaction, after the statements that were called before it
+//
+// On a store in this thread, a statement runs synchronously until it scans or is due to yield.
 
+import { optionsOf } from '../../api/arguments.ts';
 import type { Backend, SnapshotId } from '../../api/backend.ts';
 import { Database } from '../../api/database.ts';
 import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
 import { sleep, yieldIfDue } from '../../api/scheduling.ts';
 import type { SubscriptionHome } from '../../api/subscription.ts';
-import type { TransactOptions } from '../../api/transact.ts';
+import { runAttempts, TRANSACT_OPTIONS, type TransactOptions } from '../../api/transact.ts';
 import { Transaction } from '../../api/transaction.ts';
 import { type Attempt, Nesting } from '../../api/transaction-attempt.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
@@ -70,7 +73,7 @@ export class TransactDriver {
     this.#db = db;
     this.#backend = Database.backendOf(db);
     this.context = context;
-    this.#options = options;
+    this.#options = optionsOf('transact', options, TRANSACT_OPTIONS);
     this.#inserts = inserts;
   }
 
@@ -109,16 +112,12 @@ export class TransactDriver {
         () => executeStatement(bound.statement, bound.parameters, this.context),
         sink,
       );
-    if (bound.statement.kind === 'create-index') return this.#execute(bound, NO_ACCESS, sink);
-    const transact = (onAttempt?: () => void): Promise<StatementResult> =>
-      this.#db.transact((tx) => {
-        onAttempt?.();
-        return this.#execute(bound, new AttemptAccess(Transaction.attemptOf(tx)), sink);
-      }, this.#options);
     const { statement } = bound;
-    return statement.kind === 'insert'
-      ? this.#inserts.run(statement.table.key, transact)
-      : transact();
+    if (statement.kind === 'create-index') return this.#buildIndex(bound, sink);
+    if (statement.kind !== 'insert') return this.#change(bound, sink);
+    return this.#inserts.run(statement.table.key, (onAttempt) =>
+      this.#change(bound, sink, onAttempt),
+    );
   }
 
   /** Runs several statements in one transaction. */
@@ -136,7 +135,7 @@ export class TransactDriver {
    * Calls `run` in a transaction, at most once.
    * @throws FERRIS_CONFLICT where `transact` would call it again: after a conflict or a takeover
    */
-  transactOnce<T>(run: (attempt: Attempt) => Promise<T>): Promise<T> {
+  transactOnce<T>(run: (attempt: Attempt) => T | Promise<T>): Promise<T> {
     const options: TransactOptions = { ...this.#options, triesMax: 1 };
     let hasStarted = false;
     return this.#db.transact((tx) => {
@@ -147,12 +146,12 @@ export class TransactDriver {
   }
 
   /** Checks the foreign keys that `runIn` deferred. @throws FERRIS_SQL_CONSTRAINT */
-  checkDeferred(attempt: Attempt): Promise<void> {
+  async checkDeferred(attempt: Attempt): Promise<void> {
     return this.#drive(checkDeferredKeys(this.#contextOf(attempt)), new AttemptAccess(attempt));
   }
 
   /** Runs a statement in an existing transaction. Call it only within `enqueue`, or one at a time. */
-  runIn(
+  async runIn(
     attempt: Attempt,
     { statement, parameters }: Bound,
     sink: RowSink,
@@ -226,23 +225,30 @@ export class TransactDriver {
    * @param isBackground see `Backend.markBackground`
    */
   async read<T>(start: () => Steps<T>, sink: RowSink, isBackground = false): Promise<T> {
-    const backend = this.#backend;
-    const accessTo = (snapshot: SnapshotId): SnapshotAccess => {
-      if (isBackground) backend.markBackground?.(snapshot);
-      return new SnapshotAccess(backend, snapshot);
-    };
-    let access = accessTo(backend.snapshotNow());
+    let access = this.#snapshotAccess(undefined, isBackground);
     try {
-      const result = await this.#drive(start(), access, sink);
-      await access.commit(this.#options.sync);
+      const running = this.#drive(start(), access, sink);
+      const result = running instanceof Promise ? await running : running;
+      const committing = access.commit(this.#options.sync);
+      if (committing !== undefined) await committing;
       return result;
     } catch (error) {
       access.release();
       if (!isFerrisError(error, 'FERRIS_TOO_OLD')) throw error;
     }
-    access = accessTo(await backend.snapshot());
+    access = this.#snapshotAccess(await this.#backend.snapshot(), isBackground);
     sink.clear();
-    return this.#drive(start(), access, sink).finally(() => access.release());
+    try {
+      return await this.#drive(start(), access, sink);
+    } finally {
+      access.release();
+    }
+  }
+
+  #snapshotAccess(snapshot: SnapshotId | undefined, isBackground: boolean): SnapshotAccess {
+    const access = new SnapshotAccess(this.#backend, snapshot);
+    if (isBackground) this.#backend.markBackground?.(access.hold());
+    return access;
   }
 
   readonly #beforeCommit = (attempt: Attempt): Promise<void> | undefined => {
@@ -260,24 +266,53 @@ export class TransactDriver {
     return context;
   }
 
-  #execute(bound: Bound, access: Access, sink: RowSink): Promise<StatementResult> {
-    sink.clear();
-    const steps = executeStatement(bound.statement, bound.parameters, this.context);
-    return this.#drive(steps, access, sink);
+  async #buildIndex({ statement, parameters }: Bound, sink: RowSink): Promise<StatementResult> {
+    return this.#drive(executeStatement(statement, parameters, this.context), NO_ACCESS, sink);
   }
 
-  /** Answers each request of `steps`. It awaits only responses that are not available at once. */
-  async #drive<T>(steps: Steps<T>, access: Access, sink?: RowSink): Promise<T> {
-    let step = steps.next();
+  /** Runs a statement that may write, and commits it. */
+  #change(bound: Bound, sink: RowSink, onAttempt?: () => void): Promise<StatementResult> {
+    const run = (attempt: Attempt): StatementResult | Promise<StatementResult> => {
+      onAttempt?.();
+      attempt.checksAwaits = false; // the application has no access to this transaction
+      sink.clear();
+      const steps = executeStatement(bound.statement, bound.parameters, this.context);
+      return this.#drive(steps, new AttemptAccess(attempt), sink);
+    };
+    return runAttempts({ backend: this.#backend, merge: undefined }, run, this.#options);
+  }
+
+  /** Answers each request of `steps`. It returns a promise only if it has to wait. */
+  #drive<T>(steps: Steps<T>, access: Access, sink?: RowSink): T | Promise<T> {
+    const first = this.#advance(steps, undefined, access, sink);
+    if (!(first instanceof Promise)) return first;
+    const finish = async (): Promise<T> => {
+      let next: T | Promise<unknown> = first;
+      while (next instanceof Promise) next = this.#advance(steps, await next, access, sink);
+      return next;
+    };
+    return finish();
+  }
+
+  /** Resumes `steps`. Returns their result, or a promise of the response that they need next. */
+  #advance<T>(
+    steps: Steps<T>,
+    last: unknown,
+    access: Access,
+    sink?: RowSink,
+  ): T | Promise<unknown> {
+    let step = steps.next(last);
     while (!step.done) {
       const request = step.value;
-      let response: unknown;
-      if (request.kind === 'rows') sink?.add(request.rows, request.columns);
-      else response = this.#respond(request, access);
-      if (response instanceof Promise) response = await response;
-      else {
-        const pause = yieldIfDue();
-        if (pause !== undefined) await pause;
+      const response =
+        request.kind === 'rows'
+          ? sink?.add(request.rows, request.columns)
+          : this.#respond(request, access);
+      if (response instanceof Promise) return response;
+      const pause = yieldIfDue();
+      if (pause !== undefined) {
+        access.hold?.();
+        return pause.then(() => response);
       }
       step = steps.next(response);
     }
@@ -287,7 +322,7 @@ export class TransactDriver {
   #respond(request: Exclude<SqlRequest, RowsRequest>, access: Access): unknown {
     switch (request.kind) {
       case 'get':
-        return access.get(request.keys);
+        return access.get(request);
       case 'scan':
         return access.scan(request);
       case 'write':

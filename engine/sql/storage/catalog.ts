@@ -44,7 +44,8 @@ export function* readDescriptor(context: SqlContext, name: string): Steps<Descri
     yield* readFormat(context);
     return undefined;
   }
-  if (cached !== undefined && equalBytes(cached.value, value)) return cached.descriptor;
+  if (cached !== undefined && (cached.value === value || equalBytes(cached.value, value)))
+    return cached.descriptor;
   const descriptor = decodeDescriptor(context.prefix, value);
   context.tables.set(folded, { key, value, descriptor });
   return descriptor;
