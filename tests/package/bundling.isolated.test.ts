@@ -25,7 +25,9 @@ function loadedWith(entry: string): Source[] {
 test('openLazy does not import the store statically', () => {
   const paths = loadedWith('engine/api/open-lazy.ts').map(({ path }) => path);
   expect(paths).toContain('engine/api/database.ts');
-  expect(paths).not.toContain('engine/lsm/store.ts');
+  // A bundler puts a whole module in the page's chunk if the page uses any of its exports.
+  for (const name of ['store', 'scan', 'runs'])
+    expect(paths).not.toContain(`engine/lsm/${name}.ts`);
 });
 
 test.each(['package/node.ts', 'engine/index.ts', 'engine/sim/database/database-world.ts'])(

@@ -1,8 +1,16 @@
 // The calling side of the worker protocol, which tracks pending requests. It starts a worker, or
 // uses a connection to the tab that owns a shared database.
 //
-// Each request's promise settles with its response. If the worker dies or a message cannot be
-// deserialized, all pending requests are rejected.
+// 1. Each request's promise settles with its response. If the worker dies or a message cannot be
+//    deserialized, all pending requests are rejected.
+// 2. Bundlers detect a worker by the literal text `new Worker(new URL('…', import.meta.url)`. They
+//    emit its script next to the application's and rewrite the URL. A manual deployment must copy
+//    both files.
+// 3. Starting a worker is most of the cost of an open, so a worker that has closed its database
+//    waits briefly for the next one (docs/decisions/0057).
+// 4. The browser ends a worker together with its page, and discards the messages that it has not
+//    read. A page that is leaving runs no further tasks and cannot await a response, so it blocks
+//    briefly while the worker logs its last writes.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { EngineEvent } from '../../trace/events.ts';
@@ -24,7 +32,7 @@ interface Pending {
 /** The destination of the requests, such as a `Worker`. */
 interface Server {
   postMessage(requests: readonly Request[], transfer: Transferable[]): void;
-  terminate(): void;
+  terminate(garbageBytes?: number): void;
 }
 
 /** A download that stalls causes no error event. */
@@ -55,7 +63,7 @@ export class WorkerClient {
     if (server === undefined) this.#limitLoadTime();
   }
 
-  /** True once the worker has been terminated. */
+  /** True once `end` has been called or the worker has died. */
   get ended(): boolean {
     return this.#ended;
   }
@@ -83,16 +91,21 @@ export class WorkerClient {
     for (const response of responses) this.#receive(response);
   }
 
-  /** Terminates the worker immediately and rejects all pending requests. */
-  end(): void {
+  /**
+   * Rejects all pending requests and terminates the worker immediately. After a successful close,
+   * pass the memory that the store used as `garbageBytes`, and the worker may be reused instead.
+   */
+  end(garbageBytes?: number): void {
+    if (this.#ended) return; // the worker may belong to another client by now
     this.#ended = true;
     clearTimeout(this.#loadTimer);
-    this.#server.terminate();
+    // The next client would mistake a late response for its own.
+    this.#server.terminate(this.#pending.size === 0 ? garbageBytes : undefined);
     this.#rejectAll(closed());
   }
 
   #startWorker(): Server {
-    const worker = startWorker();
+    const worker = takeIdleWorker() ?? startWorker();
     worker.onmessage = ({ data }) => this.receive(data);
     worker.onerror = ({ message }) => this.#fail(message);
     worker.onmessageerror = () => this.#fail('a response could not be read');
@@ -105,9 +118,10 @@ export class WorkerClient {
         worker.postMessage(requests, transfer);
         afterPost();
       },
-      terminate() {
+      terminate(garbageBytes) {
         listeners.abort();
-        worker.terminate();
+        if (garbageBytes === undefined) worker.terminate();
+        else releaseWorker(worker, garbageBytes);
       },
     };
   }
@@ -116,7 +130,8 @@ export class WorkerClient {
   #limitLoadTime(): void {
     const reason = `it did not load within ${LOAD_TIMEOUT_MS / 1000} seconds`;
     this.#loadTimer = setTimeout(() => this.#fail(reason), LOAD_TIMEOUT_MS);
-    this.call('latencies', undefined).catch(() => clearTimeout(this.#loadTimer));
+    const loaded = (): void => clearTimeout(this.#loadTimer);
+    this.call('latencies', undefined).then(loaded, loaded);
   }
 
   #rejectUnsendable(id: number, error: Error): void {
@@ -160,14 +175,40 @@ function closed(): FerrisError {
   return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
 }
 
-// Locates and starts the worker that runs a store on OPFS.
-//
-// Bundlers detect a worker by the literal text `new Worker(new URL('…', import.meta.url)`. They
-// emit its script next to the application's and rewrite the URL. A manual deployment must copy both
-// files.
-//
-// Browsers do not start cross-origin workers, so in that case a small same-origin worker imports
-// the script. A page's Content Security Policy can forbid this with `worker-src` or `script-src`.
+/** The time for which a released worker waits for the next client. */
+const IDLE_MS = 1000;
+/** Terminating a worker frees its memory at once, whereas garbage collection can take seconds. */
+const GARBAGE_BYTES_MAX = 4 << 20;
+
+/** The total memory of the stores that each worker has closed. */
+const garbage = new WeakMap<Worker, number>();
+let idle: { readonly worker: Worker; readonly timer: ReturnType<typeof setTimeout> } | undefined;
+
+/** Keeps a worker for the next client, unless it may hold too much garbage. */
+function releaseWorker(worker: Worker, garbageBytes: number): void {
+  const totalBytes = (garbage.get(worker) ?? 0) + garbageBytes;
+  if (totalBytes > GARBAGE_BYTES_MAX) {
+    worker.terminate();
+    return;
+  }
+  garbage.set(worker, totalBytes);
+  endIdleWorker();
+  worker.onmessage = null;
+  worker.onerror = endIdleWorker;
+  idle = { worker, timer: setTimeout(endIdleWorker, IDLE_MS) };
+}
+
+function takeIdleWorker(): Worker | undefined {
+  const worker = idle?.worker;
+  clearTimeout(idle?.timer);
+  idle = undefined;
+  return worker;
+}
+
+/** Terminates the released worker, if there is one. */
+export function endIdleWorker(): void {
+  takeIdleWorker()?.terminate();
+}
 
 /** A stand-in for `Worker` that captures the URL after the bundler has rewritten it. */
 class UrlProbe {
@@ -210,16 +251,15 @@ function notStarted(reason: string, cause?: unknown): FerrisError {
 /** The blob URL of the same-origin loader, which all of a page's workers share. */
 let loaderUrl: string | undefined;
 
+/**
+ * Browsers do not start cross-origin workers, so a small same-origin worker imports the script. A
+ * page's Content Security Policy can forbid this with `worker-src` or `script-src`.
+ */
 function startCrossOrigin(address: string): Worker {
   const code = `import ${JSON.stringify(address)};`;
   loaderUrl ??= URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
   return new Worker(loaderUrl, { type: 'module', name: 'ferrisdb' });
 }
-
-// Gives a worker the time to log the writes that its page makes while it leaves.
-//
-// The browser ends a worker together with its page, and discards the messages that it has not read.
-// A page that is leaving runs no further tasks and cannot await a response, so it blocks briefly.
 
 /** A worker normally logs a write within a millisecond. The sync may finish after the page. */
 const NAVIGATING_MS = 50;

@@ -28,7 +28,12 @@ export class WorkerServer {
 
   /** Handles one request and sends its response. Never throws. */
   handle(request: Request): Promise<void> {
-    return this.#server.handle(request);
+    const handled = this.#server.handle(request);
+    if (request.call !== 'close') return handled;
+    // The worker may outlive the database, whose caches must then be collected.
+    return handled.then(() => {
+      this.#backend = undefined;
+    });
   }
 
   readonly #handlers: StorageHandlers = {

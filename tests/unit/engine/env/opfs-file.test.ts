@@ -1,6 +1,6 @@
 // Write buffering, on a simulated sync access handle that can run out of space.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { OpfsFile } from '../../../../engine/env/opfs/file.ts';
 import { POOL_HEADER_BYTES } from '../../../../engine/env/opfs/header.ts';
 import type { SyncHandle } from '../../../../engine/env/opfs/pool.ts';
@@ -56,6 +56,21 @@ test('lazy appends are combined into one write at the end of the task, and other
   expect(disk.writes).toBe(2);
   await null;
   expect([disk.writes, content(file)]).toEqual([2, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]]);
+});
+
+test('a loop that writes the buffer after each append queues only one microtask', async () => {
+  const { disk, file } = fresh();
+  using queued = vi.spyOn(globalThis, 'queueMicrotask');
+  for (let i = 0; i < 3; i++) {
+    file.append(Uint8Array.of(i), true);
+    file.settle();
+  }
+  file.append(Uint8Array.of(3), true);
+  expect([queued.mock.calls.length, written(disk)]).toEqual([1, [0, 1, 2]]);
+  await null;
+  file.append(Uint8Array.of(4), true);
+  await null;
+  expect(written(disk)).toEqual([0, 1, 2, 3, 4]);
 });
 
 test('pending data never exceeds the buffer, and larger appends are not copied', () => {
