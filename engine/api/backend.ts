@@ -201,7 +201,7 @@ export interface Administration {
   setOptions(options: TuningOptions): Promise<Tuning>;
   stats(): Promise<StoreStats>;
   latencies(): Promise<LatencyReport>;
-  /** Starts an import, which the caller must end or cancel. See local/imports.ts. */
+  /** Starts an import, which the caller must end or cancel. See local/local-admin.ts. */
   beginImport(): Promise<ImportId>;
   /** @param batch puts and expiring puts in ascending key order, after the previous batch */
   addToImport(id: ImportId, batch: Uint8Array): Promise<void>;

@@ -74,7 +74,7 @@ const DATA_CALLS: ParameterNames<Omit<Methods, keyof Administration>> = {
   close: [],
 };
 
-/** The calls to an open database that have a format of their own. */
+/** The calls to an open database that have a custom format. */
 export interface CustomCalls {
   write: {
     request: {
