@@ -25,7 +25,8 @@ import type { Backend } from './api/backend.ts';
 import { LocalBackend } from './api/local/local-backend.ts';
 import { openBackend } from './api/open.ts';
 import { type BackendOptions, type OpenedBackend, runsInWorker } from './api/open-options.ts';
-import { returnAfterYield } from './api/scheduling.ts';
+import { returnAfterLookup } from './api/scheduling.ts';
+import { copyOf } from './base/bytes.ts';
 import type { FilesKind } from './env/files.ts';
 import { LevelError, toLevelError, withLevelErrors } from './level/errors.ts';
 import { type Format, type Formatted, fromBytes, ownKey, toKey } from './level/formats.ts';
@@ -159,7 +160,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
       const snapshotId = options.snapshot && (await snapshotOf(backend, options.snapshot));
       if (backend instanceof LocalBackend) {
         const value = getNow(backend, bytes, snapshotId, options);
-        return backend.isYieldCheckDue ? returnAfterYield(value) : value;
+        return returnAfterLookup(value);
       }
       const value = await backend.get(bytes, snapshotId);
       return value && fromBytes(value, options.valueEncoding);
@@ -263,5 +264,5 @@ function getNow(
 ): Formatted | undefined {
   const value = backend.getNow(toKey(key), snapshotId);
   if (value === undefined || valueEncoding === 'utf8') return value && fromBytes(value, 'utf8');
-  return value.slice();
+  return copyOf(value);
 }

@@ -25,6 +25,7 @@ import {
   type ScanEntry,
   type ScanOptions,
 } from './scan.ts';
+import { returnAfterLookup } from './scheduling.ts';
 import { mayBeLossy, recordLossyRead } from './watch.ts';
 
 export interface ReadOptions<E extends ValueEncoding> {
@@ -148,6 +149,12 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
     const self = this.self();
     const results = self.#resultEncodings('get', options);
     const keyBytes = self.#encodings.encodeKey(key);
+    const { direct } = self.#backend;
+    if (direct !== undefined) {
+      const view = direct.getNow(keyBytes, self.#snapshot);
+      const value = view && self.#decode(results, keyBytes, bytesToDecode(view, results.values));
+      return returnAfterLookup(value as Encoded<E> | undefined);
+    }
     const value = await self.#backend.get(keyBytes, self.#snapshot);
     return value && (self.#decode(results, keyBytes, value) as Encoded<E>);
   }

@@ -85,6 +85,15 @@ export function returnAfterYield<T>(result: T): T | Promise<T> {
   return yieldIfDue()?.then(() => result) ?? result;
 }
 
+/** A lookup takes only 1 to 2 microseconds, so the clock is not read after each one. */
+const LOOKUPS_PER_YIELD_CHECK = 64;
+let lookups = 0;
+
+/** Like `returnAfterYield`, for the result of a single lookup. */
+export function returnAfterLookup<T>(result: T): T | Promise<T> {
+  return ++lookups % LOOKUPS_PER_YIELD_CHECK === 0 ? returnAfterYield(result) : result;
+}
+
 function newChannel(): MessageChannel {
   const opened = new MessageChannel();
   opened.port1.onmessage = () => waiting.shift()?.();

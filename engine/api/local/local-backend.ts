@@ -31,7 +31,7 @@ import type {
   WatchId,
   WriterReceipts,
 } from '../backend.ts';
-import { type Clock, returnAfterYield, SYSTEM_CLOCK } from '../scheduling.ts';
+import { type Clock, returnAfterLookup, returnAfterYield, SYSTEM_CLOCK } from '../scheduling.ts';
 import { Latencies } from './latencies.ts';
 import { LocalAdmin } from './local-admin.ts';
 import { LocalPages, OpenReaders } from './open-readers.ts';
@@ -40,9 +40,6 @@ import { closed, StoreDriver } from './store-driver.ts';
 import { Watches } from './watches.ts';
 
 const NOTHING_WRITTEN: CommitResult = { conflict: undefined, versionstamp: undefined };
-
-/** A lookup takes only 1 to 2 microseconds, so the clock is not read after each one. */
-const LOOKUPS_PER_YIELD_CHECK = 64;
 
 export class LocalBackend implements Backend, DirectAccess {
   readonly direct: DirectAccess = this;
@@ -57,7 +54,6 @@ export class LocalBackend implements Backend, DirectAccess {
   readonly #driver: StoreDriver;
   readonly #receipts: Receipts | undefined;
   #closing: Promise<void> | undefined;
-  #lookups = 0;
 
   constructor(
     volume: Volume,
@@ -185,12 +181,7 @@ export class LocalBackend implements Backend, DirectAccess {
 
   async get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined> {
     const value = this.#getCopy(key, snapshot);
-    return this.isYieldCheckDue ? returnAfterYield(value) : value;
-  }
-
-  /** Counts a lookup, and periodically returns true so that the caller considers yielding. */
-  get isYieldCheckDue(): boolean {
-    return ++this.#lookups % LOOKUPS_PER_YIELD_CHECK === 0;
+    return returnAfterLookup(value);
   }
 
   /** Returns a view into the store's memory, which is valid until the next write. */
@@ -219,7 +210,7 @@ export class LocalBackend implements Backend, DirectAccess {
 
   async has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
     const isThere = this.getNow(key, snapshot) !== undefined;
-    return this.isYieldCheckDue ? returnAfterYield(isThere) : isThere;
+    return returnAfterLookup(isThere);
   }
 
   scanNow(range: ScanRange, snapshot: SnapshotId | undefined): DirectCursor {
