@@ -42,7 +42,7 @@ export async function startServers(start: Start, place: (id: number) => string):
     coordinators: COORDINATORS,
     channels,
     encoding: 'utf8',
-    patienceMs: 60_000, // seven servers share one machine, which may be busy
+    timeoutMs: 60_000, // seven servers share one machine, which may be busy
   });
   const kill = async (id: number) => {
     const thread = threads.get(id);

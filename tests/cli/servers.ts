@@ -34,7 +34,7 @@ export async function startCluster(size: number, ports?: number[]): Promise<Runn
       return { directory, stop };
     }),
   );
-  const db = await connect(cluster, { encoding: 'utf8', patienceMs: 50_000 });
+  const db = await connect(cluster, { encoding: 'utf8', timeoutMs: 50_000 });
   onTestFinished(() => db.close());
   await db.get('ready');
   const stop = async () => {

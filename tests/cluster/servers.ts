@@ -54,7 +54,7 @@ export class Servers {
   }
 
   async connect(addresses = this.ports, secret?: string) {
-    const db = await connect(addresses, { encoding: 'utf8', patienceMs: 60_000, secret });
+    const db = await connect(addresses, { encoding: 'utf8', timeoutMs: 60_000, secret });
     onTestFinished(() => db.close());
     return db;
   }

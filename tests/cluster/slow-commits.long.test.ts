@@ -44,7 +44,7 @@ class SlowLinks {
   }
 }
 
-async function slowCluster(patienceMs?: number) {
+async function slowCluster(timeoutMs?: number) {
   const servers = await Servers.create();
   const links = new SlowLinks();
   const ports = servers.ports.slice(0, 3);
@@ -56,7 +56,7 @@ async function slowCluster(patienceMs?: number) {
   const first = await servers.connect(cluster);
   await expect.poll(async () => (await first.status()).ranges.length, SETTLED).toBe(1);
   const client = async () => {
-    const db = await connect(cluster, { encoding: 'utf8', patienceMs });
+    const db = await connect(cluster, { encoding: 'utf8', timeoutMs });
     onTestFinished(() => db.close());
     return db;
   };

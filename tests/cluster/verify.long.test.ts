@@ -8,7 +8,7 @@ import { nodeFiles, open } from '../../engine/node.ts';
 import { cli } from '../cli/in-process.ts';
 import { Servers } from './servers.ts';
 
-const PATIENTLY = { timeout: 30_000 };
+const POLL_OPTIONS = { timeout: 30_000 };
 
 /** Changes a value in a stopped server's store, in a way that the server cannot detect. */
 async function tamper(directory: string, key: string, value: string): Promise<void> {
@@ -24,7 +24,7 @@ test('verify names a replica that differs, and its remedy repairs it', async () 
   const command = ['--cluster', servers.ports[0]!, 'verify'];
   const verify = () => cli(command);
   const sound = { status: 0, stderr: 'sound: 3 replicas of 1 range, 1 entry\n' };
-  await expect.poll(verify, PATIENTLY).toMatchObject(sound);
+  await expect.poll(verify, POLL_OPTIONS).toMatchObject(sound);
 
   await servers.stop('c');
   const incomplete = await verify();
@@ -33,7 +33,7 @@ test('verify names a replica that differs, and its remedy repairs it', async () 
 
   await tamper(servers.path('c', 'storage'), 'founded', 'no');
   await servers.found('c', 2);
-  await expect.poll(verify, PATIENTLY).toMatchObject({
+  await expect.poll(verify, POLL_OPTIONS).toMatchObject({
     status: 1,
     stderr: expect.stringMatching(/server 13 \S+ differs .* "founded"; stop that server/),
   });
@@ -46,6 +46,6 @@ test('verify names a replica that differs, and its remedy repairs it', async () 
   await servers.stop('c');
   renameSync(servers.path('c', 'storage'), servers.path('c-storage'));
   await servers.found('c', 2);
-  await expect.poll(verify, PATIENTLY).toMatchObject(sound);
+  await expect.poll(verify, POLL_OPTIONS).toMatchObject(sound);
   expect(await db.get('founded')).toBe('yes');
 }, 120_000);

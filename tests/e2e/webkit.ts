@@ -40,7 +40,7 @@ export class WebKit {
     const asked = { capabilities: { alwaysMatch: { 'webkitgtk:browserOptions': options } } };
     try {
       const root = `http://127.0.0.1:${port}/session`;
-      const { sessionId } = (await patiently(() => post(root, asked))) as { sessionId: string };
+      const { sessionId } = (await withRetries(() => post(root, asked))) as { sessionId: string };
       await post(`${root}/${sessionId}/timeouts`, { script: SCRIPT_MS_MAX });
       return new WebKit(programs, `${root}/${sessionId}`);
     } catch (error) {
@@ -88,7 +88,7 @@ async function post(url: string, body: object): Promise<unknown> {
 }
 
 /** Until the driver listens. */
-async function patiently<T>(work: () => Promise<T>): Promise<T> {
+async function withRetries<T>(work: () => Promise<T>): Promise<T> {
   for (let tries = 0; ; tries++) {
     try {
       return await work();

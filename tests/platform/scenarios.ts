@@ -212,7 +212,7 @@ test('a cluster survives a killed server, and keeps its data when all are killed
     await waitUntil(() => isReady() || child.exitCode !== null);
     const pids = [...output.matchAll(/^[abc] +(\d+) /gm)].map(([, pid]) => Number(pid));
     assert.equal(pids.length, 3, output);
-    const db = await connect(ports.join(), { encoding: 'utf8', patienceMs: 60_000 });
+    const db = await connect(ports.join(), { encoding: 'utf8', timeoutMs: 60_000 });
     context.after(() => db.close());
     return { child, pids, db, output: () => output };
   };

@@ -178,6 +178,8 @@ export type ClusterMembership<
   /** The encoding of keys and values, as for `open`, or `{ keyEncoding, valueEncoding }`. */
   readonly encoding: (K & Encoding) | EncodingChoice<K, V>;
   /** A call that gets no response for this long fails with FERRIS_NO_QUORUM. Default 10 s. */
+  readonly timeoutMs?: number | undefined;
+  /** @deprecated Renamed to `timeoutMs`. */
   readonly patienceMs?: number;
   /** Supplies the addresses that `status` reports. */
   readonly addressOf?: AddressLookup | undefined;
@@ -191,16 +193,24 @@ export type ClusterMembership<
 
 const DEFAULT_TIMEOUT_MS = 10_000;
 
+/** @throws FERRIS_INVALID_ARGUMENT unless `timeoutMs` is a positive number or undefined */
+export function checkTimeout(timeoutMs: unknown): void {
+  if (timeoutMs === undefined || (typeof timeoutMs === 'number' && timeoutMs > 0)) return;
+  const message = 'timeoutMs must be a positive number of milliseconds, such as 10000';
+  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
+
 /** Returns the database that the servers store. Closing it closes the network. */
 export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding = K & Encoding>(
   membership: ClusterMembership<K, V>,
 ): Promise<ClusterDatabase<K, V>> {
-  const { coordinators, network, addressOf, patienceMs = DEFAULT_TIMEOUT_MS } = membership;
-  const { knownNodes } = membership;
+  const { coordinators, network, addressOf, knownNodes } = membership;
+  checkTimeout(membership.timeoutMs);
+  const timeoutMs = membership.timeoutMs ?? membership.patienceMs ?? DEFAULT_TIMEOUT_MS;
   const encoding = checkEncoding(membership.encoding);
   const options = {
     coordinators,
-    patienceTicks: patienceMs * TICKS_PER_MS,
+    totalTimeoutTicks: timeoutMs * TICKS_PER_MS,
     // Message channels never duplicate a message.
     deliversAtMostOnce: network === undefined || network.deliversAtMostOnce === true,
   };

@@ -12,7 +12,7 @@ import {
   type KeyEncoding,
   type ValueEncoding,
 } from '../encoding.ts';
-import { type ClusterDatabase, joinCluster } from './cluster-database.ts';
+import { type ClusterDatabase, checkTimeout, joinCluster } from './cluster-database.ts';
 import { restoreCluster } from './cluster-restore.ts';
 
 export interface ConnectOptions<
@@ -23,6 +23,8 @@ export interface ConnectOptions<
   /** The servers' shared secret, if they have one. */
   readonly secret?: string | undefined;
   /** A call that gets no response for this long fails with FERRIS_NO_QUORUM. Default 10 s. */
+  readonly timeoutMs?: number | undefined;
+  /** @deprecated Renamed to `timeoutMs`. */
   readonly patienceMs?: number | undefined;
 }
 
@@ -31,6 +33,7 @@ const CONNECT_OPTIONS = {
   keyEncoding: true,
   valueEncoding: true,
   secret: true,
+  timeoutMs: true,
   patienceMs: true,
 } as const;
 
@@ -50,7 +53,12 @@ export async function connect<
   cluster: string | readonly string[],
   options: ConnectOptions<D, K, V> = {},
 ): Promise<ClusterDatabase<NoInfer<K>, NoInfer<V>>> {
-  const { secret, patienceMs, ...given } = optionsOf('connect', options, CONNECT_OPTIONS);
+  const { secret, timeoutMs, patienceMs, ...given } = optionsOf(
+    'connect',
+    options,
+    CONNECT_OPTIONS,
+  );
+  checkTimeout(timeoutMs);
   const encodings = chooseEncodings(given);
   const addresses = [cluster].flat().flatMap((text) => text.split(','));
   const key = secret === undefined ? undefined : keyOf(secret);
@@ -70,6 +78,7 @@ export async function connect<
     addressOf: (node) => endpoint.addressOf(node),
     knownNodes: () => Object.keys(endpoint.metadata.book).map(Number),
     rejection: () => endpoint.rejection,
+    timeoutMs,
     ...(patienceMs && { patienceMs }),
   });
 }

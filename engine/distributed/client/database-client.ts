@@ -46,6 +46,8 @@ export interface DatabaseClientOptions extends Partial<CallOptions> {
   /** The coordinators to contact first. */
   readonly coordinators: readonly NodeId[];
   /** The deadline of a call, including its retries. Default 10 s. */
+  readonly totalTimeoutTicks?: number;
+  /** @deprecated Renamed to `totalTimeoutTicks`, which it overrides. */
   readonly patienceTicks?: number;
   /** The time after which the coordinators expire an idle session. Default 10 minutes. */
   readonly sessionMs?: number;
@@ -63,7 +65,7 @@ interface VersionWaiter {
 const DEFAULTS = {
   timeoutTicks: 250 * TICKS_PER_MS,
   pauseTicks: 20 * TICKS_PER_MS,
-  patienceTicks: 10_000 * TICKS_PER_MS,
+  totalTimeoutTicks: 10_000 * TICKS_PER_MS,
   sessionMs: SESSION_MS,
   heldIdleTicks: 24 * 3_600_000 * TICKS_PER_MS,
 };
@@ -106,7 +108,7 @@ export class DatabaseClient implements ClientContext {
     const all = { ...DEFAULTS, ...options };
     this.calls = new Calls(outbox, all, random.below(1 << 30) * 0x100000);
     this.random = random;
-    this.totalTimeoutTicks = all.patienceTicks;
+    this.totalTimeoutTicks = all.patienceTicks ?? all.totalTimeoutTicks;
     this.timeoutTicks = all.timeoutTicks;
     this.heldIdleTicks = all.heldIdleTicks;
     this.coordinators = options.coordinators;

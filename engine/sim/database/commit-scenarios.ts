@@ -61,7 +61,7 @@ function withSlowLinks(
 ): DatabasePlan {
   const sizeBytes = bandwidthBytesPerMs * TRANSFER_MS;
   const { client, coordinator, server } = plan.setup;
-  const patienceTicks = DEADLINE_MS * TICKS_PER_MS;
+  const totalTimeoutTicks = DEADLINE_MS * TICKS_PER_MS;
   const raft = {
     electionTicksMin: (ELECTION_MS_MAX / 2) * TICKS_PER_MS,
     electionTicksMax: ELECTION_MS_MAX * TICKS_PER_MS,
@@ -73,8 +73,8 @@ function withSlowLinks(
   const setup = {
     ...plan.setup,
     network: { bandwidthBytesPerMs },
-    client: { ...client, patienceTicks, timeoutTicks },
-    server: { ...server, patienceTicks },
+    client: { ...client, totalTimeoutTicks, timeoutTicks },
+    server: { ...server, totalTimeoutTicks },
     coordinator: { ...coordinator, ...snapshots, tailBytesMax: 8 * sizeBytes, raft },
   };
   return { ...plan, setup };

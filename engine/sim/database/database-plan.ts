@@ -99,7 +99,7 @@ function drawSetup(random: Random): DatabaseSetup {
   const windowTicks = 500 * TICKS_PER_MS;
   const sessionMs = random.pick([2_000, 600_000]);
   return {
-    client: { sessionMs, patienceTicks: random.pick([500, 2_000]) * TICKS_PER_MS },
+    client: { sessionMs, totalTimeoutTicks: random.pick([500, 2_000]) * TICKS_PER_MS },
     coordinators: 3,
     storage: random.between(COPIES, COPIES + 3),
     clients: 3,

@@ -121,7 +121,7 @@ function drawSetup(random: Random): DatabaseSetup {
   const windowTicks = 500 * TICKS_PER_MS;
   return {
     clients: 3,
-    client: { patienceTicks: 4_000 * TICKS_PER_MS },
+    client: { totalTimeoutTicks: 4_000 * TICKS_PER_MS },
     coordinator: {
       windowTicks,
       tailBytesMax: TAIL_BYTES_MAX,

@@ -48,7 +48,7 @@ function withSlowLinks(
   { holdMs = 2_000 }: SlowReadCheck,
 ): DatabasePlan {
   const { setup } = plan;
-  const patienceTicks = 2_000 * TICKS_PER_MS;
+  const totalTimeoutTicks = 2_000 * TICKS_PER_MS;
   const limits = { tailBytesMax: 8 << 20, logBytesMax: 8 << 20, rangeBytesMax: 8 << 20 };
   const silentTicks = 1_000 * TICKS_PER_MS;
   const store = { memtableBytes: 1 << 18 };
@@ -57,9 +57,9 @@ function withSlowLinks(
     setup: {
       ...setup,
       network: { bandwidthBytesPerMs, queueBytesMax: 64 << 20 },
-      client: { patienceTicks },
+      client: { totalTimeoutTicks },
       coordinator: { ...setup.coordinator, ...limits, silentTicks, balances: false, raft: {} },
-      server: { ...setup.server, patienceTicks, store, holdTicks: holdMs * TICKS_PER_MS },
+      server: { ...setup.server, totalTimeoutTicks, store, holdTicks: holdMs * TICKS_PER_MS },
     },
   };
 }

@@ -9,7 +9,7 @@ import m0000 from '../../fixtures/drizzle/0000_create.sql?raw';
 import journal from '../../fixtures/drizzle/meta/_journal.json';
 import * as schema from '../../fixtures/drizzle/schema.ts';
 import { type BackendName, openEmpty } from '../../unit/engine/api/backends.ts';
-import { PATIENT } from '../../unit/engine/api/subscriber.ts';
+import { POLL_OPTIONS } from '../../unit/engine/api/subscriber.ts';
 
 const { users, posts } = schema;
 const FOLDER = { migrationsFolder: 'tests/fixtures/drizzle' };
@@ -91,7 +91,7 @@ test('joins and relational queries can be live', async () => {
   const latest = new Map<string, unknown>();
   onTestFinished(subscribe(sql, join, ([row]) => latest.set('join', row?.users.name)));
   onTestFinished(subscribe(sql, first, (user) => latest.set('first', user?.posts[0]?.user?.name)));
-  await expect.poll(() => [...latest.values()], PATIENT).toEqual(['Ada', 'Ada']);
+  await expect.poll(() => [...latest.values()], POLL_OPTIONS).toEqual(['Ada', 'Ada']);
   await orm.delete(users);
-  await expect.poll(() => [...latest.values()], PATIENT).toEqual([undefined, undefined]);
+  await expect.poll(() => [...latest.values()], POLL_OPTIONS).toEqual([undefined, undefined]);
 });

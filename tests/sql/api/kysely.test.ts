@@ -13,7 +13,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { FerrisDialect, subscribe } from '../../../engine/sql/adapters/kysely.ts';
 import { retryConflicts, sqlDatabase } from '../../../engine/sql/index.ts';
 import { type BackendName, collect, openEmpty } from '../../unit/engine/api/backends.ts';
-import { PATIENT } from '../../unit/engine/api/subscriber.ts';
+import { POLL_OPTIONS } from '../../unit/engine/api/subscriber.ts';
 
 interface Tables {
   users: {
@@ -126,9 +126,9 @@ test('a live query has nested results and applies plugins', async () => {
     .withPlugin(new ParseJSONResultsPlugin());
   const results: { ownPosts: { title: string }[] }[][] = [];
   onTestFinished(subscribe(sql, query, (rows) => results.push(rows)));
-  await expect.poll(() => results, PATIENT).toEqual([[{ ownPosts: [] }]]);
+  await expect.poll(() => results, POLL_OPTIONS).toEqual([[{ ownPosts: [] }]]);
   await orm.insertInto('posts').values({ userId: 1, title: 'Notes' }).execute();
-  await expect.poll(() => results[1], PATIENT).toEqual([{ ownPosts: [{ title: 'Notes' }] }]);
+  await expect.poll(() => results[1], POLL_OPTIONS).toEqual([{ ownPosts: [{ title: 'Notes' }] }]);
 });
 
 test('a migrator takes over an abandoned lock, and stops if it loses the lock', async () => {

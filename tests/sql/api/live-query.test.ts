@@ -14,7 +14,7 @@ import {
   nextTick,
   openEmpty,
 } from '../../unit/engine/api/backends.ts';
-import { PATIENT } from '../../unit/engine/api/subscriber.ts';
+import { POLL_OPTIONS } from '../../unit/engine/api/subscriber.ts';
 
 const SCHEMA = `
   CREATE TABLE teams (id INTEGER PRIMARY KEY, name TEXT);
@@ -37,7 +37,7 @@ function follow(sql: SqlDatabase, text: string) {
   const onError = (error: unknown) => errors.push(error);
   const unsubscribe = sql.subscribe(text, (rows) => results.push(rows), { onError });
   onTestFinished(unsubscribe);
-  const sees = (rows: unknown) => expect.poll(() => results.at(-1), PATIENT).toEqual(rows);
+  const sees = (rows: unknown) => expect.poll(() => results.at(-1), POLL_OPTIONS).toEqual(rows);
   const isCurrent = async () => sees(await collect(sql.stream(text)));
   return { results, errors, unsubscribe, sees, isCurrent };
 }
@@ -87,7 +87,7 @@ describe.each(BACKENDS)('on the %s backend', (backend) => {
       if (row?.name === 't5') await sql`UPDATE teams SET name = 'new' WHERE id = 5`;
     };
     onTestFinished(sql.subscribe(`${JOIN} WHERE users.id = ?`, [1], listener));
-    await expect.poll(() => names, PATIENT).toEqual(['t2', 't5', 'new']);
+    await expect.poll(() => names, POLL_OPTIONS).toEqual(['t2', 't5', 'new']);
   });
 });
 
@@ -118,7 +118,7 @@ test('other writes do not run the query, and unchanged rows keep their objects',
   const { sql } = await openTeams();
   const read = vi.spyOn(driverOf(sql), 'read');
   const live = follow(sql, 'SELECT points FROM users WHERE id < 2');
-  await expect.poll(() => read.mock.calls.length, PATIENT).toBe(2);
+  await expect.poll(() => read.mock.calls.length, POLL_OPTIONS).toBe(2);
   await sql.exec('UPDATE users SET points = 0 WHERE id = 30; DELETE FROM teams');
   await ticks();
   expect(read).toHaveBeenCalledTimes(2);
@@ -134,7 +134,9 @@ test('other writes do not run the query, and unchanged rows keep their objects',
 test('a query follows its view and its table through schema changes', async () => {
   const { sql } = await openTeams();
   const live = follow(sql, 'SELECT * FROM v');
-  await expect.poll(() => live.errors, PATIENT).toMatchObject([{ code: 'FERRIS_SQL_INVALID' }]);
+  await expect
+    .poll(() => live.errors, POLL_OPTIONS)
+    .toMatchObject([{ code: 'FERRIS_SQL_INVALID' }]);
   for (const change of [
     'CREATE VIEW v AS SELECT * FROM users WHERE team = 2',
     'ALTER TABLE users ADD COLUMN age INTEGER DEFAULT 3',
@@ -172,7 +174,7 @@ test('bad arguments throw, and a result over the memory limit ends the subscript
   expect(() => sql.subscribe(TOTAL, [], null as never)).toThrow('listener must be a function');
   const small = sqlDatabase(db, { limits: { memoryBytesMax: 20_000 } });
   const live = follow(small, 'SELECT * FROM users, teams');
-  await expect.poll(() => live.errors, PATIENT).toMatchObject([{ code: 'FERRIS_TOO_LARGE' }]);
+  await expect.poll(() => live.errors, POLL_OPTIONS).toMatchObject([{ code: 'FERRIS_TOO_LARGE' }]);
   await sql`DELETE FROM users`;
   await ticks();
   expect(live.results).toEqual([]);

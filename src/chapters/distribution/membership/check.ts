@@ -31,8 +31,8 @@ export function twoLeaders({ state }: ClusterResult): Verdict {
 
 /** A wins B's vote, and D wins the votes of C and E. */
 const MOVES: readonly Move[] = [
-  { patience: 1 },
-  { patience: 4 },
+  { timeout: 1 },
+  { timeout: 4 },
   { from: 1, to: 2 },
   { from: 4, to: 3 },
   { from: 4, to: 5 },

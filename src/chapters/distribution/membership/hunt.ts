@@ -58,7 +58,7 @@ function makeWorld(name: StepName): World {
     onStep: () => broken && world.violate(broken),
   });
   world.run(START_TICKS);
-  for (const patience of CANDIDATES) doMove(world, { patience });
+  for (const timeout of CANDIDATES) doMove(world, { timeout });
   return world;
 }
 
@@ -83,5 +83,5 @@ function movesOf({ path }: Counterexample): Move[] {
     if ('act' in choice || choice.event.from === undefined) return [];
     return [{ from: choice.event.from, to: choice.event.node }];
   });
-  return [...CANDIDATES.map((patience) => ({ patience })), ...arrivals];
+  return [...CANDIDATES.map((timeout) => ({ timeout })), ...arrivals];
 }

@@ -27,11 +27,11 @@ export const STILL = {
 export const MOVE_TICKS = ms(8);
 const CLOCK_JUMP_TICKS = ms(30_000);
 
-export type Move = { readonly patience: number } | { readonly from: number; readonly to: number };
+export type Move = { readonly timeout: number } | { readonly from: number; readonly to: number };
 
 /** Returns the name of a move in share links. This text must never change. */
 export function moveName(move: Move): string {
-  if ('patience' in move) return `${letterOf(move.patience)} loses patience`;
+  if ('timeout' in move) return `${letterOf(move.timeout)} loses patience`;
   return `${letterOf(move.from)} to ${letterOf(move.to)} arrives`;
 }
 
@@ -42,8 +42,8 @@ export function moveLabel(name: string): string {
 
 /** Performs a move. Returns false if its message is not in flight. */
 export function doMove(world: World, move: Move): boolean {
-  if ('patience' in move) {
-    world.act({ do: 'clock', node: move.patience, jumpTicks: CLOCK_JUMP_TICKS });
+  if ('timeout' in move) {
+    world.act({ do: 'clock', node: move.timeout, jumpTicks: CLOCK_JUMP_TICKS });
     world.run(MOVE_TICKS);
     return true;
   }
@@ -61,5 +61,5 @@ export function allMoves(servers: readonly number[]): Move[] {
   const pairs = servers.flatMap((from) =>
     servers.filter((to) => to !== from).map((to) => ({ from, to })),
   );
-  return [...servers.map((patience) => ({ patience })), ...pairs];
+  return [...servers.map((timeout) => ({ timeout })), ...pairs];
 }

@@ -201,7 +201,7 @@ function movesFrom(state: ClusterState): ActionButton<ClusterAction>[] {
   const flying = state.network.messages.filter(({ fate }) => fate === 'flying');
   const links = new Map(flying.map(({ from, to }) => [`${from} ${to}`, { from, to }]));
   const waiting = state.nodes.filter(({ role, machine }) => role !== 'leader' && machine === 'up');
-  const moves: Move[] = [...waiting.map(({ id }) => ({ patience: id })), ...links.values()];
+  const moves: Move[] = [...waiting.map(({ id }) => ({ timeout: id })), ...links.values()];
   return moves.map((move) => ({ action: stageOf(move) }));
 }
 

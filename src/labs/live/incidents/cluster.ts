@@ -106,7 +106,7 @@ export function setupOf(id: string, scene: Scene): LiveSetup {
     seed: SEED,
     options: {
       ...OPTIONS,
-      client: { timeoutTicks, patienceTicks: timeoutTicks + ms(200) },
+      client: { timeoutTicks, totalTimeoutTicks: timeoutTicks + ms(200) },
       stages,
       driver: (machine, random) => new IncidentDriver(machine, random, scene),
     },

@@ -9,7 +9,7 @@ import { stage } from '../../../../src/chapters/distribution/snapshots/stages.ts
 import { byRun } from '../answers/table.ts';
 
 test('both winners of a term are named, even if the first has stepped down', () => {
-  const deposeA = historyOf([{ patience: 2 }, { from: 2, to: 1 }]).slice(byHand.script.length);
+  const deposeA = historyOf([{ timeout: 2 }, { from: 2, to: 1 }]).slice(byHand.script.length);
   const actions = [...SOLUTION.slice(0, -2), ...deposeA, ...SOLUTION.slice(-2)];
   expect(byRun(byHand, twoLeaders)(actions).message).toContain(
     'A and D were both elected in term 1',

@@ -141,7 +141,7 @@ test('a timeout quotes the reason for which a server refused the client', async 
     coordinators: [1],
     network: { send() {}, listen() {}, close() {} },
     encoding: 'utf8',
-    patienceMs: 10,
+    timeoutMs: 10,
     rejection: () => reason,
   });
   await expect(db.get('a')).rejects.toThrow('check that a majority');

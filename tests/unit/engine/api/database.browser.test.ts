@@ -26,7 +26,7 @@ afterEach(async () => {
 });
 
 /** A crashed worker's locks are let go a moment later. */
-const openingPatiently = async (name: string) => {
+const openWithRetries = async (name: string) => {
   for (let attempt = 0; ; attempt++) {
     try {
       return await opening(name);
@@ -151,7 +151,7 @@ test('a worker crash loses no acknowledged write', async () => {
   expect(isFerrisError(await db.get('a').catch((error: unknown) => error), 'FERRIS_CLOSED')).toBe(
     true,
   );
-  const again = await openingPatiently(name);
+  const again = await openWithRetries(name);
   expect((await again.scan({ prefix: 'key' }).all()).length).toBe(20);
 });
 
@@ -164,7 +164,7 @@ test('writes that were not awaited before a close or flush are preserved', async
   const writes = [first, db.put('b', '2', { sync: 'none' }), db.put('b', '3', { sync: 'full' })];
   writes.push(db.put('b', '4', { sync: 'none' }));
   await Promise.all([db.close(), db.close(), ...writes]);
-  const again = await openingPatiently(name);
+  const again = await openWithRetries(name);
   expect(await again.scan().all()).toEqual([
     ['a', '1'],
     ['b', '4'],

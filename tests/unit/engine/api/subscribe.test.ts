@@ -5,7 +5,7 @@ import type { Backend } from '../../../../engine/api/backend.ts';
 import { openLocal } from '../../../../engine/api/local/open-local.ts';
 import { Database, FerrisError, memoryFiles, open, Random } from '../../../../engine/index.ts';
 import { BACKENDS, nextTick, openEmpty } from './backends.ts';
-import { PATIENT, Subscriber, textOf } from './subscriber.ts';
+import { POLL_OPTIONS, Subscriber, textOf } from './subscriber.ts';
 
 /** Returns after a new subscription has seen a write, by which time older ones have seen theirs. */
 async function settle(db: Database<'utf8'>): Promise<void> {
@@ -156,9 +156,11 @@ describe.each(BACKENDS)('%s', (backend) => {
     const db = await openEmpty(backend);
     await fill(db, 10_000);
     const list = new Subscriber(db, {});
-    await expect.poll(() => list.results[0]?.length, PATIENT).toBe(10_000);
+    await expect.poll(() => list.results[0]?.length, POLL_OPTIONS).toBe(10_000);
     await db.put('one more', '');
-    await expect.poll(() => list.errors, PATIENT).toMatchObject([{ code: 'FERRIS_TOO_LARGE' }]);
+    await expect
+      .poll(() => list.errors, POLL_OPTIONS)
+      .toMatchObject([{ code: 'FERRIS_TOO_LARGE' }]);
     await new Subscriber(db, { limit: 1, reverse: true }).sees('one more=');
     expect(list.results).toHaveLength(1);
   });
@@ -177,7 +179,7 @@ test('a write reads only the subscriptions whose results it can change', async (
   await db.put('top/1', '');
   const lists = Array.from({ length: 1000 }, (_, i) => new Subscriber(db, { prefix: `${i}/` }));
   const top = new Subscriber(db, { prefix: 'top/', limit: 1 });
-  await expect.poll(() => scans.mock.calls.length, PATIENT).toBe(1002);
+  await expect.poll(() => scans.mock.calls.length, POLL_OPTIONS).toBe(1002);
   await db.put('top/2', '');
   await db.put('500', '');
   await db.put('500/a', '1');
@@ -192,7 +194,7 @@ test('reading stops as soon as the byte limit is passed', async () => {
   for (let i = 0; i < 20; i++) await db.put(`${i}`, new Uint8Array(1 << 20));
   const pages = vi.spyOn(backend, 'nextPage');
   const list = new Subscriber(db, {});
-  await expect.poll(() => list.errors, PATIENT).toMatchObject([{ code: 'FERRIS_TOO_LARGE' }]);
+  await expect.poll(() => list.errors, POLL_OPTIONS).toMatchObject([{ code: 'FERRIS_TOO_LARGE' }]);
   expect(pages).toHaveBeenCalledTimes(15);
   expect(backend.heldCount).toBe(0);
 });
@@ -213,9 +215,9 @@ test('a listener that overwrites its bytes does not hide a change', async () => 
   await db.put('a', Uint8Array.of(1));
   const seen: number[] = [];
   db.subscribe({}, ([entry]) => seen.push(entry![1][0]!++));
-  await expect.poll(() => seen, PATIENT).toEqual([1]);
+  await expect.poll(() => seen, POLL_OPTIONS).toEqual([1]);
   await db.put('a', Uint8Array.of(2));
-  await expect.poll(() => seen, PATIENT).toEqual([1, 2]);
+  await expect.poll(() => seen, POLL_OPTIONS).toEqual([1, 2]);
 });
 
 test('values expire under fake timers, also beneath a merge', async () => {
@@ -253,7 +255,7 @@ test('without onError, errors are printed', async () => {
   const damage = new FerrisError('FERRIS_CORRUPTION', 'damaged');
   scans.mockRejectedValueOnce(damage);
   db.subscribe({}, () => {});
-  await expect.poll(() => printed.mock.calls, PATIENT).toEqual([[expect.any(String), damage]]);
+  await expect.poll(() => printed.mock.calls, POLL_OPTIONS).toEqual([[expect.any(String), damage]]);
   expect(backend.heldCount).toBe(0);
 });
 

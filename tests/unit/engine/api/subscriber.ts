@@ -13,7 +13,7 @@ export interface TextRange {
   readonly reverse?: boolean;
 }
 
-export const PATIENT = { interval: 2, timeout: 30_000 };
+export const POLL_OPTIONS = { interval: 2, timeout: 30_000 };
 
 /** Formats entries as `a=1 b=2`. */
 export function textOf(entries: Entries): string {
@@ -40,6 +40,6 @@ export class Subscriber {
 
   /** Waits until the latest result is `text`. */
   async sees(text: string): Promise<void> {
-    await expect.poll(() => this.texts.at(-1), PATIENT).toBe(text);
+    await expect.poll(() => this.texts.at(-1), POLL_OPTIONS).toBe(text);
   }
 }

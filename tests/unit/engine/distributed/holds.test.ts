@@ -70,7 +70,7 @@ test('a full disk releases holds, and the database continues', async () => {
   const { db, run, held, metrics } = start({
     disk: { capacityBytes: 14 << 20 },
     server: { store: {} },
-    client: { patienceTicks: 5_000 * TICKS_PER_MS },
+    client: { totalTimeoutTicks: 5_000 * TICKS_PER_MS },
   });
   const random = new Random(1);
   const overwrite = async () => {
@@ -125,7 +125,7 @@ test('a hold that is not read for a day is released', async () => {
 });
 
 test('a server keeps up to 1,000 holds and rejects further ones', async () => {
-  const { db, held } = start({ client: { patienceTicks: 1_000 * TICKS_PER_MS } });
+  const { db, held } = start({ client: { totalTimeoutTicks: 1_000 * TICKS_PER_MS } });
   const snapshots = await Promise.all(Array.from({ length: 1_000 }, () => db.snapshot()));
   expect(held()).toEqual([1_000, 1_000, 1_000]);
   await expect(db.snapshot()).rejects.toMatchObject({ code: 'FERRIS_NO_QUORUM' });
