@@ -91,8 +91,13 @@ export class SimulatedCluster extends Handle {
   }
 
   /** The number of read versions in use by transactions and snapshots. */
+  get openSnapshots(): number {
+    return this.self().#backends.reduce((sum, backend) => sum + backend.openSnapshots, 0);
+  }
+
+  /** @deprecated Renamed to `openSnapshots`. */
   get heldMoments(): number {
-    return this.self().#backends.reduce((sum, backend) => sum + backend.heldMoments, 0);
+    return this.openSnapshots;
   }
 
   /**

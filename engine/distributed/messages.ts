@@ -46,7 +46,7 @@ import { decision, keySpan, tailEntry } from './fields.ts';
 import { describeRecord, type Version } from './records.ts';
 
 /** A point in the database's history at which to read. */
-export interface Moment {
+export interface ReadPoint {
   readonly version: Version;
   /** The cluster time at that version, which determines which values have expired. */
   readonly timeMs: number;

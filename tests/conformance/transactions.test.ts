@@ -14,6 +14,6 @@ describe('a cluster', () => {
       cluster = new SimulatedCluster({ seed: ++seed, storage: 4 });
       return cluster.open(encoding);
     },
-    async () => cluster.heldMoments,
+    async () => cluster.openSnapshots,
   );
 });

@@ -47,9 +47,9 @@ import {
 import {
   ALL_KEYS,
   ClusterHolds,
+  type ClusterReadPoint,
   type ClusterScan,
   pageLimitOf,
-  type ReadMoment,
   scanAfter,
   scanOf,
   toLocalExpiries,
@@ -81,9 +81,9 @@ export class ClusterBackend implements Backend {
   readonly admin: ClusterAdmin;
   readonly #client: ClusterClient;
   readonly #end: () => Promise<void>;
-  readonly #moments = new Map<SnapshotId, Promise<ReadMoment>>();
+  readonly #readPoints = new Map<SnapshotId, Promise<ClusterReadPoint>>();
   /** The read versions of subscriptions, whose reads `close` does not wait for. */
-  readonly #backgroundMoments = new WeakSet<Promise<ReadMoment>>();
+  readonly #backgroundReadPoints = new WeakSet<Promise<ClusterReadPoint>>();
   readonly #holds: ClusterHolds;
   readonly #scans = new Map<ScanId, ClusterScan>();
   readonly #watches = new Map<WatchId, AbortController>();
@@ -123,8 +123,8 @@ export class ClusterBackend implements Backend {
   }
 
   /** The number of read versions in use by transactions and snapshots. */
-  get heldMoments(): number {
-    return this.#moments.size;
+  get openSnapshots(): number {
+    return this.#readPoints.size;
   }
 
   async write(
@@ -146,8 +146,8 @@ export class ClusterBackend implements Backend {
   ): Promise<(Uint8Array | undefined)[]> {
     const copies = keys.map(copyOf); // the caller may reuse its buffers before the version arrives
     return this.#track(async () => {
-      const moment = await this.#momentOf(snapshot);
-      return Promise.all(copies.map((key) => this.#getAt(key, moment)));
+      const readPoint = await this.#readPointOf(snapshot);
+      return Promise.all(copies.map((key) => this.#getAt(key, readPoint)));
     }, this.#isBackground(snapshot));
   }
 
@@ -157,7 +157,7 @@ export class ClusterBackend implements Backend {
 
   async scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
     const page = await this.#track(async () =>
-      this.#page({ ...scanOf(range), moment: await this.#momentOf(snapshot) }),
+      this.#page({ ...scanOf(range), readPoint: await this.#readPointOf(snapshot) }),
     );
     if (page.scan !== undefined) this.#scans.delete(page.scan);
     return { ...page, scan: undefined };
@@ -172,13 +172,13 @@ export class ClusterBackend implements Backend {
   async #openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
     const scan = scanOf(range);
     if (snapshot !== undefined)
-      return this.#page({ ...scan, moment: await this.#momentOf(snapshot) });
+      return this.#page({ ...scan, readPoint: await this.#readPointOf(snapshot) });
     // A partial export is useless, so an export holds its version before the first read.
     const isExport = range.expiries === true && scan.limit > 0;
-    let moment = isExport ? await this.#holds.take(scan.span) : await this.#begin();
+    let readPoint = isExport ? await this.#holds.take(scan.span) : await this.#begin();
     // On a slow link, even the first page can outlast the version window.
-    if (!isExport && scan.limit > 1) moment = this.#holds.later(scan.span, moment);
-    return this.#page({ ...scan, moment, ownsHold: true });
+    if (!isExport && scan.limit > 1) readPoint = this.#holds.later(scan.span, readPoint);
+    return this.#page({ ...scan, readPoint, ownsHold: true });
   }
 
   async nextPage(scan: ScanId): Promise<ScanPage> {
@@ -189,7 +189,7 @@ export class ClusterBackend implements Backend {
 
   async closeScan(scan: ScanId): Promise<void> {
     const open = this.#scans.get(scan);
-    if (open?.ownsHold) void this.#holds.release(open.moment.hold);
+    if (open?.ownsHold) void this.#holds.release(open.readPoint.hold);
     this.#scans.delete(scan);
   }
 
@@ -203,9 +203,9 @@ export class ClusterBackend implements Backend {
     let readVersion = 0;
     let reads: Uint8Array = EMPTY_BYTES; // without a read version there is nothing to conflict with
     if (snapshot !== undefined) {
-      const moment = this.#momentOf(snapshot);
-      this.#moments.delete(snapshot);
-      readVersion = (await moment).version;
+      const readPoint = this.#readPointOf(snapshot);
+      this.#readPoints.delete(snapshot);
+      readVersion = (await readPoint).version;
       reads = request.reads;
     }
     const result = { conflict: undefined, versionstamp: undefined };
@@ -247,8 +247,8 @@ export class ClusterBackend implements Backend {
     this.#watches.set(id, ended);
     try {
       const begun = await this.#client.request({ type: 'begin' }, ended.signal);
-      const moment = accepted(begun, noResponse);
-      await this.#client.request({ type: 'watch', ...target, moment }, ended.signal);
+      const readPoint = accepted(begun, noResponse);
+      await this.#client.request({ type: 'watch', ...target, readPoint }, ended.signal);
     } finally {
       this.#watches.delete(id);
     }
@@ -261,33 +261,33 @@ export class ClusterBackend implements Backend {
   snapshotNow(): SnapshotId {
     this.#assertOpen();
     const id = ++this.#lastId;
-    const moment = this.#begin();
-    moment.catch(() => {}); // reads of the snapshot report the error
-    this.#moments.set(id, moment);
+    const readPoint = this.#begin();
+    readPoint.catch(() => {}); // reads of the snapshot report the error
+    this.#readPoints.set(id, readPoint);
     return id;
   }
 
   markBackground(id: SnapshotId): void {
-    const moment = this.#moments.get(id);
-    if (moment !== undefined) this.#backgroundMoments.add(moment);
+    const readPoint = this.#readPoints.get(id);
+    if (readPoint !== undefined) this.#backgroundReadPoints.add(readPoint);
   }
 
   begun(id: SnapshotId): Promise<unknown> | undefined {
-    return this.#moments.get(id);
+    return this.#readPoints.get(id);
   }
 
   /** Unlike a transaction's snapshot, this one stays readable until it is released. */
   async snapshot(): Promise<SnapshotId> {
-    const moment = await this.#track(() => this.#holds.take(ALL_KEYS));
+    const readPoint = await this.#track(() => this.#holds.take(ALL_KEYS));
     const id = ++this.#lastId;
-    this.#moments.set(id, Promise.resolve(moment));
+    this.#readPoints.set(id, Promise.resolve(readPoint));
     return id;
   }
 
   async releaseSnapshot(id: SnapshotId): Promise<void> {
-    const moment = this.#moments.get(id);
-    this.#moments.delete(id);
-    void this.#holds.release((await moment)?.hold);
+    const readPoint = this.#readPoints.get(id);
+    this.#readPoints.delete(id);
+    void this.#holds.release((await readPoint)?.hold);
   }
 
   close(): Promise<void> {
@@ -307,9 +307,9 @@ export class ClusterBackend implements Backend {
     await this.#end();
   }
 
-  async #getAt(key: Uint8Array, moment: ReadMoment): Promise<Uint8Array | undefined> {
+  async #getAt(key: Uint8Array, readPoint: ClusterReadPoint): Promise<Uint8Array | undefined> {
     const span = { start: key, end: successor(key) };
-    const { entries } = await this.#read({ span, reverse: false, limit: 1, moment });
+    const { entries } = await this.#read({ span, reverse: false, limit: 1, readPoint });
     let found: Uint8Array | undefined;
     readBatch(entries, (_kind, _key, value) => {
       found = value.slice();
@@ -320,7 +320,7 @@ export class ClusterBackend implements Backend {
   async #page(scan: ClusterScan): Promise<ScanPage> {
     if (scan.limit <= 0) return { entries: EMPTY_BATCH, more: false, scan: undefined };
     const releaseHold = () => {
-      if (scan.ownsHold) void this.#holds.release(scan.moment.hold);
+      if (scan.ownsHold) void this.#holds.release(scan.readPoint.hold);
     };
     const read = this.#read({ ...scan, span: copySpan(scan.span), limit: pageLimitOf(scan) });
     const page = await read.catch((error: unknown) => {
@@ -338,35 +338,37 @@ export class ClusterBackend implements Backend {
     return { entries, more: true, scan: id };
   }
 
-  async *#allEntriesAt(moment: ReadMoment): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
+  async *#allEntriesAt(
+    readPoint: ClusterReadPoint,
+  ): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
     try {
-      let page = await this.#page({ ...scanOf({ expiries: true }), moment });
+      let page = await this.#page({ ...scanOf({ expiries: true }), readPoint });
       yield page.entries;
       while (page.scan !== undefined) {
         page = await this.nextPage(page.scan);
         yield page.entries;
       }
     } finally {
-      void this.#holds.release(moment.hold);
+      void this.#holds.release(readPoint.hold);
     }
   }
 
   /** Reads one page. The client keeps the keys of `span`, so they must be copies. */
-  async #read({ span, reverse, limit, moment, form }: ClusterScan) {
-    const { version, timeMs, hold } = moment;
+  async #read({ span, reverse, limit, readPoint, form }: ClusterScan) {
+    const { version, timeMs, hold } = readPoint;
     const result = await this.#client.request({
       type: 'read',
       span,
       reverse,
       limit,
       form,
-      moment: { version, timeMs },
+      readPoint: { version, timeMs },
       hold,
     });
     if (result.outcome === 'too old') throw hold === undefined ? tooOld() : holdLost();
     if (result.outcome !== 'ok') throw result.replicas ? noReplica(result.replicas) : noResponse();
     const entries = result.entries as Uint8Array<ArrayBuffer>;
-    if (form === 'expiring') toLocalExpiries(entries, moment);
+    if (form === 'expiring') toLocalExpiries(entries, readPoint);
     return { ...result, entries };
   }
 
@@ -386,24 +388,24 @@ export class ClusterBackend implements Backend {
   }
 
   #isBackground(snapshot: SnapshotId | undefined): boolean {
-    const moment = snapshot === undefined ? undefined : this.#moments.get(snapshot);
-    return moment !== undefined && this.#backgroundMoments.has(moment);
+    const readPoint = snapshot === undefined ? undefined : this.#readPoints.get(snapshot);
+    return readPoint !== undefined && this.#backgroundReadPoints.has(readPoint);
   }
 
   #assertOpen(): void {
     if (this.#closing !== undefined) throw closed();
   }
 
-  async #momentOf(snapshot: SnapshotId | undefined): Promise<ReadMoment> {
+  async #readPointOf(snapshot: SnapshotId | undefined): Promise<ClusterReadPoint> {
     if (snapshot === undefined) return this.#begin();
-    const moment = this.#moments.get(snapshot);
-    if (moment !== undefined) return moment;
+    const readPoint = this.#readPoints.get(snapshot);
+    if (readPoint !== undefined) return readPoint;
     throw released();
   }
 
-  async #begin(): Promise<ReadMoment> {
-    const moment = accepted(await this.#client.request({ type: 'begin' }), noResponse);
-    return { ...moment, localMs: SYSTEM_CLOCK.nowMs() };
+  async #begin(): Promise<ClusterReadPoint> {
+    const readPoint = accepted(await this.#client.request({ type: 'begin' }), noResponse);
+    return { ...readPoint, localMs: SYSTEM_CLOCK.nowMs() };
   }
 }
 

@@ -10,7 +10,7 @@ import { compareBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
 import { type Page, unreadPart } from '../../distributed/client/range-read.ts';
 import type { ClientRequest } from '../../distributed/client/requests.ts';
-import type { EntryForm, Moment } from '../../distributed/messages.ts';
+import type { EntryForm, ReadPoint } from '../../distributed/messages.ts';
 import { walkBatch } from '../../lsm/batch.ts';
 import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
@@ -21,7 +21,7 @@ import type { BackgroundRange } from '../subscription.ts';
 import { accepted, type ClusterClient, noResponse } from './cluster-client.ts';
 
 /** A read version and its time. */
-export interface ReadMoment extends Moment {
+export interface ClusterReadPoint extends ReadPoint {
   /** The local clock's time when the version arrived. */
   readonly localMs: number;
   /** The ID of the hold on the version, if there is one. */
@@ -50,7 +50,7 @@ export class ClusterHolds {
    * Holds the latest version for reads of `span`.
    * @throws FERRIS_NO_QUORUM
    */
-  async take(span: KeySpan): Promise<ReadMoment> {
+  async take(span: KeySpan): Promise<ClusterReadPoint> {
     const hold = this.#register();
     try {
       const response = await this.#client.request({ type: 'hold', hold, span: copySpan(span) });
@@ -62,16 +62,16 @@ export class ClusterHolds {
   }
 
   /** Holds a version that is already being read, unless it is released within two seconds. */
-  later(span: KeySpan, moment: ReadMoment): ReadMoment {
+  later(span: KeySpan, readPoint: ClusterReadPoint): ClusterReadPoint {
     const hold = this.#register();
-    const { version, timeMs } = moment;
+    const { version, timeMs } = readPoint;
     void this.#notify({
       type: 'hold later',
       hold,
       span: copySpan(span),
-      moment: { version, timeMs },
+      readPoint: { version, timeMs },
     });
-    return { ...moment, hold };
+    return { ...readPoint, hold };
   }
 
   /** Does nothing if the hold is undefined or already released. */
@@ -102,7 +102,7 @@ export interface ClusterScan {
   readonly span: KeySpan;
   readonly reverse: boolean;
   readonly limit: number;
-  readonly moment: ReadMoment;
+  readonly readPoint: ClusterReadPoint;
   readonly form?: EntryForm;
   /** True if the scan owns the hold on its version, and must release it. */
   readonly ownsHold?: boolean;
@@ -115,7 +115,7 @@ const PAGE_ENTRIES = 1000;
 const EXPORT_PAGE_ENTRIES = 20_000;
 
 /** Returns the initial state of a scan, without a read version. */
-export function scanOf(range: BackgroundRange): Omit<ClusterScan, 'moment'> {
+export function scanOf(range: BackgroundRange): Omit<ClusterScan, 'readPoint'> {
   const { reverse = false, expiries, isBackground = false } = range;
   const span: KeySpan = boundsOf(range);
   const isEmpty = span.end !== undefined && compareBytes(span.start, span.end) >= 0;
@@ -139,7 +139,7 @@ export function scanAfter(scan: ClusterScan, page: Page): ClusterScan | undefine
 /**
  * Converts expiry times from the cluster's clock to the local one, preserving the time remaining.
  */
-export function toLocalExpiries(entries: Uint8Array, { timeMs, localMs }: ReadMoment): void {
+export function toLocalExpiries(entries: Uint8Array, { timeMs, localMs }: ClusterReadPoint): void {
   const laterMs = localMs - timeMs;
   walkBatch(entries, (kind, _keyAt, _keyEnd, valueAt) => {
     if (kind !== KIND_EXPIRING) return;

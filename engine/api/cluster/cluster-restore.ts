@@ -267,9 +267,9 @@ class Loader {
   }
 
   async #clusterVersion(): Promise<number> {
-    const moment = await this.#client.request({ type: 'begin' });
-    if (moment === undefined || isRejected(moment)) throw unavailable();
-    return moment.version;
+    const readPoint = await this.#client.request({ type: 'begin' });
+    if (readPoint === undefined || isRejected(readPoint)) throw unavailable();
+    return readPoint.version;
   }
 }
 

@@ -15,7 +15,7 @@ import { compareBytes, copyOf, equalBytes } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
-import type { Moment } from '../messages.ts';
+import type { ReadPoint } from '../messages.ts';
 import type { Done } from './context.ts';
 import type { DatabaseClient } from './database-client.ts';
 import { HeldVersion } from './held-version.ts';
@@ -70,17 +70,17 @@ export function* compareReplicas(
 ): Steps<RangeComparison | undefined> {
   const giveUpAtTicks = client.nowTicks + client.totalTimeoutTicks;
   while (client.nowTicks < giveUpAtTicks) {
-    const moment = yield* waitFor<Moment | undefined>((resume) => client.begin(resume));
-    if (moment === undefined) break;
+    const readPoint = yield* waitFor<ReadPoint | undefined>((resume) => client.begin(resume));
+    if (readPoint === undefined) break;
     const location = yield* waitFor<Location | undefined>((resume) => client.locate(start, resume));
     if (location === undefined) break;
-    if (location.changed > moment.version) continue;
+    if (location.changed > readPoint.version) continue;
     const span = { start, end: location.end };
     const nodes = new Set(location.places.filter(({ serves }) => serves).map(({ node }) => node));
-    const held = new HeldVersion(client, moment, span);
+    const held = new HeldVersion(client, readPoint, span);
     // If no replica takes the hold, the reads find out why.
     yield* held.take([...nodes]);
-    const comparison = yield* new Comparison(client, moment, span, [...nodes]).run();
+    const comparison = yield* new Comparison(client, readPoint, span, [...nodes]).run();
     held.release();
     return comparison;
   }
@@ -89,15 +89,20 @@ export function* compareReplicas(
 
 class Comparison {
   readonly #client: DatabaseClient;
-  readonly #moment: Moment;
+  readonly #readPoint: ReadPoint;
   readonly #span: KeySpan;
   readonly #cursors: readonly Cursor[];
   readonly #counts = { entries: 0, bytes: 0, differingKeys: 0 };
   #firstDifferingKey: Uint8Array | undefined;
 
-  constructor(client: DatabaseClient, moment: Moment, span: KeySpan, nodes: readonly NodeId[]) {
+  constructor(
+    client: DatabaseClient,
+    readPoint: ReadPoint,
+    span: KeySpan,
+    nodes: readonly NodeId[],
+  ) {
     this.#client = client;
-    this.#moment = moment;
+    this.#readPoint = readPoint;
     this.#span = span;
     const rest: PageRange = { ...span, reverse: false, limit: NO_LIMIT, form: 'expiring' };
     this.#cursors = nodes
@@ -115,7 +120,7 @@ class Comparison {
     } while (cursors.some(needsPage));
     return {
       ...this.#span,
-      version: this.#moment.version,
+      version: this.#readPoint.version,
       ...this.#counts,
       groups: groupsOf(this.#cursors),
       firstDifferingKey: this.#firstDifferingKey,
@@ -149,7 +154,7 @@ class Comparison {
     const attempts = new PageAttempts(client, timeoutTicks, done);
     const attempt = (): void => {
       if (attempts.isFinished) return;
-      attempts.tryReplica(node, requestFor(range, this.#span, this.#moment), {
+      attempts.tryReplica(node, requestFor(range, this.#span, this.#readPoint), {
         responded: (page) =>
           attempts.finish(
             page.outcome === 'ok' ? pageOf(page, range, this.#span) : SKIP_REASONS[page.outcome],

@@ -23,7 +23,7 @@ import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Sender } from '../../wire/outbox.ts';
 import type { Decision } from '../coordinator/state.ts';
-import type { DatabaseMessage, MessageOf, Moment } from '../messages.ts';
+import type { DatabaseMessage, MessageOf, ReadPoint } from '../messages.ts';
 import type { ClientMetrics } from '../metrics.ts';
 import { encodeRecord, type LogRecord, SESSION_MS } from '../records.ts';
 import { type Call, type CallOptions, Calls } from './calls.ts';
@@ -58,7 +58,7 @@ export interface DatabaseClientOptions extends Partial<CallOptions> {
 }
 
 interface VersionWaiter {
-  readonly done: Done<Moment | undefined>;
+  readonly done: Done<ReadPoint | undefined>;
   readonly sinceTicks: number;
 }
 
@@ -122,24 +122,24 @@ export class DatabaseClient implements ClientContext {
    * Gets a version that includes every acknowledged commit, or undefined at the deadline. Callers
    * share one request until it is sent; later callers wait for the next one.
    */
-  begin(done: Done<Moment | undefined>): void {
+  begin(done: Done<ReadPoint | undefined>): void {
     this.#versionWaiters.push({ done, sinceTicks: this.nowTicks });
     if (!this.#isBeginning) this.#requestVersion();
   }
 
   /** Reads the first page of a range. Pass `held` if the version is held. */
-  read(range: PageRange, moment: Moment, done: Done<PageResult>, held?: HeldVersion): void {
+  read(range: PageRange, readPoint: ReadPoint, done: Done<PageResult>, held?: HeldVersion): void {
     const begin = (end: () => void) => {
       const ended = (result: PageResult) => {
         done(result);
         end();
       };
       if (held?.isHeld) new HeldRead(this, range, held, ended).start();
-      else new RangeRead(this, range, moment, ended).start();
+      else new RangeRead(this, range, readPoint, ended).start();
     };
     this.#reads.run(begin, () => {
       // The read has been queued until its deadline, but behind reads that are making progress.
-      if (this.transfers.areProgressing) this.read(range, moment, done, held);
+      if (this.transfers.areProgressing) this.read(range, readPoint, done, held);
       else done({ outcome: 'no answer' });
     });
   }
@@ -149,31 +149,31 @@ export class DatabaseClient implements ClientContext {
     this.#sessions.commit(body, done);
   }
 
-  /** Calls `done` when the value of `key` differs from `seen`, its value at `moment`. */
+  /** Calls `done` when the value of `key` differs from `seen`, its value at `readPoint`. */
   watch(
     key: Uint8Array,
     seen: Uint8Array | undefined,
-    moment: Moment,
+    readPoint: ReadPoint,
     done: () => void,
   ): Pick<KeyWatch, 'cancel'> {
     if (seen !== undefined && seen.length >= LARGE_VALUE_BYTES) {
       const large = new LargeValueWatch(this, key, seen, done);
-      large.start(moment);
+      large.start(readPoint);
       return large;
     }
-    const watch = new KeyWatch(this, key, seen, moment, done);
+    const watch = new KeyWatch(this, key, seen, readPoint, done);
     watch.start();
     return watch;
   }
 
-  /** Calls `done` when `span` may differ from what it was at `moment`. */
+  /** Calls `done` when `span` may differ from what it was at `readPoint`. */
   watchRange(
     span: KeySpan,
-    moment: Moment,
+    readPoint: ReadPoint,
     done: () => void,
     ignoresExpiry = false,
   ): Pick<RangeWatch, 'cancel'> {
-    const watch = new RangeWatch(this, span, moment, done, ignoresExpiry);
+    const watch = new RangeWatch(this, span, readPoint, done, ignoresExpiry);
     watch.start();
     return watch;
   }
@@ -307,14 +307,14 @@ export class DatabaseClient implements ClientContext {
         response.type === 'begun'
           ? { version: response.version, timeMs: response.timeMs }
           : undefined,
-      (moment) => {
+      (readPoint) => {
         takeWaiters();
         this.#isBeginning = false;
         const isOver = ({ sinceTicks }: VersionWaiter) =>
-          moment !== undefined || this.nowTicks - sinceTicks >= this.totalTimeoutTicks;
+          readPoint !== undefined || this.nowTicks - sinceTicks >= this.totalTimeoutTicks;
         this.#versionWaiters.unshift(...served.filter((one) => !isOver(one)));
         if (this.#versionWaiters.length > 0) this.#requestVersion();
-        for (const one of served) if (isOver(one)) one.done(moment);
+        for (const one of served) if (isOver(one)) one.done(readPoint);
       },
       undefined,
       this.totalTimeoutTicks - waitedTicks,

@@ -43,11 +43,11 @@ export class HeldRead {
     if (chosen === undefined) this.#attempts.fail({ outcome: 'too old' });
     else this.#readFrom(chosen, holders);
     for (const { node, part } of holders.filter((holder) => !preferred.includes(holder)))
-      replicas.probe(node, requestFor(this.#range, part, this.#held.moment));
+      replicas.probe(node, requestFor(this.#range, part, this.#held.readPoint));
   }
 
   #readFrom({ node, part }: Holder, holders: readonly Holder[]): void {
-    const read = requestFor(this.#range, part, this.#held.moment);
+    const read = requestFor(this.#range, part, this.#held.readPoint);
     this.#attempts.tryReplica(node, read, {
       responded: (page, isLate) => {
         if (page.outcome === 'ok') this.#attempts.finish(pageOf(page, this.#range, part));

@@ -15,7 +15,7 @@ import { compareBytes } from '../../base/bytes.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
 import type { DatabaseView } from '../coordinator/view.ts';
-import type { DatabaseMessage, Moment } from '../messages.ts';
+import type { DatabaseMessage, ReadPoint } from '../messages.ts';
 import type { ClientContext, Done } from './context.ts';
 import { copySpan, endsAtOrAfter, holds } from './locations.ts';
 import type { Replicas } from './replicas.ts';
@@ -47,7 +47,7 @@ const ATTEMPTS_AWAITED = 2;
 const ATTEMPTS_MAX = 12;
 
 export class HeldVersion {
-  readonly moment: Moment;
+  readonly readPoint: ReadPoint;
   readonly #client: HoldContext;
   readonly #span: KeySpan;
   /** Identifies this hold to the servers. */
@@ -61,9 +61,9 @@ export class HeldVersion {
   #isOver = false;
 
   /** @param span the keys that will be read */
-  constructor(client: HoldContext, moment: Moment, span: KeySpan) {
+  constructor(client: HoldContext, readPoint: ReadPoint, span: KeySpan) {
     this.#client = client;
-    this.moment = moment;
+    this.readPoint = readPoint;
     this.#span = span;
     this.#readAtTicks = client.nowTicks;
   }
@@ -170,7 +170,7 @@ export class HeldVersion {
         message: (request) => ({
           type: 'hold',
           request,
-          ...this.moment,
+          ...this.readPoint,
           hold: this.#holdId,
           isWanted: !this.#isOver, // a retry after the release must not take the hold again
         }),

@@ -8,7 +8,7 @@
 
 import { fromHex, hex } from '../../base/bytes.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
-import type { EntryForm, Moment } from '../messages.ts';
+import type { EntryForm, ReadPoint } from '../messages.ts';
 import type { AdminCall } from './admin.ts';
 import type { ClientRequest } from './requests.ts';
 
@@ -17,14 +17,14 @@ interface JsonSpan {
   readonly end: string | null;
 }
 
-/** See `ClientRequest` for the meaning of each request. */
+/** See `ClientRequest` for the meaning of each request. `moment` is its `readPoint`. */
 export type JsonRequest =
   | { readonly ask: 'begin' }
   | (JsonSpan & {
       readonly ask: 'read';
       readonly reverse: boolean;
       readonly limit: number;
-      readonly moment: Moment;
+      readonly moment: ReadPoint;
       readonly form?: EntryForm;
       readonly hold?: number;
     })
@@ -41,11 +41,11 @@ export type JsonRequest =
       readonly ask: 'watch';
       readonly key: string;
       readonly seen: string | null;
-      readonly moment: Moment;
+      readonly moment: ReadPoint;
     }
-  | (JsonSpan & { readonly ask: 'watch range' | 'watch writes'; readonly moment: Moment })
+  | (JsonSpan & { readonly ask: 'watch range' | 'watch writes'; readonly moment: ReadPoint })
   | (JsonSpan & { readonly ask: 'hold'; readonly hold: number })
-  | (JsonSpan & { readonly ask: 'hold later'; readonly hold: number; readonly moment: Moment })
+  | (JsonSpan & { readonly ask: 'hold later'; readonly hold: number; readonly moment: ReadPoint })
   | { readonly ask: 'release'; readonly hold: number }
   | { readonly ask: 'compare'; readonly start: string }
   | { readonly ask: 'inspect' }
@@ -58,8 +58,8 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
     case 'inspect':
       return { ask: request.type };
     case 'read': {
-      const { span, reverse, limit, moment, form, hold } = request;
-      const read = { ask: 'read', ...toJsonSpan(span), reverse, limit, moment } as const;
+      const { span, reverse, limit, readPoint, form, hold } = request;
+      const read = { ask: 'read', ...toJsonSpan(span), reverse, limit, moment: readPoint } as const;
       return { ...read, ...(form && { form }), ...(hold && { hold }) };
     }
     case 'commit': {
@@ -77,16 +77,16 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
     case 'watch': {
       if ('span' in request) {
         const ask = request.ignoresExpiry ? 'watch writes' : 'watch range';
-        return { ask, ...toJsonSpan(request.span), moment: request.moment };
+        return { ask, ...toJsonSpan(request.span), moment: request.readPoint };
       }
-      const { key, seen, moment } = request;
-      return { ask: 'watch', key: hex(key), seen: toOptionalHex(seen), moment };
+      const { key, seen, readPoint } = request;
+      return { ask: 'watch', key: hex(key), seen: toOptionalHex(seen), moment: readPoint };
     }
     case 'hold':
       return { ask: 'hold', hold: request.hold, ...toJsonSpan(request.span) };
     case 'hold later': {
-      const { hold, moment, span } = request;
-      return { ask: 'hold later', hold, moment, ...toJsonSpan(span) };
+      const { hold, readPoint, span } = request;
+      return { ask: 'hold later', hold, moment: readPoint, ...toJsonSpan(span) };
     }
     case 'release':
       return { ask: 'release', hold: request.hold };
@@ -106,8 +106,8 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
     case 'inspect':
       return { type: json.ask };
     case 'read': {
-      const { reverse, limit, moment, form, hold } = json;
-      return { type: 'read', span: fromJsonSpan(json), reverse, limit, moment, form, hold };
+      const { reverse, limit, moment: readPoint, form, hold } = json;
+      return { type: 'read', span: fromJsonSpan(json), reverse, limit, readPoint, form, hold };
     }
     case 'commit': {
       const body = {
@@ -121,17 +121,27 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
       return { type: 'commit', body };
     }
     case 'watch': {
-      const { key, seen, moment } = json;
-      return { type: 'watch', key: fromHex(key), seen: fromOptionalHex(seen), moment };
+      const { key, seen, moment: readPoint } = json;
+      return { type: 'watch', key: fromHex(key), seen: fromOptionalHex(seen), readPoint };
     }
     case 'watch writes':
-      return { type: 'watch', span: fromJsonSpan(json), moment: json.moment, ignoresExpiry: true };
+      return {
+        type: 'watch',
+        span: fromJsonSpan(json),
+        readPoint: json.moment,
+        ignoresExpiry: true,
+      };
     case 'watch range':
-      return { type: 'watch', span: fromJsonSpan(json), moment: json.moment };
+      return { type: 'watch', span: fromJsonSpan(json), readPoint: json.moment };
     case 'hold':
       return { type: 'hold', hold: json.hold, span: fromJsonSpan(json) };
     case 'hold later':
-      return { type: 'hold later', hold: json.hold, span: fromJsonSpan(json), moment: json.moment };
+      return {
+        type: 'hold later',
+        hold: json.hold,
+        span: fromJsonSpan(json),
+        readPoint: json.moment,
+      };
     case 'release':
       return { type: 'release', hold: json.hold };
     case 'compare':

@@ -8,7 +8,7 @@
 import { equalBytes } from '../../base/bytes.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
-import type { Moment } from '../messages.ts';
+import type { ReadPoint } from '../messages.ts';
 import type { Done } from './context.ts';
 import type { PageRange, PageResult } from './range-read.ts';
 import { RangeWatch } from './range-watch.ts';
@@ -18,7 +18,7 @@ import type { WatchContext } from './watch.ts';
 export const LARGE_VALUE_BYTES = 64 << 10;
 
 interface LargeValueContext extends WatchContext {
-  read(range: PageRange, moment: Moment, done: Done<PageResult>): void;
+  read(range: PageRange, readPoint: ReadPoint, done: Done<PageResult>): void;
 }
 
 export class LargeValueWatch {
@@ -36,15 +36,15 @@ export class LargeValueWatch {
     this.#done = done;
   }
 
-  start(moment: Moment): void {
+  start(readPoint: ReadPoint): void {
     let awaited = 2;
     const proceed = (): void => {
       if (--awaited === 0) this.#restart();
     };
     // The watch comes first, because the read may outlast the version window.
-    this.#watch = new RangeWatch(this.#client, this.#span, moment, proceed);
+    this.#watch = new RangeWatch(this.#client, this.#span, readPoint, proceed);
     this.#watch.start();
-    this.#client.read({ ...this.#span, reverse: false, limit: 1 }, moment, (result) => {
+    this.#client.read({ ...this.#span, reverse: false, limit: 1 }, readPoint, (result) => {
       if (this.#isOver) return;
       if (result.outcome !== 'ok') this.#restart();
       else if (this.#isUnchanged(result.entries)) proceed();
@@ -63,9 +63,9 @@ export class LargeValueWatch {
   #restart(): void {
     this.#watch?.cancel();
     if (this.#isOver) return;
-    this.#client.begin((moment) => {
-      if (moment === undefined || this.#isOver) this.#restart();
-      else this.start(moment);
+    this.#client.begin((readPoint) => {
+      if (readPoint === undefined || this.#isOver) this.#restart();
+      else this.start(readPoint);
     });
   }
 

@@ -11,7 +11,7 @@ import { copyOf } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { isBefore, isOneKey, type KeySpan, successor } from '../../lsm/key-span.ts';
-import type { EntryForm, MessageOf, Moment, Place, ReadRequest } from '../messages.ts';
+import type { EntryForm, MessageOf, Place, ReadPoint, ReadRequest } from '../messages.ts';
 import type { Done } from './context.ts';
 import type { Location, Locations } from './locations.ts';
 import { PageAttempts } from './page-attempts.ts';
@@ -56,15 +56,15 @@ export interface ReadContext extends ReplicaContext {
 export class RangeRead {
   readonly #client: ReadContext;
   readonly #range: PageRange;
-  readonly #moment: Moment;
+  readonly #readPoint: ReadPoint;
   readonly #attempts: PageAttempts<PageResult>;
   #untried: Place[] = [];
   #isTooOld = false;
 
-  constructor(client: ReadContext, range: PageRange, moment: Moment, done: Done<PageResult>) {
+  constructor(client: ReadContext, range: PageRange, readPoint: ReadPoint, done: Done<PageResult>) {
     this.#client = client;
     this.#range = range;
-    this.#moment = moment;
+    this.#readPoint = readPoint;
     this.#attempts = new PageAttempts(client, client.totalTimeoutTicks, done);
   }
 
@@ -98,7 +98,7 @@ export class RangeRead {
       .filter(({ node }) => node !== 0 && node !== this.#range.without)
       .sort((a, b) => rank(a) - rank(b));
     this.#isTooOld = false;
-    const read = requestFor(this.#range, location, this.#moment);
+    const read = requestFor(this.#range, location, this.#readPoint);
     this.#tryNext(location, read);
     for (const place of this.#untried) if (rank(place) === 1) replicas.probe(place.node, read);
   }
@@ -134,10 +134,10 @@ export class RangeRead {
 }
 
 /** Returns the request for the part of `range` that lies in `span`. */
-export function requestFor(range: PageRange, span: KeySpan, moment: Moment): ReadRequest {
+export function requestFor(range: PageRange, span: KeySpan, readPoint: ReadPoint): ReadRequest {
   const { reverse, limit, form = 'value' } = range;
   const { start, end } = within(span, range);
-  return { version: moment.version, timeMs: moment.timeMs, start, end, reverse, limit, form };
+  return { version: readPoint.version, timeMs: readPoint.timeMs, start, end, reverse, limit, form };
 }
 
 /** Converts the response for the part of `range` that lies in `span`. */

@@ -11,7 +11,7 @@
 import { compareBytes } from '../../base/bytes.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
-import type { Moment } from '../messages.ts';
+import type { ReadPoint } from '../messages.ts';
 import type { Call } from './calls.ts';
 import type { Location } from './locations.ts';
 import type { MonitoredWatch, WatchContext } from './watch.ts';
@@ -29,23 +29,23 @@ export class RangeWatch {
   readonly #type: 'watch range' | 'watch writes';
   readonly #client: WatchContext;
   readonly #span: KeySpan;
-  readonly #moment: Moment;
+  readonly #readPoint: ReadPoint;
   readonly #done: () => void;
   readonly #parts = new Set<Part>();
   #isOver = false;
 
-  /** @param done called once the span may differ from what it was at `moment` */
+  /** @param done called once the span may differ from what it was at `readPoint` */
   constructor(
     client: WatchContext,
     span: KeySpan,
-    moment: Moment,
+    readPoint: ReadPoint,
     done: () => void,
     ignoresExpiry = false,
   ) {
     this.#type = ignoresExpiry ? 'watch writes' : 'watch range';
     this.#client = client;
     this.#span = span;
-    this.#moment = moment;
+    this.#readPoint = readPoint;
     this.#done = done;
   }
 
@@ -91,13 +91,13 @@ export class RangeWatch {
       relocate();
       return undefined;
     }
-    const moment = this.#moment;
+    const readPoint = this.#readPoint;
     let isAcknowledged = false;
     let renewAtTicks = 0;
     const call: Call = {
       message: (request) => {
         renewAtTicks = this.#client.nowTicks + RENEW_TICKS;
-        return { type: this.#type, request, start, end, ...moment };
+        return { type: this.#type, request, start, end, ...readPoint };
       },
       to: () => node,
       acknowledged: () => {
@@ -122,7 +122,7 @@ export class RangeWatch {
     };
     const options = { timeoutTicks: RENEW_TICKS };
     const request = calls.start(nowTicks, Number.POSITIVE_INFINITY, call, options);
-    const part: Part = { node, request, key: start, moment, move: () => this.#giveUp() };
+    const part: Part = { node, request, key: start, readPoint, move: () => this.#giveUp() };
     this.#parts.add(part);
     watches.add(part, node);
     return end;

@@ -31,12 +31,12 @@ export class ClientRequestHandler {
     const client = this.#client;
     switch (request.type) {
       case 'begin':
-        client.begin((moment) => respond(moment ?? this.#rejected()));
+        client.begin((readPoint) => respond(readPoint ?? this.#rejected()));
         break;
       case 'read': {
-        const { span, reverse, limit, moment, form = 'value' } = request;
+        const { span, reverse, limit, readPoint, form = 'value' } = request;
         const range = { start: span.start, end: span.end, reverse, limit, form };
-        client.read(range, moment, respond, this.#holds.get(request.hold));
+        client.read(range, readPoint, respond, this.#holds.get(request.hold));
         break;
       }
       case 'commit':
@@ -51,8 +51,8 @@ export class ClientRequestHandler {
         };
         const watch =
           'span' in request
-            ? client.watchRange(request.span, request.moment, changed, request.ignoresExpiry)
-            : client.watch(request.key, request.seen, request.moment, changed);
+            ? client.watchRange(request.span, request.readPoint, changed, request.ignoresExpiry)
+            : client.watch(request.key, request.seen, request.readPoint, changed);
         this.#watches.set(id, watch);
         break;
       }
@@ -60,7 +60,7 @@ export class ClientRequestHandler {
         this.#holds.hold(request.hold, request.span, (held) => respond(held ?? this.#rejected()));
         break;
       case 'hold later':
-        this.#holds.holdLater(request.hold, request.span, request.moment);
+        this.#holds.holdLater(request.hold, request.span, request.readPoint);
         respond('later');
         break;
       case 'release':

@@ -6,7 +6,7 @@
 import type { NodeId } from '../../env/program.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Decision } from '../coordinator/state.ts';
-import type { EntryForm, Moment } from '../messages.ts';
+import type { EntryForm, ReadPoint } from '../messages.ts';
 import type { AdminCall, AdminResult } from './admin.ts';
 import type { RangeComparison } from './compare-replicas.ts';
 import type { Rejection } from './leader.ts';
@@ -23,25 +23,25 @@ export type ClientRequest =
       readonly span: KeySpan;
       readonly reverse: boolean;
       readonly limit: number;
-      readonly moment: Moment;
+      readonly readPoint: ReadPoint;
       /** Default 'value'. */
       readonly form?: EntryForm | undefined;
-      /** The ID of the hold on `moment`, if there is one. */
+      /** The ID of the hold on `readPoint`, if there is one. */
       readonly hold?: number | undefined;
     }
   | { readonly type: 'commit'; readonly body: CommitBody }
-  /** Waits until the value of `key` differs from `seen`, its value at `moment`. */
+  /** Waits until the value of `key` differs from `seen`, its value at `readPoint`. */
   | {
       readonly type: 'watch';
       readonly key: Uint8Array;
       readonly seen: Uint8Array | undefined;
-      readonly moment: Moment;
+      readonly readPoint: ReadPoint;
     }
-  /** Waits until `span` may differ from what it was at `moment`. */
+  /** Waits until `span` may differ from what it was at `readPoint`. */
   | {
       readonly type: 'watch';
       readonly span: KeySpan;
-      readonly moment: Moment;
+      readonly readPoint: ReadPoint;
       readonly ignoresExpiry?: true | undefined;
     }
   /** Holds the latest version for reads of `span`. The sender chooses the ID `hold`. */
@@ -51,7 +51,7 @@ export type ClientRequest =
       readonly type: 'hold later';
       readonly hold: number;
       readonly span: KeySpan;
-      readonly moment: Moment;
+      readonly readPoint: ReadPoint;
     }
   | { readonly type: 'release'; readonly hold: number }
   /** Compares the replicas of the keys from `start` to the end of its range. */
@@ -64,12 +64,12 @@ export type ClientRequest =
 
 /** The response to each type of request. Undefined means that the request timed out. */
 interface Responses {
-  begin: Moment | Rejected | undefined;
+  begin: ReadPoint | Rejected | undefined;
   read: PageResult;
   /** After a timeout, the transaction may or may not be committed. */
   commit: Decision | Rejected | undefined;
   watch: 'changed';
-  hold: Moment | Rejected | undefined;
+  hold: ReadPoint | Rejected | undefined;
   'hold later': 'later';
   release: 'released';
   compare: RangeComparison | Rejected | undefined;

@@ -1,7 +1,7 @@
 // Coroutines without promises: a generator yields each operation that it waits for.
 //
 //     function* double(client): Steps<number> {
-//       const found = yield* waitFor((resume) => client.read(range, moment, resume));
+//       const found = yield* waitFor((resume) => client.read(range, readPoint, resume));
 //       ...
 //     }
 //

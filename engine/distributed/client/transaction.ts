@@ -13,7 +13,7 @@ import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { KeyAndValue } from '../../txn/own-scan.ts';
 import { type Isolation, TransactionState } from '../../txn/transaction-state.ts';
 import type { Decision } from '../coordinator/state.ts';
-import type { Moment } from '../messages.ts';
+import type { ReadPoint } from '../messages.ts';
 import type { DatabaseClient } from './database-client.ts';
 import { type Page, type PageRange, type PageResult, unreadPart } from './range-read.ts';
 import { type Steps, waitFor, waitForAll } from './steps.ts';
@@ -39,7 +39,7 @@ export class SteppedTransaction {
   /** Called once, when the read version arrives. */
   onBegun: ((version: number) => void) | undefined;
   readonly #client: DatabaseClient;
-  #moment: Moment | undefined;
+  #readPoint: ReadPoint | undefined;
 
   constructor(client: DatabaseClient, isolation: Isolation = 'serializable') {
     this.#client = client;
@@ -53,7 +53,7 @@ export class SteppedTransaction {
 
   /** The read version, or undefined before the first read. */
   get version(): number | undefined {
-    return this.#moment?.version;
+    return this.#readPoint?.version;
   }
 
   *get(key: Uint8Array): Steps<Uint8Array | undefined> {
@@ -98,11 +98,11 @@ export class SteppedTransaction {
   *commit(): Steps<Decision | undefined> {
     const { writes, state } = this;
     const { reads, touched = NOTHING, stamps = [] } = state.commit;
-    const readVersion = this.#moment?.version ?? 0;
+    const readVersion = this.#readPoint?.version ?? 0;
     if (writes.count === 0) return { outcome: 'done', version: readVersion, key: NOTHING };
     const body = {
       readVersion,
-      reads: this.#moment === undefined ? NOTHING : reads,
+      reads: this.#readPoint === undefined ? NOTHING : reads,
       touched,
       stamps,
       openEnded: state.writes.openEnded,
@@ -113,9 +113,9 @@ export class SteppedTransaction {
 
   /** Reads the first page of each range. */
   *#read(ranges: readonly PageRange[]): Steps<Page[]> {
-    const moment = this.#moment ?? (yield* this.#begin());
+    const readPoint = this.#readPoint ?? (yield* this.#begin());
     const results = yield* waitForAll<PageResult>(
-      ranges.map((range) => (resume) => this.#client.read(range, moment, resume)),
+      ranges.map((range) => (resume) => this.#client.read(range, readPoint, resume)),
     );
     return results.map((result) => {
       if (result.outcome !== 'ok') throw new TransactionFailed(result.outcome);
@@ -123,12 +123,12 @@ export class SteppedTransaction {
     });
   }
 
-  *#begin(): Steps<Moment> {
-    const moment = yield* waitFor<Moment | undefined>((resume) => this.#client.begin(resume));
-    if (moment === undefined) throw new TransactionFailed('no answer');
-    this.#moment = moment;
-    this.onBegun?.(moment.version);
-    return moment;
+  *#begin(): Steps<ReadPoint> {
+    const readPoint = yield* waitFor<ReadPoint | undefined>((resume) => this.#client.begin(resume));
+    if (readPoint === undefined) throw new TransactionFailed('no answer');
+    this.#readPoint = readPoint;
+    this.onBegun?.(readPoint.version);
+    return readPoint;
   }
 }
 

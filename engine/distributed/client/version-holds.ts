@@ -3,7 +3,7 @@
 
 import { TICKS_PER_MS } from '../../env/program.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
-import type { Moment } from '../messages.ts';
+import type { ReadPoint } from '../messages.ts';
 import type { Done } from './context.ts';
 import type { DatabaseClient } from './database-client.ts';
 import { HeldVersion, type HoldResult } from './held-version.ts';
@@ -24,13 +24,13 @@ export class VersionHolds {
   }
 
   /** Holds the latest version. The result is undefined if no version could be held. */
-  hold(hold: number, span: KeySpan, done: Done<Moment | undefined>): void {
+  hold(hold: number, span: KeySpan, done: Done<ReadPoint | undefined>): void {
     runSteps(this.#hold(hold, span), done, rethrow);
   }
 
   /** Holds a version that is already being read, unless it is released within two seconds. */
-  holdLater(hold: number, span: KeySpan, moment: Moment): void {
-    const held = new HeldVersion(this.#client, moment, span);
+  holdLater(hold: number, span: KeySpan, readPoint: ReadPoint): void {
+    const held = new HeldVersion(this.#client, readPoint, span);
     this.#holds.set(hold, held);
     this.#later.set(held, this.#client.nowTicks + LATER_TICKS);
     if (!this.#isWaiting) this.#wait(LATER_TICKS);
@@ -67,17 +67,17 @@ export class VersionHolds {
   }
 
   /** Any recent version will do, so if one expires before it is held, this tries a newer one. */
-  *#hold(hold: number, span: KeySpan): Steps<Moment | undefined> {
+  *#hold(hold: number, span: KeySpan): Steps<ReadPoint | undefined> {
     const client = this.#client;
     const giveUpAtTicks = client.nowTicks + client.totalTimeoutTicks;
     let result: HoldResult = 'too old';
     while (result === 'too old' && client.nowTicks < giveUpAtTicks) {
-      const moment = yield* waitFor<Moment | undefined>((resume) => client.begin(resume));
-      if (moment === undefined) return undefined;
-      const held = new HeldVersion(client, moment, span);
+      const readPoint = yield* waitFor<ReadPoint | undefined>((resume) => client.begin(resume));
+      if (readPoint === undefined) return undefined;
+      const held = new HeldVersion(client, readPoint, span);
       this.#holds.set(hold, held);
       result = yield* held.take();
-      if (result === 'held') return moment;
+      if (result === 'held') return readPoint;
       if (this.#holds.get(hold) !== held) return undefined; // released in the meantime
     }
     this.#holds.delete(hold);

@@ -9,7 +9,7 @@
 
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import { successor } from '../../lsm/key-span.ts';
-import type { Moment, ReadRequest } from '../messages.ts';
+import type { ReadPoint, ReadRequest } from '../messages.ts';
 import type { Call } from './calls.ts';
 import type { Done } from './context.ts';
 import type { Location } from './locations.ts';
@@ -23,21 +23,21 @@ const CHECK_TIMEOUTS = 4;
 /** The parts of the client that a watch uses. */
 export interface WatchContext extends ReadContext {
   readonly watches: WatchMonitor;
-  begin(done: Done<Moment | undefined>): void;
+  begin(done: Done<ReadPoint | undefined>): void;
 }
 
 /** A watch, as the monitor sees it. */
 export interface MonitoredWatch {
   /** A key that the replica serves, and a version at which to read it. */
   readonly key: Uint8Array;
-  readonly moment: Moment;
+  readonly readPoint: ReadPoint;
   /** Called when the replica is dead or behind the log. */
   move(): void;
 }
 
 export class KeyWatch implements MonitoredWatch {
   readonly key: Uint8Array;
-  readonly moment: Moment;
+  readonly readPoint: ReadPoint;
   readonly #client: WatchContext;
   readonly #seen: Uint8Array | undefined;
   readonly #done: () => void;
@@ -48,13 +48,13 @@ export class KeyWatch implements MonitoredWatch {
     client: WatchContext,
     key: Uint8Array,
     seen: Uint8Array | undefined,
-    moment: Moment,
+    readPoint: ReadPoint,
     done: () => void,
   ) {
     this.#client = client;
     this.key = key;
     this.#seen = seen;
-    this.moment = moment;
+    this.readPoint = readPoint;
     this.#done = done;
   }
 
@@ -92,9 +92,9 @@ export class KeyWatch implements MonitoredWatch {
       relocate();
       return;
     }
-    const { key, moment } = this;
+    const { key, readPoint } = this;
     const call: Call = {
-      message: (request) => ({ type: 'watch', request, key, seen: this.#seen, ...moment }),
+      message: (request) => ({ type: 'watch', request, key, seen: this.#seen, ...readPoint }),
       to: () => node,
       responded: (response) => {
         if (response.type === 'changed' && response.outcome === 'changed') {
@@ -141,21 +141,21 @@ export class WatchMonitor {
     this.#isScheduled = true;
     const run = (): void => {
       if (this.#nodes.size === 0) this.#isScheduled = false;
-      else this.#client.begin((moment) => this.#checkAll(moment));
+      else this.#client.begin((readPoint) => this.#checkAll(readPoint));
     };
     calls.later(nowTicks, run, CHECK_TIMEOUTS * timeoutTicks);
   }
 
   /** Without a leader there is no current version, but an old one still detects a dead replica. */
-  #checkAll(current: Moment | undefined): void {
+  #checkAll(current: ReadPoint | undefined): void {
     const samples = new Map([...this.#nodes].map(([watch, node]) => [node, watch]));
-    for (const [node, { key, moment }] of samples) this.#check(node, key, current ?? moment);
+    for (const [node, { key, readPoint }] of samples) this.#check(node, key, current ?? readPoint);
     this.#schedule();
   }
 
-  #check(node: NodeId, start: Uint8Array, moment: Moment): void {
+  #check(node: NodeId, start: Uint8Array, readPoint: ReadPoint): void {
     const end = successor(start);
-    const read: ReadRequest = { ...moment, start, end, reverse: false, limit: 0, form: 'value' };
+    const read: ReadRequest = { ...readPoint, start, end, reverse: false, limit: 0, form: 'value' };
     this.#client.replicas.check(node, read, () => {
       for (const [watch, holder] of this.#nodes) if (holder === node) watch.move();
     });

@@ -19,7 +19,7 @@ import type { Store } from '../../lsm/store.ts';
 import type { Message } from '../../raft/message.ts';
 import type { Outbox } from '../../wire/outbox.ts';
 import type { Calls } from '../client/calls.ts';
-import type { DatabaseMessage, MessageOf, Moment } from '../messages.ts';
+import type { DatabaseMessage, MessageOf, ReadPoint } from '../messages.ts';
 import type { Version } from '../records.ts';
 import { contains, type RangeReplicas } from './range-replicas.ts';
 import type { Versions } from './versions.ts';
@@ -35,7 +35,7 @@ interface Parts {
   readonly calls: Pick<Calls, 'later'>;
 }
 
-interface Hold extends Moment {
+interface Hold extends ReadPoint {
   readonly snapshot: Snapshot;
   readonly parts: readonly KeySpan[];
   readonly sinceTicks: number;
@@ -116,7 +116,7 @@ export class Holds {
   }
 
   /** Returns 'later' if the client should retry, or undefined if the version cannot be served. */
-  #acquire(nowTicks: number, { version, timeMs }: Moment): Hold | 'later' | undefined {
+  #acquire(nowTicks: number, { version, timeMs }: ReadPoint): Hold | 'later' | undefined {
     const { store, replicas, versions, clock } = this.#parts;
     if (version > versions.applied || this.#holds.size >= HOLDS_MAX) return 'later';
     const sequence = timeMs < clock.ms ? undefined : versions.sequenceAt(version);

@@ -11,7 +11,7 @@ import type { DatabaseClient } from '../client/database-client.ts';
 import { type DatabaseStatus, statusOf } from '../client/status.ts';
 import { type Steps, waitFor } from '../client/steps.ts';
 import type { RangeView } from '../coordinator/view.ts';
-import type { Moment } from '../messages.ts';
+import type { ReadPoint } from '../messages.ts';
 import type { ServerId } from '../records.ts';
 
 /** Leaders of older releases do not report the replication factor. */
@@ -20,7 +20,7 @@ const DEFAULT_REPLICATION_FACTOR = 3;
 /** Returns the cluster's status, or undefined if no leader provides a current range map. */
 export function* survey(client: DatabaseClient, self: NodeId): Steps<DatabaseStatus | undefined> {
   // A deposed leader, or one that is still replaying its log, would report an outdated map.
-  const now = yield* waitFor<Moment | undefined>((resume) => client.begin(resume));
+  const now = yield* waitFor<ReadPoint | undefined>((resume) => client.begin(resume));
   if (now === undefined) return undefined;
   const status = yield* statusOf(client, self);
   const isCurrent = status !== undefined && status.version >= now.version;

@@ -17,7 +17,7 @@ import { SpanIndex } from '../../lsm/span-index.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { Sender } from '../../wire/outbox.ts';
 import type { TailEntry, TailWrites } from '../coordinator/tail.ts';
-import type { DatabaseMessage, MessageOf, Moment } from '../messages.ts';
+import type { DatabaseMessage, MessageOf, ReadPoint } from '../messages.ts';
 import { userSpan } from './keys.ts';
 import type { RangeReplicas } from './range-replicas.ts';
 import type { Versions } from './versions.ts';
@@ -35,7 +35,7 @@ interface Parts {
   readonly readAt: <T>(timeMs: number, read: () => T) => T | undefined;
 }
 
-interface RangeWatch extends KeySpan, Moment {
+interface RangeWatch extends KeySpan, ReadPoint {
   readonly from: NodeId;
   readonly request: number;
   readonly ignoresExpiry: boolean;

@@ -21,7 +21,7 @@ import type { DatabaseClient } from '../client/database-client.ts';
 import { NO_LIMIT, unreadPart } from '../client/range-read.ts';
 import { LARGE_PAGE_BYTES } from '../client/transfers.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
-import type { Moment } from '../messages.ts';
+import type { ReadPoint } from '../messages.ts';
 import type { ServerId } from '../records.ts';
 import { applyWrites } from './apply-writes.ts';
 import type { RangeReplicas, StoredCopy } from './range-replicas.ts';
@@ -31,7 +31,7 @@ interface Host {
   readonly node: NodeId;
   id(): ServerId | undefined;
   /** Returns the newest applied version. */
-  moment(): Moment;
+  readPoint(): ReadPoint;
   /** Reports whether the writes up to this sequence number are durable. */
   isDurable(sequence: number): boolean;
   /** Writes a batch, and returns its last sequence number. */
@@ -81,7 +81,7 @@ export class ReplicaFetcher {
     const range = { start: copiedTo, end, reverse: false, limit: this.#limit };
     const sentAtTicks = this.#client.nowTicks;
     const options = { form: 'stored', without: this.#host.node } as const;
-    this.#client.read({ ...range, ...options }, this.#host.moment(), (result) => {
+    this.#client.read({ ...range, ...options }, this.#host.readPoint(), (result) => {
       const since = this.#since as TailWrites[];
       this.#since = undefined;
       if (result.outcome !== 'ok') return;
@@ -113,7 +113,7 @@ export class ReplicaFetcher {
     this.#writtenTo = this.#host.write((batch) => {
       applyWrites({ batch: entries, openEnded: [] }, [part], batch);
       for (const writes of since) applyWrites(writes, [part], batch);
-      this.#replicas.advance(copy, rest?.start, this.#host.moment().version, batch);
+      this.#replicas.advance(copy, rest?.start, this.#host.readPoint().version, batch);
     });
   }
 

@@ -209,7 +209,7 @@ class Storage implements SupervisedServer {
     const host = {
       node: this.#environment.id,
       id: () => this.id,
-      moment: () => ({ version: this.applied, timeMs: this.#timeMs }),
+      readPoint: () => ({ version: this.applied, timeMs: this.#timeMs }),
       isDurable: (sequence: number) => store.durableSequence >= sequence,
       write: (fill: (batch: Batch) => void) => this.#write(fill),
     };

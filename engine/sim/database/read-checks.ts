@@ -6,7 +6,7 @@ import type { Random } from '../../base/random.ts';
 import type { RangeComparison } from '../../distributed/client/compare-replicas.ts';
 import type { JsonRequest } from '../../distributed/client/json-requests.ts';
 import type { PageResult } from '../../distributed/client/range-read.ts';
-import type { Moment } from '../../distributed/messages.ts';
+import type { ReadPoint } from '../../distributed/messages.ts';
 import type { NodeId } from '../../env/program.ts';
 import { successor } from '../../lsm/key-span.ts';
 import { FIRST_CLIENT } from '../cluster-world.ts';
@@ -122,11 +122,11 @@ function checkLatePage(cluster: Deployment): void {
     world.act({ do: 'disconnect', node: CLIENT, peer });
     world.act({ do: 'sever', from: CLIENT, to: peer });
   }
-  const moment = ask<Moment>(cluster, { ask: 'begin' });
+  const readPoint = ask<ReadPoint>(cluster, { ask: 'begin' });
   measure(cluster, 'a late get', dataBytes, () => {
     const answers = cluster.count('database.answer');
     world.act({ do: 'pause', node });
-    send(cluster, { id: 0, ...readOf(0, moment) });
+    send(cluster, { id: 0, ...readOf(0, readPoint) });
     cluster.wait(300);
     world.act({ do: 'resume', node });
     cluster.waitUntil(() => cluster.count('database.answer') > answers);
@@ -155,11 +155,11 @@ function checkQueuedRead(cluster: Deployment): void {
 function checkManyValues(cluster: Deployment): void {
   const count = 600;
   const valueBytes = prepare(cluster, 1, 3_000);
-  const moment = ask<Moment>(cluster, { ask: 'hold', hold: 1, start: '', end: null });
+  const readPoint = ask<ReadPoint>(cluster, { ask: 'hold', hold: 1, start: '', end: null });
   const before = servedBytes(cluster);
   measure(cluster, 'a batch of gets', count * valueBytes, () => {
     const answers = cluster.count('database.answer') + count;
-    for (let id = 0; id < count; id++) send(cluster, { id, ...readOf(0, moment), hold: 1 });
+    for (let id = 0; id < count; id++) send(cluster, { id, ...readOf(0, readPoint), hold: 1 });
     cluster.waitUntil(() => cluster.count('database.answer') === answers);
   });
   const isComplete = servedBytes(cluster) - before >= count * valueBytes;
@@ -203,10 +203,10 @@ function checkKeyWatch(cluster: Deployment): void {
 function checkSubscription(cluster: Deployment): void {
   prepare(cluster, 1, LARGE_BYTES);
   for (const peer of STORAGE.slice(1)) cluster.world.act({ do: 'disconnect', node: CLIENT, peer });
-  const moment = ask<Moment>(cluster, { ask: 'begin' });
-  const read = readOf(0, moment);
+  const readPoint = ask<ReadPoint>(cluster, { ask: 'begin' });
+  const read = readOf(0, readPoint);
   const answers = cluster.count('database.answer');
-  send(cluster, { id: 1, ask: 'watch range', start: read.start, end: read.end, moment });
+  send(cluster, { id: 1, ask: 'watch range', start: read.start, end: read.end, moment: readPoint });
   send(cluster, { id: 2, ...read });
   for (let i = 0; i < 14; i++) {
     supersedeVersion(cluster);
@@ -321,7 +321,7 @@ function ask<T>(cluster: Deployment, request: JsonRequest): T {
   return event?.answer as T;
 }
 
-function readOf(index: number, moment: Moment): Extract<JsonRequest, { ask: 'read' }> {
+function readOf(index: number, readPoint: ReadPoint): Extract<JsonRequest, { ask: 'read' }> {
   const key = utf8(keyOf(index));
   return {
     ask: 'read',
@@ -329,7 +329,7 @@ function readOf(index: number, moment: Moment): Extract<JsonRequest, { ask: 'rea
     end: hex(successor(key)),
     reverse: false,
     limit: 1,
-    moment,
+    moment: readPoint,
   };
 }
 

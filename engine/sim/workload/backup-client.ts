@@ -6,7 +6,7 @@ import type { DatabaseClient } from '../../distributed/client/database-client.ts
 import { HeldVersion } from '../../distributed/client/held-version.ts';
 import type { PageRange, PageResult } from '../../distributed/client/range-read.ts';
 import { type Steps, waitFor } from '../../distributed/client/steps.ts';
-import type { Moment } from '../../distributed/messages.ts';
+import type { ReadPoint } from '../../distributed/messages.ts';
 import { TICKS_PER_MS } from '../../env/program.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { successor } from '../../lsm/key-span.ts';
@@ -30,16 +30,18 @@ export function* backUp(
   { pageEntries: limit, pauseMs }: BackupCall,
   trace: WorldTrace | undefined,
 ): Steps<void> {
-  const moment = yield* waitFor<Moment | undefined>((resume) => client.begin(resume));
-  if (moment === undefined) return;
-  const held = new HeldVersion(client, moment, EVERYTHING);
-  const { version } = moment;
+  const readPoint = yield* waitFor<ReadPoint | undefined>((resume) => client.begin(resume));
+  if (readPoint === undefined) return;
+  const held = new HeldVersion(client, readPoint, EVERYTHING);
+  const { version } = readPoint;
   let outcome = yield* held.take();
   let sum = 0;
   let start: Uint8Array | undefined = EMPTY_BYTES;
   while (outcome === 'held' && start !== undefined) {
     const range: PageRange = { start, end: undefined, reverse: false, limit, form: 'expiring' };
-    const page = yield* waitFor<PageResult>((resume) => client.read(range, moment, resume, held));
+    const page = yield* waitFor<PageResult>((resume) =>
+      client.read(range, readPoint, resume, held),
+    );
     if (page.outcome !== 'ok') outcome = page.outcome;
     else {
       const { count, last, amount } = summarize(page.entries);

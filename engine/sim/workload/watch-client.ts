@@ -4,7 +4,7 @@ import { copyOf, utf8 } from '../../base/bytes.ts';
 import type { DatabaseClient } from '../../distributed/client/database-client.ts';
 import type { PageResult } from '../../distributed/client/range-read.ts';
 import { type Steps, waitFor } from '../../distributed/client/steps.ts';
-import type { Moment } from '../../distributed/messages.ts';
+import type { ReadPoint } from '../../distributed/messages.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { successor } from '../../lsm/key-span.ts';
 import type { WorldTrace } from '../../trace/events.ts';
@@ -22,16 +22,16 @@ export function* watchKey(
   trace: WorldTrace | undefined,
 ): Steps<void> {
   const key = utf8(watch);
-  const moment = yield* waitFor<Moment | undefined>((resume) => client.begin(resume));
-  if (moment === undefined) return;
+  const readPoint = yield* waitFor<ReadPoint | undefined>((resume) => client.begin(resume));
+  if (readPoint === undefined) return;
   const range = { start: key, end: successor(key), reverse: false, limit: 1 };
-  const page = yield* waitFor<PageResult>((resume) => client.read(range, moment, resume));
+  const page = yield* waitFor<PageResult>((resume) => client.read(range, readPoint, resume));
   if (page.outcome !== 'ok') return;
   let seen: Uint8Array | undefined;
   readBatch(page.entries, (_kind, _key, value) => {
     seen = copyOf(value);
   });
-  trace?.({ type: 'watch.begin', id, key, seen, version: moment.version });
-  yield* waitFor<void>((resume) => client.watch(key, seen, moment, resume));
+  trace?.({ type: 'watch.begin', id, key, seen, version: readPoint.version });
+  yield* waitFor<void>((resume) => client.watch(key, seen, readPoint, resume));
   trace?.({ type: 'watch.end', id });
 }

@@ -126,8 +126,8 @@ class StoreMachine implements StateMachine, KeyValues {
     if (!this.#store.flush(this.#flushTo)) return undefined;
     this.#flushTo = undefined;
     const pinned = this.#store.pinTables();
-    const moment = { sequence: pinned.version.lastSequence, release() {} };
-    const { index, stateHash } = progressIn(this.#store.get(PROGRESS_KEY, moment));
+    const snapshot = { sequence: pinned.version.lastSequence, release() {} };
+    const { index, stateHash } = progressIn(this.#store.get(PROGRESS_KEY, snapshot));
     const backup = new BackupFiles(pinned, fixedClock(0));
     return { index, stateHash, parts: streamOf(backup), close: () => backup.close() };
   }

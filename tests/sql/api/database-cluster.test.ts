@@ -37,7 +37,7 @@ test('a SELECT and a stream outlast the version window', async () => {
     await sql`DELETE FROM items WHERE id > 2000`;
     cluster.act({ do: 'run', ticks: 12_000 * TICKS_PER_MS });
   }
-  expect([count, cluster.heldMoments]).toEqual([ROWS, 0]);
+  expect([count, cluster.openSnapshots]).toEqual([ROWS, 0]);
 });
 
 test('a statement with an unknown outcome is not run again', async () => {

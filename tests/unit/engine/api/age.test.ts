@@ -7,7 +7,7 @@ import { EncodingPair } from '../../../../engine/api/encoding.ts';
 import { SYSTEM_CLOCK } from '../../../../engine/api/scheduling.ts';
 import { transact } from '../../../../engine/api/transact.ts';
 import type { Transaction } from '../../../../engine/api/transaction.ts';
-import type { Moment } from '../../../../engine/distributed/messages.ts';
+import type { ReadPoint } from '../../../../engine/distributed/messages.ts';
 import { Batch } from '../../../../engine/index.ts';
 
 const later = <T>(ms: number, value: T) =>
@@ -16,7 +16,7 @@ const later = <T>(ms: number, value: T) =>
 /** What becomes of a transaction that may take 40 ms, where the cluster needs so long to begin it. */
 function outcomeOf(
   beginMs: number,
-  moment: Moment | undefined,
+  moment: ReadPoint | undefined,
   run: (tx: Transaction<'utf8'>) => Promise<unknown>,
 ): Promise<unknown> {
   const page = { outcome: 'ok', entries: new Batch().bytes, rest: undefined };
