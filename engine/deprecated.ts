@@ -1,5 +1,7 @@
 // Deprecated aliases of renamed exports, kept so that existing programs continue to compile.
 
+import type { Replica } from './distributed/coordinator/range-map.ts';
+import type { StoredReplica } from './distributed/storage/range-replicas.ts';
 import { LookupResult } from './lsm/entry.ts';
 import { DatabaseOracle } from './sim/database/database-oracle.ts';
 
@@ -12,3 +14,8 @@ export type Found = LookupResult;
 export const DatabaseTruth = DatabaseOracle;
 /** @deprecated Renamed to `DatabaseOracle`. */
 export type DatabaseTruth = DatabaseOracle;
+
+/** @deprecated Renamed to `Replica`. */
+export type Copy = Replica;
+/** @deprecated Renamed to `StoredReplica`. */
+export type StoredCopy = StoredReplica;

@@ -138,12 +138,12 @@ export {
   type CoordinatorView,
   coordinator,
 } from './distributed/coordinator/coordinator.ts';
-export type { Copy, Range } from './distributed/coordinator/range-map.ts';
+export type { Range, Replica } from './distributed/coordinator/range-map.ts';
 export { describeDatabaseFile } from './distributed/describe-file.ts';
 export type { DatabaseMetrics } from './distributed/metrics.ts';
 export { nameDatabaseMessage, recordNote } from './distributed/name-message.ts';
 export { decodeRecord, describeRecord, type LogRecord } from './distributed/records.ts';
-export type { StoredCopy } from './distributed/storage/range-replicas.ts';
+export type { StoredReplica } from './distributed/storage/range-replicas.ts';
 export { storageServer } from './distributed/storage/storage-server.ts';
 export type { StorageOptions, StorageView } from './distributed/storage/view.ts';
 export type { Channel } from './drivers/channel-network.ts';

@@ -334,8 +334,8 @@ export class DatabaseConsole {
 
   #ranges(): RangeRow[] {
     const state = this.#state;
-    return (state?.map.ranges ?? []).map(({ start, end, copies }) => {
-      const nodes = copies.map(({ server, serves }) => {
+    return (state?.map.ranges ?? []).map(({ start, end, replicas }) => {
+      const nodes = replicas.map(({ server, serves }) => {
         const node = state?.servers.get(server)?.node;
         return serves ? `${node}` : `(${node})`;
       });

@@ -57,7 +57,7 @@ const version = u64('the read version', 'sequence');
 const timeMs = u64('cluster time at that version', 'sequence');
 
 /** The location of a current or former replica. */
-export type Place = ValueOf<typeof replicaLocation>;
+export type ReplicaLocation = ValueOf<typeof replicaLocation>;
 const replicaLocation = struct({
   server: u64(),
   node: u16(),

@@ -68,6 +68,7 @@ export interface StorageMetrics {
   readonly versionsHeld: number;
   /** The age of the oldest hold. */
   readonly versionHeldSeconds: number;
+  /** The replicas on this server, including the incomplete ones in `copiesUnderWay`. */
   readonly copies: number;
   readonly copiesUnderWay: number;
   /** The approximate size of the data in tables, excluding memtables. */

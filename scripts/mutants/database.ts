@@ -87,8 +87,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('old data kept', 'a server that joins again has keys that were deleted meanwhile', [
     'storage/range-replicas.ts',
-    'this.#put({ ...copy, start: span.end }, batch);\n    }\n    deleteUserRange(span, batch);',
-    'this.#put({ ...copy, start: span.end }, batch);\n    }',
+    'this.#put({ ...replica, start: span.end }, batch);\n    }\n    deleteUserRange(span, batch);',
+    'this.#put({ ...replica, start: span.end }, batch);\n    }',
   ]),
   bug('a piece as of any version', 'changes made while it was on its way are lost', [
     'storage/replica-fetcher.ts',
@@ -97,8 +97,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('an old claim counts', 'a later, emptier copy is taken for whole', [
     'coordinator/range-map.ts',
-    'copy.joined !== record.joined',
-    'copy.joined < 0',
+    'replica.joined !== record.joined',
+    'replica.joined < 0',
   ]),
   bug('a copy is offered before it is durable', 'a crash leaves a hole where others count on it', [
     'storage/replica-fetcher.ts',
@@ -112,8 +112,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('who joins isn’t counted', 'the log is cut before it has what it needs', [
     'coordinator/leader-tasks.ts',
-    'for (const { copies } of map.ranges) for (const { server } of copies) ids.add(server);',
-    'for (const { copies } of map.ranges) for (const { server, serves } of copies) if (serves) ids.add(server);',
+    'for (const { replicas } of map.ranges) for (const { server } of replicas) ids.add(server);',
+    'for (const { replicas } of map.ranges) for (const { server, serves } of replicas) if (serves) ids.add(server);',
   ]),
   bug('the log is cut before it is on the disks', 'a server that crashes can’t go on', [
     'storage/storage-server.ts',
@@ -185,8 +185,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'a copy that is being made misses what is written meanwhile',
     [
       'coordinator/range-map.ts',
-      'for (const { server } of range.copies) into.add(server);',
-      'for (const { server, serves } of range.copies) if (serves) into.add(server);',
+      'for (const { server } of range.replicas) into.add(server);',
+      'for (const { server, serves } of range.replicas) if (serves) into.add(server);',
     ],
   ),
   bug('a disk that forgot keeps its number', 'the map counts on a copy that isn’t there', [
@@ -212,7 +212,11 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
       'this.#marks = [{ version, sequence, timeMs, atTicks: nowTicks }];',
       'this.#marks = [{ version: 0, sequence, timeMs, atTicks: nowTicks }];',
     ],
-    ['storage/range-replicas.ts', 'isComplete(copy) ? { ...copy, from: version } : copy', 'copy'],
+    [
+      'storage/range-replicas.ts',
+      'isComplete(replica) ? { ...replica, from: version } : replica',
+      'replica',
+    ],
   ),
   bug('a hold sees what is newest', 'a backup is of no version at all', [
     'storage/holds.ts',
@@ -231,12 +235,12 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('a hold of a copy that had left', 'what was written since is missing in a backup', [
     'storage/range-replicas.ts',
-    '!isComplete(copy) || !this.#wasListed(copy, version) || copy.from > version',
-    '!isComplete(copy) || copy.from > version',
+    '!isComplete(replica) || !this.#wasListed(replica, version) || replica.from > version',
+    '!isComplete(replica) || replica.from > version',
   ]),
   bug('a hold of a copy that came later', 'what was overwritten or moved before is missing', [
     'storage/range-replicas.ts',
-    '!isComplete(copy) || !this.#wasListed(copy, version) || copy.from > version',
-    '!isComplete(copy) || !this.#wasListed(copy, version)',
+    '!isComplete(replica) || !this.#wasListed(replica, version) || replica.from > version',
+    '!isComplete(replica) || !this.#wasListed(replica, version)',
   ]),
 ];

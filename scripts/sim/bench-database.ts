@@ -109,12 +109,12 @@ function spread(world: World, storage: number): void {
   for (let range = 1; range < RANGES; range++) admin({ admin: 'split', at: keyOf(range) });
   const { coordinators, storage: nodes } = databaseNodes({ storage });
   for (let range = 0; range < RANGES; range++)
-    for (let copy = 0; copy < 3; copy++) {
+    for (let replica = 0; replica < 3; replica++) {
       const wanted = [0, 1, 2].map((i) => nodes[(range + i * (storage / 3)) % storage]);
       const { state } = (world.node(coordinators[0] as number).program as CoordinatorView).machine!;
       const has = state.map
         .at(new TextEncoder().encode(keyOf(range)))!
-        .copies.map(({ server }) => state.servers.get(server)!.node);
+        .replicas.map(({ server }) => state.servers.get(server)!.node);
       const [from] = has.filter((node) => !wanted.includes(node));
       const [to] = wanted.filter((node) => !has.includes(node as number));
       if (from !== undefined && to !== undefined)
@@ -146,7 +146,7 @@ export async function moving(megabytes: number): Promise<{ seconds: number; comm
   world.run(SECOND);
   const state = () => (world.node(1).program as CoordinatorView).machine!.state;
   const nodes = () =>
-    state().map.ranges[0]!.copies.map(({ server }) => state().servers.get(server)!.node);
+    state().map.ranges[0]!.replicas.map(({ server }) => state().servers.get(server)!.node);
   const [from] = nodes();
   const to = [11, 12, 13, 14].find((node) => !nodes().includes(node));
   const command = { admin: 'move', key: 'data/', from, to };

@@ -52,9 +52,9 @@ export function* administer(client: DatabaseClient, call: AdminCall): Steps<Admi
   const key = utf8(call.admin === 'split' ? call.at : call.key);
   const range = yield* waitFor<Location | undefined>((resume) => client.locate(key, resume));
   if (range === undefined) return 'no answer';
-  const { start, changed: basedOn, places } = range;
+  const { start, changed: basedOn, replicas } = range;
   if (call.admin === 'split') return yield* propose(client, { type: 'split', at: key, basedOn });
-  const leaves = places.find(({ node }) => node === call.from)?.server;
+  const leaves = replicas.find(({ node }) => node === call.from)?.server;
   if (leaves === undefined) return 'no such copy';
   if (call.admin === 'leave')
     return yield* propose(client, { type: 'leave', start, basedOn, server: leaves });

@@ -76,7 +76,7 @@ export function* compareReplicas(
     if (location === undefined) break;
     if (location.changed > readPoint.version) continue;
     const span = { start, end: location.end };
-    const nodes = new Set(location.places.filter(({ serves }) => serves).map(({ node }) => node));
+    const nodes = new Set(location.replicas.filter(({ serves }) => serves).map(({ node }) => node));
     const held = new HeldVersion(client, readPoint, span);
     // If no replica takes the hold, the reads find out why.
     yield* held.take([...nodes]);

@@ -202,8 +202,8 @@ export class DatabaseClient implements ClientContext {
     if (location === undefined) return undefined;
     const ageTicks = this.nowTicks - (this.#locatedAtTicks.get(location) ?? 0);
     if (ageTicks < REFRESH_TIMEOUTS * this.timeoutTicks) return location;
-    const { places } = location;
-    const healthy = places.filter(({ node, serves }) => serves && !this.replicas.hasFailed(node));
+    const { replicas } = location;
+    const healthy = replicas.filter(({ node, serves }) => serves && !this.replicas.hasFailed(node));
     if (healthy.length < REPLICAS_EXPECTED) {
       this.#locatedAtTicks.set(location, this.nowTicks);
       this.locate(key, () => {}, before);
@@ -323,7 +323,7 @@ export class DatabaseClient implements ClientContext {
 }
 
 function locationOf({ start, end, changed, places }: MessageOf<'located'>): Location {
-  return { start: copyOf(start), end: end && copyOf(end), changed, places };
+  return { start: copyOf(start), end: end && copyOf(end), changed, replicas: places };
 }
 
 /** Copies the key out of the message buffer. */

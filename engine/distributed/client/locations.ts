@@ -5,13 +5,13 @@
 
 import { compareBytes, copyOf } from '../../base/bytes.ts';
 import { isBefore, type KeySpan, spansMeet } from '../../lsm/key-span.ts';
-import type { Place } from '../messages.ts';
+import type { ReplicaLocation } from '../messages.ts';
 import type { Version } from '../records.ts';
 
 export interface Location extends KeySpan {
   /** The version that changed the range last. */
   readonly changed: Version;
-  readonly places: readonly Place[];
+  readonly replicas: readonly ReplicaLocation[];
 }
 
 /** The capacity of the cache. */

@@ -11,7 +11,7 @@ import { copyOf } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { isBefore, isOneKey, type KeySpan, successor } from '../../lsm/key-span.ts';
-import type { EntryForm, MessageOf, Place, ReadPoint, ReadRequest } from '../messages.ts';
+import type { EntryForm, MessageOf, ReadPoint, ReadRequest, ReplicaLocation } from '../messages.ts';
 import type { Done } from './context.ts';
 import type { Location, Locations } from './locations.ts';
 import { PageAttempts } from './page-attempts.ts';
@@ -58,7 +58,7 @@ export class RangeRead {
   readonly #range: PageRange;
   readonly #readPoint: ReadPoint;
   readonly #attempts: PageAttempts<PageResult>;
-  #untried: Place[] = [];
+  #untried: ReplicaLocation[] = [];
   #isTooOld = false;
 
   constructor(client: ReadContext, range: PageRange, readPoint: ReadPoint, done: Done<PageResult>) {
@@ -89,33 +89,35 @@ export class RangeRead {
   /** Tries the preferred replicas from a random one on, then the avoided ones, then the rest. */
   #readFrom(location: Location): void {
     const { replicas } = this.#client;
-    const { places } = location;
-    const serving = places.filter(({ serves }) => serves);
+    const all = location.replicas;
+    const serving = all.filter(({ serves }) => serves);
     const preferred = replicas.preferred(serving);
-    const first = Math.max(0, places.indexOf(replicas.choose(preferred) as Place));
-    const rank = (place: Place): number => (preferred.includes(place) ? 0 : place.serves ? 1 : 2);
-    this.#untried = [...places.slice(first), ...places.slice(0, first)]
+    const first = Math.max(0, all.indexOf(replicas.choose(preferred) as ReplicaLocation));
+    const rank = (replica: ReplicaLocation): number =>
+      preferred.includes(replica) ? 0 : replica.serves ? 1 : 2;
+    this.#untried = [...all.slice(first), ...all.slice(0, first)]
       .filter(({ node }) => node !== 0 && node !== this.#range.without)
       .sort((a, b) => rank(a) - rank(b));
     this.#isTooOld = false;
     const read = requestFor(this.#range, location, this.#readPoint);
     this.#tryNext(location, read);
-    for (const place of this.#untried) if (rank(place) === 1) replicas.probe(place.node, read);
+    for (const replica of this.#untried)
+      if (rank(replica) === 1) replicas.probe(replica.node, read);
   }
 
   #tryNext(location: Location, read: ReadRequest): void {
-    const place = this.#untried.shift();
-    if (place === undefined) {
+    const replica = this.#untried.shift();
+    if (replica === undefined) {
       this.#exhausted(location);
       return;
     }
     const { locations } = this.#client;
-    this.#attempts.tryReplica(place.node, read, {
+    this.#attempts.tryReplica(replica.node, read, {
       responded: (page, isLate) => {
         if (page.outcome === 'ok') this.#attempts.finish(pageOf(page, this.#range, location));
         else if (!isLate) {
           if (page.outcome === 'too old') this.#isTooOld = true;
-          else if (place.serves) locations.forget(location);
+          else if (replica.serves) locations.forget(location);
           this.#tryNext(location, read);
         }
       },
@@ -126,7 +128,7 @@ export class RangeRead {
   #exhausted(location: Location): void {
     const { calls, locations, nowTicks } = this.#client;
     locations.forget(location);
-    const replicas = location.places.map(({ node }) => node);
+    const replicas = location.replicas.map(({ node }) => node);
     if (this.#isTooOld) this.#attempts.fail({ outcome: 'too old' });
     else if (this.#attempts.isOverdue) this.#attempts.fail({ outcome: 'no answer', replicas });
     else calls.later(nowTicks, () => this.#locate());

@@ -86,7 +86,7 @@ export class RangeWatch {
       locations.forget(location);
       this.#giveUp();
     };
-    const node = replicas.choose(location.places.filter(({ serves }) => serves))?.node;
+    const node = replicas.choose(location.replicas.filter(({ serves }) => serves))?.node;
     if (node === undefined) {
       relocate();
       return undefined;

@@ -83,7 +83,7 @@ export class KeyWatch implements MonitoredWatch {
   #register(location: Location): void {
     if (this.#isOver) return;
     const { calls, locations, nowTicks, replicas, watches } = this.#client;
-    const node = replicas.choose(location.places.filter(({ serves }) => serves))?.node ?? 0;
+    const node = replicas.choose(location.replicas.filter(({ serves }) => serves))?.node ?? 0;
     const relocate = (): void => {
       locations.forget(location);
       this.move();

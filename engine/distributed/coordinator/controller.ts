@@ -17,8 +17,8 @@ import { hasFailed, liveReplicas, type Observation } from './health.ts';
 import { hasReplica, isBeingCopied, type Range } from './range-map.ts';
 
 export interface ControllerOptions {
-  /** The replication factor. Default 3. */
-  readonly copies: number;
+  /** The number of replicas of each range. Default 3. */
+  readonly replicationFactor: number;
   /** A server that sends nothing for this long is considered failed. Default 3 s. */
   readonly silentTicks: number;
   /** A larger range is split. Default 16 MiB. */
@@ -66,8 +66,8 @@ class Controller {
 
   /** Cancels a join whose server has failed. */
   abandon(): LogRecord | undefined {
-    for (const { start, changed, copies } of this.#ranges) {
-      const gone = copies.find(({ serves, server }) => !serves && this.#hasFailed(server));
+    for (const { start, changed, replicas } of this.#ranges) {
+      const gone = replicas.find(({ serves, server }) => !serves && this.#hasFailed(server));
       if (gone !== undefined)
         return { type: 'leave', start, basedOn: changed, server: gone.server };
     }
@@ -77,9 +77,9 @@ class Controller {
   /** Drops the worst replica of a range that has too many. */
   dropSurplus(): LogRecord | undefined {
     for (const range of this.#ranges) {
-      const { start, changed, copies } = range;
-      if (copies.length <= this.#options.copies || isBeingCopied(range)) continue;
-      const server = this.#worst(copies.map((copy) => copy.server));
+      const { start, changed, replicas } = range;
+      if (replicas.length <= this.#options.replicationFactor || isBeingCopied(range)) continue;
+      const server = this.#worst(replicas.map((replica) => replica.server));
       return { type: 'leave', start, basedOn: changed, server };
     }
     return undefined;
@@ -92,16 +92,16 @@ class Controller {
       .map((range) => ({ range, live: liveReplicas(this.#view, range, this.#options.silentTicks) }))
       .sort((a, b) => a.live - b.live);
     for (const { range, live } of byRisk) {
-      const { start, changed, copies } = range;
+      const { start, changed, replicas } = range;
       // A join without a source would occupy one of the few move slots indefinitely.
       if (isBeingCopied(range) || live === 0) continue;
-      const servers = copies.map(({ server }) => server);
+      const servers = replicas.map(({ server }) => server);
       const failed = servers.find((id) => this.#hasFailed(id));
       const unwanted = failed ?? servers.find((id) => !this.#eligible.has(id)) ?? 0;
-      if (copies.length >= this.#options.copies && unwanted === 0) continue;
+      if (replicas.length >= this.#options.replicationFactor && unwanted === 0) continue;
       const server = this.#idlestWithout(range);
       if (server === undefined) continue;
-      const replaces = copies.length >= this.#options.copies ? unwanted : 0;
+      const replaces = replicas.length >= this.#options.replicationFactor ? unwanted : 0;
       return { type: 'join', start, basedOn: changed, server, replaces };
     }
     return undefined;
@@ -134,7 +134,7 @@ class Controller {
     const [replaces, had] = busiest;
     if (had < BURDEN_MIN) return undefined;
     for (const range of this.#ranges) {
-      const servers = range.copies.map((copy) => copy.server);
+      const servers = range.replicas.map((replica) => replica.server);
       if (!servers.includes(replaces) || servers.includes(server) || isBeingCopied(range)) continue;
       const load = this.#loadOf(range);
       const burden = load === undefined ? 0 : this.#burden(load);
@@ -180,9 +180,9 @@ class Controller {
   }
 
   /** Returns the report of the busiest replica, ignoring the outdated reports of failed servers. */
-  #loadOf({ start, copies }: Range): RangeLoad | undefined {
+  #loadOf({ start, replicas }: Range): RangeLoad | undefined {
     let most: RangeLoad | undefined;
-    for (const { server } of copies) {
+    for (const { server } of replicas) {
       if (this.#hasFailed(server)) continue;
       const load = findLoad(this.#view.reports.get(server)?.loads ?? [], start);
       if (load === undefined) continue;
@@ -219,6 +219,6 @@ function findLoad(loads: readonly RangeLoad[], start: Uint8Array): RangeLoad | u
 }
 
 function haveSameServers(a: Range, b: Range): boolean {
-  const has = (server: ServerId) => b.copies.some((copy) => copy.server === server);
-  return a.copies.length === b.copies.length && a.copies.every(({ server }) => has(server));
+  const has = (server: ServerId) => b.replicas.some((replica) => replica.server === server);
+  return a.replicas.length === b.replicas.length && a.replicas.every(({ server }) => has(server));
 }

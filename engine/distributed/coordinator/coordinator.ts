@@ -11,7 +11,10 @@ import { COORDINATOR_MACHINE, type CoordinatorMachine } from './machine.ts';
 import { CoordinatorRequestHandler, type RequestHandlerOptions } from './request-handler.ts';
 
 /** The options of a coordinator, which must be the same on all of them. */
-export interface CoordinatorOptions extends ServerOptions, Partial<RequestHandlerOptions> {}
+export interface CoordinatorOptions extends ServerOptions, Partial<RequestHandlerOptions> {
+  /** @deprecated Renamed to `replicationFactor`, which it overrides. */
+  readonly copies?: number;
+}
 
 /** A read-only view of a coordinator. */
 export type CoordinatorView = ServerView<CoordinatorMachine, CoordinatorRequestHandler>;
@@ -26,7 +29,7 @@ const DEFAULTS: RequestHandlerOptions = {
   dutyTicks: 100 * TICKS_PER_MS,
   windowTicks: 5_000 * TICKS_PER_MS,
   sessionMs: SESSION_MS,
-  copies: 3,
+  replicationFactor: 3,
   silentTicks: 3_000 * TICKS_PER_MS,
   rangeBytesMax: 16 << 20,
   rangePerSecondMax: 1_000,
@@ -51,6 +54,7 @@ export function coordinator(
   options: CoordinatorOptions,
 ): (environment: NodeEnvironment) => CoordinatorView {
   const handlerOptions = { ...DEFAULTS, ...options };
+  if (options.copies !== undefined) handlerOptions.replicationFactor = options.copies;
   const service: Service<CoordinatorMachine, DatabaseMessage, CoordinatorRequestHandler> = {
     machine: COORDINATOR_MACHINE,
     codec: DATABASE_CODEC,

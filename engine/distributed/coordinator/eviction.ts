@@ -33,7 +33,7 @@ export function evictions(seen: Observation, options: EvictionOptions): readonly
     !current.has(id) || servers.get(id)?.isDraining === true;
   const evicted = tail.bytes > tailBytesMax / 2 ? failed : failed.filter(isRetired);
   return map.ranges.flatMap((range): Eviction[] => {
-    const replica = range.copies.find(({ server }) => evicted.includes(server));
+    const replica = range.replicas.find(({ server }) => evicted.includes(server));
     if (replica === undefined) return [];
     if (liveReplicas(seen, range, silentTicks) < SPARED_SERVING_MIN) return [];
     return [{ type: 'leave', start: range.start, basedOn: range.changed, server: replica.server }];

@@ -52,8 +52,8 @@ export function hasFailed(seen: Observation, server: ServerId, silentTicks: numb
 }
 
 /** Counts the complete replicas of a range that are on healthy servers. */
-export function liveReplicas(seen: Observation, { copies }: Range, silentTicks: number): number {
-  return copies.filter(
+export function liveReplicas(seen: Observation, { replicas }: Range, silentTicks: number): number {
+  return replicas.filter(
     ({ server, serves }) => serves && healthOf(seen, server, silentTicks) === 'healthy',
   ).length;
 }

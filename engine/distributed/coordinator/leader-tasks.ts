@@ -27,7 +27,7 @@ export interface LeaderTaskOptions extends ControllerOptions, EvictionOptions {
   readonly windowTicks: number;
   /** The idle timeout of a session. Default 10 minutes. */
   readonly sessionMs: number;
-  /** The number of storage servers needed for the first range map. Default: `copies`. */
+  /** The storage servers needed for the first range map. Default: `replicationFactor`. */
   readonly founders?: number;
 }
 
@@ -126,9 +126,11 @@ export class LeaderTasks {
 
   /** Only servers that have pulled count, because a pull proves that the server ID is on disk. */
   #found({ servers }: CoordinatorState): readonly LogRecord[] {
-    const { copies, founders = copies } = this.#options;
+    const { replicationFactor, founders = replicationFactor } = this.#options;
     const ids = [...servers.keys()].filter((id) => this.#reports.has(id));
-    return ids.length < founders ? [] : [{ type: 'found', servers: ids.slice(0, copies) }];
+    return ids.length < founders
+      ? []
+      : [{ type: 'found', servers: ids.slice(0, replicationFactor) }];
   }
 
   /** The floor rises at most ten times per window, and only after writes. */
@@ -165,6 +167,6 @@ export class LeaderTasks {
 /** Returns the servers that hold or are copying a replica. */
 function listed({ map }: CoordinatorState): ReadonlySet<ServerId> {
   const ids = new Set<ServerId>();
-  for (const { copies } of map.ranges) for (const { server } of copies) ids.add(server);
+  for (const { replicas } of map.ranges) for (const { server } of replicas) ids.add(server);
   return ids;
 }

@@ -24,7 +24,7 @@ import { spansMeet } from '../../lsm/key-span.ts';
 import type { LogRecord, ServerId, Version } from '../records.ts';
 
 /** One server's replica of a range. */
-export interface Copy {
+export interface Replica {
   readonly server: ServerId;
   /** False while the replica is being copied. */
   readonly serves: boolean;
@@ -35,7 +35,7 @@ export interface Copy {
 }
 
 /** A server that had a replica until some version. */
-export interface FormerCopy {
+export interface FormerReplica {
   readonly server: ServerId;
   readonly until: Version;
 }
@@ -43,8 +43,16 @@ export interface FormerCopy {
 export interface Range extends KeySpan {
   /** The version at which the range last changed. */
   readonly changed: Version;
-  readonly copies: readonly Copy[];
-  readonly former: readonly FormerCopy[];
+  readonly replicas: readonly Replica[];
+  /** @deprecated Renamed to `replicas`. */
+  readonly copies: readonly Replica[];
+  readonly former: readonly FormerReplica[];
+}
+
+export type RangeFields = Omit<Range, 'copies'>;
+
+function withAlias(range: RangeFields): Range {
+  return { ...range, copies: range.replicas };
 }
 
 /** The effect of a range map change on one server. */
@@ -73,8 +81,8 @@ export class RangeMap {
   /** Cached until the next change. */
   #concerned: ReadonlySet<ServerId> | undefined;
 
-  constructor(ranges: readonly Range[] = []) {
-    this.#ranges = [...ranges];
+  constructor(ranges: readonly RangeFields[] = []) {
+    this.#ranges = ranges.map(withAlias);
   }
 
   get ranges(): readonly Range[] {
@@ -100,7 +108,7 @@ export class RangeMap {
     for (let i = this.#indexOf(span.start); i < this.#ranges.length; i++) {
       const range = this.#ranges[i] as Range;
       if (!spansMeet(range, span)) return;
-      for (const { server } of range.copies) into.add(server);
+      for (const { server } of range.replicas) into.add(server);
     }
   }
 
@@ -108,8 +116,8 @@ export class RangeMap {
    * Reports whether the server has a replica, complete or not, that joined at or before `version`.
    */
   countsOn(server: ServerId, version: Version): boolean {
-    return this.#ranges.some(({ copies }) =>
-      copies.some((copy) => copy.server === server && copy.joined <= version),
+    return this.#ranges.some(({ replicas }) =>
+      replicas.some((replica) => replica.server === server && replica.joined <= version),
     );
   }
 
@@ -117,8 +125,8 @@ export class RangeMap {
   get concerned(): ReadonlySet<ServerId> {
     if (this.#concerned !== undefined) return this.#concerned;
     const servers = new Set<ServerId>();
-    for (const { copies, former } of this.#ranges)
-      for (const { server } of [...copies, ...former]) servers.add(server);
+    for (const { replicas, former } of this.#ranges)
+      for (const { server } of [...replicas, ...former]) servers.add(server);
     this.#concerned = servers;
     return servers;
   }
@@ -154,14 +162,14 @@ export class RangeMap {
 
   #found(servers: readonly ServerId[], version: Version): readonly RoleChange[] {
     if (this.#ranges.length > 0 || servers.length === 0) return NOTHING;
-    const copies = servers.map((server) => ({
+    const replicas = servers.map((server) => ({
       server,
       serves: true,
       joined: version,
       replaces: 0,
     }));
     const all = { start: EMPTY_BYTES, end: undefined };
-    this.#ranges = [{ ...all, changed: version, copies, former: [] }];
+    this.#ranges = [withAlias({ ...all, changed: version, replicas, former: [] })];
     return servers.map((server) => ({ ...all, server, role: 'founds' }));
   }
 
@@ -170,27 +178,27 @@ export class RangeMap {
     const range = this.#unchangedRange(record.start, record.basedOn);
     if (range === undefined || hasReplica(range, server)) return NOTHING;
     if (replaces !== 0 && !hasReplica(range, replaces)) return NOTHING;
-    const copy = { server, serves: false, joined: version, replaces };
-    this.#put({ ...range, changed: version, copies: [...range.copies, copy] });
+    const replica = { server, serves: false, joined: version, replaces };
+    this.#put({ ...range, changed: version, replicas: [...range.replicas, replica] });
     return [{ server, role: 'joins', start: range.start, end: range.end }];
   }
 
   #serve(record: Extract<MapRecord, { type: 'serve' }>, version: Version): readonly RoleChange[] {
     const range = this.#startingAt(record.start);
-    const copy = range?.copies.find(({ server }) => server === record.server);
-    if (range === undefined || copy?.serves !== false || copy.joined !== record.joined)
+    const replica = range?.replicas.find(({ server }) => server === record.server);
+    if (range === undefined || replica?.serves !== false || replica.joined !== record.joined)
       return NOTHING;
     const { start, end } = range;
-    const copies = range.copies.map((one) =>
-      one === copy ? { ...copy, serves: true, replaces: 0 } : one,
+    const replicas = range.replicas.map((one) =>
+      one === replica ? { ...replica, serves: true, replaces: 0 } : one,
     );
-    const changed = { ...range, changed: version, copies };
-    const serves = { server: copy.server, role: 'serves', start, end } as const;
-    if (!hasReplica(range, copy.replaces)) {
+    const changed = { ...range, changed: version, replicas };
+    const serves = { server: replica.server, role: 'serves', start, end } as const;
+    if (!hasReplica(range, replica.replaces)) {
       this.#put(changed);
       return [serves];
     }
-    return [serves, this.#removeReplica(changed, copy.replaces, version)];
+    return [serves, this.#removeReplica(changed, replica.replaces, version)];
   }
 
   #leave(record: Extract<MapRecord, { type: 'leave' }>, version: Version): readonly RoleChange[] {
@@ -201,9 +209,9 @@ export class RangeMap {
   }
 
   #removeReplica(range: Range, server: ServerId, version: Version): RoleChange {
-    const copies = range.copies.filter((copy) => copy.server !== server);
+    const replicas = range.replicas.filter((replica) => replica.server !== server);
     const former = latestPerServer([...range.former, { server, until: version }]);
-    this.#put({ ...range, copies, former });
+    this.#put({ ...range, replicas, former });
     return { server, role: 'leaves', start: range.start, end: range.end };
   }
 
@@ -234,8 +242,8 @@ export class RangeMap {
     if (left.changed !== record.leftBasedOn || right.changed !== record.rightBasedOn)
       return NOTHING;
     const isAlike =
-      left.copies.length === right.copies.length &&
-      left.copies.every(({ server }) => hasReplica(right, server));
+      left.replicas.length === right.replicas.length &&
+      left.replicas.every(({ server }) => hasReplica(right, server));
     if (!isAlike || isBeingCopied(left) || isBeingCopied(right)) return NOTHING;
     const former = latestPerServer([...left.former, ...right.former]);
     this.#ranges.splice(index - 1, 2, { ...left, end: right.end, changed: version, former });
@@ -254,7 +262,7 @@ export class RangeMap {
   }
 
   #put(range: Range): void {
-    this.#ranges[this.#indexOf(range.start)] = range;
+    this.#ranges[this.#indexOf(range.start)] = withAlias(range);
   }
 
   #indexOf(key: Uint8Array): number {
@@ -272,29 +280,31 @@ export class RangeMap {
 /** Returns the same role change for every replica of a range. */
 function roleChanges(
   { start, end }: KeySpan,
-  { copies }: Range,
+  { replicas }: Range,
   role: RoleChange['role'],
 ): RoleChange[] {
-  return copies.map(({ server }) => ({ server, role, start, end }));
+  return replicas.map(({ server }) => ({ server, role, start, end }));
 }
 
 /** Keeps only each server's latest entry, so that repeated splits and merges add no duplicates. */
-function latestPerServer(all: readonly FormerCopy[]): FormerCopy[] {
+function latestPerServer(all: readonly FormerReplica[]): FormerReplica[] {
   const last = new Map<ServerId, Version>();
   for (const { server, until } of all) last.set(server, Math.max(until, last.get(server) ?? 0));
   return [...last].map(([server, until]) => ({ server, until }));
 }
 
-export function hasReplica({ copies }: Range, server: ServerId): boolean {
-  return copies.some((copy) => copy.server === server);
+export function hasReplica({ replicas }: Range, server: ServerId): boolean {
+  return replicas.some((replica) => replica.server === server);
 }
 
 /** Requires two other serving replicas, because one may have lost its disk undetected. */
-function canSpare({ copies }: Range, server: ServerId): boolean {
-  const serving = copies.filter(({ serves }) => serves);
-  return !serving.some((copy) => copy.server === server) || serving.length > SPARED_SERVING_MIN;
+function canSpare({ replicas }: Range, server: ServerId): boolean {
+  const serving = replicas.filter(({ serves }) => serves);
+  return (
+    !serving.some((replica) => replica.server === server) || serving.length > SPARED_SERVING_MIN
+  );
 }
 
-export function isBeingCopied({ copies }: Range): boolean {
-  return copies.some(({ serves }) => !serves);
+export function isBeingCopied({ replicas }: Range): boolean {
+  return replicas.some(({ serves }) => !serves);
 }

@@ -310,14 +310,14 @@ export class CoordinatorRequestHandler
       this.#refuse({ from, request }, 'starting');
       return;
     }
-    const { start, end, changed, copies, former } = range;
-    const place = (server: ServerId, serves: boolean) => {
+    const { start, end, changed, replicas, former } = range;
+    const locationOf = (server: ServerId, serves: boolean) => {
       const node = servers.get(server)?.node ?? 0;
       return { server, node, serves };
     };
-    const places = copies.map(({ server, serves }) => place(server, serves));
+    const places = replicas.map(({ server, serves }) => locationOf(server, serves));
     for (const { server } of former)
-      if (!places.some((known) => known.server === server)) places.push(place(server, false));
+      if (!places.some((known) => known.server === server)) places.push(locationOf(server, false));
     this.#outbox.send(from, { type: 'located', request, start, end, changed, places });
   }
 

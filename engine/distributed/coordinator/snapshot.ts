@@ -53,7 +53,7 @@ const RANGES = list(
     start: copiedKey,
     end: optional(copiedKey),
     changed: u64(),
-    copies: list(struct({ server: u64(), joined: u64(), replaces: u64(), serves: flag() })),
+    replicas: list(struct({ server: u64(), joined: u64(), replaces: u64(), serves: flag() })),
     former: list(struct({ server: u64(), until: u64() })),
   }),
 );

@@ -48,6 +48,7 @@ export interface RangeView {
   readonly start: string;
   readonly end: string | null;
   readonly changed: Version;
+  /** The replicas of the range. */
   readonly copies: readonly {
     readonly server: ServerId;
     readonly serves: boolean;
@@ -101,7 +102,7 @@ export function systemEntries(view: object, path = '/system'): SystemEntry[] {
 export function viewOf(
   seen: Observation,
   raft: RaftStatus,
-  { copies: replicationFactor, silentTicks, tailBytesMax }: LeaderTaskOptions,
+  { replicationFactor, silentTicks, tailBytesMax }: LeaderTaskOptions,
   clockAheadMs: number,
 ): Required<DatabaseView> {
   const { version, floor, tail, sessions, map, servers } = seen.state;
@@ -110,7 +111,7 @@ export function viewOf(
     start: show(range.start),
     end: range.end === undefined ? null : show(range.end),
     changed: range.changed,
-    copies: range.copies.map(({ server, serves }) => ({ server, serves, node: nodeOf(server) })),
+    copies: range.replicas.map(({ server, serves }) => ({ server, serves, node: nodeOf(server) })),
     liveReplicas: liveReplicas(seen, range, silentTicks),
   }));
   return {

@@ -55,9 +55,9 @@ export class Replica {
       this.isModified = true;
       this.damage.push(error);
     }
-    const copies = new RangeReplicas();
-    copies.recover(this.#store, this.version);
-    for (const { start, end, copiedTo, until } of copies.all) {
+    const replicas = new RangeReplicas();
+    replicas.recover(this.#store, this.version);
+    for (const { start, end, copiedTo, until } of replicas.all) {
       const version = Math.min(until, this.version);
       for (const span of this.#readableParts({ start, end: copiedTo ?? end }))
         this.fragments.push({ ...span, version, replica: this });

@@ -40,12 +40,12 @@ export class Loads {
   }
 
   /** Returns a new report once per interval, and otherwise undefined. */
-  take(copies: readonly KeySpan[], nowTicks: number): readonly RangeLoad[] | undefined {
+  take(replicas: readonly KeySpan[], nowTicks: number): readonly RangeLoad[] | undefined {
     const ticks = nowTicks - this.#sinceTicks;
     if (ticks < PERIOD_TICKS) return undefined;
     const perSecond = (this.#count * 1000 * TICKS_PER_MS) / ticks;
     const keys = this.#keys.sort(compareBytes);
-    this.known = copies.map((copy) => this.#loadOf(copy, keys, perSecond));
+    this.known = replicas.map((replica) => this.#loadOf(replica, keys, perSecond));
     this.#keys = [];
     this.#count = 0;
     this.#stride = 1;

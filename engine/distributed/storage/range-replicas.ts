@@ -19,7 +19,7 @@ import { keySpan } from '../fields.ts';
 import type { Version } from '../records.ts';
 import { COPY_PREFIX, userSpan } from './keys.ts';
 
-export interface StoredCopy extends KeySpan {
+export interface StoredReplica extends KeySpan {
   /** The version of the join, which distinguishes this replica from earlier ones of the range. */
   readonly joined: Version;
   /** The keys before this one have been copied. Undefined if the replica is complete. */
@@ -36,13 +36,13 @@ const STILL_LISTED = Number.POSITIVE_INFINITY;
 
 export class RangeReplicas {
   /** Sorted by start key, and disjoint. */
-  #replicas: readonly StoredCopy[] = [];
+  #replicas: readonly StoredReplica[] = [];
   /** The spans that receive new writes: the copied parts of the listed replicas. */
   writableSpans: readonly KeySpan[] = [];
   /** The next replica that needs to be fetched. */
-  incomplete: StoredCopy | undefined;
+  incomplete: StoredReplica | undefined;
   /** The first complete replica that the range map does not yet count as complete. */
-  unclaimed: StoredCopy | undefined;
+  unclaimed: StoredReplica | undefined;
   readonly #checksMap: boolean;
 
   /** @param checksMap if false, replicas keep serving after they leave (see `StorageOptions`) */
@@ -50,25 +50,28 @@ export class RangeReplicas {
     this.#checksMap = checksMap;
   }
 
-  get all(): readonly StoredCopy[] {
+  get all(): readonly StoredReplica[] {
     return this.#replicas;
   }
 
   /** Loads the descriptors from the store. Complete replicas can serve from `version` on. */
   recover(store: Store, version: Version): void {
     const scan = store.scan({ prefix: COPY_PREFIX });
-    const found: StoredCopy[] = [];
-    while (scan.next()) found.push(decodeCopy(scan.value));
+    const found: StoredReplica[] = [];
+    while (scan.next()) found.push(decodeReplica(scan.value));
     scan.close();
-    this.#set(found.map((copy) => (isComplete(copy) ? { ...copy, from: version } : copy)));
+    this.#set(
+      found.map((replica) => (isComplete(replica) ? { ...replica, from: version } : replica)),
+    );
   }
 
   /** Returns the replica that can serve all of `span` at `version`, or the reason that none can. */
-  findServing(span: KeySpan, version: Version): StoredCopy | 'too old' | 'moved' {
+  findServing(span: KeySpan, version: Version): StoredReplica | 'too old' | 'moved' {
     let isHeld = false;
-    for (const copy of this.#replicas) {
-      if (!isComplete(copy) || !this.#wasListed(copy, version) || !contains(copy, span)) continue;
-      if (copy.from <= version) return copy;
+    for (const replica of this.#replicas) {
+      if (!isComplete(replica) || !this.#wasListed(replica, version) || !contains(replica, span))
+        continue;
+      if (replica.from <= version) return replica;
       isHeld = true;
     }
     return isHeld ? 'too old' : 'moved';
@@ -77,9 +80,10 @@ export class RangeReplicas {
   /** Returns the spans that can be served at `version`, merging adjacent ones. */
   spansAt(version: Version): readonly KeySpan[] {
     const parts: KeySpan[] = [];
-    for (const copy of this.#replicas) {
-      if (!isComplete(copy) || !this.#wasListed(copy, version) || copy.from > version) continue;
-      const { start, end } = copy;
+    for (const replica of this.#replicas) {
+      if (!isComplete(replica) || !this.#wasListed(replica, version) || replica.from > version)
+        continue;
+      const { start, end } = replica;
       const before = parts.at(-1);
       if (before?.end === undefined || !equalBytes(before.end, start)) parts.push({ start, end });
       else parts[parts.length - 1] = { start: before.start, end };
@@ -87,7 +91,7 @@ export class RangeReplicas {
     return parts;
   }
 
-  #wasListed({ until }: StoredCopy, version: Version): boolean {
+  #wasListed({ until }: StoredReplica, version: Version): boolean {
     return version < until || !this.#checksMap;
   }
 
@@ -102,18 +106,18 @@ export class RangeReplicas {
     batch: Batch,
   ): 'forgotten' | undefined {
     const here = this.#replicas.find(
-      (copy) => copy.until === STILL_LISTED && contains(copy, { start, end }),
+      (replica) => replica.until === STILL_LISTED && contains(replica, { start, end }),
     );
     switch (role) {
       case 'founds':
         this.#put(
-          { ...newCopy({ start, end }, version), copiedTo: undefined, serves: true },
+          { ...newReplica({ start, end }, version), copiedTo: undefined, serves: true },
           batch,
         );
         break;
       case 'joins':
         this.#forget({ start, end }, batch);
-        this.#put(newCopy({ start, end }, version), batch);
+        this.#put(newReplica({ start, end }, version), batch);
         break;
       case 'leaves':
         if (here !== undefined) this.#leave(here, version, batch);
@@ -135,85 +139,93 @@ export class RangeReplicas {
   }
 
   /** Records that the replica has been fetched up to `copiedTo`. */
-  advance(copy: StoredCopy, copiedTo: Uint8Array | undefined, from: Version, batch: Batch): void {
-    this.#put({ ...copy, copiedTo, from }, batch);
+  advance(
+    replica: StoredReplica,
+    copiedTo: Uint8Array | undefined,
+    from: Version,
+    batch: Batch,
+  ): void {
+    this.#put({ ...replica, copiedTo, from }, batch);
   }
 
   /** Deletes the replicas that no reader can see because they left at or before `oldest`. */
   dropBefore(oldest: Version, batch: Batch): void {
-    for (const copy of this.#replicas) {
-      if (copy.until > oldest) continue;
-      this.#remove(copy, batch);
-      deleteUserRange(copy, batch);
+    for (const replica of this.#replicas) {
+      if (replica.until > oldest) continue;
+      this.#remove(replica, batch);
+      deleteUserRange(replica, batch);
     }
   }
 
   /** Deletes all replicas and their data, after the log has been trimmed past this server. */
   clear(batch: Batch): void {
-    for (const copy of this.#replicas) {
-      this.#remove(copy, batch);
-      deleteUserRange(copy, batch);
+    for (const replica of this.#replicas) {
+      this.#remove(replica, batch);
+      deleteUserRange(replica, batch);
     }
   }
 
   /** Removes whatever earlier replicas have left in `span`, because that data is outdated. */
   #forget(span: KeySpan, batch: Batch): void {
-    for (const copy of this.#replicas) {
-      if (intersect(copy, span) === undefined) continue;
-      this.#remove(copy, batch);
-      if (compareBytes(copy.start, span.start) < 0) this.#put({ ...copy, end: span.start }, batch);
-      if (span.end !== undefined && isBefore(span.end, copy.end))
-        this.#put({ ...copy, start: span.end }, batch);
+    for (const replica of this.#replicas) {
+      if (intersect(replica, span) === undefined) continue;
+      this.#remove(replica, batch);
+      if (compareBytes(replica.start, span.start) < 0)
+        this.#put({ ...replica, end: span.start }, batch);
+      if (span.end !== undefined && isBefore(span.end, replica.end))
+        this.#put({ ...replica, start: span.end }, batch);
     }
     deleteUserRange(span, batch);
   }
 
-  #leave(copy: StoredCopy, version: Version, batch: Batch): void {
-    if (isComplete(copy)) this.#put({ ...copy, until: version }, batch);
+  #leave(replica: StoredReplica, version: Version, batch: Batch): void {
+    if (isComplete(replica)) this.#put({ ...replica, until: version }, batch);
     else {
-      this.#remove(copy, batch);
-      deleteUserRange(copy, batch);
+      this.#remove(replica, batch);
+      deleteUserRange(replica, batch);
     }
   }
 
   #merge(start: Uint8Array, batch: Batch): void {
     const right = this.#replicas.find(
-      (copy) => copy.until === STILL_LISTED && equalBytes(copy.start, start),
+      (replica) => replica.until === STILL_LISTED && equalBytes(replica.start, start),
     );
     const left = this.#replicas.find(
-      (copy) =>
-        copy.until === STILL_LISTED && copy.end !== undefined && equalBytes(copy.end, start),
+      (replica) =>
+        replica.until === STILL_LISTED &&
+        replica.end !== undefined &&
+        equalBytes(replica.end, start),
     );
     if (left === undefined || right === undefined) return;
     this.#remove(right, batch);
     this.#put({ ...left, end: right.end, from: Math.max(left.from, right.from) }, batch);
   }
 
-  #put(copy: StoredCopy, batch: Batch): void {
-    const others = this.#replicas.filter((other) => !isSame(other, copy));
-    this.#set([...others, copy].sort((a, b) => compareBytes(a.start, b.start)));
-    batch.put(keyOf(copy), encodeCopy(copy));
+  #put(replica: StoredReplica, batch: Batch): void {
+    const others = this.#replicas.filter((other) => !isSame(other, replica));
+    this.#set([...others, replica].sort((a, b) => compareBytes(a.start, b.start)));
+    batch.put(keyOf(replica), encodeReplica(replica));
   }
 
-  #remove(copy: StoredCopy, batch: Batch): void {
-    this.#set(this.#replicas.filter((other) => other !== copy));
-    batch.delete(keyOf(copy));
+  #remove(replica: StoredReplica, batch: Batch): void {
+    this.#set(this.#replicas.filter((other) => other !== replica));
+    batch.delete(keyOf(replica));
   }
 
   /** Precomputes the derived fields, which are read in every step but rarely change. */
-  #set(copies: readonly StoredCopy[]): void {
-    this.#replicas = copies;
-    const listed = copies.filter(({ until }) => until === STILL_LISTED);
+  #set(replicas: readonly StoredReplica[]): void {
+    this.#replicas = replicas;
+    const listed = replicas.filter(({ until }) => until === STILL_LISTED);
     this.writableSpans = listed.map(({ start, end, copiedTo }) => ({
       start,
       end: copiedTo ?? end,
     }));
-    this.incomplete = listed.find((copy) => !isComplete(copy));
-    this.unclaimed = listed.find((copy) => isComplete(copy) && !copy.serves);
+    this.incomplete = listed.find((replica) => !isComplete(replica));
+    this.unclaimed = listed.find((replica) => isComplete(replica) && !replica.serves);
   }
 }
 
-function isComplete({ copiedTo }: StoredCopy): boolean {
+function isComplete({ copiedTo }: StoredReplica): boolean {
   return copiedTo === undefined;
 }
 
@@ -231,12 +243,12 @@ export function contains(outer: KeySpan, { start, end }: KeySpan): boolean {
   return outer.end === undefined || (end !== undefined && compareBytes(end, outer.end) <= 0);
 }
 
-function newCopy(span: KeySpan, joined: Version): StoredCopy {
+function newReplica(span: KeySpan, joined: Version): StoredReplica {
   const { start } = span;
   return { ...span, joined, copiedTo: start, from: joined, until: STILL_LISTED, serves: false };
 }
 
-function isSame(a: StoredCopy, b: StoredCopy): boolean {
+function isSame(a: StoredReplica, b: StoredReplica): boolean {
   return a.joined === b.joined && equalBytes(a.start, b.start);
 }
 
@@ -247,13 +259,13 @@ function deleteUserRange(span: KeySpan, batch: Batch): void {
 
 const scratch = new ByteWriter(256);
 
-function keyOf({ joined, start }: StoredCopy): Uint8Array {
+function keyOf({ joined, start }: StoredReplica): Uint8Array {
   scratch.clear();
   scratch.u64(joined);
   return concatBytes(COPY_PREFIX, scratch.written, start);
 }
 
-const descriptor: Field<StoredCopy> = struct({
+const descriptor: Field<StoredReplica> = struct({
   serves: flag(),
   ...keySpan,
   copiedTo: optional(bytes),
@@ -266,12 +278,12 @@ const descriptor: Field<StoredCopy> = struct({
   ),
 });
 
-function encodeCopy(copy: StoredCopy): Uint8Array {
+function encodeReplica(replica: StoredReplica): Uint8Array {
   scratch.clear();
-  descriptor.write(scratch, copy);
+  descriptor.write(scratch, replica);
   return scratch.take();
 }
 
-function decodeCopy(value: Uint8Array): StoredCopy {
+function decodeReplica(value: Uint8Array): StoredReplica {
   return descriptor.read(new ByteReader(copyOf(value)));
 }

@@ -147,15 +147,15 @@ export class Reads {
   #respond(from: NodeId, message: MessageOf<'read'>): void {
     const { replicas, versions, holds, clock, outbox, trace } = this.#parts;
     const { request, version, start, end } = message;
-    const copy = replicas.findServing({ start, end }, version);
+    const replica = replicas.findServing({ start, end }, version);
     // Values that were live before the store's clock time may already be gone.
-    const isThere = typeof copy !== 'string' && message.timeMs >= clock.ms;
+    const isThere = typeof replica !== 'string' && message.timeMs >= clock.ms;
     const kept = isThere ? versions.sequenceAt(version) : undefined;
     const sequence = kept ?? holds.sequenceAt(version, { start, end });
     const page = sequence === undefined ? undefined : this.#page(message, sequence);
     if (page === undefined) {
       // Clients of every release respond to `moved` by trying another replica.
-      const outcome = copy === 'moved' || sequence !== undefined ? 'moved' : 'too old';
+      const outcome = replica === 'moved' || sequence !== undefined ? 'moved' : 'too old';
       this.counts.readsTurnedAway++;
       outbox.send(from, { type: 'page', request, outcome, more: false, entries: NOTHING });
       return;

@@ -24,7 +24,7 @@ import type { TailWrites } from '../coordinator/tail.ts';
 import type { ReadPoint } from '../messages.ts';
 import type { ServerId } from '../records.ts';
 import { applyWrites } from './apply-writes.ts';
-import type { RangeReplicas, StoredCopy } from './range-replicas.ts';
+import type { RangeReplicas, StoredReplica } from './range-replicas.ts';
 
 /** The storage server, as the fetcher sees it. */
 interface Host {
@@ -68,16 +68,16 @@ export class ReplicaFetcher {
 
   /** Requests the next page, and proposes `serve` for a replica that is complete and durable. */
   advance(): void {
-    const copy = this.#replicas.incomplete;
-    if (copy !== undefined && this.#since === undefined) this.#requestPage(copy);
+    const replica = this.#replicas.incomplete;
+    if (replica !== undefined && this.#since === undefined) this.#requestPage(replica);
     const complete = this.#replicas.unclaimed;
     if (complete !== undefined && !this.#isClaiming && this.#host.isDurable(this.#writtenTo))
       this.#claim(complete);
   }
 
-  #requestPage(copy: StoredCopy): void {
+  #requestPage(replica: StoredReplica): void {
     this.#since = [];
-    const { start, copiedTo = start, end } = copy;
+    const { start, copiedTo = start, end } = replica;
     const range = { start: copiedTo, end, reverse: false, limit: this.#limit };
     const sentAtTicks = this.#client.nowTicks;
     const options = { form: 'stored', without: this.#host.node } as const;
@@ -90,7 +90,7 @@ export class ReplicaFetcher {
       const now = this.#replicas.incomplete;
       // The range map may have changed while the request was in flight.
       const isWanted =
-        now?.joined === copy.joined &&
+        now?.joined === replica.joined &&
         equalBytes(now.start, start) &&
         equalBytes(now.copiedTo as Uint8Array, copiedTo);
       if (isWanted) this.#writePage(now, result.entries, rest, since);
@@ -104,20 +104,20 @@ export class ReplicaFetcher {
   }
 
   #writePage(
-    copy: StoredCopy,
+    replica: StoredReplica,
     entries: Uint8Array,
     rest: KeySpan | undefined,
     since: readonly TailWrites[],
   ): void {
-    const part = { start: copy.copiedTo as Uint8Array, end: rest?.start ?? copy.end };
+    const part = { start: replica.copiedTo as Uint8Array, end: rest?.start ?? replica.end };
     this.#writtenTo = this.#host.write((batch) => {
       applyWrites({ batch: entries, openEnded: [] }, [part], batch);
       for (const writes of since) applyWrites(writes, [part], batch);
-      this.#replicas.advance(copy, rest?.start, this.#host.readPoint().version, batch);
+      this.#replicas.advance(replica, rest?.start, this.#host.readPoint().version, batch);
     });
   }
 
-  #claim({ start, joined }: StoredCopy): void {
+  #claim({ start, joined }: StoredReplica): void {
     this.#isClaiming = true;
     const server = this.#host.id() as ServerId;
     this.#client.propose({ type: 'serve', start, server, joined }, () => {

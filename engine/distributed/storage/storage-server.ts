@@ -36,7 +36,7 @@ import { decodeNumbers, encodeNumbers, IDENTITY_KEY, PROGRESS_KEY } from './keys
 import { Loads } from './loads.ts';
 import { Maintenance } from './maintenance.ts';
 import { assertUnchanged } from './offline-changes.ts';
-import { RangeReplicas, type StoredCopy } from './range-replicas.ts';
+import { RangeReplicas, type StoredReplica } from './range-replicas.ts';
 import { Reads } from './reads.ts';
 import { ReplicaFetcher } from './replica-fetcher.ts';
 import { Supervisor } from './supervisor.ts';
@@ -103,7 +103,7 @@ class Storage implements SupervisedServer {
     this.#client = new DatabaseClient(options, environment.random.fork('client'), this.#outbox);
   }
 
-  get copies(): readonly StoredCopy[] {
+  get replicas(): readonly StoredReplica[] {
     return this.#replicas.all;
   }
 
@@ -125,7 +125,7 @@ class Storage implements SupervisedServer {
 
   get metrics(): NodeMetrics {
     if (this.#reads === undefined) return {}; // not started yet
-    const { applied, copies } = this;
+    const { applied, replicas } = this;
     const storage = {
       ...this.#reads.counts,
       versionsApplied: this.#versionsApplied,
@@ -135,8 +135,8 @@ class Storage implements SupervisedServer {
       ...this.#reads.waiting,
       ...this.#holds.metrics(this.#nowTicks),
       ...this.#supervision.metrics,
-      copies: copies.length,
-      copiesUnderWay: copies.filter(({ copiedTo }) => copiedTo !== undefined).length,
+      copies: replicas.length,
+      copiesUnderWay: replicas.filter(({ copiedTo }) => copiedTo !== undefined).length,
       storedBytes: this.loads.reduce((sum, { bytes }) => sum + bytes, 0),
     };
     return { storage, client: this.#client.metrics };

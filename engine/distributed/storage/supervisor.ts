@@ -35,7 +35,7 @@ import type { ServerId, Version } from '../records.ts';
 import { DIVERGENCE_REASON, DivergenceError, hasDiverged, markDiverged } from './divergence.ts';
 import { type Generation, generationsIn } from './generations.ts';
 import { countIrreplaceable, isRebuilt, survey } from './peer-survey.ts';
-import type { StoredCopy } from './range-replicas.ts';
+import type { StoredReplica } from './range-replicas.ts';
 import type { StorageOptions, StorageView, SupervisedServer, Supervision } from './view.ts';
 
 type State = 'healthy' | 'degraded' | 'offline' | 'rebuilding';
@@ -101,8 +101,12 @@ export class Supervisor implements StorageView {
     return this.#runner?.current?.id;
   }
 
-  get copies(): readonly StoredCopy[] {
-    return this.#runner?.current?.copies ?? [];
+  get replicas(): readonly StoredReplica[] {
+    return this.#runner?.current?.replicas ?? [];
+  }
+
+  get copies(): readonly StoredReplica[] {
+    return this.replicas;
   }
 
   get applied(): Version {

@@ -9,7 +9,7 @@ import type { DatabaseClientOptions } from '../client/database-client.ts';
 import type { RangeLoad } from '../messages.ts';
 import type { NodeMetrics, StorageMetrics } from '../metrics.ts';
 import type { ServerId, Version } from '../records.ts';
-import type { StoredCopy } from './range-replicas.ts';
+import type { StoredReplica } from './range-replicas.ts';
 
 export interface StorageOptions extends DatabaseClientOptions {
   /** The read window: the time for which a version stays readable. Default 5 s. */
@@ -36,7 +36,9 @@ export interface StorageOptions extends DatabaseClientOptions {
 export interface StorageView extends RunningProgram {
   /** Undefined until the server has enlisted. */
   readonly id: ServerId | undefined;
-  readonly copies: readonly StoredCopy[];
+  readonly replicas: readonly StoredReplica[];
+  /** @deprecated Renamed to `replicas`. */
+  readonly copies: readonly StoredReplica[];
   /** The newest and the oldest version that the server can serve. */
   readonly applied: Version;
   readonly oldest: Version;
@@ -50,7 +52,7 @@ export interface StorageView extends RunningProgram {
 }
 
 /** A storage server on one open store. */
-export interface SupervisedServer extends StorageView, Stoppable {}
+export interface SupervisedServer extends Omit<StorageView, 'copies'>, Stoppable {}
 
 /** The services that the supervisor provides to the server that it runs. */
 export interface Supervision {

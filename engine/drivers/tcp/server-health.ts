@@ -11,7 +11,7 @@
 import type { CoordinatorView } from '../../distributed/coordinator/coordinator.ts';
 import type { CoordinatorState } from '../../distributed/coordinator/state.ts';
 import type { ServerId } from '../../distributed/records.ts';
-import type { StoredCopy } from '../../distributed/storage/range-replicas.ts';
+import type { StoredReplica } from '../../distributed/storage/range-replicas.ts';
 import type { StorageView } from '../../distributed/storage/view.ts';
 import { TICKS_PER_MS } from '../../env/program.ts';
 import type { WorldEvent } from '../../trace/events.ts';
@@ -45,7 +45,7 @@ export class ServerHealth {
   #diskFullUntilMs = 0;
   /** When the server was last seen refilling its store; undefined once it has finished. */
   #lastRefillMs: number | undefined;
-  #replicas: readonly StoredCopy[] | undefined;
+  #replicas: readonly StoredReplica[] | undefined;
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
@@ -59,7 +59,7 @@ export class ServerHealth {
     } else if (event.type === 'storage.trimmed') this.#lastRefillMs = this.#nowMs();
     else if (event.type === 'storage.start') this.#trackRefill(true);
     // The first range may be copied between two checks.
-    else if (event.type === 'storage.apply' && this.storage?.copies !== this.#replicas)
+    else if (event.type === 'storage.apply' && this.storage?.replicas !== this.#replicas)
       this.#trackRefill(false);
   }
 
@@ -114,7 +114,7 @@ export class ServerHealth {
 
   /** @param isStart true at startup, when an incomplete replica may be the rest of a refill */
   #trackRefill(isStart: boolean): void {
-    this.#replicas = this.storage?.copies;
+    this.#replicas = this.storage?.replicas;
     const listed = (this.#replicas ?? []).filter(({ until }) => !Number.isFinite(until));
     const incomplete = listed.filter(({ serves }) => !serves).length;
     const nowMs = this.#nowMs();
@@ -130,8 +130,8 @@ export class ServerHealth {
 function hasLostOnlyReplica({ map, servers }: CoordinatorState, id: ServerId = 0): boolean {
   const isEarlierStore = (other: ServerId): boolean =>
     other !== id && servers.get(other)?.node === servers.get(id)?.node;
-  return map.ranges.some(({ copies }) =>
-    copies.every(({ server, serves }) => !serves || isEarlierStore(server)),
+  return map.ranges.some(({ replicas }) =>
+    replicas.every(({ server, serves }) => !serves || isEarlierStore(server)),
   );
 }
 

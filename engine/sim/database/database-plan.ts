@@ -33,7 +33,7 @@ const SAFETY_TICKS = 2_500 * TICKS_PER_MS;
 const LIVENESS_TICKS = 30_000 * TICKS_PER_MS;
 export const ACCOUNTS = 6;
 export const AMOUNT = 100;
-export const COPIES = 3;
+export const REPLICATION_FACTOR = 3;
 
 export function drawDatabase(seed: number): DatabasePlan {
   const random = new Random(seed);
@@ -48,7 +48,7 @@ export function drawDatabase(seed: number): DatabasePlan {
   const replacement = drawReplacement(since.fork('replacement'), last, healTicks);
   // A server with a damaged disk needs a spare to replace it. The database is only required to
   // survive one undetected disk loss, so at most one storage server's disk is damaged or replaced.
-  const spare = storage.length > COPIES && replacement.length === 0 ? [last] : [];
+  const spare = storage.length > REPLICATION_FACTOR && replacement.length === 0 ? [last] : [];
   const expendable = [...spare, coordinators.at(-1) as NodeId];
   const targets = { servers, clients, expendable };
   const actions = [
@@ -101,7 +101,7 @@ function drawSetup(random: Random): DatabaseSetup {
   return {
     client: { sessionMs, totalTimeoutTicks: random.pick([500, 2_000]) * TICKS_PER_MS },
     coordinators: 3,
-    storage: random.between(COPIES, COPIES + 3),
+    storage: random.between(REPLICATION_FACTOR, REPLICATION_FACTOR + 3),
     clients: 3,
     coordinator: {
       snapshotEntries: random.pick([0, 20, 100]),
@@ -109,7 +109,7 @@ function drawSetup(random: Random): DatabaseSetup {
       windowTicks,
       sessionMs,
       dutyTicks: random.pick([20, 100]) * TICKS_PER_MS,
-      copies: COPIES,
+      replicationFactor: REPLICATION_FACTOR,
       silentTicks: random.pick([300, 1_000]) * TICKS_PER_MS,
       rangeBytesMax: random.pick([500, 2_000, 1 << 20]),
       rangePerSecondMax: random.pick([5, 30, 1_000]),

@@ -28,7 +28,7 @@ import type { ProgramCall } from '../workload/programs.ts';
 import type { World } from '../world.ts';
 import { DatabaseHistory } from './database-history.ts';
 import { DatabaseOracle } from './database-oracle.ts';
-import { ACCOUNTS, AMOUNT, COPIES, type DatabasePlan } from './database-plan.ts';
+import { ACCOUNTS, AMOUNT, type DatabasePlan, REPLICATION_FACTOR } from './database-plan.ts';
 import { DatabaseWatches } from './database-watches.ts';
 import { type DatabaseSetup, databaseNodes, databaseWorld, programOf } from './database-world.ts';
 
@@ -143,11 +143,11 @@ function findLagging(
     .sort((a, b) => (b?.version ?? 0) - (a?.version ?? 0))[0];
   if (state === undefined) return 'there is no coordinator';
   for (const range of state.map.ranges) {
-    const there = range.copies.filter(({ server, serves }) => {
+    const there = range.replicas.filter(({ server, serves }) => {
       const node = state.servers.get(server)?.node ?? 0;
       return serves && survives(node) && hasCopy(programOf(world, node), server, range);
     });
-    if (there.length < Math.min(COPIES, storage.length))
+    if (there.length < Math.min(REPLICATION_FACTOR, storage.length))
       return `the range from ${show(range.start)} has too few replicas`;
   }
   for (const node of storage) {
@@ -163,11 +163,11 @@ function findLagging(
 function hasCopy(view: StorageView | undefined, server: ServerId, { start, end }: Range): boolean {
   return (
     view?.id === server &&
-    view.copies.some(
-      (copy) =>
-        copy.copiedTo === undefined &&
-        compareBytes(copy.start, start) <= 0 &&
-        (copy.end === undefined || (end !== undefined && compareBytes(end, copy.end) <= 0)),
+    view.replicas.some(
+      (replica) =>
+        replica.copiedTo === undefined &&
+        compareBytes(replica.start, start) <= 0 &&
+        (replica.end === undefined || (end !== undefined && compareBytes(end, replica.end) <= 0)),
     )
   );
 }

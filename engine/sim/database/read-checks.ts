@@ -85,7 +85,7 @@ function checkRangeCopy(cluster: Deployment, random: Random): void {
   const dataBytes = prepare(cluster, 12, 80_000);
   const server = random.pick(SERVERS);
   const isServing = (): boolean =>
-    cluster.storage(server)?.copies.some(({ serves, until }) => serves && until === Infinity) ??
+    cluster.storage(server)?.replicas.some(({ serves, until }) => serves && until === Infinity) ??
     false;
   measure(cluster, 'a range copy', dataBytes, () => {
     // The controller adds the missing replica to the same server again.

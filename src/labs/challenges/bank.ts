@@ -65,7 +65,7 @@ const OPTIONS: DatabaseOptions = {
   ...CLUSTER,
   network: { latency: [[1, ms(NETWORK_MS), ms(NETWORK_MS)]] },
   disk: { latency: [[1, ms(SYNC_MS), ms(SYNC_MS)]] },
-  coordinator: { copies: CLUSTER.storage, balances: false, windowTicks: NEVER_TICKS },
+  coordinator: { replicationFactor: CLUSTER.storage, balances: false, windowTicks: NEVER_TICKS },
   server: { windowTicks: NEVER_TICKS },
   toleratesErrors: true,
 };

@@ -95,10 +95,11 @@ function stateOf(
   storing: StorageView | undefined,
 ): ReturnType<TabServer['state']> {
   const status = leading?.raft?.status();
-  const copies = storing?.copies ?? [];
+  const replicas = storing?.replicas ?? [];
   return {
     raft: status && { role: status.role, term: status.term },
     version: storing?.applied ?? 0,
-    copy: copies.length === 0 ? 'none' : copies.every(({ serves }) => serves) ? 'whole' : 'is made',
+    copy:
+      replicas.length === 0 ? 'none' : replicas.every(({ serves }) => serves) ? 'whole' : 'is made',
   };
 }

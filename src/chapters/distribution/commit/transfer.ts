@@ -64,7 +64,7 @@ const options = {
   coordinators: COORDINATORS.length,
   storage: STORAGE.length,
   clients: 2,
-  coordinator: { copies: 2 },
+  coordinator: { replicationFactor: 2 },
 };
 
 const undisturbed = databaseScenario({

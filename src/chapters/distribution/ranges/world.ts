@@ -115,10 +115,10 @@ export class RangesWorld {
   /** The reading client's cached map. */
   get #known(): readonly KeyRange[] {
     const { locations } = this.#small.world.node(READER).program as ClientView;
-    return locations.map(({ start, end, places }) => ({
+    return locations.map(({ start, end, replicas }) => ({
       start: text(start),
       end: end && text(end),
-      copies: places.flatMap(({ node, serves }) => (serves ? [{ node, serves }] : [])),
+      copies: replicas.flatMap(({ node, serves }) => (serves ? [{ node, serves }] : [])),
     }));
   }
 }

@@ -3,7 +3,7 @@
 // that is being copied is filled to show its progress. With `onpress`, every replica and every
 // empty cell is a button.
 import { rove } from '../../draw/roving.ts';
-import { columnAt, columnsOf, type KeyCopy, type KeyRange, keysText, partOf } from './key-line.ts';
+import { columnAt, columnsOf, type KeyRange, type KeyReplica, keysText, partOf } from './key-line.ts';
 
 interface Props {
   ranges: readonly KeyRange[];
@@ -51,7 +51,7 @@ const stop = $derived((cells.find(({ id }) => id === focused) ?? cells[0])?.id);
 
 const columnsOfRange = ({ start, end }: KeyRange) =>
   `${columnAt(columns, start) + 2} / ${columnAt(columns, end) + 2}`;
-const stateOf = (copy: KeyCopy | undefined) =>
+const stateOf = (copy: KeyReplica | undefined) =>
   copy === undefined ? 'none' : copy.serves ? 'serves' : 'joins';
 const DESCRIPTIONS = {
   none: 'no replica',

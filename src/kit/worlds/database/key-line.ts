@@ -7,7 +7,7 @@
 //     server 3            [██░░░░]         partly filled: still being copied
 
 /** One server's replica of a range. */
-export interface KeyCopy {
+export interface KeyReplica {
   readonly node: number;
   /** False while the replica is being copied. */
   readonly serves: boolean;
@@ -19,7 +19,7 @@ export interface KeyRange {
   readonly start: string;
   /** Undefined if the range has no upper bound. */
   readonly end: string | undefined;
-  readonly copies: readonly KeyCopy[];
+  readonly copies: readonly KeyReplica[];
 }
 
 /** Returns the range that contains a key. */
@@ -45,7 +45,7 @@ export function columnAt(columns: readonly string[], key: string | undefined): n
 }
 
 /** Returns the fraction of a replica that has been copied, from 0 to 1. */
-export function partOf(columns: readonly string[], range: KeyRange, copy: KeyCopy): number {
+export function partOf(columns: readonly string[], range: KeyRange, copy: KeyReplica): number {
   if (copy.serves) return 1;
   const from = columnAt(columns, range.start);
   const to = columnAt(columns, range.end);

@@ -17,7 +17,7 @@ import {
   programOf,
   Random,
   type StorageView,
-  type StoredCopy,
+  type StoredReplica,
   text,
   type World,
   type WorldAction,
@@ -32,10 +32,10 @@ type KeysView = Pick<KeyRange, 'start' | 'end'>;
 export interface RangeView extends KeysView {
   /** The version at which the range last changed. */
   readonly changed: number;
-  readonly copies: readonly RangeCopyView[];
+  readonly copies: readonly RangeReplicaView[];
 }
 
-export interface RangeCopyView {
+export interface RangeReplicaView {
   /** The node ID of the replica's server. */
   readonly node: number;
   /** False while the replica is being copied. */
@@ -45,7 +45,7 @@ export interface RangeCopyView {
 }
 
 /** A replica as its storage server sees it. */
-export interface StoredCopyView extends KeysView {
+export interface StoredReplicaView extends KeysView {
   /** The keys before this one have been copied. Undefined when the copy is complete. */
   readonly copiedTo: string | undefined;
   /** The oldest version that the replica can serve. */
@@ -65,7 +65,7 @@ export type LookEvent =
   | { readonly type: 'look.followed'; readonly version: number }
   /** A storage server has discarded the versions before this one. */
   | { readonly type: 'look.oldest'; readonly version: number }
-  | { readonly type: 'look.copies'; readonly copies: readonly StoredCopyView[] }
+  | { readonly type: 'look.copies'; readonly copies: readonly StoredReplicaView[] }
   | { readonly type: 'look.load'; readonly perSecond: number }
   /** The metrics of all live nodes. */
   | { readonly type: 'look.metrics'; readonly metrics: DatabaseMetrics };
@@ -105,7 +105,7 @@ const SUM_EVERY = 8;
 interface Stored {
   applied: number;
   oldest: number;
-  copies: readonly StoredCopy[];
+  replicas: readonly StoredReplica[];
 }
 
 export class DatabaseMachine {
@@ -275,7 +275,7 @@ export class DatabaseMachine {
   }
 
   #storedOn(node: number): Stored {
-    const known = this.#stored.get(node) ?? { applied: 0, oldest: 0, copies: [] };
+    const known = this.#stored.get(node) ?? { applied: 0, oldest: 0, replicas: [] };
     this.#stored.set(node, known);
     return known;
   }
@@ -287,7 +287,7 @@ export class DatabaseMachine {
       const program = programOf(this.world, node);
       this.#stamp(node, this.world.nowTicks);
       if (program !== undefined && isCoordinator) this.#lookAtMap(program as CoordinatorView);
-      else if (program !== undefined) this.#lookAtCopies(node, program as StorageView);
+      else if (program !== undefined) this.#lookAtReplicas(node, program as StorageView);
     }
     if (this.#metricsTicks !== undefined && this.world.nowTicks >= this.#metricsAtTicks) {
       this.#metricsAtTicks = this.world.nowTicks + this.#metricsTicks;
@@ -320,20 +320,20 @@ export class DatabaseMachine {
     this.#trace({ type: 'look.floor', floor });
   }
 
-  #lookAtCopies(node: number, { applied, oldest, copies }: StorageView): void {
+  #lookAtReplicas(node: number, { applied, oldest, replicas }: StorageView): void {
     const known = this.#storedOn(node);
     if (applied !== known.applied) this.#trace({ type: 'look.followed', version: applied });
     if (oldest !== known.oldest) this.#trace({ type: 'look.oldest', version: oldest });
-    const isNew = copies !== known.copies && copies.length + known.copies.length > 0;
-    Object.assign(known, { applied, oldest, copies });
+    const isNew = replicas !== known.replicas && replicas.length + known.replicas.length > 0;
+    Object.assign(known, { applied, oldest, replicas });
     if (!isNew) return;
     this.#trace({
       type: 'look.copies',
-      copies: copies.map((copy) => ({
-        ...keysOf(copy),
-        copiedTo: copy.copiedTo && text(copy.copiedTo),
-        from: copy.from,
-        until: copy.until === Number.POSITIVE_INFINITY ? undefined : copy.until,
+      copies: replicas.map((replica) => ({
+        ...keysOf(replica),
+        copiedTo: replica.copiedTo && text(replica.copiedTo),
+        from: replica.from,
+        until: replica.until === Number.POSITIVE_INFINITY ? undefined : replica.until,
       })),
     });
   }
@@ -344,7 +344,7 @@ function rangesOf({ map, servers }: CoordinatorState): RangeView[] {
   return map.ranges.map((range) => ({
     ...keysOf(range),
     changed: range.changed,
-    copies: range.copies.map(({ server, serves, replaces }) => ({
+    copies: range.replicas.map(({ server, serves, replaces }) => ({
       node: nodeOf(server),
       serves,
       replaces: replaces === 0 ? undefined : nodeOf(replaces),

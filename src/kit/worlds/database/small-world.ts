@@ -59,7 +59,7 @@ export class SmallWorld {
       coordinators: 1,
       storage: STORAGE.length,
       coordinator: {
-        copies: 1,
+        replicationFactor: 1,
         balances: false,
         windowTicks: WINDOW_TICKS,
         // Makes storage servers report several times a second, even when the log is idle.
@@ -81,10 +81,10 @@ export class SmallWorld {
   /** The coordinator's range map. */
   get ranges(): readonly KeyRange[] {
     const { map, servers } = this.#state ?? {};
-    return (map?.ranges ?? []).map(({ start, end, copies }) => ({
+    return (map?.ranges ?? []).map(({ start, end, replicas }) => ({
       start: text(start),
       end: end && text(end),
-      copies: copies.map(({ server, serves }) => ({
+      copies: replicas.map(({ server, serves }) => ({
         node: servers?.get(server)?.node ?? 0,
         serves,
       })),

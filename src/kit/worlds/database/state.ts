@@ -24,7 +24,7 @@ import {
 } from '../../engine.ts';
 import { type ClusterState, clusterProjection, nodeOf } from '../projections/cluster.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
-import type { DatabaseWorldEvent, LookEvent, RangeView, StoredCopyView } from './machine.ts';
+import type { DatabaseWorldEvent, LookEvent, RangeView, StoredReplicaView } from './machine.ts';
 
 /** One version: a log entry and its outcome. */
 export interface VersionView {
@@ -75,7 +75,7 @@ interface StorageRecord {
   readonly node: number;
   readonly applied: number;
   readonly oldest: number;
-  readonly copies: readonly StoredCopyView[];
+  readonly copies: readonly StoredReplicaView[];
 }
 
 export interface DatabaseState {

@@ -67,7 +67,7 @@ test('reads spread across replicas regardless of earlier placement', () => {
   const act = (command: object) => world.act({ do: 'command', node: FIRST_CLIENT, command });
   const { state } = (world.node(1).program as CoordinatorView).machine!;
   world.run(500 * TICKS_PER_MS);
-  const nodes = state.map.ranges[0]!.copies.map(({ server }) => state.servers.get(server)!.node);
+  const nodes = state.map.ranges[0]!.replicas.map(({ server }) => state.servers.get(server)!.node);
   const free = [11, 12, 13, 14, 15].filter((node) => !nodes.includes(node));
   for (const [i, to] of free.entries()) {
     act({ admin: 'move', key: 'k', from: nodes[i], to });

@@ -8,7 +8,7 @@ import type { Report } from '../../../../engine/distributed/coordinator/health.t
 import { CoordinatorState } from '../../../../engine/distributed/coordinator/state.ts';
 
 const OPTIONS = {
-  copies: 3,
+  replicationFactor: 3,
   silentTicks: 100,
   rangeBytesMax: 1000,
   rangePerSecondMax: 50,
@@ -50,8 +50,8 @@ class Fleet {
       if (record === undefined) return;
       this.changes++;
       this.state.apply(record, this.state.version + 1, 0);
-      for (const { start, copies } of this.state.map.ranges)
-        for (const { server, serves, joined } of copies)
+      for (const { start, replicas } of this.state.map.ranges)
+        for (const { server, serves, joined } of replicas)
           if (!serves && !this.#silent.has(server))
             this.state.apply({ type: 'serve', start, server, joined }, this.state.version + 1, 0);
     }
@@ -67,8 +67,8 @@ class Fleet {
     const heard = new Map<number, Report>();
     for (const server of this.state.servers.keys()) {
       if (this.#silent.has(server)) continue;
-      const mine = this.state.map.ranges.filter(({ copies }) =>
-        copies.some((copy) => copy.server === server),
+      const mine = this.state.map.ranges.filter(({ replicas }) =>
+        replicas.some((replica) => replica.server === server),
       );
       const loads = mine.map(({ start }) => {
         const keys = this.keys.filter((key) => equalBytes(this.state.map.at(key)!.start, start));
@@ -86,7 +86,7 @@ test('large ranges are split and spread over all servers, and then the controlle
   const fleet = new Fleet(5, 400);
   fleet.settle();
   expect(fleet.state.map.ranges.length).toBeGreaterThanOrEqual(8);
-  for (const { copies } of fleet.state.map.ranges) expect(copies).toHaveLength(3);
+  for (const { replicas } of fleet.state.map.ranges) expect(replicas).toHaveLength(3);
   const sizes = [1, 2, 3, 4, 5].map((server) => fleet.bytesOn(server));
   expect(Math.max(...sizes)).toBeLessThan(2.5 * Math.min(...sizes));
   fleet.changes = 0;
@@ -108,8 +108,8 @@ test('an unresponsive server is replaced, and a draining server is emptied', () 
   fleet.silence(2);
   fleet.state.apply({ type: 'drain', server: 3, isWanted: true }, fleet.state.version + 1, 0);
   fleet.settle();
-  for (const { copies } of fleet.state.map.ranges) {
-    const servers = copies.map(({ server }) => server);
+  for (const { replicas } of fleet.state.map.ranges) {
+    const servers = replicas.map(({ server }) => server);
     expect(servers).toHaveLength(3);
     expect(servers).not.toContain(2);
     expect(servers).not.toContain(3);
@@ -121,7 +121,7 @@ test('replicas stay in place when there is no spare server', () => {
   fleet.settle();
   fleet.silence(1);
   fleet.settle();
-  for (const { copies } of fleet.state.map.ranges) expect(copies).toHaveLength(3);
+  for (const { replicas } of fleet.state.map.ranges) expect(replicas).toHaveLength(3);
 });
 
 test('the map stays valid whatever the servers report', () => {
@@ -130,7 +130,7 @@ test('the map stays valid whatever the servers report', () => {
     const fleet = new Fleet(random.between(3, 7), random.between(1, 300));
     if (random.chance(1, 2)) fleet.silence(random.between(1, 3));
     fleet.settle();
-    for (const { copies } of fleet.state.map.ranges)
-      expect(copies.some(({ serves }) => serves)).toBe(true);
+    for (const { replicas } of fleet.state.map.ranges)
+      expect(replicas.some(({ serves }) => serves)).toBe(true);
   }
 });

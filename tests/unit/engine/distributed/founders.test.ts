@@ -11,8 +11,8 @@ test('two servers found the cluster when two suffice, and a third joins later', 
   const late = FIRST_STORAGE + 2;
   const serving = () => {
     const { map, servers } = (world.node(1).program as CoordinatorView).machine!.state;
-    const copies = map.ranges[0]?.copies.filter(({ serves }) => serves) ?? [];
-    return copies.map(({ server }) => servers.get(server)?.node).sort();
+    const replicas = map.ranges[0]?.replicas.filter(({ serves }) => serves) ?? [];
+    return replicas.map(({ server }) => servers.get(server)?.node).sort();
   };
   world.act({ do: 'crash', node: late });
   world.run(1_500 * TICKS_PER_MS);

@@ -31,7 +31,7 @@ function readWithOldMap(checksMap: boolean | undefined) {
     coordinators: 1,
     storage: 2,
     clients: 2,
-    coordinator: { copies: 1 },
+    coordinator: { replicationFactor: 1 },
     server: checksMap === undefined ? {} : { checksMap },
     trace: (event) => hear(event, speaker),
     stamp: (node) => {

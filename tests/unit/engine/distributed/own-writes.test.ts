@@ -34,8 +34,8 @@ function encode(writes: readonly Write[]): TailWrites {
 }
 
 function randomChange(random: Random, { map }: CoordinatorState): LogRecord {
-  const { start, changed: basedOn, copies } = random.pick(map.ranges);
-  const { server, joined } = copies.find(({ serves }) => !serves) ?? random.pick(copies);
+  const { start, changed: basedOn, replicas } = random.pick(map.ranges);
+  const { server, joined } = replicas.find(({ serves }) => !serves) ?? random.pick(replicas);
   return random.pick<LogRecord>([
     { type: 'split', at: Uint8Array.of(random.below(12)), basedOn },
     { type: 'merge', at: start, leftBasedOn: map.before(start)!.changed, rightBasedOn: basedOn },

@@ -17,8 +17,8 @@ beforeEach(() => {
 /** `a: 1 2 3 (4)`, a line for each range. */
 const shown = () =>
   map.ranges.map(
-    ({ start, copies }) =>
-      `${text(start)}: ${copies.map(({ server, serves }) => (serves ? server : `(${server})`)).join(' ')}`,
+    ({ start, replicas }) =>
+      `${text(start)}: ${replicas.map(({ server, serves }) => (serves ? server : `(${server})`)).join(' ')}`,
   );
 const changedAt = (key: Uint8Array) => map.at(key)!.changed;
 
@@ -104,10 +104,10 @@ test('after any sequence of records, every key has one range with a serving repl
     );
     const { ranges } = map;
     expect(ranges[0]?.start).toEqual(ALL);
-    ranges.forEach(({ end, copies }, i) => {
+    ranges.forEach(({ end, replicas }, i) => {
       expect(end).toEqual(ranges[i + 1]?.start);
-      expect(copies.some(({ serves }) => serves)).toBe(true);
-      expect(new Set(copies.map((copy) => copy.server)).size).toBe(copies.length);
+      expect(replicas.some(({ serves }) => serves)).toBe(true);
+      expect(new Set(replicas.map((replica) => replica.server)).size).toBe(replicas.length);
     });
   }
 });
