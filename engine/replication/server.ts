@@ -45,7 +45,7 @@ import { RaftStorage } from './raft-storage.ts';
 import type { RequestHandler, Service } from './service.ts';
 import { SnapshotFiles, SnapshotWriter } from './snapshot-files.ts';
 import { type SnapshotOptions, SnapshotPolicy } from './snapshot-policy.ts';
-import type { MachinePlace, ReplicatedState } from './state-machine.ts';
+import type { MachineContext, ReplicatedState } from './state-machine.ts';
 
 /** Options of a server. Use the same values on every server of a group. */
 export interface ServerOptions extends SnapshotOptions {
@@ -72,6 +72,8 @@ export interface ServerView<S extends ReplicatedState, D = unknown> extends Runn
   readonly machine: S | undefined;
   readonly storage: RaftStorage | undefined;
   /** The service's request handler. */
+  readonly handler: D | undefined;
+  /** @deprecated Renamed to `handler`. */
   readonly desk: D | undefined;
   /** True from the `transfer leadership` command until the transfer completes or is abandoned. */
   readonly isTransferringLeadership: boolean;
@@ -118,8 +120,12 @@ class RestartingServerView<
     return this.server?.storage;
   }
 
-  get desk(): D | undefined {
+  get handler(): D | undefined {
     return this.server?.handler;
+  }
+
+  get desk(): D | undefined {
+    return this.handler;
   }
 
   get isTransferringLeadership(): boolean {
@@ -146,7 +152,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
   #writing: SnapshotWriter | undefined;
   #received: SnapshotMeta | undefined;
   /** The location of a restored state machine. The log records it only once it is durable. */
-  #restored: MachinePlace | undefined;
+  #restored: MachineContext | undefined;
   /** Callbacks that wait for a record of the Raft log to become durable. */
   readonly #durableCallbacks: { readonly ticket: number; readonly run: () => void }[] = [];
   #nowTicks = 0;
@@ -236,9 +242,9 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
   /** Opens the current state machine, or restores it if it is behind the snapshot. */
   #openMachine(storage: RaftStorage, snapshotIndex: LogIndex): S {
     const { machine: kind } = this.#service;
-    const place = this.#placeOf(storage.image.generation);
-    kind.discardOthers(place);
-    const machine = kind.open(place);
+    const context = this.#contextOf(storage.image.generation);
+    kind.discardOthers(context);
+    const machine = kind.open(context);
     this.machine = machine;
     if (snapshotIndex > 0) this.#publishSnapshot(snapshotIndex);
     if (machine.appliedIndex >= snapshotIndex) return machine;
@@ -249,7 +255,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
     this.#policy.stored(index, this.#snapshots.publish(index));
   }
 
-  #placeOf(generation: number): MachinePlace {
+  #contextOf(generation: number): MachineContext {
     const { files, trace } = this.#environment;
     return { files, generation, trace };
   }
@@ -324,26 +330,26 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
     const { machine: kind } = this.#service;
     this.machine?.close();
     const generation = storage.image.generation + (kind.keepsFiles ? 1 : 0);
-    const place = this.#placeOf(generation);
-    const machine = kind.restore(place, this.#snapshots.parts(index, kind.id));
+    const context = this.#contextOf(generation);
+    const machine = kind.restore(context, this.#snapshots.parts(index, kind.id));
     assert(machine.appliedIndex === index, 'restored index differs from the snapshot index');
     this.machine = machine;
     this.#policy.reset(machine);
     this.#publishSnapshot(index);
-    if (kind.keepsFiles) this.#restored = place;
+    if (kind.keepsFiles) this.#restored = context;
     const { stateHash } = machine;
     this.#environment.trace?.({ type: 'replica.restore', index, stateHash });
     return machine;
   }
 
   /** Makes a restored, durable state machine the current generation, then deletes the old one. */
-  #switchGeneration(storage: RaftStorage, place: MachinePlace): void {
+  #switchGeneration(storage: RaftStorage, context: MachineContext): void {
     this.#restored = undefined;
-    storage.switchGeneration(place.generation);
+    storage.switchGeneration(context.generation);
     storage.sync();
     this.#whenDurable(storage, () => {
-      const isNewest = storage.image.generation === place.generation;
-      if (isNewest && this.#restored === undefined) this.#service.machine.discardOthers(place);
+      const isNewest = storage.image.generation === context.generation;
+      if (isNewest && this.#restored === undefined) this.#service.machine.discardOthers(context);
     });
   }
 

@@ -52,7 +52,7 @@ export interface ReplicatedState {
 }
 
 /** The location of a state machine's files. */
-export interface MachinePlace {
+export interface MachineContext {
   /** The files of the node. */
   readonly files: Files;
   /** Increases with each restore. */
@@ -67,9 +67,9 @@ export interface MachineKind<S extends ReplicatedState> {
   /** False for an in-memory machine, which is rebuilt from its snapshot and the log. */
   readonly keepsFiles: boolean;
   /** Opens the existing state, or an empty one. @throws FERRIS_CORRUPTION, FERRIS_IO */
-  open(place: MachinePlace): S;
+  open(context: MachineContext): S;
   /** Builds the state from a snapshot. @throws FERRIS_CORRUPTION, FERRIS_NO_SPACE, FERRIS_IO */
-  restore(place: MachinePlace, parts: Iterable<Uint8Array>): S;
+  restore(context: MachineContext, parts: Iterable<Uint8Array>): S;
   /** Deletes the files of all other generations. */
-  discardOthers(place: MachinePlace): void;
+  discardOthers(context: MachineContext): void;
 }

@@ -20,8 +20,8 @@ export interface CoordinatorOptions extends ServerOptions, Partial<RequestHandle
 export type CoordinatorView = ServerView<CoordinatorMachine, CoordinatorRequestHandler>;
 
 /** Returns a coordinator's metrics, which are empty while it is starting. */
-export function coordinatorMetrics({ raft, desk }: CoordinatorView): NodeMetrics {
-  return (raft && desk?.metrics(raft)) ?? {};
+export function coordinatorMetrics({ raft, handler }: CoordinatorView): NodeMetrics {
+  return (raft && handler?.metrics(raft)) ?? {};
 }
 
 const DEFAULTS: RequestHandlerOptions = {

@@ -5,8 +5,8 @@ import { crc32 } from '../../base/crc32.ts';
 import type { Entry, LogIndex } from '../../raft/message.ts';
 import type {
   FrozenState,
+  MachineContext,
   MachineKind,
-  MachinePlace,
   ReplicatedState,
 } from '../../replication/state-machine.ts';
 import type { WorldTrace } from '../../trace/events.ts';
@@ -20,7 +20,7 @@ export class CoordinatorMachine implements ReplicatedState {
   stateHash: number;
   readonly #trace: WorldTrace | undefined;
 
-  constructor(state: CoordinatorState, stateHash: number, { trace }: MachinePlace) {
+  constructor(state: CoordinatorState, stateHash: number, { trace }: MachineContext) {
     this.state = state;
     this.stateHash = stateHash;
     this.#trace = trace;
@@ -69,10 +69,10 @@ export class CoordinatorMachine implements ReplicatedState {
 export const COORDINATOR_MACHINE: MachineKind<CoordinatorMachine> = {
   id: 3,
   keepsFiles: false,
-  open: (place) => new CoordinatorMachine(new CoordinatorState(), 0, place),
-  restore(place, parts) {
+  open: (context) => new CoordinatorMachine(new CoordinatorState(), 0, context),
+  restore(context, parts) {
     const { state, stateHash } = stateFrom(concatBytes(...parts));
-    return new CoordinatorMachine(state, stateHash, place);
+    return new CoordinatorMachine(state, stateHash, context);
   },
   discardOthers() {},
 };

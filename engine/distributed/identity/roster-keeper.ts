@@ -19,16 +19,16 @@ export class RosterKeeper {
   /** Steps the coordinator. The gate's identity and state may change. */
   step(nowTicks: number, input: NodeInput): NodeEffects {
     const gate = this.#gate;
-    this.#coordinator.desk?.offerClaims(gate.identity, gate.claims);
+    this.#coordinator.handler?.offerClaims(gate.identity, gate.claims);
     const effects = this.#coordinator.step(nowTicks, input);
-    const { raft, desk, machine, storage } = this.#coordinator;
+    const { raft, handler, machine, storage } = this.#coordinator;
     // The first step only recovers the log, so this precedes any vote.
     if (input.type === 'start' && storage?.image.term === 0) gate.reportEmptyLog();
-    if (raft && desk && machine && machine.state.version !== this.#version) {
+    if (raft && handler && machine && machine.state.version !== this.#version) {
       const { version, roster } = machine.state;
       this.#version = version;
       if (roster !== undefined) gate.adopt(roster);
-      if (desk.hasAppliedTerm(raft)) gate.confirmLog();
+      if (handler.hasAppliedTerm(raft)) gate.confirmLog();
     }
     return effects;
   }

@@ -96,8 +96,8 @@ export class ServerMonitor implements Monitored {
   }
 
   #leaderView(): DatabaseView | undefined {
-    const { raft, desk } = this.#health.coordinator ?? {};
-    return raft?.role === 'leader' ? desk?.view(raft) : undefined;
+    const { raft, handler } = this.#health.coordinator ?? {};
+    return raft?.role === 'leader' ? handler?.view(raft) : undefined;
   }
 
   /** The leader does not know of damaged stores, so their replicas count until they withdraw. */

@@ -179,10 +179,11 @@ function checkLargeCommit(observer: Observer, smallCommits: number): void {
   read(UPLOADER);
   observer.settle(() => {
     observer.ensureSameLeader();
-    const { desk, raft } = cluster.coordinator(leader) ?? {};
+    const { handler, raft } = cluster.coordinator(leader) ?? {};
     for (const server of SERVERS) {
       const { id } = cluster.storage(server) ?? {};
-      const { health } = (raft && desk?.view(raft)?.servers.find((one) => one.server === id)) ?? {};
+      const { health } =
+        (raft && handler?.view(raft)?.servers.find((one) => one.server === id)) ?? {};
       ensure(health === 'healthy', 'failure detection', `server ${server} is ${health}`);
     }
   });

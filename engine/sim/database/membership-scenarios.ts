@@ -84,8 +84,8 @@ function checkWipedFounder(cluster: Deployment, isUnopposed: boolean): void {
 }
 
 function isReplicated(cluster: Deployment): boolean {
-  const { raft, desk } = cluster.coordinator(cluster.leader ?? FOUNDER) ?? {};
-  return raft !== undefined && desk?.view(raft)?.underReplicatedRanges === 0;
+  const { raft, handler } = cluster.coordinator(cluster.leader ?? FOUNDER) ?? {};
+  return raft !== undefined && handler?.view(raft)?.underReplicatedRanges === 0;
 }
 
 /** A bit flips in what a stopped server has recorded about a peer's incarnation. */

@@ -37,8 +37,8 @@ export function withoutDeduplication(client: RunningProgram, self: NodeId): Step
 export function withoutLeadershipCheck(server: CoordinatorView, self: NodeId): Step {
   return (nowTicks, input) => {
     const message = received(input, self);
-    const { raft, machine, desk } = server;
-    const isLeading = raft?.role === 'leader' && desk?.hasAppliedTerm(raft);
+    const { raft, machine, handler } = server;
+    const isLeading = raft?.role === 'leader' && handler?.hasAppliedTerm(raft);
     if (input.type !== 'message' || message?.type !== 'begin' || !isLeading || !machine)
       return server.step(nowTicks, input);
     const { send, wakeAtTicks } = server.step(nowTicks, { type: 'wake' });

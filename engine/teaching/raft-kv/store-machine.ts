@@ -32,7 +32,7 @@ import type { TuningOptions } from '../../lsm/options.ts';
 import { Store } from '../../lsm/store.ts';
 import type { Entry, LogIndex } from '../../raft/message.ts';
 import { generationPrefix, inGeneration } from '../../replication/file-names.ts';
-import type { FrozenState, MachinePlace } from '../../replication/state-machine.ts';
+import type { FrozenState, MachineContext } from '../../replication/state-machine.ts';
 import { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
 import { type Answer, decodeCommand, execute, foldState, type KeyValues } from './commands.ts';
 import { checkSession, readSession, type Session, writeSession } from './sessions.ts';
@@ -70,9 +70,9 @@ class StoreMachine implements StateMachine, KeyValues {
   /** The sequence number that must be flushed before the next snapshot. */
   #flushTo: number | undefined;
 
-  constructor(files: Files, place: MachinePlace, options: StoreMachineOptions) {
+  constructor(files: Files, context: MachineContext, options: StoreMachineOptions) {
     const { traced, ...tuning } = options;
-    const trace = traced === true ? place.trace : undefined;
+    const trace = traced === true ? context.trace : undefined;
     this.#store = Store.open({
       ...TUNING,
       files,
@@ -171,19 +171,19 @@ export function storeMachine(options: StoreMachineOptions = {}): StateMachineKin
   return {
     id: 2,
     keepsFiles: true,
-    open: (place) => new StoreMachine(filesOf(place), place, options),
-    restore(place, parts) {
-      const taken = highestFileNumber(place);
-      discardGenerations(place, (generation) => generation === place.generation);
-      const files = filesOf(place);
+    open: (context) => new StoreMachine(filesOf(context), context, options),
+    restore(context, parts) {
+      const taken = highestFileNumber(context);
+      discardGenerations(context, (generation) => generation === context.generation);
+      const files = filesOf(context);
       const restorer = new Restorer(files);
       for (const part of parts) restorer.push(part);
       restorer.finish();
       reserveFileNumbers(files, fixedClock(0), taken);
-      return new StoreMachine(files, place, options);
+      return new StoreMachine(files, context, options);
     },
-    discardOthers(place) {
-      discardGenerations(place, (generation) => generation !== place.generation);
+    discardOthers(context) {
+      discardGenerations(context, (generation) => generation !== context.generation);
     },
   };
 }
@@ -200,11 +200,14 @@ function* streamOf(backup: BackupFiles): Generator<Uint8Array, void, void> {
   yield writer.trailer();
 }
 
-function filesOf({ files, generation }: MachinePlace): Files {
+function filesOf({ files, generation }: MachineContext): Files {
   return prefixedFiles(files, generationPrefix(generation));
 }
 
-function discardGenerations({ files }: MachinePlace, which: (generation: number) => boolean): void {
+function discardGenerations(
+  { files }: MachineContext,
+  which: (generation: number) => boolean,
+): void {
   for (const name of files.list()) {
     const generation = inGeneration(name)?.generation;
     if (generation !== undefined && which(generation)) discard(files, name);
@@ -212,7 +215,7 @@ function discardGenerations({ files }: MachinePlace, which: (generation: number)
 }
 
 /** Returns the highest file number in any generation. */
-function highestFileNumber({ files }: MachinePlace): number {
+function highestFileNumber({ files }: MachineContext): number {
   let taken = 0;
   for (const name of files.list()) {
     const inside = inGeneration(name);

@@ -48,7 +48,7 @@ export class TestCluster {
   }
 
   get view(): Required<DatabaseView> {
-    return this.#leading!.desk!.view(this.#leading!.raft!)!;
+    return this.#leading!.handler!.view(this.#leading!.raft!)!;
   }
 
   run(ms: number): void {
