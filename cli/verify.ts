@@ -18,14 +18,14 @@ export function verify(session: Session, options: VerifyOptions): Promise<boolea
 /** Works even if the database cannot be opened. */
 async function verifyDirectory(session: Session, options: VerifyOptions): Promise<boolean> {
   const found = await checkFiles(session);
-  const { sound, problems, files, bytes } = found;
+  const { valid, problems, files, bytes } = found;
   tellProblems(found, options);
   const what = `${counted(files.length, 'file')}, ${counted(bytes, 'byte')}`;
-  const sentence = sound
+  const sentence = valid
     ? `sound: ${what}`
     : `damaged: ${counted(problems.length, 'problem')} in ${what}; ${session.damageRemedy}`;
   await report(options, found, sentence);
-  return sound;
+  return valid;
 }
 
 async function checkFiles(session: Session): Promise<VerifyReport> {
@@ -51,15 +51,15 @@ async function verifyCluster(session: Session, options: VerifyOptions): Promise<
   let count = 0;
   const onProgress = (): void => progress.show(++count);
   const found = await cluster.verify({ onProgress }).finally(() => progress.end());
-  const { sound, ranges, entries } = found;
+  const { valid, ranges, entries } = found;
   const differing = ranges.filter(({ differingKeys }) => differingKeys > 0).length;
   const replicas = ranges.flatMap(({ groups }) => groups.flat()).length;
   const what = `${counted(replicas, 'replica')} of ${counted(ranges.length, 'range')}, ${counted(entries, 'entry', 'entries')}`;
   const damaged = `damaged: replicas differ in ${differing} of ${counted(ranges.length, 'range')}`;
-  const sentence = differing > 0 ? damaged : `${sound ? 'sound' : 'incomplete'}: ${what}`;
+  const sentence = differing > 0 ? damaged : `${valid ? 'sound' : 'incomplete'}: ${what}`;
   tellProblems(found, options);
   await report(options, withJsonKeys(found), sentence);
-  if (sound || differing > 0) return sound;
+  if (valid || differing > 0) return valid;
   const message = `no difference was found, but ${counted(found.problems.length, 'replica')} could not be compared`;
   throw new FerrisError('FERRIS_NO_QUORUM', message);
 }

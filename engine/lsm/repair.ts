@@ -111,9 +111,9 @@ class Repair {
       for (const number of tables) this.#readTable(number);
       this.#readLogs(state === 'sound' ? version.logNumber : 0);
       this.#write(manifest);
-      const isSound = this.#report.every((file) => file.state === 'sound');
+      const isValid = this.#report.every((file) => file.state === 'sound');
       return {
-        whole: isSound && state !== 'lost',
+        whole: isValid && state !== 'lost',
         manifest: state,
         files: this.#report,
         lastSequence: this.#lastSequence,

@@ -109,7 +109,7 @@ export class Store {
     const store = new Store(settings, recoverStore(settings));
     try {
       // After a lossy recovery, retire the corrupt logs before accepting any writes.
-      if (store.report.vouchedLoss) store.#flusher.retireLogs();
+      if (store.report.lostDurableData) store.#flusher.retireLogs();
       return store;
     } catch (error) {
       settings.files.onDurable = undefined;

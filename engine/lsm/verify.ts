@@ -46,6 +46,8 @@ export interface VerifiedFile {
 
 export interface VerifyReport {
   /** True when there are no problems. */
+  readonly valid: boolean;
+  /** @deprecated Renamed to `valid`. */
   readonly sound: boolean;
   readonly files: readonly VerifiedFile[];
   readonly problems: readonly Problem[];
@@ -145,6 +147,7 @@ class FilesVerifier {
     const names = new Set([...this.#files.list(), ...this.#used]);
     const files = [...names].sort().map((name) => this.#fileOf(name, version));
     return {
+      valid: this.#problems.length === 0,
       sound: this.#problems.length === 0,
       files,
       problems: this.#problems,

@@ -264,7 +264,7 @@ function recover(files: Files, numbers: readonly number[]): { image: RaftImage; 
     const name = serverFileName('raft-log', number);
     const image = new RaftImage();
     const { log, endBytes } = replay(files, name, number, image);
-    if (log.bad?.vouched === true) throw corruptionError(name, log);
+    if (log.bad?.corrupt === true) throw corruptionError(name, log);
     if (log.records > 0) return { image, end: { log: number, endBytes } };
     // The power failed while this file was being created. The previous file has the same state, and
     // is deleted only once this one is durable. Only file 1 has no predecessor.

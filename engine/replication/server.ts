@@ -391,8 +391,8 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
 
   #acceptReceived(raft: Raft, meta: SnapshotMeta): void {
     this.#received = undefined;
-    const isSound = this.#snapshots.isSound(meta.index, this.#service.machine.id);
-    const type = isSound ? 'snapshot-received' : 'snapshot-refused';
+    const isValid = this.#snapshots.isValid(meta.index, this.#service.machine.id);
+    const type = isValid ? 'snapshot-received' : 'snapshot-refused';
     raft.step(this.#nowTicks, { type, meta });
   }
 

@@ -186,7 +186,7 @@ export class SnapshotFiles implements SnapshotSource {
   }
 
   /** Reports whether a snapshot is intact and belongs to this kind of state machine. */
-  isSound(index: LogIndex, machine: number): boolean {
+  isValid(index: LogIndex, machine: number): boolean {
     try {
       this.#check(index, machine);
       return true;

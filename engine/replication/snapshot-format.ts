@@ -45,13 +45,13 @@ export function describeSnapshot(
   const view = viewOf(bytes);
   const machine = view.getUint32(trailerAt + SnapshotTrailer.at.machine, true);
   const crc = crc32(bytes, HEADER_BYTES, trailerAt + SnapshotTrailer.at.crc);
-  const isSound = view.getUint32(trailerAt + SnapshotTrailer.at.crc, true) === crc;
+  const isValid = view.getUint32(trailerAt + SnapshotTrailer.at.crc, true) === crc;
   const trailer: Span = {
     name: 'trailer',
     offset: trailerAt,
     size: SnapshotTrailer.size,
-    kind: isSound ? 'header' : 'corrupt',
-    doc: isSound ? 'marks the snapshot as complete' : 'checksum mismatch',
+    kind: isValid ? 'header' : 'corrupt',
+    doc: isValid ? 'marks the snapshot as complete' : 'checksum mismatch',
     children: SnapshotTrailer.spans(view, trailerAt),
   };
   const body = bytes.subarray(HEADER_BYTES, trailerAt);

@@ -23,8 +23,8 @@ test('verify names a replica that differs, and its remedy repairs it', async () 
   const db = await servers.foundAll();
   const command = ['--cluster', servers.ports[0]!, 'verify'];
   const verify = () => cli(command);
-  const sound = { status: 0, stderr: 'sound: 3 replicas of 1 range, 1 entry\n' };
-  await expect.poll(verify, POLL_OPTIONS).toMatchObject(sound);
+  const valid = { status: 0, stderr: 'sound: 3 replicas of 1 range, 1 entry\n' };
+  await expect.poll(verify, POLL_OPTIONS).toMatchObject(valid);
 
   await servers.stop('c');
   const incomplete = await verify();
@@ -38,7 +38,7 @@ test('verify names a replica that differs, and its remedy repairs it', async () 
     stderr: expect.stringMatching(/server 13 \S+ differs .* "founded"; stop that server/),
   });
   expect(JSON.parse((await cli([...command, '--json'])).stdout)).toMatchObject({
-    sound: false,
+    valid: false,
     problems: [{ code: 'FERRIS_CORRUPTION' }],
     ranges: [{ start: '', end: null, groups: [[11, 12], [13]], firstDifferingKey: 'founded' }],
   });
@@ -46,6 +46,6 @@ test('verify names a replica that differs, and its remedy repairs it', async () 
   await servers.stop('c');
   renameSync(servers.path('c', 'storage'), servers.path('c-storage'));
   await servers.found('c', 2);
-  await expect.poll(verify, POLL_OPTIONS).toMatchObject(sound);
+  await expect.poll(verify, POLL_OPTIONS).toMatchObject(valid);
   expect(await db.get('founded')).toBe('yes');
 }, 120_000);

@@ -4,7 +4,8 @@
 // This version may add fields, lobby messages and calls, which a release ignores or rejects. It may
 // not add a message on the link: a released client takes any unknown type there for a goodbye.
 
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { Database } from '../../engine/api/database.ts';
 import { idbFiles, open, opfsFiles } from '../../engine/index.ts';
 import { makeCalls } from './tab-calls.ts';
 import {
@@ -158,9 +159,13 @@ describe.each(CASES)('a tab of release %s on %s', (_release, kind, recording) =>
       if (isOwner && type === 'ping') lobby.channel.postMessage(inLobby('alive'));
     });
     const db = await openDatabase();
+    const verify = vi.spyOn(Database.prototype, 'verify');
+    onTestFinished(() => verify.mockRestore());
     const outcome = await makeCalls(db).catch(String);
     expect(unexpected).toEqual([]);
     expect(outcome).toEqual(results);
+    expect(db.report).toMatchObject({ lostDurableData: false, vouchedLoss: false });
+    expect(verify.mock.settledResults).toMatchObject([{ value: { valid: true, sound: true } }]);
     expect(served).toHaveLength(1);
     const { id, link, release } = await served[0]!;
     expect(await heldLocks()).toContain(`${id}:client`);

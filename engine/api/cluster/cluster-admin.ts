@@ -185,6 +185,7 @@ export async function verifyCluster(
   }
   const problems = ranges.flatMap((range) => problemsOf(range, addressOf));
   return {
+    valid: problems.length === 0,
     sound: problems.length === 0,
     files: [],
     problems,

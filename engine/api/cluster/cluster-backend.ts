@@ -67,6 +67,7 @@ const NO_RECOVERY: RecoveryReport = {
   logs: [],
   records: 0,
   lossy: false,
+  lostDurableData: false,
   vouchedLoss: false,
   lastLog: 0,
   lastEndBytes: 0,

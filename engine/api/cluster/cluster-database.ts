@@ -113,7 +113,7 @@ export class ClusterDatabase<
 
   /**
    * Compares the replicas of each range at one version, while reads and writes continue. The report
-   * is `sound` only if every replica was read and none differs from another.
+   * is `valid` only if every replica was read and none differs from another.
    * @throws FERRIS_NO_QUORUM if no leader responds
    */
   override async verify(options?: ClusterVerifyOptions): Promise<ClusterVerifyReport> {

@@ -17,6 +17,7 @@
 import { isFerrisError } from '../../base/errors.ts';
 import { groupName } from '../../env/sharing-group.ts';
 import { surrenderWebLock } from '../../env/web-lock.ts';
+import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
 import type { BackendOptions, OpenedBackend } from '../open-options.ts';
 import { later, sleep } from '../scheduling.ts';
@@ -209,7 +210,8 @@ export class Membership {
       postMessage: (requests) => link.post(requests),
       terminate: () => link.close(),
     });
-    const backend = new RemoteBackend(client, { ...facts, runsIn: 'another tab' });
+    const report = withCurrentNames(facts.report);
+    const backend = new RemoteBackend(client, { ...facts, report, runsIn: 'another tab' });
     this.#member.connected(backend, backend.facts, noticeOf(terms));
     return client;
   }
@@ -389,4 +391,12 @@ function deferred(): Deferred {
     resolve = settle;
   });
   return { promise, resolve };
+}
+
+/** Completes the report of an older owner, which sends only the deprecated field names. */
+function withCurrentNames(report: RecoveryReport): RecoveryReport {
+  const logs = report.logs.map((log) =>
+    log.bad === undefined ? log : { ...log, bad: { ...log.bad, corrupt: log.bad.vouched } },
+  );
+  return { ...report, logs, lostDurableData: report.vouchedLoss };
 }

@@ -246,7 +246,7 @@ function load(options: ManifestOptions, superblock: Superblock): Version | undef
   const { records, bad } = readLog(options.files, log, (payload) => {
     version = applyEdit(version, decodeEdit(payload));
   });
-  if (bad?.vouched) throw damaged(fileName, bad.offset);
+  if (bad?.corrupt) throw damaged(fileName, bad.offset);
   if (records === 0) return undefined;
   const tables = version.tables.map((table) => table.number);
   options.trace?.({

@@ -83,7 +83,7 @@ function describeAt(
   reach: number,
 ): Span {
   const found = reader.at(offset) as LogRecord | BadRecord;
-  if (found.sound) {
+  if (found.valid) {
     const payload = describeSafely(found.payload, offset + FRAME_BYTES, describePayload);
     return record(bytes, offset, payload);
   }

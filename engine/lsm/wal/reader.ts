@@ -44,14 +44,14 @@ export interface Frame {
 
 /** A record whose checksums are both valid. */
 export interface LogRecord extends Frame {
-  readonly sound: true;
+  readonly valid: true;
   /** A view that is valid until the next call to the reader. */
   readonly payload: Uint8Array;
 }
 
 /** An offset that does not hold a valid record. */
 export interface BadRecord {
-  readonly sound: false;
+  readonly valid: false;
   readonly offset: number;
   readonly reason: BadRecordReason;
   /** The offset at which to resume searching: the end of this record if its frame is valid. */
@@ -133,7 +133,7 @@ export class LogReader {
     if (end > limit) return bad(offset, 'payload cut short', end);
     const payload = this.#payload(frame, seed);
     if (payload === undefined) return bad(offset, 'payload checksum', end);
-    return { sound: true, ...frame, payload };
+    return { valid: true, ...frame, payload };
   }
 
   /** Returns the first valid frame in `[offset, until)` whose record fits in the file. */
@@ -208,5 +208,5 @@ export function bad(
   resumeOffset: number,
   cause?: FerrisError,
 ): BadRecord {
-  return { sound: false, offset, reason, resumeOffset, ...(cause === undefined ? {} : { cause }) };
+  return { valid: false, offset, reason, resumeOffset, ...(cause === undefined ? {} : { cause }) };
 }

@@ -29,7 +29,7 @@ import {
   type RecoveryReport,
   recoveryError,
 } from './recovery-report.ts';
-import { isVouched, type RecordVisitor, replayRecords } from './replay.ts';
+import { isCorrupt, type RecordVisitor, replayRecords } from './replay.ts';
 
 export interface RecoveryOptions {
   readonly files: Files;
@@ -61,7 +61,7 @@ interface Progress {
   records: number;
   replayedBytes: number;
   droppedRecords: number;
-  bad?: BadRecord & { readonly vouched: boolean };
+  bad?: BadRecord & { readonly corrupt: boolean };
 }
 
 class Recovery {
@@ -171,13 +171,13 @@ class Recovery {
   ): void {
     const { mode } = this.#options;
     const { offset, reason } = badRecord;
-    const vouched = isVouched(badRecord, promisedBytes);
-    progress.bad ??= { ...badRecord, vouched };
+    const corrupt = isCorrupt(badRecord, promisedBytes);
+    progress.bad ??= { ...badRecord, corrupt };
     this.#trace?.({ type: 'wal.replay.bad', log: log.fileNumber, offset, reason });
     if (mode === 'point-in-time' || mode === 'skip-corrupt') return;
-    if (mode === 'tolerate-torn-tail' && !vouched) return;
-    this.#end(log, progress, vouched ? 'corrupt' : 'torn tail');
-    throw recoveryError(log.fileName, badRecord, vouched);
+    if (mode === 'tolerate-torn-tail' && !corrupt) return;
+    this.#end(log, progress, corrupt ? 'corrupt' : 'torn tail');
+    throw recoveryError(log.fileName, badRecord, corrupt);
   }
 
   #end(log: ChainLog, progress: Progress, verdict: LogVerdict): void {
@@ -192,7 +192,14 @@ class Recovery {
       endBytes,
       records,
       verdict,
-      ...(first && { bad: { offset: first.offset, reason: first.reason, vouched: first.vouched } }),
+      ...(first && {
+        bad: {
+          offset: first.offset,
+          reason: first.reason,
+          corrupt: first.corrupt,
+          vouched: first.corrupt,
+        },
+      }),
       droppedRecords,
       droppedBytes,
     });
@@ -210,12 +217,14 @@ class Recovery {
   #report(): RecoveryReport {
     const logs = this.#reports;
     const last = logs.findLast((log) => log.endBytes > 0);
+    const lostDurableData = logs.some((log) => log.bad?.corrupt === true);
     return {
       mode: this.#options.mode,
       logs,
       records: logs.reduce((sum, log) => sum + log.records, 0),
-      lossy: logs.some((log) => log.droppedBytes > 0 || log.bad?.vouched === true),
-      vouchedLoss: logs.some((log) => log.bad?.vouched === true),
+      lossy: logs.some((log) => log.droppedBytes > 0 || log.bad?.corrupt === true),
+      lostDurableData,
+      vouchedLoss: lostDurableData,
       lastLog: last?.log ?? 0,
       lastEndBytes: last?.endBytes ?? 0,
     };
@@ -226,7 +235,7 @@ function verdictOf(log: ChainLog, progress: Progress): LogVerdict {
   const { bad: first, endBytes } = progress;
   // If 'skip-corrupt' replayed records after the invalid one, it was a gap and not a tail.
   if (first !== undefined)
-    return first.vouched || endBytes > first.offset ? 'corrupt' : 'torn tail';
+    return first.corrupt || endBytes > first.offset ? 'corrupt' : 'torn tail';
   const isWhole = log.declaredEndBytes === undefined || log.reader?.sizeBytes === endBytes;
   return isWhole ? 'whole' : 'ended by decree';
 }

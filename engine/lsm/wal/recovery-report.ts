@@ -24,8 +24,12 @@ export interface LogReport {
   /** Number of records replayed. */
   readonly records: number;
   readonly verdict: LogVerdict;
-  /** The first invalid record. `vouched` means that it had been durable or has valid checksums. */
-  readonly bad?: Pick<BadRecord, 'offset' | 'reason'> & { readonly vouched: boolean };
+  /** The first invalid record. `corrupt` means that it had been durable or has valid checksums. */
+  readonly bad?: Pick<BadRecord, 'offset' | 'reason'> & {
+    readonly corrupt: boolean;
+    /** @deprecated Renamed to `corrupt`. */
+    readonly vouched: boolean;
+  };
   /** Number of valid records that were not replayed because of an earlier invalid one. */
   readonly droppedRecords: number;
   /** Number of bytes not replayed, readable or not. Excludes bytes after the declared end. */
@@ -41,6 +45,8 @@ export interface RecoveryReport {
   /** True if this recovery dropped any bytes, whether or not they had been durable. */
   readonly lossy: boolean;
   /** True if data was lost that a power failure cannot explain; see `LogReport.bad`. */
+  readonly lostDurableData: boolean;
+  /** @deprecated Renamed to `lostDurableData`. */
   readonly vouchedLoss: boolean;
   /** The last log that was used, or 0. The next log's header links to it and `lastEndBytes`. */
   readonly lastLog: number;
@@ -53,18 +59,18 @@ const SALVAGE = `Restore a backup, or open with recovery mode 'point-in-time' to
 export function recoveryError(
   fileName: string,
   badRecord: BadRecord,
-  vouched: boolean,
+  corrupt: boolean,
 ): FerrisError {
   const { offset: offsetBytes, reason, cause } = badRecord;
   const what = `${fileName} has an invalid record at byte ${offsetBytes} (${reason})`;
-  const message = `${what}, ${adviceOn(badRecord, vouched)}`;
+  const message = `${what}, ${adviceOn(badRecord, corrupt)}`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file: fileName, offsetBytes }, cause);
 }
 
-function adviceOn({ reason }: BadRecord, vouched: boolean): string {
+function adviceOn({ reason }: BadRecord, corrupt: boolean): string {
   if (reason === 'payload refused') {
     return `although its checksums are valid, so it was written this way. ${SALVAGE}`;
   }
-  if (vouched) return `in data that had been durable. ${SALVAGE}`;
+  if (corrupt) return `in data that had been durable. ${SALVAGE}`;
   return `in data that is not known to have been durable. Open with recovery mode 'tolerate-torn-tail' to discard it`;
 }

@@ -58,10 +58,10 @@ export function replayRecords(
   let records = 0;
   for (let endBytes = offset; ; records++) {
     const found = reader.at(endBytes, limit);
-    if (found?.sound === false && endBytes < reader.zerosAt) {
+    if (found?.valid === false && endBytes < reader.zerosAt) {
       return { endBytes, records, bad: found };
     }
-    if (!found?.sound) return { endBytes, records };
+    if (!found?.valid) return { endBytes, records };
     const cause = visited(reader.fileNumber, found, visit);
     const next = endBytes + found.size;
     if (cause !== undefined) {
@@ -89,8 +89,8 @@ export interface SingleLog {
   readonly sizeBytes: number;
   readonly endBytes: number;
   readonly records: number;
-  /** `vouched` means that the bytes had been durable, so this is corruption, not a torn tail. */
-  readonly bad?: BadRecord & { readonly vouched: boolean };
+  /** `corrupt` means that the bytes had been durable, so this is corruption, not a torn tail. */
+  readonly bad?: BadRecord & { readonly corrupt: boolean };
 }
 
 /**
@@ -119,14 +119,14 @@ export function readLog(
   }
 }
 
-function classify(reader: LogReader, badRecord: BadRecord): BadRecord & { vouched: boolean } {
+function classify(reader: LogReader, badRecord: BadRecord): BadRecord & { corrupt: boolean } {
   return {
     ...badRecord,
-    vouched: isVouched(badRecord, reader.survey(badRecord.resumeOffset).promisedBytes),
+    corrupt: isCorrupt(badRecord, reader.survey(badRecord.resumeOffset).promisedBytes),
   };
 }
 
 /** Returns true if a power failure cannot explain the invalid record, so it is corruption. */
-export function isVouched(badRecord: BadRecord, promisedBytes: number): boolean {
+export function isCorrupt(badRecord: BadRecord, promisedBytes: number): boolean {
   return badRecord.reason === 'payload refused' || promisedBytes > badRecord.offset;
 }

@@ -93,7 +93,7 @@ function replay(files: Files, fileName: string, visit: (record: TwoPhaseRecord) 
     if (record === undefined) throw new FerrisError('FERRIS_CORRUPTION', 'invalid log record');
     visit(record);
   });
-  if (bad?.vouched !== true) return;
+  if (bad?.corrupt !== true) return;
   const message = `${fileName} is damaged at byte ${bad.offset} (${bad.reason}), which a power failure cannot explain, so this node may have lost a vote or decision`;
   throw new FerrisError('FERRIS_CORRUPTION', message, { file: fileName, offsetBytes: bad.offset });
 }

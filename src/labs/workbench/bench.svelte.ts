@@ -134,7 +134,7 @@ class Bench {
 
   async verify(): Promise<void> {
     const verified = await this.#try('verify', undefined, 'verifying');
-    if (verified !== undefined) this.#setStatus(verdictOf(verified.body), !verified.body.sound);
+    if (verified !== undefined) this.#setStatus(verdictOf(verified.body), !verified.body.valid);
   }
 
   /** Creates a backup or export in the worker, and downloads it. */
@@ -211,8 +211,8 @@ class Bench {
 /** The page's single instance, shared by the figure's island and the options island. */
 export const bench = new Bench();
 
-function verdictOf({ sound, files, tables, entries, bytes, problems }: VerifyReport): string {
-  if (sound)
+function verdictOf({ valid, files, tables, entries, bytes, problems }: VerifyReport): string {
+  if (valid)
     return `Verified ${grouped(files.length)} files, ${grouped(tables)} tables, ${grouped(entries)} entries, ${grouped(bytes)} bytes. All checksums are valid.`;
   const [first] = problems;
   return `${grouped(problems.length)} problems. The first: ${first?.file}, ${first?.code}: ${first?.message}`;

@@ -351,7 +351,7 @@ test('the remaining buttons work', async () => {
   );
   await host.calls.flush();
   await host.calls.compact();
-  expect((await host.calls.verify()).sound).toBe(true);
+  expect((await host.calls.verify()).valid).toBe(true);
   expect((await host.calls.backup()).size).toBeGreaterThan(10_000);
   expect((await host.calls.export()).size).toBeGreaterThan(10_000);
   await host.calls.releaseSnapshots();

@@ -40,10 +40,10 @@ async function start() {
   };
 }
 
-test('equal replicas are sound, and no version stays held', async () => {
+test('equal replicas are valid, and no version stays held', async () => {
   const { cluster, run, verify } = await start();
   const report = await verify();
-  expect(report).toMatchObject({ sound: true, problems: [], files: [], entries: 4, bytes: 8 });
+  expect(report).toMatchObject({ valid: true, problems: [], files: [], entries: 4, bytes: 8 });
   expect(report.ranges.map(({ groups }) => groups)).toEqual([[[11, 12, 13]], [[11, 12, 13]]]);
   run(100);
   const servers = Object.values(databaseMetrics(cluster.world).storage);
@@ -58,8 +58,8 @@ test.each<[string, string, (batch: Batch) => void]>([
 ])('a replica with %s is named', async (_name, key, fill) => {
   const { tamper, verify } = await start();
   await tamper(11, fill);
-  const { sound, problems, ranges } = await verify();
-  expect(sound).toBe(false);
+  const { valid, problems, ranges } = await verify();
+  expect(valid).toBe(false);
   expect(ranges).toMatchObject([
     { differingKeys: 0 },
     { differingKeys: 1, firstDifferingKey: utf8(key), groups: [[12, 13], [11]] },
@@ -84,16 +84,16 @@ test('without a majority no server is blamed, and writing the keys repairs them'
   expect(problems[0]?.message).toMatch(/in 2 keys, starting with "m", and no majority agrees/);
   await db.put('x', '3');
   await db.delete('m');
-  expect((await verify()).sound).toBe(true);
+  expect((await verify()).valid).toBe(true);
 });
 
 test('a replica that is down is reported, and the others are still compared', async () => {
   const { cluster, tamper, verify } = await start();
   await tamper(11, (batch) => batch.delete(stored('x')));
   cluster.act({ do: 'crash', node: 13 });
-  const { sound, problems, ranges } = await verify();
+  const { valid, problems, ranges } = await verify();
   const skipped = [{ node: 13, reason: 'no response' }];
-  expect(sound).toBe(false);
+  expect(valid).toBe(false);
   expect(ranges).toMatchObject([
     { groups: [[11, 12]], skipped },
     { groups: [[11], [12]], skipped },

@@ -243,7 +243,7 @@ test('streams that are abandoned early release their resources', async () => {
 test('verify reports what it read', async () => {
   await using db = await filled({ memtableBytes: 1 << 16 });
   const report = await db.verify();
-  expect(report.sound).toBe(true);
+  expect(report.valid).toBe(true);
   expect(report.tables).toBe((await db.stats()).tables);
   expect(report.bytes).toBeGreaterThan(1000);
   expect(report.batches).toBeGreaterThan(0);

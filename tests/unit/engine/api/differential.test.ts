@@ -142,7 +142,7 @@ describe('intended differences', () => {
   differs(
     'verify',
     { local: true, worker: true, cluster: true },
-    async (db) => (await db.verify()).sound,
+    async (db) => (await db.verify()).valid,
   );
 
   differs(

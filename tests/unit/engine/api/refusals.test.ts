@@ -100,7 +100,7 @@ test('a value that merges grew beyond the put limit can be scanned, exported and
   await copy.compact();
   expect(await lengths(db)).toEqual([12 << 20, 1]);
   expect(await lengths(copy)).toEqual([12 << 20, 1]);
-  expect((await copy.verify()).sound).toBe(true);
+  expect((await copy.verify()).valid).toBe(true);
 });
 
 test('keys with lone surrogates are rejected because they would collide in UTF-8', async () => {

@@ -39,7 +39,7 @@ test.each(['EMFILE', 'ENFILE', 'EACCES'])(
     await db.close();
     const again = await open({ files: nodeFiles(directory), encoding: 'utf8' });
     expect((await again.scan().all()).map(([key]) => key).join(' ')).toBe('a b c');
-    expect((await again.verify()).sound).toBe(true);
+    expect((await again.verify()).valid).toBe(true);
     await again.close();
     rmSync(directory, { recursive: true });
   },

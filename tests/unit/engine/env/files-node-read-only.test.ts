@@ -30,7 +30,7 @@ test('a read-only database is read, copied and closed without any write', async 
   const db = await open({ files: nodeFiles(directory, { readOnly: true }), encoding: 'utf8' });
   expect(await db.get('in a table')).toBe('1');
   expect(await db.get('in a log')).toBe('2');
-  expect((await db.verify()).sound).toBe(true);
+  expect((await db.verify()).valid).toBe(true);
   await expect(db.put('a', 'b')).rejects.toThrow('FERRIS_READ_ONLY');
   await expect(db.compact()).rejects.toThrow('FERRIS_READ_ONLY');
   expect(contents()).toEqual(before);

@@ -101,7 +101,7 @@ test('a copy continues while the store is written to and compacted', () => {
   }
   pinned.release();
   expect(inCopy(target)).toEqual(before);
-  expect(finish(verifyFiles(target)).sound).toBe(true);
+  expect(finish(verifyFiles(target)).valid).toBe(true);
   store.close();
 });
 
@@ -200,11 +200,11 @@ test('verify detects every kind of corruption', () => {
   store.close();
   const report = finish(verifyFiles(files));
   expect(report.problems).toEqual([]);
-  expect(report.sound).toBe(true);
+  expect(report.valid).toBe(true);
   expect(report.tables).toBeGreaterThan(2);
   expect(report.batches).toBeGreaterThan(0);
-  const sound = report.files.filter(({ state }) => state === 'sound');
-  for (const { name, kind } of sound) {
+  const valid = report.files.filter(({ state }) => state === 'sound');
+  for (const { name, kind } of valid) {
     const without = copyOf(files, (other) => (other === name ? undefined : bytesOf(files, other)));
     const missing = finish(verifyFiles(without));
     if (kind === 'table') expect(missing.problems.map(({ file }) => file)).toContain(name);
@@ -217,7 +217,7 @@ test('verify detects every kind of corruption', () => {
         return bytes;
       });
       const found: VerifyReport = finish(verifyFiles(damaged));
-      if (kind === 'table') expect(found.sound, `${name} at ${at}`).toBe(false);
+      if (kind === 'table') expect(found.valid, `${name} at ${at}`).toBe(false);
     }
   }
 });

@@ -49,7 +49,7 @@ test.each(RECOVERY_MODE_NAMES)('%s: nothing is lost, and the database stays usab
   const disk = afterPowerCut();
   const store = Store.open({ files: disk, recovery });
   expect(store.lastSequence).toBe(WRITES);
-  expect(store.report).toMatchObject({ lossy: false, vouchedLoss: false });
+  expect(store.report).toMatchObject({ lossy: false, lostDurableData: false });
   write(store, 'after');
   store.close();
   const again = Store.open({ files: disk.reopen(), recovery });
@@ -62,7 +62,7 @@ test('verifying finds nothing wrong, and repair loses nothing', () => {
   const verifying = verifyFiles(disk);
   let step = verifying.next();
   while (!step.done) step = verifying.next();
-  expect(step.value).toMatchObject({ sound: true, problems: [] });
+  expect(step.value).toMatchObject({ valid: true, problems: [] });
   const report = repair({ files: disk, clock: fixedClock(0) });
   expect(report).toMatchObject({ whole: true, lastSequence: WRITES, entries: WRITES });
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { parseWorldAction, World, type WorldAction } from '../../../../engine/index.ts';
 import { gossip } from './programs.ts';
 
-const SOUND: WorldAction[] = [
+const VALID: WorldAction[] = [
   { do: 'run', ticks: 5 },
   { do: 'run', ticks: 5, events: 3 },
   { do: 'command', node: 100, command: { put: 'a' } },
@@ -34,13 +34,13 @@ const SOUND: WorldAction[] = [
 ];
 
 test('parsing preserves every action and drops unknown fields', () => {
-  for (const action of SOUND) {
+  for (const action of VALID) {
     expect(parseWorldAction(JSON.parse(JSON.stringify(action)))).toEqual(action);
     expect(parseWorldAction({ ...action, more: 1 })).toEqual(action);
   }
 });
 
-const UNSOUND: readonly unknown[] = [
+const INVALID: readonly unknown[] = [
   ...[undefined, null, 5, 'run', [], {}, { do: 5 }, { do: 'toString' }, { do: '__proto__' }],
   { do: 'run' },
   { do: 'run', ticks: -1 },
@@ -69,16 +69,16 @@ const UNSOUND: readonly unknown[] = [
 ];
 
 test('invalid actions are rejected', () => {
-  for (const value of UNSOUND)
+  for (const value of INVALID)
     expect(parseWorldAction(value), JSON.stringify(value)).toBeUndefined();
 });
 
 test('any parsed actions can be applied in any order without stopping the simulation', () => {
   const node = fc.integer({ min: 1, max: 5 });
   const any = fc.oneof(
-    fc.constantFrom(...SOUND),
+    fc.constantFrom(...VALID),
     fc.record({
-      do: fc.constantFrom(...SOUND.map((action) => action.do)),
+      do: fc.constantFrom(...VALID.map((action) => action.do)),
       node,
       from: node,
       to: node,

@@ -64,7 +64,7 @@ const likeOurs = fc
 
 const anyText = fc.oneof(fc.string(), fc.json(), likeOurs);
 
-function expectSound(progress: Progress): void {
+function expectValid(progress: Progress): void {
   for (const [id, { attempts, hints, solved, answer, draft }] of progress) {
     expect(id).toMatch(/^[a-z0-9-]+\/[a-z0-9-]+$/);
     for (const count of [attempts, hints]) expect(Number.isSafeInteger(count)).toBe(true);
@@ -80,7 +80,7 @@ describe('text', () => {
       fc.property(anyText, (text) => {
         const parsed = parseProgress(text);
         if (parsed.kind === 'progress') {
-          expectSound(parsed.progress);
+          expectValid(parsed.progress);
           expect(parseProgress(progressText(parsed.progress))).toEqual(parsed);
         }
       }),
@@ -181,7 +181,7 @@ describe('persistence', () => {
         const storage = new FakeStorage();
         storage.texts.set(PROGRESS_KEY, text);
         const keeper = new ProgressStorage(() => storage);
-        expectSound(keeper.read());
+        expectValid(keeper.read());
         expect(keeper.change(hint).get('a/b')?.hints).toBeGreaterThanOrEqual(1);
         expect(new ProgressStorage(() => storage).read().has('a/b')).toBe(true);
       }),

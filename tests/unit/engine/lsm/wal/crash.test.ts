@@ -121,7 +121,7 @@ class Machine {
     expect(first.error).toBeUndefined();
     expect(first.payloads.length).toBeGreaterThanOrEqual(durableCount);
     expect(first.payloads).toEqual(this.#records.slice(0, first.payloads.length));
-    expect(first.report?.vouchedLoss).toBe(false);
+    expect(first.report?.lostDurableData).toBe(false);
     expect(recover(this.files, 'tolerate-torn-tail')).toEqual(first);
     expect(recover(this.files, 'point-in-time').payloads).toEqual(first.payloads);
     const { lastLog, lastEndBytes } = first.report as NonNullable<typeof first.report>;

@@ -70,7 +70,7 @@ describe.each(MODES)('%s', (mode) => {
   test('intact logs are recovered completely', () => {
     const { payloads, report } = recoverDamaged(IMAGE, mode);
     expect(payloads).toEqual(ALL);
-    expect(report).toMatchObject({ lossy: false, vouchedLoss: false, lastLog: 4 });
+    expect(report).toMatchObject({ lossy: false, lostDurableData: false, lastLog: 4 });
   });
 
   test('every flipped byte is detected and never returned as data', () => {
@@ -116,7 +116,7 @@ describe.each(MODES)('%s', (mode) => {
         const { payloads, report } = recoverDamaged(image, mode);
         expect(payloads).toEqual(ALL);
         expect(report === undefined).toBe(mode === 'absolute');
-        expect(report?.vouchedLoss).not.toBe(true);
+        expect(report?.lostDurableData).not.toBe(true);
       }),
       { seed: 1 },
     );

@@ -125,7 +125,7 @@ test('spans cover a log and agree with the reader', () => {
   const reader = new LogReader({ size: bytes.length, read: readFrom(bytes) }, 7);
   for (const record of span.children?.slice(1) ?? []) {
     const found = reader.at(record.offset);
-    expect(found).toMatchObject({ sound: true, size: record.size });
+    expect(found).toMatchObject({ valid: true, size: record.size });
     const [, length, , durable] = record.children ?? [];
     expect(found).toMatchObject({ durableBytes: durable?.value });
     expect(length?.value).toBe(record.size - FRAME_BYTES);

@@ -45,7 +45,7 @@ test('the reader reads in windows, each byte about once', () => {
   for (let at = 64; ; records++) {
     const found = reader.at(at);
     if (found === undefined) break;
-    at += found.sound ? found.size : 1;
+    at += found.valid ? found.size : 1;
   }
   expect(records).toBe(2000);
   expect(source.requestBytesMax).toBeLessThanOrEqual(65536);
@@ -76,9 +76,9 @@ test('a record may end at any offset near a window boundary', () => {
     log.append(payload('two', end - two - 16));
     log.append(payload(''));
     const reader = new LogReader(new CountingSource(bytesOf(files, '000003.wal')), 3);
-    expect(reader.at(64)).toMatchObject({ sound: true });
-    expect(reader.at(two)).toMatchObject({ sound: true });
-    expect(reader.at(end)).toMatchObject({ sound: true, size: 16 });
+    expect(reader.at(64)).toMatchObject({ valid: true });
+    expect(reader.at(two)).toMatchObject({ valid: true });
+    expect(reader.at(end)).toMatchObject({ valid: true, size: 16 });
     expect(reader.at(end + 16)).toBeUndefined();
     expect(reader.findFrame(65)?.offset).toBe(two);
     expect(reader.findFrame(two + 1)?.offset, 'an empty record at the very end').toBe(end);
@@ -94,7 +94,7 @@ test('a log that shrinks while it is read fails an assertion', () => {
       new CountingSource(isShrunk ? bytes.subarray(0, 70_000) : bytes).read(offset, into),
   };
   const reader = new LogReader(source, 3);
-  expect(reader.at(64)).toMatchObject({ sound: true });
+  expect(reader.at(64)).toMatchObject({ valid: true });
   isShrunk = true;
   expect(() => reader.survey(64)).toThrow('files only grow');
 });
@@ -133,7 +133,7 @@ test('corruption in a standalone log is classified by its own records', () => {
   const bytes = bytesOf(single(), 'm');
   const judge = (damaged: Uint8Array) => {
     const { header, endBytes, records, bad } = read(filesOf(new Map([['m', damaged]])));
-    return [header !== undefined, endBytes, records, bad?.reason, bad?.vouched];
+    return [header !== undefined, endBytes, records, bad?.reason, bad?.corrupt];
   };
   expect(judge(flipped(bytes, 85))).toEqual([true, 83, 1, 'header checksum', true]);
   expect(judge(flipped(bytes, 120))).toEqual([true, 102, 2, 'payload checksum', false]);
@@ -157,7 +157,7 @@ test('a standalone log accepts no records from another log of the same name', ()
   const files = single();
   expect(readLog(files, { ...LOG, fileNumber: 8 }, () => {}).bad).toMatchObject({
     reason: 'file header',
-    vouched: false,
+    corrupt: false,
   });
 });
 
@@ -166,7 +166,7 @@ test('a payload that the reader of a standalone log rejects is corruption', () =
     if (bytes.length === 5) throw new FerrisError('FERRIS_CORRUPTION', 'no edit');
   });
   expect(found).toMatchObject({ endBytes: 102, records: 2 });
-  expect(found.bad).toMatchObject({ offset: 102, reason: 'payload refused', vouched: true });
+  expect(found.bad).toMatchObject({ offset: 102, reason: 'payload refused', corrupt: true });
   expect(found.bad?.cause?.message).toContain('no edit');
 });
 

@@ -56,7 +56,7 @@ describe.each(MODES)('%s', (mode) => {
       for (const image of [withTail(IMAGE, SECOND, count), withTail(IMAGE, FIRST, count), both]) {
         const { payloads, report } = recover(filesOf(image), mode);
         expect(payloads).toEqual(ALL);
-        expect(report).toMatchObject({ lossy: false, vouchedLoss: false, lastLog: 4 });
+        expect(report).toMatchObject({ lossy: false, lostDurableData: false, lastLog: 4 });
         expect(report?.lastEndBytes).toBe(bytesIn(SECOND).length);
         expect(report?.logs.map(({ droppedBytes }) => droppedBytes)).toEqual([0, 0]);
         expect(report?.logs[1]?.verdict).toBe('whole');
@@ -90,7 +90,11 @@ describe.each(MODES)('%s', (mode) => {
         expect(payloads).toEqual(mode === 'absolute' ? payloads : ALL.slice(0, 4));
         expect(report === undefined, `${kept} bytes kept`).toBe(mode === 'absolute');
         if (report === undefined) continue;
-        expect(report).toMatchObject({ lossy: true, vouchedLoss: false, lastEndBytes: LAST_AT });
+        expect(report).toMatchObject({
+          lossy: true,
+          lostDurableData: false,
+          lastEndBytes: LAST_AT,
+        });
         expect(report.logs[1]?.droppedBytes, 'the reserve is no loss').toBeLessThanOrEqual(
           LAST_BYTES,
         );
@@ -104,7 +108,7 @@ describe.each(MODES)('%s', (mode) => {
       const bytes = concatBytes(first.subarray(0, from), zeros(first.length - from + 300));
       const { report, error } = recover(filesOf(withFile(IMAGE, FIRST, bytes)), mode);
       const refuses = mode === 'absolute' || mode === 'tolerate-torn-tail';
-      expect(report?.vouchedLoss, `from ${from}`).toBe(refuses ? undefined : true);
+      expect(report?.lostDurableData, `from ${from}`).toBe(refuses ? undefined : true);
       if (refuses) expect(error).toMatchObject({ code: 'FERRIS_CORRUPTION' });
     }
   });
@@ -122,7 +126,7 @@ test('megabytes of zeros are read once and never searched for records', () => {
     },
   };
   const reader = new LogReader(source, 4);
-  expect(reader.at(LAST_AT)).toMatchObject({ sound: false });
+  expect(reader.at(LAST_AT)).toMatchObject({ valid: false });
   expect(reader.survey(LAST_AT + 1).records).toBe(0);
   expect(reader.zerosAt).toBe(bytesIn(SECOND).length - 3);
   expect(read).toBeLessThan(source.size + (1 << 18));

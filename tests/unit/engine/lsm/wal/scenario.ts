@@ -64,7 +64,7 @@ export class Scenario {
       return;
     }
     for (const log of report.logs) this.#lines.push(`=> ${reportLine(log)}`);
-    const loss = report.vouchedLoss
+    const loss = report.lostDurableData
       ? 'loss that no power cut explains'
       : report.lossy
         ? 'lossy'
@@ -85,8 +85,8 @@ export class Scenario {
 
 function reportLine(log: LogReport): string {
   const { bad } = log;
-  const vouched = bad?.vouched ? ', vouched' : '';
-  const place = bad === undefined ? '' : `, bad @${bad.offset} (${bad.reason}${vouched})`;
+  const corrupt = bad?.corrupt ? ', vouched' : '';
+  const place = bad === undefined ? '' : `, bad @${bad.offset} (${bad.reason}${corrupt})`;
   const dropped = `dropped ${log.droppedRecords} records, ${log.droppedBytes} bytes`;
   const end = `${log.endBytes} of ${log.sizeBytes}`;
   return `log ${log.log} ${log.verdict} at ${end}, ${log.records} records${place}; ${dropped}`;

@@ -16,7 +16,7 @@ import { BTree } from '../../../../../engine/teaching/btree/tree.ts';
 import {
   applyTo,
   contents,
-  expectSound,
+  expectValid,
   type Model,
   operationsOf,
   randomSteps,
@@ -83,7 +83,7 @@ function crashAt(seed: number, call: number, durability: Durability): void {
   expect(contents(tree)).toEqual(
     sorted(promised.states[commits] ?? new Map([['no such', 'commit']])),
   );
-  expectSound(after, tree);
+  expectValid(after, tree);
   tree.close();
   goOn(after.reopen(), commits, promised.states[commits] ?? new Map());
 }

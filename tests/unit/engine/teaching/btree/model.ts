@@ -51,7 +51,7 @@ export function sorted(model: Model): [string, string][] {
 }
 
 /** Walks the newest file: order, levels, sizes, counts. */
-export function expectSound(files: Files, tree: BTree): void {
+export function expectValid(files: Files, tree: BTree): void {
   const found = files.list().map((name) => commitOf(files, name));
   const whole = found.findLast(({ last }) => last !== undefined);
   if (whole?.last === undefined) {

@@ -13,7 +13,7 @@ import { expectGolden } from '../../../../golden.ts';
 import {
   applyTo,
   contents,
-  expectSound,
+  expectValid,
   type Model,
   operationsOf,
   randomSteps,
@@ -74,7 +74,7 @@ describe('results', () => {
         expect(value && text(value), `seed ${seed}`).toBe(model.get(asked));
       }
       expect(contents(tree), `seed ${seed}`).toEqual(sorted(model));
-      expectSound(files, tree);
+      expectValid(files, tree);
       const [start, end] = [`k${random.below(keys)}`, `k${random.below(keys)}`];
       expect(contents(tree, start, end), `seed ${seed}`).toEqual(
         sorted(model).filter(([key]) => key >= start && key < end),
@@ -118,7 +118,7 @@ describe('results', () => {
 describe('shape', () => {
   test('sequential inserts fill their pages', () => {
     const { files, tree } = filled(1024);
-    expectSound(files, tree);
+    expectValid(files, tree);
     const { livePages, pageBytes } = tree.stats;
     const entryBytes = 2 + keyOf(0).length + 'value 1000'.length;
     expect((1024 * entryBytes) / (livePages * pageBytes)).toBeGreaterThan(0.8);
@@ -144,7 +144,7 @@ describe('shape', () => {
     expect(tree.stats.pages).toBe(tree.stats.livePages + 2);
     expect(contents(tree)).toEqual(before);
     expect(files.list()).toEqual(['000002.btree']);
-    expectSound(files, tree);
+    expectValid(files, tree);
   });
 
   test('every branch has at least two children, even with long keys', () => {
@@ -153,12 +153,12 @@ describe('shape', () => {
     const tree = BTree.open({ files, pageBytes: 256 });
     const keys = Array.from({ length: 300 }, () => random.bytes(random.between(1, 55)));
     for (const key of keys) tree.write([[key, utf8('v')]]);
-    expectSound(files, tree);
+    expectValid(files, tree);
     tree.vacuum();
-    expectSound(files, tree);
+    expectValid(files, tree);
     for (const key of keys) {
       tree.write([[key, undefined]]);
-      if (random.chance(1, 10)) expectSound(files, tree);
+      if (random.chance(1, 10)) expectValid(files, tree);
     }
     expect(tree.stats.entries).toBe(0);
   });

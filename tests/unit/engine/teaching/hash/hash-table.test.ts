@@ -37,7 +37,7 @@ function bucketOf(key: Uint8Array, buckets: number): number {
 }
 
 /** Checks everything the head of the file states of one table. */
-function expectSound(table: HashTable, model: ReadonlyMap<string, Uint8Array>): void {
+function expectValid(table: HashTable, model: ReadonlyMap<string, Uint8Array>): void {
   const entries = [...table.entries()];
   expect(new Map(entries.map(({ key, value }) => [hex(key), value]))).toEqual(model);
   expect(entries).toHaveLength(model.size);
@@ -63,7 +63,7 @@ describe('contents', () => {
           }
           expect(table.count).toBeLessThanOrEqual(table.bucketCount * (given.loadMax ?? 1));
         }
-        expectSound(table, model);
+        expectValid(table, model);
       }),
       { numRuns: 300 },
     );

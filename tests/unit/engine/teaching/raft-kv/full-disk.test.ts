@@ -88,7 +88,7 @@ class Cluster {
   }
 
   /** Raft's invariants hold, and all servers come to the same state. */
-  expectSound(): void {
+  expectValid(): void {
     const invariants = new RaftInvariants();
     for (const entry of this.recorder.entries) expect(invariants.see(entry)).toBeUndefined();
     const applied = SERVERS.map((id) => this.view(id).machine?.appliedIndex ?? 0);
@@ -110,7 +110,7 @@ describe.each(Object.entries(MACHINES))('on a %s', (_name, machine) => {
     cluster.empty(full);
     expect(cluster.run(3000)).toBeGreaterThan(20);
     expect(cluster.refusals.length).toBe(refusals);
-    cluster.expectSound();
+    cluster.expectValid();
   });
 
   test.each([5, 6])(
@@ -123,7 +123,7 @@ describe.each(Object.entries(MACHINES))('on a %s', (_name, machine) => {
       expect(cluster.run(3000)).toBe(0);
       cluster.empty(...SERVERS);
       expect(cluster.run(4000)).toBeGreaterThan(20);
-      cluster.expectSound();
+      cluster.expectValid();
     },
   );
 
@@ -138,7 +138,7 @@ describe.each(Object.entries(MACHINES))('on a %s', (_name, machine) => {
     }
     expect(cluster.run(3000)).toBeGreaterThan(20);
     expect(new Set(cluster.refusals).size).toBe(3);
-    cluster.expectSound();
+    cluster.expectValid();
   });
 });
 

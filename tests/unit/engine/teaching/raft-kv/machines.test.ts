@@ -164,8 +164,8 @@ for (const [name, kind] of Object.entries(KINDS)) {
     const writer = new SnapshotWriter(files, frozen!, kind.id);
     while (!writer.isWritten) writer.work();
     const snapshots = new SnapshotFiles(files);
-    expect(snapshots.isSound(120, kind.id)).toBe(true);
-    expect(snapshots.isSound(120, kind.id + 1)).toBe(false);
+    expect(snapshots.isValid(120, kind.id)).toBe(true);
+    expect(snapshots.isValid(120, kind.id + 1)).toBe(false);
     const restored = kind.restore({ files, generation: 1 }, snapshots.parts(120, kind.id));
     expect(stateOf(restored)).toBe(before);
     for (const entry of entries.slice(120, 150)) restored.apply(entry);
@@ -186,10 +186,10 @@ for (const [name, kind] of Object.entries(KINDS)) {
     const snapshots = new SnapshotFiles(disk);
     for (let at = 0; at < size; at += 1 + Math.floor(size / 97)) {
       disk.rot(file!, at, at & 7);
-      expect(snapshots.isSound(index, kind.id), `byte ${at}`).toBe(false);
+      expect(snapshots.isValid(index, kind.id), `byte ${at}`).toBe(false);
       disk.rot(file!, at, at & 7);
     }
-    expect(snapshots.isSound(index, kind.id)).toBe(true);
+    expect(snapshots.isValid(index, kind.id)).toBe(true);
     disk.rot(file!, size - 40, 3);
     expect(() => snapshots.read(index, 0, 8), 'it is not sent').toThrow('FERRIS_CORRUPTION');
   });
