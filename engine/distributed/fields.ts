@@ -12,6 +12,7 @@ import {
   u32,
   u64,
 } from '../wire/fields.ts';
+import { BOOTSTRAPS } from './coordinator/range-map.ts';
 import type { Decision } from './coordinator/state.ts';
 import type { TailEntry, TailWrites } from './coordinator/tail.ts';
 
@@ -31,7 +32,7 @@ export const decision: Field<Decision> = struct({
   key: copiedKey,
 });
 
-const role = oneOf(['founds', 'joins', 'serves', 'leaves', 'splits', 'merges']);
+const role = oneOf([BOOTSTRAPS, 'joins', 'serves', 'leaves', 'splits', 'merges']);
 const NO_WRITES: TailWrites = { openEnded: [], batch: EMPTY_BYTES };
 
 export const tailEntry: Field<TailEntry> = struct({

@@ -9,7 +9,7 @@ import {
 } from '../replication/name-message.ts';
 import { DATABASE_CODEC, isDatabaseMessage, isOfRaft } from './codec.ts';
 import type { DatabaseMessage } from './messages.ts';
-import { decodeRecord, type LogRecord } from './records.ts';
+import { BOOTSTRAP, decodeRecord, type LogRecord, REGISTER } from './records.ts';
 
 const KEY_BYTES = 16;
 
@@ -83,9 +83,9 @@ export function recordNote(record: LogRecord): string {
     case 'floor':
     case 'trim':
       return `${record.type} ${record.version}`;
-    case 'enlist':
+    case REGISTER:
       return `enlist node ${record.node}`;
-    case 'found':
+    case BOOTSTRAP:
       return `found on ${record.servers.join(', ')}`;
     case 'join':
     case 'serve':

@@ -40,7 +40,13 @@ import { isMembership, type Membership } from './identity/roster.ts';
 /** An index in the coordinators' log, which identifies a state of the whole database. */
 export type Version = number;
 
-/** A storage server's ID: the version of its `enlist` record. A store keeps its ID for life. */
+// Traces, dumps and `decodeRecord` expose the names of record types, so these two keep their values.
+/** The type of the record that registers a storage server. */
+export const REGISTER = 'enlist';
+/** The type of the record that creates the first range map. */
+export const BOOTSTRAP = 'found';
+
+/** A storage server's ID: the version of its `REGISTER` record. A store keeps its ID for life. */
 export type ServerId = number;
 
 /** A client session's ID: the version of its `open` record. */
@@ -53,11 +59,11 @@ export const SESSION_MS = 600_000;
 export const REMOVAL_NODE: NodeId = 0;
 
 /**
- * Returns the record that marks a storage server as removed. The marker is an `enlist` record, so
+ * Returns the record that marks a storage server as removed. The marker is a `REGISTER` record, so
  * coordinators that predate removal apply it identically and keep it in their snapshots.
  */
 export function removalOf(server: ServerId): LogRecord {
-  return { type: 'enlist', node: REMOVAL_NODE, nonce: server };
+  return { type: REGISTER, node: REMOVAL_NODE, nonce: server };
 }
 
 /**

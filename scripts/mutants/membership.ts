@@ -29,7 +29,7 @@ export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'a refusal is not persisted',
-    why: 'a wiped founder that restarts while its peers are down founds a cluster',
+    why: 'a wiped founder that restarts while its peers are down bootstraps a cluster',
     scenario: 'database-growth',
     edits: [
       {

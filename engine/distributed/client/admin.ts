@@ -80,7 +80,7 @@ function* inspect(client: DatabaseClient): Steps<DatabaseView | undefined> {
   return json === undefined ? undefined : (JSON.parse(json) as DatabaseView);
 }
 
-/** Returns the newest server at a node. A node that lost its disk enlists under a new server ID. */
+/** Returns the newest server at a node. A node that lost its disk registers under a new ID. */
 function serverAt({ servers }: DatabaseView, node: NodeId): ServerId | undefined {
   return servers.findLast((server) => server.node === node)?.server;
 }

@@ -65,8 +65,8 @@ export function removedServers({ servers }: CoordinatorState): ReadonlySet<Serve
 }
 
 /**
- * Returns the server ID that each node uses now. A node that loses its disk enlists again under a
- * new ID. The newest ID is only the fallback, because a delayed `enlist` creates an unused one.
+ * Returns the server ID that each node uses now. A node that loses its disk registers again under a
+ * new ID. The newest ID is only the fallback, because a delayed `REGISTER` creates an unused one.
  */
 export function currentServers({ state, reports }: Observation): ReadonlySet<ServerId> {
   const reportedAt = (id: ServerId): number => reports.get(id)?.atTicks ?? Number.NEGATIVE_INFINITY;

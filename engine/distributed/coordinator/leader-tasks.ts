@@ -1,6 +1,6 @@
 // The records that the leader proposes on its own, in rounds a few times per second:
 //
-//     found    the first range map, once enough storage servers have enlisted
+//     found    the first range map, once enough storage servers have registered
 //     floor    the version that was current five seconds ago; older reads can no longer commit
 //     trim     drops the part of the tail that every listed server has persisted
 //     time     advances the log's time while values are waiting to expire and no client writes
@@ -13,7 +13,7 @@
 import { TICKS_PER_MS } from '../../env/program.ts';
 import type { WorldTrace } from '../../trace/events.ts';
 import type { MessageOf } from '../messages.ts';
-import type { LogRecord, ServerId, Version } from '../records.ts';
+import { BOOTSTRAP, type LogRecord, type ServerId, type Version } from '../records.ts';
 import type { ClusterClock } from './clock.ts';
 import { type ControllerOptions, decide } from './controller.ts';
 import { type Eviction, type EvictionOptions, evictions } from './eviction.ts';
@@ -90,7 +90,7 @@ export class LeaderTasks {
   /** Returns the records to propose in this round. */
   due(nowTicks: number, state: CoordinatorState): readonly LogRecord[] {
     this.#sinceTicks ??= nowTicks;
-    if (state.map.ranges.length === 0) return this.#found(state);
+    if (state.map.ranges.length === 0) return this.#bootstrap(state);
     const records: LogRecord[] = [];
     const idleTicks = this.#clock.read(nowTicks, state.timeMs) - state.timeMs * TICKS_PER_MS;
     const floor = this.#floorAt(nowTicks, state);
@@ -125,12 +125,12 @@ export class LeaderTasks {
   }
 
   /** Only servers that have pulled count, because a pull proves that the server ID is on disk. */
-  #found({ servers }: CoordinatorState): readonly LogRecord[] {
+  #bootstrap({ servers }: CoordinatorState): readonly LogRecord[] {
     const { replicationFactor, founders = replicationFactor } = this.#options;
     const ids = [...servers.keys()].filter((id) => this.#reports.has(id));
     return ids.length < founders
       ? []
-      : [{ type: 'found', servers: ids.slice(0, replicationFactor) }];
+      : [{ type: BOOTSTRAP, servers: ids.slice(0, replicationFactor) }];
   }
 
   /** The floor rises at most ten times per window, and only after writes. */

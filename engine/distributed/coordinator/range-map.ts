@@ -21,7 +21,7 @@
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import { spansMeet } from '../../lsm/key-span.ts';
-import type { LogRecord, ServerId, Version } from '../records.ts';
+import { BOOTSTRAP, type LogRecord, type ServerId, type Version } from '../records.ts';
 
 /** One server's replica of a range. */
 export interface Replica {
@@ -55,19 +55,22 @@ function withAlias(range: RangeFields): Range {
   return { ...range, copies: range.replicas };
 }
 
+/** The role of the first replicas. `DATABASE_CODEC` exposes the value, so it cannot change. */
+export const BOOTSTRAPS = 'founds';
+
 /** The effect of a range map change on one server. */
 export interface RoleChange extends KeySpan {
   readonly server: ServerId;
   /**
-   * `founds`: the server gets a replica that is empty and already complete. `splits` and `merges`:
+   * `BOOTSTRAPS`: the server gets a replica that is empty and complete. `splits` and `merges`:
    * the server's replica is split, or its two replicas are merged, at `start`.
    */
-  readonly role: 'founds' | 'joins' | 'serves' | 'leaves' | 'splits' | 'merges';
+  readonly role: typeof BOOTSTRAPS | 'joins' | 'serves' | 'leaves' | 'splits' | 'merges';
 }
 
 type MapRecord = Extract<
   LogRecord,
-  { type: 'found' | 'join' | 'serve' | 'leave' | 'split' | 'merge' }
+  { type: typeof BOOTSTRAP | 'join' | 'serve' | 'leave' | 'split' | 'merge' }
 >;
 
 const NOTHING: readonly RoleChange[] = [];
@@ -76,7 +79,7 @@ const NOTHING: readonly RoleChange[] = [];
 export const SPARED_SERVING_MIN = 2;
 
 export class RangeMap {
-  /** Sorted, and covering every key. Empty until the cluster has been founded. */
+  /** Sorted, and covering every key. Empty until the cluster has been bootstrapped. */
   #ranges: Range[];
   /** Cached until the next change. */
   #concerned: ReadonlySet<ServerId> | undefined;
@@ -135,8 +138,8 @@ export class RangeMap {
   change(record: MapRecord, version: Version): readonly RoleChange[] {
     this.#concerned = undefined;
     switch (record.type) {
-      case 'found':
-        return this.#found(record.servers, version);
+      case BOOTSTRAP:
+        return this.#bootstrap(record.servers, version);
       case 'join':
         return this.#join(record, version);
       case 'serve':
@@ -160,7 +163,7 @@ export class RangeMap {
     );
   }
 
-  #found(servers: readonly ServerId[], version: Version): readonly RoleChange[] {
+  #bootstrap(servers: readonly ServerId[], version: Version): readonly RoleChange[] {
     if (this.#ranges.length > 0 || servers.length === 0) return NOTHING;
     const replicas = servers.map((server) => ({
       server,
@@ -170,7 +173,7 @@ export class RangeMap {
     }));
     const all = { start: EMPTY_BYTES, end: undefined };
     this.#ranges = [withAlias({ ...all, changed: version, replicas, former: [] })];
-    return servers.map((server) => ({ ...all, server, role: 'founds' }));
+    return servers.map((server) => ({ ...all, server, role: BOOTSTRAPS }));
   }
 
   #join(record: Extract<MapRecord, { type: 'join' }>, version: Version): readonly RoleChange[] {

@@ -30,6 +30,7 @@ import {
   type CommitRecord,
   encodeRecord,
   isCommit,
+  REGISTER,
   REMOVAL_NODE,
   type ServerId,
   type SessionId,
@@ -329,7 +330,7 @@ export class CoordinatorRequestHandler
     if (record === undefined) this.#refuse(pending, 'unreadable');
     else if (record.type === 'commit') this.#commit(raft, pending, record, bytes);
     else if (record.type === 'open') this.#admit(raft, { from, request, kind: 'open' }, bytes);
-    else if (record.type === 'enlist' && record.node === REMOVAL_NODE)
+    else if (record.type === REGISTER && record.node === REMOVAL_NODE)
       this.#remove(raft, pending, record.nonce, bytes);
     else this.#append(raft, pending, bytes);
   }

@@ -117,7 +117,7 @@ export function stateFrom(bytes: Uint8Array): { state: CoordinatorState; stateHa
 /** The lists that follow the header, in order. */
 const LISTS: readonly (readonly [name: string, doc: string, field: Field<readonly unknown[]>])[] = [
   ['sessions', 'of clients, each with its last request and decision', SESSIONS],
-  ['servers', 'storage servers that have enlisted', SERVERS],
+  ['servers', 'storage servers that have registered', SERVERS],
   ['ranges written', 'since the floor, each with its newest version', WRITTEN],
   ['map', 'the ranges and their replicas', RANGES],
   ['tail', 'versions that some server may still need', TAIL],

@@ -27,7 +27,14 @@ import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import { someRead } from '../../txn/read-set.ts';
 import { fillIn } from '../../txn/versionstamp.ts';
 import type { Roster } from '../identity/roster.ts';
-import type { CommitRecord, LogRecord, ServerId, SessionId, Version } from '../records.ts';
+import {
+  type CommitRecord,
+  type LogRecord,
+  REGISTER,
+  type ServerId,
+  type SessionId,
+  type Version,
+} from '../records.ts';
 import { RangeMap, type RoleChange } from './range-map.ts';
 import { Tail, type TailEntry } from './tail.ts';
 import { WrittenRanges } from './written-ranges.ts';
@@ -88,8 +95,8 @@ export class CoordinatorState {
         return done(version);
       case 'time':
         return done(version);
-      case 'enlist':
-        return this.#enlist(record.node, record.nonce, version);
+      case REGISTER:
+        return this.#register(record.node, record.nonce, version);
       case 'drain':
         return this.#drain(record.server, record.isWanted, version);
       case 'roster':
@@ -167,7 +174,7 @@ export class CoordinatorState {
   }
 
   /** Deduplicates retries by node and nonce. A node that was draining stays so with a new store. */
-  #enlist(node: NodeId, nonce: number, version: Version): Decision {
+  #register(node: NodeId, nonce: number, version: Version): Decision {
     let isDraining = false;
     for (const [id, server] of this.servers) {
       if (server.node !== node) continue;

@@ -8,7 +8,7 @@
 // these rules. The first three apply while there is no log to consult:
 //
 // 1. A founder promises to vouch only for the first disk that it sees for each other founder.
-// 2. A majority of founders with new directories found the cluster once they have all promised
+// 2. A majority of founders with new directories bootstrap the cluster once they have all promised
 //    each other. The group must include every founder that they have met.
 // 3. Any other new founder needs the promises of a majority of the *other* founders. It cannot
 //    count itself, because an empty directory doesn't know whether it has voted before.
@@ -24,7 +24,7 @@
 //    that the leader rejects would make the current directory look outdated.
 // 7. Only a committed roster can refuse a server that is running or that the roster lists, and its
 //    verdict is persisted. Any other server is refused if a peer's table contradicts it.
-// 8. A sole founder has no peer to ask, so it listens briefly before it founds a cluster. Until
+// 8. A sole founder has no peer to ask, so it listens briefly before it bootstraps a cluster. Until
 //    that cluster has had a second voter, it yields to a cluster whose voters contact it as their founder.
 
 import type { Random } from '../../base/random.ts';
@@ -303,7 +303,7 @@ export class Gate {
     if (founders.length === 1 && waitedMs < SOLE_FOUNDER_WAIT_MS) return undefined;
     const peers = founders.flatMap((id) => this.#accepted.get(id) ?? []);
     const group = [own, ...peers];
-    if (2 * group.length > founders.length && group.every((one) => canFoundWith(one, group))) {
+    if (2 * group.length > founders.length && group.every((one) => canBootstrapWith(one, group))) {
       const entries = group.map((one) => [one.node, { disk: one.disk, incarnation: 0 }]);
       return { ...own, members: Object.fromEntries(entries) };
     }
@@ -345,7 +345,7 @@ function isWipedSoleFounder({ node, members, roster }: Identity, peer: Hello): b
 }
 
 /** True if the founder is new and has promised exactly the other disks of the group. */
-function canFoundWith(founder: Identity, group: readonly Identity[]): boolean {
+function canBootstrapWith(founder: Identity, group: readonly Identity[]): boolean {
   const { promises } = founder;
   if (ownEntry(founder) || Object.keys(promises).length !== group.length - 1) return false;
   return group.every((other) => other === founder || promises[other.node as NodeId] === other.disk);

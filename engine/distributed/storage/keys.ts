@@ -1,6 +1,6 @@
 // The key layout of a storage server's store, which holds its own metadata and the user keys.
 //
-//     00 'i'                 the server ID, once the server has enlisted
+//     00 'i'                 the server ID, once the server has registered
 //     00 'p'                 progress: the last applied version and its cluster time
 //     00 'c' joined start    the descriptor of one replica
 //     01 key                 a user key

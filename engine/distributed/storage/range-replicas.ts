@@ -14,7 +14,7 @@ import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
 import type { Store } from '../../lsm/store.ts';
 import { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
 import { bytes, converted, type Field, flag, optional, struct, u64 } from '../../wire/fields.ts';
-import type { RoleChange } from '../coordinator/range-map.ts';
+import { BOOTSTRAPS, type RoleChange } from '../coordinator/range-map.ts';
 import { keySpan } from '../fields.ts';
 import type { Version } from '../records.ts';
 import { COPY_PREFIX, userSpan } from './keys.ts';
@@ -109,7 +109,7 @@ export class RangeReplicas {
       (replica) => replica.until === STILL_LISTED && contains(replica, { start, end }),
     );
     switch (role) {
-      case 'founds':
+      case BOOTSTRAPS:
         this.#put(
           { ...newReplica({ start, end }, version), copiedTo: undefined, serves: true },
           batch,

@@ -7,8 +7,8 @@
 // 1. The server applies versions in order and without gaps. After a crash, it pulls them again.
 // 2. A read at a version returns either the correct, final result or none. A read that is early
 //    waits, and "too old" and "moved" send the client to another server.
-// 3. The server ID is the version of the `enlist` record, and is durable before it is used. A
-//    server that loses its disk enlists under a new ID, and never reuses the old one.
+// 3. The server ID is the version of the `REGISTER` record, and is durable before it is used. A
+//    server that loses its disk registers under a new ID, and never reuses the old one.
 
 import { assert } from '../../base/assert.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -28,7 +28,7 @@ import { DatabaseClient } from '../client/database-client.ts';
 import { DATABASE_CODEC, isDatabaseMessage } from '../codec.ts';
 import type { DatabaseMessage, MessageOf, RangeLoad } from '../messages.ts';
 import type { NodeMetrics } from '../metrics.ts';
-import type { ServerId, Version } from '../records.ts';
+import { REGISTER, type ServerId, type Version } from '../records.ts';
 import { applyWrites } from './apply-writes.ts';
 import { DivergenceError } from './divergence.ts';
 import { Holds } from './holds.ts';
@@ -82,7 +82,7 @@ class Storage implements SupervisedServer {
   #loads!: Loads;
   #maintenance!: Maintenance;
   /** The server ID, while it is not yet known to be durable. */
-  #enlisted: { readonly id: ServerId; readonly sequence: number } | undefined;
+  #registered: { readonly id: ServerId; readonly sequence: number } | undefined;
   #nowTicks = 0;
   /** The cluster time at the newest applied version. */
   #timeMs = 0;
@@ -148,7 +148,7 @@ class Storage implements SupervisedServer {
     else if (input.type === 'message') this.#receive(input.from, input.bytes);
     else if (input.type === 'unreachable') this.#client.unreachable(nowTicks, input.node);
     else if (input.type === 'progress') this.#progress(input.node);
-    if (this.#enlisted !== undefined) this.#serve(this.#enlisted);
+    if (this.#registered !== undefined) this.#serve(this.#registered);
     this.#client.work(nowTicks);
     if (nowTicks >= this.#syncAtTicks) this.#sync();
     if (nowTicks >= this.#forgetAtTicks) this.#forget();
@@ -216,8 +216,8 @@ class Storage implements SupervisedServer {
     this.#fetcher = new ReplicaFetcher(this.#client, this.#replicas, host, store.lastSequence);
     const [id] = decodeNumbers(store.get(IDENTITY_KEY));
     this.#client.nowTicks = nowTicks;
-    if (id === undefined) this.#enlist();
-    else this.#enlisted = { id, sequence: store.lastSequence };
+    if (id === undefined) this.#register();
+    else this.#registered = { id, sequence: store.lastSequence };
   }
 
   #restartAt(version: Version): void {
@@ -226,18 +226,18 @@ class Storage implements SupervisedServer {
     this.#store.keepAfter(lastSequence);
   }
 
-  #enlist(): void {
+  #register(): void {
     const { id: node, random } = this.#environment;
     const nonce = random.below(2 ** 31);
-    this.#client.propose({ type: 'enlist', node, nonce }, (decision) => {
+    this.#client.propose({ type: REGISTER, node, nonce }, (decision) => {
       if (decision === undefined) {
-        this.#enlist();
+        this.#register();
         return;
       }
       this.#batch.clear();
       this.#batch.put(IDENTITY_KEY, encodeNumbers(decision.version));
       const sequence = this.#store.write(this.#batch, 'full');
-      this.#enlisted = { id: decision.version, sequence };
+      this.#registered = { id: decision.version, sequence };
     });
   }
 
@@ -247,7 +247,7 @@ class Storage implements SupervisedServer {
    */
   #serve({ id, sequence }: { readonly id: ServerId; readonly sequence: number }): void {
     if (this.#store.durableSequence < sequence) return;
-    this.#enlisted = undefined;
+    this.#registered = undefined;
     this.id = id;
     this.#environment.trace?.({ type: 'storage.start', server: id, version: this.applied });
     this.#pull();

@@ -34,7 +34,7 @@ export interface StorageOptions extends DatabaseClientOptions {
 
 /** A read-only view of a storage server. */
 export interface StorageView extends RunningProgram {
-  /** Undefined until the server has enlisted. */
+  /** Undefined until the server has registered. */
   readonly id: ServerId | undefined;
   readonly replicas: readonly StoredReplica[];
   /** @deprecated Renamed to `replicas`. */

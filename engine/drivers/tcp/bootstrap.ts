@@ -24,7 +24,7 @@ export interface BootstrapOptions {
 }
 
 /**
- * A server founds a cluster if its own address is among the seeds, and joins one otherwise.
+ * A server bootstraps a cluster if its own address is among the seeds, and joins one otherwise.
  * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM
  */
 export async function newServer(options: BootstrapOptions): Promise<ServerState> {

@@ -120,7 +120,7 @@ export class ServerDirectory {
       this.volumes.set(role, await nodeFiles(subdirectory, { syncs: 'later' }).mount());
       const disk = readDiskId(subdirectory);
       if (disk === identity.disk) continue;
-      // An empty store is safe, because the storage server enlists under a new server ID.
+      // An empty store is safe, because the storage server registers under a new server ID.
       const isReplaceable = role === 'storage' && disk === undefined;
       if (this.#isIdentityStored && !isReplaceable) throw this.#mismatch(role, disk);
       writeDiskId(subdirectory, identity.disk as string);

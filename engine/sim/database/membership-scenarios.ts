@@ -203,7 +203,7 @@ function drainedStoreIsLost(random: Random): Scenario {
     cluster.wait(SETTLE_MS);
     const servers = cluster.coordinator(cluster.leader ?? 1)?.machine?.state.servers.values() ?? [];
     const records = [...servers].filter(({ node }) => node === SPARE);
-    ensure(records.length > 1, 'coverage', 'the server did not enlist again');
+    ensure(records.length > 1, 'coverage', 'the server did not register again');
     ensure(records.at(-1)?.isDraining === true, 'drain', 'the new store accepts replicas');
   };
   return { actions: [], check };

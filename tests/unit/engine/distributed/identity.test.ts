@@ -81,7 +81,7 @@ describe('founding', () => {
     expect(outcomes(first, second)).toEqual(['running', 'running']);
   });
 
-  test('a majority founds the cluster, and a minority waits', () => {
+  test('a majority bootstraps the cluster, and a minority waits', () => {
     const [a, b] = [fresh(1), fresh(2)];
     connect([a]);
     expect(a.state).toBe('waiting');
@@ -306,7 +306,7 @@ describe('the roster in the log', () => {
       return gates[1]!;
     }
 
-    test('refuses its wiped founder, which listens before it founds', () => {
+    test('refuses its wiped founder, which listens before it bootstraps', () => {
       const wiped = fresh(1, [1]);
       wiped.decide([1], random, 0);
       expect(wiped.state).toBe('waiting');

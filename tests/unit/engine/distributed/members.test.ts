@@ -34,7 +34,7 @@ test('a voter that is down is listed with its lag', () => {
   ]);
 });
 
-test('a server that enlists again with an empty disk is listed once', () => {
+test('a server that registers again with an empty disk is listed once', () => {
   const cluster = new TestCluster();
   cluster.world.act({ do: 'crash', node: 13 });
   cluster.world.act({ do: 'disk', node: 13, fault: 'empty' });
