@@ -191,10 +191,10 @@ export class ClientRequestHandler implements RequestHandler<StateMachine, Client
 /** The error for a membership change after which nothing could be committed. */
 function withoutMajority(absent: readonly NodeId[]): FerrisError {
   const servers =
-    absent.length === 1 ? `server ${absent} doesn't` : `servers ${absent.join(', ')} don't`;
+    absent.length === 1 ? `server ${absent} does not` : `servers ${absent.join(', ')} do not`;
   return new FerrisError(
     'FERRIS_NO_QUORUM',
-    `the members are left as they are: ${servers} answer, and the new ones would have no majority; start what is missing, or name others`,
+    `membership change rejected: ${servers} respond, so the new voters would lack a majority; start all of them, or choose other voters`,
   );
 }
 

@@ -85,7 +85,7 @@ describe('a membership change without a majority is rejected, and writes continu
     cluster.world.run(SECOND);
     const answer = cluster.ask({ call: 'configure', voters });
     expect(answer?.outcome).toBe('failed');
-    expect(answer?.value).toMatch(/^FERRIS_NO_QUORUM: .* answer, .*; start what is missing/);
+    expect(answer?.value).toMatch(/^FERRIS_NO_QUORUM: .* respond, .*; start all of them/);
     expect(cluster.put('1')).toBe('ok');
   });
 
