@@ -211,6 +211,16 @@ test('every event type is handled by the printer', () => {
   expectNone(problems, 'Print it in engine/trace/print*.ts: transcripts are read by people.');
 });
 
+test('every assertion states its requirement with "must"', () => {
+  const problems: string[] = [];
+  for (const source of sources('engine/**/*.ts').filter(({ text }) => text.includes('assert(')))
+    walk(source, (node) => {
+      if (!ts.isCallExpression(node) || node.expression.getText() !== 'assert') return;
+      if (!/\bmust\b/.test(node.arguments[1]?.getText() ?? '')) problems.push(at(source, node));
+    });
+  expectNone(problems, 'Word the message as in "keys must be added in order".');
+});
+
 test('every error code is documented, and thrown somewhere', () => {
   const used = new Set<string>();
   for (const source of sources('engine/**/*.ts')) {

@@ -7,7 +7,10 @@ export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
 
-/** Throws `AssertionError` unless `fact` is true. `message` states the expected condition. */
+/**
+ * Throws `AssertionError` unless `fact` is true. `message` states the requirement with "must", as
+ * in "keys must be added in order", so that it cannot be read as a description of the failure.
+ */
 export function assert(fact: boolean, message: string): asserts fact {
   if (!fact) throw new AssertionError(`assertion failed: ${message}`);
 }

@@ -73,7 +73,7 @@ export class Histogram {
    * the maximum.
    */
   percentile(percent: number): number {
-    assert(percent >= 0 && percent <= 100, 'a percentile is between 0 and 100');
+    assert(percent >= 0 && percent <= 100, 'a percentile must be between 0 and 100');
     const wanted = Math.max(1, Math.ceil((percent / 100) * this.#count));
     let seen = 0;
     for (let index = 0; index < BUCKETS && this.#count > 0; index++) {

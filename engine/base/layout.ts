@@ -181,7 +181,7 @@ export const magic = (text: string, doc: string): Field<string> => ({
     return read;
   },
   set(view, offset, value) {
-    assert(value.length === text.length, `the magic string has ${text.length} characters`);
+    assert(value.length === text.length, `the magic string must have ${text.length} characters`);
     for (let i = 0; i < value.length; i++) view.setUint8(offset + i, value.charCodeAt(i));
   },
 });
@@ -217,8 +217,8 @@ export function readU64(view: DataView, offset: number): number {
 
 /** Writes a safe integer as a u64. */
 export function writeU64(view: DataView, offset: number, value: number): void {
-  assert(value >= 0, 'a u64 is not negative');
-  assert(value <= Number.MAX_SAFE_INTEGER, 'a u64 is a safe integer');
+  assert(value >= 0, 'a u64 must not be negative');
+  assert(value <= Number.MAX_SAFE_INTEGER, 'a u64 must be a safe integer');
   view.setUint32(offset, value >>> 0, true);
   view.setUint32(offset + 4, (value / 0x100000000) >>> 0, true);
 }

@@ -200,7 +200,7 @@ function entriesOf(intervals: readonly Times[]): Entry[] {
   intervals.forEach(({ invoked, returned }, index) => {
     entries.push({ index, isCall: true, time: invoked });
     if (returned === undefined) return;
-    assert(returned >= invoked, 'an operation cannot return before it is called');
+    assert(returned >= invoked, 'an operation must not return before it is called');
     entries.push({ index, isCall: false, time: returned });
   });
   return entries.sort((a, b) => a.time - b.time || Number(b.isCall) - Number(a.isCall));

@@ -46,7 +46,7 @@ export class BackupTables {
     const before = this.#tables.length;
     const { tableBytes } = this.#settings.current;
     readBatch(batch, (kind, key, value) => {
-      assert(kind !== KIND_DELETE_RANGE, 'a backup of entries has no range deletes');
+      assert(kind !== KIND_DELETE_RANGE, 'a backup of entries must have no range deletes');
       this.#writer ??= this.#begin();
       this.#writer.add(key, this.#sequence, kind, value);
       if (this.#writer.sizeBytes >= tableBytes) this.#finishTable();

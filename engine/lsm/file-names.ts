@@ -26,7 +26,7 @@ export const manifestName = (number: number): string => numbered(number, EXTENSI
 
 /** Name of a superblock: slot 0 or 1. */
 export function superblockName(slot: number): string {
-  assert(slot === 0 || slot === 1, 'there are two superblocks, 0 and 1');
+  assert(slot === 0 || slot === 1, 'a superblock slot must be 0 or 1');
   return `superblock-${slot}`;
 }
 
@@ -46,6 +46,9 @@ export function parseFileName(name: string): { kind: FileNameKind; number: numbe
 }
 
 function numbered(number: number, extension: string): string {
-  assert(Number.isSafeInteger(number) && number >= 0, 'a file number is a non-negative integer');
+  assert(
+    Number.isSafeInteger(number) && number >= 0,
+    'a file number must be a non-negative integer',
+  );
   return `${String(number).padStart(6, '0')}.${extension}`;
 }

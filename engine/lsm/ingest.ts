@@ -95,7 +95,7 @@ export class Ingest {
    */
   add(batch: Uint8Array): void {
     readBatch(batch, (kind, key, value) => {
-      assert(kind !== KIND_DELETE_RANGE, 'an ingest has no range deletes');
+      assert(kind !== KIND_DELETE_RANGE, 'an ingest must have no range deletes');
       this.#put(key, kind, value);
     });
   }

@@ -156,7 +156,7 @@ export class Runs {
   /** Freezes the memtable and directs new writes to `next`. */
   freeze(next: Memtable): void {
     const { memtable, frozen, levels } = this.#current;
-    assert(frozen === undefined, 'at most one memtable is frozen');
+    assert(frozen === undefined, 'the previous frozen memtable must have been flushed');
     memtable.memtable.freeze();
     this.#become(new RunSet(new MemtableRun(next), memtable, levels));
   }

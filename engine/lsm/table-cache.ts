@@ -65,7 +65,7 @@ export class TableCache {
   #uses = 0;
 
   constructor({ files, blockCache, maxOpen = OPEN_MAX, trace }: TableCacheOptions) {
-    assert(maxOpen >= 1, 'maxOpen is at least 1');
+    assert(maxOpen >= 1, 'maxOpen must be at least 1');
     this.files = files;
     this.trace = trace;
     this.#blockCache = blockCache;

@@ -273,7 +273,7 @@ export function quorumReached<T>(
   outgoing: readonly T[],
   reached: (member: T) => number,
 ): number {
-  assert(voters.length > 0, 'configuration has no voters');
+  assert(voters.length > 0, 'a configuration must have a voter');
   return Math.min(majorityReached(voters, reached), majorityReached(outgoing, reached));
 }
 

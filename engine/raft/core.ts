@@ -115,9 +115,9 @@ export class Core {
   }
 
   #checkRecovered({ term, appliedIndex }: RecoveredRaft): void {
-    assert(this.log.lastTerm <= term, 'recovered log has an entry beyond the current term');
-    assert(appliedIndex >= this.snapshot.index, 'applied index is behind the snapshot');
-    assert(appliedIndex <= this.log.lastIndex, 'applied index is beyond the end of the log');
+    assert(this.log.lastTerm <= term, 'the recovered log must not exceed the current term');
+    assert(appliedIndex >= this.snapshot.index, 'the applied index must not precede the snapshot');
+    assert(appliedIndex <= this.log.lastIndex, 'the applied index must be within the log');
   }
 
   #traceStart(): void {
@@ -177,7 +177,7 @@ export class Core {
   setTerm(term: Term, vote: NodeId): void {
     assert(
       term > this.term || (term === this.term && this.vote === 0),
-      'term decreased or second vote in a term',
+      'the term must increase, unless this is its first vote',
     );
     if (term > this.term) this.held.clear();
     this.term = term;
@@ -259,7 +259,7 @@ export class Core {
 
   /** Removes the entries after `lastIndex`, which conflict with the leader's log (paper, 5.3). */
   truncate(lastIndex: LogIndex): void {
-    assert(lastIndex >= this.commitIndex, 'cannot truncate a committed entry (paper, 5.4)');
+    assert(lastIndex >= this.commitIndex, 'a committed entry must not be truncated (paper, 5.4)');
     const removed = this.log.lastIndex - lastIndex;
     this.log.truncate(lastIndex);
     this.persistence.truncate(lastIndex);
@@ -270,7 +270,7 @@ export class Core {
   /** Advances the commit index to `index`, which must be in the log. */
   commitTo(index: LogIndex): void {
     if (index <= this.commitIndex) return;
-    assert(index <= this.log.lastIndex, 'commit index is beyond the end of the log');
+    assert(index <= this.log.lastIndex, 'the commit index must be within the log');
     this.commitIndex = index;
     this.trace?.({ type: 'raft.commit', index, term: this.log.termAt(index)! });
   }
@@ -332,7 +332,7 @@ export function takeCommitted(core: Core): readonly Entry[] {
 
 /** Discards log entries that a durable snapshot at `index` covers (paper, 7). */
 export function onCompact(core: Core, index: LogIndex): void {
-  assert(index <= core.handedIndex, 'snapshot index is beyond the applied index');
+  assert(index <= core.handedIndex, 'a snapshot must not exceed the applied index');
   const term = core.log.termAt(index);
   if (index <= core.snapshot.index || term === undefined) return;
   core.snapshot = { index, term, configuration: core.configurations.at(index) };

@@ -75,22 +75,23 @@ export class RaftLog {
     for (const entry of entries) {
       const { index } = entry;
       // This runs for every entry, so the message is built only on failure.
-      if (index !== this.lastIndex + 1) assert(false, `entry ${index} follows ${this.lastIndex}`);
-      assert(entry.term >= this.lastTerm, 'entry has a lower term than its predecessor');
+      if (index !== this.lastIndex + 1)
+        assert(false, `entry ${index} must directly follow ${this.lastIndex}`);
+      assert(entry.term >= this.lastTerm, 'terms must not decrease along the log');
       this.#entries.push(entry);
     }
   }
 
   /** Drops the entries after `index`. */
   truncate(index: LogIndex): void {
-    assert(index >= this.#startIndex, 'cannot truncate entries covered by the snapshot');
+    assert(index >= this.#startIndex, 'entries in the snapshot must not be truncated');
     this.#entries.length = Math.min(this.#entries.length, index - this.#startIndex);
   }
 
   /** Drops the entries up to `index`, which must be in the log. */
   compact(index: LogIndex): void {
     const term = this.termAt(index);
-    assert(term !== undefined, 'compaction index is outside the log');
+    assert(term !== undefined, 'the compaction index must be within the log');
     this.#entries = this.#entries.slice(index - this.#startIndex);
     this.#startIndex = index;
     this.#startTerm = term;
@@ -270,7 +271,7 @@ export class Persistence {
 
   /** Records that all requests up to `sequence` are durable. */
   complete(sequence: number): void {
-    assert(sequence <= this.#requested, 'persisted sequence was never requested');
+    assert(sequence <= this.#requested, 'a persisted sequence must have been requested');
     this.#durable = Math.max(this.#durable, sequence);
     while (this.#pending.length > 0 && this.#pending[0]!.sequence <= sequence) {
       const { lastIndex, hardState } = this.#pending.shift()!;

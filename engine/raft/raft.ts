@@ -121,7 +121,7 @@ export class Raft {
    */
   step(nowTicks: number, input: RaftInput): void {
     const core = this.#core;
-    assert(!this.#isStarted || nowTicks >= core.nowTicks, 'clock moved backward');
+    assert(!this.#isStarted || nowTicks >= core.nowTicks, 'the clock must not move backward');
     core.nowTicks = nowTicks;
     if (!this.#isStarted) this.#start();
     switch (input.type) {

@@ -187,7 +187,7 @@ export class RaftImage {
     if (first.index !== this.lastIndex + 1)
       throw damaged(`entry ${first.index} follows entry ${this.lastIndex}`);
     for (const entry of entries) this.#entries.push(entry);
-    assert(this.lastIndex === entries.at(-1)?.index, 'entries are not contiguous');
+    assert(this.lastIndex === entries.at(-1)?.index, 'entries must be contiguous');
   }
 }
 

@@ -332,7 +332,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
     const generation = storage.image.generation + (kind.keepsFiles ? 1 : 0);
     const context = this.#contextOf(generation);
     const machine = kind.restore(context, this.#snapshots.parts(index, kind.id));
-    assert(machine.appliedIndex === index, 'restored index differs from the snapshot index');
+    assert(machine.appliedIndex === index, 'the restored index must equal the snapshot index');
     this.machine = machine;
     this.#policy.reset(machine);
     this.#publishSnapshot(index);

@@ -27,8 +27,8 @@ export class Fold<State, Entry> {
 
   /** Returns the state after the first `count` entries. `at(0)` is the initial state. */
   at(count: number): State {
-    assert(count >= 0, 'fold position is negative');
-    assert(count <= this.#entries.length, 'fold position is beyond the last entry');
+    assert(count >= 0, 'a fold position must not be negative');
+    assert(count <= this.#entries.length, 'a fold position must not exceed the number of entries');
     let { from, state } = this.#nearest(count);
     for (; from < count; from++) {
       state = this.#project(state, this.#entries[from] as Entry);

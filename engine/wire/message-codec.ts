@@ -43,7 +43,7 @@ export class MessageCodec<M extends AnyMessage> {
   constructor(bodies: Bodies<M>) {
     this.#bodies = bodies as Readonly<Record<string, Body>>;
     for (const [type, body] of Object.entries(this.#bodies)) {
-      assert(this.#byKind[body.kind] === undefined, 'each message type has its own kind');
+      assert(this.#byKind[body.kind] === undefined, 'each message type must have its own kind');
       this.#byKind[body.kind] = body;
       this.#names[body.kind] = type;
     }

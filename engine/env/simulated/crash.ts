@@ -155,8 +155,8 @@ function crashBody(
   const { durableBytes } = body;
   const size = body.bytes.size;
   const end = size === durableBytes ? size : policy.sizeBytes(file, durableBytes, size);
-  assert(end >= durableBytes, 'a power cut preserves the durable bytes');
-  assert(end <= size, 'a power cut does not extend a file');
+  assert(end >= durableBytes, 'a power cut must preserve the durable bytes');
+  assert(end <= size, 'a power cut must not extend a file');
   const tail = body.bytes.view(durableBytes).slice();
   const sectors: SectorFate[] = [];
   for (let offset = durableBytes; offset < size; offset = nextSector(offset)) {

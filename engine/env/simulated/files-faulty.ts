@@ -136,7 +136,7 @@ export class FaultyFiles extends Directory<FaultyFile> {
    * remains unusable, and calling `restart` again may produce a different outcome.
    */
   restart(options: RestartOptions = {}): FaultyFiles {
-    assert(this.#dead, 'restart is called only after a power cut');
+    assert(this.#dead, 'restart must be called only after a power cut');
     const random = options.random ?? this.#random.fork('restart');
     const outcome = crash(this.#image, policyOf(options, random, this.#image));
     const { trace } = this.#options;

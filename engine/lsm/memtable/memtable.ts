@@ -120,9 +120,9 @@ export class Memtable {
     valueEnd: number,
     sequence: number,
   ): void {
-    assert(!this.#frozen, 'a frozen memtable takes no more entries');
+    assert(!this.#frozen, 'a frozen memtable must not receive entries');
     const entry = this.list.insertFrom(bytes, kind, keyAt, keyEnd, valueAt, valueEnd, sequence);
-    assert(entry !== NONE, 'a memtable is frozen before its list is full');
+    assert(entry !== NONE, 'a memtable must be frozen before its list is full');
     this.#trace?.({
       type: 'memtable.insert',
       memtable: this.number,
@@ -136,7 +136,7 @@ export class Memtable {
 
   /** Inserts a range delete from `start` (inclusive) to `end` (exclusive), copying both keys. */
   insertRangeDelete(sequence: number, start: Uint8Array, end: Uint8Array): void {
-    assert(!this.#frozen, 'a frozen memtable takes no more entries');
+    assert(!this.#frozen, 'a frozen memtable must not receive entries');
     this.#rangeDeletes.push({ start: copyOf(start), end: copyOf(end), sequence });
     this.#rangeDeleteBytes += RANGE_DELETE_BYTES + start.length + end.length;
     this.#trace?.({
@@ -172,7 +172,7 @@ export class Memtable {
 
   /** Makes the memtable immutable. */
   freeze(): void {
-    assert(!this.#frozen, 'a memtable is frozen once');
+    assert(!this.#frozen, 'a memtable must be frozen only once');
     this.#frozen = true;
     this.#trace?.({
       type: 'memtable.freeze',

@@ -49,7 +49,7 @@ export class SharedInsert {
   constructor(nodes: SharedNodes, entry: NewEntry) {
     assert(
       entry.height >= 1 && entry.height <= nodes.levels,
-      'the height is between 1 and the number of levels',
+      'the height must be between 1 and the number of levels',
     );
     this.#nodes = nodes;
     this.#entry = entry;
@@ -104,7 +104,7 @@ export class SharedInsert {
   /** Like `step`, but returns the operation, for figures. The insert must not have ended. */
   stepAndTell(): InsertAction {
     const op = this.#phase;
-    assert(op !== 'done' && op !== 'full', 'the insert has not ended');
+    assert(op !== 'done' && op !== 'full', 'the insert must be in progress');
     const level = this.#level;
     const from = this.before(level);
     this.step();
@@ -137,7 +137,7 @@ export class SharedInsert {
     const before = this.#before[level] as number;
     const next = Atomics.load(nodes.words, nodes.linkAt(before, level));
     const order = next === NO_NODE ? 1 : nodes.compare(next, key, sequence);
-    assert(order !== 0, 'an entry is inserted once');
+    assert(order !== 0, 'an entry must be inserted only once');
     if (order < 0) this.#before[level] = next;
     else this.#endLevel(before, next);
   }

@@ -111,7 +111,7 @@ export class SharedNodes {
 
   /** Compares the node with (key, sequence). The result is negative if the node sorts first. */
   compare(node: number, key: Uint8Array, sequence: number): number {
-    assert(node !== this.head, 'the head is never compared');
+    assert(node !== this.head, 'the head must not be compared');
     const bytes = this.#bytes;
     const at = (node + KEY) * 4;
     const keyBytes = this.words[node + KEY_BYTES] as number;

@@ -66,7 +66,10 @@ export class SharedSkipList implements InspectableList {
    */
   static create(capacityBytes: number, options: SharedSkipListOptions = {}): SharedSkipList {
     const { levels = SHARED_LEVELS_MAX, shared = true } = options;
-    assert(levels >= 1 && levels <= SHARED_LEVELS_MAX, 'a shared skip list has 1 to 12 levels');
+    assert(
+      levels >= 1 && levels <= SHARED_LEVELS_MAX,
+      'a shared skip list must have 1 to 12 levels',
+    );
     const bytes = Math.ceil(capacityBytes / 4) * 4 + (2 + levels) * 4;
     const buffer = shared ? sharedBuffer(bytes) : new ArrayBuffer(bytes);
     return new SharedSkipList(new SharedNodes(buffer, levels), options);

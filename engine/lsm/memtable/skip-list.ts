@@ -60,7 +60,7 @@ const ENTRY = CODE + BLOCK_SLOTS + 1;
 const BELOW = ENTRY + BLOCK_SLOTS;
 
 // This checks only constants, so bundlers can safely drop it.
-/* @__PURE__ */ assert(BELOW + BLOCK_SLOTS <= BRANCH_WORDS, 'a branch block fits its slots');
+/* @__PURE__ */ assert(BELOW + BLOCK_SLOTS <= BRANCH_WORDS, 'a branch block must fit its slots');
 
 /** An upper bound on all codes. */
 const CODE_MAX = 0x7fffffff;
@@ -273,7 +273,10 @@ export class SkipList implements SortedList {
     const next = this.after(slot);
     if (next === NONE) return;
     const entry = this.entryAt(next);
-    assert(this.entries.compare(entry, offsetOf(code)) !== 0, 'an entry is inserted once');
+    assert(
+      this.entries.compare(entry, offsetOf(code)) !== 0,
+      'an entry must be inserted only once',
+    );
     const changed = this.entries.code(entry, this.entries.offset);
     words[next + CODE] = changed;
     words[slot + 1 + CODE] = changed; // the same word, or its copy in the previous block

@@ -135,7 +135,7 @@ export class BlockCache {
 
   /** @param capacityBytes the memory limit; 0 disables the cache */
   constructor(capacityBytes: number, trace?: Trace) {
-    assert(capacityBytes >= 0, 'the capacity is not negative');
+    assert(capacityBytes >= 0, 'the capacity must not be negative');
     this.capacityBytes = capacityBytes;
     this.trace = trace;
   }
@@ -341,7 +341,7 @@ export class CachedBlocks {
 
   /** Adds a block after a miss. The block must not share its buffer. */
   put(index: number, block: Block): void {
-    assert(this.peek(index) === undefined, 'a block is cached only once');
+    assert(this.peek(index) === undefined, 'a block must be cached only once');
     this.#extendTo(index);
     const slot = this.#slots[index] ?? new Slot(this, index);
     this.#slots[index] = slot;

@@ -88,8 +88,8 @@ export const Footer = layout('footer', {
 
 export const FOOTER_BYTES = 64;
 // These check only constants, so bundlers can safely drop them.
-/* @__PURE__ */ assert(Footer.size === FOOTER_BYTES, 'the footer is 64 bytes');
-/* @__PURE__ */ assert(BlockTrailer.size === 5, 'a block trailer is 5 bytes');
+/* @__PURE__ */ assert(Footer.size === FOOTER_BYTES, 'the footer must be 64 bytes');
+/* @__PURE__ */ assert(BlockTrailer.size === 5, 'a block trailer must be 5 bytes');
 
 /** A summary of a finished table, with everything that the manifest needs. */
 export interface TableInfo {

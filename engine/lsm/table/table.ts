@@ -194,7 +194,7 @@ export class Table implements Blocks {
   }
 
   #read(index: number, keep: boolean): Block {
-    assert(index >= 0, 'a block is in the table');
+    assert(index >= 0, 'a block must be in the table');
     const { offset, size } = this.index.block(index);
     const contents = keep
       ? this.#blocks.read(offset, size, this.#cached?.allocate(size))

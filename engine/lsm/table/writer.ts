@@ -122,7 +122,7 @@ export class TableWriter {
 
   /** Adds a range delete from `start` to `end` (exclusive), in any order. The keys are copied. */
   addRangeDelete(start: Uint8Array, end: Uint8Array, sequence: number): void {
-    assert(compareBytes(start, end) < 0, 'a range delete is not empty');
+    assert(compareBytes(start, end) < 0, 'a range delete must not be empty');
     this.#rangeDeletes.push({ start: copyOf(start), end: copyOf(end), sequence });
     this.#tally.countSequence(sequence);
   }
@@ -132,7 +132,7 @@ export class TableWriter {
    * @throws FERRIS_NO_SPACE, FERRIS_IO; then call `abandon`
    */
   finish(): TableInfo {
-    assert(this.count > 0, 'a table has an entry, or a range delete');
+    assert(this.count > 0, 'a table must have an entry, or a range delete');
     if (this.#block.count > 0) this.#finishBlock();
     this.#rangeDeletes.sort(compareRangeDeletes);
     const properties = this.#properties();
@@ -162,13 +162,13 @@ export class TableWriter {
     if (this.#tally.entries === 0) return false;
     const last = this.#lastKey.bytes;
     if (shared === last.length && shared === key.length) {
-      assert(sequence < this.#lastSequence, 'versions of a key are added newest first');
+      assert(sequence < this.#lastSequence, 'versions of a key must be added newest first');
       return true;
     }
     const after =
       shared === last.length ||
       (shared < key.length && (last[shared] as number) < (key[shared] as number));
-    assert(after, 'keys are added in order');
+    assert(after, 'keys must be added in order');
     return false;
   }
 

@@ -195,7 +195,7 @@ export class LogReader {
       const read = this.#source.read(offset, this.#window.subarray(0, wanted));
       this.#windowAt = offset;
       this.#windowEnd = offset + read;
-      assert(read >= length, 'files only grow');
+      assert(read >= length, 'a file must not shrink');
     }
     return offset - this.#windowAt;
   }

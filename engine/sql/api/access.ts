@@ -188,5 +188,5 @@ async function readEntries(source: PageSource): Promise<Entry[]> {
 }
 
 function unexpected(): never {
-  assert(false, 'a statement made a request that its kind does not allow');
+  assert(false, 'a statement must make only the requests that its kind allows');
 }

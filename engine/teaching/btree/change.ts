@@ -197,7 +197,7 @@ function splitIndex(node: Node, isAppend: boolean): number {
   const count = node.keys.length;
   // The right part of a branch also needs at least two children.
   const most = count - (node instanceof Branch ? 2 : 1);
-  assert(most > 0, 'overflowing node has too few entries to split');
+  assert(most > 0, 'an overflowing node must have enough entries to split');
   if (isAppend) return most;
   let left = 0;
   for (let at = 0; at < most; at++) {

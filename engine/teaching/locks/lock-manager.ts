@@ -43,7 +43,7 @@ export class LockManager {
     const { transaction, row, mode } = request;
     assert(
       this.waiting.every((lock) => lock.transaction !== transaction),
-      'a waiting transaction cannot request another lock',
+      'a waiting transaction must not request another lock',
     );
     const locks = this.#rows.get(row) ?? { holders: [], queue: [] };
     this.#rows.set(row, locks);

@@ -47,7 +47,7 @@ export class LockSchedule {
 
   /** Runs the transaction's next statement or its commit. An aborted transaction starts again. */
   step(transaction: TransactionId): LockStep {
-    assert(this.canStep(transaction), 'the transaction is waiting or has committed');
+    assert(this.canStep(transaction), 'the transaction must be neither waiting nor committed');
     const { done } = this.#progress[transaction]!;
     const statement = this.#programs[transaction]![done];
     if (statement === undefined) return this.#end(transaction, 'committed', done + 1);

@@ -72,7 +72,7 @@ export class Ledger {
     if (record.type !== 'outcome') return;
     const { transaction, commit } = record;
     const transfer = this.prepared.get(transaction);
-    assert(transfer !== undefined, 'outcome record without a prepare record');
+    assert(transfer !== undefined, 'an outcome record must follow a prepare record');
     this.prepared.delete(transaction);
     if (commit === 0) return;
     this.#committed.add(transaction);

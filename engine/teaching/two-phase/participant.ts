@@ -148,7 +148,7 @@ class Participant implements ParticipantView {
 
   /** Acknowledges a commit once it is durable, because the coordinator may then forget it. */
   #acknowledge(coordinator: NodeId, transaction: number): void {
-    assert(this.ledger.hasCommitted(transaction), 'commit decision without a yes vote');
+    assert(this.ledger.hasCommitted(transaction), 'a commit decision must follow a yes vote');
     this.#log.whenDurable(() => {
       this.#outbox.send(coordinator, { type: 'acknowledge', transaction });
     });

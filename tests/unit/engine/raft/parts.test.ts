@@ -89,9 +89,11 @@ describe('log', () => {
   });
 
   test('a gap, a decreasing term and truncation into the snapshot fail assertions', () => {
-    expect(() => logOf([1]).append([entryOf(3, 1)])).toThrow('assertion failed: entry 3 follows 1');
-    expect(() => logOf([2]).append([entryOf(2, 1)])).toThrow('lower term');
-    expect(() => logOf([2], 4, 1).truncate(3)).toThrow('cannot truncate');
+    expect(() => logOf([1]).append([entryOf(3, 1)])).toThrow(
+      'assertion failed: entry 3 must directly follow 1',
+    );
+    expect(() => logOf([2]).append([entryOf(2, 1)])).toThrow('must not decrease');
+    expect(() => logOf([2], 4, 1).truncate(3)).toThrow('must not be truncated');
   });
 });
 
@@ -152,7 +154,9 @@ describe('persistence', () => {
   });
 
   test('an entry never becomes durable without a request', () => {
-    expect(() => new Persistence(0, { term: 0, vote: 0 }).complete(1)).toThrow('never requested');
+    expect(() => new Persistence(0, { term: 0, vote: 0 }).complete(1)).toThrow(
+      'must have been requested',
+    );
   });
 });
 
@@ -301,11 +305,9 @@ describe('options', () => {
         { snapshots: { newest: () => undefined, read: () => new Uint8Array(0) } },
       );
     expect(() => recover({ entries: [entryOf(2, 1)] })).toThrow(
-      'assertion failed: entry 2 follows 0',
+      'assertion failed: entry 2 must directly follow 0',
     );
-    expect(() => recover({ entries: [entryOf(1, 4)] })).toThrow('beyond the current term');
-    expect(() => recover({ appliedIndex: 1 })).toThrow(
-      'applied index is beyond the end of the log',
-    );
+    expect(() => recover({ entries: [entryOf(1, 4)] })).toThrow('must not exceed the current term');
+    expect(() => recover({ appliedIndex: 1 })).toThrow('the applied index must be within the log');
   });
 });

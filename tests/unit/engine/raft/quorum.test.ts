@@ -41,7 +41,7 @@ test('the quorum value of a joint configuration is one that both majorities have
 
 test('an empty set has no majority, and a configuration is never empty', () => {
   expect(majorityReached([], self)).toBe(Number.POSITIVE_INFINITY);
-  expect(() => quorumReached([], [1], self)).toThrow('configuration has no voters');
+  expect(() => quorumReached([], [1], self)).toThrow('a configuration must have a voter');
   expect([1, 2, 3, 4, 5].map(majority)).toEqual([1, 2, 2, 3, 3]);
 });
 

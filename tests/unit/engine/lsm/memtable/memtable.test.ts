@@ -215,7 +215,9 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     const memtable = memtableOf([
       { key: utf8('k'), sequence: 1, kind: KIND_PUT, value: EMPTY_BYTES },
     ]);
-    expect(() => memtable.insert(1, KIND_DELETE, utf8('k'), EMPTY_BYTES)).toThrow(/inserted once/);
+    expect(() => memtable.insert(1, KIND_DELETE, utf8('k'), EMPTY_BYTES)).toThrow(
+      /inserted only once/,
+    );
   });
 
   test('a frozen memtable is read-only', () => {

@@ -96,8 +96,8 @@ test('a table without range deletes has no range delete block', () => {
 
 test('an empty range or an empty table is a bug in the caller', () => {
   const writer = new TableWriter(new MemoryFiles(), NAME, NUMBER);
-  expect(() => writer.addRangeDelete(utf8('b'), utf8('b'), 1)).toThrow(/is not empty/);
-  expect(() => writer.addRangeDelete(utf8('b'), utf8('a'), 1)).toThrow(/is not empty/);
+  expect(() => writer.addRangeDelete(utf8('b'), utf8('b'), 1)).toThrow(/must not be empty/);
+  expect(() => writer.addRangeDelete(utf8('b'), utf8('a'), 1)).toThrow(/must not be empty/);
   expect(() => writer.finish()).toThrow(/or a range delete/);
 });
 

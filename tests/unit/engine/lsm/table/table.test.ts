@@ -229,7 +229,9 @@ test('entries out of order are a bug in the caller', () => {
   expect(() => add(['a', 1], ['a', 1])).toThrow(/newest first/);
   expect(() => add(['a', 1], ['a', 2])).toThrow(/newest first/);
   expect(() => add(['a', 2], ['a', 1], ['ab', 5], ['b', 1])).not.toThrow();
-  expect(() => new TableWriter(new MemoryFiles(), NAME, NUMBER).finish()).toThrow(/has an entry/);
+  expect(() => new TableWriter(new MemoryFiles(), NAME, NUMBER).finish()).toThrow(
+    /must have an entry/,
+  );
 });
 
 test('a value found earlier stays valid while other blocks are read', () => {

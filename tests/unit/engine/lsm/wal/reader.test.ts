@@ -96,7 +96,7 @@ test('a log that shrinks while it is read fails an assertion', () => {
   const reader = new LogReader(source, 3);
   expect(reader.at(64)).toMatchObject({ valid: true });
   isShrunk = true;
-  expect(() => reader.survey(64)).toThrow('files only grow');
+  expect(() => reader.survey(64)).toThrow('a file must not shrink');
 });
 
 const FORMAT: FileFormat = {
