@@ -175,10 +175,11 @@ export function transfer(core: Core, to: NodeId): void {
     abortTransfer(core, leadership);
     return;
   }
+  // Simulated clients receive this message, so its wording is part of the trace hash.
   if (!core.configurations.current.voters.includes(to))
     throw new FerrisError(
       'FERRIS_INVALID_ARGUMENT',
-      `server ${to} cannot become the leader because it is not a voter; choose one of ${core.configurations.current.voters}`,
+      `server ${to} can't lead: it is no voter; name one of ${core.configurations.current.voters}`,
     );
   const deadlineTicks = core.nowTicks + core.settings.electionTicksMin;
   leadership.transfer = { to, deadlineTicks, hasSentTimeoutNow: false };

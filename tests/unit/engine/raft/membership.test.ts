@@ -275,7 +275,7 @@ test('invalid changes and transfers fail with an error code', () => {
     expect(refuse).toThrow(/FERRIS_INVALID_ARGUMENT.*;/);
   }
   const transfer = () => cluster.step(1, { type: 'transfer', to: 9 });
-  expect(transfer).toThrow('choose one of 1,2,3');
+  expect(transfer).toThrow('name one of 1,2,3');
   try {
     transfer();
   } catch (error) {
