@@ -43,6 +43,12 @@ export function firstAtOrAfter(level: readonly KeyBounds[], key: Uint8Array): nu
   return low;
 }
 
+/** A search of runs. With a closure instead, opening a second store would deoptimize lookups. */
+export interface Visitor<T> {
+  /** Returns true to end the search. */
+  visit(run: T): boolean;
+}
+
 /**
  * A sorted level prepared for lookups. Most keys are located by comparing fixed-size key prefixes
  * (table/key-prefixes.ts) instead of whole keys.
@@ -70,18 +76,18 @@ export class SortedTables<T extends KeyBounds> {
   }
 
   /** Visits each table that covers `key` (two at a shared boundary) until `visit` returns true. */
-  visitCovering(key: Uint8Array, visit: (table: T) => boolean): boolean {
+  visitCovering(key: Uint8Array, visitor: Visitor<T>): boolean {
     const tables = this.#tables;
     const sharedBytes = this.#commonPrefix.length;
     if (sharedPrefixBytes(this.#commonPrefix, key) < sharedBytes) return false;
     const keyPrefix = longKeyPrefixAt(key, sharedBytes, key.length);
     const below = countBelow(this.#keyPrefixes, keyPrefix);
     if (this.#keyPrefixes[below] !== keyPrefix)
-      return below % 2 === 1 && visit(tables[below >>> 1] as T);
+      return below % 2 === 1 && visitor.visit(tables[below >>> 1] as T);
     for (let i = firstAtOrAfter(tables, key); i < tables.length; i++) {
       const table = tables[i] as T;
       if (compareBytes(table.smallestKey, key, sharedBytes) > 0) return false;
-      if (visit(table)) return true;
+      if (visitor.visit(table)) return true;
     }
     return false;
   }

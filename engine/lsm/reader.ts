@@ -128,7 +128,6 @@ class Lookup {
   readonly #merge: UserMerge | undefined;
   readonly #trace: Trace | undefined;
   readonly #found = new LookupResult();
-  readonly #visit = (run: Run): boolean => this.#search(run);
   #key: Uint8Array = EMPTY_BYTES;
   #sequence = 0;
   /** Entries with lower sequence numbers than this are deleted by a range delete. */
@@ -157,7 +156,7 @@ class Lookup {
     this.#operands = undefined;
     this.#base = undefined;
     this.#run = undefined;
-    set.walk(key, this.#visit);
+    set.walk(key, this);
     const operands = this.#operands as Uint8Array[] | undefined; // `walk` may have set it
     if (operands === undefined) return this.#base;
     return fold(key, this.#base, operands.reverse(), this.#merge);
@@ -172,7 +171,7 @@ class Lookup {
   }
 
   /** Searches one run. Returns true if older runs cannot affect the result. */
-  #search(run: Run): boolean {
+  visit(run: Run): boolean {
     this.#kind = undefined;
     const ends = this.#searchEntries(run);
     this.#trace?.({ type: 'lookup.ask', ...nameOf(run), answer: this.#answer(), ends });

@@ -19,7 +19,7 @@
 import { assert } from '../base/assert.ts';
 import type { Cursor, KeyCursor } from './cursor.ts';
 import type { LookupResult } from './entry.ts';
-import { SortedTables } from './levels.ts';
+import { SortedTables, type Visitor } from './levels.ts';
 import type { TableRecord } from './manifest/edit.ts';
 import { levelsOf } from './manifest/version.ts';
 import { type Memtable, MemtableRun } from './memtable/memtable.ts';
@@ -120,10 +120,10 @@ export class RunSet {
   }
 
   /** Visits each run that may hold `key`, newest first, until `visit` returns true. */
-  walk(key: Uint8Array, visit: (run: Run) => boolean): void {
-    if (visit(this.memtable)) return;
-    if (this.frozen !== undefined && visit(this.frozen)) return;
-    for (const run of this.#sorted) if (run.visitCovering(key, visit)) return;
+  walk(key: Uint8Array, visitor: Visitor<Run>): void {
+    if (visitor.visit(this.memtable)) return;
+    if (this.frozen !== undefined && visitor.visit(this.frozen)) return;
+    for (const run of this.#sorted) if (run.visitCovering(key, visitor)) return;
   }
 }
 

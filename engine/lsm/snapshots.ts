@@ -107,7 +107,6 @@ export class Changes {
   #key: Uint8Array = new Uint8Array(0);
   #since = 0;
   #changed = false;
-  readonly #visit = (run: Run): boolean => this.#search(run);
 
   /**
    * Returns true if `key` was put, deleted or merged after `since`.
@@ -117,7 +116,7 @@ export class Changes {
     this.#key = key;
     this.#since = since;
     this.#changed = false;
-    set.walk(key, this.#visit);
+    set.walk(key, this);
     return this.#changed;
   }
 
@@ -135,7 +134,7 @@ export class Changes {
   }
 
   /** Checks one run. Returns true if older runs cannot affect the result. */
-  #search(run: Run): boolean {
+  visit(run: Run): boolean {
     const since = this.#since;
     if (run instanceof TableRun && run.record.largestSequence <= since) return true;
     const found = run.find(this.#key, SEQUENCE_MAX, this.#found);

@@ -282,9 +282,10 @@ export class BlockCache {
 export class CachedBlocks {
   readonly table: number;
   readonly #cache: BlockCache;
-  readonly #slots: (Slot | undefined)[] = [];
+  /** Not empty at first, because V8 would then recompile lookups when the element type changes. */
+  readonly #slots: (Slot | undefined)[] = [undefined];
   /** The slots' blocks, duplicated here so that a hit need not touch the slot. */
-  readonly #blocks: (Block | undefined)[] = [];
+  readonly #blocks: (Block | undefined)[] = [undefined];
   #subBlockIndex: SubBlockIndex | undefined;
 
   /** See `BlockCache.part`. */

@@ -126,14 +126,17 @@ export class Block {
     if (sections === undefined) return false;
     const keyPrefix = keyPrefixAt(key, this.#commonPrefixBytes, key.length);
     let low = 0;
-    for (let left = sections.length >>> 1; left > 1; left -= left >>> 1) {
-      const step = 2 * (left >>> 1);
-      low += step * +((sections[low + step + 1] as number) <= keyPrefix);
+    let high = (sections.length >>> 1) - 1;
+    while (low < high) {
+      const middle = (low + high + 1) >>> 1;
+      if ((sections[2 * middle + 1] as number) <= keyPrefix) low = middle;
+      else high = middle - 1;
     }
-    const start = (sections[low] as number) | 0;
+    const start = (sections[2 * low] as number) | 0; // the array may store doubles
+    const end = sections[2 * low + 2] as number;
     // If many entries have the same key prefix, their section is longer than a restart interval.
-    if (((sections[low + 2] as number) - start) * this.restartCount > this.entriesEnd) return false;
-    const shared = sharedKeyPrefixBytes(sections[low + 1] as number, keyPrefix);
+    if ((end - start) * this.restartCount > this.entriesEnd) return false;
+    const shared = sharedKeyPrefixBytes(sections[2 * low + 1] as number, keyPrefix);
     entry.startAt(start, this.#commonPrefixBytes + shared);
     return true;
   }

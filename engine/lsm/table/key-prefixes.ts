@@ -30,14 +30,14 @@ function threeAt(bytes: Uint8Array, at: number, end: number): number {
 
 /** Counts the elements of a sorted array that are less than the given key prefix. */
 export function countBelow(keyPrefixes: Float64Array, keyPrefix: number): number {
-  let count = 0;
-  // A branchless binary search, because the CPU would mispredict half of the branches.
-  for (let left = keyPrefixes.length + 1; left > 1; ) {
-    const half = left >>> 1;
-    count += half * +((keyPrefixes[count + half - 1] as number) < keyPrefix);
-    left -= half;
+  let low = 0;
+  let high = keyPrefixes.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((keyPrefixes[middle] as number) < keyPrefix) low = middle + 1;
+    else high = middle;
   }
-  return count;
+  return low;
 }
 
 /** Returns the number of leading bytes that two key prefixes share. */

@@ -27,6 +27,12 @@ import { type Blocks, type CursorOptions, TableCursor } from './table-cursor.ts'
 import { BlockReader, type Metadata, readMetadata } from './table-file.ts';
 import type { TableIndex } from './table-index.ts';
 
+/**
+ * After this many consecutive lookups have found their keys, the filter is assumed to report
+ * "maybe" until a lookup fails. That wastes one read, like a false positive.
+ */
+const HIT_STREAK_MIN = 1024;
+
 /** Below this block size, reading a section is no faster than reading the whole block. */
 const SECTIONS_FROM_BYTES = 1024;
 
@@ -49,6 +55,7 @@ export class Table implements Blocks {
   #bloom: Bloom | undefined;
   readonly #rangeDeletesBlock: Metadata['rangeDeletes'];
   #rangeDeletes: readonly RangeDelete[] | undefined;
+  #hitStreak = 0;
 
   /**
    * Opens a table. Corruption in data blocks or the filter is detected only when they are read.
@@ -105,6 +112,7 @@ export class Table implements Blocks {
     const value = block
       ? this.#searchBlock(block, key, sequence)
       : this.#searchFile(index, key, sequence);
+    this.#hitStreak = value === undefined ? 0 : this.#hitStreak + 1;
     if (value === undefined) return false;
     found.sequence = entry.sequence;
     found.kind = entry.kind;
@@ -113,7 +121,8 @@ export class Table implements Blocks {
   }
 
   #mayContain(key: Uint8Array): boolean {
-    const maybe = this.bloom.mayContain(key);
+    const maybe = this.#hitStreak >= HIT_STREAK_MIN || this.bloom.mayContain(key);
+    if (!maybe) this.#hitStreak = 0;
     this.#trace?.({
       type: 'table.bloom',
       table: this.number,

@@ -18,9 +18,11 @@ test('only the tables that cover a key are searched', () => {
     const sorted = new SortedTables(tables);
     for (const key of [...ends, ...ends.map(draw), Uint8Array.of(), Uint8Array.of(5, 6)]) {
       const asked: KeyBounds[] = [];
-      sorted.visitCovering(key, (table) => {
-        asked.push(table);
-        return false;
+      sorted.visitCovering(key, {
+        visit(table) {
+          asked.push(table);
+          return false;
+        },
       });
       const point = { smallestKey: key, largestKey: key };
       expect(asked, `seed ${seed}`).toEqual(tables.filter((table) => overlaps(table, point)));

@@ -143,12 +143,11 @@ test('blocks with large sections are read whole', () => {
   expect(disk.reads.map((size) => size > 1 << 17)).toEqual([true]);
 });
 
-test('after many hits, a missing key still costs no read', () => {
+test('after many hits, a missing key costs one read until the filter is used again', () => {
   const { get, disk } = outlined({ bloomBitsPerKey: 30 });
-  for (let i = 0; i < 10; i++) get(utf8('nobody')); // the first look-ups do without it
-  for (const key of keys.slice(0, 200)) get(key);
+  for (let i = 0; i < 1100; i++) get(numbered(i % 200));
   disk.reads = [];
   for (let i = 10_000; i < 20_000; i += 100)
     expect(get(concatBytes(numbered(i), utf8('!')))).toBeUndefined();
-  expect(disk.reads).toHaveLength(0);
+  expect(disk.reads).toHaveLength(1);
 });

@@ -358,7 +358,8 @@ test('lookups consult the filter and read the same blocks whether or not they ar
   });
   const { files } = writeTable(entries, { blockBytes: 512 });
   // Misses in a newly opened table, a long series of hits, and then both in turn.
-  const numbers = [1, 101, ...entries.map((_, i) => 2 * i), ...entries.map((_, i) => i)];
+  const hits = Array.from({ length: 1100 }, (_, i) => 2 * (i % entries.length));
+  const numbers = [1, 101, ...hits, ...entries.map((_, i) => i)];
   const observe = (trace?: () => void) => {
     const cache = new BlockCache(4096, trace);
     const table = Table.open(files, NAME, NUMBER, trace, cache.part(NUMBER));
@@ -373,5 +374,5 @@ test('lookups consult the filter and read the same blocks whether or not they ar
   };
   const untraced = observe();
   expect(untraced).toEqual(observe(() => {}));
-  expect(untraced.at(-1)?.filterChecks).toBe(numbers.length);
+  expect(untraced[0]?.filterChecks).toBe(1);
 });
