@@ -135,13 +135,36 @@ export function encodeOperations(
     throw invalid(
       `a batch must be an array like [{ type: 'delete', key }], not ${describeType(operations)}`,
     );
-  const batch = new Batch();
+  const batch = new Batch(Array.isArray(operations) ? capacityFor(operations) : undefined);
   const openEnded: number[] = [];
   for (const operation of operations) {
     if (operation?.type === 'deleteRange') addRange(batch, operation, encodings, openEnded);
     else addOne(batch, operation, encodings, nowMs, merge);
   }
   return { payload: batch.bytes, openEnded: openEnded.length > 0 ? openEnded : undefined };
+}
+
+/** Room for an entry's kind and lengths. */
+const ENTRY_OVERHEAD_BYTES = 8;
+const CAPACITY_BYTES_MIN = 256;
+const CAPACITY_BYTES_MAX = 1 << 20;
+
+/**
+ * Estimates the buffer size for operations that have not been validated yet, so that the batch
+ * rarely has to grow. This short loop also lets the CPU fetch many keys from memory in parallel,
+ * whereas the encoding loop would wait for one cache miss at a time.
+ */
+function capacityFor(operations: readonly { key?: unknown; value?: unknown }[]): number {
+  let bytes = 0;
+  for (const operation of operations)
+    bytes += ENTRY_OVERHEAD_BYTES + lengthOf(operation?.key) + lengthOf(operation?.value);
+  let capacity = CAPACITY_BYTES_MIN;
+  while (capacity < bytes && capacity < CAPACITY_BYTES_MAX) capacity *= 2;
+  return capacity;
+}
+
+function lengthOf(given: unknown): number {
+  return typeof given === 'string' || given instanceof Uint8Array ? given.length : 0;
 }
 
 /**

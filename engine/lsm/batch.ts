@@ -19,7 +19,7 @@
 // Every write passes through this code, so it creates no object per entry. Callers that copy the
 // bytes anyway receive offsets (`walkBatch`), and other callers receive views (`readBatch`).
 
-import { compareBytes, copyBytes, EMPTY_BYTES } from '../base/bytes.ts';
+import { compareBytes, EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, u32, u64 } from '../base/layout.ts';
 import { putU32, putU64, u32At } from '../base/little-endian.ts';
@@ -52,17 +52,17 @@ export const BATCH_BYTES_MAX = 64 << 20;
 /** Small batches are carved out of a shared slab, which is much cheaper than a buffer for each. */
 const SLAB_BYTES = 1 << 15;
 const SLAB_SHARE_BYTES_MAX = 1 << 10;
-let slab = new Uint8Array(0);
+let slab = new ArrayBuffer(0);
 let slabUsedBytes = 0;
 
 function newMemory(bytes: number): Uint8Array<ArrayBuffer> {
   if (bytes > SLAB_SHARE_BYTES_MAX) return new Uint8Array(bytes);
-  if (slabUsedBytes + bytes > slab.length) {
-    slab = new Uint8Array(SLAB_BYTES);
+  if (slabUsedBytes + bytes > slab.byteLength) {
+    slab = new ArrayBuffer(SLAB_BYTES);
     slabUsedBytes = 0;
   }
   slabUsedBytes += bytes;
-  return slab.subarray(slabUsedBytes - bytes, slabUsedBytes);
+  return new Uint8Array(slab, slabUsedBytes - bytes, bytes);
 }
 
 /** Allocation dominates the cost, so a batch quadruples below this size and doubles above it. */
@@ -180,7 +180,7 @@ export class Batch {
   }
 
   #copy(from: Uint8Array): void {
-    copyBytes(from, 0, from.length, this.#bytes, this.#size);
+    this.#bytes.set(from, this.#size);
     this.#size += from.length;
   }
 
