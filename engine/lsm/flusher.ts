@@ -66,7 +66,7 @@ export class Flusher {
 
   /** True when `step` can make progress. */
   get due(): boolean {
-    return this.#parts.runs.frozen !== undefined && !this.#mustWait;
+    return this.#parts.runs.frozen !== undefined && !this.#mustWait();
   }
 
   get stats(): { readonly flushes: number; readonly flushedBytes: number } {
@@ -82,7 +82,7 @@ export class Flusher {
     const { memtableBytes, logBytes } = settings.current;
     if (runs.memtable.approximateBytes >= memtableBytes) {
       this.#finish();
-      if (this.#canFreeze) this.#freeze();
+      if (this.#canFreeze()) this.#freeze();
     } else if (logs.size >= logBytes && this.settled) {
       health.guard(() => logs.rotate());
     }
@@ -97,11 +97,11 @@ export class Flusher {
   /** Implements `Store.flush`. */
   flush(upTo: number): boolean {
     this.#finish();
-    if (this.#flushedSequence < upTo && this.#canFreeze) {
+    if (this.#flushedSequence() < upTo && this.#canFreeze()) {
       this.#freeze();
       this.#finish();
     }
-    return this.#flushedSequence >= upTo;
+    return this.#flushedSequence() >= upTo;
   }
 
   /** Flushes before closing to speed up the next open. On failure, the log still has the data. */
@@ -130,10 +130,10 @@ export class Flusher {
    */
   step(entriesMax: number): boolean {
     const memtable = this.#parts.runs.frozen;
-    if (memtable !== undefined && !this.#mustWait) {
+    if (memtable !== undefined && !this.#mustWait()) {
       if (this.#finished === undefined) this.#write(memtable, entriesMax);
       if (this.#finished === undefined) return true;
-      if (!this.#mustWait) this.#install(memtable, this.#finished);
+      if (!this.#mustWait()) this.#install(memtable, this.#finished);
     }
     this.#parts.obsoleteFiles.purge();
     return false;
@@ -159,12 +159,12 @@ export class Flusher {
   }
 
   /** True when a memtable can be frozen. */
-  get #canFreeze(): boolean {
+  #canFreeze(): boolean {
     return this.#parts.runs.frozen === undefined && this.settled;
   }
 
   /** Every entry with a sequence number up to this one is in a table. */
-  get #flushedSequence(): number {
+  #flushedSequence(): number {
     return this.#parts.manifest.version.lastSequence;
   }
 
@@ -173,7 +173,7 @@ export class Flusher {
    * durable before a table is created, and the table and its directory entry must be durable before
    * the edit that adds it.
    */
-  get #mustWait(): boolean {
+  #mustWait(): boolean {
     const { directoryDurable } = this.#parts.settings.files;
     return !this.settled || (this.#finished !== undefined && !directoryDurable);
   }

@@ -15,7 +15,7 @@ import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { StoredFile } from '../directory.ts';
 import { escapeName } from '../name-escape.ts';
 import { Preallocation } from '../preallocation.ts';
-import { attempt, failureOf, readOnlyError } from './errors.ts';
+import { failureOf, readOnlyError } from './errors.ts';
 import type { Syncable, SyncQueue } from './sync-queue.ts';
 
 export class NodeFile implements StoredFile, Syncable {
@@ -54,21 +54,18 @@ export class NodeFile implements StoredFile, Syncable {
   append(bytes: Uint8Array): void {
     if (this.#readOnly) throw readOnlyError(this.path);
     if (this.#syncs?.failure !== undefined) throw this.#syncs.failure;
-    this.#attempt('append to', () => {
-      try {
-        writeAll(this.#open(), bytes, this.size);
-      } catch (error) {
-        this.#truncate();
-        throw error;
-      }
-    });
+    try {
+      writeAll(this.#open(), bytes, this.size);
+    } catch (error) {
+      this.#truncate();
+      throw this.#failure('append to', error);
+    }
     this.size += bytes.length;
   }
 
   read(offset: number, into: Uint8Array): number {
     const want = Math.min(into.length, this.size - offset);
     let done = 0;
-    // This hot path avoids `#attempt`, which builds the error text before any error occurs.
     try {
       while (done < want) {
         const count = readSync(this.#open(), into, done, want - done, offset + done);
@@ -76,12 +73,7 @@ export class NodeFile implements StoredFile, Syncable {
         done += count;
       }
     } catch (error) {
-      if (isFerrisError(error)) throw error;
-      throw failureOf(
-        `read "${this.name}"`,
-        { file: this.name, offsetBytes: offset },
-        error as Error,
-      );
+      throw this.#failure('read', error, offset);
     }
     return done;
   }
@@ -144,7 +136,16 @@ export class NodeFile implements StoredFile, Syncable {
   }
 
   #attempt<T>(verb: string, action: () => T): T {
-    return attempt(`${verb} "${this.name}"`, { file: this.name, offsetBytes: this.size }, action);
+    try {
+      return action();
+    } catch (error) {
+      throw this.#failure(verb, error);
+    }
+  }
+
+  #failure(verb: string, error: unknown, offsetBytes = this.size): FerrisError {
+    if (isFerrisError(error)) return error;
+    return failureOf(`${verb} "${this.name}"`, { file: this.name, offsetBytes }, error as Error);
   }
 }
 

@@ -82,7 +82,7 @@ export class Compactor {
 
   /** True when `step` can make progress. */
   get due(): boolean {
-    return !this.#mustWait && (this.#job !== undefined || this.#next() !== undefined);
+    return !this.#mustWait() && (this.#job !== undefined || this.#next() !== undefined);
   }
 
   /** True while a compaction is in progress or requested, even if it is waiting for a sync. */
@@ -127,7 +127,7 @@ export class Compactor {
     requested(this.#levels); // throws if the request is invalid
     this.request((levels) => ifStillValid(() => requested(levels)));
     do this.step(EVERYTHING);
-    while (this.#job !== undefined && !this.#mustWait);
+    while (this.#job !== undefined && !this.#mustWait());
   }
 
   /**
@@ -135,13 +135,13 @@ export class Compactor {
    * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION if an input is corrupt
    */
   step(entriesMax: number): boolean {
-    if (this.#mustWait) return false;
+    if (this.#mustWait()) return false;
     if (this.#job === undefined && !this.#start()) return false;
     const job = this.#job;
     if (job === undefined) return true; // it was a move
     if (job.finished === undefined) this.#write(job, entriesMax);
     if (job.finished === undefined) return true;
-    if (!this.#mustWait) this.#install(job, job.finished);
+    if (!this.#mustWait()) this.#install(job, job.finished);
     return this.due;
   }
 
@@ -163,7 +163,7 @@ export class Compactor {
   }
 
   /** True while the next step depends on something that is not yet durable; see flusher.ts. */
-  get #mustWait(): boolean {
+  #mustWait(): boolean {
     const { manifest, settings } = this.#parts;
     if (!manifest.settled) return true;
     return this.#job?.finished !== undefined && !settings.files.directoryDurable;

@@ -97,15 +97,15 @@ export class RetentionPolicy {
   }
 
   get sequence(): number {
-    return this.#here.sequence;
+    return this.#here().sequence;
   }
 
   get kind(): PointKind {
-    return this.#here.kind;
+    return this.#here().kind;
   }
 
   get value(): Uint8Array {
-    return this.#here.value;
+    return this.#here().value;
   }
 
   /** Moves to the next retained entry, or returns false. @throws FERRIS_CORRUPTION, FERRIS_IO */
@@ -134,7 +134,7 @@ export class RetentionPolicy {
     }
   }
 
-  get #here(): Kept {
+  #here(): Kept {
     return this.#kept[this.#at] as Kept;
   }
 
@@ -146,8 +146,9 @@ export class RetentionPolicy {
       this.#keyCount++;
     }
     const { stripes, rangeDeletes } = this.#rules;
-    const bottom = stripes.bottomOf(input.sequence);
-    const covered = rangeDeletes.covering(this.key, stripes.topOf(input.sequence));
+    const { sequence } = input;
+    const bottom = stripes.bottomOf(sequence);
+    const covered = rangeDeletes.covering(this.key, stripes.topOf(sequence));
     let settled = false;
     do {
       if (!settled) settled = this.#take(bottom, covered);
@@ -187,8 +188,10 @@ export class RetentionPolicy {
   }
 
   #takeValue(entry: Kept): void {
-    if (entry.kind === KIND_PUT && this.#foldMerges(entry.value)) return;
-    this.#keepMerges();
+    if (this.#merges.length > 0) {
+      if (entry.kind === KIND_PUT && this.#foldMerges(entry.value)) return;
+      this.#keepMerges();
+    }
     this.#keep(entry);
   }
 

@@ -58,7 +58,7 @@ export class BlockBuilder {
     if (this.#count === 0) return true;
     const atMost = this.#size + HEADER_BYTES_MAX + keyBytes + valueBytes;
     if (this.#hasRoom(atMost, this.#restarts.length + 1)) return true;
-    const restart = this.#restartDue;
+    const restart = this.#restartDue();
     const entry = entrySize(keyBytes, restart ? 0 : shared, sequence, valueBytes);
     return this.#hasRoom(this.#size + entry, this.#restarts.length + (restart ? 1 : 0));
   }
@@ -66,7 +66,7 @@ export class BlockBuilder {
   /** Adds an entry whose key shares its first `shared` bytes with the previous key. */
   add(key: Uint8Array, shared: number, sequence: number, kind: PointKind, value: Uint8Array): void {
     let kept = shared;
-    if (this.#restartDue) {
+    if (this.#restartDue()) {
       this.#restarts.push(this.#size);
       kept = 0;
     }
@@ -104,7 +104,7 @@ export class BlockBuilder {
     return entriesBytes + 4 * restarts + 4 + BlockTrailer.size <= this.#limitBytes;
   }
 
-  get #restartDue(): boolean {
+  #restartDue(): boolean {
     return this.#count % this.#restartInterval === 0;
   }
 

@@ -214,8 +214,8 @@ interface Watermark {
 
 interface Group {
   readonly log: Watermark;
-  readonly endBytes: number;
-  readonly lastSequence: number;
+  endBytes: number;
+  lastSequence: number;
 }
 
 /**
@@ -246,8 +246,10 @@ export class Durability {
   wrote(log: Watermark, endBytes: number, lastSequence: number, syncRequestedBytes: number): void {
     const last = this.#groups.at(-1);
     // With no sync between the two groups, the watermark passes both together, so keep only one.
-    if (last?.log === log && last.endBytes > syncRequestedBytes) this.#groups.pop();
-    this.#groups.push({ log, endBytes, lastSequence });
+    if (last?.log === log && last.endBytes > syncRequestedBytes) {
+      last.endBytes = endBytes;
+      last.lastSequence = lastSequence;
+    } else this.#groups.push({ log, endBytes, lastSequence });
   }
 
   /** Rereads the watermarks and returns the durable sequence. */
