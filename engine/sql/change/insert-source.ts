@@ -71,7 +71,10 @@ function* planValues({ rows }: Values, execution: Execution): Steps<RowSource> {
   const compiled = others.length > 0 ? yield* planExpressions(others, [], execution) : undefined;
   return {
     width: rows[0]?.length ?? 0,
-    forEachBatch: (consume) => consumeValues(rows, compiled, execution, consume),
+    forEachBatch: (consume) =>
+      compiled === undefined && rows.length <= VALUES_BATCH_ROWS
+        ? consume(rows.map(rowEvaluator(execution, [])))
+        : consumeValues(rows, compiled, execution, consume),
     explain: () => compiled?.explain() ?? [],
   };
 }
@@ -80,15 +83,23 @@ function* planValues({ rows }: Values, execution: Execution): Steps<RowSource> {
 function* consumeValues(
   rows: Values['rows'],
   compiled: RowExpressions | undefined,
-  { parameters }: Execution,
+  execution: Execution,
   consume: (rows: Row[]) => Steps<void>,
 ): Steps<void> {
-  const computed = compiled ? yield* compiled.evaluate([]) : [];
+  const evaluate = rowEvaluator(execution, compiled ? yield* compiled.evaluate([]) : []);
+  for (let start = 0; start < rows.length; start += VALUES_BATCH_ROWS)
+    yield* consume(rows.slice(start, start + VALUES_BATCH_ROWS).map(evaluate));
+}
+
+/** Returns a function to call for each row in order. `computed` has the results of expressions. */
+function rowEvaluator(
+  { parameters }: Execution,
+  computed: Row,
+): (row: readonly Expression[]) => Row {
   let next = 0;
   const evaluate = (value: Expression): SqlValue => {
     if (value.kind === 'literal') return value.value;
     return (value.kind === 'parameter' ? parameters[value.index] : computed[next++]) ?? null;
   };
-  for (let start = 0; start < rows.length; start += VALUES_BATCH_ROWS)
-    yield* consume(rows.slice(start, start + VALUES_BATCH_ROWS).map((row) => row.map(evaluate)));
+  return (row) => row.map(evaluate);
 }

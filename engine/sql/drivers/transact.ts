@@ -277,7 +277,9 @@ export class TransactDriver {
       attempt.checksAwaits = false; // the application has no access to this transaction
       sink.clear();
       const steps = executeStatement(bound.statement, bound.parameters, this.context);
-      return this.#drive(steps, new AttemptAccess(attempt), sink);
+      const result = this.#drive(steps, new AttemptAccess(attempt), sink);
+      // With a promise, the signal can still abort the statement right after it was called.
+      return this.#options.signal === undefined ? result : Promise.resolve(result);
     };
     return runAttempts({ backend: this.#backend, merge: undefined }, run, this.#options);
   }

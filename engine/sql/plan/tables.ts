@@ -5,6 +5,7 @@ import { JSON_TABLES } from '../expression/json/tables.ts';
 import type { Execution } from '../query/execution.ts';
 import type { Steps } from '../requests.ts';
 import { isTable, isView, readDescriptor } from '../storage/catalog.ts';
+import type { Descriptor } from '../storage/schema.ts';
 import type { CommonTable, Expression, Name, Select } from '../syntax/ast.ts';
 import { operandsOf, windowOperands } from '../syntax/walk.ts';
 import { SYSTEM_TABLES } from '../system/tables.ts';
@@ -12,13 +13,37 @@ import type { TableFunction } from '../table-function.ts';
 
 type Part = Select | Expression | undefined;
 
-/** Adds the tables and views in `nodes` to `execution.tables`. The planner reports missing ones. */
-export function readTables(nodes: readonly Part[], execution: Execution): Steps<void> {
-  return readNamedTables(tableNames(nodes), execution);
+/** A read of the catalog, and its result. */
+export interface DescriptorRead {
+  readonly name: string;
+  readonly descriptor: Descriptor | undefined;
+}
+
+/**
+ * Adds the tables and views in `nodes` to `execution.tables`, and returns the reads in order. The
+ * planner reports missing tables.
+ * @param known the results of the first reads, if the caller has already made them
+ */
+export function* readTables(
+  nodes: readonly Part[],
+  { context, tables }: Execution,
+  known: readonly (Descriptor | undefined)[] = [],
+): Steps<DescriptorRead[]> {
+  const reads: DescriptorRead[] = [];
+  const queue = tableNames(nodes);
+  for (const { key, text: name } of queue) {
+    if (tables.has(key)) continue;
+    const descriptor =
+      reads.length < known.length ? known[reads.length] : yield* readDescriptor(context, name);
+    reads.push({ name, descriptor });
+    if (isTable(descriptor) || isView(descriptor)) tables.set(key, descriptor);
+    if (isView(descriptor)) for (const inner of tableNames([descriptor.select])) queue.push(inner);
+  }
+  return reads;
 }
 
 /** Returns the names of the tables and views in `nodes`, their subqueries and their common tables. */
-export function tableNames(nodes: readonly Part[]): Name[] {
+function tableNames(nodes: readonly Part[]): Name[] {
   const names: Name[] = [];
   const commonTables = new Set<CommonTable>();
   const visit = (node: Part): void => {
@@ -46,22 +71,6 @@ export function tableNames(nodes: readonly Part[]): Name[] {
   nodes.forEach(visit);
   for (const { select } of commonTables) visit(select);
   return names;
-}
-
-/** Like `readTables`, for the result of `tableNames`. */
-export function* readNamedTables(
-  names: readonly Name[],
-  { context, tables }: Pick<Execution, 'context' | 'tables'>,
-): Steps<void> {
-  let queue = names;
-  for (let next = 0; next < queue.length; next++) {
-    const { key, text } = queue[next]!;
-    if (tables.has(key)) continue;
-    const relation = yield* readDescriptor(context, text);
-    if (!isTable(relation) && !isView(relation)) continue;
-    tables.set(key, relation);
-    if (isView(relation)) queue = queue.concat(tableNames([relation.select]));
-  }
 }
 
 /** Returns the computed table with this folded name, if there is one. */

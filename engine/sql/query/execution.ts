@@ -13,7 +13,7 @@ export class Execution implements Environment {
   /** True for EXPLAIN ANALYZE, whose plan includes what each operator counted. */
   readonly analyze: boolean;
   /** The tables and views whose descriptors the planner has read, by folded name. */
-  readonly tables: Map<string, Table | View>;
+  readonly tables = new Map<string, Table | View>();
   /** The estimated size of the rows that all operators are holding. */
   memoryBytes = 0;
   /** The memory of the syntax tree and the plan. */
@@ -41,13 +41,7 @@ export class Execution implements Environment {
   #nowMs: number | undefined;
   readonly #resets: (() => void)[] = [];
 
-  constructor(
-    context: SqlContext,
-    parameters: readonly SqlValue[],
-    analyze = false,
-    tables = new Map<string, Table | View>(),
-  ) {
-    this.tables = tables;
+  constructor(context: SqlContext, parameters: readonly SqlValue[], analyze = false) {
     this.context = context;
     this.#parameters = parameters;
     this.analyze = analyze;

@@ -10,15 +10,17 @@
 // - the planner used the value of a parameter, as it does to choose a partial index
 
 import type { SqlContext } from '../context.ts';
-import { readNamedTables, tableNames } from '../plan/tables.ts';
+import { type DescriptorRead, readTables } from '../plan/tables.ts';
 import type { Steps } from '../requests.ts';
-import type { Name, Select } from '../syntax/ast.ts';
+import { readDescriptor } from '../storage/catalog.ts';
+import type { Descriptor } from '../storage/schema.ts';
+import type { Select } from '../syntax/ast.ts';
 import type { SqlValue } from '../values/value.ts';
 import { Execution } from './execution.ts';
 import { planWithTables, type Query, sendRows } from './index.ts';
 
 interface CachedPlan {
-  readonly names: readonly Name[];
+  readonly reads: readonly DescriptorRead[];
   readonly execution: Execution;
   readonly query: Query;
   isIdle: boolean;
@@ -31,16 +33,22 @@ export function* runSelect(
   context: SqlContext,
 ): Steps<{ columns: string[]; changes: 0 }> {
   let plan = context.plans.get(select) as CachedPlan | undefined;
-  const names = plan?.names ?? tableNames([select]);
-  const tables: Execution['tables'] = new Map();
-  yield* readNamedTables(names, { context, tables });
+  const descriptors: (Descriptor | undefined)[] = [];
+  while (plan !== undefined && descriptors.length < plan.reads.length) {
+    const previous = plan.reads[descriptors.length]!;
+    const descriptor = yield* readDescriptor(context, previous.name);
+    descriptors.push(descriptor);
+    // The catalog returns the same object for as long as a descriptor is unchanged.
+    if (descriptor !== previous.descriptor) plan = undefined;
+  }
 
-  if (plan?.isIdle && hasSameTables(plan, tables)) {
+  if (plan?.isIdle) {
     plan.isIdle = false;
     plan.execution.bind(context, parameters);
   } else {
-    const execution = new Execution(context, parameters, false, tables);
-    plan = { names, execution, query: planWithTables(select, execution), isIdle: false };
+    const execution = new Execution(context, parameters);
+    const reads = yield* readTables([select], execution, descriptors);
+    plan = { reads, execution, query: planWithTables(select, execution), isIdle: false };
     if (execution.memoryBytes === 0 && !execution.hasReadParameters)
       context.plans.set(select, plan);
   }
@@ -48,10 +56,4 @@ export function* runSelect(
   plan.execution.reset();
   plan.isIdle = true;
   return { columns: plan.query.columns, changes: 0 };
-}
-
-/** The catalog returns the same object for as long as a descriptor is unchanged. */
-function hasSameTables({ execution }: CachedPlan, tables: Execution['tables']): boolean {
-  for (const [key, table] of tables) if (execution.tables.get(key) !== table) return false;
-  return execution.tables.size === tables.size;
 }

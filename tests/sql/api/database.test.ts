@@ -312,14 +312,18 @@ test('statements fail after the database is closed', async () => {
     expect(await outcomeOf(() => sql.query(text))).toBe('FERRIS_CLOSED');
 });
 
-test('a loop of statements lets timers run', async () => {
-  const { sql } = await openUsers();
-  let hasFired = false;
-  setTimeout(() => {
-    hasFired = true;
-  });
-  while (!hasFired) await sql`SELECT * FROM users WHERE id = 1`;
-});
+test.each(['SELECT * FROM users WHERE id = 1', "REPLACE INTO users VALUES (1, 'Ada')"])(
+  'a loop of %s lets timers run',
+  async (text) => {
+    const { db } = await openUsers();
+    const sql = sqlDatabase(db, { transaction: { sync: 'none' } });
+    let hasFired = false;
+    setTimeout(() => {
+      hasFired = true;
+    });
+    while (!hasFired) await sql.query(text);
+  },
+);
 
 test('the statement cache is bounded by count and by length', () => {
   const cache = new StatementCache();
