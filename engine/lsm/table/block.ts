@@ -30,6 +30,9 @@ import { KIND_DELETE, KIND_EXPIRING, type PointKind } from '../entry.ts';
 import { corruptTable } from './format.ts';
 import { KEY_PREFIX_BYTES, keyPrefixAt, sharedKeyPrefixBytes } from './key-prefixes.ts';
 
+/** Searches after which a block gets an entry index, which costs about as much as they did. */
+const INDEXED_FROM_SEARCHES = 8;
+
 /** The entry index divides each restart interval into about this many sections. */
 const SECTIONS_PER_RESTART = 4;
 
@@ -39,7 +42,7 @@ const INDEX_BYTES_PER_RESTART = 128;
 /** Longer than any key, but still a small integer, so that V8 avoids floating-point arithmetic. */
 const LONGER_THAN_KEYS = 1 << 29;
 
-/** Where a search stopped: at a version of the target key, at a later key, or after all entries. */
+/** The position after a search: a version of the target key, a later key, or the end. */
 type SeekResult = 'found' | 'later' | 'end';
 
 /** The verified contents of a data block. The bytes are not modified while the block is in use. */
@@ -58,6 +61,7 @@ export class Block {
   /** The entry index: the result of `divide`, once `buildIndex` has been called. */
   #sections: readonly number[] | undefined;
   #commonPrefixBytes = 0;
+  #restartSearches = 0;
   readonly #file: string;
   readonly #offset: number;
 
@@ -104,6 +108,7 @@ export class Block {
 
   /** Starts at the last restart point before (key, sequence), or at the first if there is none. */
   #startAtRestart(entry: EntryReader, key: Uint8Array, sequence: number): void {
+    this.#restartSearches++;
     const { bytes, entriesEnd } = this;
     let low = 0;
     let high = this.restartCount - 1;
@@ -141,8 +146,9 @@ export class Block {
     return true;
   }
 
-  get isIndexed(): boolean {
-    return this.#sections !== undefined;
+  /** True if the block has been searched often enough to need `buildIndex`. */
+  get isIndexDue(): boolean {
+    return this.#sections === undefined && this.#restartSearches >= INDEXED_FROM_SEARCHES;
   }
 
   /**

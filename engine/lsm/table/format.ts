@@ -184,7 +184,7 @@ function fills(footer: FooterValues, sizeBytes: number): boolean {
 /** A 53-bit sequence number needs 4 bits in the first byte and 7 in each of 7 more. */
 export const TAG_BYTES_MAX = 8;
 
-/** How many sequence numbers fit in the first byte of a tag. */
+/** Sequence numbers below this fit in the first byte of a tag. */
 const FIRST_BYTE_SEQUENCES = 16;
 
 /** Returns the size in bytes of the tag for `sequence`. */

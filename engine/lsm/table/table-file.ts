@@ -1,5 +1,5 @@
-// Reads, verifies and decompresses the parts of a table file. The block cache sits above this layer,
-// and the codecs sit below it.
+// Reads, verifies and decompresses the parts of a table file. The block cache sits above this
+// layer, and the codecs sit below it.
 //
 //    header   data blocks ...   filter | index | properties | range deletes   footer
 //    1st read                   3rd read                                      2nd read

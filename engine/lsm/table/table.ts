@@ -36,9 +36,6 @@ const HIT_STREAK_MIN = 1024;
 /** Below this block size, reading a section is no faster than reading the whole block. */
 const SECTIONS_FROM_BYTES = 1024;
 
-/** Cache hits after which a block gets an entry index. Many blocks are searched only once. */
-const INDEXED_FROM_HITS = 3;
-
 /** Shared by all lookups, which is safe because a lookup is synchronous. */
 const entry = new EntryReader();
 
@@ -134,8 +131,7 @@ export class Table implements Blocks {
 
   #cachedBlock(index: number): Block | undefined {
     const block = this.#cached?.get(index);
-    if (block !== undefined && !block.isIndexed && block.hits >= INDEXED_FROM_HITS)
-      block.buildIndex(this.index.commonPrefixBytes(index));
+    if (block?.isIndexDue) block.buildIndex(this.index.commonPrefixBytes(index));
     return block;
   }
 
@@ -146,7 +142,7 @@ export class Table implements Blocks {
     return block.isLent || !this.#cached ? value : this.#cached.handOut(value, block);
   }
 
-  /** Like `#searchBlock`, after a cache miss. Reads a section if it can, or else the whole block. */
+  /** Like `#searchBlock`, after a cache miss. Reads a section if it can, or else the block. */
   #searchFile(index: number, key: Uint8Array, sequence: number): Uint8Array | undefined {
     const cached = this.#cached;
     const { offset, size } = this.index.block(index);
