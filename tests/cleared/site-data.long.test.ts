@@ -71,22 +71,6 @@ async function expectRemoval(scenario: Scenario): Promise<void> {
   });
 }
 
-/** The second open reuses the worker that was started before the clearing. */
-async function expectFreshStart(clear: Scenario['clear']): Promise<void> {
-  const tab = await (await newSite())();
-  const outcome = await tab.evaluate(async (clear) => {
-    await cleared.open();
-    await cleared.put('old');
-    await cleared.close();
-    await fetch(clear);
-    await cleared.open();
-    return cleared.put('new');
-  }, clear);
-  expect(outcome).toBe('ok');
-  await tab.reload();
-  expect(await tab.evaluate(() => cleared.open().then(() => cleared.keys()))).toEqual(['new']);
-}
-
 const IN_EVERY_BROWSER: Scenario[] = [
   { clear: '/header', first: 'put' },
   { clear: '/header', first: 'read' },
@@ -114,8 +98,6 @@ describe('Chromium', () => {
     { clear: '/devtools-files', first: 'put' },
     { clear: '/devtools-files', first: 'close', isInWorker: true },
   ])('reports the removal: %j', expectRemoval);
-
-  test.each(['/header', '/devtools'] as const)('reopens after a close and %s', expectFreshStart);
 
   // Clearing gives later tabs a separate set of Web Locks, so the first tab cannot exclude them.
   test('a database that a new tab has created is not mistaken for the deleted one', async () => {
@@ -161,6 +143,4 @@ describe.skipIf(firefoxPath === undefined)('Firefox', () => {
   afterAll(() => browser.close());
 
   test.each(IN_EVERY_BROWSER)('reports the removal: %j', expectRemoval);
-
-  test('reopens after a close and /header', () => expectFreshStart('/header'));
 });

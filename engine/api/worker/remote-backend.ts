@@ -37,8 +37,6 @@ import type { WorkerClient } from './worker-client.ts';
 
 /** An owner without `ignoresExpiry` fires the watch of a large range at once, so it is polled. */
 const POLL_MS = 1000;
-/** An allowance for the buffers that a store allocates whatever its size. */
-const EMPTY_STORE_BYTES = 1 << 18;
 
 /** Writes that will be sent together at the end of the tick. */
 interface PendingWrites {
@@ -178,22 +176,13 @@ export class RemoteBackend implements Backend {
 
   async #close(): Promise<void> {
     if (this.#client.ended) return;
-    const isWorker = this.facts.runsIn === 'a worker';
-    const usedBytes = isWorker ? this.#usedBytes().catch(() => undefined) : undefined;
     try {
       const closed = this.#call('close', undefined);
+      const isWorker = this.facts.runsIn === 'a worker';
       await (isWorker ? Promise.race([closed, this.#rejectIfRemoved()]) : closed);
-    } catch (error) {
+    } finally {
       this.#client.end();
-      throw error;
     }
-    this.#client.end(await usedBytes);
-  }
-
-  /** Estimates the memory that the store has allocated, including its earlier memtables. */
-  async #usedBytes(): Promise<number> {
-    const { blockCache, memtableBytes, flushedBytes } = await this.admin.stats();
-    return EMPTY_STORE_BYTES + blockCache.bytes + memtableBytes + flushedBytes;
   }
 
   /** Chromium blocks the worker forever if it deletes a file just before the worker closes it. */

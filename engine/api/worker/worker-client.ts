@@ -6,9 +6,7 @@
 // 2. Bundlers detect a worker by the literal text `new Worker(new URL('…', import.meta.url)`. They
 //    emit its script next to the application's and rewrite the URL. A manual deployment must copy
 //    both files.
-// 3. Starting a worker is most of the cost of an open, so a worker that has closed its database
-//    waits briefly for the next one (docs/decisions/0057).
-// 4. The browser ends a worker together with its page, and discards the messages that it has not
+// 3. The browser ends a worker together with its page, and discards the messages that it has not
 //    read. A page that is leaving runs no further tasks and cannot await a response, so it blocks
 //    briefly while the worker logs its last writes.
 
@@ -32,7 +30,7 @@ interface Pending {
 /** The destination of the requests, such as a `Worker`. */
 interface Server {
   postMessage(requests: readonly Request[], transfer: Transferable[]): void;
-  terminate(garbageBytes?: number): void;
+  terminate(): void;
 }
 
 /** A download that stalls causes no error event. */
@@ -63,7 +61,7 @@ export class WorkerClient {
     if (server === undefined) this.#limitLoadTime();
   }
 
-  /** True once `end` has been called or the worker has died. */
+  /** True once the worker has been terminated. */
   get ended(): boolean {
     return this.#ended;
   }
@@ -91,21 +89,16 @@ export class WorkerClient {
     for (const response of responses) this.#receive(response);
   }
 
-  /**
-   * Rejects all pending requests and terminates the worker immediately. After a successful close,
-   * pass the memory that the store used as `garbageBytes`, and the worker may be reused instead.
-   */
-  end(garbageBytes?: number): void {
-    if (this.#ended) return; // the worker may belong to another client by now
+  /** Terminates the worker immediately and rejects all pending requests. */
+  end(): void {
     this.#ended = true;
     clearTimeout(this.#loadTimer);
-    // The next client would mistake a late response for its own.
-    this.#server.terminate(this.#pending.size === 0 ? garbageBytes : undefined);
+    this.#server.terminate();
     this.#rejectAll(closed());
   }
 
   #startWorker(): Server {
-    const worker = takeIdleWorker() ?? startWorker();
+    const worker = startWorker();
     worker.onmessage = ({ data }) => this.receive(data);
     worker.onerror = ({ message }) => this.#fail(message);
     worker.onmessageerror = () => this.#fail('a response could not be read');
@@ -118,10 +111,9 @@ export class WorkerClient {
         worker.postMessage(requests, transfer);
         afterPost();
       },
-      terminate(garbageBytes) {
+      terminate() {
         listeners.abort();
-        if (garbageBytes === undefined) worker.terminate();
-        else releaseWorker(worker, garbageBytes);
+        worker.terminate();
       },
     };
   }
@@ -130,8 +122,7 @@ export class WorkerClient {
   #limitLoadTime(): void {
     const reason = `it did not load within ${LOAD_TIMEOUT_MS / 1000} seconds`;
     this.#loadTimer = setTimeout(() => this.#fail(reason), LOAD_TIMEOUT_MS);
-    const loaded = (): void => clearTimeout(this.#loadTimer);
-    this.call('latencies', undefined).then(loaded, loaded);
+    this.call('latencies', undefined).catch(() => clearTimeout(this.#loadTimer));
   }
 
   #rejectUnsendable(id: number, error: Error): void {
@@ -173,41 +164,6 @@ export class WorkerClient {
 
 function closed(): FerrisError {
   return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
-}
-
-/** The time for which a released worker waits for the next client. */
-const IDLE_MS = 1000;
-/** Terminating a worker frees its memory at once, whereas garbage collection can take seconds. */
-const GARBAGE_BYTES_MAX = 4 << 20;
-
-/** The total memory of the stores that each worker has closed. */
-const garbage = new WeakMap<Worker, number>();
-let idle: { readonly worker: Worker; readonly timer: ReturnType<typeof setTimeout> } | undefined;
-
-/** Keeps a worker for the next client, unless it may hold too much garbage. */
-function releaseWorker(worker: Worker, garbageBytes: number): void {
-  const totalBytes = (garbage.get(worker) ?? 0) + garbageBytes;
-  if (totalBytes > GARBAGE_BYTES_MAX) {
-    worker.terminate();
-    return;
-  }
-  garbage.set(worker, totalBytes);
-  endIdleWorker();
-  worker.onmessage = null;
-  worker.onerror = endIdleWorker;
-  idle = { worker, timer: setTimeout(endIdleWorker, IDLE_MS) };
-}
-
-function takeIdleWorker(): Worker | undefined {
-  const worker = idle?.worker;
-  clearTimeout(idle?.timer);
-  idle = undefined;
-  return worker;
-}
-
-/** Terminates the released worker, if there is one. */
-export function endIdleWorker(): void {
-  takeIdleWorker()?.terminate();
 }
 
 /** A stand-in for `Worker` that captures the URL after the bundler has rewritten it. */

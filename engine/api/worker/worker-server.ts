@@ -16,7 +16,7 @@ import type { Request } from './protocol.ts';
 
 export type { Port };
 
-/** Serves one database at a time over one port. */
+/** Serves one database over one port. */
 export class WorkerServer {
   readonly #server: BackendServer;
   #backend: LocalBackend | undefined;
@@ -28,12 +28,7 @@ export class WorkerServer {
 
   /** Handles one request and sends its response. Never throws. */
   handle(request: Request): Promise<void> {
-    const handled = this.#server.handle(request);
-    if (request.call !== 'close') return handled;
-    // The worker may outlive the database, whose caches must then be collected.
-    return handled.then(() => {
-      this.#backend = undefined;
-    });
+    return this.#server.handle(request);
   }
 
   readonly #handlers: StorageHandlers = {

@@ -20,7 +20,7 @@ export const BACKENDS = ['local', 'worker', 'cluster'] as const;
 export type BackendName = (typeof BACKENDS)[number];
 
 /** Runs the real worker server in this thread. Messages are cloned and arrive in a later tick. */
-export class InProcessWorker {
+class InProcessWorker {
   onmessage: ((event: { data: readonly WorkerResponse[] }) => void) | undefined;
   readonly #server = new WorkerServer({
     postMessage: (responses, transfer) => {

@@ -5,7 +5,6 @@ import type { Database } from '../../../../engine/api/database.ts';
 import { open } from '../../../../engine/api/open.ts';
 import { repair } from '../../../../engine/api/repair.ts';
 import { restore } from '../../../../engine/api/restore.ts';
-import { endIdleWorker } from '../../../../engine/api/worker/worker-client.ts';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import { idbFiles } from '../../../../engine/env/idb/files-idb.ts';
 import { browseOpfs, opfsFiles } from '../../../../engine/env/opfs/files-opfs.ts';
@@ -251,7 +250,6 @@ test('a temporarily unreachable OPFS database is not recreated on another backen
   const db = await opening(name);
   await db.put('crab', 'orange');
   await db.close();
-  endIdleWorker();
   vi.stubGlobal('Worker', () => {
     throw new Error('the network is gone');
   });

@@ -2,7 +2,6 @@
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { openLocal } from '../../../../engine/api/local/open-local.ts';
-import { endIdleWorker } from '../../../../engine/api/worker/worker-client.ts';
 import {
   Database,
   type FilesSource,
@@ -23,7 +22,6 @@ afterEach(() => {
 });
 
 function breakWorker(): void {
-  endIdleWorker();
   vi.stubGlobal('Worker', () => {
     throw new Error('the download failed');
   });
@@ -60,7 +58,6 @@ test.each([false, true])('data in the fallback is found later (shared: %s)', asy
 
 test('a download of the worker that stalls ends in the fallback', async () => {
   const postMessage = vi.fn();
-  endIdleWorker();
   vi.stubGlobal(
     'Worker',
     class {
