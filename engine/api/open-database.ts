@@ -17,7 +17,7 @@
 //
 // docs/decisions/0044 gives the reasons.
 
-import { FerrisError, isFerrisError } from '../base/errors.ts';
+import { FerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import { describeIdb, setIdbRole } from '../env/idb/role.ts';
 import { existsInOpfs } from '../env/opfs/files-opfs.ts';
@@ -37,6 +37,7 @@ import type * as InThread from './in-thread.ts';
 import {
   type BackendOptions,
   functionOptionError,
+  isUnavailable,
   OPEN_OPTIONS,
   type OpenBackend,
   type OpenedBackend,
@@ -135,7 +136,7 @@ function noOpfs(): FerrisError {
 type OpenOn = (kind: FilesKind) => Promise<Backend>;
 
 /** Opens `files` or one of its fallbacks. @throws as `open` does */
-export async function openWithFallback(
+async function openWithFallback(
   files: FilesSource,
   mayFallBack: boolean,
   openOn: OpenOn,
@@ -155,11 +156,6 @@ export async function openWithFallback(
 /** Reports whether the database of `opfsFiles(name)` is in its fallback and not in OPFS. */
 export async function isInFallback(name: string): Promise<boolean> {
   return (await isFallbackInUse(name)) && !(await isOpfsInUse(name));
-}
-
-/** An unsupported format version, whose error names a file, is not a reason to fall back. */
-export function isUnavailable(error: unknown): error is FerrisError {
-  return isFerrisError(error, 'FERRIS_UNSUPPORTED') && error.place.file === undefined;
 }
 
 /** A database that is open counts even if it is empty, because it can receive data at any time. */

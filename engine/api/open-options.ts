@@ -1,6 +1,6 @@
 // The options of `open`, the thread in which they make the store run, and the result of opening it.
 
-import { FerrisError } from '../base/errors.ts';
+import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { KnownOptions } from './arguments.ts';
@@ -79,4 +79,9 @@ export function runsInWorker(kind: FilesKind): boolean {
 export function functionOptionError(option: string): FerrisError {
   const message = `cannot send the \`${option}\` function to the worker that runs an OPFS store; call open in your own worker, or use idbFiles`;
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
+
+/** An unsupported format version, whose error names a file, is not a reason to fall back. */
+export function isUnavailable(error: unknown): error is FerrisError {
+  return isFerrisError(error, 'FERRIS_UNSUPPORTED') && error.place.file === undefined;
 }

@@ -20,9 +20,9 @@ import { groupName, listenForDestroy } from '../../env/sharing-group.ts';
 import type { Trace } from '../../trace/events.ts';
 import { warnOnce } from '../arguments.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
-import { isUnavailable } from '../open-database.ts';
 import {
   type BackendOptions,
+  isUnavailable,
   type OpenBackend,
   type OpenedBackend,
   runsInWorker,
