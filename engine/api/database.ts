@@ -375,7 +375,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
 
   /**
    * Runs a synchronous function in a transaction, commits its writes and returns its result. It
-   * sees all earlier writes, and runs once, because nothing can conflict with it. The thread is
+   * sees pending puts, and runs only once, because nothing can conflict with it. The thread is
    * blocked until the commit is acknowledged in its sync mode.
    * @throws FERRIS_UNSUPPORTED where `getSync` does, and with sync 'full' on IndexedDB;
    *   FERRIS_CONFLICT while an import is being installed; FERRIS_INVALID_ARGUMENT if `run` returns

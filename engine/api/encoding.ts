@@ -342,7 +342,7 @@ function coderOf(option: 'keyEncoding' | 'valueEncoding', encoding: ValueEncodin
 }
 
 /** Returns the message of an error that a codec threw, without a FerrisDB error code. */
-export function reasonOf(error: unknown): string {
+function reasonOf(error: unknown): string {
   if (error instanceof FerrisError) return error.message.slice(error.code.length + 2);
   return error instanceof Error ? error.message : String(error);
 }

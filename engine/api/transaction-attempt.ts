@@ -202,6 +202,7 @@ export class Attempt {
 
   /** Returns the request to commit, which takes over the snapshot. */
   takeRequest(): CommitRequest {
+    this.#assertAwaited();
     const { writes, reads, touched, stamps } = this.state.commit;
     if (this.state.isolation === 'read committed' && reads.length === 0) this.#release();
     const snapshot = this.#snapshot;
@@ -237,6 +238,7 @@ export class Attempt {
   /** @throws FERRIS_INVALID_ARGUMENT in `transactSync` */
   assertAsync(): void {
     if (!this.isSync) return;
+    this.#isAwaitMissing = true; // an async helper would hide the error from the function
     const message =
       'transactSync cannot wait for an asynchronous call; read with tx.getSync or tx.scanSync, or use db.transact';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
@@ -266,7 +268,6 @@ export class Attempt {
   }
 
   #commit(sync: SyncMode | undefined): Promise<CommitResult> {
-    this.#assertAwaited();
     const validate = this.checksAwaits ? () => this.#assertAwaited() : undefined;
     return this.backend.commit(this.takeRequest(), sync, validate);
   }
@@ -283,6 +284,7 @@ export class Attempt {
 
   #assertAwaited(): void {
     if (!this.#isAwaitMissing) return;
+    this.assertAsync();
     this.#release();
     const message =
       'transaction aborted: its function returned while a call that uses tx was still running; put `await` before it';

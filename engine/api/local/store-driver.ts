@@ -31,6 +31,7 @@ import type { Volume } from '../../env/files.ts';
 import type { Pause } from '../../lsm/ingest.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
+import { warnOnce } from '../arguments.ts';
 import type { Ticket } from '../backend.ts';
 import { closeRanges } from '../operations.ts';
 import { isYieldDue, later, soon } from '../scheduling.ts';
@@ -115,6 +116,8 @@ export class StoreDriver {
     waitsForTask = false,
   ): Promise<void> {
     if (this.#ended) return Promise.reject(closed());
+    if (this.#isExclusive)
+      warnOnce('a write through db inside transactSync is not part of the transaction; use tx');
     const confirmed = this.#volume.confirm?.(sync !== 'full');
     const written = new Promise<void>((resolve, reject) => {
       this.#writes.push({
@@ -530,7 +533,7 @@ function importInProgress(): FerrisError {
 
 function cannotSyncNow(): FerrisError {
   const message =
-    "transactSync cannot wait for IndexedDB to make a write durable; use db.transact, or pass { sync: 'normal' }";
+    "transactSync cannot wait for IndexedDB to sync; use db.transact, or pass { sync: 'normal' }";
   return new FerrisError('FERRIS_UNSUPPORTED', message);
 }
 

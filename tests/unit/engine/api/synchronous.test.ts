@@ -176,6 +176,7 @@ describe('transactSync', () => {
     const misuses: ((tx: Transaction) => unknown)[] = [
       (tx) => tx.get('a'),
       (tx) => tx.scan(),
+      (tx) => void (async () => tx.get('a'))().catch(() => {}),
       async (tx) => tx.put(await 'late', ''),
       () => db.transactSync(() => {}),
       () => other.transactSync(() => db.transactSync(() => {})),
@@ -191,6 +192,14 @@ describe('transactSync', () => {
     }
     expect(() => db.transactSync((tx) => tx).put('a', '')).toThrow('FERRIS_CLOSED');
     expect(await db.stats()).toMatchObject({ lastSequence: 1, pinnedRunSets: 0 });
+  });
+
+  test('warns about a write that bypasses tx', async () => {
+    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const db = await openText();
+    db.transactSync(() => void db.put('a', '1'));
+    expect(warn.mock.calls.join()).toContain('not part of the transaction');
   });
 
   test('keeps level 0 bounded in a loop that never yields', async () => {
