@@ -148,16 +148,12 @@ const RECORDS = {
   /** Opens a client session. */
   open: body(1, {}),
   /** Requests the commit of a transaction. */
-  commit: body(
-    2,
-    {
-      session: u64('the client’s session', 'sequence'),
-      request: u64('sequence number within the session', 'sequence'),
-      readVersion: u64('the read version; 0: it read nothing', 'sequence'),
-      ...commitParts,
-    },
-    describeCommitParts,
-  ),
+  commit: body(2, {
+    session: u64('the client’s session', 'sequence'),
+    request: u64('sequence number within the session', 'sequence'),
+    readVersion: u64('the read version; 0: it read nothing', 'sequence'),
+    ...commitParts,
+  }),
   /**
    * Discards conflict information up to `version`, so transactions with an earlier read version
    * become too old. Also expires the sessions that have been idle for `idleMs`.
@@ -285,9 +281,11 @@ export function describeRecord(bytes: Uint8Array, offset: number): Span[] {
     spans.push(...describeInvalid(bytes, hasHead ? RecordHead.size : 0));
   } else {
     const { fixed, describeRest = describeKey } = RECORDS[type];
+    // Chosen here so that a bundle that only decodes records omits the description of batches.
+    const describe = type === 'commit' ? describeCommitParts : describeRest;
     const restAt = RecordHead.size + fixed.size;
     spans.push(...fixed.spans(view, RecordHead.size));
-    if (restAt < bytes.length) spans.push(...describeRest(bytes, restAt));
+    if (restAt < bytes.length) spans.push(...describe(bytes, restAt));
   }
   return spans.filter(({ size }) => size > 0).map((span) => shifted(span, offset));
 }

@@ -4,7 +4,7 @@ import { u32At } from '../base/little-endian.ts';
 import type { Append, AppendReply, Message } from '../raft/message.ts';
 import { BODY_AT, EnvelopeHeader } from '../wire/envelope.ts';
 import { showConfiguration } from './entry-codec.ts';
-import { RAFT_BODIES } from './raft-messages.ts';
+import { AppendBody, AppendReplyBody, RAFT_BODIES } from './raft-messages.ts';
 
 /** The label of a message: its type, and a summary of its fields. */
 export interface MessageName {
@@ -36,14 +36,14 @@ export function nameEncodedAppend(bytes: Uint8Array): MessageName | undefined {
   const field = (at: number) =>
     u32At(bytes, BODY_AT + at) + u32At(bytes, BODY_AT + at + 4) * TWO_32;
   if (kind === RAFT_BODIES.append.kind) {
-    const { term, previousIndex, commitIndex, count } = RAFT_BODIES.append.fixed.at;
-    const entries = u32At(bytes, BODY_AT + (count as number));
+    const { term, previousIndex, commitIndex, count } = AppendBody.at;
+    const entries = u32At(bytes, BODY_AT + count);
     if (entries === 0) return heartbeat(field(term), field(commitIndex));
     const before = field(previousIndex);
     return append(field(term), before + 1, before + entries, field(commitIndex));
   }
   if (kind !== RAFT_BODIES['append-reply'].kind) return undefined;
-  const { term, index, conflictIndex, rejected } = RAFT_BODIES['append-reply'].fixed.at;
+  const { term, index, conflictIndex, rejected } = AppendReplyBody.at;
   if (bytes[BODY_AT + rejected] === 0) return acceptance(field(term), field(index));
   return rejection(field(term), field(index), field(conflictIndex));
 }

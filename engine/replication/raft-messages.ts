@@ -1,10 +1,13 @@
 // The wire format of Raft messages. Their types are in raft/message.ts, because the consensus core
 // does not depend on an encoding. The compiler checks that every property has a field here.
+//
+// `append` and its reply are up to nine in ten messages, so they have their own writers and readers,
+// which V8 can specialize. Declaring them with `body` slows a simulation of Raft by about 5%.
 
-import { type Span, viewOf } from '../base/layout.ts';
-import type { Append, Entry, Message } from '../raft/message.ts';
+import { layout, type Span, viewOf } from '../base/layout.ts';
+import type { Append, AppendReply, Message } from '../raft/message.ts';
 import { BODY_AT } from '../wire/envelope.ts';
-import { body, type Field, flag, remainingBytes, u32, u64 } from '../wire/fields.ts';
+import { type Body, body, flag, remainingBytes, u32, u64 } from '../wire/fields.ts';
 import type { Bodies } from '../wire/message-codec.ts';
 import {
   type DescribeData,
@@ -24,13 +27,69 @@ const lastTerm = u64('term of that entry', 'sequence');
 const granted = flag('1: yes');
 const context = u64('identifies the read', 'sequence');
 
-const entries: Field<readonly Entry[]> = {
-  head: { count: u32('number of entries; 0 for a heartbeat', 'length') },
-  write(writer, entries) {
-    writer.u32(entries.length);
-    writeEntries(writer, entries);
+export const AppendBody = layout('append', {
+  term,
+  previousIndex: u64('index of the entry preceding these entries', 'sequence'),
+  previousTerm: u64('term of that entry', 'sequence'),
+  commitIndex: u64('commit index of the leader', 'sequence'),
+  round,
+  count: u32('number of entries; 0 for a heartbeat', 'length'),
+});
+
+const append: Body<Append> = {
+  kind: 5,
+  fixed: AppendBody,
+  describeRest: (bytes, offset) => describeAppended(bytes, offset, describeOpaqueCommand),
+  write(writer, message) {
+    writer.u64(message.term);
+    writer.u64(message.previousIndex);
+    writer.u64(message.previousTerm);
+    writer.u64(message.commitIndex);
+    writer.u64(message.round);
+    writer.u32(message.entries.length);
+    writeEntries(writer, message.entries);
   },
-  read: (reader, { previousIndex }: Append) => readEntries(reader, previousIndex + 1, reader.u32()),
+  read(reader) {
+    const term = reader.u64();
+    const previousIndex = reader.u64();
+    const previousTerm = reader.u64();
+    const commitIndex = reader.u64();
+    const round = reader.u64();
+    const entries = readEntries(reader, previousIndex + 1, reader.u32());
+    return { type: 'append', term, previousIndex, previousTerm, commitIndex, round, entries };
+  },
+};
+
+export const AppendReplyBody = layout('append reply', {
+  term,
+  round,
+  index: u64('last matching index, or the previous index that was rejected', 'sequence'),
+  conflictTerm: u64('if rejected: the term before conflictIndex', 'sequence'),
+  conflictIndex: u64('if rejected: the next index to try', 'sequence'),
+  rejected: flag('1: rejected'),
+});
+
+const appendReply: Body<AppendReply> = {
+  kind: 6,
+  fixed: AppendReplyBody,
+  describeRest: undefined,
+  write(writer, message) {
+    writer.u64(message.term);
+    writer.u64(message.round);
+    writer.u64(message.index);
+    writer.u64(message.conflictTerm);
+    writer.u64(message.conflictIndex);
+    writer.u8(Number(message.rejected));
+  },
+  read: (reader) => ({
+    type: 'append-reply',
+    term: reader.u64(),
+    round: reader.u64(),
+    index: reader.u64(),
+    conflictTerm: reader.u64(),
+    conflictIndex: reader.u64(),
+    rejected: reader.u8() === 1,
+  }),
 };
 
 /** A service overrides `describeRest` of `append` and `propose` to describe its own commands. */
@@ -44,26 +103,8 @@ export const RAFT_BODIES: Bodies<Message> = {
     transfer: flag('1: the leader requested this election'),
   }),
   'vote-reply': body(4, { term, granted }),
-  append: body(
-    5,
-    {
-      term,
-      previousIndex: u64('index of the entry preceding these entries', 'sequence'),
-      previousTerm: u64('term of that entry', 'sequence'),
-      commitIndex: u64('commit index of the leader', 'sequence'),
-      round,
-      entries,
-    },
-    (bytes, offset) => describeAppended(bytes, offset, describeOpaqueCommand),
-  ),
-  'append-reply': body(6, {
-    term,
-    round,
-    index: u64('last matching index, or the previous index that was rejected', 'sequence'),
-    conflictTerm: u64('if rejected: the term before conflictIndex', 'sequence'),
-    conflictIndex: u64('if rejected: the next index to try', 'sequence'),
-    rejected: flag('1: rejected'),
-  }),
+  append,
+  'append-reply': appendReply,
   snapshot: body(
     7,
     {
@@ -106,7 +147,7 @@ export function describeAppended(
   offset: number,
   describeCommand: DescribeData,
 ): Span[] {
-  const { previousIndex } = RAFT_BODIES.append.fixed.read(viewOf(bytes), BODY_AT);
+  const { previousIndex } = AppendBody.read(viewOf(bytes), BODY_AT);
   return describeEntries(bytes, offset, bytes.length, previousIndex + 1, describeCommand);
 }
 

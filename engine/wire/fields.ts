@@ -23,11 +23,8 @@ export interface Field<T> {
   /** The numbers that start the encoding, such as a count, if figures should label them. */
   readonly head?: Head;
   write(writer: ByteWriter, value: T): void;
-  /**
-   * @param earlier the properties of the enclosing object that have been decoded so far
-   * @throws FERRIS_CORRUPTION
-   */
-  read(reader: ByteReader, earlier?: object): T;
+  /** @throws FERRIS_CORRUPTION */
+  read(reader: ByteReader): T;
 }
 
 /** A field that is encoded as one number. It can also be part of a `layout`. */
@@ -45,11 +42,10 @@ export type DescribeRest = (bytes: Uint8Array, offset: number) => Span[];
 export interface Body<T = object> {
   /** The number that identifies the type. Numbers are never reused. */
   readonly kind: number;
-  /** The layout of the fixed part. Its type also lists the properties that follow that part. */
-  readonly fixed: Layout<Head & Record<keyof T, LayoutField<number>>>;
+  readonly fixed: Layout<Head>;
   readonly describeRest: DescribeRest | undefined;
   write(writer: ByteWriter, message: T): void;
-  /** @throws FERRIS_CORRUPTION */
+  /** Decodes a message, including its `type`. @throws FERRIS_CORRUPTION */
   read(reader: ByteReader, type: string): T;
 }
 
@@ -70,7 +66,7 @@ export function body<T extends object>(
   const properties = propertiesOf(fields);
   return {
     kind,
-    fixed: fixedPartOf(fields) as Body<T>['fixed'],
+    fixed: fixedPartOf(fields),
     describeRest,
     write: (writer, message) => writeProperties(writer, properties, message),
     read: (reader, type) => readProperties(reader, properties, { type }) as T,
@@ -236,8 +232,8 @@ function writeProperties(writer: ByteWriter, properties: Property[], object: obj
 
 function readProperties(reader: ByteReader, properties: Property[], object: AnyObject): object {
   for (const { name, isGroup, read } of properties) {
-    if (isGroup) Object.assign(object, read(reader, object));
-    else object[name] = read(reader, object);
+    if (isGroup) Object.assign(object, read(reader));
+    else object[name] = read(reader);
   }
   return object;
 }
