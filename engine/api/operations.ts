@@ -158,8 +158,10 @@ function capacityFor(operations: readonly { key?: unknown; value?: unknown }[]):
   let bytes = 0;
   for (const operation of operations)
     bytes += ENTRY_OVERHEAD_BYTES + lengthOf(operation?.key) + lengthOf(operation?.value);
+  // A batch checks its size limit when it grows, so a large one must start at the usual size.
+  if (bytes > CAPACITY_BYTES_MAX) return CAPACITY_BYTES_MIN;
   let capacity = CAPACITY_BYTES_MIN;
-  while (capacity < bytes && capacity < CAPACITY_BYTES_MAX) capacity *= 2;
+  while (capacity < bytes) capacity *= 2;
   return capacity;
 }
 

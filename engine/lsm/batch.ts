@@ -180,6 +180,7 @@ export class Batch {
   }
 
   #copy(from: Uint8Array): void {
+    if (from.length === 0) return; // `set` would throw for a detached buffer
     this.#bytes.set(from, this.#size);
     this.#size += from.length;
   }

@@ -3,8 +3,10 @@
 
 import { expect, test } from 'vitest';
 import { Database } from '../../../../engine/api/database.ts';
+import { EncodingPair } from '../../../../engine/api/encoding.ts';
 import { LocalBackend } from '../../../../engine/api/local/local-backend.ts';
 import { open } from '../../../../engine/api/open.ts';
+import { encodeOperations } from '../../../../engine/api/operations.ts';
 import { concatBytes, utf8 } from '../../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../../engine/base/errors.ts';
 import { Random } from '../../../../engine/base/random.ts';
@@ -122,4 +124,10 @@ test('the Level API also rejects keys with lone surrogates', async () => {
   expect(await codeOf(db.put(HALF, '1'))).toBe('FERRIS_INVALID_ARGUMENT');
   expect(await codeOf(db.get(HALF))).toBe('FERRIS_INVALID_ARGUMENT');
   expect(await codeOf(db.batch([{ type: 'del', key: HALF }]))).toBe('FERRIS_INVALID_ARGUMENT');
+});
+
+test('a batch slightly over the size limit, which released versions accept, is still encoded', () => {
+  const operations = Array(700).fill({ type: 'put', key: 'k', value: new Uint8Array(100_000) });
+  const { payload } = encodeOperations(operations, EncodingPair.of({}), () => 0);
+  expect(payload.length).toBeGreaterThan(64 << 20);
 });
