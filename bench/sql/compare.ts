@@ -27,7 +27,7 @@ interface Workload {
   verify(rows: readonly (readonly unknown[])[], i: number): void;
 }
 
-const POINT_TARGETS = { 'sql.js': 2, PGlite: 0.25 };
+const POINT_TARGETS = { 'sql.js': 3, PGlite: 0.25 };
 
 /** The inserts come last, because they grow each engine's table by a different amount. */
 export const WORKLOADS: Record<string, Workload> = {
