@@ -154,7 +154,14 @@ export class Table implements Blocks {
       if (entry.seek(bytes, bytes.length, key, sequence) !== 'found') return undefined;
       return cached.copy(bytes.subarray(entry.valueAt, entry.after));
     }
-    const block = this.#read(index, true);
+    let block: Block;
+    try {
+      block = this.#read(index, true);
+    } catch (error) {
+      // A hit streak skips the filter, which may still rule the key out without this block.
+      if (this.bloom.mayContain(key)) throw error;
+      return undefined;
+    }
     if (this.#hasSections(block, size)) cached?.indexSections(index, block, this.index);
     cached?.put(index, block);
     return this.#searchBlock(block, key, sequence);

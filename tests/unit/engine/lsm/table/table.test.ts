@@ -28,6 +28,7 @@ import {
 } from '../../../../model/sorted-entries.ts';
 import {
   bytesOf,
+  flipped,
   infoOf,
   lookup,
   modelLookup,
@@ -375,4 +376,14 @@ test('lookups consult the filter and read the same blocks whether or not they ar
   const untraced = observe();
   expect(untraced).toEqual(observe(() => {}));
   expect(untraced[0]?.filterChecks).toBe(1);
+});
+
+test('after a long series of hits, a damaged block does not fail a key that the filter excludes', () => {
+  const entries = ['b', 'y'].map(
+    (key): Entry => ({ key: utf8(key), sequence: 1, kind: KIND_PUT, value: new Uint8Array(200) }),
+  );
+  const table = openBytes(flipped(bytesOf(writeTable(entries, { blockBytes: 128 }).files), 100));
+  for (let i = 0; i < 1100; i++) lookup(table, utf8('y'), 1);
+  expect(lookup(table, utf8('a'), 1)).toBeUndefined();
+  expect(() => lookup(table, utf8('b'), 1)).toThrow('FERRIS_CORRUPTION');
 });
