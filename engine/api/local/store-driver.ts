@@ -21,7 +21,7 @@
 // 7. If the volume's storage can be removed without notice, a write also waits for the volume to
 //    confirm that the storage exists. After a removal, reads fail too.
 // 8. `transactSync` cannot wait. It commits the queue and does any overdue background work itself,
-//    and then writes as a group of one. It does not wait for the confirmation in (7).
+//    and then writes as a group of one. This cuts short the wait in (6), and skips the one in (7).
 //
 // On group commit, see Gawlick and Kinkade, "Varieties of Concurrency Control in IMS/VS Fast Path",
 // 1985, and DeWitt et al., 1984.
