@@ -169,6 +169,7 @@ test('release 9ec5d873 shares a store with this version, whichever opens it firs
     await first.put('a', '1');
     await second.transact(async (tx) => tx.put('a', `${await tx.get('a')}2`));
     expect(second.getSync('a')).toBe('12');
+    expect(second.report.lostDurableData).toBe(false);
     expect(await second.scan().all()).toEqual([['a', '12']]);
     await second.compact();
     expect(await second.import(first.export())).toBe(1);

@@ -17,7 +17,6 @@
 import { isFerrisError } from '../../base/errors.ts';
 import { groupName } from '../../env/sharing-group.ts';
 import { surrenderWebLock } from '../../env/web-lock.ts';
-import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
 import type { BackendOptions, OpenedBackend } from '../open-options.ts';
 import { later, sleep } from '../scheduling.ts';
@@ -35,7 +34,7 @@ import {
   termsOf,
   type Welcome,
 } from './link.ts';
-import { Session, type SharedStore } from './session.ts';
+import { Session, type SharedStore, withCurrentNames } from './session.ts';
 
 type LobbyMessage =
   | { readonly type: 'hello'; readonly link: string; readonly writer?: string }
@@ -391,12 +390,4 @@ function deferred(): Deferred {
     resolve = settle;
   });
   return { promise, resolve };
-}
-
-/** Completes the report of an older owner, which sends only the deprecated field names. */
-function withCurrentNames(report: RecoveryReport): RecoveryReport {
-  const logs = report.logs.map((log) =>
-    log.bad === undefined ? log : { ...log, bad: { ...log.bad, corrupt: log.bad.vouched } },
-  );
-  return { ...report, logs, lostDurableData: report.vouchedLoss };
 }

@@ -13,6 +13,7 @@ import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { Batch } from '../../lsm/batch.ts';
 import type { SyncMode } from '../../lsm/options.ts';
+import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import {
   type Administration,
   type Backend,
@@ -88,7 +89,9 @@ export class Session implements Backend {
   }
 
   get facts(): BackendFacts {
-    return this.#backend.facts;
+    const { facts } = this.#backend;
+    if (facts.report.lostDurableData !== undefined) return facts;
+    return { ...facts, report: withCurrentNames(facts.report) };
   }
 
   write(
@@ -412,4 +415,12 @@ function ownError(error: unknown): unknown {
     return error;
   const { code, message, place, cause } = error as FerrisError;
   return new FerrisError(code, message.slice(code.length + 2), place, cause);
+}
+
+/** Completes the report of an older owner, which sends only the deprecated field names. */
+export function withCurrentNames(report: RecoveryReport): RecoveryReport {
+  const logs = report.logs.map((log) =>
+    log.bad === undefined ? log : { ...log, bad: { ...log.bad, corrupt: log.bad.vouched } },
+  );
+  return { ...report, logs, lostDurableData: report.vouchedLoss };
 }

@@ -73,7 +73,7 @@ function withSlowLinks(
   const setup = {
     ...plan.setup,
     network: { bandwidthBytesPerMs },
-    client: { ...client, totalTimeoutTicks, timeoutTicks },
+    client: { ...client, patienceTicks: totalTimeoutTicks, timeoutTicks },
     server: { ...server, totalTimeoutTicks },
     coordinator: { ...coordinator, ...snapshots, tailBytesMax: 8 * sizeBytes, raft },
   };
