@@ -158,6 +158,11 @@ export class Attempt {
     }
   }
 
+  /** Detects a missing `await` on a scan even if its page has no entry to consume. */
+  onPageDelivered(): void {
+    this.#isAwaitMissing ||= !this.#isOpen;
+  }
+
   addScan(scan: OpenScan): void {
     this.#openScans ??= new Set();
     this.#openScans.add(scan);

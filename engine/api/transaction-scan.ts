@@ -52,7 +52,9 @@ export class TransactionPages implements PageSource, OpenScan {
     const fetching = this.#source.next();
     this.#fetching = fetching;
     // A limit of 0 reads nothing from the backend.
-    const page = await (this.#source === NO_PAGES ? fetching : this.#attempt.track(fetching));
+    const isRead = this.#source !== NO_PAGES;
+    const page = await (isRead ? this.#attempt.track(fetching) : fetching);
+    if (isRead) this.#attempt.onPageDelivered();
     this.hasMore = this.#source.hasMore;
     return page;
   }
