@@ -73,6 +73,7 @@ test('concurrent durable inserts share a sync', async () => {
 test('a signal aborts an insert that has just been called', async () => {
   const { db } = await openItems();
   const controller = new AbortController();
+  // @ts-expect-error The type omits `signal`, but JavaScript programs can pass it.
   const sql = sqlDatabase(db, { transaction: { signal: controller.signal } });
   const inserting = sql`INSERT INTO items VALUES (2, 20)`;
   controller.abort(new Error('canceled'));

@@ -3,7 +3,14 @@
 // that is being copied is filled to show its progress. With `onpress`, every replica and every
 // empty cell is a button.
 import { rove } from '../../draw/roving.ts';
-import { columnAt, columnsOf, type KeyRange, type KeyReplica, keysText, partOf } from './key-line.ts';
+import {
+  columnAt,
+  columnsOf,
+  type KeyRange,
+  type KeyReplica,
+  keysText,
+  partOf,
+} from './key-line.ts';
 
 interface Props {
   ranges: readonly KeyRange[];
