@@ -23,11 +23,17 @@ const get: Operation = async (client, key) => {
   if ((await client.get(key)) !== expectedValue(key)) throw new Error(`wrong value for ${key}`);
 };
 
+let newKeys = 0;
+/** Ignores the given key. Multiplying by an odd number scatters the keys without repeating one. */
+const putNew: Operation = (client) =>
+  put(client, `new/${(Math.imul(++newKeys, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0')}`);
+
 const WORKLOADS = [
   { name: 'Writes', operation: put, inFlight: 1 },
   { name: 'Writes', operation: put, inFlight: 100 },
   { name: 'Linearizable reads', operation: get, inFlight: 1 },
   { name: 'Linearizable reads', operation: get, inFlight: 100 },
+  { name: 'Writes of new keys', operation: putNew, inFlight: 100 },
 ];
 
 export async function main(args: readonly string[]): Promise<void> {

@@ -23,7 +23,7 @@ import type { NodeId } from '../../env/program.ts';
 import { walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
-import { type KeySpan, successor } from '../../lsm/key-span.ts';
+import { successor } from '../../lsm/key-span.ts';
 import { someRead } from '../../txn/read-set.ts';
 import { fillIn } from '../../txn/versionstamp.ts';
 import type { Roster } from '../identity/roster.ts';
@@ -140,7 +140,6 @@ export class CoordinatorState {
     const { openEnded, touched } = record;
     const batch = resolveWrites(record, version, this.timeMs);
     const concerned = new Set<ServerId>();
-    const spans: KeySpan[] = [];
     let index = 0;
     walkBatch(batch, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
       const start = batch.subarray(keyAt, keyEnd);
@@ -150,10 +149,9 @@ export class CoordinatorState {
       if (kind === KIND_DELETE_RANGE) end = isOpen ? undefined : batch.subarray(valueAt, valueEnd);
       if (kind === KIND_EXPIRING)
         this.expiresMs = Math.max(this.expiresMs, expiresMsOf(batch.subarray(valueAt)));
-      spans.push({ start, end });
+      this.written.add({ start, end }, version);
       this.map.serversOf({ start, end }, concerned);
     });
-    this.written.addAll(spans, version);
     someRead(touched, (start, span) => {
       this.written.add(span ?? { start, end: successor(start) }, version);
       return false;

@@ -1,149 +1,187 @@
 // The version at which each key range was last written, for conflict detection. Only the writes of
 // the last few seconds are kept.
 //
-//     keys       ''        b      b'     f         m
-//     newest      0    |   9   |   0   |     12    |   0
+//     starts     ''        b      b'     f         m
+//     versions    0    |   9   |   0   |     12    |   0
+//                └────── leaf ────────┘└───── leaf ─────┘
 //
 // The key space is divided into segments at the boundaries of writes. A transaction with read
 // version R conflicts if it read from a segment that is newer than R. lsm/snapshots.ts performs the
 // same check against a store, which a coordinator does not have.
+//
+// The segments are stored in leaves, as in a B-tree of two levels, so a new key shifts only the
+// segments of one leaf. Leaves are never empty, and do not affect any result or snapshot.
 
-import { compareBytes, copyOf, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
-import { type KeySpan, spansMeet } from '../../lsm/key-span.ts';
+import { compareBytes, copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
 import type { Version } from '../records.ts';
 
-/** For fewer writes than this, shifting the arrays for each is faster than one pass over them. */
-const MERGED_WRITES_MIN = 200;
+/** Shifting this many segments costs about as much as finding one. */
+const LEAF_SEGMENTS_MAX = 256;
+
+type Segment = readonly [start: Uint8Array, version: Version];
+
+interface Leaf {
+  /** The start key of each segment, in ascending order. */
+  readonly starts: Uint8Array[];
+  readonly versions: Version[];
+  /** No segment of the leaf is newer than this. */
+  newest: Version;
+}
 
 export class WrittenRanges {
-  /** The start key of each segment, in ascending order. The first is ''. */
-  #starts: Uint8Array[] = [EMPTY_BYTES];
-  #versions: Version[] = [0];
+  #leaves: Leaf[] = [{ starts: [EMPTY_BYTES], versions: [0], newest: 0 }];
+  /** The first key of each leaf. */
+  #firsts: Uint8Array[] = [EMPTY_BYTES];
 
+  /** The number of segments. */
   get count(): number {
-    return this.#starts.length;
+    return this.#leaves.reduce((sum, { starts }) => sum + starts.length, 0);
   }
 
   /** Records a write to the range. `version` must be the newest version. */
   add({ start, end }: KeySpan, version: Version): void {
-    const from = this.#indexOf(start);
-    const isCut = compareBytes(this.#starts[from] as Uint8Array, start) < 0;
-    const next = this.#starts[from + 1];
-    // Fast path: the range is already exactly one segment, as it is for any frequently written key.
-    if (!isCut && end !== undefined && next !== undefined && equalBytes(next, end)) {
-      this.#versions[from] = version;
-      return;
-    }
-    const first = isCut ? from + 1 : from;
-    const starts = [copyOf(start)];
-    const versions = [version];
-    let last = this.#starts.length;
-    if (end !== undefined) {
-      const to = this.#indexOf(end);
-      const endsAtCut = compareBytes(this.#starts[to] as Uint8Array, end) === 0;
-      last = endsAtCut ? to : to + 1;
-      if (!endsAtCut) {
-        starts.push(copyOf(end));
-        versions.push(this.#versions[to] as Version);
-      }
-    }
-    this.#starts.splice(first, last - first, ...starts);
-    this.#versions.splice(first, last - first, ...versions);
-  }
-
-  /**
-   * Equivalent to calling `add` for each range. Because `add` shifts all later segments, a large
-   * transaction sets them aside, and restores each one when its writes, in key order, reach it.
-   */
-  addAll(spans: readonly KeySpan[], version: Version): void {
-    if (spans.length < MERGED_WRITES_MIN) {
-      for (const span of spans) this.add(span, version);
-      return;
-    }
-    const ordered = inKeyOrder(spans);
-    const kept = this.#indexOf((ordered[0] as KeySpan).start) + 1;
-    const starts = this.#starts.splice(kept);
-    const versions = this.#versions.splice(kept);
-    let next = 0;
-    const restoreThrough = (end: Uint8Array | undefined): void => {
-      const last = end === undefined ? starts.length - 1 : lastAtMost(starts, end, next - 1);
-      for (; next <= last; next++) {
-        this.#starts.push(starts[next] as Uint8Array);
-        this.#versions.push(versions[next] as Version);
-      }
-    };
-    for (const span of ordered) {
-      restoreThrough(span.end);
-      this.add(span, version);
-    }
-    restoreThrough(undefined);
+    if (!isBefore(start, end)) return;
+    const leafIndex = lastAtMost(this.#firsts, start);
+    const leaf = this.#leaves[leafIndex] as Leaf;
+    const index = cutAt(leaf, start);
+    const versionAtEnd = this.#removeAfter(leafIndex, index, end);
+    if (end !== undefined && versionAtEnd !== undefined) insert(leaf, index + 1, end, versionAtEnd);
+    leaf.versions[index] = version;
+    leaf.newest = version;
+    if (leaf.starts.length > LEAF_SEGMENTS_MAX) this.#split(leafIndex);
   }
 
   /** Returns the version at which the key was last written, or 0 if that was not recently. */
   versionOf(key: Uint8Array): Version {
-    return this.#versions[this.#indexOf(key)] as Version;
+    const { starts, versions } = this.#leaves[lastAtMost(this.#firsts, key)] as Leaf;
+    return versions[lastAtMost(starts, key)] as Version;
   }
 
-  /** Returns a key of the range that was written after `since`, or undefined if there is none. */
+  /** Returns the first key of the range that was written after `since`, if there is one. */
   changeIn({ start, end }: KeySpan, since: Version): Uint8Array | undefined {
-    for (let i = this.#indexOf(start); i < this.#starts.length; i++) {
-      const at = this.#starts[i] as Uint8Array;
-      if (end !== undefined && compareBytes(at, end) >= 0) return undefined;
-      if ((this.#versions[i] as Version) > since) return compareBytes(at, start) < 0 ? start : at;
+    for (let next = lastAtMost(this.#firsts, start); next < this.#leaves.length; next++) {
+      const { starts, versions, newest } = this.#leaves[next] as Leaf;
+      if (!isBefore(starts[0] as Uint8Array, end)) break;
+      if (newest <= since) continue;
+      for (let i = lastAtMost(starts, start); i < starts.length; i++) {
+        const at = starts[i] as Uint8Array;
+        if (!isBefore(at, end)) return undefined;
+        if ((versions[i] as Version) > since) return compareBytes(at, start) < 0 ? start : at;
+      }
     }
     return undefined;
   }
 
   /** Discards the writes at or before `floor`. */
   forget(floor: Version): void {
-    const starts: Uint8Array[] = [];
-    const versions: Version[] = [];
-    for (let i = 0; i < this.#starts.length; i++) {
-      const version = this.#versions[i] as Version;
-      const kept = version > floor ? version : 0;
-      if (kept === 0 && versions.at(-1) === 0) continue;
-      starts.push(this.#starts[i] as Uint8Array);
-      versions.push(kept);
-    }
-    this.#starts = starts;
-    this.#versions = versions;
+    const leaves = this.#clear();
+    let previous: Version | undefined;
+    for (const { starts, versions } of leaves)
+      for (let i = 0; i < starts.length; i++) {
+        const version = (versions[i] as Version) > floor ? (versions[i] as Version) : 0;
+        if (version !== 0 || previous !== 0) this.#append(starts[i] as Uint8Array, version);
+        previous = version;
+      }
   }
 
   /** Yields all segments in key order. */
-  *[Symbol.iterator](): Generator<readonly [start: Uint8Array, version: Version], void, void> {
-    for (let i = 0; i < this.#starts.length; i++)
-      yield [this.#starts[i] as Uint8Array, this.#versions[i] as Version];
+  *[Symbol.iterator](): Generator<Segment, void, void> {
+    for (const { starts, versions } of this.#leaves)
+      for (let i = 0; i < starts.length; i++)
+        yield [starts[i] as Uint8Array, versions[i] as Version];
   }
 
-  static from(pieces: Iterable<readonly [start: Uint8Array, version: Version]>): WrittenRanges {
+  /** @param segments the segments of another index, in key order */
+  static from(segments: Iterable<Segment>): WrittenRanges {
     const ranges = new WrittenRanges();
-    const all = [...pieces];
-    ranges.#starts = all.map(([start]) => start);
-    ranges.#versions = all.map(([, version]) => version);
+    ranges.#clear();
+    for (const [start, version] of segments) ranges.#append(start, version);
     return ranges;
   }
 
-  /** Returns the index of the segment that contains `key`. */
-  #indexOf(key: Uint8Array): number {
-    return lastAtMost(this.#starts, key, 0);
+  /**
+   * Removes the segments that follow the given one and start before `end`. Returns the version of
+   * the keys from `end` on, or undefined if a segment already starts there.
+   */
+  #removeAfter(leafIndex: number, index: number, end: Uint8Array | undefined): Version | undefined {
+    let version = (this.#leaves[leafIndex] as Leaf).versions[index];
+    for (let next = leafIndex, from = index + 1; next < this.#leaves.length; next++, from = 0) {
+      const { starts, versions } = this.#leaves[next] as Leaf;
+      let to = from;
+      while (to < starts.length && isBefore(starts[to] as Uint8Array, end)) to++;
+      const following = starts[to];
+      if (to > from) {
+        version = versions[to - 1];
+        starts.splice(from, to - from);
+        versions.splice(from, to - from);
+      }
+      if (following === undefined) continue;
+      if (from === 0) this.#firsts[next] = following;
+      this.#dropLeaves(leafIndex + 1, next);
+      return end !== undefined && compareBytes(following, end) === 0 ? undefined : version;
+    }
+    this.#dropLeaves(leafIndex + 1, this.#leaves.length);
+    return version;
+  }
+
+  #dropLeaves(from: number, to: number): void {
+    if (to <= from) return;
+    this.#leaves.splice(from, to - from);
+    this.#firsts.splice(from, to - from);
+  }
+
+  #split(leafIndex: number): void {
+    const { starts, versions, newest } = this.#leaves[leafIndex] as Leaf;
+    const half = starts.length >> 1;
+    const right = { starts: starts.splice(half), versions: versions.splice(half), newest };
+    this.#leaves.splice(leafIndex + 1, 0, right);
+    this.#firsts.splice(leafIndex + 1, 0, right.starts[0] as Uint8Array);
+  }
+
+  /** Removes and returns all leaves. The caller must then append at least one segment. */
+  #clear(): Leaf[] {
+    const leaves = this.#leaves;
+    this.#leaves = [];
+    this.#firsts = [];
+    return leaves;
+  }
+
+  /** Fills each leaf halfway, which leaves room for new keys. */
+  #append(start: Uint8Array, version: Version): void {
+    let leaf = this.#leaves.at(-1);
+    if (leaf === undefined || leaf.starts.length >= LEAF_SEGMENTS_MAX / 2) {
+      leaf = { starts: [], versions: [], newest: 0 };
+      this.#leaves.push(leaf);
+      this.#firsts.push(start);
+    }
+    leaf.starts.push(start);
+    leaf.versions.push(version);
+    leaf.newest = Math.max(leaf.newest, version);
   }
 }
 
-/** Returns the last index after `first` whose start is at most `key`, or else `first`. */
-function lastAtMost(starts: readonly Uint8Array[], key: Uint8Array, first: number): number {
-  let low = first;
-  let high = starts.length - 1;
+/** Returns the index of the segment that starts at `key`, dividing a segment if necessary. */
+function cutAt(leaf: Leaf, key: Uint8Array): number {
+  const index = lastAtMost(leaf.starts, key);
+  if (compareBytes(leaf.starts[index] as Uint8Array, key) === 0) return index;
+  insert(leaf, index + 1, key, leaf.versions[index] as Version);
+  return index + 1;
+}
+
+function insert(leaf: Leaf, index: number, start: Uint8Array, version: Version): void {
+  leaf.starts.splice(index, 0, copyOf(start));
+  leaf.versions.splice(index, 0, version);
+}
+
+/** Returns the last index whose key is at most `key`, or 0 if there is none. */
+function lastAtMost(keys: readonly Uint8Array[], key: Uint8Array): number {
+  let low = 0;
+  let high = keys.length - 1;
   while (low < high) {
     const middle = (low + high + 1) >>> 1;
-    if (compareBytes(starts[middle] as Uint8Array, key) <= 0) low = middle;
+    if (compareBytes(keys[middle] as Uint8Array, key) <= 0) low = middle;
     else high = middle - 1;
   }
   return low;
-}
-
-/** Sorts the ranges unless some overlap, in which case their order determines the segments. */
-function inKeyOrder(spans: readonly KeySpan[]): readonly KeySpan[] {
-  const sorted = spans.toSorted((a, b) => compareBytes(a.start, b.start));
-  const overlaps = sorted.some((span, i) => i > 0 && spansMeet(sorted[i - 1] as KeySpan, span));
-  return overlaps ? spans : sorted;
 }

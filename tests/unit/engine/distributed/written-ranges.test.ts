@@ -1,6 +1,6 @@
 // Compares the index of written ranges with a plain list of all writes.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { utf8 } from '../../../../engine/base/bytes.ts';
 import { Random } from '../../../../engine/base/random.ts';
 import { WrittenRanges } from '../../../../engine/distributed/coordinator/written-ranges.ts';
@@ -43,21 +43,59 @@ test('a change is found exactly for the ranges written since a version', () => {
   }
 });
 
-test('a large transaction leaves the same segments as its writes one by one', () => {
+// Coordinators of different releases must agree on the segments, which determine the reported key.
+test('thousands of segments match an array with one version per key', () => {
   const random = new Random(6);
-  const [merged, single] = [new WrittenRanges(), new WrittenRanges()];
-  const segmentsOf = (ranges: WrittenRanges) => [...ranges].join(' ');
-  for (let version = 1; version <= 20; version++) {
-    const numbers = Array.from({ length: 300 }, () => random.between(1_000, 3_000));
-    const overlaps = version % 3 === 0;
-    const spans = [...new Set(numbers)].map((number) => ({
-      start: utf8(`${number}`),
-      end: random.chance(1, 1_000) ? undefined : utf8(`${number + (overlaps ? 4 : 1)}`),
-    }));
-    merged.addAll(spans, version);
-    for (const span of spans) single.add(span, version);
-    expect(segmentsOf(merged)).toBe(segmentsOf(single));
+  const keyOf = (number: number) => utf8(number === 0 ? '' : String(number).padStart(5, '0'));
+  const size = 5_000;
+  const versions = Array(size).fill(0);
+  const starts = new Set([0]);
+  const drawRange = () => {
+    const from = random.below(size - 1);
+    const length = random.chance(1, 300) ? random.between(1, 1_500) : random.between(1, 2);
+    const to = Math.min(from + length, size);
+    return { from, to, span: { start: keyOf(from), end: to < size ? keyOf(to) : undefined } };
+  };
+  let ranges = new WrittenRanges();
+  let countMax = 0;
+  for (let version = 1; version <= 20_000; version++) {
+    const { from, to, span } = drawRange();
+    ranges.add(span, version);
+    versions.fill(version, from, to);
+    for (let inner = from + 1; inner < to; inner++) starts.delete(inner);
+    starts.add(from).add(to % size);
+
+    if (version % 10 !== 0) continue;
+    const read = drawRange();
+    const since = version - random.between(0, Math.min(version, 2_000));
+    const changed = versions.slice(read.from, read.to).findIndex((each) => each > since);
+    expect(ranges.changeIn(read.span, since)?.join()).toBe(
+      changed < 0 ? undefined : keyOf(read.from + changed).join(),
+    );
+    expect(ranges.versionOf(read.span.start)).toBe(versions[read.from]);
+
+    if (version % 1_000 !== 0) continue;
+    const expected = [...starts].sort((a, b) => a - b).map((at) => [keyOf(at), versions[at]]);
+    expect([...ranges].join(' ')).toBe(expected.join(' '));
+    countMax = Math.max(countMax, ranges.count);
+    if (version % 7_000 === 0) ranges = WrittenRanges.from([...ranges]);
   }
+  expect(countMax).toBeGreaterThan(1_500);
+});
+
+test('a new key shifts few segments, however many there are', () => {
+  const ranges = new WrittenRanges();
+  const add = (number: number) => {
+    const key = String(number).padStart(5, '0');
+    ranges.add({ start: utf8(key), end: utf8(`${key}~`) }, number + 1);
+  };
+  for (let number = 1; number <= 20_000; number++) add(number);
+  const splice = vi.spyOn(Array.prototype, 'splice');
+  add(0);
+  const lengths = splice.mock.contexts.map((array) => (array as unknown[]).length);
+  splice.mockRestore();
+  expect(lengths.length).toBeGreaterThan(0);
+  expect(Math.max(...lengths)).toBeLessThan(1_000);
 });
 
 test('forgotten writes use no memory', () => {
