@@ -4,8 +4,10 @@ import { expect, expectTypeOf, test } from 'vitest';
 import { connect } from '../../engine/api/cluster/connect.ts';
 import { DatabaseClient } from '../../engine/distributed/client/database-client.ts';
 import {
+  type ClientView,
   type CoordinatorView,
   type Copy,
+  FIRST_CLIENT,
   joinCluster,
   memoryFiles,
   open,
@@ -62,6 +64,14 @@ test('copies and desk', () => {
   expect(leader.desk).toBe(leader.handler);
   expectTypeOf<Copy>().toEqualTypeOf<Replica>();
   expectTypeOf<StoredCopy>().toEqualTypeOf<StoredReplica>();
+});
+
+test('places', () => {
+  const cluster = new TestCluster();
+  cluster.call({ run: 'get', key: 'a' });
+  const { locations } = cluster.world.node(FIRST_CLIENT).program as ClientView;
+  expect(locations[0]?.places).toHaveLength(3);
+  expect(locations[0]?.places).toBe(locations[0]?.replicas);
 });
 
 test('sound, vouchedLoss and heldMoments', async () => {

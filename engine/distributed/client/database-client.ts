@@ -323,7 +323,7 @@ export class DatabaseClient implements ClientContext {
 }
 
 function locationOf({ start, end, changed, places }: MessageOf<'located'>): Location {
-  return { start: copyOf(start), end: end && copyOf(end), changed, replicas: places };
+  return { start: copyOf(start), end: end && copyOf(end), changed, replicas: places, places };
 }
 
 /** Copies the key out of the message buffer. */
