@@ -120,12 +120,14 @@ test.each([...new Set(consoleInput.map(({ page }) => page))])(
   (page) => enter(consoleInput.filter((sample) => sample.page === page)),
 );
 
+// The files are listed without a glob, so that renaming one fails the test.
 const docExamples = [
-  'engine/api/{backups,database,open,reader,transaction}.ts',
-  'engine/txn/{subspace,tuple}.ts',
-  'engine/level.ts',
+  ...['database', 'open', 'reader', 'restore', 'transaction'].map((name) => `api/${name}`),
+  'txn/subspace',
+  'txn/tuple',
+  'level',
 ]
-  .flatMap((pattern) => globSync(pattern))
+  .map((name) => `engine/${name}.ts`)
   .flatMap((path) =>
     [...readFileSync(path, 'utf8').matchAll(/@example\n([\s\S]*?)\*\//g)].map(
       ([, lines = ''], index) => ({ path, number: index + 1, code: lines.replace(/^ *\*/gm, '') }),
