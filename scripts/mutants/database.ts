@@ -206,7 +206,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug(
     'a restarted server remembers too much',
-    'its copies claim versions that it can’t read any more',
+    'its replicas claim versions that it can no longer read',
     [
       'storage/versions.ts',
       'this.#marks = [{ version, sequence, timeMs, atTicks: nowTicks }];',

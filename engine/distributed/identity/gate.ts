@@ -266,7 +266,7 @@ export class Gate {
     return findMismatch(own, { ...roster, promises: {} });
   }
 
-  /** Rule 1. A refused directory also records the promise, so rule 2 keeps it from founding later. */
+  /** Rule 1. A refused directory also records the promise, so it cannot bootstrap later (rule 2). */
   #record(node: NodeId, peer: Hello): void {
     let next = this.#identity;
     if (this.#isFounder(node) && peer.disk !== undefined)

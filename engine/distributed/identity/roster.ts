@@ -11,7 +11,7 @@
 //
 // 1. A member's disk ID never changes, and its incarnation only increases.
 // 2. A newer version replaces an older one as a whole. Tables are merged by gossip only until the
-//    first version is committed: during founding, and during an upgrade from version 0.1.0.
+//    first version is committed: during bootstrap, and during an upgrade from version 0.1.0.
 // 3. Servers that are admitted concurrently can choose different cluster IDs. The lowest one wins.
 //    Two servers belong to different clusters only if they also disagree about a disk.
 

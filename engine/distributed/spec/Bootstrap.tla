@@ -1,5 +1,5 @@
 ------------------------------ MODULE Bootstrap ------------------------------
-\* The founding of a cluster, while disks are wiped: rules 1 to 3 of ../identity/gate.ts, and
+\* The bootstrap of a cluster, while disks are wiped: rules 1 to 3 of ../identity/gate.ts, and
 \* the change from gossiped rosters to committed ones.
 \*
 \*     founder a   disk 0   promises b: disk 0, c: disk 0     admitted

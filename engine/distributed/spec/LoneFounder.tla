@@ -1,5 +1,5 @@
 ----------------------------- MODULE LoneFounder -----------------------------
-\* A cluster that was founded by one server: rule 8 of ../identity/gate.ts.
+\* A cluster that was bootstrapped by one server: rule 8 of ../identity/gate.ts.
 \*
 \*     founder, old directory ── grows ──> other members, which contact the founder's address
 \*     founder, new directory              looks like the first start of a one-server cluster
@@ -56,7 +56,7 @@ Contact(c) == /\ IsUp(c) /\ HasMemberInReach(Other(c))
 Next == Found \/ ChangeNetwork \/ \E c \in Cluster : Start(c) \/ Stop(c) \/ Resize(c) \/ Contact(c)
 Spec == Init /\ [][Next]_vars
 
-\* A second cluster is founded only if no member of the first can make contact.
+\* A second cluster is bootstrapped only if no member of the first can make contact.
 NoSecondCluster == state["new"] = "running" => unheard
 \* A cluster that is contacted before it has grown never runs again.
 ContactIsFinal == \A c \in contacted : state[c] # "running"

@@ -49,7 +49,7 @@ function growth(random: Random): Scenario {
   };
 }
 
-/** @param isUnopposed the other servers are down until the wiped founder has founded a cluster */
+/** @param isUnopposed the other servers are down until the wiped founder has bootstrapped */
 function checkWipedFounder(cluster: Deployment, isUnopposed: boolean): void {
   ensure(cluster.administer(GROW), 'growth', 'the joining servers did not become voters');
   commit(cluster, { run: 'put', key: 'probe', value: 'acknowledged' });

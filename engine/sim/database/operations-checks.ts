@@ -110,7 +110,7 @@ export function checkAdmitted(cluster: Deployment, servers: readonly NodeId[]): 
  * True if a wipe has caused a server to be rejected before the first range map, which needs all
  * three servers. Such a cluster has never accepted a write, and the operator must start over.
  */
-export function isFoundingBlocked(cluster: Deployment): boolean {
+export function isBootstrapBlocked(cluster: Deployment): boolean {
   cluster.wait(2 * SETTLE_MS);
   const hasMap = (server: NodeId) => cluster.coordinator(server)?.machine?.state.map.ranges.length;
   const isRejected = SERVERS.flatMap(nodesOf).some((node) => cluster.admission(node) === 'refused');

@@ -23,7 +23,7 @@ export interface OperationsFaults {
   readonly victim?: NodeId;
   /** A server that the cluster must do without in the liveness phase. */
   readonly lost?: NodeId | undefined;
-  /** When the nemesis starts. Default `FAULTS_START_MS`, after the cluster has been founded. */
+  /** When the nemesis starts. Default `FAULTS_START_MS`, after the cluster has bootstrapped. */
   readonly startMs?: number;
   readonly disk?: DatabaseSetup['disk'];
 }
@@ -32,8 +32,8 @@ export interface Scenario extends OperationsFaults {
   /** Changes the common plan, for example its network or its limits. */
   adjust?(plan: DatabasePlan): DatabasePlan;
   check(cluster: Deployment): void;
-  /** Returns true if the faults have legitimately kept the cluster from being founded. */
-  isUnfounded?(cluster: Deployment): boolean;
+  /** Returns true if the faults have legitimately kept the cluster from bootstrapping. */
+  isBootstrapBlocked?(cluster: Deployment): boolean;
 }
 
 export type Scenarios = readonly (readonly [name: string, draw: (random: Random) => Scenario])[];

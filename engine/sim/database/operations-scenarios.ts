@@ -1,6 +1,6 @@
 // Swarm scenarios for the failures that operators meet: they last, and there is no spare server.
 //
-//     database-bootstrap    servers crash, start late or lose their disks while the cluster is founded
+//     database-bootstrap    servers crash, start late or lose their disks during bootstrap
 //     database-outage       one server of three dies, and the other two must continue indefinitely
 //     database-disks        a server restarts on a wiped, copied or foreign disk
 //     database-corruption   bits flip in the files of one storage server
@@ -31,7 +31,7 @@ import {
   checkRejected,
   checkSustainedWrites,
   checkWipedCoordinator,
-  isFoundingBlocked,
+  isBootstrapBlocked,
   runChecks,
 } from './operations-checks.ts';
 import {
@@ -80,7 +80,9 @@ export function operationsRun(
     harness(options) {
       const cluster = new Deployment(options);
       const check = (): SwarmVerdict | undefined =>
-        scenario.isUnfounded?.(cluster) ? { kind: 'ok' } : runChecks(cluster, scenario.check);
+        scenario.isBootstrapBlocked?.(cluster)
+          ? { kind: 'ok' }
+          : runChecks(cluster, scenario.check);
       return { world: cluster.world, check };
     },
   };
@@ -90,7 +92,7 @@ function bootstrap(random: Random): Scenario {
   return random.chance(1, 2) ? disturbedFounding(random) : wipeDuringFounding(random);
 }
 
-/** No disk is lost during founding, so every server must be admitted. Then one is wiped. */
+/** No disk is lost during bootstrap, so every server must be admitted. Then one is wiped. */
 function disturbedFounding(random: Random): Scenario {
   const wiped = random.pick(SERVERS);
   return {
@@ -118,7 +120,7 @@ function wipeDuringFounding(random: Random): Scenario {
       ...at(stopMs, [...onServer(victim, 'crash'), ...onDisks(victim, 'empty')]),
       ...at(stopMs + random.below(500), onServer(victim, 'restart')),
     ],
-    isUnfounded: isFoundingBlocked,
+    isBootstrapBlocked,
     check: (cluster) => checkAdmitted(cluster, others),
   };
 }
