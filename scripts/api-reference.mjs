@@ -4,7 +4,7 @@
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Application, Converter, ReflectionKind, TSConfigReader } from 'typedoc';
+import { Application, Converter, OptionDefaults, ReflectionKind, TSConfigReader } from 'typedoc';
 import { orderByTask } from './api-reference-order.mjs';
 import {
   API_TASKS,
@@ -84,6 +84,16 @@ const REDUNDANT = [
   /^## Namespaces\n\n.*\n\n/gm,
 ];
 
+/** Sections of one declaration, which get a label instead of a heading. Each comment tag is one. */
+const LABELS = [
+  'Examples',
+  'Parameters',
+  'Extended by',
+  ...OptionDefaults.blockTags.map(
+    (tag) => tag[1].toUpperCase() + tag.slice(2).replaceAll(/[A-Z]/g, ' $&'),
+  ),
+];
+
 /** Removes the hooks that abstract-level calls, and methods that are documented on a base class. */
 function removeNoise({ project }) {
   const members = project.getReflectionsByKind(ReflectionKind.Method | ReflectionKind.Accessor);
@@ -144,7 +154,7 @@ function readModule(out, module) {
 
 function tidy(markdown) {
   return REDUNDANT.reduce((text, section) => text.replaceAll(section, ''), markdown)
-    .replaceAll(/^#+ (Throws|Example|Examples|Parameters|Returns|Extends|Extended by)$/gm, '**$1**')
+    .replaceAll(new RegExp(`^#{4,} (${LABELS.join('|')})$`, 'gm'), '**$1**')
     .replaceAll(/\]\([./]*package\/node\/README\.md/g, '](/reference/api/')
     .replaceAll(/\]\([./]*(engine\/)?sql\.md/g, '](/reference/sql-api/')
     .replaceAll(/\]\([./]*README\.md/g, '](');

@@ -100,6 +100,19 @@ for (const { path, name, hasFigures } of builtPages()) {
   });
 }
 
+test('no reference page skips a heading level', () => {
+  for (const { path } of builtPages().filter(({ path }) => path.startsWith('reference/'))) {
+    const html = readFileSync(join(outDir, path, 'index.html'), 'utf8');
+    const headings = [...html.matchAll(/<h([1-6]) id="([^"]*)"/g)];
+    expect(headings.length, path).toBeGreaterThan(0);
+    const skipping = headings
+      .slice(1)
+      .filter(([, level], previous) => Number(level) > Number(headings[previous]![1]) + 1)
+      .map(([, , id]) => id);
+    expect(skipping, path).toEqual([]);
+  }
+});
+
 test('code in a summary stays within its line of text', async ({ page }) => {
   await page.goto('sql/indexes/');
   const code = page.locator('.known li code').first();
