@@ -100,13 +100,18 @@ export function fold(
  * base value, because the operators or widths differ or the operator is user-defined.
  */
 export function combine(older: Uint8Array, newer: Uint8Array): Uint8Array | undefined {
+  if (!canCombine(older, newer)) return undefined;
   const id = idOf(older);
-  if (id !== idOf(newer) || older.length !== newer.length) return undefined;
-  if (id < ADD || id > MAX) return undefined;
   const combined = new Uint8Array(newer.length);
   combined[0] = id;
   combined.set(applyBuiltIn(id, older.subarray(1), newer.subarray(1)), 1);
   return combined;
+}
+
+/** Reports whether two merge values have the same built-in operator and the same width. */
+export function canCombine(older: Uint8Array, newer: Uint8Array): boolean {
+  const id = idOf(older);
+  return id === idOf(newer) && older.length === newer.length && isBuiltIn(id);
 }
 
 function idOf(merge: Uint8Array): number {

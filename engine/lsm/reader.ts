@@ -193,8 +193,12 @@ class Lookup {
         return true;
       }
       this.#operands ??= [];
-      this.#operands.push(found.value);
-      upTo = found.sequence - 1;
+      if (run instanceof MemtableRun) {
+        upTo = run.mergeChains.collect(key, found, this.#covered, this.#operands) - 1;
+      } else {
+        this.#operands.push(found.value);
+        upTo = found.sequence - 1;
+      }
     }
     if (this.#covered === 0) return false;
     this.#run ??= run;

@@ -102,8 +102,7 @@ export class OwnWrites {
     for (let at = upTo; run.find(key, at, found) && found.sequence > covered; ) {
       if (found.kind !== KIND_MERGE)
         return { hidesStored: true, base: visibleValue(found), merges };
-      merges.push(found.value);
-      at = found.sequence - 1;
+      at = run.mergeChains.collect(key, found, covered, merges) - 1;
     }
     if (covered > 0) return merges.length === 0 ? DELETED : { ...DELETED, merges };
     return merges.length === 0 ? undefined : { hidesStored: false, base: undefined, merges };
