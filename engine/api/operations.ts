@@ -165,8 +165,10 @@ function capacityFor(operations: readonly { key?: unknown; value?: unknown }[]):
   return capacity;
 }
 
+/** Returns infinity for an object, whose encoding can have any size. */
 function lengthOf(given: unknown): number {
-  return typeof given === 'string' || given instanceof Uint8Array ? given.length : 0;
+  if (typeof given === 'string' || given instanceof Uint8Array) return given.length;
+  return typeof given === 'object' ? Number.POSITIVE_INFINITY : 0;
 }
 
 /**

@@ -131,3 +131,9 @@ test('a batch slightly over the size limit, which released versions accept, is s
   const { payload } = encodeOperations(operations, EncodingPair.of({}), () => 0);
   expect(payload.length).toBeGreaterThan(64 << 20);
 });
+
+test('such a batch is also encoded if the sizes of its values are unknown in advance', () => {
+  const operations = Array(1750).fill({ type: 'put', key: 'k', value: ['x'.repeat(40_000)] });
+  const encodings = EncodingPair.of({ valueEncoding: 'json' });
+  expect(encodeOperations(operations, encodings, () => 0).payload.length).toBeGreaterThan(64 << 20);
+});
