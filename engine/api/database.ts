@@ -389,6 +389,7 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
    */
   transactSync<T>(run: (tx: SyncTransaction<K, V>) => T, options?: TransactSyncOptions): T {
     const given = optionsOf('transactSync', options, TRANSACT_SYNC_OPTIONS);
+    checkSync(given.sync);
     return transactSync(this.self().#home, run, given);
   }
 

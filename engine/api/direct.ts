@@ -27,8 +27,11 @@ export interface BorrowOptions {
 export function directAccess(backend: Backend, call: 'get' | 'scan' | 'transact'): DirectAccess {
   if (backend.direct !== undefined) return backend.direct;
   const remedy = call === 'scan' ? 'for await with scan()' : `await ${call}()`;
-  const message = `${call}Sync needs a store in this thread, not one in a worker, shared between tabs or on a cluster; use ${remedy}`;
-  throw new FerrisError('FERRIS_UNSUPPORTED', message);
+  const reason =
+    backend.getNow === undefined
+      ? 'needs a store in this thread, not one in a worker, shared between tabs or on a cluster'
+      : 'is unavailable because an earlier release of FerrisDB opened this shared store';
+  throw new FerrisError('FERRIS_UNSUPPORTED', `${call}Sync ${reason}; use ${remedy}`);
 }
 
 /** Returns the bytes for `coder` to decode as the result of `getSync`. */

@@ -109,7 +109,7 @@ export async function runAttempts<T>(
   run: (attempt: Attempt) => T | PromiseLike<T>,
   options: TransactOptions,
 ): Promise<T> {
-  Nesting.check(home.backend);
+  Nesting.checkAsync(home.backend);
   const { isolation = 'serializable', signal } = options;
   if (!ISOLATIONS.includes(isolation))
     throw invalid(`isolation must be one of ${ISOLATIONS.join(', ')}, not ${String(isolation)}`);
@@ -133,7 +133,7 @@ export async function runAttempts<T>(
     let result: T;
     try {
       result = await runWithinLimits(attempt, signal, () =>
-        Nesting.run(home.backend, () => run(attempt)),
+        Nesting.run(attempt, () => run(attempt)),
       );
     } catch (error) {
       const { isSnapshotLost } = attempt;
@@ -174,7 +174,7 @@ export function transactSync<T, K extends KeyEncoding, V extends ValueEncoding>(
   let result: T | undefined;
   const { versionstamp } = direct.commitNow(() => {
     try {
-      result = Nesting.run(backend, () => run(tx));
+      result = Nesting.run(attempt, () => run(tx));
     } finally {
       attempt.end();
     }
@@ -184,7 +184,7 @@ export function transactSync<T, K extends KeyEncoding, V extends ValueEncoding>(
     throw invalid(
       'the function of transactSync returned a promise, so nothing was committed; remove `async`, or use db.transact',
     );
-  }, syncOf(options));
+  }, options.sync);
   for (const callback of attempt.onCommit) callLater(callback, { versionstamp });
   return result as T;
 }

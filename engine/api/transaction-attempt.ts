@@ -342,6 +342,8 @@ export class Attempt {
 
 /** The database whose transaction function is running now. */
 let running: object | undefined;
+/** The attempt of that function, during its first segment. */
+let starting: Attempt | undefined;
 
 function leave(): void {
   running = undefined;
@@ -365,14 +367,23 @@ export const Nesting = {
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   },
 
+  /** Like `check`, for an asynchronous call. It aborts `transactSync`, which cannot see the error. */
+  checkAsync(database: object, remedy?: string): void {
+    if (starting?.backend === database) starting.assertAsync();
+    Nesting.check(database, remedy);
+  },
+
   /** Runs the first segment of a transaction function. */
-  run<T>(database: object, first: () => T): T {
+  run<T>(attempt: Attempt, first: () => T): T {
     const outer = running;
-    running = database;
+    const outerAttempt = starting;
+    running = attempt.backend;
+    starting = attempt;
     try {
       return first();
     } finally {
       running = outer;
+      starting = outerAttempt;
     }
   },
 

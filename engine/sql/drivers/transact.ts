@@ -13,7 +13,7 @@ import { optionsOf } from '../../api/arguments.ts';
 import type { Backend, SnapshotId } from '../../api/backend.ts';
 import { Database } from '../../api/database.ts';
 import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
-import { sleep, yieldIfDue } from '../../api/scheduling.ts';
+import { returnAfterYield, sleep, yieldIfDue } from '../../api/scheduling.ts';
 import type { SubscriptionHome } from '../../api/subscription.ts';
 import { runAttempts, TRANSACT_OPTIONS, type TransactOptions } from '../../api/transact.ts';
 import { Transaction } from '../../api/transaction.ts';
@@ -106,7 +106,7 @@ export class TransactDriver {
 
   /** Runs a statement in its own transaction. */
   run(bound: Bound, sink: RowSink): Promise<StatementResult> {
-    Nesting.check(this.#backend, NESTING_REMEDY);
+    Nesting.checkAsync(this.#backend, NESTING_REMEDY);
     if (isReadOnly(bound.statement))
       return this.read(
         () => executeStatement(bound.statement, bound.parameters, this.context),
@@ -122,7 +122,7 @@ export class TransactDriver {
 
   /** Runs several statements in one transaction. */
   async runTogether(statements: readonly Bound[], sink: RowSink): Promise<void> {
-    Nesting.check(this.#backend, NESTING_REMEDY);
+    Nesting.checkAsync(this.#backend, NESTING_REMEDY);
     await this.#db.transact(async (tx) => {
       const attempt = Transaction.attemptOf(tx);
       for (const bound of statements) await this.runIn(attempt, bound, sink);
@@ -168,6 +168,7 @@ export class TransactDriver {
     if (attempt.backend !== this.#backend)
       throw invalid('sql.in was given a transaction of another database');
     checkIsolation(tx.isolation);
+    attempt.assertAsync();
     return attempt;
   }
 
@@ -200,7 +201,7 @@ export class TransactDriver {
   async *streamSteps(
     start: (context: SqlContext) => Steps<unknown>,
   ): AsyncGenerator<RowsRequest, void, void> {
-    Nesting.check(this.#backend, NESTING_REMEDY);
+    Nesting.checkAsync(this.#backend, NESTING_REMEDY);
     const access = new SnapshotAccess(this.#backend, await this.#backend.snapshot());
     try {
       const steps = start(this.context);
@@ -286,11 +287,15 @@ export class TransactDriver {
 
   /** Answers each request of `steps`. It returns a promise only if it has to wait. */
   #drive<T>(steps: Steps<T>, access: Access, sink?: RowSink): T | Promise<T> {
-    const first = this.#advance(steps, undefined, access, sink);
+    const step = steps.next();
+    // A loop of statements that make no request must still yield to the event loop.
+    if (step.done) return returnAfterYield(step.value);
+    const first = this.#advance(steps, step, access, sink);
     if (!(first instanceof Promise)) return first;
     const finish = async (): Promise<T> => {
       let next: T | Promise<unknown> = first;
-      while (next instanceof Promise) next = this.#advance(steps, await next, access, sink);
+      while (next instanceof Promise)
+        next = this.#advance(steps, steps.next(await next), access, sink);
       return next;
     };
     return finish();
@@ -299,11 +304,11 @@ export class TransactDriver {
   /** Resumes `steps`. Returns their result, or a promise of the response that they need next. */
   #advance<T>(
     steps: Steps<T>,
-    last: unknown,
+    from: IteratorResult<SqlRequest, T>,
     access: Access,
     sink?: RowSink,
   ): T | Promise<unknown> {
-    let step = steps.next(last);
+    let step = from;
     while (!step.done) {
       const request = step.value;
       const response =

@@ -79,3 +79,36 @@ test('a signal aborts an insert that has just been called', async () => {
   controller.abort(new Error('canceled'));
   await expect(inserting).rejects.toThrow('canceled');
 });
+
+test('a statement inside transactSync aborts the transaction, and names a remedy that works', async () => {
+  const { db, sql } = await openItems();
+  const remedy = /use db\.transact/;
+  expect(() => db.transactSync((tx) => void sql.in(tx as never))).toThrow(remedy);
+  for (const start of [() => sql`DELETE FROM items`, () => db.transact(() => {})]) {
+    let outcome: Promise<unknown> | undefined;
+    const write = () =>
+      db.transactSync((tx) => {
+        tx.put('a', '1');
+        outcome = start().catch(String);
+      });
+    expect(write).toThrow(remedy);
+    expect(await outcome).toMatch(remedy);
+    expect(db.getSync('a')).toBeUndefined();
+  }
+});
+
+test.each(['SELECT 1 WHERE 0', 'SELECT 1 LIMIT 0', 'DELETE FROM items WHERE 0'])(
+  'a loop of %s yields to the event loop',
+  async (text) => {
+    const { unsynced, clock } = await openItems();
+    const connection = unsynced.connect();
+    await connection`BEGIN`;
+    for (const client of [unsynced, connection]) {
+      const task = vi.fn();
+      setImmediate(task);
+      for (let i = 0; i < 20; i++, clock.nowMs++) await client.query(text);
+      expect(task).toHaveBeenCalled();
+    }
+    await connection`ROLLBACK`;
+  },
+);

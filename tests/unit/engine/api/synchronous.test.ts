@@ -202,6 +202,13 @@ describe('transactSync', () => {
     expect(warn.mock.calls.join()).toContain('not part of the transaction');
   });
 
+  test('rejects an unknown sync mode instead of committing in the default mode', async () => {
+    const db = await openText({ sync: 'none' });
+    const write = () => db.transactSync((tx) => tx.put('a', '1'), { sync: true as never });
+    expect(await outcomeOf(write)).toBe('FERRIS_INVALID_ARGUMENT');
+    expect(db.getSync('a')).toBeUndefined();
+  });
+
   test('keeps level 0 bounded in a loop that never yields', async () => {
     const db = await openText({ ...SMALL, sync: 'none', stopTables: 12 });
     for (let i = 0; i < 2000; i++)
