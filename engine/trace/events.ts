@@ -190,6 +190,7 @@ export type TableEvent =
       readonly type: 'table.bloom';
       readonly table: number;
       readonly key: Uint8Array;
+      /** Also 'maybe' if a long streak of hits made the table skip its filter. */
       readonly verdict: 'no' | 'maybe';
     }
   | {
