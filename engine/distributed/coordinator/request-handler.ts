@@ -106,6 +106,8 @@ export class CoordinatorRequestHandler
   #beginnings: (Pending & { readonly index: number })[] = [];
   /** `coordinate` requests whose new voters are being probed. */
   readonly #checks = new Set<VoterCheck>();
+  /** The time of each node's latest response to such a probe. */
+  readonly #probedTicks = new Map<NodeId, number>();
   /** `coordinate` requests whose configuration is in the log. */
   #changes: Pending[] = [];
   /** The version at which held pulls were last examined. */
@@ -163,7 +165,7 @@ export class CoordinatorRequestHandler
   view(raft: Raft): Required<DatabaseView> | undefined {
     if (raft.role !== 'leader') return undefined;
     const seen = this.#tasks.observe(this.#nowTicks, this.#state);
-    return viewOf(seen, raft.status(), this.#options, this.#clock.aheadMs);
+    return viewOf(seen, raft.status(), this.#options, this.#clock.aheadMs, this.#probedTicks);
   }
 
   metrics(raft: Raft): NodeMetrics {
@@ -408,6 +410,7 @@ export class CoordinatorRequestHandler
 
   #hearProbe(raft: Raft, from: NodeId, message: MessageOf<'view'>): void {
     for (const check of this.#checks) {
+      this.#probedTicks.set(from, this.#nowTicks);
       check.recordResponse(from, message);
       if (check.hasPassed) this.#advanceCheck(raft, check);
     }

@@ -99,11 +99,13 @@ export function systemEntries(view: object, path = '/system'): SystemEntry[] {
   });
 }
 
+/** @param probedTicks the time at which each new voter responded to its probe (voter-check.ts) */
 export function viewOf(
   seen: Observation,
   raft: RaftStatus,
   { replicationFactor, silentTicks, tailBytesMax }: LeaderTaskOptions,
   clockAheadMs: number,
+  probedTicks?: ReadonlyMap<NodeId, number>,
 ): Required<DatabaseView> {
   const { version, floor, tail, sessions, map, servers } = seen.state;
   const nodeOf = (server: ServerId): NodeId => servers.get(server)?.node ?? 0;
@@ -123,7 +125,7 @@ export function viewOf(
     sessions: sessions.size,
     ranges,
     servers: serverViews(seen, silentTicks),
-    coordinators: memberViews(raft, seen.nowTicks - silentTicks),
+    coordinators: memberViews(raft, seen.nowTicks - silentTicks, probedTicks),
     replicationFactor,
     underReplicatedRanges: ranges.filter((range) => range.liveReplicas < replicationFactor).length,
     unavailableRanges: ranges.filter((range) => range.liveReplicas === 0).length,
@@ -186,13 +188,19 @@ function serverViews(seen: Observation, silentTicks: number): ServerView[] {
   });
 }
 
-function memberViews(raft: RaftStatus, heardAfterTicks: number): MemberView[] {
+function memberViews(
+  raft: RaftStatus,
+  heardAfterTicks: number,
+  probedTicks: ReadonlyMap<NodeId, number> | undefined,
+): MemberView[] {
   const { voters, outgoing, learners } = raft.configuration;
   const nodes = [...new Set([...voters, ...outgoing, ...learners])].sort((a, b) => a - b);
   return nodes.map((node): MemberView => {
     if (node === raft.id) return { node, role: 'leader', lag: 0, health: 'healthy' };
     const peer = raft.peers.find(({ id }) => id === node);
-    const responds = peer !== undefined && peer.round > 0 && peer.heardTicks > heardAfterTicks;
+    // A membership change can commit before the new voter has sent its first Raft reply.
+    const heardTicks = peer?.round ? peer.heardTicks : probedTicks?.get(node);
+    const responds = heardTicks !== undefined && heardTicks > heardAfterTicks;
     return {
       node,
       role: learners.includes(node) ? 'learner' : 'follower',

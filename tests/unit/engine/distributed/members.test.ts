@@ -34,6 +34,17 @@ test('a voter that is down is listed with its lag', () => {
   ]);
 });
 
+test('a new voter is not reported as down while it persists its first reply', () => {
+  const cluster = new TestCluster({ coordinators: 4, founders: 3 });
+  const health = () => cluster.view.coordinators.find(({ node }) => node === 4)?.health;
+  cluster.world.act({ do: 'disk', node: 4, fault: 'stuck' });
+  expect(rejection(cluster, { admin: 'coordinate', nodes: [1, 2, 3, 4] })).toBe('');
+  expect(health()).toBe('healthy');
+  cluster.world.act({ do: 'crash', node: 4 });
+  cluster.run(1_000);
+  expect(health()).toBe('unreachable');
+});
+
 test('a server that registers again with an empty disk is listed once', () => {
   const cluster = new TestCluster();
   cluster.world.act({ do: 'crash', node: 13 });
