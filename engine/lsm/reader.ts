@@ -27,6 +27,7 @@ import {
 import { expiringValue, isExpired } from './expiry.ts';
 import type { KeySpan } from './key-span.ts';
 import { MemtableRun } from './memtable/memtable.ts';
+import { mergeChainsOf } from './merge-chains.ts';
 import type { ObsoleteFiles } from './obsolete-files.ts';
 import { fold, type UserMerge } from './operators.ts';
 import type { Settings } from './options.ts';
@@ -194,7 +195,7 @@ class Lookup {
       }
       this.#operands ??= [];
       if (run instanceof MemtableRun) {
-        upTo = run.mergeChains.collect(key, found, this.#covered, this.#operands) - 1;
+        upTo = mergeChainsOf(run.memtable).collect(key, found, this.#covered, this.#operands) - 1;
       } else {
         this.#operands.push(found.value);
         upTo = found.sequence - 1;

@@ -25,6 +25,7 @@ import {
 import { expiringValue } from '../lsm/expiry.ts';
 import { type KeySpan, spansMeet, successor } from '../lsm/key-span.ts';
 import { Memtable, MemtableRun } from '../lsm/memtable/memtable.ts';
+import { mergeChainsOf } from '../lsm/merge-chains.ts';
 import { fold, type UserMerge } from '../lsm/operators.ts';
 
 /** The initial capacity of the memtable. Most transactions write little. */
@@ -102,7 +103,7 @@ export class OwnWrites {
     for (let at = upTo; run.find(key, at, found) && found.sequence > covered; ) {
       if (found.kind !== KIND_MERGE)
         return { hidesStored: true, base: visibleValue(found), merges };
-      at = run.mergeChains.collect(key, found, covered, merges) - 1;
+      at = mergeChainsOf(run.memtable).collect(key, found, covered, merges) - 1;
     }
     if (covered > 0) return merges.length === 0 ? DELETED : { ...DELETED, merges };
     return merges.length === 0 ? undefined : { hidesStored: false, base: undefined, merges };

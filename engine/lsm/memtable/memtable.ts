@@ -21,7 +21,6 @@ import {
   SEQUENCE_MAX,
 } from '../entry.ts';
 import { type RangeDelete, RangeDeletes } from '../range-deletes.ts';
-import { MergeChains } from './merge-chains.ts';
 import { coins, SkipList } from './skip-list.ts';
 import { type EntryReader, NONE, type SortedList } from './sorted-list.ts';
 
@@ -278,7 +277,6 @@ export class MemtableRun {
   readonly memtable: Memtable;
   readonly #rangeDeletes = new RangeDeletes([]);
   #rangeDeletesTaken = 0;
-  #mergeChains: MergeChains | undefined;
 
   constructor(memtable: Memtable) {
     this.memtable = memtable;
@@ -286,11 +284,6 @@ export class MemtableRun {
 
   find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
     return this.memtable.find(key, sequence, found);
-  }
-
-  get mergeChains(): MergeChains {
-    this.#mergeChains ??= new MergeChains(this.memtable);
-    return this.#mergeChains;
   }
 
   get rangeDeletes(): RangeDeletes {

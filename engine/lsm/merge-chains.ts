@@ -11,9 +11,10 @@
 // A segment never becomes invalid. Its entries are immutable, and it excludes the base value, which
 // may expire. It does not cross a range delete, so a later one hides either all of it or none.
 
-import { copyOf } from '../../base/bytes.ts';
-import { KIND_MERGE, LookupResult } from '../entry.ts';
-import { canCombine, fold, isBuiltIn } from '../operators.ts';
+import { copyOf } from '../base/bytes.ts';
+import { KIND_MERGE, LookupResult } from './entry.ts';
+import type { Memtable } from './memtable/memtable.ts';
+import { canCombine, fold, isBuiltIn } from './operators.ts';
 
 /** A chain of this many operands becomes a segment. Shorter segments would take too much memory. */
 const SEGMENT_OPERANDS_MIN = 16;
@@ -26,18 +27,26 @@ interface Segment {
   readonly sequence: number;
 }
 
-interface Entries {
-  find(key: Uint8Array, sequence: number, found: LookupResult): boolean;
+const chainsByMemtable = new WeakMap<Memtable, MergeChains>();
+
+/** Returns the partial results for a memtable, which are freed with it. */
+export function mergeChainsOf(memtable: Memtable): MergeChains {
+  let chains = chainsByMemtable.get(memtable);
+  if (chains === undefined) {
+    chains = new MergeChains(memtable);
+    chainsByMemtable.set(memtable, chains);
+  }
+  return chains;
 }
 
-export class MergeChains {
-  readonly #entries: Entries;
+class MergeChains {
+  readonly #memtable: Memtable;
   /** By the sequence number of their newest entry, which also identifies the key. */
   readonly #segments = new Map<number, Segment>();
   readonly #older = new LookupResult();
 
-  constructor(entries: Entries) {
-    this.#entries = entries;
+  constructor(memtable: Memtable) {
+    this.#memtable = memtable;
   }
 
   /**
@@ -67,7 +76,7 @@ export class MergeChains {
   #combinableBelow(key: Uint8Array, newer: Segment, covered: number): Segment | undefined {
     const { value, sequence } = newer;
     const older = this.#older;
-    if (!isBuiltIn(value[0] as number) || !this.#entries.find(key, sequence - 1, older))
+    if (!isBuiltIn(value[0] as number) || !this.#memtable.find(key, sequence - 1, older))
       return undefined;
     const isVisibleMerge = older.kind === KIND_MERGE && older.sequence >= covered;
     return isVisibleMerge && canCombine(older.value, value) ? older : undefined;

@@ -1,9 +1,9 @@
 // Lookups of a key that has many merges in the memtable. Scans fold every merge, so they are the oracle.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Xoshiro } from '../../../../../engine/base/xoshiro.ts';
-import { memoryFiles, open, type SyncReader } from '../../../../../engine/index.ts';
-import { Memtable } from '../../../../../engine/lsm/memtable/memtable.ts';
+import { Xoshiro } from '../../../../engine/base/xoshiro.ts';
+import { memoryFiles, open, type SyncReader } from '../../../../engine/index.ts';
+import { Memtable } from '../../../../engine/lsm/memtable/memtable.ts';
 
 async function openDatabase(options = {}) {
   const db = await open({ files: memoryFiles(), sync: 'none', ...options });
