@@ -90,6 +90,25 @@ export interface RunningProgram {
   stateHash?(): number;
 }
 
+/** Work whose CPU time a simulator cannot infer from a program's messages and files. */
+export type Work =
+  /** Validating one commit and encoding its response. */
+  | 'admit'
+  /** Raft's handling of one log entry. */
+  | 'entry'
+  /** Conflict detection: for one commit, one written key and one read key. */
+  | 'decide'
+  | 'index'
+  | 'check'
+  /** Testing whether a storage server needs one write, and encoding one that it needs. */
+  | 'filter'
+  | 'feed'
+  /** A storage server's work for one written key, and for one read. */
+  | 'write'
+  | 'read';
+
+export type Meter = (work: Work, count: number) => void;
+
 /** Everything that a program can access outside itself. */
 export interface NodeEnvironment {
   readonly id: NodeId;
@@ -104,6 +123,8 @@ export interface NodeEnvironment {
   readonly wallClockMs?: (() => number) | undefined;
   /** Receives the program's events. The driver adds the node ID and the time. */
   readonly trace?: WorldTrace | undefined;
+  /** Receives the program's work, if the driver simulates CPU time (sim/processor.ts). */
+  readonly meter?: Meter | undefined;
 }
 
 /** Boots a node. It is called again after each crash, with the files that survived. */

@@ -201,6 +201,11 @@ export function stampBatch(bytes: Uint8Array, sequence: number): number {
   return u32At(bytes, COUNT_AT);
 }
 
+/** Returns the number of entries in an encoded batch. */
+export function entryCountOf(bytes: Uint8Array): number {
+  return u32At(bytes, COUNT_AT);
+}
+
 /** Receives the offsets of each entry's key and value. A delete has an empty value. */
 type EntryOffsetsVisitor = (
   kind: EntryKind,

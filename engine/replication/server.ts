@@ -256,8 +256,8 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
   }
 
   #contextOf(generation: number): MachineContext {
-    const { files, trace } = this.#environment;
-    return { files, generation, trace };
+    const { files, trace, meter } = this.#environment;
+    return { files, generation, trace, meter };
   }
 
   // Inputs.
@@ -356,6 +356,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
   #apply(raft: Raft, entry: Entry): void {
     const machine = this.machine as S;
     const applied = machine.apply(entry) as ReturnType<S['apply']>;
+    this.#environment.meter?.('entry', 1);
     this.#policy.applied(entry.data.length);
     this.handler.applied(raft, entry, applied, machine);
   }

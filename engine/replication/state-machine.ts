@@ -17,6 +17,7 @@
 //    generation, so an interrupted restore has no effect.
 
 import type { Files } from '../env/files.ts';
+import type { Meter } from '../env/program.ts';
 import type { Entry, LogIndex } from '../raft/message.ts';
 import type { WorldTrace } from '../trace/events.ts';
 
@@ -58,6 +59,7 @@ export interface MachineContext {
   /** Increases with each restore. */
   readonly generation: number;
   readonly trace?: WorldTrace | undefined;
+  readonly meter?: Meter | undefined;
 }
 
 /** A factory for one kind of state machine. */

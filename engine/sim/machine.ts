@@ -11,6 +11,7 @@
 // 3. A crash discards the program and its inbox, and cuts the power to the disk. A program that
 //    throws ends only its own process, and the disk keeps its contents.
 // 4. A queued timer is delivered only if the program's current deadline has passed.
+// 5. On a processor, a step waits until the processor is free, and takes effect when it ends.
 
 import {
   type NodeEffects,
@@ -28,6 +29,7 @@ import { failureOf } from './failure.ts';
 import { InputHash } from './input-hash.ts';
 import { EVENT_TURN, EVENT_WAKE, type Kernel } from './kernel.ts';
 import type { Network } from './network.ts';
+import type { Processor } from './processor.ts';
 
 /** The configuration of one node. */
 export interface NodeOptions {
@@ -42,7 +44,7 @@ export type NodeState = 'up' | 'paused' | 'down';
 
 /** A machine's resource counters, which accumulate across restarts. */
 export interface NodeUsage {
-  /** The time spent on steps. Steps take no time unless the `slow` action gives them a cost. */
+  /** The time spent on steps. Steps take no time without a processor or the `slow` action. */
   readonly cpuTicks: number;
   /** The number of completed disk flushes, and their total duration. */
   readonly flushes: number;
@@ -71,6 +73,7 @@ export class Machine {
   error: unknown;
   boots = 0;
   stepTicks = 0;
+  processor: Processor | undefined;
   /** A hash of the inputs since boot, kept only if states are compared. */
   readonly inputs: InputHash | undefined;
   readonly #kernel: Kernel;
@@ -83,6 +86,8 @@ export class Machine {
   #wakeSlot = NOT_SCHEDULED;
   #turnSlot = NOT_SCHEDULED;
   #cpuTicks = 0;
+  /** The effects of the step that the processor is running. */
+  #unfinished: NodeEffects | undefined;
 
   constructor(
     kernel: Kernel,
@@ -116,7 +121,8 @@ export class Machine {
   wake(): void {
     this.#wakeSlot = NOT_SCHEDULED;
     if (this.#isFree) this.#handle(WAITING_WAKE);
-    else this.#wait(WAITING_WAKE);
+    else if (this.processor === undefined || !this.#inbox.includes(WAITING_WAKE))
+      this.#wait(WAITING_WAKE);
   }
 
   flushed(): void {
@@ -125,12 +131,19 @@ export class Machine {
     else this.#wait(WAITING_FLUSH);
   }
 
-  /** Handles the next input in the inbox. */
+  /** Ends the step in progress, or handles the next input in the inbox. */
   turn(): void {
     this.#turnSlot = NOT_SCHEDULED;
-    this.#cpuTicks += this.stepTicks;
-    const waiting = this.#inbox.shift();
-    if (waiting !== undefined) this.#handle(waiting);
+    const effects = this.#unfinished;
+    if (effects !== undefined) {
+      this.#unfinished = undefined;
+      this.#kernel.as(this.id);
+      this.#do(effects);
+    } else if (this.#kernel.nowTicks >= (this.processor?.freeAtTicks ?? 0)) {
+      this.#cpuTicks += this.stepTicks;
+      const waiting = this.#inbox.shift();
+      if (waiting !== undefined) this.#handle(waiting);
+    }
     this.#scheduleTurn();
   }
 
@@ -152,9 +165,11 @@ export class Machine {
     kernel.as(this.id);
     kernel.trace?.({ type: 'node.start', boot: this.boots });
     this.#guard(() => {
+      const files = this.nodeDisk.mount();
       this.program = this.#boot({
         id: this.id,
-        files: this.nodeDisk.mount(),
+        files: this.processor?.meterFiles(files) ?? files,
+        meter: this.processor?.charge,
         random: kernel.random(`node ${this.id}: boot ${this.boots}`),
         wallClockMs: () => this.clock.readWall(kernel.nowTicks) / TICKS_PER_MS,
         ...(kernel.trace === undefined ? {} : { trace: kernel.trace }),
@@ -240,7 +255,8 @@ export class Machine {
   // Steps.
 
   get #isFree(): boolean {
-    return this.state === 'up' && this.stepTicks === 0 && this.#inbox.length === 0;
+    const isInstant = this.stepTicks === 0 && this.processor === undefined;
+    return this.state === 'up' && isInstant && this.#inbox.length === 0;
   }
 
   #wait(waiting: Waiting): void {
@@ -249,9 +265,11 @@ export class Machine {
   }
 
   #scheduleTurn(): void {
-    if (this.state !== 'up' || this.#turnSlot !== NOT_SCHEDULED || this.#inbox.length === 0) return;
+    if (this.state !== 'up' || this.#turnSlot !== NOT_SCHEDULED) return;
+    if (this.#inbox.length === 0 && this.#unfinished === undefined) return;
     const { heap, nowTicks } = this.#kernel;
-    this.#turnSlot = heap.push(nowTicks + this.stepTicks, EVENT_TURN, this.#index);
+    const atTicks = Math.max(nowTicks + this.stepTicks, this.processor?.freeAtTicks ?? 0);
+    this.#turnSlot = heap.push(atTicks, EVENT_TURN, this.#index);
   }
 
   #handle(waiting: Waiting): void {
@@ -284,7 +302,12 @@ export class Machine {
       return;
     }
     if (this.nodeDisk.files.isDead) this.#powerCut();
-    else this.#do(effects);
+    else if (this.processor === undefined) this.#do(effects);
+    else {
+      this.#cpuTicks += this.processor.finishStep(this.#kernel.nowTicks, input, effects);
+      this.#unfinished = effects;
+      this.#scheduleTurn();
+    }
   }
 
   #do({ send, wakeAtTicks }: NodeEffects): void {
@@ -352,6 +375,7 @@ export class Machine {
   #end(): void {
     this.state = 'down';
     this.program = undefined;
+    this.#unfinished = undefined;
     this.#wakeAtTicks = undefined;
     this.inputs?.clear();
     this.#cancelWake();

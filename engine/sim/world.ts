@@ -36,6 +36,7 @@ import {
 import type { NetworkOptions } from './link.ts';
 import { Machine, type NodeOptions, type NodeState, type NodeUsage } from './machine.ts';
 import { type Describe, type Flight, Network } from './network.ts';
+import type { Processor } from './processor.ts';
 import { hashWorld } from './state-hash.ts';
 
 export interface WorldOptions extends Listening {
@@ -44,6 +45,8 @@ export interface WorldOptions extends Listening {
   readonly network?: NetworkOptions;
   /** The default disk options for all nodes. */
   readonly disk?: DiskOptions;
+  /** The CPUs of the nodes whose steps take time. Each belongs to one world. Default none. */
+  readonly processors?: readonly Processor[];
   /** The nodes whose file operations are also traced, which adds many events. Default none. */
   readonly traceFiles?: boolean | readonly NodeId[];
   readonly describe?: Describe;
@@ -260,13 +263,15 @@ export class World {
   }
 
   #machine(node: NodeOptions, index: number): Machine {
-    const { disk, traceFiles = false, hashes } = this.#options;
+    const { disk, traceFiles = false, hashes = false, processors } = this.#options;
     const isTraced = typeof traceFiles === 'boolean' ? traceFiles : traceFiles.includes(node.id);
     const nodeDisk = new NodeDisk(this.#kernel, index, node.id, isTraced, {
       ...disk,
       ...node.disk,
     });
-    return new Machine(this.#kernel, this.#network, index, node, nodeDisk, hashes === true);
+    const machine = new Machine(this.#kernel, this.#network, index, node, nodeDisk, hashes);
+    machine.processor = processors?.find(({ nodes }) => nodes.includes(node.id));
+    return machine;
   }
 
   #do(timeTicks: number, kind: number, subject: number): void {

@@ -20,7 +20,8 @@ export class CoordinatorMachine implements ReplicatedState {
   stateHash: number;
   readonly #trace: WorldTrace | undefined;
 
-  constructor(state: CoordinatorState, stateHash: number, { trace }: MachineContext) {
+  constructor(state: CoordinatorState, stateHash: number, { trace, meter }: MachineContext) {
+    state.meter = meter;
     this.state = state;
     this.stateHash = stateHash;
     this.#trace = trace;

@@ -10,7 +10,7 @@
 
 import { compareBytes } from '../../base/bytes.ts';
 import { putU32 } from '../../base/little-endian.ts';
-import { BatchHeader, walkBatch } from '../../lsm/batch.ts';
+import { BatchHeader, entryCountOf, walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
 import type { ServerId, Version } from '../records.ts';
@@ -29,9 +29,15 @@ export function ownEntries(
 ): TailEntry[] {
   if (entries[0] === undefined) return [];
   const ownership = new Ownership(state, server, entries[0].version);
+  const select = (writes: TailWrites, version: Version): TailWrites => {
+    const own = ownership.isTotal ? writes : filterWrites(writes, ownership, version);
+    state.meter?.('filter', own === writes ? 0 : entryCountOf(writes.batch));
+    state.meter?.('feed', entryCountOf(own.batch));
+    return own;
+  };
   return entries.map(({ version, writes, roles }) => ({
     version,
-    writes: writes && (ownership.isTotal ? writes : filterWrites(writes, ownership, version)),
+    writes: writes && select(writes, version),
     servers: NO_RECIPIENTS,
     roles: roles.length === 0 ? roles : roles.filter((role) => role.server === server),
   }));

@@ -328,6 +328,7 @@ export class CoordinatorRequestHandler
 
   #propose(raft: Raft, from: NodeId, { request, record: bytes }: MessageOf<'propose'>): void {
     const record = readRecord(bytes);
+    this.#state.meter?.('admit', 1);
     const pending = { from, request };
     if (record === undefined) this.#refuse(pending, 'unreadable');
     else if (record.type === 'commit') this.#commit(raft, pending, record, bytes);

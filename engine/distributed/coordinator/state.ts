@@ -19,7 +19,7 @@
 // earlier copy of the same request that has already committed.
 
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
-import type { NodeId } from '../../env/program.ts';
+import type { Meter, NodeId } from '../../env/program.ts';
 import { walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
@@ -77,6 +77,8 @@ export class CoordinatorState {
   written = new WrittenRanges();
   map = new RangeMap();
   tail = new Tail();
+  /** Receives the work that is done on this state. It is not part of the state. */
+  meter: Meter | undefined;
 
   /** Applies the entry at `version`. Returns undefined if the request needs no response. */
   apply(record: LogRecord, version: Version, timeMs: number): Decision | undefined {
@@ -109,6 +111,7 @@ export class CoordinatorState {
 
   #commit(record: CommitRecord, version: Version): Decision | undefined {
     const { session: id, request } = record;
+    this.meter?.('decide', 1);
     const session = this.sessions.get(id);
     if (session === undefined) return answer('session expired', version);
     if (request < session.request) return undefined;
@@ -124,6 +127,7 @@ export class CoordinatorState {
     let changed: Uint8Array | undefined;
     someRead(reads, (key, span) => {
       const { written } = this;
+      this.meter?.('check', 1);
       if (span !== undefined) changed = written.changeIn(span, readVersion);
       else if (written.versionOf(key) > readVersion) changed = key;
       return changed !== undefined;
@@ -152,6 +156,7 @@ export class CoordinatorState {
       this.written.add({ start, end }, version);
       this.map.serversOf({ start, end }, concerned);
     });
+    this.meter?.('index', index);
     someRead(touched, (start, span) => {
       this.written.add(span ?? { start, end: successor(start) }, version);
       return false;

@@ -305,6 +305,7 @@ class Storage implements SupervisedServer {
     this.#timeMs = Math.max(this.#timeMs, timeMs);
     this.#versionsApplied += entries.length;
     this.#versions.applied = upTo;
+    this.#environment.meter?.('write', batch.count);
     if (batch.count > 0) {
       batch.put(PROGRESS_KEY, encodeNumbers(upTo, this.#timeMs));
       const before = this.#store.write(batch, 'none') - batch.count;
@@ -405,6 +406,7 @@ class Storage implements SupervisedServer {
   #receive(from: NodeId, bytes: Uint8Array): void {
     const message = DATABASE_CODEC.decode(bytes, from, this.#environment.id);
     if (message === undefined || !isDatabaseMessage(message)) return;
+    if (message.type === 'read') this.#environment.meter?.('read', 1);
     if (message.type === 'read') this.#reads.read(this.#nowTicks, from, message);
     else if (message.type === 'watch') this.#reads.watch(this.#nowTicks, from, message);
     else if (message.type === 'watch range' || message.type === 'watch writes')
