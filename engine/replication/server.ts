@@ -17,6 +17,8 @@
 // 3. When a snapshot is due (snapshot-policy.ts), the state is frozen and written in the background.
 //    The log is compacted once the snapshot is durable.
 // 4. A disk error is thrown and stops the node. A full disk only suspends it (full-disk.ts).
+// 5. With `groupsAppends`, the effects of a request wait for an immediate wake, which the driver
+//    delivers after the inputs that have already arrived.
 
 import { assert } from '../base/assert.ts';
 import { isFerrisError } from '../base/errors.ts';
@@ -57,11 +59,14 @@ export interface ServerOptions extends SnapshotOptions {
   readonly fullPauseTicks?: number | undefined;
   /** Refuses to start from a log that has lost records (log-watermark.ts). Default false. */
   readonly detectsLogLoss?: boolean | undefined;
+  /** Requests that arrive together share one log write and one append. Default false. */
+  readonly groupsAppends?: boolean | undefined;
 }
 
 /** The options of a server that an operator runs, whether real or simulated. */
 export const DEPLOYED_SERVER: Partial<ServerOptions> = {
   detectsLogLoss: true,
+  groupsAppends: true,
   fullPauseTicks: 1_000 * TICKS_PER_MS,
 };
 
@@ -179,8 +184,11 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
     if (input.type === 'start') this.#recover();
     if (this.raft === undefined && !this.#start()) return this.#outbox.take(undefined);
     const raft = this.raft as unknown as Raft;
-    if (input.type === 'message') this.#onMessage(raft, input.from, input.bytes);
-    else if (input.type === 'progress') {
+    if (input.type === 'message') {
+      const isRequest = this.#onMessage(raft, input.from, input.bytes);
+      if (isRequest && this.#options.groupsAppends && raft.role === 'leader')
+        return this.#outbox.take(nowTicks);
+    } else if (input.type === 'progress') {
       raft.step(nowTicks, input);
       this.handler.onProgress?.(raft, nowTicks, input.node);
     }
@@ -262,15 +270,17 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestH
 
   // Inputs.
 
-  #onMessage(raft: Raft, from: NodeId, bytes: Uint8Array): void {
+  /** Returns true if the message was for the service. */
+  #onMessage(raft: Raft, from: NodeId, bytes: Uint8Array): boolean {
     const message = this.#service.codec.decode(bytes, from, this.#environment.id);
     if (message === undefined) {
       this.#environment.trace?.({ type: 'replica.drop', from, sizeBytes: bytes.length });
-      return;
+      return false;
     }
-    if (this.#service.isServiceMessage(message))
-      this.handler.onMessage(raft, this.#nowTicks, from, message);
+    const isRequest = this.#service.isServiceMessage(message);
+    if (isRequest) this.handler.onMessage(raft, this.#nowTicks, from, message);
     else this.#onRaftMessage(raft, from, message);
+    return isRequest;
   }
 
   #onRaftMessage(raft: Raft, from: NodeId, message: Message): void {
