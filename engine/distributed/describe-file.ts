@@ -3,13 +3,16 @@
 
 import type { Span } from '../base/layout.ts';
 import type { DescribeOptions } from '../lsm/describe-file.ts';
+import { describeLog } from '../lsm/wal/describe.ts';
 import {
   describeReplicatedFile,
   OPAQUE_FORMATS,
   type ServiceFormats,
 } from '../replication/describe-file.ts';
+import { numbersOf } from '../replication/file-names.ts';
 import { COORDINATOR_MACHINE } from './coordinator/machine.ts';
 import { describeState } from './coordinator/snapshot.ts';
+import { BATCHES_FORMAT, batchFileSeal } from './log-server/batch-files.ts';
 import { describeRecord, isRecord } from './records.ts';
 
 /**
@@ -22,6 +25,11 @@ export function describeDatabaseFile(
   options: DescribeOptions = {},
   fallback: ServiceFormats = OPAQUE_FORMATS,
 ): Span {
+  const [number] = numbersOf('batches', [name]);
+  if (number !== undefined) {
+    const { window, near } = options;
+    return describeLog(BATCHES_FORMAT, bytes, undefined, batchFileSeal(number), window, near);
+  }
   return describeReplicatedFile(name, bytes, options, {
     describeData: (data, offset) =>
       isRecord(data) ? describeRecord(data, offset) : fallback.describeData(data, offset),

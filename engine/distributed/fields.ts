@@ -9,12 +9,14 @@ import {
   oneOf,
   optional,
   struct,
+  u16,
   u32,
   u64,
 } from '../wire/fields.ts';
 import { BOOTSTRAPS } from './coordinator/range-map.ts';
 import type { Decision } from './coordinator/state.ts';
-import type { TailEntry, TailWrites } from './coordinator/tail.ts';
+import type { StoredWrites, TailEntry, TailWrites } from './coordinator/tail.ts';
+import { storedBatchFields } from './records.ts';
 
 /** A key range. An undefined `end` means that it has no upper bound. */
 export const keySpan = { start: bytes, end: optional(bytes) };
@@ -35,13 +37,28 @@ export const decision: Field<Decision> = struct({
 const role = oneOf([BOOTSTRAPS, 'joins', 'serves', 'leaves', 'splits', 'merges']);
 const NO_WRITES: TailWrites = { openEnded: [], batch: EMPTY_BYTES };
 
-export const tailEntry: Field<TailEntry> = struct({
+export const tailWrites: Field<TailWrites> = struct({ openEnded: list(u32()), batch: bytes });
+
+const tailEntryFields = {
   version: u64(),
   servers: list(u64()),
   roles: list(struct({ server: u64(), role, ...keySpan })),
   writes: converted(
-    struct({ openEnded: list(u32()), batch: bytes }),
+    tailWrites,
     (writes: TailWrites | undefined) => writes ?? NO_WRITES,
     (writes) => (writes.batch.length === 0 ? undefined : writes),
   ),
+};
+
+/** The released form of an entry, which cannot refer to log servers. */
+export const tailEntry: Field<TailEntry> = struct(tailEntryFields);
+
+/** What the log adds to a stored batch. */
+export const batchOutcome = { timeMs: u64(), skipped: list(u16(), u16()) };
+
+export const storedWrites: Field<StoredWrites> = struct({ ...storedBatchFields, ...batchOutcome });
+
+export const feedEntry: Field<TailEntry> = struct({
+  ...tailEntryFields,
+  stored: optional(storedWrites),
 });

@@ -9,6 +9,11 @@
 //              propose  -> decided        coordinator     appends a record, such as a commit
 //     operator coordinate -> decided      coordinator     changes the set of coordinators
 //     storage  pull     -> versions       coordinator     waits for new versions
+//              pull     -> assigned       coordinator     gets its jobs, once a commit path is set
+//              follow   -> feed           any coordinator waits for new versions
+//              fetch    -> fetched        log server      gets their values
+//     proxy    store    -> stored         log server      makes the values of a batch durable
+//              propose  -> batch decided  coordinator     appends a batch of commits
 //     any node inspect  -> view           coordinator     gets the range map, members and health
 //              measure  -> view           any server      gets the server's metrics
 //
@@ -32,6 +37,7 @@ import {
   type MessagesOf,
   oneOf,
   optional,
+  pair,
   remainingBytes,
   remainingList,
   struct,
@@ -42,8 +48,9 @@ import {
   type ValueOf,
   valueAt,
 } from '../wire/fields.ts';
-import { decision, keySpan, tailEntry } from './fields.ts';
-import { describeRecord, type Version } from './records.ts';
+import type { TailEntry } from './coordinator/tail.ts';
+import { batchOutcome, decision, feedEntry, keySpan, tailEntry, tailWrites } from './fields.ts';
+import { batchId, describeRecord, type Version } from './records.ts';
 
 /** A point in the database's history at which to read. */
 export interface ReadPoint {
@@ -55,6 +62,9 @@ export interface ReadPoint {
 const request = u64('request ID, counted per sender', 'sequence');
 const version = u64('the read version', 'sequence');
 const timeMs = u64('cluster time at that version', 'sequence');
+const server = u64('ID of the storage server', 'sequence');
+const after = u64('its newest applied version', 'sequence');
+const term = u64('the term of the assignment', 'sequence');
 
 /** The location of a current or former replica. */
 export type ReplicaLocation = ValueOf<typeof replicaLocation>;
@@ -127,6 +137,19 @@ const rangeWatch = {
   ...keySpan,
 };
 
+const versionsBody = (kind: number, entry: Field<TailEntry>) =>
+  body(
+    kind,
+    {
+      request,
+      after: u64('the entries follow this version', 'sequence'),
+      upTo: u64('the entries are complete up to this version', 'sequence'),
+      timeMs,
+      entries: list(entry, u32('number of entries', 'length')),
+    },
+    label('versions', 'value', 'the writes of each version'),
+  );
+
 export const DATABASE_BODIES = {
   begin: body(64, { request }),
   begun: body(65, { request, version, timeMs }),
@@ -188,25 +211,15 @@ export const DATABASE_BODIES = {
     74,
     {
       request,
-      server: u64('ID of the storage server', 'sequence'),
-      after: u64('its newest applied version', 'sequence'),
+      server,
+      after,
       durable: u64('its newest durable version', 'sequence'),
       /** The load of each replica, for the controller. Undefined if there is no new report. */
       loads,
     },
     label('loads', 'value', 'the load of each of its replicas'),
   ),
-  versions: body(
-    75,
-    {
-      request,
-      after: u64('the entries follow this version', 'sequence'),
-      upTo: u64('the entries are complete up to this version', 'sequence'),
-      timeMs,
-      entries: list(tailEntry, u32('number of entries', 'length')),
-    },
-    label('versions', 'value', 'the writes of each version'),
-  ),
+  versions: versionsBody(75, tailEntry),
   /** The log no longer has the server's next version, so the server must restart empty. */
   trimmed: body(76, {
     request,
@@ -256,6 +269,65 @@ export const DATABASE_BODIES = {
   unwatch: body(86, { request }),
   /** A `watch range` that ignores expiry. The server does not scan the range, so it can be large. */
   'watch writes': body(87, rangeWatch, label('range', 'key', 'the watched keys')),
+
+  // Commit paths.
+
+  /** A `measure` that releases without commit paths ignore. */
+  probe: body(88, { request }),
+  assigned: body(
+    89,
+    {
+      request,
+      term,
+      version: u64('the newest version of the leader', 'sequence'),
+      sealed: u64('batches with a lower basis can be deleted', 'sequence'),
+      feeder: u16('the coordinator to follow'),
+      proxies: list(u16(), u16('number of commit proxies', 'length')),
+      /** Where this server, as a proxy, stores its batches. If empty, values go into the log. */
+      logServers: list(u16(), u8()),
+    },
+    label('nodes', 'key', 'the commit proxies, then the log servers'),
+  ),
+  follow: body(90, { request, server, after, term }),
+  feed: versionsBody(91, feedEntry),
+  /** Tells the leader that a large part of the log is arriving. It has no response. */
+  receiving: body(92, { request, server }),
+  /** Sent to a client unasked, with request ID 0. */
+  'use proxy': body(93, { request, node: u16('the commit proxy; 0: use the leader') }),
+  /** Lists the commits that wrote nothing, by position. The others committed at `version`. */
+  'batch decided': body(
+    94,
+    {
+      request,
+      version: u64('the version of the batch', 'sequence'),
+      skipped: list(pair(u16(), optional(decision)), u16('number of commits', 'length')),
+    },
+    label('decisions', 'value', 'of the aborted and duplicate commits'),
+  ),
+  store: body(
+    95,
+    { request, basis: u64('a recent version', 'sequence'), id: batchId, contents: remainingBytes },
+    label('batch', 'value', 'its ID and the writes of its commits'),
+  ),
+  stored: body(96, { request }),
+  fetch: body(
+    97,
+    {
+      request,
+      batches: list(
+        struct({ id: batchId, version, ...batchOutcome }),
+        u32('number of batches', 'length'),
+      ),
+      spans: list(struct(keySpan)),
+    },
+    label('batches', 'key', 'the batches, then the wanted ranges'),
+  ),
+  /** The writes of a batch are undefined if the log server does not have it. */
+  fetched: body(
+    98,
+    { request, writes: list(optional(tailWrites), u32('number of batches', 'length')) },
+    label('writes', 'value', 'the writes of each batch'),
+  ),
 };
 
 export type DatabaseMessage = MessagesOf<typeof DATABASE_BODIES>;

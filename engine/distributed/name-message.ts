@@ -52,9 +52,17 @@ function noteOf(message: DatabaseMessage): string {
       return `${message.decision.outcome} at ${message.decision.version}`;
     case 'coordinate':
       return message.nodes.join(', ');
+    case 'assigned':
+      return `follow ${message.feeder}`;
+    case 'use proxy':
+      return `${message.node}`;
+    case 'batch decided':
+      return `at ${message.version}`;
     case 'pull':
+    case 'follow':
       return `after ${message.after}`;
     case 'versions':
+    case 'feed':
       return `${message.after} to ${message.upTo}`;
     case 'trimmed':
       return `up to ${message.version}`;
@@ -80,6 +88,10 @@ export function recordNote(record: LogRecord): string {
   switch (record.type) {
     case 'commit':
       return record.readVersion === 0 ? 'commit' : `commit, read as of ${record.readVersion}`;
+    case 'batch':
+      return `batch of ${record.commits.length}${record.stored ? ', keys only' : ''}`;
+    case 'path':
+      return `commit path ${record.path}`;
     case 'floor':
     case 'trim':
       return `${record.type} ${record.version}`;

@@ -13,7 +13,7 @@
 //    Versionstamps are filled in when the entry is applied.
 // 2. The byte arrays of a decoded record are views of the input.
 
-import { copyOf, show, text, utf8 } from '../base/bytes.ts';
+import { copyOf, EMPTY_BYTES, show, text, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, magic, reserved, type Span, shifted, viewOf } from '../base/layout.ts';
 import { putU64, u32At } from '../base/little-endian.ts';
@@ -26,14 +26,22 @@ import {
   flag,
   group,
   label,
+  list,
   type MessagesOf,
+  oneOf,
+  optional,
   remainingBytes,
   remainingList,
+  shortBytes,
+  struct,
   u8,
   u16,
   u32,
   u64,
+  type ValueOf,
+  varint,
 } from '../wire/fields.ts';
+import type { Decision } from './coordinator/state.ts';
 import { type CommitSizes, describeCommit } from './describe-commit.ts';
 import { isMembership, type Membership } from './identity/roster.ts';
 
@@ -71,6 +79,27 @@ export function removalOf(server: ServerId): LogRecord {
  * two such commits fit within the coordinators' in-flight limit.
  */
 export const COMMIT_BYTES_MAX = 16 << 20;
+
+/**
+ * Returns the decision for a commit that succeeded. Its position in its batch is encoded as the key,
+ * because the released formats of responses and snapshots have no other room for it.
+ */
+export function committedAt(version: Version, position: number): Decision {
+  positionKeys[position] ??= Uint8Array.of(position >> 8, position & 0xff);
+  return { outcome: 'done', version, key: positionKeys[position] };
+}
+
+const positionKeys: Uint8Array[] = [EMPTY_BYTES];
+
+export function positionIn(key: Uint8Array): number {
+  return ((key[0] ?? 0) << 8) | (key[1] ?? 0);
+}
+
+/** The routes that commits can take. Each takes one more job from the leader (PROTOCOL.md). */
+export const COMMIT_PATHS = ['direct', 'followers', 'proxies', 'log-servers'] as const;
+
+/** The route that a cluster's commits take. */
+export type CommitPath = (typeof COMMIT_PATHS)[number];
 
 /** The header of every record. */
 const RecordHead = layout('log record', {
@@ -132,6 +161,35 @@ const commitParts = group<CommitParts>('parts', {
   },
 });
 
+/** The request to commit one transaction. Every coordinator handles it, so its encoding is short. */
+export type Commit = ValueOf<typeof batchedCommit>;
+const batchedCommit = struct({
+  session: varint,
+  request: varint,
+  readVersion: varint,
+  reads: shortBytes,
+  touched: shortBytes,
+  stamps: list(varint, varint),
+  openEnded: list(varint, varint),
+  writes: shortBytes,
+});
+
+/** `epoch` is the version of an `open` record that the proxy has proposed since it started. */
+export type BatchId = ValueOf<typeof batchId>;
+export const batchId = struct({ epoch: u64(), number: u64() });
+
+export const storedBatchFields = {
+  id: batchId,
+  /** A version that the proxy had seen. It determines when the log servers delete the batch. */
+  basis: u64(),
+  logServers: list(u16(), u8()),
+  sizeBytes: u32(),
+};
+
+/** The location of a batch's values. */
+export type StoredBatch = ValueOf<typeof storedBatch>;
+const storedBatch = struct(storedBatchFields);
+
 const membership: Field<Membership> = {
   head: { reserved: reserved(16) },
   write(writer, membership) {
@@ -191,6 +249,17 @@ const RECORDS = {
   drain: body(12, { server, isWanted: flag('1: drain; 0: cancel the drain') }),
   /** Advances cluster time, so that values expire even when no client writes. */
   time: body(13, {}),
+  /** Sets the commit path. Older releases cannot apply this record or the next. */
+  path: body(14, { path: oneOf(COMMIT_PATHS) }),
+  /** Requests several commits at one version. With `stored`, their values are omitted. */
+  batch: body(
+    15,
+    {
+      commits: list(batchedCommit, u16('number of commits', 'length')),
+      stored: optional(storedBatch),
+    },
+    label('commits', 'value', 'the commits, then the log servers that have their values'),
+  ),
   /**
    * Replaces the roster of the cluster's servers. A coordinator of version 0.1.0 would stop at an
    * unknown kind, so a roster is encoded as a `leave` of server 0, which has no effect there.
@@ -269,6 +338,11 @@ export function isRecord(bytes: Uint8Array): boolean {
 /** True for the record of a transaction. */
 export function isCommit(bytes: Uint8Array): boolean {
   return bytes[RecordHead.at.kind] === RECORDS.commit.kind;
+}
+
+/** True for a batch of transactions. */
+export function isBatch(bytes: Uint8Array): boolean {
+  return bytes[RecordHead.at.kind] === RECORDS.batch.kind;
 }
 
 /** Labels the bytes of a record. Offsets start at `offset`. */

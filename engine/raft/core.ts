@@ -48,7 +48,7 @@ interface Restoring {
 
 export class Core {
   readonly id: NodeId;
-  readonly settings: Settings;
+  settings: Settings;
   readonly snapshots: SnapshotSource;
   readonly trace: WorldTrace | undefined;
   readonly #random: Random;

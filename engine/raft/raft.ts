@@ -190,6 +190,12 @@ export class Raft {
     return effects;
   }
 
+  /** Changes the option `tellsCommits`. */
+  tellCommits(tellsCommits: boolean): void {
+    const { settings } = this.#core;
+    if (settings.tellsCommits !== tellsCommits) this.#core.settings = { ...settings, tellsCommits };
+  }
+
   get role(): RaftRole {
     return this.#core.role;
   }

@@ -4,13 +4,14 @@
 //     000120.snp           the snapshot up to entry 120
 //     g000003-000007.wal   a file of generation 3 of the state machine, if it keeps files
 //     000004.run           marks the fourth start of a client
+//     000003.val           the values that a log server holds
 //
 // Logs are numbered in order of creation. Snapshots are numbered by index, so a snapshot has the
 // same name on every server.
 
-export type ServerFileKind = 'raft-log' | 'snapshot' | 'run';
+export type ServerFileKind = 'raft-log' | 'snapshot' | 'run' | 'batches';
 
-const EXTENSIONS = { 'raft-log': 'rft', snapshot: 'snp', run: 'run' } as const;
+const EXTENSIONS = { 'raft-log': 'rft', snapshot: 'snp', run: 'run', batches: 'val' } as const;
 
 export function serverFileName(kind: ServerFileKind, number: number): string {
   return `${String(number).padStart(6, '0')}.${EXTENSIONS[kind]}`;

@@ -23,6 +23,25 @@ export type DatabaseEvent =
       readonly writes:
         | { readonly batch: Uint8Array; readonly openEnded: readonly number[] }
         | undefined;
+      /** Set if the values are on log servers. Only a simulation then fills in `writes`. */
+      readonly stored?: {
+        readonly batch: string;
+        readonly timeMs: number;
+        readonly skipped: readonly number[];
+      };
+    }
+  /** A commit proxy sent the values of a batch to its log servers. */
+  | {
+      readonly type: 'proxy.store';
+      readonly batch: string;
+      readonly logServers: readonly number[];
+      readonly contents: Uint8Array;
+    }
+  /** A storage server cannot continue, because no log server has supplied the values of `version`. */
+  | {
+      readonly type: 'storage.blocked';
+      readonly version: number;
+      readonly logServers: readonly number[];
     }
   /** A storage server started, with the log applied up to `version`. */
   | { readonly type: 'storage.start'; readonly server: number; readonly version: number }

@@ -14,6 +14,8 @@ export const DATABASE_PRINTERS: Printers = {
     `version ${e.version} ${e.record}: ${e.outcome}${e.writes === undefined ? '' : ` +${e.writes.batch.length}`}`,
   'coordinator.evict': (e) => `node ${e.node} from ${e.ranges} ranges`,
   'coordinator.clock': (e) => `${e.change} by ${e.byMs} ms`,
+  'proxy.store': (e) => `batch ${e.batch} on ${e.logServers.join(', ')} +${e.contents.length}`,
+  'storage.blocked': (e) => `version ${e.version} is on ${e.logServers.join(', ')}`,
   'storage.start': (e) => `server ${e.server} at version ${e.version}`,
   'storage.apply': (e) => `after ${e.after} to ${e.upTo}, ${e.versions} for it`,
   'storage.read': (e) =>

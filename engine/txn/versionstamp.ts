@@ -1,14 +1,15 @@
 // Versionstamps: a commit's position in the commit order, embedded in a key or value.
 //
-//     0                    8        10
-//     +--------------------+--------+
-//     | version, u64       | 00 00  |      both big-endian, so stamps sort as commits do
-//     +--------------------+--------+
+//     0                    8          10
+//     +--------------------+----------+
+//     | version, u64       | position |      both big-endian, so stamps sort as commits do
+//     +--------------------+----------+
 //
 // The version is unknown until the commit, so the writer leaves a placeholder, which is filled in
 // after the conflict check. Two writers therefore never get the same stamp, and need no shared
-// counter that both would have to read. FoundationDB uses the same ten bytes. Its last two
-// distinguish the transactions of one version; here every transaction has its own version.
+// counter that both would have to read. FoundationDB uses the same ten bytes. The position
+// distinguishes the transactions that a commit proxy has batched into one version. Without a
+// proxy it is 0.
 
 import { concatBytes } from '../base/bytes.ts';
 
@@ -41,15 +42,21 @@ export class Stamped {
 }
 
 /** Returns the versionstamp of the commit with this version. */
-export function versionstampOf(version: number): Uint8Array<ArrayBuffer> {
+export function versionstampOf(version: number, position = 0): Uint8Array<ArrayBuffer> {
   const stamp = new Uint8Array(VERSIONSTAMP_BYTES);
-  fillIn(stamp, [0], version);
+  fillIn(stamp, [0], version, position);
   return stamp;
 }
 
 /** Writes the versionstamp of `version` into `bytes` at each offset. */
-export function fillIn(bytes: Uint8Array, offsets: readonly number[], version: number): void {
+export function fillIn(
+  bytes: Uint8Array,
+  offsets: readonly number[],
+  version: number,
+  position = 0,
+): void {
   for (const offset of offsets) {
+    if (position > 0) bytes.set([position >> 8, position & 0xff], offset + 8);
     let rest = version;
     for (let i = 7; i >= 0; i--) {
       bytes[offset + i] = rest % 0x100;

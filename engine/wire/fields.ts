@@ -102,6 +102,24 @@ export const u64 = (doc = '', kind?: SpanKind): Scalar<number> => ({
   read: (reader) => reader.u64(),
 });
 
+/** A safe integer in groups of seven bits, lowest first. The high bit marks a following group. */
+export const varint: Field<number> = {
+  write(writer, value) {
+    let rest = value;
+    for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) writer.u8((rest % 0x80) | 0x80);
+    writer.u8(rest);
+  },
+  read(reader) {
+    let value = 0;
+    for (let scale = 1; scale <= Number.MAX_SAFE_INTEGER; scale *= 0x80) {
+      const byte = reader.u8();
+      value += (byte & 0x7f) * scale;
+      if (byte < 0x80 && value <= Number.MAX_SAFE_INTEGER) return value;
+    }
+    throw new FerrisError('FERRIS_CORRUPTION', 'malformed data: an integer exceeds 2^53 - 1');
+  },
+};
+
 /** One byte, which is 1 for true. */
 export const flag = (doc = ''): Scalar<boolean> => ({
   ...fixed.u8(doc, 'type'),
@@ -135,6 +153,15 @@ export const bytes: Field<Uint8Array> = {
   read: (reader) => reader.raw(reader.u32()),
 };
 
+/** Like `bytes`, with a varint as the length. */
+export const shortBytes: Field<Uint8Array> = {
+  write(writer, value) {
+    varint.write(writer, value.length);
+    if (value.length > 0) writer.raw(value);
+  },
+  read: (reader) => reader.raw(varint.read(reader)),
+};
+
 /** All bytes up to the end of the message. The decoded value is a view of the input. */
 export const remainingBytes: Field<Uint8Array> = {
   write: (writer, value) => writer.raw(value),
@@ -151,8 +178,11 @@ export const optional = <T>(field: Field<T>): Field<T | undefined> => ({
 });
 
 /** A count and that many items. */
-export const list = <T>(item: Field<T>, count = u32()): Field<readonly T[]> => ({
-  head: { count },
+export const list = <T>(
+  item: Field<T>,
+  count: Scalar<number> | Field<number> = u32(),
+): Field<readonly T[]> => ({
+  head: 'size' in count ? { count } : {},
   write(writer, values) {
     count.write(writer, values.length);
     for (const value of values) item.write(writer, value);

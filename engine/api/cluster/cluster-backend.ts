@@ -12,7 +12,7 @@
 
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
-import { COMMIT_BYTES_MAX } from '../../distributed/records.ts';
+import { COMMIT_BYTES_MAX, positionIn } from '../../distributed/records.ts';
 import { BatchHeader, checkBatch, readBatch } from '../../lsm/batch.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
@@ -223,7 +223,8 @@ export class ClusterBackend implements Backend {
     };
     const response = await this.#client.request({ type: 'commit', body });
     const { outcome, version, key } = accepted(response, unknownOutcome);
-    if (outcome === 'done') return { ...result, versionstamp: versionstampOf(version) };
+    if (outcome === 'done')
+      return { ...result, versionstamp: versionstampOf(version, positionIn(key)) };
     if (outcome === 'conflict') return { ...result, conflict: key };
     throw outcome === 'too old' ? tooOld() : noResponse();
   }

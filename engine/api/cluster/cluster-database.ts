@@ -10,6 +10,7 @@
 import { FerrisError } from '../../base/errors.ts';
 import type { AdminCall, AdminResult } from '../../distributed/client/admin.ts';
 import { type ClientCommand, ClientProgram } from '../../distributed/client/client-program.ts';
+import { COMMIT_PATHS, type CommitPath } from '../../distributed/records.ts';
 import { type Connected, type Driven, drive } from '../../drivers/driver.ts';
 import { memoryFiles } from '../../env/files-memory.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
@@ -151,6 +152,22 @@ export class ClusterDatabase<
     if (result === 'done') return;
     const message = `cannot make ${nodes.join(', ')} the voters: a majority of them must be running as coordinators`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
+
+  /**
+   * Sets the route of all commits. With `log-servers`, write throughput grows with the number of
+   * servers, at about twice the latency. Leaving `direct` for the first time requires every server
+   * to be running and upgraded, and the cluster cannot be downgraded afterward.
+   * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM
+   * @example
+   * await db.setCommitPath('log-servers');
+   */
+  async setCommitPath(path: CommitPath): Promise<void> {
+    if (!COMMIT_PATHS.includes(path)) {
+      const message = `the commit path must be one of: ${COMMIT_PATHS.join(', ')}`;
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+    }
+    await this.self().#administer({ admin: 'path', path });
   }
 
   async #administer(call: AdminCall): Promise<AdminResult> {

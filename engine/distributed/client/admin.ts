@@ -1,4 +1,5 @@
-// Administrative changes: split a range, move a replica, drain or remove a server, set the voters.
+// Administrative changes: split a range, move a replica, drain or remove a server, set the voters
+// or the commit path.
 //
 // A change to a range names the version of the range map that it is based on, and has no effect if
 // the range has changed since. A change that would leave a range without a replica has no effect.
@@ -7,10 +8,12 @@ import { text, utf8 } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { DatabaseView } from '../coordinator/view.ts';
-import { type LogRecord, removalOf, type ServerId } from '../records.ts';
+import type { ReadPoint } from '../messages.ts';
+import { type CommitPath, type LogRecord, removalOf, type ServerId } from '../records.ts';
+import type { Done } from './context.ts';
 import type { DatabaseClient } from './database-client.ts';
 import type { Location } from './locations.ts';
-import { type Steps, waitFor } from './steps.ts';
+import { type Steps, waitFor, waitForAll } from './steps.ts';
 
 /** Servers are identified by node ID. */
 export type AdminCall =
@@ -20,6 +23,8 @@ export type AdminCall =
   | { readonly admin: 'leave'; readonly key: string; readonly from: NodeId }
   /** Makes exactly these nodes the voting coordinators. New ones must be running. */
   | { readonly admin: 'coordinate'; readonly nodes: readonly NodeId[] }
+  /** Sets the commit path. The first time, every server must be running and upgraded. */
+  | { readonly admin: 'path'; readonly path: CommitPath }
   /** Removes a drained and stopped storage server from the cluster. */
   | { readonly admin: 'remove'; readonly node: NodeId }
   /** Moves all replicas off a server. With `isWanted` false, the server accepts replicas again. */
@@ -34,6 +39,9 @@ export type AdminResult =
   /** The change had no effect, and this sentence gives the reason and the remedy. */
   | { readonly rejected: string };
 
+/** A probe is repeated for this many timeouts: 2 s by default. */
+const PROBE_TIMEOUTS = 8;
+
 export function* administer(client: DatabaseClient, call: AdminCall): Steps<AdminResult> {
   if (call.admin === 'drain' || call.admin === 'remove') {
     const view = yield* inspect(client);
@@ -47,6 +55,7 @@ export function* administer(client: DatabaseClient, call: AdminCall): Steps<Admi
       return { rejected: 'the leader cannot remove servers; upgrade the coordinators first' };
     return yield* propose(client, removalOf(server));
   }
+  if (call.admin === 'path') return yield* setPath(client, call.path);
   if (call.admin === 'coordinate')
     return resultOf(yield* waitFor((resume) => client.coordinate(call.nodes, resume)));
   const key = utf8(call.admin === 'split' ? call.at : call.key);
@@ -63,6 +72,39 @@ export function* administer(client: DatabaseClient, call: AdminCall): Steps<Admi
   const server = serverAt(view, call.to);
   if (server === undefined) return 'no such server';
   return yield* propose(client, { type: 'join', start, basedOn, server, replaces: leaves });
+}
+
+function* setPath(client: DatabaseClient, path: CommitPath): Steps<AdminResult> {
+  // The view of a deposed leader could lack a server, or a path that has since been set.
+  const now = yield* waitFor<ReadPoint | undefined>((resume) => client.begin(resume));
+  const view = now && (yield* inspect(client));
+  if (now === undefined || view === undefined || view.version < now.version) return 'no answer';
+  if (view.commitPath === undefined) {
+    // Without the record, the cluster can still be downgraded.
+    if (path === 'direct') return 'done';
+    const members = [...(view.coordinators ?? []), ...view.servers].map(({ node }) => node);
+    const nodes = [...new Set([view.leader, ...members])];
+    const probes = nodes.map((node) => (done: Done<boolean>) => supportsPaths(client, node, done));
+    const responses = yield* waitForAll(probes);
+    const node = nodes.find((_, i) => !responses[i]);
+    if (node !== undefined)
+      return {
+        rejected: `node ${node} is not running, or runs an older release; start and upgrade every server, or remove it`,
+      };
+  }
+  return yield* propose(client, { type: 'path', path });
+}
+
+function supportsPaths(client: DatabaseClient, node: NodeId, done: Done<boolean>): void {
+  client.calls.start(client.nowTicks, PROBE_TIMEOUTS * client.timeoutTicks, {
+    message: (request) => ({ type: 'probe', request }),
+    to: () => node,
+    responded() {
+      done(true);
+      return true;
+    },
+    giveUp: () => done(false),
+  });
 }
 
 function* propose(client: DatabaseClient, record: LogRecord): Steps<AdminResult> {

@@ -50,7 +50,9 @@ export class ClientProgram implements RunningProgram {
     else if (input.type === 'progress') client.calls.progress(nowTicks, input.node);
     else if (input.type === 'message') {
       const message = DATABASE_CODEC.decode(input.bytes, input.from, this.#node);
-      if (message !== undefined && isDatabaseMessage(message))
+      // Only applications accept offers. A proxy's own client must reach the leader.
+      if (message?.type === 'use proxy') client.proxy.offer(message.node);
+      else if (message !== undefined && isDatabaseMessage(message))
         client.receive(nowTicks, input.from, message);
     }
     client.work(nowTicks);

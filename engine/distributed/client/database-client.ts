@@ -35,6 +35,7 @@ import { LARGE_VALUE_BYTES, LargeValueWatch } from './large-value-watch.ts';
 import { Leader } from './leader.ts';
 import { type LeaderDone, LeaderRequest, type LeaderRequestOptions } from './leader-request.ts';
 import { type Location, Locations } from './locations.ts';
+import { ProxyRoute } from './proxy-route.ts';
 import { type PageRange, type PageResult, RangeRead } from './range-read.ts';
 import { RangeWatch } from './range-watch.ts';
 import { Replicas } from './replicas.ts';
@@ -83,6 +84,7 @@ export class DatabaseClient implements ClientContext {
   readonly calls: Calls;
   readonly locations = new Locations();
   readonly leader: Leader;
+  readonly proxy: ProxyRoute = new ProxyRoute(this);
   readonly replicas: Replicas = new Replicas(this);
   readonly transfers: Transfers = new Transfers(this);
   readonly watches: WatchMonitor = new WatchMonitor(this);
@@ -214,21 +216,15 @@ export class DatabaseClient implements ClientContext {
   /** Appends a record to the log. */
   propose(record: LogRecord, done: LeaderDone<Decision>): void {
     const bytes = encodeRecord(record);
-    this.requestLeader(
-      (request) => ({ type: 'propose', request, record: bytes }),
-      (response) => (response.type === 'decided' ? copyDecision(response) : undefined),
-      done,
-      { sizeBytes: bytes.length },
-    );
+    const message: Call['message'] = (request) => ({ type: 'propose', request, record: bytes });
+    const options = { sizeBytes: bytes.length };
+    if (record.type !== 'commit') this.requestLeader(message, decisionIn, done, options);
+    else this.proxy.request(message, decisionIn, done, options, this.totalTimeoutTicks);
   }
 
   /** Makes exactly these nodes the voting coordinators. */
   coordinate(nodes: readonly NodeId[], done: Done<Decision | undefined>): void {
-    this.requestLeader(
-      (request) => ({ type: 'coordinate', request, nodes }),
-      (response) => (response.type === 'decided' ? copyDecision(response) : undefined),
-      done,
-    );
+    this.requestLeader((request) => ({ type: 'coordinate', request, nodes }), decisionIn, done);
   }
 
   /** Fetches the leader's view of the cluster as JSON. */
@@ -298,7 +294,7 @@ export class DatabaseClient implements ClientContext {
       if (served.length === 0) served = this.#versionWaiters.splice(0);
     };
     const waitedTicks = this.nowTicks - (this.#versionWaiters[0] as VersionWaiter).sinceTicks;
-    this.requestLeader(
+    this.proxy.request(
       (request) => {
         takeWaiters();
         return { type: 'begin', request };
@@ -326,7 +322,7 @@ function locationOf({ start, end, changed, places }: MessageOf<'located'>): Loca
   return { start: copyOf(start), end: end && copyOf(end), changed, replicas: places, places };
 }
 
-/** Copies the key out of the message buffer. */
-function copyDecision({ decision }: MessageOf<'decided'>): Decision {
-  return { ...decision, key: copyOf(decision.key) };
+function decisionIn(response: DatabaseMessage): Decision | undefined {
+  if (response.type !== 'decided') return undefined;
+  return { ...response.decision, key: copyOf(response.decision.key) };
 }

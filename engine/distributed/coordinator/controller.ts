@@ -1,6 +1,6 @@
 // The controller keeps three replicas of every range on healthy servers and balances their load.
 //
-//     a range has too few replicas, or one on a failed or draining server
+//     a range has too few replicas, or one on a failed, draining or reserved server
 //                                              -> another server joins the range
 //     a range is too large or too busy         -> it is split where its load is halved
 //     one server has far more load than another -> one of its ranges moves
@@ -13,6 +13,7 @@
 import { compareBytes } from '../../base/bytes.ts';
 import type { RangeLoad } from '../messages.ts';
 import { type LogRecord, REMOVAL_NODE, type ServerId } from '../records.ts';
+import { divideServers } from './assignments.ts';
 import { hasFailed, liveReplicas, type Observation } from './health.ts';
 import { hasReplica, isBeingCopied, type Range } from './range-map.ts';
 
@@ -59,8 +60,9 @@ class Controller {
     this.#options = options;
     this.#ranges = view.state.map.ranges;
     this.#isBusy = this.#ranges.filter(isBeingCopied).length >= MOVES_MAX;
+    const { reserved } = divideServers(view, options);
     for (const [id, { node, isDraining }] of view.state.servers)
-      if (node !== REMOVAL_NODE && !this.#hasFailed(id) && !isDraining)
+      if (node !== REMOVAL_NODE && !this.#hasFailed(id) && !isDraining && !reserved.includes(node))
         this.#eligible.set(id, this.#burdenOf(id));
   }
 

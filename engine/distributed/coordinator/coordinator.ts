@@ -45,7 +45,8 @@ const RAFT_DEFAULTS = {
   appendBytesMax: 512 << 10,
   inFlightBytesMax: 4 << 20,
   keptEntriesMax: 50_000,
-  // Only the leader responds to clients, so followers can learn the commit index later.
+  // Only the leader responds to clients, so followers can learn the commit index later, unless they
+  // feed storage servers.
   tellsCommits: false,
 };
 

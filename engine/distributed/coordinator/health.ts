@@ -33,6 +33,7 @@ export interface Observation {
   readonly sinceTicks: number;
   readonly reports: ReadonlyMap<ServerId, Report>;
   readonly state: CoordinatorState;
+  readonly voters?: readonly NodeId[];
 }
 
 /** A slow sync is more common than a missed heartbeat, so a stall is tolerated for longer. */

@@ -10,10 +10,16 @@
 // Nothing here is replicated. A new leader starts from the reports that it receives, and a record
 // based on outdated state has no effect.
 
-import { TICKS_PER_MS } from '../../env/program.ts';
+import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { WorldTrace } from '../../trace/events.ts';
 import type { MessageOf } from '../messages.ts';
-import { BOOTSTRAP, type LogRecord, type ServerId, type Version } from '../records.ts';
+import {
+  BOOTSTRAP,
+  type CommitPath,
+  type LogRecord,
+  type ServerId,
+  type Version,
+} from '../records.ts';
 import type { ClusterClock } from './clock.ts';
 import { type ControllerOptions, decide } from './controller.ts';
 import { type Eviction, type EvictionOptions, evictions } from './eviction.ts';
@@ -29,11 +35,15 @@ export interface LeaderTaskOptions extends ControllerOptions, EvictionOptions {
   readonly sessionMs: number;
   /** The storage servers needed for the first range map. Default: `replicationFactor`. */
   readonly founders?: number;
+  /** The first commit path of a simulated cluster. The servers' releases are not checked. */
+  readonly commitPath?: CommitPath | undefined;
 }
 
 export class LeaderTasks {
   /** The number of range map changes proposed, including those that had no effect. */
   changesProposed = 0;
+  /** The voters as of the latest round. */
+  voters: readonly NodeId[] = [];
   readonly #reports = new Map<ServerId, Report>();
   readonly #options: LeaderTaskOptions;
   readonly #clock: ClusterClock;
@@ -76,6 +86,12 @@ export class LeaderTasks {
     if (last !== undefined) this.#reports.set(server, { ...last, atTicks: nowTicks });
   }
 
+  /** A server that is receiving a large part of the log has nothing to persist, but is not stalled. */
+  recordReceiving(server: ServerId): void {
+    const last = this.#reports.get(server);
+    if (last !== undefined) this.#reports.set(server, { ...last, stalledTicks: 0 });
+  }
+
   /** Discards all reports when the leader steps down. */
   stop(): void {
     this.#reports.clear();
@@ -84,7 +100,8 @@ export class LeaderTasks {
   }
 
   observe(nowTicks: number, state: CoordinatorState): Observation {
-    return { nowTicks, sinceTicks: this.#sinceTicks ?? nowTicks, reports: this.#reports, state };
+    const sinceTicks = this.#sinceTicks ?? nowTicks;
+    return { nowTicks, sinceTicks, reports: this.#reports, state, voters: this.voters };
   }
 
   /** Returns the records to propose in this round. */
@@ -92,6 +109,8 @@ export class LeaderTasks {
     this.#sinceTicks ??= nowTicks;
     if (state.map.ranges.length === 0) return this.#bootstrap(state);
     const records: LogRecord[] = [];
+    const { commitPath: path } = this.#options;
+    if (path !== undefined && state.commitPath === undefined) records.push({ type: 'path', path });
     const idleTicks = this.#clock.read(nowTicks, state.timeMs) - state.timeMs * TICKS_PER_MS;
     const floor = this.#floorAt(nowTicks, state);
     if (floor !== undefined)

@@ -10,9 +10,10 @@ import type {
   ReplicatedState,
 } from '../../replication/state-machine.ts';
 import type { WorldTrace } from '../../trace/events.ts';
+import { batchName } from '../commit-batch.ts';
 import { decodeRecord } from '../records.ts';
 import { snapshotOf, stateFrom } from './snapshot.ts';
-import { CoordinatorState, type Decision } from './state.ts';
+import { type BatchDecision, CoordinatorState, type Decision } from './state.ts';
 
 export class CoordinatorMachine implements ReplicatedState {
   readonly workDue = false;
@@ -33,10 +34,10 @@ export class CoordinatorMachine implements ReplicatedState {
 
   /** The tail dominates the size of a snapshot. */
   get sizeBytes(): number {
-    return this.state.tail.bytes;
+    return this.state.tail.bytes - this.state.tail.storedBytes;
   }
 
-  apply({ index, kind, data }: Entry): Decision | undefined {
+  apply({ index, kind, data }: Entry): Decision | BatchDecision | undefined {
     if (kind !== 'command') {
       this.state.version = index; // a version without writes
       return undefined;
@@ -45,13 +46,17 @@ export class CoordinatorMachine implements ReplicatedState {
     const decision = this.state.apply(record, index, timeMs);
     const { stateHash } = this;
     this.stateHash = crc32(data, 0, data.length, stateHash ^ (decision?.version ?? 0));
+    const { writes, stored } = this.state.tail.newestAt(index) ?? {};
     this.#trace?.({
       type: 'coordinator.apply',
       version: index,
       record: record.type,
       outcome: decision?.outcome ?? 'stale',
       stateHash: this.stateHash,
-      writes: this.state.tail.writesAt(index),
+      writes,
+      ...(stored && {
+        stored: { batch: batchName(stored.id), timeMs: stored.timeMs, skipped: stored.skipped },
+      }),
     });
     return decision;
   }

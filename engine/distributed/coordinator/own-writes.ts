@@ -1,7 +1,7 @@
 // Selects the part of a commit that one storage server needs.
 //
-// The tail stores each commit once, and the leader filters it when a server pulls. The filter must
-// use the range map of the commit's version: a server that has since left a range still serves
+// The tail stores each commit once, and a coordinator filters it when a server pulls. The filter
+// must use the range map of the commit's version: a server that has since left a range still serves
 // reads at earlier versions. Old maps are not stored, but the tail contains every later change:
 //
 //     the server's next change for the key is "leaves"    the server held the key
@@ -10,6 +10,7 @@
 
 import { compareBytes } from '../../base/bytes.ts';
 import { putU32 } from '../../base/little-endian.ts';
+import type { Meter } from '../../env/program.ts';
 import { BatchHeader, entryCountOf, walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
@@ -29,18 +30,28 @@ export function ownEntries(
 ): TailEntry[] {
   if (entries[0] === undefined) return [];
   const ownership = new Ownership(state, server, entries[0].version);
-  const select = (writes: TailWrites, version: Version): TailWrites => {
-    const own = ownership.isTotal ? writes : filterWrites(writes, ownership, version);
-    state.meter?.('filter', own === writes ? 0 : entryCountOf(writes.batch));
-    state.meter?.('feed', entryCountOf(own.batch));
-    return own;
-  };
-  return entries.map(({ version, writes, roles }) => ({
+  return entries.map(({ version, writes, stored, roles }) => ({
     version,
-    writes: writes && select(writes, version),
+    writes: writes && selectWrites(writes, ownership, version, state.meter),
+    stored,
     servers: NO_RECIPIENTS,
     roles: roles.length === 0 ? roles : roles.filter((role) => role.server === server),
   }));
+}
+
+/** The keys that a storage server needs. */
+export type KeyFilter = Pick<Ownership, 'isTotal' | 'hasKey' | 'hasPartOf'>;
+
+export function selectWrites(
+  writes: TailWrites,
+  filter: KeyFilter,
+  version: Version,
+  meter: Meter | undefined,
+): TailWrites {
+  const selected = filter.isTotal ? writes : filterWrites(writes, filter, version);
+  meter?.('filter', filter.isTotal ? 0 : entryCountOf(writes.batch));
+  meter?.('feed', entryCountOf(selected.batch));
+  return selected;
 }
 
 /** The keys that one server held at each version from `since` on. */
@@ -81,7 +92,7 @@ class Ownership {
 }
 
 /** A range delete is kept whole, because the storage server clips it to its own ranges. */
-function filterWrites(writes: TailWrites, ownership: Ownership, version: Version): TailWrites {
+function filterWrites(writes: TailWrites, ownership: KeyFilter, version: Version): TailWrites {
   const { batch } = writes;
   const kept = new Uint8Array(batch.length);
   const openEnded: number[] = [];

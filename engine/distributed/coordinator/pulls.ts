@@ -1,11 +1,14 @@
 // Storage servers follow the log by long polling: the leader holds each pull until it has a newer
 // version to report. A server without replicas serves no reads, so it is updated only once per
 // round of the leader's tasks (leader-tasks.ts).
+//
+// Once a commit path has been set, the response is an assignment, and feeds.ts serves the log.
 
 import type { NodeId } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
-import type { ServerId } from '../records.ts';
+import type { ServerId, Version } from '../records.ts';
+import type { Assignments } from './assignments.ts';
 import { ownEntries } from './own-writes.ts';
 import type { CoordinatorState } from './state.ts';
 
@@ -20,7 +23,19 @@ interface Pull {
   readonly sinceTicks: number;
 }
 
+/** Returns the next part of the log for a storage server. */
+export function versionsAfter(
+  state: CoordinatorState,
+  server: ServerId,
+  after: Version,
+): Omit<MessageOf<'versions'>, 'type' | 'request'> {
+  const { entries, upTo } = state.tail.after(after, server, state.version, RESPONSE_BYTES);
+  return { after, upTo, timeMs: state.timeMs, entries: ownEntries(state, server, entries) };
+}
+
 export class Pulls {
+  /** Renewed in every round of the leader's tasks, once a commit path has been set. */
+  assignments: Assignments | undefined;
   readonly #outbox: Sender<DatabaseMessage>;
   readonly #holdTicks: number;
   readonly #held = new Map<NodeId, Pull>();
@@ -44,6 +59,10 @@ export class Pulls {
     return this.#servers.get(node);
   }
 
+  isAssigned(node: NodeId): boolean {
+    return this.assignments !== undefined && this.#servers.has(node);
+  }
+
   /** Responds to the held pulls that are due. `isRound` is true once per round of leader tasks. */
   respond(nowTicks: number, state: CoordinatorState, isRound: boolean): void {
     for (const pull of this.#held.values()) this.#respondIfDue(nowTicks, state, pull, isRound);
@@ -57,6 +76,7 @@ export class Pulls {
     }
     this.#held.clear();
     this.#servers.clear();
+    this.assignments = undefined;
   }
 
   #respondIfDue(nowTicks: number, state: CoordinatorState, pull: Pull, isRound: boolean): void {
@@ -72,15 +92,19 @@ export class Pulls {
       this.#outbox.send(from, { type: 'trimmed', request, version, isMissed });
       return;
     }
+    if (state.commitPath !== undefined) {
+      const assignment = this.assignments?.of(state, from, server);
+      if (assignment === undefined) return;
+      this.#held.delete(from);
+      this.#outbox.send(from, { type: 'assigned', request, ...assignment }, true);
+      return;
+    }
     const isNew = state.version > after && (isRound || state.map.concerned.has(server));
     // The next pull reports a newer durable version, which allows the tail to be trimmed.
     const isAwaited = isRound && durable < after;
     const isLate = nowTicks >= sinceTicks + this.#holdTicks;
     if (!isNew && !isAwaited && !isLate) return;
     this.#held.delete(from);
-    const { entries: whole, upTo } = state.tail.after(after, server, state.version, RESPONSE_BYTES);
-    const entries = ownEntries(state, server, whole);
-    const { timeMs } = state;
-    this.#outbox.send(from, { type: 'versions', request, after, upTo, timeMs, entries });
+    this.#outbox.send(from, { type: 'versions', request, ...versionsAfter(state, server, after) });
   }
 }

@@ -2,11 +2,11 @@
 //
 //     begin        ReadIndex ──> applied up to that index ──> the newest applied version
 //     propose      appended to the log ──> applied ──> the decision
-//     pull         held until there is a newer version (pulls.ts)
+//     pull, follow held until there is a newer version (pulls.ts, feeds.ts)
 //     coordinate   new voters are probed (voter-check.ts) ──> Raft membership change
 //     locate, inspect     served from the applied state
 //
-// 1. Only the leader handles requests, except for `measure`. Other coordinators redirect.
+// 1. Only the leader handles requests, except for `measure`, `probe` and `follow`. Others redirect.
 // 2. A proposal gets its response when its entry is applied. A leader that steps down redirects
 //    pending commits at once; they may still commit, and the session deduplicates the retry.
 // 3. One confirmation by a majority serves all pending `begin` requests (raft/read-index.ts). Without
@@ -26,9 +26,11 @@ import type { Outbox } from '../../wire/outbox.ts';
 import type { Identity, Members } from '../identity/roster.ts';
 import type { DatabaseMessage, MessageOf, Refusal } from '../messages.ts';
 import type { CoordinatorMetrics, NodeMetrics } from '../metrics.ts';
+import { ProxyOffers } from '../proxy/proxy-offers.ts';
 import {
   type CommitRecord,
   encodeRecord,
+  isBatch,
   isCommit,
   REGISTER,
   REMOVAL_NODE,
@@ -37,14 +39,16 @@ import {
   stampRecord,
   type Version,
 } from '../records.ts';
+import { Assignments } from './assignments.ts';
 import { ClusterClock } from './clock.ts';
 import { DivergenceCheck } from './divergence-check.ts';
+import { Feeds } from './feeds.ts';
 import { type LeaderTaskOptions, LeaderTasks } from './leader-tasks.ts';
 import type { CoordinatorMachine } from './machine.ts';
 import { Pulls } from './pulls.ts';
 import { readRecord } from './read-record.ts';
 import { type RosterInput, rosterChange } from './roster-changes.ts';
-import { CoordinatorState, type Decision } from './state.ts';
+import { type BatchDecision, CoordinatorState, type Decision } from './state.ts';
 import { controllerMetrics, type DatabaseView, removalObstacle, viewOf } from './view.ts';
 import { VoterCheck } from './voter-check.ts';
 
@@ -82,6 +86,8 @@ export class CoordinatorRequestHandler
   readonly #clock: ClusterClock;
   readonly #tasks: LeaderTasks;
   readonly #pulls: Pulls;
+  readonly #feeds: Feeds;
+  readonly #offers: ProxyOffers;
   readonly #divergence: DivergenceCheck | undefined;
   #context = 0;
   /** Requests that Raft has not accepted or refused yet. */
@@ -126,6 +132,8 @@ export class CoordinatorRequestHandler
     this.#clock = new ClusterClock(environment);
     this.#tasks = new LeaderTasks(options, this.#clock, environment.trace);
     this.#pulls = new Pulls(outbox, options.silentTicks);
+    this.#feeds = new Feeds(outbox);
+    this.#offers = new ProxyOffers(outbox);
     const propose = (raft: Raft, record: Uint8Array) =>
       this.#append(raft, { from: 0, request: 0 }, record);
     if (options.detectsLogLoss) this.#divergence = new DivergenceCheck(outbox, propose);
@@ -134,7 +142,9 @@ export class CoordinatorRequestHandler
   onMessage(raft: Raft, nowTicks: number, from: NodeId, message: DatabaseMessage): void {
     this.#nowTicks = nowTicks;
     const { request } = message;
-    if (message.type === 'measure') this.#sendJson({ from, request }, this.metrics(raft));
+    if (message.type === 'measure' || message.type === 'probe')
+      this.#sendJson({ from, request }, this.metrics(raft));
+    else if (message.type === 'follow') this.#feeds.add(from, message);
     else if (message.type === 'view') this.#hearProbe(raft, from, message);
     else if (raft.role !== 'leader') this.#refuse({ from, request }, 'not leader', raft.leader);
     else this.#handle(raft, from, message);
@@ -149,16 +159,23 @@ export class CoordinatorRequestHandler
   #handle(raft: Raft, from: NodeId, message: DatabaseMessage): void {
     const { request } = message;
     this.#startLeading(raft);
+    if (message.type === 'begin' || message.type === 'propose') this.#offerProxy(from);
     if (message.type === 'begin') this.#begin(raft, from, message);
     else if (message.type === 'propose') this.#propose(raft, from, message);
     else if (message.type === 'locate') this.#locate(from, message);
     else if (message.type === 'inspect') this.#sendJson({ from, request }, this.view(raft));
     else if (message.type === 'coordinate') this.#coordinate(raft, from, message);
+    else if (message.type === 'receiving') this.#tasks.recordReceiving(message.server);
     else if (message.type === 'pull') {
       if (this.#divergence?.admits(raft, this.#state.version, from, message) === false) return;
       this.#tasks.recordPull(this.#nowTicks, message, this.#state.version);
       this.#pulls.add(this.#nowTicks, this.#state, from, message);
     }
+  }
+
+  #offerProxy(client: NodeId): void {
+    const proxies = this.#pulls.assignments?.proxies;
+    if (proxies?.length) this.#offers.offer(this.#nowTicks, client, proxies);
   }
 
   /** Returns the state of the cluster, or undefined if this coordinator is not the leader. */
@@ -194,7 +211,12 @@ export class CoordinatorRequestHandler
     return raft.leader !== 0 && this.#appliedTerm === raft.term;
   }
 
-  applied(raft: Raft, { index, term, data }: Entry, decision: Decision | undefined): void {
+  applied(
+    raft: Raft,
+    { index, term, data }: Entry,
+    decision: Decision | BatchDecision | undefined,
+    { state }: CoordinatorMachine,
+  ): void {
     if (term > this.#appliedTerm) {
       this.#appliedTerm = term; // Every leader starts its term with an entry.
       if (raft.role === 'leader') this.#counts.electionsWon++;
@@ -207,9 +229,26 @@ export class CoordinatorRequestHandler
     this.#release(pending);
     if (pending.kind === 'membership') this.#changes.push(pending);
     if (decision === undefined) return;
+    if ('decisions' in decision) {
+      const storedBytes = state.tail.newestAt(index)?.stored?.sizeBytes ?? 0;
+      this.#respondToBatch(pending, decision, data.length + storedBytes);
+      return;
+    }
     // A retry carries the version of the original decision, and is not counted again.
     if (decision.version === index && isCommit(data)) this.#count(decision, data.length);
     this.#respond(pending, decision);
+  }
+
+  #respondToBatch(
+    { from, request }: Pending,
+    { version, decisions, skipped: positions }: BatchDecision,
+    sizeBytes: number,
+  ): void {
+    const shareBytes = Math.round(sizeBytes / decisions.length);
+    for (const decision of decisions)
+      if (decision?.version === version) this.#count(decision, shareBytes);
+    const skipped = positions.map((position) => [position, decisions[position]] as const);
+    this.#outbox.send(from, { type: 'batch decided', request, version, skipped });
   }
 
   #count({ outcome }: Decision, sizeBytes: number): void {
@@ -250,6 +289,7 @@ export class CoordinatorRequestHandler
     }
     if (version !== this.#publishedVersion) this.#pulls.respond(this.#nowTicks, state, false);
     this.#publishedVersion = version;
+    this.#feeds.respond(state, raft.term);
     if (this.#isLeading && raft.role !== 'leader') this.#stepDown(raft.leader);
   }
 
@@ -257,6 +297,7 @@ export class CoordinatorRequestHandler
   wake(raft: Raft, nowTicks: number, { state }: CoordinatorMachine): void {
     this.#nowTicks = nowTicks;
     if (raft.role !== 'leader') return;
+    if (state.commitPath !== undefined) this.#assign(raft, state);
     for (const record of this.#tasks.due(nowTicks, state))
       this.#append(raft, { from: 0, request: 0 }, encodeRecord(record));
     this.#proposeRoster(raft, state);
@@ -264,6 +305,14 @@ export class CoordinatorRequestHandler
     for (const check of this.#checks) this.#advanceCheck(raft, check);
     if (this.#isReplicating) this.#acknowledgeProposals();
     this.wakeAtTicks = nowTicks + this.#options.dutyTicks;
+  }
+
+  #assign(raft: Raft, state: CoordinatorState): void {
+    const status = raft.status();
+    this.#tasks.voters = status.configuration.voters;
+    const seen = this.#tasks.observe(this.#nowTicks, state);
+    this.#pulls.assignments = new Assignments(seen, status, this.#options, this.#pulls.assignments);
+    raft.tellCommits(state.commitPath !== 'direct');
   }
 
   #startLeading(raft: Raft): void {
@@ -327,9 +376,13 @@ export class CoordinatorRequestHandler
   // Proposals.
 
   #propose(raft: Raft, from: NodeId, { request, record: bytes }: MessageOf<'propose'>): void {
-    const record = readRecord(bytes);
-    this.#state.meter?.('admit', 1);
     const pending = { from, request };
+    this.#state.meter?.('admit', 1);
+    if (isBatch(bytes)) {
+      this.#batch(raft, pending, bytes);
+      return;
+    }
+    const record = readRecord(bytes);
     if (record === undefined) this.#refuse(pending, 'unreadable');
     else if (record.type === 'commit') this.#commit(raft, pending, record, bytes);
     else if (record.type === 'open') this.#admit(raft, { from, request, kind: 'open' }, bytes);
@@ -346,6 +399,12 @@ export class CoordinatorRequestHandler
     if (decision !== undefined && (bytes.length > RELOG_BYTES_MAX || this.#isTailFull))
       this.#respond({ from, request }, decision);
     else this.#admit(raft, { from, request, kind: 'commit', session: record.session }, bytes);
+  }
+
+  /** The proxy has validated the commits, so only a server that has an assignment may send a batch. */
+  #batch(raft: Raft, pending: Pending, bytes: Uint8Array): void {
+    if (!this.#pulls.isAssigned(pending.from)) this.#refuse(pending, 'busy');
+    else this.#admit(raft, { ...pending, kind: 'commit' }, bytes);
   }
 
   get #isTailFull(): boolean {
@@ -421,7 +480,7 @@ export class CoordinatorRequestHandler
     const storageNodes = [...this.#state.servers.values()].map(({ node }) => node);
     const rejection = check.rejection(this.#nowTicks, storageNodes, this.#options.isKnownNode);
     if (rejection === undefined && !check.hasPassed) {
-      check.probe(this.#outbox);
+      check.probe(this.#outbox, this.#state.commitPath === undefined ? 'measure' : 'probe');
       return;
     }
     this.#checks.delete(check);

@@ -79,7 +79,7 @@ function departures(
   const { nowTicks, sinceTicks, state } = seen;
   if (nowTicks - sinceTicks < silentTicks) return [];
   const removedIds = removedServers(state);
-  const needed = new Set(voters);
+  const needed = new Set([...voters, ...state.tail.logServers]);
   const removed = new Set<NodeId>();
   for (const [id, { node }] of state.servers) {
     const holdsData = state.map.countsOn(id, state.version);

@@ -11,6 +11,8 @@
 //    tail            the committed writes and map changes that a storage server may still pull
 //    trimmed         the newest version that has been removed from the tail
 //
+// Once a commit path has been set, the path and the tail's references to log servers follow.
+//
 // The tail makes up most of a snapshot, and is encoded in chunks. The state may change between
 // chunks, because the objects being encoded are never modified in place.
 
@@ -18,9 +20,20 @@ import { utf8 } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
 import { layout, type Span, shifted, viewOf } from '../../base/layout.ts';
 import { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
-import { type Field, flag, list, optional, pair, struct, u16, u64 } from '../../wire/fields.ts';
-import { copiedKey, decision, tailEntry } from '../fields.ts';
-import { decodeMembership, type SessionId, type Version } from '../records.ts';
+import {
+  type Field,
+  flag,
+  list,
+  oneOf,
+  optional,
+  pair,
+  struct,
+  u16,
+  u64,
+  type ValueOf,
+} from '../../wire/fields.ts';
+import { copiedKey, decision, storedWrites, tailEntry } from '../fields.ts';
+import { COMMIT_PATHS, decodeMembership, type SessionId, type Version } from '../records.ts';
 import { RangeMap } from './range-map.ts';
 import { CoordinatorState, type Session } from './state.ts';
 import { Tail, type TailEntry } from './tail.ts';
@@ -58,13 +71,14 @@ const RANGES = list(
   }),
 );
 const TAIL = list(tailEntry);
+const PATH = struct({ path: oneOf(COMMIT_PATHS), stored: list(pair(u64(), storedWrites)) });
 
 /** Encodes the current state as a sequence of chunks. */
 export function snapshotOf(
   state: CoordinatorState,
   stateHash: number,
 ): Iterator<Uint8Array<ArrayBuffer>> {
-  const { tail, map } = state;
+  const { tail, map, commitPath: path } = state;
   const writer = new ByteWriter(CHUNK_BYTES);
   const { version, timeMs, floor, expiresMs } = state;
   for (const number of [version, timeMs, floor, expiresMs, tail.trimmed, stateHash])
@@ -76,16 +90,22 @@ export function snapshotOf(
   for (const range of state.written) writtenRange.write(writer, range);
   RANGES.write(writer, map.ranges);
   writer.u32(tail.entries.length);
-  return chunksOf(writer, [...tail.entries]);
+  const stored = tail.stored.map((entry) => [entry.version, entry.stored] as const);
+  return chunksOf(writer, [...tail.entries], path && { path, stored });
 }
 
-function* chunksOf(writer: ByteWriter, entries: readonly TailEntry[]) {
+function* chunksOf(
+  writer: ByteWriter,
+  entries: readonly TailEntry[],
+  path: ValueOf<typeof PATH> | undefined,
+) {
   for (const entry of entries) {
     tailEntry.write(writer, entry);
     if (writer.size < CHUNK_BYTES) continue;
     yield writer.take();
     writer.clear();
   }
+  if (path !== undefined) PATH.write(writer, path);
   yield writer.take();
 }
 
@@ -109,7 +129,15 @@ export function stateFrom(bytes: Uint8Array): { state: CoordinatorState; stateHa
   for (const [id, server] of SERVERS.read(reader)) state.servers.set(id, server);
   state.written = WrittenRanges.from(WRITTEN.read(reader));
   state.map = new RangeMap(RANGES.read(reader));
-  state.tail = new Tail(TAIL.read(reader), trimmed);
+  const entries = TAIL.read(reader);
+  const ending = reader.left > 0 ? PATH.read(reader) : undefined;
+  const references = new Map(ending?.stored);
+  state.commitPath = ending?.path;
+  state.tail = new Tail([], trimmed);
+  for (const entry of entries) {
+    const stored = references.get(entry.version);
+    state.tail.add(stored === undefined ? entry : { ...entry, stored });
+  }
   reader.finish();
   return { state, stateHash };
 }
@@ -135,6 +163,13 @@ export function describeState(bytes: Uint8Array, offset: number): Span[] {
       const end = bytes.length - reader.left;
       spans.push({ name, kind: 'value', offset: at, size: end - at, value, doc });
       at = end;
+    }
+    if (reader.left > 0) {
+      const { path: value } = PATH.read(reader);
+      const size = bytes.length - reader.left - at;
+      const doc = 'and the log servers of the entries in the tail';
+      spans.push({ name: 'commit path', kind: 'value', offset: at, size, value, doc });
+      at += size;
     }
   } catch (error) {
     if (!isFerrisError(error, 'FERRIS_CORRUPTION')) throw error;

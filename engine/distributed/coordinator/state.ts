@@ -3,7 +3,7 @@
 //     sessions   ID -> last request and its decision     written    range -> newest version
 //     servers    ID -> node                              map        range -> replicas
 //     roster     node -> disk, incarnation               tail       version -> writes, recipients
-//     floor, time, last expiry
+//     floor, time, last expiry, commit path
 //
 // A commit is decided when its entry is applied. Every replica checks these rules in order:
 //
@@ -17,26 +17,32 @@
 // If rule 3 preceded rule 2, the retry of a successful commit could be reported as "too old". Only
 // an applied entry decides a commit: a leader that aborted one on its own might contradict an
 // earlier copy of the same request that has already committed.
+//
+// The commits of a batch are decided one after another, so each can conflict with those before it.
 
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import type { Meter, NodeId } from '../../env/program.ts';
 import { walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../../lsm/entry.ts';
-import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
+import { expiresMsOf } from '../../lsm/expiry.ts';
 import { successor } from '../../lsm/key-span.ts';
 import { someRead } from '../../txn/read-set.ts';
-import { fillIn } from '../../txn/versionstamp.ts';
+import { concatWrites, resolveWrites } from '../commit-batch.ts';
 import type { Roster } from '../identity/roster.ts';
 import {
-  type CommitRecord,
+  type Commit,
+  type CommitPath,
+  committedAt,
   type LogRecord,
   REGISTER,
+  REMOVAL_NODE,
   type ServerId,
   type SessionId,
+  type StoredBatch,
   type Version,
 } from '../records.ts';
 import { RangeMap, type RoleChange } from './range-map.ts';
-import { Tail, type TailEntry } from './tail.ts';
+import { Tail, type TailEntry, type TailWrites } from './tail.ts';
 import { WrittenRanges } from './written-ranges.ts';
 
 /** The result of applying a record. */
@@ -44,8 +50,25 @@ export interface Decision {
   readonly outcome: 'done' | 'no effect' | 'conflict' | 'too old' | 'session expired';
   /** The version of the entry that took effect: a commit version, a session ID or a server ID. */
   readonly version: Version;
-  /** The conflicting key, or the reason (UTF-8) for rejecting an administrative request, or empty. */
+  /**
+   * The conflicting key, the position of a commit in its batch (`committedAt`), the reason (UTF-8) for
+   * rejecting an administrative request, or empty.
+   */
   readonly key: Uint8Array;
+}
+
+/** The result of applying a batch. */
+export interface BatchDecision extends Decision {
+  readonly decisions: readonly (Decision | undefined)[];
+  /** The positions of the commits that aborted or were duplicates. */
+  readonly skipped: readonly number[];
+}
+
+/** The writes that the commits of one entry have made so far, and their recipients. */
+interface Changes {
+  readonly version: Version;
+  readonly writes: TailWrites[];
+  readonly servers: Set<ServerId>;
 }
 
 export interface Session {
@@ -74,6 +97,8 @@ export class CoordinatorState {
   readonly servers = new Map<ServerId, ServerRecord>();
   /** Undefined in simulations whose servers do not verify their directories. */
   roster: Roster | undefined;
+  /** Undefined until an operator sets it, and until then the cluster can be downgraded. */
+  commitPath: CommitPath | undefined;
   written = new WrittenRanges();
   map = new RangeMap();
   tail = new Tail();
@@ -81,7 +106,7 @@ export class CoordinatorState {
   meter: Meter | undefined;
 
   /** Applies the entry at `version`. Returns undefined if the request needs no response. */
-  apply(record: LogRecord, version: Version, timeMs: number): Decision | undefined {
+  apply(record: LogRecord, version: Version, timeMs: number): Decision | BatchDecision | undefined {
     this.version = version;
     this.timeMs = Math.max(this.timeMs, timeMs);
     switch (record.type) {
@@ -89,7 +114,13 @@ export class CoordinatorState {
         this.sessions.set(version, { request: 0, decision: undefined, usedMs: this.timeMs });
         return done(version);
       case 'commit':
-        return this.#commit(record, version);
+        return this.#commitAll([record], undefined, version).decisions[0];
+      case 'batch':
+        if (record.stored && this.#isFenced(record.stored)) return answer('no effect', version);
+        return this.#commitAll(record.commits, record.stored, version);
+      case 'path':
+        this.commitPath = record.path;
+        return done(version);
       case 'floor':
         return this.#raiseFloor(record.version, record.idleMs, version);
       case 'trim':
@@ -109,19 +140,55 @@ export class CoordinatorState {
     }
   }
 
-  #commit(record: CommitRecord, version: Version): Decision | undefined {
+  /** Reports whether one of the batch's log servers may have deleted it, or has been removed. */
+  #isFenced({ basis, logServers }: StoredBatch): boolean {
+    for (const { node, nonce } of this.servers.values()) {
+      const removed = node === REMOVAL_NODE ? this.servers.get(nonce) : undefined;
+      if (removed?.isDraining && logServers.includes(removed.node)) return true;
+    }
+    return basis < this.tail.trimmed;
+  }
+
+  /** Decides the commits of one entry, and adds their writes to the tail. */
+  #commitAll(
+    commits: readonly Commit[],
+    batch: StoredBatch | undefined,
+    version: Version,
+  ): BatchDecision {
+    const changes: Changes = { version, writes: [], servers: new Set() };
+    const skipped: number[] = [];
+    const decisions = commits.map((commit, position) => {
+      const { length } = changes.writes;
+      const decision = this.#commit(commit, position, changes);
+      if (changes.writes.length === length) skipped.push(position);
+      return decision;
+    });
+    const result = { outcome: 'done', version, key: EMPTY_BYTES, decisions, skipped } as const;
+    if (changes.servers.size === 0) return result;
+    const servers = ascending([...changes.servers]);
+    if (batch === undefined)
+      this.tail.add({ version, writes: concatWrites(changes.writes), roles: [], servers });
+    else {
+      const stored = { ...batch, timeMs: this.timeMs, skipped };
+      this.tail.add({ version, writes: undefined, roles: [], servers, stored });
+    }
+    return result;
+  }
+
+  #commit(record: Commit, position: number, changes: Changes): Decision | undefined {
+    const { version } = changes;
     const { session: id, request } = record;
     this.meter?.('decide', 1);
     const session = this.sessions.get(id);
     if (session === undefined) return answer('session expired', version);
     if (request < session.request) return undefined;
     if (request === session.request) return session.decision;
-    const decision = this.#decide(record, version);
+    const decision = this.#findAbort(record, version) ?? this.#write(record, position, changes);
     this.sessions.set(id, { request, decision, usedMs: this.timeMs });
     return decision;
   }
 
-  #decide(record: CommitRecord, version: Version): Decision {
+  #findAbort(record: Commit, version: Version): Decision | undefined {
     const { reads, readVersion } = record;
     if (reads.length > 0 && readVersion < this.floor) return answer('too old', version);
     let changed: Uint8Array | undefined;
@@ -132,18 +199,16 @@ export class CoordinatorState {
       else if (written.versionOf(key) > readVersion) changed = key;
       return changed !== undefined;
     });
-    if (changed !== undefined) return answer('conflict', version, copyOf(changed));
-    this.#write(record, version);
-    return done(version);
+    return changed && answer('conflict', version, copyOf(changed));
   }
 
   /**
    * Records a committed transaction's writes for conflict detection and for the storage servers.
    */
-  #write(record: CommitRecord, version: Version): void {
+  #write(record: Commit, position: number, { version, writes, servers }: Changes): Decision {
     const { openEnded, touched } = record;
-    const batch = resolveWrites(record, version, this.timeMs);
-    const concerned = new Set<ServerId>();
+    const resolved = resolveWrites(record, version, position, this.timeMs);
+    const { batch } = resolved;
     let index = 0;
     walkBatch(batch, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
       const start = batch.subarray(keyAt, keyEnd);
@@ -154,16 +219,15 @@ export class CoordinatorState {
       if (kind === KIND_EXPIRING)
         this.expiresMs = Math.max(this.expiresMs, expiresMsOf(batch.subarray(valueAt)));
       this.written.add({ start, end }, version);
-      this.map.serversOf({ start, end }, concerned);
+      this.map.serversOf({ start, end }, servers);
     });
     this.meter?.('index', index);
     someRead(touched, (start, span) => {
       this.written.add(span ?? { start, end: successor(start) }, version);
       return false;
     });
-    if (concerned.size === 0) return;
-    const servers = ascending([...concerned]);
-    this.tail.add({ version, writes: { batch, openEnded }, roles: [], servers });
+    writes.push(resolved);
+    return committedAt(version, position);
   }
 
   #raiseFloor(floor: Version, idleMs: number, version: Version): Decision {
@@ -178,6 +242,8 @@ export class CoordinatorState {
 
   /** Deduplicates retries by node and nonce. A node that was draining stays so with a new store. */
   #register(node: NodeId, nonce: number, version: Version): Decision {
+    if (node === REMOVAL_NODE && this.tail.logServers.has(this.servers.get(nonce)?.node ?? 0))
+      return answer('no effect', version);
     let isDraining = false;
     for (const [id, server] of this.servers) {
       if (server.node !== node) continue;
@@ -217,23 +283,6 @@ function ascending(servers: ServerId[]): readonly ServerId[] {
   for (let i = 1; i < servers.length; i++)
     if ((servers[i - 1] as number) > (servers[i] as number)) return servers.sort((a, b) => a - b);
   return servers;
-}
-
-/** Returns the writes with their versionstamps filled in and their expiry times made absolute. */
-function resolveWrites(
-  { writes, stamps }: CommitRecord,
-  version: Version,
-  timeMs: number,
-): Uint8Array {
-  const expiring: number[] = [];
-  walkBatch(writes, (kind, _keyAt, _keyEnd, valueAt) => {
-    if (kind === KIND_EXPIRING) expiring.push(valueAt);
-  });
-  if (stamps.length === 0 && expiring.length === 0) return writes;
-  const batch = copyOf(writes);
-  fillIn(batch, stamps, version);
-  for (const at of expiring) writeExpiry(batch, at, timeMs + expiresMsOf(batch.subarray(at)));
-  return batch;
 }
 
 function done(version: Version): Decision {

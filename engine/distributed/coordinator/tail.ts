@@ -9,14 +9,16 @@
 // server skips the entries for other servers, but still learns how far the log has advanced,
 // because a client may read at any version.
 
-import type { ServerId, Version } from '../records.ts';
+import type { NodeId } from '../../env/program.ts';
+import type { ServerId, StoredBatch, Version } from '../records.ts';
 import type { RoleChange } from './range-map.ts';
 
 /** The part of one version that storage servers need. */
 export interface TailEntry {
   readonly version: Version;
-  /** Undefined if the entry only changes the range map. */
+  /** Undefined if the entry only changes the range map, or if its writes are on log servers. */
   readonly writes: TailWrites | undefined;
+  readonly stored?: StoredWrites | undefined;
   readonly roles: readonly RoleChange[];
   /** The recipients, in ascending order. */
   readonly servers: readonly ServerId[];
@@ -27,6 +29,18 @@ export interface TailWrites {
   readonly batch: Uint8Array;
   /** The indexes of the batch entries that are range deletes without an upper bound. */
   readonly openEnded: readonly number[];
+}
+
+/** A batch on log servers, with the outcome that determines its writes. */
+export interface StoredWrites extends StoredBatch {
+  /** The cluster time of the commits, from which their TTLs run. */
+  readonly timeMs: number;
+  /** The positions of the commits that aborted or were duplicates. */
+  readonly skipped: readonly number[];
+}
+
+export interface StoredEntry extends TailEntry {
+  readonly stored: StoredWrites;
 }
 
 /** The contents of one response to a pull. */
@@ -42,7 +56,9 @@ const ENTRY_BYTES = 64;
 export class Tail {
   readonly #entries: TailEntry[] = [];
   #mapChanges: TailEntry[] = [];
+  #stored: StoredEntry[] = [];
   #bytes = 0;
+  #storedBytes = 0;
   /** Versions up to and including this one have been trimmed. */
   trimmed: Version;
 
@@ -60,20 +76,53 @@ export class Tail {
     return this.#mapChanges;
   }
 
+  /** The entries whose writes are on log servers, oldest first. */
+  get stored(): readonly StoredEntry[] {
+    return this.#stored;
+  }
+
+  /** Includes `storedBytes`. */
   get bytes(): number {
     return this.#bytes;
   }
 
+  /** The size of the writes that are on log servers. */
+  get storedBytes(): number {
+    return this.#storedBytes;
+  }
+
+  /** A batch with a lower basis is not in the tail, and can no longer enter it. */
+  get sealed(): Version {
+    return this.#stored.reduce(
+      (oldest, { stored }) => Math.min(oldest, stored.basis),
+      this.trimmed,
+    );
+  }
+
+  /** The nodes that hold the writes of some entry. */
+  get logServers(): ReadonlySet<NodeId> {
+    const nodes = new Set<NodeId>();
+    for (const { stored } of this.#stored) for (const node of stored.logServers) nodes.add(node);
+    return nodes;
+  }
+
+  /** Returns the newest entry if it has this version. */
+  newestAt(version: Version): TailEntry | undefined {
+    const newest = this.#entries.at(-1);
+    return newest?.version === version ? newest : undefined;
+  }
+
   /** Returns the writes of the newest entry if that entry has this version. */
   writesAt(version: Version): TailWrites | undefined {
-    const newest = this.#entries.at(-1);
-    return newest?.version === version ? newest.writes : undefined;
+    return this.newestAt(version)?.writes;
   }
 
   add(entry: TailEntry): void {
     this.#entries.push(entry);
     if (entry.roles.length > 0) this.#mapChanges.push(entry);
+    if (entry.stored !== undefined) this.#stored.push(entry as StoredEntry);
     this.#bytes += bytesOf(entry);
+    this.#storedBytes += entry.stored?.sizeBytes ?? 0;
   }
 
   /**
@@ -98,8 +147,11 @@ export class Tail {
     if (version <= this.trimmed) return;
     this.trimmed = version;
     this.#mapChanges = this.#mapChanges.filter((entry) => entry.version > version);
-    for (const entry of this.#entries.splice(0, this.#indexAfter(version)))
+    this.#stored = this.#stored.filter((entry) => entry.version > version);
+    for (const entry of this.#entries.splice(0, this.#indexAfter(version))) {
       this.#bytes -= bytesOf(entry);
+      this.#storedBytes -= entry.stored?.sizeBytes ?? 0;
+    }
   }
 
   #indexAfter(version: Version): number {
@@ -114,6 +166,6 @@ export class Tail {
   }
 }
 
-function bytesOf({ writes }: TailEntry): number {
-  return ENTRY_BYTES + (writes?.batch.length ?? 0);
+function bytesOf({ writes, stored }: TailEntry): number {
+  return ENTRY_BYTES + (writes?.batch.length ?? stored?.sizeBytes ?? 0);
 }

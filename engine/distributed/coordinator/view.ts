@@ -6,7 +6,8 @@ import type { NodeId } from '../../env/program.ts';
 import type { RaftStatus } from '../../raft/raft.ts';
 import { nodesInUse } from '../identity/roster.ts';
 import type { ControllerMetrics } from '../metrics.ts';
-import type { ServerId, Version } from '../records.ts';
+import type { CommitPath, ServerId, Version } from '../records.ts';
+import { divideServers } from './assignments.ts';
 import {
   currentServers,
   type Health,
@@ -41,6 +42,10 @@ export interface DatabaseView {
   readonly tailBytesMax?: number;
   /** How far cluster time is ahead of the leader's wall clock. */
   readonly clockAheadMs?: number;
+  /** The route of commits. It is missing, and the route is direct, until one has been set. */
+  readonly commitPath?: CommitPath | undefined;
+  /** The storage nodes that are commit proxies. On the last path they are log servers too. */
+  readonly commitProxies?: readonly NodeId[] | undefined;
 }
 
 export interface RangeView {
@@ -70,6 +75,8 @@ export interface ServerView {
   readonly isDraining?: boolean;
   /** The number of ranges that the server holds or is copying. */
   readonly replicas?: number;
+  /** Set if it is a log server of commits that some replica has not persisted yet. */
+  readonly holdsBatches?: true;
 }
 
 interface MemberView {
@@ -92,6 +99,7 @@ export interface SystemEntry {
  */
 export function systemEntries(view: object, path = '/system'): SystemEntry[] {
   return Object.entries(view).flatMap(([name, value]) => {
+    if (value === undefined) return [];
     const key = `${path}/${name}`;
     return value !== null && typeof value === 'object'
       ? systemEntries(value, key)
@@ -107,7 +115,7 @@ export function viewOf(
   clockAheadMs: number,
   probedTicks?: ReadonlyMap<NodeId, number>,
 ): Required<DatabaseView> {
-  const { version, floor, tail, sessions, map, servers } = seen.state;
+  const { version, floor, tail, sessions, map, servers, commitPath } = seen.state;
   const nodeOf = (server: ServerId): NodeId => servers.get(server)?.node ?? 0;
   const ranges = map.ranges.map((range) => ({
     start: show(range.start),
@@ -132,6 +140,8 @@ export function viewOf(
     backPressure: tail.bytes > tailBytesMax,
     tailBytesMax,
     clockAheadMs,
+    commitPath,
+    commitProxies: commitPath && divideServers(seen, { replicationFactor, silentTicks }).proxies,
   };
 }
 
@@ -157,6 +167,8 @@ export function removalObstacle(server: ServerView): string | undefined {
   if (!server.isDraining) return `${name} has not been drained; drain it first`;
   if (server.replicas !== 0)
     return `${name} still holds replicas; wait for the drain to finish, or add a server to take them`;
+  if (server.holdsBatches)
+    return `${name} still holds commits that a replica needs; start or drain the servers that are behind`;
   if (server.health !== 'unreachable')
     return `${name} is still running; stop it and try again in a few seconds`;
   return undefined;
@@ -166,6 +178,7 @@ function serverViews(seen: Observation, silentTicks: number): ServerView[] {
   const { version, map, servers, roster } = seen.state;
   const current = currentServers(seen);
   const removed = removedServers(seen.state);
+  const { logServers } = seen.state.tail;
   const members = roster && nodesInUse(roster.members);
   return [...servers].flatMap(([server, { node, isDraining }]) => {
     if (!current.has(server)) return [];
@@ -181,6 +194,7 @@ function serverViews(seen: Observation, silentTicks: number): ServerView[] {
       health,
       isDraining,
       replicas: map.ranges.filter((range) => hasReplica(range, server)).length,
+      ...(logServers.has(node) && { holdsBatches: true }),
     };
     // A server that is running or holds data is never hidden.
     const hasDeparted = (removed.has(server) && isDraining) || members?.has(node) === false;

@@ -3,7 +3,8 @@
 // Raft requires only a majority of the new configuration to respond, so it accepts a mistyped node
 // ID, and the group silently tolerates one failure less. The leader therefore probes every new
 // voter first. The probe is `measure`, which all releases support and whose response shows whether
-// the node is a coordinator.
+// the node is a coordinator. Once a commit path has been set it is `probe`, which excludes the
+// releases that could not apply the log.
 
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
@@ -35,9 +36,9 @@ export class VoterCheck {
   }
 
   /** Probes the nodes that have not responded yet. */
-  probe(outbox: Sender<DatabaseMessage>): void {
+  probe(outbox: Sender<DatabaseMessage>, type: 'measure' | 'probe'): void {
     const { request } = this.message;
-    for (const node of this.#unconfirmed) outbox.send(node, { type: 'measure', request });
+    for (const node of this.#unconfirmed) outbox.send(node, { type, request });
   }
 
   /** Records the response to a probe. */

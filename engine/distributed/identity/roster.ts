@@ -17,6 +17,9 @@
 
 import type { NodeId } from '../../env/program.ts';
 
+/** The storage server of founding coordinator N has the ID N + 10. */
+export const FOUNDER_STORAGE_OFFSET = 10;
+
 export interface Member {
   /** Absent while the server runs a release without disk IDs. */
   readonly disk?: string | undefined;

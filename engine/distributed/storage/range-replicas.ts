@@ -39,6 +39,8 @@ export class RangeReplicas {
   #replicas: readonly StoredReplica[] = [];
   /** The spans that receive new writes: the copied parts of the listed replicas. */
   writableSpans: readonly KeySpan[] = [];
+  /** The keys of the listed replicas, whether copied or not. */
+  listedSpans: readonly KeySpan[] = [];
   /** The next replica that needs to be fetched. */
   incomplete: StoredReplica | undefined;
   /** The first complete replica that the range map does not yet count as complete. */
@@ -79,16 +81,9 @@ export class RangeReplicas {
 
   /** Returns the spans that can be served at `version`, merging adjacent ones. */
   spansAt(version: Version): readonly KeySpan[] {
-    const parts: KeySpan[] = [];
-    for (const replica of this.#replicas) {
-      if (!isComplete(replica) || !this.#wasListed(replica, version) || replica.from > version)
-        continue;
-      const { start, end } = replica;
-      const before = parts.at(-1);
-      if (before?.end === undefined || !equalBytes(before.end, start)) parts.push({ start, end });
-      else parts[parts.length - 1] = { start: before.start, end };
-    }
-    return parts;
+    const canServe = (replica: StoredReplica): boolean =>
+      isComplete(replica) && this.#wasListed(replica, version) && replica.from <= version;
+    return joinAdjacent(this.#replicas.filter(canServe));
   }
 
   #wasListed({ until }: StoredReplica, version: Version): boolean {
@@ -216,6 +211,7 @@ export class RangeReplicas {
   #set(replicas: readonly StoredReplica[]): void {
     this.#replicas = replicas;
     const listed = replicas.filter(({ until }) => until === STILL_LISTED);
+    this.listedSpans = joinAdjacent(listed);
     this.writableSpans = listed.map(({ start, end, copiedTo }) => ({
       start,
       end: copiedTo ?? end,
@@ -223,6 +219,16 @@ export class RangeReplicas {
     this.incomplete = listed.find((replica) => !isComplete(replica));
     this.unclaimed = listed.find((replica) => isComplete(replica) && !replica.serves);
   }
+}
+
+function joinAdjacent(spans: readonly KeySpan[]): KeySpan[] {
+  const parts: KeySpan[] = [];
+  for (const { start, end } of spans) {
+    const before = parts.at(-1);
+    if (before?.end === undefined || !equalBytes(before.end, start)) parts.push({ start, end });
+    else parts[parts.length - 1] = { start: before.start, end };
+  }
+  return parts;
 }
 
 function isComplete({ copiedTo }: StoredReplica): boolean {

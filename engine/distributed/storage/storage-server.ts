@@ -9,6 +9,8 @@
 //    waits, and "too old" and "moved" send the client to another server.
 // 3. The server ID is the version of the `REGISTER` record, and is durable before it is used. A
 //    server that loses its disk registers under a new ID, and never reuses the old one.
+// 4. Once a commit path has been set, the versions come from log-feed.ts, and the server also hosts
+//    a commit proxy and a log server.
 
 import { assert } from '../../base/assert.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -26,14 +28,17 @@ import type { Message } from '../../raft/message.ts';
 import { Outbox } from '../../wire/outbox.ts';
 import { DatabaseClient } from '../client/database-client.ts';
 import { DATABASE_CODEC, isDatabaseMessage } from '../codec.ts';
+import { LogServer } from '../log-server/log-server.ts';
 import type { DatabaseMessage, MessageOf, RangeLoad } from '../messages.ts';
 import type { NodeMetrics } from '../metrics.ts';
+import { CommitProxy } from '../proxy/commit-proxy.ts';
 import { REGISTER, type ServerId, type Version } from '../records.ts';
 import { applyWrites } from './apply-writes.ts';
 import { DivergenceError } from './divergence.ts';
 import { Holds } from './holds.ts';
 import { decodeNumbers, encodeNumbers, IDENTITY_KEY, PROGRESS_KEY } from './keys.ts';
 import { Loads } from './loads.ts';
+import { LogFeed } from './log-feed.ts';
 import { Maintenance } from './maintenance.ts';
 import { assertUnchanged } from './offline-changes.ts';
 import { RangeReplicas, type StoredReplica } from './range-replicas.ts';
@@ -47,6 +52,8 @@ const WINDOW_TICKS = 5_000 * TICKS_PER_MS;
 const SYNC_TICKS = 100 * TICKS_PER_MS;
 /** The timeout of a pull. The coordinator holds a pull for at most half of this. */
 const PULL_TICKS = 1_000 * TICKS_PER_MS;
+/** The pause between two pulls that only report. */
+const REPORT_TICKS = 100 * TICKS_PER_MS;
 
 /** The defaults are small because one browser page may run several servers. */
 const TUNING: TuningOptions = { memtableBytes: 1 << 18, logBytes: 1 << 20, tableBytes: 1 << 18 };
@@ -72,6 +79,9 @@ class Storage implements SupervisedServer {
   readonly #outbox: Outbox<Message | DatabaseMessage>;
   readonly #client: DatabaseClient;
   readonly #replicas: RangeReplicas;
+  readonly #feed: LogFeed;
+  readonly #proxy: CommitProxy;
+  readonly #logServer: LogServer;
   readonly #versions = new Versions();
   readonly #clock = { ms: 0, nowMs: () => this.#clock.ms };
   readonly #batch = new Batch(1 << 12);
@@ -93,6 +103,8 @@ class Storage implements SupervisedServer {
   #forgetAtTicks = Number.POSITIVE_INFINITY;
   #versionsApplied = 0;
   #writtenBytes = 0;
+  /** True if a large part of the log has advanced since the last assignment. */
+  #isReceiving = false;
 
   constructor(options: StorageOptions, environment: NodeEnvironment, supervision: Supervision) {
     this.#supervision = supervision;
@@ -101,6 +113,15 @@ class Storage implements SupervisedServer {
     this.#replicas = new RangeReplicas(options.checksMap);
     this.#outbox = new Outbox(environment.id, DATABASE_CODEC);
     this.#client = new DatabaseClient(options, environment.random.fork('client'), this.#outbox);
+    this.#proxy = new CommitProxy(this.#client, this.#outbox, environment);
+    this.#logServer = new LogServer(environment, this.#outbox);
+    const host = {
+      replicas: this.#replicas,
+      id: () => this.id as ServerId,
+      applied: () => this.applied,
+      apply: (versions: MessageOf<'feed'>) => this.#applyVersions(versions),
+    };
+    this.#feed = new LogFeed(this.#client, host, environment);
   }
 
   get replicas(): readonly StoredReplica[] {
@@ -144,29 +165,34 @@ class Storage implements SupervisedServer {
 
   step(nowTicks: number, input: NodeInput): NodeEffects {
     this.#nowTicks = nowTicks;
-    if (input.type === 'start') this.#start(nowTicks);
+    this.#client.nowTicks = nowTicks;
+    if (input.type === 'start') this.#start();
     else if (input.type === 'message') this.#receive(input.from, input.bytes);
     else if (input.type === 'unreachable') this.#client.unreachable(nowTicks, input.node);
     else if (input.type === 'progress') this.#progress(input.node);
     if (this.#registered !== undefined) this.#serve(this.#registered);
+    if (input.type === 'wake' && this.#proxy.isBatchDue) this.#proxy.startBatch();
+    this.#logServer.work();
     this.#client.work(nowTicks);
     if (nowTicks >= this.#syncAtTicks) this.#sync();
     if (nowTicks >= this.#forgetAtTicks) this.#forget();
     this.#fetcher.advance();
     const workAtTicks = this.#maintenance.work(nowTicks);
-    const { wakeAtTicks } = this.#client.calls;
+    const wakeAtTicks = this.#proxy.isBatchDue ? nowTicks : this.#client.calls.wakeAtTicks;
     return this.#outbox.take(
       Math.min(wakeAtTicks, this.#syncAtTicks, this.#forgetAtTicks, workAtTicks),
     );
   }
 
   close(): void {
+    this.#logServer.close();
     this.#store?.close(); // undefined if the store could not be opened
   }
 
   // Startup.
 
-  #start(nowTicks: number): void {
+  #start(): void {
+    this.#logServer.recover();
     const { trace } = this.#environment;
     const { files, report } = this.#supervision;
     const store = Store.open({
@@ -215,7 +241,6 @@ class Storage implements SupervisedServer {
     };
     this.#fetcher = new ReplicaFetcher(this.#client, this.#replicas, host, store.lastSequence);
     const [id] = decodeNumbers(store.get(IDENTITY_KEY));
-    this.#client.nowTicks = nowTicks;
     if (id === undefined) this.#register();
     else this.#registered = { id, sequence: store.lastSequence };
   }
@@ -267,26 +292,43 @@ class Storage implements SupervisedServer {
         durable: this.#durable,
         loads,
       }),
-      (reply) => (reply.type === 'versions' || reply.type === 'trimmed' ? reply : undefined),
+      (reply) => (['versions', 'trimmed', 'assigned'].includes(reply.type) ? reply : undefined),
       (reply) => {
-        if (reply !== undefined) this.pullsAnswered++;
-        if (reply?.type === 'versions') this.#applyVersions(reply);
+        if (reply?.type === 'assigned') return this.#assign(reply);
+        // The feed may have moved on since the pull was sent, so only the next response counts.
+        if (this.#feed.isRunning) this.#feed.stop();
+        else if (reply?.type === 'versions') this.#applyVersions(reply);
         else if (reply?.type === 'trimmed') this.#restartEmpty(reply);
         this.#pull();
       },
-      { timeoutTicks: PULL_TICKS },
+      this.#feed.isRunning ? undefined : { timeoutTicks: PULL_TICKS },
     );
+  }
+
+  #assign(assignment: MessageOf<'assigned'>): void {
+    const { calls, leader } = this.#client;
+    const server = this.id as ServerId;
+    this.#feed.assign(assignment);
+    this.#proxy.assign(assignment);
+    this.#logServer.deleteBefore(assignment.sealed);
+    if (!this.#feed.isBehind) this.pullsAnswered++;
+    if (this.#isReceiving)
+      this.#outbox.send(leader.node, { type: 'receiving', request: 0, server }, true);
+    this.#isReceiving = false;
+    calls.later(this.#nowTicks, () => this.#pull(), REPORT_TICKS);
   }
 
   /** On a slow link, the response to a pull can take longer than any timeout to arrive. */
   #progress(node: NodeId): void {
     this.#client.calls.progress(this.#nowTicks, node);
-    if (node !== this.#client.leader.node) return;
+    if (node !== this.#client.leader.node && !this.#feed.awaits(node)) return;
+    this.#isReceiving ||= this.#feed.awaits(node);
     this.pullsAnswered++;
     this.#reads.acknowledgeQueued(this.#nowTicks);
   }
 
-  #applyVersions({ after, upTo, timeMs, entries }: MessageOf<'versions'>): void {
+  #applyVersions({ after, upTo, timeMs, entries }: MessageOf<'versions' | 'feed'>): void {
+    this.pullsAnswered++;
     assert(after === this.applied, 'a pull response must continue from the applied version');
     const batch = this.#batch;
     batch.clear();
@@ -348,6 +390,7 @@ class Storage implements SupervisedServer {
    * the map still counts on the server, its store has lost writes but may hold the last copy of others.
    */
   #restartEmpty({ version, isMissed }: MessageOf<'trimmed'>): void {
+    this.pullsAnswered++;
     if (version < this.applied) throw new DivergenceError();
     this.#environment.trace?.({ type: 'storage.trimmed', version });
     if (isMissed) throw lostWrites();
@@ -413,7 +456,11 @@ class Storage implements SupervisedServer {
       this.#reads.rangeWatches.watch(this.#nowTicks, from, message);
     else if (message.type === 'unwatch') this.#reads.rangeWatches.unwatch(from, message.request);
     else if (message.type === 'hold') this.#holds.handle(this.#nowTicks, from, message);
-    else if (message.type === 'measure') {
+    else if (message.type === 'begin' || message.type === 'propose')
+      this.#proxy.handle(from, message);
+    else if (message.type === 'store') this.#logServer.store(from, message);
+    else if (message.type === 'fetch') this.#logServer.fetch(from, message);
+    else if (message.type === 'measure' || message.type === 'probe') {
       const text = JSON.stringify(this.metrics);
       this.#outbox.send(from, { type: 'view', request: message.request, text });
     } else this.#client.receive(this.#nowTicks, from, message);

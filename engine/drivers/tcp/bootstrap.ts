@@ -3,12 +3,16 @@
 import { randomInt } from 'node:crypto';
 import { FerrisError } from '../../base/errors.ts';
 import { emptyIdentity } from '../../distributed/identity/gate.ts';
-import { type Identity, ownEntry } from '../../distributed/identity/roster.ts';
+import {
+  FOUNDER_STORAGE_OFFSET,
+  type Identity,
+  ownEntry,
+} from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import { discover, requestNodeId } from './discovery.ts';
 import { PROTOCOL } from './greeting.ts';
 import { legacyMembers } from './legacy.ts';
-import { FOUNDER_STORAGE_OFFSET, FOUNDERS_MAX } from './node-ids.ts';
+import { FOUNDERS_MAX } from './node-ids.ts';
 import type { ServerState } from './server-file.ts';
 
 /** A seeded generator would give a disk ID only the 32 bits of its seed. */

@@ -13,8 +13,6 @@ import { randomInt } from 'node:crypto';
 import type { NodeId } from '../../env/program.ts';
 import type { NodeKind } from './greeting.ts';
 
-/** The storage server of founding coordinator N has the ID N + 10. */
-export const FOUNDER_STORAGE_OFFSET = 10;
 export const FOUNDERS_MAX = 9;
 export const CLIENT_ID_MIN: NodeId = 32_768;
 

@@ -28,6 +28,7 @@ import { FIRST_CLIENT } from '../cluster-world.ts';
 import type { NetworkOptions } from '../link.ts';
 import { type ClientView, databaseClient, type SqlLayer } from '../workload/client-program.ts';
 import { World, type WorldOptions } from '../world.ts';
+import { withStoredWrites } from './stored-writes.ts';
 
 export interface DatabaseSetup {
   /** Default 3. */
@@ -118,6 +119,7 @@ export function databaseWorld(
   return new World({
     describe: nameDatabaseMessage,
     ...setup,
+    ...(setup.trace && { trace: withStoredWrites(setup.trace) }),
     nodes: [
       ...ids.coordinators.map((id) => ({ id, program: wrap(coordinatorProgram, id) })),
       ...ids.storage.map((id) => ({ id, program: wrap(storageProgram, id) })),

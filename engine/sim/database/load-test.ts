@@ -6,8 +6,8 @@
 //     test.measure(200).perSecond
 //
 // Every server runs a storage server, and the first three also run a coordinator on the same
-// processor. The ranges are placed in advance, one on each group of three servers, which is the
-// balance that the controller approaches over time. Clients have unlimited CPU time.
+// processor. The ranges are placed in advance, one on each group of three servers that may hold
+// ranges, so the controller's balancing is not measured. Clients have unlimited CPU time.
 
 import { assert } from '../../base/assert.ts';
 import { utf8 } from '../../base/bytes.ts';
@@ -21,7 +21,13 @@ import { FIRST_CLIENT } from '../cluster-world.ts';
 import { type Cost, type Prices, Processor, SERVER_PRICES } from '../processor.ts';
 import { LOAD_KEYS, loadClient, loadKey, type Workload } from '../workload/load-client.ts';
 import type { World } from '../world.ts';
-import { type DatabaseSetup, databaseNodes, databaseWorld, programOf } from './database-world.ts';
+import {
+  type DatabaseSetup,
+  databaseNodes,
+  databaseWorld,
+  FIRST_STORAGE,
+  programOf,
+} from './database-world.ts';
 
 export interface LoadTestOptions {
   /** A multiple of three. */
@@ -85,7 +91,11 @@ export class LoadTest {
       wrap: (program, node) => (node > FIRST_CLIENT ? user : program),
     });
     this.world.run(STARTUP_TICKS);
-    this.#placeRanges(storage);
+    const leader = coordinators.find((node) => this.#roleOf(node) === 'leader') as NodeId;
+    const { raft, handler } = programOf<CoordinatorView>(this.world, leader) ?? {};
+    const proxies = (raft && handler?.view(raft)?.commitProxies) ?? [];
+    const areVotersReserved = proxies.length > 0 && !proxies.includes(FIRST_STORAGE);
+    this.#placeRanges(storage.slice(areVotersReserved ? coordinators.length : 0));
   }
 
   /** Sets the number of concurrent transactions, which the clients share equally. */

@@ -49,7 +49,8 @@ export class LabServers {
     const window = transactionMsMax ? { windowTicks: transactionMsMax * TICKS_PER_MS } : {};
     this.#deployment = new Deployment({
       seed: SEED,
-      coordinator: window,
+      // Share links replay these runs, and grouping would reorder their events.
+      coordinator: { ...window, groupsAppends: false },
       server: window,
       sql: sqlLayer({ ...SQL_OPTIONS, env }),
       describe: this.observer.describe,

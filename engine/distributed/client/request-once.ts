@@ -1,0 +1,24 @@
+// A request with a single attempt, for a caller that has another way to proceed if it fails.
+
+import type { NodeId } from '../../env/program.ts';
+import type { DatabaseMessage } from '../messages.ts';
+import type { Call } from './calls.ts';
+import type { ClientContext, Done } from './context.ts';
+
+/** `done` receives the response or refusal, or undefined after a timeout or a lost connection. */
+export function requestOnce(
+  { calls, nowTicks }: ClientContext,
+  node: NodeId,
+  timeoutTicks: number,
+  message: Call['message'],
+  done: Done<DatabaseMessage | undefined>,
+): void {
+  const end = (response?: DatabaseMessage): true => {
+    calls.cancel(request);
+    done(response);
+    return true;
+  };
+  const handlers = { responded: end, refused: end, unreachable: end, giveUp: end };
+  const call = { message, to: () => node, ...handlers };
+  const request = calls.start(nowTicks, timeoutTicks, call, { timeoutTicks });
+}

@@ -1,0 +1,100 @@
+// The forms that the writes of a batch of commits take on their way to the storage servers.
+//
+//     on log servers     put a=100 | put b=250, put c=7 | add d 1      whole commits
+//     in the log         put a     | put b,     put c   | put d        enough to decide them
+//     as applied         put a=100,                       add d 1      those that committed
+
+import { concatBytes, copyOf } from '../base/bytes.ts';
+import { putU32 } from '../base/little-endian.ts';
+import { Batch, BatchHeader, entryCountOf, walkBatch } from '../lsm/batch.ts';
+import { KIND_DELETE_RANGE, KIND_EXPIRING } from '../lsm/entry.ts';
+import { expiresMsOf, writeExpiry } from '../lsm/expiry.ts';
+import { fillIn } from '../txn/versionstamp.ts';
+import { ByteReader, ByteWriter } from '../wire/byte-cursor.ts';
+import { list, shortBytes, struct, varint } from '../wire/fields.ts';
+import type { StoredWrites, TailWrites } from './coordinator/tail.ts';
+import type { BatchId, Commit, Version } from './records.ts';
+
+type CommitWrites = Pick<Commit, 'writes' | 'stamps' | 'openEnded'>;
+
+const CONTENTS = list<CommitWrites>(
+  struct({ stamps: list(varint, varint), openEnded: list(varint, varint), writes: shortBytes }),
+);
+const NO_VALUE = new Uint8Array(0);
+const scratch = new ByteWriter();
+
+export function batchName({ epoch, number }: BatchId): string {
+  return `${epoch}.${number}`;
+}
+
+/** Encodes the part of a batch that log servers hold. */
+export function encodeContents(commits: readonly Commit[]): Uint8Array {
+  scratch.clear();
+  CONTENTS.write(scratch, commits);
+  return scratch.take();
+}
+
+/** Returns a commit with the same keys and expiry times, which is all that coordinators need. */
+export function withoutValues(commit: Commit): Commit {
+  const { writes } = commit;
+  const keys = new Batch(64);
+  const stamps: number[] = [];
+  let entryAt = BatchHeader.size;
+  walkBatch(writes, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
+    const key = writes.subarray(keyAt, keyEnd);
+    for (const at of commit.stamps)
+      if (at >= keyAt && at < keyEnd) stamps.push(at - entryAt + keys.size);
+    if (kind === KIND_DELETE_RANGE) keys.deleteRange(key, writes.subarray(valueAt, valueEnd));
+    else if (kind === KIND_EXPIRING)
+      keys.putExpiring(key, NO_VALUE, expiresMsOf(writes.subarray(valueAt)));
+    else keys.put(key, NO_VALUE);
+    entryAt = valueEnd;
+  });
+  return { ...commit, stamps, writes: keys.bytes };
+}
+
+/** Returns the writes with their versionstamps filled in and their expiry times made absolute. */
+export function resolveWrites(
+  { writes, stamps, openEnded }: CommitWrites,
+  version: Version,
+  position: number,
+  timeMs: number,
+): TailWrites {
+  const expiring: number[] = [];
+  walkBatch(writes, (kind, _keyAt, _keyEnd, valueAt) => {
+    if (kind === KIND_EXPIRING) expiring.push(valueAt);
+  });
+  if (stamps.length === 0 && expiring.length === 0) return { batch: writes, openEnded };
+  const batch = copyOf(writes);
+  fillIn(batch, stamps, version, position);
+  for (const at of expiring) writeExpiry(batch, at, timeMs + expiresMsOf(batch.subarray(at)));
+  return { batch, openEnded };
+}
+
+/** Returns what a batch from `encodeContents` has written at `version`. */
+export function resolveContents(
+  contents: Uint8Array,
+  version: Version,
+  { timeMs, skipped }: Pick<StoredWrites, 'timeMs' | 'skipped'>,
+): TailWrites {
+  const isSkipped = new Set(skipped);
+  const resolved = CONTENTS.read(new ByteReader(contents)).map((commit, position) =>
+    resolveWrites(commit, version, position, timeMs),
+  );
+  return concatWrites(resolved.filter((_, position) => !isSkipped.has(position)));
+}
+
+/** Joins the writes of several commits, in order. */
+export function concatWrites(parts: readonly TailWrites[]): TailWrites {
+  if (parts.length === 1) return parts[0] as TailWrites;
+  const entries = parts.map(({ batch }) => batch.subarray(BatchHeader.size));
+  const batch = concatBytes(new Uint8Array(BatchHeader.size), ...entries);
+  const openEnded: number[] = [];
+  let count = 0;
+  for (const part of parts) {
+    for (const index of part.openEnded) openEnded.push(count + index);
+    count += entryCountOf(part.batch);
+  }
+  putU32(batch, BatchHeader.at.count, count);
+  return { batch, openEnded };
+}
