@@ -7,7 +7,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Client, type Cluster, startEtcd, startFerrisdb, waitForLeader } from './peers.ts';
+import {
+  type Client,
+  type Cluster,
+  newKey,
+  startEtcd,
+  startFerrisdb,
+  waitForLeader,
+} from './peers.ts';
 
 const METHOD = { rounds: 3, seconds: 4, keys: 10_000, valueBytes: 100, probeIntervalMs: 20 };
 const KILLS = 15;
@@ -23,10 +30,7 @@ const get: Operation = async (client, key) => {
   if ((await client.get(key)) !== expectedValue(key)) throw new Error(`wrong value for ${key}`);
 };
 
-let newKeys = 0;
-/** Ignores the given key. Multiplying by an odd number scatters the keys without repeating one. */
-const putNew: Operation = (client) =>
-  put(client, `new/${(Math.imul(++newKeys, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0')}`);
+const putNew: Operation = (client) => put(client, newKey());
 
 const WORKLOADS = [
   { name: 'Writes', operation: put, inFlight: 1 },

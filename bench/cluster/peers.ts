@@ -28,6 +28,13 @@ const IDS = [1, 2, 3];
 /** The unit of CPU times in /proc. */
 const CLOCK_TICK_MICROS = 10_000;
 
+let newKeys = 0;
+
+/** Multiplying by an odd number scatters the keys without repeating one. */
+export function newKey(): string {
+  return `new/${(Math.imul(++newKeys, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0')}`;
+}
+
 class Servers {
   readonly #running = new Map<number, ChildProcess>();
   readonly #program: string;
@@ -51,35 +58,42 @@ class Servers {
 
   /** The user and system CPU time of all servers. */
   get cpuMicros(): number {
-    let ticks = 0;
-    for (const { pid } of this.#running.values()) {
-      const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-      const [user, system] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12);
-      ticks += Number(user) + Number(system);
-    }
-    return ticks * CLOCK_TICK_MICROS;
+    return [...this.#running.keys()].reduce((sum, id) => sum + this.cpuMicrosOf(id), 0);
+  }
+
+  cpuMicrosOf(id: number): number {
+    const stat = readFileSync(`/proc/${this.#running.get(id)?.pid}/stat`, 'utf8');
+    const [user, system] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12);
+    return (Number(user) + Number(system)) * CLOCK_TICK_MICROS;
   }
 
   async close(): Promise<void> {
-    await Promise.all(IDS.map((id) => this.stop(id, 'SIGKILL')));
+    await Promise.all([...this.#running.keys()].map((id) => this.stop(id, 'SIGKILL')));
   }
 }
 
-export async function startFerrisdb(directory: string): Promise<Cluster> {
-  const main = join(import.meta.dirname, '../../cli/main.ts');
-  const addresses = (await freePorts(IDS.length)).map((port) => `127.0.0.1:${port}`).sort();
+/** Starts three founders. `servers.start` adds the others, up to `size`. */
+export async function startFerrisdb(
+  directory: string,
+  size = IDS.length,
+  checkout = join(import.meta.dirname, '../..'),
+): Promise<Cluster & { readonly addresses: readonly string[] }> {
+  const main = join(checkout, 'cli/main.ts');
+  const addresses = (await freePorts(size)).map((port) => `127.0.0.1:${port}`).sort();
+  const founders = addresses.slice(0, IDS.length);
   return {
     name: 'FerrisDB',
+    addresses,
     servers: new Servers(process.execPath, (id) => [
       main,
       'serve',
       join(directory, `${id}`),
       `--listen=${addresses[id - 1]}`,
-      `--cluster=${addresses.join()}`,
+      `--cluster=${founders.join()}`,
     ]),
     async leader() {
-      for (const address of addresses) await (await connect(address)).close();
-      const db = await connect(addresses);
+      for (const address of founders) await (await connect(address)).close();
+      const db = await connect(founders);
       return (await db.status().finally(() => db.close())).leader;
     },
     connect: (id) => connect(addresses[id - 1] as string, { encoding: 'utf8' }),

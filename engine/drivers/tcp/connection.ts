@@ -59,7 +59,8 @@ export class Connection {
   #ticks = 0;
   #silentTicks = 0;
   #reason: Error | undefined;
-  #isCorked = false;
+  /** The frames that the next system call will send. */
+  #unwritten: Uint8Array[] = [];
   #isReceiptScheduled = false;
 
   /** @param address the dialed address of an outgoing connection */
@@ -109,33 +110,30 @@ export class Connection {
   /** Closes the connection after the buffered frames are sent, or after a timeout. */
   close(): void {
     this.#multiplexer.flush();
+    this.#flush();
     this.#socket.end();
     setTimeout(() => this.#socket.destroy(), CLOSE_TIMEOUT_MS).unref();
   }
 
   #write(from: NodeId, to: NodeId, ...parts: Uint8Array[]): void {
-    if (this.#socket.destroyed || this.#socket.writableEnded) return;
-    this.#cork();
+    // The next tick follows all the steps that the programs of this process can take at once.
+    if (this.#unwritten.length === 0) process.nextTick(() => this.#flush());
     const length = parts.reduce((sum, part) => sum + part.length, 0);
-    this.#socket.write(frameHeader(from, to, length));
-    for (const part of parts) this.#socket.write(part);
+    this.#unwritten.push(frameHeader(from, to, length), ...parts);
+    if (length >= FRAGMENT_BYTES) this.#flush();
+  }
+
+  #flush(): void {
+    const frames = this.#unwritten;
+    this.#unwritten = [];
+    if (frames.length === 0 || this.#socket.destroyed || this.#socket.writableEnded) return;
+    this.#socket.write(Buffer.concat(frames));
     this.#limitBuffer();
   }
 
   #limitBuffer(): void {
     if (this.#socket.writableLength + this.#multiplexer.queuedBytes <= BUFFER_BYTES_MAX) return;
     this.#abort(`the peer is too slow: over ${BUFFER_BYTES_MAX} bytes are waiting to be sent`);
-  }
-
-  /** Combines the messages of one step of a program into one system call. */
-  #cork(): void {
-    if (this.#isCorked) return;
-    this.#isCorked = true;
-    this.#socket.cork();
-    queueMicrotask(() => {
-      this.#isCorked = false;
-      this.#socket.uncork();
-    });
   }
 
   /** Acknowledges all the reads of one event-loop tick with one receipt. */

@@ -7,6 +7,7 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import { layout, u16, u32, viewOf } from '../../base/layout.ts';
+import { putU32 } from '../../base/little-endian.ts';
 import type { NodeId } from '../../env/program.ts';
 
 export const FrameHeader = layout('frame', {
@@ -21,7 +22,9 @@ export const FRAME_BYTES_MAX = 64 << 20;
 /** Encodes only the header, so that a large message can be written after it without a copy. */
 export function frameHeader(from: NodeId, to: NodeId, length: number): Uint8Array {
   const header = new Uint8Array(FrameHeader.size);
-  FrameHeader.write(viewOf(header), 0, { from, to, length });
+  // A DataView would move the array out of V8's heap, which costs more than sending it.
+  putU32(header, FrameHeader.at.length, length);
+  putU32(header, FrameHeader.at.from, from | (to << 16));
   return header;
 }
 
