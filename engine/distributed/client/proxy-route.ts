@@ -20,16 +20,21 @@ import { requestOnce } from './request-once.ts';
 
 /** A larger commit gains nothing from batching, and would delay the commits behind it. */
 const PROXIED_BYTES_MAX = 64 << 10;
-/** A proxy has this many timeouts, 1 s by default, which covers its own wait for the leader. */
-const ATTEMPT_TIMEOUTS = 4;
-/** A proxy that has not responded is avoided for this many timeouts: 5 s by default. */
-const AVOID_TIMEOUTS = 20;
+/**
+ * A proxy has this many timeouts, 2 s by default, which covers its own wait for the leader. With a
+ * short wait, an overload would send all clients to the leader, and so get worse.
+ */
+const ATTEMPT_TIMEOUTS = 8;
+/** A silent proxy is avoided for one timeout, and for twice as long after each further failure. */
+const AVOID_DOUBLINGS_MAX = 7;
 
 export class ProxyRoute {
   readonly #client: LeaderContext;
   /** The proxy in use, or 0 for none. */
   #node: NodeId = 0;
   #isProbing = false;
+  /** The timeouts since a proxy last responded to a commit. */
+  #failures = 0;
   #avoided = { node: 0, untilTicks: 0 };
 
   constructor(client: LeaderContext) {
@@ -68,10 +73,9 @@ export class ProxyRoute {
     const ticks = Math.min(ATTEMPT_TIMEOUTS * timeoutTicks, Math.ceil(totalTimeoutTicks / 4));
     requestOnce(client, node, ticks, message, (response) => {
       const result = response && parse(response);
+      if (response?.type === 'decided') this.#failures = 0;
       if (result !== undefined) return done(result);
-      if (this.#node === node) this.#node = 0;
-      if (response === undefined)
-        this.#avoided = { node, untilTicks: client.nowTicks + AVOID_TIMEOUTS * timeoutTicks };
+      this.#leave(node, response === undefined);
       const wasRejected =
         client.deliversAtMostOnce && response?.type === 'refused' && response.reason === 'busy';
       const ended: LeaderDone<T> = (result, hadNoEffect) =>
@@ -79,5 +83,14 @@ export class ProxyRoute {
       const leftTicks = totalTimeoutTicks - Math.min(ticks, client.nowTicks - startTicks);
       new LeaderRequest(client, message, parse, ended).start(leftTicks, options);
     });
+  }
+
+  #leave(node: NodeId, isSilent: boolean): void {
+    if (this.#node !== node) return;
+    this.#node = 0;
+    if (!isSilent) return;
+    const { nowTicks, timeoutTicks } = this.#client;
+    const timeouts = 2 ** Math.min(this.#failures++, AVOID_DOUBLINGS_MAX);
+    this.#avoided = { node, untilTicks: nowTicks + timeouts * timeoutTicks };
   }
 }

@@ -5,14 +5,17 @@ import type { DatabaseMessage } from '../messages.ts';
 import type { Call } from './calls.ts';
 import type { ClientContext, Done } from './context.ts';
 
-/** `done` receives the response or refusal, or undefined after a timeout or a lost connection. */
+/**
+ * `done` receives the response or refusal, or undefined after a timeout or a lost connection. Until
+ * then, the returned function ends the request as if it had timed out.
+ */
 export function requestOnce(
   { calls, nowTicks }: ClientContext,
   node: NodeId,
   timeoutTicks: number,
   message: Call['message'],
   done: Done<DatabaseMessage | undefined>,
-): void {
+): () => void {
   const end = (response?: DatabaseMessage): true => {
     calls.cancel(request);
     done(response);
@@ -21,4 +24,5 @@ export function requestOnce(
   const handlers = { responded: end, refused: end, unreachable: end, giveUp: end };
   const call = { message, to: () => node, ...handlers };
   const request = calls.start(nowTicks, timeoutTicks, call, { timeoutTicks });
+  return end;
 }

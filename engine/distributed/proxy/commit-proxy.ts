@@ -43,8 +43,8 @@ const BATCH_BYTES = 512 << 10;
 const BATCH_COMMITS_MAX = 1_000;
 /** Commits are refused while this much is queued. */
 const QUEUE_BYTES_MAX = 8 << 20;
-/** The wait for the leader's decision, in timeouts: 500 ms by default. */
-const PROPOSE_TIMEOUTS = 2;
+/** The wait for the leader's decision, in timeouts: 1.5 s by default. */
+const PROPOSE_TIMEOUTS = 6;
 /** A log server that has failed is avoided until the leader would have noticed: 4 s by default. */
 const AVOID_TIMEOUTS = 16;
 
@@ -59,6 +59,7 @@ export class CommitProxy {
   readonly #queue: QueuedCommit[] = [];
   #queueBytes = 0;
   #isInFlight = false;
+  #proposal: { readonly leader: NodeId; abandon(): void } | undefined;
   #epoch: Version | undefined;
   #isOpening = false;
   #batchCount = 0;
@@ -85,6 +86,7 @@ export class CommitProxy {
     this.#proxies = proxies;
     this.#logServers = logServers;
     this.#basis = Math.max(this.#basis, version);
+    if (this.#proposal?.leader !== this.#client.leader.node) this.#proposal?.abandon();
     if (logServers.length === 0 || this.#epoch !== undefined || this.#isOpening) return;
     this.#isOpening = true;
     this.#client.propose({ type: 'open' }, (decision) => {
@@ -171,13 +173,16 @@ export class CommitProxy {
     const commits = requests.map(({ commit }) => (stored ? withoutValues(commit) : commit));
     const record = encodeRecord({ type: 'batch', stored, commits });
     const message: Call['message'] = (request) => ({ type: 'propose', request, record });
-    requestOnce(this.#client, leader.node, PROPOSE_TIMEOUTS * timeoutTicks, message, (response) => {
+    const ticks = PROPOSE_TIMEOUTS * timeoutTicks;
+    const abandon = requestOnce(this.#client, leader.node, ticks, message, (response) => {
+      this.#proposal = undefined;
       if (response?.type === 'batch decided') this.#relay(requests, response);
       // The entry had no effect, because the log servers may have deleted the batch (rule 33).
       else if (response?.type === 'decided' && stored) this.#propose(requests, undefined, true);
       else if (response?.type === 'refused' && !isResent) this.#fail(requests, response.reason);
       else this.#fail(requests, 'not leader');
     });
+    this.#proposal = { leader: leader.node, abandon };
   }
 
   #relay(requests: readonly Request[], { version, skipped }: MessageOf<'batch decided'>): void {

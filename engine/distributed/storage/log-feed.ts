@@ -23,6 +23,8 @@ interface Host {
 }
 
 const ASSIGNMENT_TICKS = 1_000 * TICKS_PER_MS;
+/** A server without replicas serves no reads, so it need not see every version at once. */
+const IDLE_PAUSE_TICKS = 80 * TICKS_PER_MS;
 const AVOID_TICKS = 5_000 * TICKS_PER_MS;
 
 export class LogFeed {
@@ -78,8 +80,7 @@ export class LogFeed {
     const { calls, nowTicks, pauseTicks } = this.#client;
     const server = this.#host.id();
     const after = this.#host.applied();
-    // A server without replicas serves no reads, so it need not see every version at once.
-    const atTicks = nowTicks + (this.#host.replicas.all.length === 0 ? pauseTicks : 0);
+    const atTicks = nowTicks + (this.#host.replicas.all.length === 0 ? IDLE_PAUSE_TICKS : 0);
     this.#request = calls.start(atTicks, Number.POSITIVE_INFINITY, {
       isUrgent: true,
       message: (request) => {
