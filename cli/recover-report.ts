@@ -64,6 +64,7 @@ function lossesOf(result: RecoveryResult): string[] {
     ...result.modifiedRanges.map(
       (range) => `${keysOf(range)} come from a store that was modified offline, and may be wrong.`,
     ),
+    ...batchLosses(result),
   ];
   if (newestVersion > version)
     losses.push(
@@ -74,6 +75,16 @@ function lossesOf(result: RecoveryResult): string[] {
       `A storage server contradicts the end of the log, so the backup omits ${counted(discardedTransactions, 'logged transaction')}.`,
     );
   return losses;
+}
+
+function batchLosses({ missingBatches }: RecoveryResult): string[] {
+  const [first] = missingBatches;
+  if (first === undefined) return [];
+  const nodes = new Set(missingBatches.flatMap(({ logServers }) => logServers));
+  const names = [...nodes].sort((a, b) => a - b).join(', ');
+  return [
+    `The commits of ${counted(missingBatches.length, 'batch', 'batches')}, starting at version ${first.version}, are missing: their values were on log servers, and none of these directories has them. Add any surviving directory of storage servers ${names}.`,
+  ];
 }
 
 function keysOf({ start, end }: Range): string {

@@ -29,7 +29,7 @@ interface Options {
 
 export function recoverCommand(answer: Answer): Command {
   return new Command('ferrisdb recover')
-    .argument('<dir...>', 'the directory of every surviving server')
+    .argument('<dir...>', 'the directory of every surviving server, including the log servers')
     .description(DESCRIPTION)
     .requiredOption('--output <file>', 'the backup file to write')
     .option('--force', 'replace the file')

@@ -3,8 +3,9 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { markDiverged } from '../../engine/distributed/storage/divergence.ts';
+import { numbersOf } from '../../engine/replication/file-names.ts';
 import { FIRST_STORAGE } from '../../engine/sim/database/database-world.ts';
 import { TestCluster } from '../unit/engine/distributed/test-cluster.ts';
 import { scratch } from './ferrisdb.ts';
@@ -13,14 +14,27 @@ import { cli } from './in-process.ts';
 /** Frequent snapshots keep the log from reaching back to the empty database. */
 const COMPACTING = { snapshotEntries: 5, snapshotBytesMin: 0 };
 
+/** Patterns of file names. */
+interface FileFaults {
+  readonly lost?: RegExp;
+  readonly damaged?: RegExp;
+}
+
 /** Copies the disks of these nodes into server directories, and recovers from them. */
-async function recover({ world }: TestCluster, nodes: readonly number[]) {
+async function recover(
+  { world }: TestCluster,
+  nodes: readonly number[],
+  { lost, damaged }: FileFaults = {},
+) {
   const root = scratch();
   for (const node of nodes) {
     const { disk } = world.node(node);
     const directory = join(root, `${node}`, node < FIRST_STORAGE ? 'coordinator' : 'storage');
     mkdirSync(directory, { recursive: true });
-    for (const name of disk.list()) writeFileSync(join(directory, name), disk.bytesOf(name));
+    for (const name of disk.list().filter((name) => !lost?.test(name))) {
+      const bytes = disk.bytesOf(name).slice();
+      writeFileSync(join(directory, name), damaged?.test(name) ? bytes.fill(0xff, 70, 90) : bytes);
+    }
   }
   const words = ['recover', ...nodes.map(String), '--output', 'rescued.backup', '--json'];
   const { status, stdout, stderr } = await cli(words, { cwd: root });
@@ -29,7 +43,7 @@ async function recover({ world }: TestCluster, nodes: readonly number[]) {
   const scanned = (await cli(['restored', 'scan'], { cwd: root })).stdout;
   // The simulated client appends " #" and a transaction ID to each value.
   const rows = [...scanned.matchAll(/^(.*)\t(.*) #/gm)].map(([, key, value]) => [key, value]);
-  return { status, report: JSON.parse(stdout), data: Object.fromEntries(rows) };
+  return { root, status, report: JSON.parse(stdout), data: Object.fromEntries(rows) };
 }
 
 function put(cluster: TestCluster, entries: Record<string, string>): void {
@@ -44,8 +58,8 @@ function compactLog(cluster: TestCluster): void {
 }
 
 /** Five storage servers: the keys before "m" are on 11, 12 and 13, and the rest on 13, 14 and 15. */
-function splitCluster(): TestCluster {
-  const cluster = new TestCluster({ storage: 5, coordinator: COMPACTING });
+function splitCluster(coordinator: Partial<typeof COMPACTING> = COMPACTING): TestCluster {
+  const cluster = new TestCluster({ storage: 5, coordinator });
   cluster.call({ admin: 'split', at: 'm' });
   for (const [index, key, wanted] of [
     [0, 'a', [11, 12, 13]],
@@ -151,4 +165,121 @@ test('a store that has diverged from the log is used either alone or not at all'
   const mixed = await recover(cluster, [cluster.leader, 11, 12]);
   expect(mixed.data).toEqual({ a: 'in the log' });
   expect(mixed.report.sources).toContainEqual(unused(join('11', 'storage')));
+});
+
+describe('with log servers', () => {
+  const NO_BATCHES = { lost: /\.val$/ };
+  /** Without a snapshot, the log has the keys of every batch. */
+  const UNCOMPACTED = {};
+
+  /** Sets the commit path, and waits until the client's commits take it. */
+  function withLogServers(cluster: TestCluster): TestCluster {
+    cluster.call({ admin: 'path', path: 'log-servers' });
+    cluster.until(() => {
+      cluster.call({ run: 'delete', key: 'filler' });
+      return cluster.state.tail.stored.length > 0;
+    });
+    cluster.run(300);
+    return cluster;
+  }
+
+  /** Server 15 stops following the log, but remains a log server. */
+  function holdBack15({ world }: TestCluster): void {
+    for (const from of [1, 2, 3]) world.act({ do: 'sever', from, to: 15 });
+  }
+
+  /** Writes to the first range until a snapshot, if there is any, covers the earlier entries. */
+  function writeFirstRange(cluster: TestCluster): void {
+    for (let i = 0; i < 12; i++) cluster.call({ run: 'delete', key: 'filler'.repeat(100) });
+    put(cluster, { a: 'new' });
+    expect(cluster.state.tail.stored.length).toBeGreaterThan(12);
+    cluster.run(50);
+  }
+
+  describe.each([
+    ['in the log', UNCOMPACTED],
+    ['in a snapshot', COMPACTING],
+  ])('a batch that is named %s', (_, options) => {
+    test('rolls a store forward, or is reported as missing', async () => {
+      const cluster = withLogServers(splitCluster(options));
+      holdBack15(cluster);
+      put(cluster, { z: 'new' });
+      const { version, stored } = cluster.state.tail.stored.at(-1)!;
+      writeFirstRange(cluster);
+      const snapshots = numbersOf('snapshot', cluster.world.node(cluster.leader).disk.list());
+      expect(snapshots.some((index) => index >= version)).toBe(options === COMPACTING);
+      const survivors = [cluster.leader, 11, 12, 15];
+      expect(await recover(cluster, survivors)).toMatchObject({
+        status: 0,
+        report: { missingBatches: [] },
+        data: { a: 'new', z: 'new' },
+      });
+      expect(await recover(cluster, survivors, NO_BATCHES)).toMatchObject({
+        status: 1,
+        report: {
+          staleRanges: [{ start: 'm', end: null, version: version - 1 }],
+          missingBatches: [{ version, logServers: stored.logServers }],
+        },
+        data: { a: 'new', z: 'old' },
+      });
+    });
+
+    test('is not needed for the ranges that it did not write', async () => {
+      const cluster = withLogServers(splitCluster(options));
+      holdBack15(cluster);
+      writeFirstRange(cluster);
+      expect(await recover(cluster, [cluster.leader, 11, 15], NO_BATCHES)).toMatchObject({
+        status: 0,
+        report: { missingBatches: [] },
+        data: { a: 'new', z: 'old' },
+      });
+    });
+  });
+
+  test('the batches beside an unreadable store are used, without their aborted commits', async () => {
+    const cluster = withLogServers(new TestCluster());
+    cluster.call({ run: 'open', accounts: 4, amount: 100 });
+    for (let i = 0; i < 6; i++) cluster.send({ run: 'transfer', from: i % 3, to: 3, amount: 1 });
+    cluster.run(2_000);
+    expect(cluster.messages('batch decided').some(({ skipped }) => skipped.length > 0)).toBe(true);
+    const { status, report, data } = await recover(cluster, [cluster.leader, 11], {
+      damaged: /\.wal$/,
+    });
+    expect(report.sources[1].version).toBeNull();
+    expect(Object.values(data)).toEqual(['98', '98', '98', '106']);
+    expect(status).toBe(0);
+  });
+
+  test('a log with a gap does not rebuild a range from the empty database', async () => {
+    const cluster = withLogServers(splitCluster(UNCOMPACTED));
+    put(cluster, { a: 'new', z: 'new' });
+    cluster.run(300);
+    const { status, report, data } = await recover(cluster, [cluster.leader, 11], NO_BATCHES);
+    expect(report.missingRanges).toEqual([{ start: 'm', end: null }]);
+    expect(data).toEqual({ a: 'new' });
+    expect(status).toBe(1);
+  });
+
+  test('a log alone yields the commits before its first gap, and names the log servers', async () => {
+    const cluster = new TestCluster();
+    put(cluster, { a: 'in the log' });
+    put(withLogServers(cluster), { a: 'on log servers' });
+    const { root, status, data } = await recover(cluster, [1]);
+    expect({ status, data }).toEqual({ status: 1, data: { a: 'in the log' } });
+    const { stdout } = await cli(['recover', '1', '--output', 'again'], { cwd: root });
+    expect(stdout).toMatch(/- The commits of 2 batches.* storage servers 11, 12, 13\./);
+  });
+
+  test('a store that has applied a missing batch does not contradict the log', async () => {
+    const cluster = withLogServers(new TestCluster());
+    // Such a large commit goes to the leader, so the log has its value.
+    put(cluster, { a: 'x'.repeat(70_000) });
+    put(cluster, { a: 'on log servers' });
+    cluster.run(20);
+    expect(await recover(cluster, [cluster.leader, 11], NO_BATCHES)).toMatchObject({
+      status: 0,
+      report: { discardedTransactions: 0 },
+      data: { a: 'on log servers' },
+    });
+  });
 });

@@ -1,7 +1,7 @@
 // Chooses the version to recover and the source of each key range.
 //
-// A fragment can be rolled forward if the history continues from its version. It can never be
-// rolled back. With a history from 80 to 100:
+// A fragment can be rolled forward if the history continues from its version, as far as the first
+// gap that wrote to its keys. It can never be rolled back. With a history from 80 to 100:
 //
 //     keys         ''          g           p           t
 //     server a     |--- 95 ----|--- 95 ----|
@@ -15,7 +15,7 @@ import { compareBytes, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Version } from '../records.ts';
 import { contains } from '../storage/range-replicas.ts';
-import type { History } from './history.ts';
+import { commitsBetween, type History, isGapIn } from './history.ts';
 import type { Fragment } from './replica.ts';
 
 export interface PlannedRange extends KeySpan {
@@ -32,29 +32,37 @@ export interface Plan {
 }
 
 export function planRecovery(fragments: readonly Fragment[], history: History): Plan {
-  const reach = ({ version }: Fragment): Version =>
-    version < history.start ? version : Math.max(version, history.end);
-  const canReach = (fragment: Fragment, target: Version): boolean =>
-    fragment.version <= target && target <= reach(fragment);
-
   const newestFirst = fragments.toSorted((a, b) => b.version - a.version);
-  const segments = splitAtBoundaries(fragments).map((span) => ({
-    span,
-    sources: preferUnmodified(newestFirst.filter((fragment) => contains(fragment, span))),
-  }));
+  const segments = splitAtBoundaries(fragments).map((span) => {
+    const usable = preferUnmodified(newestFirst.filter((fragment) => contains(fragment, span)));
+    const sources = usable.map((fragment) => ({
+      fragment,
+      reach: reachOf(fragment, span, history),
+    }));
+    return { span, sources };
+  });
   const surviving = segments.filter(({ sources }) => sources.length > 0);
-  const reachable = new Set(surviving.flatMap(({ sources }) => sources.map(reach)));
+  const reachable = new Set(surviving.flatMap(({ sources }) => sources.map(({ reach }) => reach)));
   const targets = [...reachable].sort((a, b) => b - a);
   const consistent = targets.find((target) =>
-    surviving.every(({ sources }) => sources.some((source) => canReach(source, target))),
+    surviving.every(({ sources }) =>
+      sources.some(({ fragment, reach }) => fragment.version <= target && target <= reach),
+    ),
   );
   const version = consistent ?? targets[0] ?? 0;
 
   const ranges = segments.map(({ span, sources }): PlannedRange => {
-    const source = sources.find((fragment) => fragment.version <= version);
-    return { ...span, source, version: source ? Math.min(version, reach(source)) : 0 };
+    const source = sources.find(({ fragment }) => fragment.version <= version);
+    return { ...span, source: source?.fragment, version: Math.min(version, source?.reach ?? 0) };
   });
   return { version, ranges: joinNeighbors(ranges) };
+}
+
+/** Returns the newest version to which this span of a fragment can be rolled forward. */
+function reachOf({ version }: Fragment, span: KeySpan, history: History): Version {
+  if (version < history.start) return version;
+  const gap = commitsBetween(history, version, history.end).find((commit) => isGapIn(commit, span));
+  return gap === undefined ? Math.max(version, history.end) : gap.version - 1;
 }
 
 /** A store that was modified offline is a last resort, because its errors cannot be located. */
@@ -80,7 +88,7 @@ function joinNeighbors(ranges: readonly PlannedRange[]): PlannedRange[] {
   const joined: PlannedRange[] = [];
   for (const range of ranges) {
     const left = joined.at(-1);
-    if (left && isSameSource(left.source, range.source))
+    if (left?.version === range.version && isSameSource(left.source, range.source))
       joined[joined.length - 1] = { ...left, end: range.end };
     else joined.push(range);
   }

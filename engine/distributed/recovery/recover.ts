@@ -1,8 +1,8 @@
 // Offline recovery of a cluster that has permanently lost the majority of its coordinators.
 //
 //     coordinator directories ──> history (history.ts) ───┐
-//                                                         ├──> plan (plan.ts) ──> backup, report
-//     storage directories ──────> fragments (replica.ts) ─┘
+//                         ┌─────> batches (batches.ts) ───┼──> plan (plan.ts) ──> backup, report
+//     storage directories ┴─────> fragments (replica.ts) ─┘
 //
 // 1. The directories are never modified.
 // 2. Every range that the report does not list as stale, missing or modified is at the same
@@ -11,6 +11,7 @@
 //    acknowledged them. The exception is a log that a storage replica contradicts.
 // 4. A store that has diverged from the log is never mixed with the other directories. It is used
 //    only if no other kind of store is given, and the logs are then ignored.
+// 5. No range is rolled forward across a batch that wrote to it and that no survivor has.
 //
 // Decision 0033 gives the reasons.
 
@@ -19,6 +20,7 @@ import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Clock } from '../../env/clock.ts';
 import type { Files } from '../../env/files.ts';
 import { MemoryFiles } from '../../env/files-memory.ts';
+import type { NodeId } from '../../env/program.ts';
 import type { BackupFile } from '../../lsm/backup.ts';
 import { BackupWriter } from '../../lsm/backup-stream.ts';
 import { BackupTables } from '../../lsm/backup-tables.ts';
@@ -28,8 +30,16 @@ import { useDeflate } from '../../lsm/table/deflate.ts';
 import type { Version } from '../records.ts';
 import { hasDiverged } from '../storage/divergence.ts';
 import { generationsIn } from '../storage/generations.ts';
-import { commitsBetween, type History, mergeHistories, readHistory } from './history.ts';
-import { type Plan, planRecovery } from './plan.ts';
+import { SurvivingBatches } from './batches.ts';
+import {
+  commitsBetween,
+  type History,
+  isGapIn,
+  mergeHistories,
+  readHistory,
+  transactionsBetween,
+} from './history.ts';
+import { type Plan, type PlannedRange, planRecovery } from './plan.ts';
 import { type Fragment, Replica } from './replica.ts';
 
 /** The directory of a stopped coordinator or storage server. */
@@ -46,6 +56,12 @@ export interface SourceReport {
   readonly problems: readonly string[];
 }
 
+interface MissingBatch {
+  readonly version: Version;
+  /** The node IDs of the storage servers that held its values. */
+  readonly logServers: readonly NodeId[];
+}
+
 export interface RecoveryReport {
   /** The version reached, and its cluster time. Any later commit is missing. */
   readonly version: Version;
@@ -58,6 +74,8 @@ export interface RecoveryReport {
   readonly unconfirmedTransactions: number;
   /** Logged transactions that were not applied because a storage replica contradicts the log. */
   readonly discardedTransactions: number;
+  /** The batches of commits that a recovered range lacks and that no directory has, oldest first. */
+  readonly missingBatches: readonly MissingBatch[];
   /** Ranges that are included as of an older version. */
   readonly staleRanges: readonly (KeySpan & { readonly version: Version })[];
   /** Ranges with no readable replica. The backup has no keys in them. */
@@ -85,7 +103,8 @@ export class Recovery {
     const { histories, replicas, sources } = readSurvivors(survivors);
     const logged = mergeHistories(histories);
     const history = reconcile(logged, replicas);
-    const fragments = [...replicas.flatMap(({ fragments }) => fragments), ...initialState(history)];
+    const stored = replicas.flatMap(({ fragments }) => fragments);
+    const fragments = [...stored, ...initialState(history, stored)];
     if (fragments.length === 0) throw nothingToRecover(sources);
 
     this.#plan = planRecovery(fragments, history);
@@ -105,8 +124,9 @@ export class Recovery {
       timeMs: position?.timeMs ?? newest?.source?.replica.timeMs ?? 0,
       newestVersion: Math.max(history.end, ...replicas.map((replica) => replica.version)),
       committedVersion,
-      unconfirmedTransactions: commitsBetween(history, committedVersion, version).length,
-      discardedTransactions: commitsBetween(logged, history.end, logged.end).length,
+      unconfirmedTransactions: transactionsBetween(history, committedVersion, version),
+      discardedTransactions: transactionsBetween(logged, history.end, logged.end),
+      missingBatches: missingBatchesOf(this.#plan, history),
       staleRanges: ranges
         .filter((range) => range.source && range.version < version)
         .map(({ start, end, version }) => ({ start, end, version })),
@@ -142,6 +162,15 @@ function spanOf({ start, end }: KeySpan): KeySpan {
   return { start, end };
 }
 
+function missingBatchesOf({ ranges }: Plan, history: History): MissingBatch[] {
+  return commitsBetween(history, history.start, history.end).flatMap((commit) => {
+    const { version, gap } = commit;
+    const lacksIt = (range: PlannedRange): boolean =>
+      range.source !== undefined && range.version < version && isGapIn(commit, range);
+    return gap && ranges.some(lacksIt) ? [{ version, ...gap }] : [];
+  });
+}
+
 /** Reads every directory. An unreadable one is reported and skipped. */
 function readSurvivors(survivors: readonly Survivor[]): {
   histories: History[];
@@ -152,10 +181,11 @@ function readSurvivors(survivors: readonly Survivor[]): {
   const replicas: Replica[] = [];
   const excluded = ofOtherHistory(survivors);
   const usable = survivors.filter((survivor) => !excluded.includes(survivor));
+  const { batches, failures } = readBatches(usable);
   const sources = usable.flatMap(splitGenerations).map(({ name, role, files }): SourceReport => {
     try {
       if (role === 'coordinator') {
-        const history = readHistory(files);
+        const history = readHistory(files, batches);
         histories.set(name, history);
         return { name, version: history.end, problems: [] };
       }
@@ -175,7 +205,21 @@ function readSurvivors(survivors: readonly Survivor[]): {
       problems: ['not used: a store and the log have diverged'],
     });
   assertOneCluster(histories);
-  return { histories: [...histories.values()], replicas, sources };
+  return { histories: [...histories.values()], replicas, sources: [...sources, ...failures] };
+}
+
+/** A log server's files are independent of the store beside them, which may be unreadable. */
+function readBatches(survivors: readonly Survivor[]) {
+  const batches = new SurvivingBatches();
+  const failures: SourceReport[] = [];
+  for (const { name, files } of survivors.filter(({ role }) => role === 'storage'))
+    try {
+      batches.read(files);
+    } catch (error) {
+      if (!isFerrisError(error)) throw error;
+      failures.push({ name: `${name} (batches)`, version: null, problems: [diagnosisOf(error)] });
+    }
+  return { batches, failures };
 }
 
 /** Rule 4. */
@@ -237,9 +281,15 @@ function reconcile(history: History, replicas: readonly Replica[]): History {
   return { ...history, committed, end: isContradicted ? committed : history.end };
 }
 
-/** A log that was never compacted can rebuild every range from the empty database at version 0. */
-function initialState({ start, founderNonce }: History): Fragment[] {
+/**
+ * A log that was never compacted can rebuild every range from the empty database at version 0. A log
+ * with a gap does so only if no replica survives, because the plan could otherwise take every range
+ * back to the version before the gap.
+ */
+function initialState(history: History, stored: readonly Fragment[]): Fragment[] {
+  const { start, end, founderNonce } = history;
   if (start > 0 || founderNonce === undefined) return [];
+  if (stored.length > 0 && commitsBetween(history, start, end).some(({ gap }) => gap)) return [];
   const replica = new Replica(new MemoryFiles());
   return [{ start: EMPTY_BYTES, end: undefined, version: 0, replica }];
 }

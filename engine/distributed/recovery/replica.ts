@@ -4,6 +4,7 @@
 // holds exact ranges at exact versions. That includes the finished part of a range that was moving
 // in, and a range that moved out but has not been deleted yet.
 
+import { assert } from '../../base/assert.ts';
 import { copyOf, equalBytes, hex } from '../../base/bytes.ts';
 import { type FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Files } from '../../env/files.ts';
@@ -67,11 +68,12 @@ export class Replica {
   /** Checks that the store shows the puts and deletes of `commits`, which end at its version. */
   reflects(commits: readonly LoggedCommit[]): boolean {
     const expected = new Map<string, { key: Uint8Array; value?: Uint8Array }>();
-    for (const { writes } of commits)
+    for (const { writes, gap } of commits)
       readBatch(writes.batch, (kind, key, value) => {
-        if (kind === KIND_PUT) expected.set(hex(key), { key, value });
+        if (kind === KIND_DELETE_RANGE) expected.clear();
+        else if (gap !== undefined) expected.delete(hex(key));
+        else if (kind === KIND_PUT) expected.set(hex(key), { key, value });
         else if (kind === KIND_DELETE) expected.set(hex(key), { key });
-        else if (kind === KIND_DELETE_RANGE) expected.clear();
         else expected.delete(hex(key)); // the result depends on the old value or on the time
       });
     const current = this.fragments.filter(({ version }) => version === this.version);
@@ -86,9 +88,10 @@ export class Replica {
   /** Applies the writes that fall within `span`, in memory. */
   apply(commits: readonly LoggedCommit[], span: KeySpan): void {
     const batch = new Batch();
-    for (const { writes } of commits) {
+    for (const { writes, gap } of commits) {
       batch.clear();
       applyWrites(writes, [span], batch);
+      assert(gap === undefined || batch.count === 0, 'a replica must not be rolled across a gap');
       this.#store.write(batch, 'none');
     }
   }
