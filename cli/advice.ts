@@ -4,8 +4,16 @@
 // A server has up to two roles, and `drain` and `remove` retire only its storage node. A voter is
 // "leaving" if it is unreachable or its server is being drained; only `coordinate` replaces it.
 
-import type { ClusterStatus } from '../package/node.ts';
-import { isDraining, isReachable, replicasOf, replicationFactorOf } from './status-fields.ts';
+import type { ClusterStatus, CommitPath } from '../package/node.ts';
+import {
+  commitPathOf,
+  hasProxies,
+  isDrained,
+  isDraining,
+  isReachable,
+  replicasOf,
+  replicationFactorOf,
+} from './status-fields.ts';
 import { counted, shellQuoted } from './terminal.ts';
 
 /** With three replicas of each range, more voters would not raise the fault tolerance. */
@@ -41,12 +49,15 @@ export class Advice {
       notes.push(`Add ${counted(missing, 'storage server')} to reach the replication factor.`);
     for (const server of this.#status.servers) {
       const { node } = server;
-      const isDrained = isDraining(server) && replicasOf(this.#status, server) === 0;
-      if (!isDrained || this.#voterWith(node) !== undefined) continue;
+      if (isDraining(server) && isReachable(server) && server.holdsBatches)
+        notes.push(
+          `Storage server ${node} holds commits that a replica has not persisted. Keep it running until it is drained.`,
+        );
+      if (!isDrained(this.#status, server) || this.#voterWith(node) !== undefined) continue;
       const remove = this.#command(`remove ${node}`);
       notes.push(`Storage server ${node} is drained. Once it is stopped, run: ${remove}`);
     }
-    return notes;
+    return [...notes, ...this.#reservedNotes()];
   }
 
   beforeDrain(node: number): string[] {
@@ -76,6 +87,37 @@ export class Advice {
         `coordinator ${node} is on a server that is being drained; to replace it, ${this.#replacement()}`,
       );
     return warnings;
+  }
+
+  beforeCommitPath(path: CommitPath): string[] {
+    if (!hasProxies(path) || hasProxies(commitPathOf(this.#status))) return [];
+    const others = this.#workingServers.filter((node) => this.#voterWith(node) === undefined);
+    const lacking = replicationFactorOf(this.#status) - others.length;
+    return [
+      lacking > 0
+        ? `the voters' servers will also be commit proxies, so this path may only add latency; add ${counted(lacking, 'server')} with: ${this.#serve}`
+        : `all ranges will move to storage servers ${others.join(', ')}, which run no voter; check that they have the disk space`,
+    ];
+  }
+
+  /** Explains why the storage servers of the voters are empty (PROTOCOL.md, rule 27). */
+  #reservedNotes(): string[] {
+    const { commitProxies = [] } = this.#status;
+    const hasVoter = (node: number): boolean => this.#voterWith(node) !== undefined;
+    const reserved = this.#workingServers.filter(hasVoter);
+    if (commitProxies.length === 0 || commitProxies.some(hasVoter) || reserved.length === 0)
+      return [];
+    return [
+      `This commit path moves all ranges off the voters' servers (storage ${reserved.join(', ')}), because the voters' CPUs limit write throughput.`,
+    ];
+  }
+
+  /** The storage nodes that are running and are not being drained, in ascending order. */
+  get #workingServers(): number[] {
+    const working = this.#status.servers.filter(
+      (server) => isReachable(server) && !isDraining(server),
+    );
+    return working.map(({ node }) => node).sort((a, b) => a - b);
   }
 
   #drainWarnings(node: number): string[] {

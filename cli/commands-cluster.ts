@@ -1,11 +1,13 @@
-// Declares the commands that administer a cluster, and implements those that change its members.
+// Declares the commands that administer a cluster, and implements those that change it.
 
-import { type Command, InvalidArgumentError } from 'commander';
-import type { ClusterDatabase } from '../package/node.ts';
+import { Argument, type Command, InvalidArgumentError } from 'commander';
+import { COMMIT_PATHS } from '../engine/distributed/records.ts';
+import type { ClusterDatabase, CommitPath } from '../package/node.ts';
 import { Advice } from './advice.ts';
 import type { Session } from './session.ts';
 import { showStatus } from './status.ts';
-import { report, warn } from './terminal.ts';
+import { commitPathOf } from './status-fields.ts';
+import { report, warn, write } from './terminal.ts';
 
 interface ReportOptions {
   readonly json?: boolean;
@@ -13,6 +15,16 @@ interface ReportOptions {
 
 /** Frames carry node IDs in 16 bits. */
 const NODE_ID_MAX = 65_535;
+
+const COMMIT_PATH_HELP = `
+Each path takes one more job from the leader, and adds latency:
+  direct        the leader handles every commit (the default)
+  followers     followers send the log to the storage servers
+  proxies       commit proxies also batch commits and read versions
+  log-servers   log servers also hold the values; for six or more servers
+
+To leave direct for the first time, every server must be upgraded and running.
+The path can be set back, but the cluster can then no longer be downgraded.`;
 
 export function addClusterCommands(program: Command, session: Session): void {
   const reporting = (name: string, description: string) =>
@@ -30,6 +42,12 @@ export function addClusterCommands(program: Command, session: Session): void {
   reporting('coordinate', "set a cluster's voting coordinators")
     .argument('<nodes>', 'node IDs of all voters, such as 2,3,24', nodeIds)
     .action((nodes, options) => coordinate(session, nodes, options));
+  reporting('commit-path', "show or set the route of a cluster's commits")
+    .addArgument(new Argument('[path]', 'the new commit path').choices(COMMIT_PATHS))
+    .addHelpText('after', COMMIT_PATH_HELP)
+    .action((path, options) =>
+      path === undefined ? showCommitPath(session, options) : setCommitPath(session, path, options),
+    );
 }
 
 async function drain(
@@ -61,6 +79,21 @@ async function coordinate(
   await change(session, options, check, (cluster) => cluster.coordinate(nodes));
   const sentence = `the voting coordinators are now ${nodes.join(', ')}`;
   await report(options, { coordinators: nodes }, sentence);
+}
+
+async function showCommitPath(session: Session, options: ReportOptions): Promise<void> {
+  const commitPath = commitPathOf(await (await session.cluster()).status({ failFast: true }));
+  await write(`${options.json ? JSON.stringify({ commitPath }) : commitPath}\n`);
+}
+
+async function setCommitPath(
+  session: Session,
+  commitPath: CommitPath,
+  options: ReportOptions,
+): Promise<void> {
+  const check = (advice: Advice) => advice.beforeCommitPath(commitPath);
+  await change(session, options, check, (cluster) => cluster.setCommitPath(commitPath));
+  await report(options, { commitPath }, `the commit path is now ${commitPath}`);
 }
 
 /**

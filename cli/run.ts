@@ -29,7 +29,7 @@ const STANDALONE = new Map(
 );
 
 /** Command names that existing scripts may use for a directory that does not exist yet. */
-const UNRESERVED = ['cluster', 'load', 'recover', 'remove', 'sql'];
+const UNRESERVED = ['cluster', 'commit-path', 'load', 'recover', 'remove', 'sql'];
 
 /** Runs the command and resolves with its exit code; see call.ts. */
 export async function run(words: readonly string[]): Promise<number> {

@@ -1,7 +1,7 @@
 // Reads the optional fields of a cluster's status. A leader that runs an older release omits them,
 // so they are derived from the range map and the servers' states.
 
-import type { ClusterStatus } from '../package/node.ts';
+import type { ClusterStatus, CommitPath } from '../package/node.ts';
 
 export type Server = ClusterStatus['servers'][number];
 
@@ -23,4 +23,17 @@ export function isReachable({ state }: Server): boolean {
 
 export function isDraining(server: Server): boolean {
   return server.isDraining ?? server.state === 'drains';
+}
+
+/** Reports whether a drain has finished, so that the cluster needs nothing from the server. */
+export function isDrained(status: ClusterStatus, server: Server): boolean {
+  return isDraining(server) && replicasOf(status, server) === 0 && !server.holdsBatches;
+}
+
+export function commitPathOf({ commitPath }: ClusterStatus): CommitPath {
+  return commitPath ?? 'direct';
+}
+
+export function hasProxies(path: CommitPath): boolean {
+  return path === 'proxies' || path === 'log-servers';
 }

@@ -1,9 +1,13 @@
 // `ferrisdb --cluster ADDRESS status`: a summary of the cluster's health, and one row per member.
 
+import { majorityOf, votersOf } from '../engine/distributed/client/fault-tolerance.ts';
 import type { ClusterStatus } from '../package/node.ts';
 import { Advice } from './advice.ts';
 import type { Session } from './session.ts';
 import {
+  commitPathOf,
+  hasProxies,
+  isDrained,
   isDraining,
   isReachable,
   replicasOf,
@@ -41,6 +45,7 @@ export function formatStatus(status: ClusterStatus, secretFile?: string): string
       `${ranges.length} total, ${underReplicated} under-replicated, ${unavailable} unavailable (replication factor ${factor})`,
     ],
     ['Writes:', writesOf(status)],
+    ...commitPathRows(status),
   ]);
   const members = formatTable([HEADER, ...coordinatorRows(status), ...storageRows(status)]);
   const notes = [...healthNotes(status), ...new Advice(status, secretFile).notes()];
@@ -78,6 +83,19 @@ function writesOf({ backPressure, tailBytes, tailBytesMax }: ClusterStatus): str
   return backPressure ? `rejected by back-pressure (${tail})` : `no back-pressure (${tail})`;
 }
 
+function commitPathRows(status: ClusterStatus): Row[] {
+  const path = commitPathOf(status);
+  const proxies = (status.commitProxies ?? []).toSorted((a, b) => a - b);
+  const nodes = proxies.join(', ') || 'none';
+  const rows: Row[] = [['Commit path:', path]];
+  if (hasProxies(path)) rows.push(['Commit proxies:', nodes]);
+  if (path !== 'log-servers') return rows;
+  // PROTOCOL.md, rule 32.
+  const needed = Math.max(replicationFactorOf(status), majorityOf(votersOf(status).length));
+  const tooFew = `none (${needed} are needed, so values go through the leader)`;
+  return [...rows, ['Log servers:', proxies.length >= needed ? nodes : tooFew]];
+}
+
 function coordinatorRows(status: ClusterStatus): Row[] {
   const nonVoters = status.nonVoters.map((one) => ({ ...one, role: 'non-voter', lag: UNKNOWN }));
   return byNode([...(status.coordinators ?? []), ...nonVoters]).map(
@@ -95,7 +113,7 @@ function storageRows(status: ClusterStatus): Row[] {
   return byNode(status.servers).map((server) => {
     const { node, lag, bytes, perSecond } = server;
     const replicas = replicasOf(status, server);
-    const drain = replicas === 0 ? 'drained' : 'draining';
+    const drain = isDrained(status, server) ? 'drained' : 'draining';
     // The leader has no current report from an unreachable server.
     const reported = (value: string | number) => (isReachable(server) ? value : UNKNOWN);
     return [
@@ -118,12 +136,20 @@ function healthNotes(status: ClusterStatus): string[] {
     notes.push('Some ranges have no live replica. Start their servers, or restore a backup.');
   if (status.backPressure)
     notes.push('Writes resume when the storage servers catch up. Restart or replace failed ones.');
+  const down = byNode(status.servers).filter((one) => one.holdsBatches && !isReachable(one));
+  // A batch is unavailable only if all of its log servers are down.
+  const mayBeBlocked = down.length >= replicationFactorOf(status);
+  if (mayBeBlocked)
+    notes.push(
+      `Log servers ${down.map(({ node }) => node).join(', ')} are down, and may hold the only copies of recent commits. Start them, and keep their directories.`,
+    );
+  const stallRemedy = mayBeBlocked ? 'It may be waiting for those log servers.' : 'Check its disk.';
   for (const server of byNode(status.servers)) {
     const name = `Storage server ${server.node}`;
     const health = healthOf(status, server);
     if (health === 'damaged')
       notes.push(`${name} found damaged files. Its log shows whether it is recovering.`);
-    if (health === 'stalled') notes.push(`${name} is not persisting writes. Check its disk.`);
+    if (health === 'stalled') notes.push(`${name} is not persisting writes. ${stallRemedy}`);
     if (health === 'copying')
       notes.push(`${name} is copying ranges. Let it finish before you stop another server.`);
   }

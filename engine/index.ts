@@ -5,6 +5,7 @@ export {
   ClusterDatabase,
   type ClusterMembership,
   type ClusterStatus,
+  type CommitPath,
   joinCluster,
 } from './api/cluster/cluster-database.ts';
 export { Database, type Properties, type PutOptions, type WriteOptions } from './api/database.ts';

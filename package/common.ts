@@ -11,7 +11,11 @@
 
 export type { ClusterVerifyReport } from '../engine/api/cluster/cluster-admin.ts';
 // The types for `connect`, which node.ts and browser.ts export.
-export type { ClusterDatabase, ClusterStatus } from '../engine/api/cluster/cluster-database.ts';
+export type {
+  ClusterDatabase,
+  ClusterStatus,
+  CommitPath,
+} from '../engine/api/cluster/cluster-database.ts';
 // A cluster on a network that the application provides.
 export { type ClusterMembership, joinCluster } from '../engine/api/cluster/cluster-database.ts';
 export type {

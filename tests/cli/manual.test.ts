@@ -14,9 +14,9 @@ const page = readFileSync(
 
 test('the page lists every command', async () => {
   const [, list = ''] = (await cli(['--help'])).stdout.split(/Commands:|Examples:/);
-  const commands = [...list.matchAll(/^ {2}(\w+) /gm)].map(([, name]) => name);
+  const commands = [...list.matchAll(/^ {2}([\w-]+) /gm)].map(([, name]) => name);
   expect(commands.length).toBeGreaterThan(10);
-  const rows = [...page.slice(page.indexOf('## Commands')).matchAll(/^\| `(\w+)/gm)].map(
+  const rows = [...page.slice(page.indexOf('## Commands')).matchAll(/^\| `([\w-]+)/gm)].map(
     ([, name]) => name,
   );
   expect(rows).toEqual(commands);

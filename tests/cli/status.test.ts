@@ -76,3 +76,31 @@ test('a drain without a spare server says what it needs', () => {
   expect(text).toMatch(/^13 +db3:4501 +storage \(draining\)/m);
   expect(text).toContain('Add 1 storage server to reach the replication factor.');
 });
+
+test('the commit path is shown with its servers, and explains the empty ones', () => {
+  const cluster = new TestCluster({ storage: 6 });
+  expect(formatStatus(statusOf(cluster))).toMatch(/^Commit path: +direct\n\n/m);
+  cluster.call({ admin: 'path', path: 'log-servers' });
+  cluster.run(500);
+  const text = formatStatus(statusOf(cluster)).replace(/ +/g, ' ');
+  expect(text).toContain(
+    'path: log-servers\nCommit proxies: 14, 15, 16\nLog servers: 14, 15, 16\n',
+  );
+  expect(text).toContain("off the voters' servers (storage 11, 12, 13)");
+  cluster.world.act({ do: 'crash', node: 16 });
+  cluster.run(1_000);
+  expect(formatStatus(statusOf(cluster))).not.toContain("off the voters' servers");
+});
+
+test('a log server is needed for as long as it holds batches', () => {
+  const status = statusOf(new TestCluster({ storage: 6 }));
+  const textWith = (fields: Partial<ClusterStatus['servers'][number]>) => {
+    const servers = status.servers.map((one) => (one.node < 14 ? one : { ...one, ...fields }));
+    return formatStatus({ ...status, servers });
+  };
+  const empty = { isDraining: true, replicas: 0 };
+  expect(textWith(empty)).toMatch(/\(drained\).*remove 14/s);
+  expect(textWith({ ...empty, holdsBatches: true })).not.toMatch(/\(drained\)|remove 14/);
+  expect(textWith({ ...empty, holdsBatches: true })).toContain('Keep it running');
+  expect(textWith({ state: 'silent', holdsBatches: true })).toContain('14, 15, 16 are down');
+});

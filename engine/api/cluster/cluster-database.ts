@@ -53,7 +53,7 @@ import {
   clusterStatus,
 } from './cluster-status.ts';
 
-export type { ClusterStatus };
+export type { ClusterStatus, CommitPath };
 
 /** `connect` passes this function in, which keeps its code out of browser bundles. */
 type Restorer = typeof restoreCluster;
