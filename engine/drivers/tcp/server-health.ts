@@ -10,7 +10,7 @@
 
 import type { CoordinatorView } from '../../distributed/coordinator/coordinator.ts';
 import type { CoordinatorState } from '../../distributed/coordinator/state.ts';
-import type { ServerId } from '../../distributed/records.ts';
+import type { ServerId, Version } from '../../distributed/records.ts';
 import type { StoredReplica } from '../../distributed/storage/range-replicas.ts';
 import type { StorageView } from '../../distributed/storage/view.ts';
 import { TICKS_PER_MS } from '../../env/program.ts';
@@ -43,6 +43,8 @@ export class ServerHealth {
   #pullsAnswered = 0;
   #lastContactMs: number | undefined;
   #diskFullUntilMs = 0;
+  /** The last version whose values the storage server could not get from any log server. */
+  #blockedVersion: Version = 0;
   /** When the server was last seen refilling its store; undefined once it has finished. */
   #lastRefillMs: number | undefined;
   #replicas: readonly StoredReplica[] | undefined;
@@ -57,6 +59,7 @@ export class ServerHealth {
       const untilMs = this.#nowMs() + event.pauseTicks / TICKS_PER_MS + DISK_RECOVERY_MS;
       this.#diskFullUntilMs = Math.max(this.#diskFullUntilMs, untilMs);
     } else if (event.type === 'storage.trimmed') this.#lastRefillMs = this.#nowMs();
+    else if (event.type === 'storage.blocked') this.#blockedVersion = event.version;
     else if (event.type === 'storage.start') this.#trackRefill(true);
     // The first range may be copied between two checks.
     else if (event.type === 'storage.apply' && this.storage?.replicas !== this.#replicas)
@@ -81,6 +84,8 @@ export class ServerHealth {
     if (signals.isDiskStalled) return 'the disk is not completing writes; check the device';
     if (storage === undefined) return 'waiting for other members to verify its directory';
     if (storage.metrics.storage?.damaged) return 'the storage server has damaged data; see its log';
+    if (storage.applied < this.#blockedVersion)
+      return 'waiting for a log server to supply recent commits; see its log';
     if (this.#lastContactMs === undefined) return 'starting; waiting for a leader';
     if (!signals.hasLeader)
       return 'no leader; a majority of the coordinators must be running and reachable';

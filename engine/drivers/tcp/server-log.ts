@@ -46,7 +46,9 @@ export class ServerLog {
     if (event.type === 'raft.start') this.#isLeader = false;
     if (event.type === 'raft.role') this.#changeRole(node, event);
     const message =
-      this.#raftMessage(node, event) ?? this.#clusterMessage(event) ?? storageMessage(node, event);
+      this.#raftMessage(node, event) ??
+      this.#clusterMessage(node, event) ??
+      storageMessage(node, event);
     if (message === undefined) return;
     // The coordinator already emits its own events once per change.
     if (event.type.startsWith('coordinator.')) this.#write(message);
@@ -58,6 +60,8 @@ export class ServerLog {
     const { coordinators = [], servers, underReplicatedRanges, backPressure } = view;
     for (const { node, health } of [...coordinators, ...servers])
       this.#alert(`node ${node}`, health !== 'healthy', `node ${this.#name(node)} is ${health}`);
+    if (view.commitPath !== undefined)
+      this.update('commit path', `the commit path is ${view.commitPath}`);
     const replication = view.unavailableRanges
       ? 'some ranges have no live replica; start the servers that hold them, put their directories back, or restore a backup'
       : underReplicatedRanges
@@ -113,10 +117,14 @@ export class ServerLog {
     }
   }
 
-  #clusterMessage(event: WorldEvent): string | undefined {
+  #clusterMessage(node: NodeId, event: WorldEvent): string | undefined {
     switch (event.type) {
       case 'coordinator.evict':
         return `dropping the replicas on storage server ${this.#name(event.node)} so that the log can be trimmed (ranges: ${event.ranges})`;
+      case 'storage.blocked': {
+        const names = event.logServers.map((logServer) => this.#name(logServer)).join(', ');
+        return `storage server ${node} cannot apply version ${event.version}, because none of the log servers ${names} has supplied its values; start one of them with its directory; if all of those directories are lost, stop the cluster, save the data with "ferrisdb recover" and restore it into a new cluster`;
+      }
       case 'coordinator.clock': {
         const amount = `${Math.round(event.byMs / 1000)} s`;
         return event.change === 'behind'
