@@ -18,7 +18,7 @@ export const API_TASKS = {
   'Backup and repair':
     'restore repair RepairSourceOptions RestoreReport RepairReport CheckpointReport VerifyReport RecoveryReport',
   Clusters:
-    'connect ConnectOptions ClusterDatabase ClusterStatus ClusterStatusOptions ClusterRestoreOptions ClusterRestoreReport RestoreProgress ClusterVerifyReport joinCluster ClusterMembership SimulatedCluster SimulatedClusterOptions',
+    'connect ConnectOptions ClusterDatabase ClusterStatus ClusterStatusOptions CommitPath ClusterRestoreOptions ClusterRestoreReport RestoreProgress ClusterVerifyReport joinCluster ClusterMembership SimulatedCluster SimulatedClusterOptions',
 };
 
 export const SQL_TASKS = {

@@ -1,21 +1,23 @@
-// npm run sim:mutants -- [--seeds N] [--threads T] [NAME ...]
+// npm run sim:mutants -- [--seeds N] [--threads T] [--scaled] [NAME ...]
 //
 // Runs the swarm on each mutant in scripts/mutants, and reports how and after how many seeds it was
-// caught. Exits with code 1 if a mutant survives.
+// caught. Exits with code 1 if a mutant survives. `--scaled` runs the mutants of the database with
+// commit proxies and log servers.
 
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { MUTANTS } from './mutants/mutants.ts';
-import { hunt } from './mutants/run.ts';
+import { hunt, scaledMutants } from './mutants/run.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
+    scaled: { type: 'boolean', default: false },
     seeds: { type: 'string', default: '10000' },
     threads: { type: 'string', default: `${availableParallelism()}` },
   },
 });
-const chosen = MUTANTS.filter(
+const chosen = (values.scaled ? scaledMutants(MUTANTS) : MUTANTS).filter(
   ({ name }) => positionals.length === 0 || positionals.some((part) => name.includes(part)),
 );
 let away = 0;

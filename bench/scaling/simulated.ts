@@ -8,13 +8,19 @@ import {
   type LoadTestOptions,
 } from '../../engine/sim/database/load-test.ts';
 
-export const METHOD = { latencyMs: 40, warmUpMs: 120, measureMs: 300, steps: 5, contenders: 32 };
+export const METHOD = {
+  latencyMs: 40,
+  warmUpMs: 120,
+  measureMs: 300,
+  bisections: 4,
+  contenders: 32,
+};
 
 type Cluster = Omit<LoadTestOptions, 'workload'>;
 type Workload = LoadTestOptions['workload'];
 
 const SIZES = [3, 6, 12, 24];
-const FIRST_IN_FLIGHT = 96;
+const FIRST_IN_FLIGHT = 128;
 /** A light load needs a longer run for a stable result. */
 const LIGHT_MS = 3_000;
 
@@ -29,21 +35,24 @@ function run(test: LoadTest, inFlight: number, ms: number): LoadResult {
   return test.measure(ms);
 }
 
-/** Adjusts the load toward the latency limit, and returns the best result within it. */
+/** Doubles the load until it is too slow, bisects, and returns the best result within the limit. */
 function saturate(cluster: Cluster, workload: Workload): LoadResult {
   const test = new LoadTest({ ...cluster, workload });
-  let best: LoadResult | undefined;
-  let inFlight = FIRST_IN_FLIGHT;
-  for (let step = 0; step < METHOD.steps || best === undefined; step++) {
+  const results: LoadResult[] = [];
+  const isFastEnough = (inFlight: number): boolean => {
     const result = run(test, inFlight, METHOD.measureMs);
-    if (result.medianMs <= METHOD.latencyMs && result.perSecond > (best?.perSecond ?? 0))
-      best = result;
-    // Latency grows more slowly than the load until a processor is saturated.
-    const isSaturated = result.servers.some(({ busy }) => busy > 0.95);
-    const headroom = (0.98 * METHOD.latencyMs) / result.medianMs;
-    inFlight = Math.ceil(inFlight * headroom ** (isSaturated ? 1 : 1.5));
+    if (result.medianMs > METHOD.latencyMs) return false;
+    results.push(result);
+    return true;
+  };
+  let [low, high] = [0, FIRST_IN_FLIGHT];
+  while (isFastEnough(high)) [low, high] = [high, 2 * high];
+  for (let step = 0; step < METHOD.bisections; step++) {
+    const middle = (low + high) / 2;
+    if (isFastEnough(middle)) low = middle;
+    else high = middle;
   }
-  return best;
+  return results.reduce((best, result) => (result.perSecond > best.perSecond ? result : best));
 }
 
 const tenths = (value: number): number => Math.round(value * 10) / 10;

@@ -1,8 +1,9 @@
 // The registry of all swarm scenarios, for Raft, the database and SQL, as tools and tests use it.
 
 import { sqlRun } from '../sql/sim/swarm.ts';
-import { drawDatabase, planReactiveDatabase } from './database/database-plan.ts';
-import { runDatabase } from './database/database-swarm.ts';
+import { drawBatches, onLogServers } from './database/batch-plan.ts';
+import { type DatabasePlan, drawDatabase, planReactiveDatabase } from './database/database-plan.ts';
+import { type Harness, runDatabase } from './database/database-swarm.ts';
 import { OPERATIONS_NAMES, operationsRun } from './database/operations-scenarios.ts';
 import { type RunSwarmOptions, runSwarm, type SwarmOutcome } from './run-swarm.ts';
 import { SWARM_SCENARIOS } from './scenarios.ts';
@@ -19,28 +20,43 @@ export interface SwarmRun {
 const DATABASE = 'database';
 export const REACTIVE_DATABASE = 'database-reactive';
 const SQL = 'sql';
+export const BATCHES = 'database-batches';
+const DIRECT_NAMES = [DATABASE, REACTIVE_DATABASE, ...OPERATIONS_NAMES, SQL];
+
+/** A scenario of the database with this suffix runs with commit proxies and log servers. */
+export const SCALED = '-scaled';
 
 export const SWARM_NAMES: readonly string[] = [
   ...SWARM_SCENARIOS.keys(),
-  DATABASE,
-  REACTIVE_DATABASE,
-  ...OPERATIONS_NAMES,
-  SQL,
+  ...DIRECT_NAMES,
+  ...DIRECT_NAMES.map((name) => name + SCALED),
+  BATCHES,
 ];
 
 /** @param name one of `SWARM_NAMES` */
 export function swarmRun(name: string, seed: number): SwarmRun {
-  if (name === DATABASE || name === REACTIVE_DATABASE) {
-    const plan = name === DATABASE ? drawDatabase(seed) : planReactiveDatabase(seed);
-    return { whole: wholeOf(plan), run: (options) => runDatabase(plan, options) };
+  const scenario = SWARM_SCENARIOS.get(name);
+  if (scenario !== undefined) {
+    const plan = planSwarm(seed, scenario);
+    return { whole: wholeOf(plan), run: (options) => runSwarm(scenario, plan, options) };
   }
-  if (name === SQL || OPERATIONS_NAMES.includes(name)) {
-    const { plan, harness } = name === SQL ? sqlRun(seed) : operationsRun(name, seed);
-    return { whole: wholeOf(plan), run: (options) => runDatabase(plan, options, harness) };
-  }
-  const scenario = SWARM_SCENARIOS.get(name)!;
-  const plan = planSwarm(seed, scenario);
-  return { whole: wholeOf(plan), run: (options) => runSwarm(scenario, plan, options) };
+  const { plan, harness } = name.endsWith(SCALED)
+    ? databaseRun(name.slice(0, -SCALED.length), seed, onLogServers)
+    : databaseRun(name, seed, (plan) => plan);
+  return { whole: wholeOf(plan), run: (options) => runDatabase(plan, options, harness) };
+}
+
+function databaseRun(
+  name: string,
+  seed: number,
+  adjust: (plan: DatabasePlan) => DatabasePlan,
+): { readonly plan: DatabasePlan; readonly harness?: Harness } {
+  if (name === BATCHES) return { plan: drawBatches(seed) };
+  if (name === DATABASE) return { plan: adjust(drawDatabase(seed)) };
+  if (name === REACTIVE_DATABASE)
+    return { plan: planReactiveDatabase(seed, adjust(drawDatabase(seed))) };
+  const { plan, harness } = name === SQL ? sqlRun(seed) : operationsRun(name, seed);
+  return { plan: adjust(plan), harness };
 }
 
 function wholeOf({

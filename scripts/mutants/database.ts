@@ -3,7 +3,7 @@
 
 import type { Mutant } from './mutants.ts';
 
-const bug = (
+export const bug = (
   name: string,
   why: string,
   ...edits: readonly (readonly [file: string, find: string, replace: string])[]
@@ -235,12 +235,12 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('a hold of a copy that had left', 'what was written since is missing in a backup', [
     'storage/range-replicas.ts',
-    '!isComplete(replica) || !this.#wasListed(replica, version) || replica.from > version',
-    '!isComplete(replica) || replica.from > version',
+    'isComplete(replica) && this.#wasListed(replica, version) && replica.from <= version',
+    'isComplete(replica) && replica.from <= version',
   ]),
   bug('a hold of a copy that came later', 'what was overwritten or moved before is missing', [
     'storage/range-replicas.ts',
-    '!isComplete(replica) || !this.#wasListed(replica, version) || replica.from > version',
-    '!isComplete(replica) || !this.#wasListed(replica, version)',
+    'isComplete(replica) && this.#wasListed(replica, version) && replica.from <= version',
+    'isComplete(replica) && this.#wasListed(replica, version)',
   ]),
 ];

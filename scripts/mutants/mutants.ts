@@ -3,6 +3,7 @@
 // A mutant is a text substitution in a copy of the engine. `find` must occur exactly once in its
 // file, so a test reports any mutant that an engine change has outdated.
 
+import { PATH_MUTANTS } from './commit-paths.ts';
 import { DATABASE_MUTANTS } from './database.ts';
 import { FILE_MUTANTS } from './files.ts';
 import { MEMBERSHIP_MUTANTS } from './membership.ts';
@@ -303,4 +304,5 @@ export const MUTANTS: readonly Mutant[] = [
   ...READ_MUTANTS,
   ...FILE_MUTANTS,
   ...MEMBERSHIP_MUTANTS,
+  ...PATH_MUTANTS,
 ];

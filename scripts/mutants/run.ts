@@ -5,6 +5,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { SCALED, SWARM_NAMES } from '../../engine/sim/swarms.ts';
 import type { Edit, Mutant } from './mutants.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -23,6 +24,13 @@ export interface Caught {
 export function problemOf({ file, find }: Edit): string | undefined {
   const times = readFileSync(join(ROOT, file), 'utf8').split(find).length - 1;
   return times === 1 ? undefined : `${file} has it ${times} times: ${find}`;
+}
+
+/** Returns the mutants of the database, each in its scenario with commit proxies and log servers. */
+export function scaledMutants(mutants: readonly Mutant[]): Mutant[] {
+  return mutants
+    .map((mutant) => ({ ...mutant, scenario: mutant.scenario + SCALED }))
+    .filter(({ scenario }) => SWARM_NAMES.includes(scenario));
 }
 
 /** Sweeps seeds until one fails, or `signal` is aborted. */

@@ -11,7 +11,7 @@ import { isFailure, type SwarmVerdict } from '../../engine/sim/run-swarm.ts';
 import { SWARM_SCENARIOS } from '../../engine/sim/scenarios.ts';
 import { shrinkRun, type TimedRun } from '../../engine/sim/shrink.ts';
 import { historyOf } from '../../engine/sim/swarm.ts';
-import { REACTIVE_DATABASE, swarmRun } from '../../engine/sim/swarms.ts';
+import { BATCHES, REACTIVE_DATABASE, SCALED, swarmRun } from '../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { printEvent } from '../../engine/trace/print.ts';
 import { type Recorded, Recorder } from '../../engine/trace/recorder.ts';
@@ -106,7 +106,7 @@ export function linkOf(
   { scenario: name, seed, run }: StoredRun,
   page: string = pageOf(name),
 ): string {
-  if (OPERATIONS_NAMES.includes(name)) return '';
+  if (OPERATIONS_NAMES.includes(name) || name.endsWith(SCALED) || name === BATCHES) return '';
   // The lab has this scenario's world but not its plan, so the link must list the actions.
   if (name === REACTIVE_DATABASE)
     return run ? linkOf({ scenario: 'database', seed, run }, page) : '';

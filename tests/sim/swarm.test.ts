@@ -1,4 +1,5 @@
-// Swarm runs of every scenario: SWARM_SEEDS seeds in total, starting at 1, on all cores.
+// Swarm runs of every scenario: SWARM_SEEDS seeds in total, starting at 1, on all cores. The long
+// stage repeats half of the database's seeds with commit proxies and log servers.
 //
 // A run checks invariants at every event, progress after the faults, and the clients' history at
 // the end. A failure is printed with its seed and the command that reproduces it. Each bug that is
@@ -8,7 +9,7 @@ import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { OPERATIONS_NAMES } from '../../engine/sim/database/operations-scenarios.ts';
 import { SWARM_SCENARIOS } from '../../engine/sim/scenarios.ts';
-import { SWARM_NAMES, swarmRun } from '../../engine/sim/swarms.ts';
+import { BATCHES, SCALED, SWARM_NAMES, swarmRun } from '../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { Recorder } from '../../engine/trace/recorder.ts';
 import { failureText, sweep } from '../../scripts/sim/pool.ts';
@@ -33,15 +34,20 @@ function traceHash(name: string, seed: number): string {
 
 /** A scenario's share of the seeds and of the time. */
 function shareOf(name: string): number {
-  if (name === 'database') return 4 / 12;
+  if (name.endsWith(SCALED)) return shareOf(name.slice(0, -SCALED.length)) / 2;
+  if (name === 'database') return 3 / 12;
+  if (name === BATCHES) return 1 / 12;
   if (name === 'database-reactive' || name === 'sql') return 1 / 12;
   return OPERATIONS_NAMES.includes(name)
     ? 1 / 6 / OPERATIONS_NAMES.length
     : 1 / 3 / SWARM_SCENARIOS.size;
 }
 
+/** In a small sample, `BATCHES` stands for all the scenarios with log servers. */
+const SCENARIOS = SWARM_NAMES.filter((name) => SEEDS > 100 || !name.endsWith(SCALED));
+
 /** The operations scenarios share one harness, so a small sample repeats only the first of them. */
-const REPEATED = SWARM_NAMES.filter((name) => SEEDS > 100 || OPERATIONS_NAMES.indexOf(name) < 1);
+const REPEATED = SCENARIOS.filter((name) => SEEDS > 100 || OPERATIONS_NAMES.indexOf(name) < 1);
 
 test.each(REPEATED)('%s: the same seed gives the same run', (scenario) => {
   const hash = traceHash(scenario, 7);
@@ -49,7 +55,7 @@ test.each(REPEATED)('%s: the same seed gives the same run', (scenario) => {
   expect(traceHash(scenario, 8)).not.toBe(hash);
 });
 
-for (const scenario of SWARM_NAMES) {
+for (const scenario of SCENARIOS) {
   const seedsEach = Math.ceil(SEEDS * shareOf(scenario));
   test(`${scenario}: ${seedsEach} seeds`, { timeout: TIMEOUT_MS }, async () => {
     const deadlineMs = Date.now() + SECONDS_MAX * 1000 * shareOf(scenario);

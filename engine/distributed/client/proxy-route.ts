@@ -73,7 +73,12 @@ export class ProxyRoute {
     const ticks = Math.min(ATTEMPT_TIMEOUTS * timeoutTicks, Math.ceil(totalTimeoutTicks / 4));
     requestOnce(client, node, ticks, message, (response) => {
       const result = response && parse(response);
-      if (response?.type === 'decided') this.#failures = 0;
+      if (response?.type === 'decided') {
+        this.#failures = 0;
+        // A late response shows that the commits behind this one are in a queue that is moving.
+        if (client.nowTicks - startTicks > timeoutTicks)
+          client.calls.progress(client.nowTicks, node);
+      }
       if (result !== undefined) return done(result);
       this.#leave(node, response === undefined);
       const wasRejected =

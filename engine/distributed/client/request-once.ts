@@ -7,22 +7,33 @@ import type { ClientContext, Done } from './context.ts';
 
 /**
  * `done` receives the response or refusal, or undefined after a timeout or a lost connection. Until
- * then, the returned function ends the request as if it had timed out.
+ * then, the returned function ends the request as if it had timed out. Progress on a slow link
+ * restarts the timeout, and is reported to `progressed`.
  */
 export function requestOnce(
-  { calls, nowTicks }: ClientContext,
+  client: ClientContext,
   node: NodeId,
   timeoutTicks: number,
   message: Call['message'],
   done: Done<DatabaseMessage | undefined>,
+  progressed: () => void = () => {},
 ): () => void {
+  const { calls, nowTicks } = client;
   const end = (response?: DatabaseMessage): true => {
     calls.cancel(request);
     done(response);
     return true;
   };
-  const handlers = { responded: end, refused: end, unreachable: end, giveUp: end };
-  const call = { message, to: () => node, ...handlers };
+  const call: Call = {
+    message,
+    to: () => node,
+    acknowledged: () => calls.extend(client.nowTicks, request),
+    progressed,
+    responded: end,
+    refused: end,
+    unreachable: end,
+    giveUp: end,
+  };
   const request = calls.start(nowTicks, timeoutTicks, call, { timeoutTicks });
   return end;
 }

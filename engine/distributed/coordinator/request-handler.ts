@@ -297,6 +297,7 @@ export class CoordinatorRequestHandler
   wake(raft: Raft, nowTicks: number, { state }: CoordinatorMachine): void {
     this.#nowTicks = nowTicks;
     if (raft.role !== 'leader') return;
+    this.#tasks.voters = raft.status().configuration.voters;
     if (state.commitPath !== undefined) this.#assign(raft, state);
     for (const record of this.#tasks.due(nowTicks, state))
       this.#append(raft, { from: 0, request: 0 }, encodeRecord(record));
@@ -309,7 +310,6 @@ export class CoordinatorRequestHandler
 
   #assign(raft: Raft, state: CoordinatorState): void {
     const status = raft.status();
-    this.#tasks.voters = status.configuration.voters;
     const seen = this.#tasks.observe(this.#nowTicks, state);
     this.#pulls.assignments = new Assignments(seen, status, this.#options, this.#pulls.assignments);
     raft.tellCommits(state.commitPath !== 'direct');

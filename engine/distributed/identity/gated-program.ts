@@ -93,6 +93,8 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     this.#founders = founders;
     this.#random = random;
     this.#session = random.u32();
+    // As over TCP, a node's messages to itself need no handshake.
+    this.#sessions.set(id, this.#session);
     this.#files = new IdentityFiles(files);
     if (role === 'client') this.#gate = clientGate();
     else {
@@ -179,7 +181,7 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     // A response from this node itself was sent by its previous process.
     const mismatch = this.#gate.receive(hello, kind === RESPONSE && from !== this.#id);
     if (kind === REQUEST) this.#sendHello(from, RESPONSE);
-    if (mismatch !== undefined || !hello.isRunning) return;
+    if (mismatch !== undefined || !hello.isRunning || from === this.#id) return;
     this.#sessions.set(from, sender);
     for (const message of this.#backlog.get(from)?.splice(0) ?? []) this.#sendData(from, message);
   }

@@ -11,9 +11,10 @@
 // Unlike FoundationDB's commit proxy, it neither assigns versions nor consults resolvers, and it also
 // does the job of a GRV proxy. PROTOCOL.md has the rules (29 to 33).
 
-import type { NodeEnvironment, NodeId } from '../../env/program.ts';
+import { type NodeEnvironment, type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
 import type { Call } from '../client/calls.ts';
+import type { Done } from '../client/context.ts';
 import type { DatabaseClient } from '../client/database-client.ts';
 import { requestOnce } from '../client/request-once.ts';
 import { batchName, encodeContents, withoutValues } from '../commit-batch.ts';
@@ -47,6 +48,7 @@ const QUEUE_BYTES_MAX = 8 << 20;
 const PROPOSE_TIMEOUTS = 6;
 /** A log server that has failed is avoided until the leader would have noticed: 4 s by default. */
 const AVOID_TIMEOUTS = 16;
+const ACKNOWLEDGE_TICKS = 100 * TICKS_PER_MS;
 
 export class CommitProxy {
   readonly #client: DatabaseClient;
@@ -62,6 +64,7 @@ export class CommitProxy {
   #proposal: { readonly leader: NodeId; abandon(): void } | undefined;
   #epoch: Version | undefined;
   #isOpening = false;
+  #acknowledgeAtTicks = 0;
   #batchCount = 0;
   /** The newest version that the proxy has seen. */
   #basis: Version = 0;
@@ -111,6 +114,7 @@ export class CommitProxy {
     const requests = this.#queue.splice(0, count);
     this.#queueBytes -= bytes;
     this.#isInFlight = true;
+    this.#acknowledgeAtTicks = this.#client.nowTicks + ACKNOWLEDGE_TICKS;
     if (this.#epoch !== undefined && this.#hasLogServers) this.#store(requests, this.#epoch);
     else this.#propose(requests, undefined);
   }
@@ -151,7 +155,7 @@ export class CommitProxy {
     this.#environment.trace?.({ type: 'proxy.store', batch: batchName(id), logServers, contents });
     const message: Call['message'] = (request) => ({ type: 'store', request, id, basis, contents });
     for (const node of logServers)
-      requestOnce(client, node, client.timeoutTicks, message, (response) => {
+      this.#request(requests, node, 1, message, (response) => {
         if (response?.type !== 'stored') {
           stored = undefined;
           this.#avoidUntilTicks.set(node, client.nowTicks + AVOID_TIMEOUTS * client.timeoutTicks);
@@ -165,7 +169,7 @@ export class CommitProxy {
     stored: StoredBatch | undefined,
     isResent = false,
   ): void {
-    const { leader, timeoutTicks } = this.#client;
+    const { leader } = this.#client;
     if (leader.node === 0) {
       this.#fail(requests, isResent ? 'not leader' : 'busy');
       return;
@@ -173,8 +177,7 @@ export class CommitProxy {
     const commits = requests.map(({ commit }) => (stored ? withoutValues(commit) : commit));
     const record = encodeRecord({ type: 'batch', stored, commits });
     const message: Call['message'] = (request) => ({ type: 'propose', request, record });
-    const ticks = PROPOSE_TIMEOUTS * timeoutTicks;
-    const abandon = requestOnce(this.#client, leader.node, ticks, message, (response) => {
+    const abandon = this.#request(requests, leader.node, PROPOSE_TIMEOUTS, message, (response) => {
       this.#proposal = undefined;
       if (response?.type === 'batch decided') this.#relay(requests, response);
       // The entry had no effect, because the log servers may have deleted the batch (rule 33).
@@ -183,6 +186,23 @@ export class CommitProxy {
       else this.#fail(requests, 'not leader');
     });
     this.#proposal = { leader: leader.node, abandon };
+  }
+
+  /** While a batch advances over a slow link, the clients are told to keep waiting. */
+  #request(
+    requests: readonly Request[],
+    node: NodeId,
+    timeouts: number,
+    message: Call['message'],
+    done: Done<DatabaseMessage | undefined>,
+  ): () => void {
+    const client = this.#client;
+    return requestOnce(client, node, timeouts * client.timeoutTicks, message, done, () => {
+      if (client.nowTicks < this.#acknowledgeAtTicks) return;
+      this.#acknowledgeAtTicks = client.nowTicks + ACKNOWLEDGE_TICKS;
+      for (const { from, request } of [...requests, ...this.#queue])
+        this.#outbox.send(from, { type: 'watching', request });
+    });
   }
 
   #relay(requests: readonly Request[], { version, skipped }: MessageOf<'batch decided'>): void {

@@ -20,8 +20,8 @@ interface Fetch {
   warnAtTicks: number;
 }
 
-/** A failure is remembered for this many timeouts, 10 s by default, and a wait then reported. */
-const FAILURE_TIMEOUTS = 40;
+/** A failure is remembered for this many timeouts, 4 s by default, and a wait then reported. */
+const FAILURE_TIMEOUTS = 16;
 
 export class BatchFetcher {
   readonly #client: ClientContext;

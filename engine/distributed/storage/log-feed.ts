@@ -8,6 +8,7 @@
 //    not checked it (coordinator/divergence-check.ts).
 
 import { type NodeEnvironment, type NodeId, TICKS_PER_MS } from '../../env/program.ts';
+import type { Call } from '../client/calls.ts';
 import type { DatabaseClient } from '../client/database-client.ts';
 import type { MessageOf } from '../messages.ts';
 import type { ServerId, Version } from '../records.ts';
@@ -20,11 +21,14 @@ interface Host {
   id(): ServerId;
   applied(): Version;
   apply(versions: MessageOf<'feed'>): void;
+  /** Asks the leader for a new assignment now. */
+  pull(): void;
 }
 
 const ASSIGNMENT_TICKS = 1_000 * TICKS_PER_MS;
 /** A server without replicas serves no reads, so it need not see every version at once. */
 const IDLE_PAUSE_TICKS = 80 * TICKS_PER_MS;
+const NEVER = Number.POSITIVE_INFINITY;
 const AVOID_TICKS = 5_000 * TICKS_PER_MS;
 
 export class LogFeed {
@@ -37,6 +41,9 @@ export class LogFeed {
   /** The leader's version in the previous assignment, which the feeder should have by now. */
   #expected: Version = 0;
   #avoided = { node: 0, untilTicks: 0 };
+  /** When the feeder counts as failed. Undefined while it has nothing to send, or is sending it. */
+  #dueAtTicks: number | undefined;
+  /** The `follow` in flight, or 0 during a fetch. */
   #request = 0;
   #sentTo: NodeId = 0;
 
@@ -61,13 +68,17 @@ export class LogFeed {
 
   /** Starts the feed, or renews its assignment. */
   assign(assignment: MessageOf<'assigned'>): void {
-    const { calls, nowTicks } = this.#client;
+    const { calls, nowTicks, timeoutTicks } = this.#client;
     const previous = this.#assignment;
     this.#assignment = assignment;
     this.#lapseAtTicks = nowTicks + ASSIGNMENT_TICKS;
     this.#expected = previous?.version ?? 0;
     if (previous === undefined) this.#follow();
     else if (previous.term !== assignment.term) calls.retryAt(this.#request, nowTicks);
+    else if (this.#request !== 0 && assignment.version > this.#host.applied()) {
+      this.#dueAtTicks ??= nowTicks + timeoutTicks;
+      if (nowTicks >= this.#dueAtTicks) this.#failOver(nowTicks);
+    }
   }
 
   stop(): void {
@@ -81,7 +92,7 @@ export class LogFeed {
     const server = this.#host.id();
     const after = this.#host.applied();
     const atTicks = nowTicks + (this.#host.replicas.all.length === 0 ? IDLE_PAUSE_TICKS : 0);
-    this.#request = calls.start(atTicks, Number.POSITIVE_INFINITY, {
+    const call: Call = {
       isUrgent: true,
       message: (request) => {
         return { type: 'follow', request, server, after, term: this.#assignment?.term ?? 0 };
@@ -92,18 +103,17 @@ export class LogFeed {
         return response.type === 'feed';
       },
       refused: () => {
-        if (this.isBehind) this.#avoidFeeder();
+        this.#host.pull();
         return false;
       },
-      timedOut: () => {
-        if (this.isBehind) this.#avoidFeeder();
+      progressed: () => {
+        this.#dueAtTicks = undefined;
       },
-      unreachable: () => {
-        this.#avoidFeeder();
-        calls.retryAt(this.#request, this.#client.nowTicks + pauseTicks);
-      },
+      unreachable: () => this.#failOver(this.#client.nowTicks + pauseTicks),
       giveUp: () => {},
-    });
+    };
+    this.#dueAtTicks = undefined;
+    this.#request = calls.start(atTicks, NEVER, call, { timeoutTicks: NEVER });
   }
 
   #chooseFeeder(): NodeId {
@@ -115,11 +125,14 @@ export class LogFeed {
     return this.#sentTo;
   }
 
-  #avoidFeeder(): void {
+  #failOver(atTicks: number): void {
+    this.#dueAtTicks = undefined;
+    this.#client.calls.retryAt(this.#request, atTicks);
     this.#avoided = { node: this.#sentTo, untilTicks: this.#client.nowTicks + AVOID_TICKS };
   }
 
   #complete(feed: MessageOf<'feed'>): void {
+    this.#request = 0;
     const joined = feed.entries.flatMap(({ roles }) => roles);
     this.#fetcher.fetch(
       feed.entries,

@@ -99,6 +99,7 @@ class Storage implements SupervisedServer {
   /** The versions not yet known to be durable, each with the store's sequence number at its end. */
   #unsynced: { readonly version: Version; readonly sequence: number }[] = [];
   #durable: Version = 0;
+  #pullAtTicks = Number.POSITIVE_INFINITY;
   #syncAtTicks = Number.POSITIVE_INFINITY;
   #forgetAtTicks = Number.POSITIVE_INFINITY;
   #versionsApplied = 0;
@@ -120,6 +121,9 @@ class Storage implements SupervisedServer {
       id: () => this.id as ServerId,
       applied: () => this.applied,
       apply: (versions: MessageOf<'feed'>) => this.#applyVersions(versions),
+      pull: () => {
+        if (Number.isFinite(this.#pullAtTicks)) this.#pull();
+      },
     };
     this.#feed = new LogFeed(this.#client, host, environment);
   }
@@ -172,6 +176,7 @@ class Storage implements SupervisedServer {
     else if (input.type === 'progress') this.#progress(input.node);
     if (this.#registered !== undefined) this.#serve(this.#registered);
     if (input.type === 'wake' && this.#proxy.isBatchDue) this.#proxy.startBatch();
+    if (nowTicks >= this.#pullAtTicks) this.#pull();
     this.#logServer.work();
     this.#client.work(nowTicks);
     if (nowTicks >= this.#syncAtTicks) this.#sync();
@@ -180,7 +185,7 @@ class Storage implements SupervisedServer {
     const workAtTicks = this.#maintenance.work(nowTicks);
     const wakeAtTicks = this.#proxy.isBatchDue ? nowTicks : this.#client.calls.wakeAtTicks;
     return this.#outbox.take(
-      Math.min(wakeAtTicks, this.#syncAtTicks, this.#forgetAtTicks, workAtTicks),
+      Math.min(wakeAtTicks, this.#pullAtTicks, this.#syncAtTicks, this.#forgetAtTicks, workAtTicks),
     );
   }
 
@@ -281,6 +286,7 @@ class Storage implements SupervisedServer {
   // Following the log.
 
   #pull(): void {
+    this.#pullAtTicks = Number.POSITIVE_INFINITY;
     const server = this.id as ServerId;
     const loads = this.#loads.take(this.#replicas.all, this.#nowTicks);
     this.#client.requestLeader(
@@ -306,7 +312,7 @@ class Storage implements SupervisedServer {
   }
 
   #assign(assignment: MessageOf<'assigned'>): void {
-    const { calls, leader } = this.#client;
+    const { leader } = this.#client;
     const server = this.id as ServerId;
     this.#feed.assign(assignment);
     this.#proxy.assign(assignment);
@@ -315,7 +321,7 @@ class Storage implements SupervisedServer {
     if (this.#isReceiving)
       this.#outbox.send(leader.node, { type: 'receiving', request: 0, server }, true);
     this.#isReceiving = false;
-    calls.later(this.#nowTicks, () => this.#pull(), REPORT_TICKS);
+    this.#pullAtTicks = this.#nowTicks + REPORT_TICKS;
   }
 
   /** On a slow link, the response to a pull can take longer than any timeout to arrive. */

@@ -191,8 +191,11 @@ function checkLargeCommit(observer: Observer, smallCommits: number): void {
   const failed = others + smallCommits - observer.committed(BYSTANDER);
   ensure(failed === 0, 'availability', `${failed} small commits failed`);
   observer.ensureSentOnce(UPLOADER, leader);
-  for (const node of SERVERS.flatMap(nodesOf))
-    if (node !== leader) observer.ensureSentOnce(leader, node);
+  for (const [coordinator, storage] of SERVERS.map(nodesOf)) {
+    if (coordinator !== leader) observer.ensureSentOnce(leader, coordinator);
+    const copies = SERVERS.reduce((sum, feeder) => sum + observer.copies(feeder, storage), 0);
+    ensure(copies === 1, 'retransmission', `node ${storage} was sent ${copies} copies`);
+  }
 }
 
 /** A transfer in progress must not delay the replacement of a leader that has failed. */

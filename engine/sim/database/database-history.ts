@@ -22,6 +22,8 @@ interface Reported {
 /** A transaction as it appears in the log. */
 interface Logged {
   readonly version: number;
+  /** The version, plus a fraction that orders the transactions of one batch. */
+  readonly order: number;
   /** Keyed by key, because every coordinator reports the same writes. */
   readonly writes: Map<string, Step>;
 }
@@ -63,10 +65,10 @@ export class DatabaseHistory {
     return [...this.#reported].map(([tag, { outcome, version, steps, ...rest }], id) => {
       const logged = this.#logged.get(tag);
       if (outcome !== 'unknown')
-        return { id, ...rest, outcome, steps, version: logged?.version ?? version };
+        return { id, ...rest, outcome, steps, version: logged?.order ?? version };
       const known = steps.length > 0 ? steps : [...(logged?.writes.values() ?? [])];
       const resolved = logged === undefined ? 'failed' : 'ok';
-      return { id, ...rest, steps: known, outcome: resolved, version: logged?.version };
+      return { id, ...rest, steps: known, outcome: resolved, version: logged?.order };
     });
   }
 
@@ -93,13 +95,17 @@ export class DatabaseHistory {
 
   #commit(version: number, batch: Uint8Array): string | undefined {
     let twice: string | undefined;
-    readBatch(batch, (kind, bytes, stored) => {
+    readBatch(batch, (kind, bytes, stored, index) => {
       if (kind !== KIND_PUT) return;
       const key = text(bytes);
       const value = text(stored);
       const tag = /\d+\.\d+$/.exec(value)?.[0];
       if (tag === undefined) return;
-      const logged = this.#logged.get(tag) ?? { version, writes: new Map() };
+      const logged = this.#logged.get(tag) ?? {
+        version,
+        order: version + index / batch.length,
+        writes: new Map(),
+      };
       this.#logged.set(tag, logged);
       if (logged.version !== version)
         twice = `${tag} is committed at ${logged.version} and ${version}`;

@@ -86,9 +86,8 @@ export function drawDatabase(seed: number): DatabasePlan {
   };
 }
 
-/** Returns the plan of `drawDatabase`, with reactive faults added. */
-export function planReactiveDatabase(seed: number): DatabasePlan {
-  const plan = drawDatabase(seed);
+/** Returns the plan of the seed, with reactive faults added. */
+export function planReactiveDatabase(seed: number, plan = drawDatabase(seed)): DatabasePlan {
   const { coordinators, storage } = databaseNodes(plan.setup);
   return withReactions(plan, [...coordinators, ...storage], (listening) =>
     databaseWorld({ ...plan.setup, seed, ...listening }),
@@ -211,7 +210,7 @@ function drawReplacement(random: Random, node: NodeId, endTicks: number): TimedA
   ];
 }
 
-function drawCall(random: Random): ProgramCall {
+export function drawCall(random: Random): ProgramCall {
   const drawn = random.below(20);
   const from = random.below(ACCOUNTS);
   const to = random.below(ACCOUNTS);

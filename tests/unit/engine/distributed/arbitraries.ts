@@ -2,7 +2,11 @@
 
 import fc from 'fast-check';
 import type { DatabaseMessage } from '../../../../engine/distributed/messages.ts';
-import { encodeRecord, type LogRecord } from '../../../../engine/distributed/records.ts';
+import {
+  COMMIT_PATHS,
+  encodeRecord,
+  type LogRecord,
+} from '../../../../engine/distributed/records.ts';
 
 export const number = fc.oneof(fc.nat(1000), fc.maxSafeNat());
 const u32 = fc.nat(0xffffffff);
@@ -16,19 +20,29 @@ const of = <T extends string, F extends Record<string, fc.Arbitrary<unknown>>>(
   fields: F,
 ) => fc.record({ type: fc.constant(type), ...fields });
 
+const u16 = fc.nat(0xffff);
+const few = <T>(item: fc.Arbitrary<T>) => fc.array(item, { maxLength: 3 });
+const maybe = <T>(item: fc.Arbitrary<T>) => fc.option(item, { nil: undefined });
+const commit = {
+  session: number,
+  request: number,
+  readVersion: number,
+  reads: bytes,
+  touched: bytes,
+  stamps: few(u32),
+  openEnded: few(u32),
+  writes: bytes,
+};
+const id = fc.record({ epoch: number, number });
+const storedBatch = { id, basis: number, logServers: few(node), sizeBytes: u32 };
+const batchOutcome = { timeMs: number, skipped: few(u16) };
+
 export const RECORDS = [
   of('open', {}),
   of('time', {}),
-  of('commit', {
-    session: number,
-    request: number,
-    readVersion: number,
-    reads: bytes,
-    touched: bytes,
-    stamps: fc.array(u32, { maxLength: 3 }),
-    openEnded: fc.array(u32, { maxLength: 3 }),
-    writes: bytes,
-  }),
+  of('commit', commit),
+  of('path', { path: fc.constantFrom(...COMMIT_PATHS) }),
+  of('batch', { commits: few(fc.record(commit)), stored: maybe(fc.record(storedBatch)) }),
   of('floor', { version: number, idleMs: number }),
   of('trim', { version: number }),
   of('enlist', { node, nonce: number }),
@@ -54,11 +68,17 @@ const writes = fc.record({
   batch: fc.uint8Array({ minLength: 1, maxLength: 30 }),
   openEnded: fc.array(u32, { maxLength: 2 }),
 });
-const entry = fc.record({
+const entry = {
   version: number,
   servers: fc.array(number, { maxLength: 3 }),
   roles: fc.array(role, { maxLength: 2 }),
   writes: fc.option(writes, { nil: undefined }),
+};
+const feedEntry = { ...entry, stored: maybe(fc.record({ ...storedBatch, ...batchOutcome })) };
+const decision = fc.record({
+  outcome: fc.constantFrom('done', 'no effect', 'conflict', 'too old', 'session expired'),
+  version: number,
+  key: bytes,
 });
 const load = fc.record({
   start: bytes,
@@ -100,14 +120,7 @@ export const MESSAGES = [
   }),
   of('changed', { request, outcome: fc.constantFrom('changed', 'moved') }),
   of('propose', { request, record: record.map(encodeRecord) }),
-  of('decided', {
-    request,
-    decision: fc.record({
-      outcome: fc.constantFrom('done', 'no effect', 'conflict', 'too old', 'session expired'),
-      version: number,
-      key: bytes,
-    }),
-  }),
+  of('decided', { request, decision }),
   of('pull', {
     request,
     server: number,
@@ -120,7 +133,7 @@ export const MESSAGES = [
     after: number,
     upTo: number,
     timeMs: number,
-    entries: fc.array(entry, { maxLength: 3 }),
+    entries: few(fc.record(entry)),
   }),
   of('trimmed', { request, version: number, isMissed: flag }),
   of('refused', {
@@ -128,6 +141,35 @@ export const MESSAGES = [
     reason: fc.constantFrom('not leader', 'busy', 'starting', 'unreadable'),
     leader: fc.nat(0xffff),
   }),
+  of('probe', { request }),
+  of('assigned', {
+    request,
+    term: number,
+    version: number,
+    sealed: number,
+    feeder: node,
+    proxies: few(node),
+    logServers: few(node),
+  }),
+  of('follow', { request, server: number, after: number, term: number }),
+  of('feed', {
+    request,
+    after: number,
+    upTo: number,
+    timeMs: number,
+    entries: few(fc.record(feedEntry)),
+  }),
+  of('receiving', { request, server: number }),
+  of('use proxy', { request, node }),
+  of('batch decided', { request, version: number, skipped: few(fc.tuple(u16, maybe(decision))) }),
+  of('store', { request, basis: number, id, contents: bytes }),
+  of('stored', { request }),
+  of('fetch', {
+    request,
+    batches: few(fc.record({ id, version: number, ...batchOutcome })),
+    spans: few(fc.record({ start: bytes, end })),
+  }),
+  of('fetched', { request, writes: few(maybe(writes)) }),
   of('inspect', { request }),
   of('measure', { request }),
   of('view', { request, text: fc.string({ maxLength: 20, unit: 'grapheme' }) }),

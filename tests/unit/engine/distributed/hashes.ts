@@ -5,12 +5,12 @@ import { swarmRun } from '../../../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../../../engine/trace/events.ts';
 import { Recorder } from '../../../../engine/trace/recorder.ts';
 
-export const SEEDS = [1, 2, 3];
+export const SEEDS = [1, 2, 3, 4];
 
 /** Stands for every event of a swarm run. */
 export function databaseHash(seed: number): string {
   const recorder = new Recorder<WorldEvent>();
-  const name = 'database';
+  const name = seed < 4 ? 'database' : 'database-batches';
   const { verdict } = swarmRun(name, seed).run({
     onEntry({ node, timeTicks, event }) {
       recorder.node = node;

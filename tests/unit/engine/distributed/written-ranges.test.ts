@@ -105,3 +105,12 @@ test('forgotten writes use no memory', () => {
   ranges.forget(100);
   expect(ranges.count).toBe(1);
 });
+
+test('long keys and all byte values keep their order', () => {
+  const keyEndingIn = (byte: number) => new Uint8Array(200_000).fill(0xff).fill(byte, -1);
+  const ranges = new WrittenRanges();
+  ranges.add({ start: keyEndingIn(0x7f), end: keyEndingIn(0x81) }, 5);
+  const copy = WrittenRanges.from([...ranges]);
+  const versions = [0, 0x7f, 0x80, 0x81, 0xff].map((byte) => copy.versionOf(keyEndingIn(byte)));
+  expect(versions).toEqual([0, 5, 5, 0, 0]);
+});
