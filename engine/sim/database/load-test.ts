@@ -33,6 +33,8 @@ export interface LoadTestOptions {
   /** A multiple of three. */
   readonly servers: number;
   readonly workload: Workload;
+  /** Default 100. */
+  readonly valueBytes?: number;
   /** Default 64. */
   readonly clients?: number;
   readonly seed?: number;
@@ -69,7 +71,7 @@ export class LoadTest {
   #keysWritten = 0;
 
   constructor(options: LoadTestOptions) {
-    const { servers, workload, clients = 64, seed = 1, prices = SERVER_PRICES } = options;
+    const { servers, clients = 64, seed = 1, prices = SERVER_PRICES } = options;
     const setup = { storage: servers, clients: clients + 1 };
     this.#nodes = databaseNodes(setup);
     const { coordinators, storage } = this.#nodes;
@@ -81,7 +83,7 @@ export class LoadTest {
       this.#latenciesTicks.push(latencyTicks);
       this.#keysWritten += keys;
     };
-    const user = loadClient({ coordinators, workload, onCommit });
+    const user = loadClient({ ...options, coordinators, onCommit });
     this.world = databaseWorld({
       ...setup,
       seed,

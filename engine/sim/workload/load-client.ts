@@ -14,6 +14,8 @@ export type Workload = keyof typeof WORKLOADS;
 export interface LoadOptions {
   readonly coordinators: readonly NodeId[];
   readonly workload: Workload;
+  /** Default 100. */
+  readonly valueBytes?: number;
   /** Called after each commit. The latency includes any retries. */
   onCommit(latencyTicks: number, keysWritten: number): void;
 }
@@ -21,7 +23,6 @@ export interface LoadOptions {
 /** Keys are numbers below this one. */
 export const LOAD_KEYS = 1_000_000_000;
 const CONTENDED_KEYS = 20;
-const VALUE = new Uint8Array(100);
 /** New transactions start within this time, so that they do not move in lockstep. */
 const RAMP_TICKS = 20 * TICKS_PER_MS;
 
@@ -40,7 +41,9 @@ const WORKLOADS = {
   sequential: { reads: false, keys: (_random, nowTicks) => [LOAD_KEYS + nowTicks] },
 } satisfies Record<string, { reads: boolean; keys(random: Random, nowTicks: number): number[] }>;
 
-export function loadClient({ coordinators, workload, onCommit }: LoadOptions): Program {
+export function loadClient(options: LoadOptions): Program {
+  const { coordinators, workload, valueBytes = 100, onCommit } = options;
+  const value = new Uint8Array(valueBytes);
   return (environment) => {
     const program = new ClientProgram({ coordinators }, environment);
     const { client } = program;
@@ -54,7 +57,7 @@ export function loadClient({ coordinators, workload, onCommit }: LoadOptions): P
       const keys = drawKeys(random, startTicks).map((number) => utf8(loadKey(number)));
       function* body(tx: SteppedTransaction): Steps<void> {
         if (reads) yield* tx.getMany(keys);
-        for (const key of keys) tx.writes.put(key, VALUE);
+        for (const key of keys) tx.writes.put(key, value);
       }
       const done = ({ outcome }: TransactResult<void>): void => {
         if (outcome === 'committed') onCommit(client.nowTicks - startTicks, keys.length);
