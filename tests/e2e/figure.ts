@@ -32,6 +32,9 @@ export async function startWithEvents(figure: Locator): Promise<void> {
   for (let presses = 0; presses < 3; presses++) {
     if ((await moment(figure)).length > 5 || (await actions.count()) === 0) return;
     await actions.first().click();
+    // A press that runs in a worker takes seconds, so one is enough.
+    if ((await figure.getAttribute('data-preloading')) !== null)
+      return expect(figure).not.toHaveAttribute('data-preloading');
   }
 }
 

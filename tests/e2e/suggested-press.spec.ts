@@ -26,6 +26,7 @@ for (const path of ['', ...CHAPTERS])
         const { ferrisFigure } = control.closest('[data-figure]') as unknown as Hooked;
         control.dispatchEvent(new MouseEvent('click', { bubbles: true }));
         await Promise.resolve();
+        while (control.closest('[data-preloading]')) await new Promise(requestAnimationFrame);
         const ahead = ferrisFigure.sentencesAhead();
         ferrisFigure.pause();
         return ahead;

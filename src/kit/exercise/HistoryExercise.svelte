@@ -61,9 +61,11 @@ function look(run: Run<A, E>, seen: boolean): void {
 /** Scrolls to the figure first, because a figure plays only while visible. */
 function playSolution(actions: readonly A[]): void {
   stage.scrollIntoView({ block: 'center' });
-  player.replace({ ...scriptOf(scenario), actions }, 'solution');
-  given = player.run;
-  player.play();
+  void player.afterPreload(actions, () => {
+    player.replace({ ...scriptOf(scenario), actions }, 'solution');
+    given = player.run;
+    player.play();
+  });
 }
 </script>
 

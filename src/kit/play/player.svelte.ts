@@ -59,6 +59,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   #playback: Playback | undefined = $state.raw();
   #previous: S = $state.raw() as S;
   #refusal: Refusal | undefined = $state.raw();
+  /** Identifies the press or link that is waiting for `Scenario.preload`. */
+  #pending: symbol | undefined = $state.raw();
+  /** The progress or failure of that wait, which replaces the caption. */
+  #notice: Caption | undefined = $state.raw();
 
   readonly #fold = $derived.by(
     () => new Fold(this.scenario.initial, this.scenario.project, this.#run.entries),
@@ -152,11 +156,14 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     return this.#fold.at(cursor);
   }
   get caption(): Caption {
-    return this.#caption;
+    return this.#notice ?? this.#caption;
+  }
+  get isPreloading(): boolean {
+    return this.#pending !== undefined;
   }
   /** The step that the caption belongs to, if any. */
   get step(): Step | undefined {
-    return this.#heldCaption ? undefined : this.#step;
+    return this.#heldCaption || this.#notice ? undefined : this.#step;
   }
   /** The step that follows the current position, if any. */
   get nextStep(): Step | undefined {
@@ -273,6 +280,28 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
 
   /** Applies `action` and plays its steps. press.ts decides where the action is inserted. */
   act(action: A): void {
+    void this.afterPreload([action], () => this.#press(action));
+  }
+  /**
+   * Calls `proceed` when the scenario can apply these actions without blocking, which for most
+   * scenarios is immediately. Another press or a change of branch cancels the wait.
+   */
+  afterPreload(actions: readonly A[], proceed: () => void): Promise<void> | void {
+    if (!this.scenario.preload) return proceed();
+    const pending = Symbol();
+    this.#pending = pending;
+    const finish = (error?: Error): void => {
+      if (this.#pending !== pending) return;
+      this.#pending = undefined;
+      this.#notice = error && [error.message];
+      if (!error) proceed();
+    };
+    const preloaded = this.scenario.preload(actions, (progress) => {
+      if (this.#pending === pending) this.#notice = [progress];
+    });
+    return preloaded ? preloaded.then(() => finish(), finish) : finish();
+  }
+  #press(action: A): void {
     const standing = {
       cursor: this.#cursor,
       taken: this.#taken,
@@ -321,7 +350,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     const { decodeLink } = await import('./link.ts');
     const opened = decodeLink(fragment, this.scenario);
     this.#refusal = opened.ok ? undefined : opened.refusal;
-    if (opened.ok) this.visit(opened.shared.history, opened.shared.cursor);
+    if (!opened.ok) return;
+    const { history, cursor } = opened.shared;
+    await this.afterPreload(history.actions, () => this.visit(history, cursor));
   }
   /** Switches to the branch with this history, or replaces all branches if there is none. */
   visit(history: History<A>, cursor: number): void {
@@ -362,6 +393,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   }
 
   #show(branches: Branches<A>, cursor: number): void {
+    this.#pending = undefined;
     this.pause();
     this.#narrate('cursor');
     this.#taken = 0;
@@ -387,6 +419,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   #narrate(subject: Step | 'event' | 'cursor'): void {
     this.#narrated = subject;
     this.#heldCaption = undefined;
+    if (!this.#pending) this.#notice = undefined;
   }
 
   #showStep(step: Step): void {

@@ -90,6 +90,11 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
    */
   apply(world: World, action: A): void | Iterator<void>;
   /**
+   * Computes results that are too slow for the main thread, and caches them for `apply`. The player
+   * waits for the promise, if there is one, and shows each reported sentence in the meantime.
+   */
+  preload?(actions: readonly A[], report: (progress: string) => void): Promise<void> | undefined;
+  /**
    * Cuts the power, after which the files accept no more operations. May be called from the trace
    * function during `apply`. The rest of that `apply` is then not recorded and has no effect. Omit
    * this method if the world does not support power cuts.

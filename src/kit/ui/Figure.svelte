@@ -255,6 +255,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   data-figure={id}
   data-width={width}
   data-state={ready ? 'ready' : 'loading'}
+  data-preloading={player.isPreloading ? '' : undefined}
   data-scrubbing={scrubbing ? '' : undefined}
   data-tall={ready && isTall ? '' : undefined}
   aria-labelledby="{uid}-question"
@@ -349,6 +350,10 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
 /* The page's scroll padding covers its bars plus 1.5rem. The controls need that 1.5rem below. */
 .figure {
   scroll-margin-top: calc(var(--space-2) - 1.5rem);
+}
+
+.figure[data-preloading] {
+  cursor: progress;
 }
 
 .figure:focus-visible {
