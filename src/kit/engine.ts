@@ -3,9 +3,17 @@
 //
 // The SQL layer is imported file by file, so that a figure loads only the parts that it runs.
 
+export { COMMIT_PATHS } from '../../engine/distributed/records.ts';
 export { userKey } from '../../engine/distributed/storage/keys.ts';
 export * from '../../engine/index.ts';
 export { programOf } from '../../engine/sim/database/database-world.ts';
+export {
+  type LoadResult,
+  LoadTest,
+  type LoadTestOptions,
+  type ServerLoad,
+} from '../../engine/sim/database/load-test.ts';
+export { type Cost, type Prices, SERVER_PRICES } from '../../engine/sim/processor.ts';
 export { type Safeguard, SafeguardSwitch } from '../../engine/sim/safeguards/safeguards.ts';
 export { findDeadlock } from '../../engine/teaching/locks/deadlock.ts';
 export { LockManager } from '../../engine/teaching/locks/lock-manager.ts';

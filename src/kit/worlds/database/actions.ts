@@ -9,8 +9,14 @@
 // `forTicks` and `events` are as in ../raft/actions.ts.
 
 import { letterOf } from '../../draw/nodes.ts';
-import { type AdminCall, type InspectCall, isLinkWord, type ProgramCall } from '../../engine.ts';
-import { boolean, type Guard, integer, listOf } from '../../play/action-schema.ts';
+import {
+  type AdminCall,
+  COMMIT_PATHS,
+  type InspectCall,
+  isLinkWord,
+  type ProgramCall,
+} from '../../engine.ts';
+import { boolean, type Guard, integer, listOf, oneOf } from '../../play/action-schema.ts';
 import {
   type ClusterAction,
   clusterLabel,
@@ -75,6 +81,7 @@ const ADMIN: { readonly [T in AdminCall['admin']]: Checks<OfAdmin<T>> } = {
   coordinate: { nodes: (value) => Array.isArray(value) && value.length > 0 && value.every(isNode) },
   remove: { node: isNode },
   drain: { node: isNode, isWanted: boolean },
+  path: { path: oneOf(COMMIT_PATHS) },
 };
 
 /** Validates untrusted input as an action. */
@@ -180,6 +187,8 @@ function adminLabel(call: AdminCall): string {
       return `Coordinators: ${call.nodes.map(letterOf).join(', ')}`;
     case 'remove':
       return `Remove ${letterOf(call.node)}`;
+    case 'path':
+      return `Commit path: ${call.path}`;
     case 'drain':
       return call.isWanted ? `Drain ${letterOf(call.node)}` : `Use ${letterOf(call.node)} again`;
   }

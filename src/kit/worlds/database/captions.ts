@@ -31,6 +31,10 @@ export function databaseCaption(
       return event.change === 'behind'
         ? [`The wall clock of ${who} is ${event.byMs} ms behind cluster time.`]
         : [`The wall clock of ${who} has jumped forward by ${event.byMs} ms.`];
+    case 'proxy.store':
+      return [`${who} sends the values of a batch of commits to its log servers.`];
+    case 'storage.blocked':
+      return [`${who} waits for a log server to supply the values of version ${event.version}.`];
     case 'storage.corrupt':
       return [`${who} finds that its store is `, { concept: 'corrupt' }, `: ${event.reason}.`];
     case 'storage.rebuild':
@@ -120,6 +124,8 @@ const RECORDS: Readonly<Record<string, string>> = {
   merge: 'two ranges are merged',
   lost: 'a server has lost its disk',
   drain: 'a server starts or stops draining',
+  path: 'the commit path changes',
+  batch: 'the commits in a proxy’s batch are decided',
   time: 'cluster time advances, so that values can expire',
   'no-op': 'a no-op, as at the start of a term',
 };
