@@ -34,6 +34,7 @@ import {
   loseOne,
   replication,
 } from '../src/chapters/distribution/replication/scenario.ts';
+import { commitRoute } from '../src/chapters/distribution/scaling-writes/route.ts';
 import { catchUp, snapshots } from '../src/chapters/distribution/snapshots/scenario.ts';
 import { promise } from '../src/chapters/durability/acknowledged-writes/scenario.ts';
 import { rotation } from '../src/chapters/durability/group-commit/rotation.ts';
@@ -182,4 +183,5 @@ export const scenarios: readonly AnyScenario[] = [
   replicaFailover,
   replicaPartition,
   configureReplicas,
+  commitRoute,
 ];

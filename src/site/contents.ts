@@ -65,6 +65,7 @@ const CHAPTERS: Record<string, readonly string[]> = {
   'distribution/ranges': ['distribution/index', 'distribution/replication'],
   'distribution/commit': ['transactions/serializable', 'distribution/ranges'],
   'distribution/moving': ['distribution/ranges'],
+  'distribution/scaling-writes': ['distribution/commit', 'distribution/moving'],
   'operation/load': ['durability/group-commit', 'distribution/commit'],
   'operation/simulation': ['distribution/replication'],
   'operation/one-put': ['tree/compaction', 'distribution/commit'],

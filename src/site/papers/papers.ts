@@ -112,7 +112,7 @@ export const papers: readonly Paper[] = [
     href: 'https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett',
     read: 'Section 3, a single page on clocks with bounded uncertainty, and section 4.1, which uses them to order transactions.',
     skip: 'The data model and the directories in section 2.',
-    here: 'Spanner orders transactions by clock time and uses two-phase commit. FerrisDB orders them with a single log, which needs no clocks but limits write throughput.',
+    here: 'Spanner orders transactions by clock time and uses two-phase commit. FerrisDB orders them with a single log, which needs no clocks but puts an upper limit on write throughput.',
     page: 'distribution/commit',
   },
   {
@@ -178,7 +178,7 @@ export const papers: readonly Paper[] = [
     href: 'https://doi.org/10.1145/3448016.3457559',
     read: 'The sections on transaction processing and simulation testing.',
     skip: 'Replication between regions.',
-    here: 'FoundationDB divides the commit path among many specialized processes. In FerrisDB, one Raft group does all of that work, which is simpler but has lower write throughput.',
+    here: 'FoundationDB divides the commit path among many specialized processes. FerrisDB has optional commit proxies and log servers, but one Raft group orders all commits and checks them for conflicts.',
     page: 'distribution/commit',
   },
 ];

@@ -11,6 +11,7 @@ const MEMBERSHIP = 'distribution/membership';
 const LINEARIZABILITY = 'distribution/linearizability';
 const RANGES = 'distribution/ranges';
 const COMMIT = 'distribution/commit';
+const SCALING = 'distribution/scaling-writes';
 const MOVING = 'distribution/moving';
 const PRIMARY_BACKUP = 'workshop/raft/primary-backup';
 
@@ -380,6 +381,27 @@ export const distribution: readonly Term[] = [
     word: 'election restriction',
     text: 'The Raft rule that a server votes only for a candidate whose log is at least as up to date as its own. It ensures that every new leader has all committed entries.',
     page: REPLICATION,
+  },
+  {
+    word: 'commit path',
+    text: 'The servers that a commit passes through between the client and the storage servers. A longer path takes work from the leader, but adds latency.',
+    page: SCALING,
+  },
+  {
+    word: 'commit proxy',
+    also: ['commit proxies'],
+    text: 'A server that collects commits from clients and submits them as one batch. In FerrisDB, it relays the coordinators’ decisions and never makes one.',
+    page: SCALING,
+  },
+  {
+    word: 'log server',
+    text: 'A server that keeps recent writes durable until the storage servers have them. In FerrisDB, log servers hold the values, so that the Raft log needs only the keys.',
+    page: SCALING,
+  },
+  {
+    word: 'resolver',
+    text: 'A FoundationDB process that checks transactions for conflicts in one part of the key space. FerrisDB has no resolvers, because every coordinator checks every key.',
+    page: SCALING,
   },
   {
     word: 'safety and liveness',

@@ -1,0 +1,57 @@
+<script lang="ts">
+// Figure: throughput as servers are added, for each commit path or for each pattern of keys.
+import CostBars from '../../../kit/draw/CostBars.svelte';
+import { letterOf } from '../../../kit/draw/nodes.ts';
+import type { Cost } from '../../../kit/engine.ts';
+import Figure from '../../../kit/ui/Figure.svelte';
+import { busiestOf, keyPatterns, percentOf, type ScalingState, scaling } from './scenario.ts';
+import { KEYS_CHART, PATHS_CHART } from './series.ts';
+import Throughput from './Throughput.svelte';
+
+const FIGURES = {
+  paths: { scenario: scaling, chart: PATHS_CHART, question: 'Do more servers commit more?' },
+  keys: { scenario: keyPatterns, chart: KEYS_CHART, question: 'Which workloads scale?' },
+};
+
+const WORK: Record<string, readonly Cost[]> = {
+  'Copying bytes': ['byte'],
+  'Handling messages': ['receive', 'send', 'step', 'admit'],
+  'Writing logs': ['append', 'sync', 'entry'],
+  'Checking conflicts': ['decide', 'index', 'check'],
+  'Routing writes': ['filter', 'feed'],
+  'Accessing its store': ['write', 'read'],
+};
+
+let { compares }: { compares: keyof typeof FIGURES } = $props();
+
+const { scenario, chart, question } = $derived(FIGURES[compares]);
+</script>
+
+{#snippet profile({ state: { cluster } }: { state: ScalingState })}
+  {@const busiest = cluster.result && busiestOf(cluster.result)}
+  <div class="ui-stack">
+    <CostBars
+      unit={busiest
+        ? `Percentage of CPU time on ${letterOf(busiest.node)}, the busiest of ${cluster.servers} servers`
+        : 'Run a load test to see how the busiest server spends its CPU time.'}
+      max={100}
+      bars={Object.entries(WORK).map(([name, costs]) => ({
+        name,
+        part: name,
+        count:
+          busiest && percentOf(costs.reduce((sum, cost) => sum + (busiest.busyWith[cost] ?? 0), 0)),
+      }))}
+    />
+  </div>
+{/snippet}
+
+<Figure
+  {scenario}
+  {question}
+  stageLabel="Cluster"
+  stageHeight="18rem"
+  tabs={[{ id: 'profile', label: 'Busiest server', body: profile }]}
+  source={false}
+>
+  {#snippet stage({ state })}<Throughput view={state} {chart} />{/snippet}
+</Figure>

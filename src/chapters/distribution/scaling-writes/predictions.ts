@@ -1,0 +1,37 @@
+// Do more servers speed up one hot key? Two load tests supply the answer.
+
+import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { scriptOf } from '../../../kit/play/history.ts';
+import { linkToRun } from '../../../kit/play/show-run.ts';
+import { resultOf } from './results.ts';
+import { keyPatterns } from './scenario.ts';
+import { KEYS, type Series } from './series.ts';
+
+const line = KEYS.findIndex(({ trial }) => trial.workload === 'hot key');
+const perSecond = (servers: number) =>
+  resultOf({ ...(KEYS[line] as Series).trial, servers }).perSecond;
+
+export const hotKey: PredictionDeclaration = {
+  id: 'scaling-writes/hot-key',
+  question:
+    'Every transaction reads one counter and writes it back. With proxies and log servers, you grow the cluster from 12 servers to 24. What happens to throughput?',
+  choices: [
+    {
+      id: 'doubles',
+      text: 'It doubles, because there are twice as many CPUs.',
+      why: 'The transactions are waiting for each other, so the additional CPUs have no useful work.',
+    },
+    {
+      id: 'batches',
+      text: 'It rises, because more proxies can batch the updates.',
+      why: 'The commits in a batch are still checked in order, so the first update of the counter aborts the others.',
+    },
+    {
+      id: 'same',
+      text: 'It stays about the same.',
+      why: 'A transaction commits only if it has read the previous commit’s value, so the updates happen one at a time.',
+    },
+  ],
+  answer: perSecond(24) < 1.25 * perSecond(12) ? 'same' : 'batches',
+  see: linkToRun(keyPatterns.id, { ...scriptOf(keyPatterns), actions: [{ do: 'measure', line }] }),
+};

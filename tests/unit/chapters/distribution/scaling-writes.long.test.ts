@@ -1,0 +1,66 @@
+// Runs every load test of the chapter, and checks what the text says about the results.
+
+import { expect, test } from 'vitest';
+import { hotKey } from '../../../../src/chapters/distribution/scaling-writes/predictions.ts';
+import { resultOf } from '../../../../src/chapters/distribution/scaling-writes/results.ts';
+import {
+  busiestOf,
+  keyPatterns,
+  scaling,
+} from '../../../../src/chapters/distribution/scaling-writes/scenario.ts';
+import {
+  KEYS,
+  KEYS_CHART,
+  PATHS,
+  PATHS_CHART,
+} from '../../../../src/chapters/distribution/scaling-writes/series.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
+
+const at = (name: string, servers: number) =>
+  resultOf({ ...[...PATHS, ...KEYS].find((one) => one.name === name)!.trial, servers });
+const gain = (name: string, from: number, to: number) =>
+  at(name, to).perSecond / at(name, from).perSecond;
+
+test.each([
+  { scenario: scaling, chart: PATHS_CHART },
+  { scenario: keyPatterns, chart: KEYS_CHART },
+])(
+  '$scenario.id rewinds, and every line fits its chart',
+  ({ scenario, chart }) => {
+    const actions = chart.series.map((_, line) => ({ do: 'measure', line }) as const);
+    for (const { event } of checkRewind(scenario, { ...scriptOf(scenario), actions }).entries)
+      expect(event.result?.perSecond).toBeLessThan(chart.perSecondMax);
+  },
+  120_000,
+);
+
+test.each(['ungrouped', 'direct'])('%s: more servers do not relieve the leader', (name) => {
+  expect(gain(name, 3, 24)).toBeLessThan(1.25);
+  expect(busiestOf(at(name, 24)).role).toBe('leader');
+});
+
+test('each job that leaves the leader raises the throughput of 12 servers', () => {
+  const rates = PATHS.map(({ name }) => at(name, 12).perSecond);
+  expect(rates).toEqual(rates.toSorted((a, b) => a - b));
+});
+
+test('log servers are limited by the storage servers first, and then by the coordinators', () => {
+  expect(busiestOf(at('log servers', 6)).role).toBe('storage');
+  expect(busiestOf(at('log servers', 24)).role).not.toBe('storage');
+  expect(gain('log servers', 3, 24)).toBeGreaterThan(2.5);
+  expect(gain('log servers', 12, 24)).toBeLessThan(1.4);
+});
+
+test('log servers are slower when idle and faster under load', () => {
+  expect(at('log servers', 12).idleMs).toBeGreaterThan(at('direct', 12).idleMs);
+  expect(at('log servers', 12).medianMs).toBeLessThan(at('direct', 12).medianMs);
+});
+
+test('sequential keys saturate the last range, and a hot key gains nothing', () => {
+  const { servers, perSecond } = at('sequential', 24);
+  expect(Math.max(...servers.slice(-3).map(({ busy }) => busy))).toBeGreaterThan(0.9);
+  expect(perSecond).toBeLessThan(0.8 * at('random', 24).perSecond);
+  expect(busiestOf(at('hot key', 24)).busy).toBeLessThan(0.9);
+  expect(hotKey.answer).toBe('same');
+});
