@@ -1,5 +1,6 @@
 // Write throughput that more storage servers do not raise, because the leader is out of CPU.
 
+import { FIRST_CLIENT } from '../../../kit/engine.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { COORDINATORS, MIDDLE, POLICY, RACK_1, RACK_2 } from './cluster.ts';
 import type { IncidentDefinition } from './incident.ts';
@@ -18,10 +19,10 @@ export const WRITE_LIMIT: IncidentDefinition = {
     'Faster CPUs raise the ceiling. Writing several records in each transaction removes most of the commits.',
   ],
   explanation: [
-    'The leader was out of CPU. Every commit passes through one log, so the leader receives it, replicates it, responds to the client and sends it to the storage servers. More storage servers add capacity for reads and data, but each one is another server that the leader must keep up to date.',
-    'Batching shares the cost of a commit among several records, and a faster CPU raises the ceiling. Beyond that, a database needs several logs, and transactions that span them need a protocol such as two-phase commit.',
+    'The leader was out of CPU. On the default commit path, the leader receives each commit, replicates it, responds to the client and sends it to the storage servers. More storage servers add capacity for reads and data, but each one is another server that the leader must keep up to date.',
+    'Batching shares the cost of a commit among several records, and a faster CPU raises the ceiling. With hundreds of commits in flight, commit proxies can do the batching for the application, and log servers then let write throughput grow with the cluster.',
   ],
-  chapter: { title: 'Distributed commit', path: 'distribution/commit/' },
+  chapter: { title: 'Scaling writes', path: 'distribution/scaling-writes/' },
   stepTicks: { coordinator: COORDINATOR_STEP_TICKS, storage: ms(2) },
   traffic: { perSecond: 10, usual: 'record', transferEvery: 35 },
   policy: POLICY,
@@ -51,6 +52,18 @@ export const WRITE_LIMIT: IncidentDefinition = {
       },
       whyNot:
         'Every write still goes through the leader, and each new server is one more that it must keep up to date.',
+      reading: cpuOf(COORDINATORS),
+    },
+    {
+      id: 'proxies',
+      label: 'Send commits through commit proxies',
+      apply: ({ machine }) =>
+        machine.act({
+          do: 'command',
+          node: FIRST_CLIENT,
+          command: { admin: 'path', path: 'proxies' },
+        }),
+      whyNot: `With ${POLICY.connections} connections, a proxy finds only a few commits to batch. The leader stays overloaded, so the clients time out on their proxies and return to it.`,
       reading: cpuOf(COORDINATORS),
     },
     {
