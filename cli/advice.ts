@@ -10,7 +10,7 @@ import {
   hasProxies,
   isDrained,
   isDraining,
-  isReachable,
+  isRunning,
   replicasOf,
   replicationFactorOf,
 } from './status-fields.ts';
@@ -49,7 +49,7 @@ export class Advice {
       notes.push(`Add ${counted(missing, 'storage server')} to reach the replication factor.`);
     for (const server of this.#status.servers) {
       const { node } = server;
-      if (isDraining(server) && isReachable(server) && server.holdsBatches)
+      if (isDraining(server) && isRunning(this.#status, server) && server.holdsBatches)
         notes.push(
           `Storage server ${node} holds commits that a replica has not persisted. Keep it running until it is drained.`,
         );
@@ -115,7 +115,7 @@ export class Advice {
   /** The storage nodes that are running and are not being drained, in ascending order. */
   get #workingServers(): number[] {
     const working = this.#status.servers.filter(
-      (server) => isReachable(server) && !isDraining(server),
+      (server) => isRunning(this.#status, server) && !isDraining(server),
     );
     return working.map(({ node }) => node).sort((a, b) => a - b);
   }
@@ -209,7 +209,9 @@ export class Advice {
     const isDrainPending = this.#status.servers.some(
       (server) => this.#retiring.includes(server.node) && replicasOf(this.#status, server) > 0,
     );
-    const usable = isDrainPending ? staying.filter(isReachable) : staying;
+    const usable = isDrainPending
+      ? staying.filter((server) => isRunning(this.#status, server))
+      : staying;
     return replicationFactorOf(this.#status) - usable.length;
   }
 

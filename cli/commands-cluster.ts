@@ -1,12 +1,12 @@
 // Declares the commands that administer a cluster, and implements those that change it.
 
 import { Argument, type Command, InvalidArgumentError } from 'commander';
-import { COMMIT_PATHS } from '../engine/distributed/records.ts';
 import type { ClusterDatabase, CommitPath } from '../package/node.ts';
 import { Advice } from './advice.ts';
 import type { Session } from './session.ts';
 import { showStatus } from './status.ts';
 import { commitPathOf } from './status-fields.ts';
+import { formatTable } from './table.ts';
 import { report, warn, write } from './terminal.ts';
 
 interface ReportOptions {
@@ -16,13 +16,16 @@ interface ReportOptions {
 /** Frames carry node IDs in 16 bits. */
 const NODE_ID_MAX = 65_535;
 
+const COMMIT_PATHS: Record<CommitPath, string> = {
+  direct: 'the leader handles every commit (the default)',
+  followers: 'followers send the log to the storage servers',
+  proxies: 'commit proxies also batch commits and read versions',
+  'log-servers': 'log servers also hold the values; for six or more servers',
+};
+
 const COMMIT_PATH_HELP = `
 Each path takes one more job from the leader, and adds latency:
-  direct        the leader handles every commit (the default)
-  followers     followers send the log to the storage servers
-  proxies       commit proxies also batch commits and read versions
-  log-servers   log servers also hold the values; for six or more servers
-
+${formatTable(Object.entries(COMMIT_PATHS).map(([path, effect]) => [`  ${path}`, effect]))}
 To leave direct for the first time, every server must be upgraded and running.
 The path can be set back, but the cluster can then no longer be downgraded.`;
 
@@ -43,7 +46,7 @@ export function addClusterCommands(program: Command, session: Session): void {
     .argument('<nodes>', 'node IDs of all voters, such as 2,3,24', nodeIds)
     .action((nodes, options) => coordinate(session, nodes, options));
   reporting('commit-path', "show or set the route of a cluster's commits")
-    .addArgument(new Argument('[path]', 'the new commit path').choices(COMMIT_PATHS))
+    .addArgument(new Argument('[path]', 'the new commit path').choices(Object.keys(COMMIT_PATHS)))
     .addHelpText('after', COMMIT_PATH_HELP)
     .action((path, options) =>
       path === undefined ? showCommitPath(session, options) : setCommitPath(session, path, options),

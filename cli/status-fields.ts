@@ -21,6 +21,11 @@ export function isReachable({ state }: Server): boolean {
   return state !== 'silent';
 }
 
+/** Also counts a server that has responded to this client, but has not reported to a new leader yet. */
+export function isRunning({ metrics }: ClusterStatus, server: Server): boolean {
+  return isReachable(server) || server.node in metrics.storage;
+}
+
 export function isDraining(server: Server): boolean {
   return server.isDraining ?? server.state === 'drains';
 }

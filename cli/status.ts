@@ -1,6 +1,5 @@
 // `ferrisdb --cluster ADDRESS status`: a summary of the cluster's health, and one row per member.
 
-import { majorityOf, votersOf } from '../engine/distributed/client/fault-tolerance.ts';
 import type { ClusterStatus } from '../package/node.ts';
 import { Advice } from './advice.ts';
 import type { Session } from './session.ts';
@@ -10,6 +9,7 @@ import {
   isDrained,
   isDraining,
   isReachable,
+  isRunning,
   replicasOf,
   replicationFactorOf,
   type Server,
@@ -90,8 +90,9 @@ function commitPathRows(status: ClusterStatus): Row[] {
   const rows: Row[] = [['Commit path:', path]];
   if (hasProxies(path)) rows.push(['Commit proxies:', nodes]);
   if (path !== 'log-servers') return rows;
+  const voters = (status.coordinators ?? []).filter(({ role }) => role !== 'learner');
   // PROTOCOL.md, rule 32.
-  const needed = Math.max(replicationFactorOf(status), majorityOf(votersOf(status).length));
+  const needed = Math.max(replicationFactorOf(status), Math.floor(voters.length / 2) + 1);
   const tooFew = `none (${needed} are needed, so values go through the leader)`;
   return [...rows, ['Log servers:', proxies.length >= needed ? nodes : tooFew]];
 }
@@ -136,7 +137,7 @@ function healthNotes(status: ClusterStatus): string[] {
     notes.push('Some ranges have no live replica. Start their servers, or restore a backup.');
   if (status.backPressure)
     notes.push('Writes resume when the storage servers catch up. Restart or replace failed ones.');
-  const down = byNode(status.servers).filter((one) => one.holdsBatches && !isReachable(one));
+  const down = byNode(status.servers).filter((one) => one.holdsBatches && !isRunning(status, one));
   // A batch is unavailable only if all of its log servers are down.
   const mayBeBlocked = down.length >= replicationFactorOf(status);
   if (mayBeBlocked)

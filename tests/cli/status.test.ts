@@ -1,6 +1,7 @@
 // The text of `status`, for views taken from a simulated cluster.
 
 import { expect, test } from 'vitest';
+import { Advice } from '../../cli/advice.ts';
 import { formatStatus } from '../../cli/status.ts';
 import { completeStatus } from '../../engine/api/cluster/cluster-status.ts';
 import { databaseMetrics } from '../../engine/sim/database/database-world.ts';
@@ -96,11 +97,17 @@ test('a log server is needed for as long as it holds batches', () => {
   const status = statusOf(new TestCluster({ storage: 6 }));
   const textWith = (fields: Partial<ClusterStatus['servers'][number]>) => {
     const servers = status.servers.map((one) => (one.node < 14 ? one : { ...one, ...fields }));
-    return formatStatus({ ...status, servers });
+    return formatStatus({ ...status, servers, metrics: { ...status.metrics, storage: {} } });
   };
   const empty = { isDraining: true, replicas: 0 };
   expect(textWith(empty)).toMatch(/\(drained\).*remove 14/s);
   expect(textWith({ ...empty, holdsBatches: true })).not.toMatch(/\(drained\)|remove 14/);
   expect(textWith({ ...empty, holdsBatches: true })).toContain('Keep it running');
   expect(textWith({ state: 'silent', holdsBatches: true })).toContain('14, 15, 16 are down');
+});
+
+test('servers that have not reported to a new leader yet can take over from a drain', () => {
+  const status = statusOf(new TestCluster({ storage: 4 }));
+  const servers = status.servers.map((one) => ({ ...one, state: 'silent' as const, replicas: 1 }));
+  expect(new Advice({ ...status, servers }, undefined).beforeDrain(14)).toEqual([]);
 });
