@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findPromtool } from '../../scripts/programs.mjs';
+import { applyCommitPath } from '../commit-path.ts';
 import { manualBlock } from './operator.ts';
 import { Servers } from './servers.ts';
 
@@ -48,6 +49,7 @@ test.skipIf(!PROMTOOL)('the alerts fire in each kind of outage, and only then', 
   const started = await Promise.all(
     [...'abc'].map((name, i) => servers.found(name, i, { http: '0' })),
   );
+  await applyCommitPath(servers.ports[0]!);
   let scrape: Scrape = {};
   const scrapeAll = async () => {
     const texts = await Promise.all(

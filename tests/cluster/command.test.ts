@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { ferrisdb, MAIN, scratch } from '../cli/ferrisdb.ts';
 import { cli } from '../cli/in-process.ts';
+import { applyCommitPath } from '../commit-path.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { Processes } from './processes.ts';
 
@@ -17,6 +18,7 @@ let port = 0;
 beforeAll(async () => {
   [port = 0] = await freePorts(1);
   await servers.start(port);
+  await applyCommitPath(`${port}`);
 });
 afterAll(async () => {
   await servers.close();
@@ -45,6 +47,7 @@ test.each([
   ['drain eleven', 'A node ID is an integer'],
   ['remove 1.5', 'A node ID is an integer'],
   ['remove 11', 'drain it first'],
+  ['commit-path fast', 'Allowed choices are direct, followers, proxies, log-servers'],
   ['coordinate 1,,2', 'A node ID is an integer'],
   ['coordinate 1,1', 'only once'],
   ['coordinate 1,11', 'is a storage server'],
@@ -87,6 +90,26 @@ test('a transaction in the prompt notices what others change, however long one t
   await once(child, 'exit');
   expect(told).toContain('"get stock" now returns a different result');
   expect((await inCluster('get', 'stock')).stdout).toBe('7\n');
+});
+
+test('commit-path sets and shows the path', async () => {
+  const initial = (await inCluster('commit-path')).stdout.trim();
+  expect(await inCluster('commit-path', 'followers')).toMatchObject({
+    status: 0,
+    stdout: '',
+    stderr: 'the commit path is now followers\n',
+  });
+  expect((await inCluster('commit-path')).stdout).toBe('followers\n');
+  const json = { status: 0, stdout: '{"commitPath":"log-servers"}\n' };
+  expect(await inCluster('commit-path', 'log-servers', '--json')).toMatchObject({
+    ...json,
+    stderr: expect.stringContaining('may only add latency; add 3 servers'),
+  });
+  expect(await inCluster('commit-path', '--json')).toMatchObject(json);
+  expect((await inCluster('status')).stdout).toMatch(/^Log servers: +none \(3 are needed/m);
+  const { stderr } = await inCluster('commit-path', 'fast', '--json');
+  expect(JSON.parse(stderr).error.code).toBe('FERRIS_INVALID_ARGUMENT');
+  expect(await inCluster('commit-path', initial)).toMatchObject({ status: 0 });
 });
 
 test('a server that cannot start names the remedy', async () => {

@@ -7,6 +7,8 @@ import { ServerHealth } from '../../engine/drivers/tcp/server-health.ts';
 import { ServerLog } from '../../engine/drivers/tcp/server-log.ts';
 import { type Program, TICKS_PER_MS } from '../../engine/env/program.ts';
 import type { DatabaseSetup } from '../../engine/sim/database/database-world.ts';
+import type { WorldEvent } from '../../engine/trace/events.ts';
+import { applySimulatedCommitPath } from '../commit-path.ts';
 import { TestCluster } from '../unit/engine/distributed/test-cluster.ts';
 
 const CHECK_MS = 1_000;
@@ -30,6 +32,7 @@ function monitored(setup: DatabaseSetup = {}, storageNode = 13) {
   };
   cluster = new TestCluster({ ...setup, wrap });
   const { world } = cluster;
+  applySimulatedCommitPath(world);
   return {
     cluster,
     check: () => health.check(),
@@ -151,4 +154,32 @@ test('a server that has lost the only replica of a range stays unhealthy', () =>
   const lines: string[] = [];
   new ServerLog((line) => lines.push(line), String).observe(cluster.view);
   expect(lines).toContainEqual(expect.stringContaining('no live replica'));
+});
+
+test('a server that cannot reach the log servers of a batch says so', () => {
+  const coordinator = { silentTicks: 60_000 * TICKS_PER_MS };
+  const { cluster, watch } = monitored({ storage: 9, coordinator }, 19);
+  const holders = () => cluster.view.ranges[0]!.copies.map(({ node }) => node);
+  cluster.call({ admin: 'path', path: 'log-servers' });
+  cluster.run(2_000);
+  if (!holders().includes(19))
+    cluster.call({ admin: 'move', key: 'k', from: holders()[0], to: 19 });
+  const write = () => cluster.send({ run: 'put', key: 'k', value: 'v' });
+  expect(watch(6, write).at(-1)).toBe('healthy');
+  const { logServers } = cluster.events('proxy.store').at(-1)!;
+  expect(logServers).not.toContain(19);
+  for (const from of logServers) cluster.world.act({ do: 'sever', from, to: 19 });
+  expect(watch(12, write).at(-1)).toBe('waiting for a log server to supply recent commits');
+  cluster.world.act({ do: 'heal' });
+  expect(watch(3).at(-1)).toBe('healthy');
+
+  const lines: string[] = [];
+  const log = new ServerLog(
+    (line) => lines.push(line),
+    (node) => `db${node}`,
+  );
+  log.record(19, { type: 'storage.blocked', version: 7, logServers: [14, 15] } as WorldEvent);
+  expect(lines).toEqual([
+    expect.stringMatching(/version 7.* 14 \(db14\), 15 .*; start one of them/),
+  ]);
 });

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { planCluster } from '../../cli/local-cluster-plan.ts';
 import { scratch } from '../cli/ferrisdb.ts';
 import { cli } from '../cli/in-process.ts';
+import { applyCommitPath } from '../commit-path.ts';
 import { freeFirstPort, launch, POLL } from './launcher.ts';
 
 test('a restart keeps the ports and the data, and a wiped server is refused', async () => {
@@ -15,6 +16,7 @@ test('a restart keeps the ports and the data, and a wiped server is refused', as
   const flag = `--cluster=${port},${port + 1},${port + 2}`;
   const first = await launch(directory, '--port', `${port}`);
   await expect.poll(async () => (await cli([flag, 'put', 'a', '1'])).status, POLL).toBe(0);
+  await applyCommitPath(`${port}`);
   first.child.kill('SIGINT');
   await once(first.child, 'close');
 

@@ -8,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { planCluster } from '../../cli/local-cluster-plan.ts';
 import { scratch } from '../cli/ferrisdb.ts';
 import { cli, databaseWith, fileWith } from '../cli/in-process.ts';
+import { applyCommitPath } from '../commit-path.ts';
 import { freeFirstPort, launch, POLL } from './launcher.ts';
 
 function isRunning(pid: number): boolean {
@@ -26,6 +27,7 @@ test('the cluster survives a killed server, and stops on SIGINT', async () => {
   const cluster = await launch(directory, '--port', `${port}`, '--http', `${http}`);
   expect(cluster.pids).toHaveLength(3);
   await expect.poll(async () => (await cli([flag, 'put', 'a', '1'])).status, POLL).toBe(0);
+  await applyCommitPath(`${port}`);
   await expect.poll(async () => (await fetch(`http://127.0.0.1:${http + 2}/health`)).ok).toBe(true);
   expect((await cli(['cluster', directory])).stderr).toContain('already in use');
 

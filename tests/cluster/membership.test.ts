@@ -3,6 +3,7 @@
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { connect } from '../../engine/node.ts';
+import { applyCommitPath } from '../commit-path.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { refusalOf, Servers } from './servers.ts';
 
@@ -13,6 +14,7 @@ test('a cluster that has grown from one server outlives its founder, which canno
   const [a, b, c] = servers.ports as [string, string, string];
   await servers.start('a', { listen: a });
   const db = await servers.connect([a]);
+  await applyCommitPath(db);
   await servers.start('b', { listen: b, cluster: [a], coordinates: true });
   await servers.start('c', { listen: c, cluster: [a], coordinates: true });
   await expect.poll(() => db.coordinate([1, 22, 23]).then(() => true), SLOW).toBe(true);

@@ -3,6 +3,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
+import { applyCommitPath } from '../commit-path.ts';
 import { Servers } from './servers.ts';
 
 async function get(address: string | undefined, path: string) {
@@ -17,6 +18,7 @@ test('the HTTP port reports health and metrics, and the log explains an outage',
   expect(await get(a, '/')).toMatchObject({ status: 404 });
   const { httpAddress: b } = await servers.found('b', 1, { http: '0' });
   await servers.found('c', 2);
+  await applyCommitPath(servers.ports[0]!);
   await (await servers.connect()).put('k', 'v');
   await expect.poll(() => get(a, '/health')).toEqual({ status: 200, body: '{"healthy":true}\n' });
 
@@ -72,6 +74,7 @@ test('a cluster with a secret is founded and serves clients', async () => {
   const secret = 'a secret of sufficient length';
   await Promise.all(['a', 'b', 'c'].map((name, i) => servers.found(name, i, { secret })));
   const db = await servers.connect(servers.ports, secret);
+  await applyCommitPath(db);
   await db.put('k', 'v');
   expect(await db.get('k')).toBe('v');
 });

@@ -4,6 +4,7 @@
 //     npx ferrisdb --cluster 4501 drain 11           must succeed
 //     # Stop servers a and b.
 //     # Wait until status shows 11 and 12 as drained.
+//     # Wait until status shows 6 servers.
 //
 // Any other line fails the test. The manual's ports are replaced with free ones.
 
@@ -16,9 +17,10 @@ import { type ClusterStatus, connect } from '../../package/node.ts';
 import { type Ended, MAIN, scratch } from '../cli/ferrisdb.ts';
 import { cli } from '../cli/in-process.ts';
 import { type CodeBlock, codeBlocks } from '../code-blocks.ts';
+import { applyCommitPath } from '../commit-path.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 
-const MANUAL_PORTS = [4501, 4502, 4503, 4504, 4505, 4511, 4512, 4513, 9501];
+const MANUAL_PORTS = [4501, 4502, 4503, 4504, 4505, 4506, 4511, 4512, 4513, 9501];
 /** The manual's node ID for the storage server that joined last. */
 const JOINED_STORAGE = /\b101\b/g;
 const POLL = { timeout: 60_000, interval: 100 };
@@ -51,6 +53,7 @@ export class Operator {
     const operator = await Operator.create();
     await operator.follow('Start servers individually', undefined, 'run-a-cluster');
     await operator.expectSettled({ voters: [1, 2, 3], servers: 3, tolerance: 1 });
+    await applyCommitPath(operator.#addresses);
     await operator.run('--cluster 4501 put crab orange');
     return operator;
   }
@@ -75,7 +78,9 @@ export class Operator {
     for (const line of code.trim().split('\n')) {
       const [, stopped] = /^# Stop servers? (.+)\.$/.exec(line) ?? [];
       const [, nodes, state] = /^# Wait until status shows (.+) as (\S+)\.$/.exec(line) ?? [];
+      const [, count] = /^# Wait until status shows (\d+) servers\.$/.exec(line) ?? [];
       if (stopped) await this.stop(stopped.split(/, | and /));
+      else if (count) await this.waitFor('Servers:', `${count} \\(nodes`);
       else if (nodes) for (const node of nodes.split(/, | and /)) await this.waitFor(node, state!);
       else if (line.startsWith('npx ferrisdb ')) await this.run(line.replace('npx ferrisdb ', ''));
       else throw new Error(`cannot follow this step: ${line}`);

@@ -123,3 +123,24 @@ test('a single server grows to three voters, and a warning leaves the JSON outpu
   const refused = await operator.attempt('remove', '11', '--json');
   expect(JSON.parse(refused.stderr).error.code).toBe('FERRIS_INVALID_ARGUMENT');
 });
+
+test('writes are scaled, and a log server is retired', async () => {
+  const operator = await Operator.withCluster();
+  await operator.run('--cluster 4501 commit-path direct');
+  await operator.follow('Scale writes', undefined, 'run-a-cluster');
+  expect(operator.warnings).toEqual([expect.stringContaining('they have the disk space')]);
+  const replicas = async () => (await operator.status()).servers.map((server) => server.replicas);
+  await expect.poll(replicas).toEqual([0, 0, 0, 1, 1, 1]);
+  expect((await operator.attempt('status')).stdout).toContain('(storage 11, 12, 13)');
+
+  const { servers, addresses } = await operator.status();
+  const last = addresses![servers.at(-1)!.node]!;
+  const name = 'def'[
+    [4504, 4505, 4506].findIndex((port) => last.endsWith(operator.localized(`:${port}`)))
+  ];
+  await operator.follow('Retiring a storage server', (code) =>
+    code.replace('server d', `server ${name}`),
+  );
+  await operator.expectSettled({ voters: [1, 2, 3], servers: 5, tolerance: 1 });
+  await operator.expectSurvival('a');
+});

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { checkSerializable } from '../../engine/index.ts';
 import { connect } from '../../engine/node.ts';
+import { applyCommitPath } from '../commit-path.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { canMount, Processes } from './processes.ts';
 import { SUM, Transfers } from './transfers.ts';
@@ -27,6 +28,7 @@ test('kill -9, a pause, a full disk, a machine that is gone: the sum holds', asy
   await Promise.all([a, b, c].map((port) => servers.start(port, cluster)));
   const db = await connect([a, b].map(String), { encoding: 'utf8' });
   onTestFinished(() => db.close());
+  await applyCommitPath(db);
   const transfers = new Transfers(db);
   onTestFinished(() => transfers.end());
   await transfers.begin(4);

@@ -5,6 +5,7 @@ import { onTestFinished } from 'vitest';
 import { readServerFile } from '../../engine/drivers/tcp/server-file.ts';
 import { connect, type ServeOptions, type Server, serve } from '../../engine/node.ts';
 import { scratch } from '../cli/ferrisdb.ts';
+import { applyCommitPath } from '../commit-path.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 
 export class Servers {
@@ -49,6 +50,7 @@ export class Servers {
   async foundAll(names = ['a', 'b', 'c']) {
     await Promise.all(names.map((name, index) => this.found(name, index)));
     const db = await this.connect();
+    await applyCommitPath(db);
     await db.put('founded', 'yes');
     return db;
   }

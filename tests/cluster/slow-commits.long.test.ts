@@ -5,6 +5,7 @@ import { type AddressInfo, createServer, connect as dial, type Socket } from 'no
 import { expect, onTestFinished, test } from 'vitest';
 import { COMMIT_BYTES_MAX } from '../../engine/distributed/records.ts';
 import { connect, memoryFiles, nodeFiles, open } from '../../package/node.ts';
+import { applyCommitPath } from '../commit-path.ts';
 import { Servers } from './servers.ts';
 
 const BYTES_PER_MS = 1_250;
@@ -55,6 +56,7 @@ async function slowCluster(timeoutMs?: number) {
   );
   const first = await servers.connect(cluster);
   await expect.poll(async () => (await first.status()).ranges.length, SETTLED).toBe(1);
+  await applyCommitPath(first);
   const client = async () => {
     const db = await connect(cluster, { encoding: 'utf8', timeoutMs });
     onTestFinished(() => db.close());

@@ -3,10 +3,12 @@
 import { expect, test } from 'vitest';
 import { serve } from '../../engine/drivers/tcp/serve.ts';
 import { startCluster } from '../cli/servers.ts';
+import { applyCommitPath } from '../commit-path.ts';
 import { Subscriber } from '../unit/engine/api/subscriber.ts';
 
 test('a subscription follows a cluster through a rolling restart', async ({ onTestFinished }) => {
   const { db, servers } = await startCluster(3);
+  await applyCommitPath(db);
   const list = new Subscriber(db, { prefix: 'round' });
   await list.sees('');
   for (const [round, { directory, stop }] of servers.entries()) {

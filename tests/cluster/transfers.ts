@@ -18,14 +18,22 @@ const amountOf = (value: string | undefined) => Number(value?.split(' ')[0] ?? 0
 
 export class Transfers {
   readonly history: TransactionRecord[] = [];
-  readonly #db: ClusterDatabase<'utf8'>;
+  readonly #connections: readonly ClusterDatabase<'utf8'>[];
+  #runs = 0;
+  /**
+   * The writer of each value. Its logical version is above those of the writers whose values it
+   * read. Transfers read the keys that they write, so this orders the writes to a key. The checker
+   * would otherwise guess the order from the acknowledgments, which can overtake each other.
+   */
+  readonly #writers = new Map<string | undefined, { readonly version: number }>();
   #order = 0;
   #ids = 0;
   #isOver = false;
   #workers: Promise<void>[] = [];
 
-  constructor(db: ClusterDatabase<'utf8'>) {
-    this.#db = db;
+  /** Transactions use the connections in rotation. */
+  constructor(...connections: ClusterDatabase<'utf8'>[]) {
+    this.#connections = connections;
   }
 
   get committed(): number {
@@ -82,26 +90,31 @@ export class Transfers {
 
   /** Each try is a transaction of its own for the checker. */
   async #run<T>(client: string, body: (tx: Told) => T | Promise<T>): Promise<T> {
-    let last: { steps: Step[]; id: number; beganOrder: number } | undefined;
+    let last: { steps: Step[]; id: number; beganOrder: number; version: number } | undefined;
     const end = (outcome: TransactionRecord['outcome']) => {
       if (last === undefined) return;
       const endedOrder = outcome === 'unknown' ? undefined : ++this.#order;
       this.history.push({ ...last, client, outcome, endedOrder });
     };
+    const db = this.#connections[this.#runs++ % this.#connections.length]!;
     try {
-      const result = await this.#db.transact(async (tx) => {
+      const result = await db.transact(async (tx) => {
         end('failed'); // the try before met a conflict
         const [id, steps] = [++this.#ids, [] as Step[]];
-        last = { id, steps, beganOrder: ++this.#order };
+        const attempt = { id, steps, beganOrder: ++this.#order, version: 1 };
+        const writers = this.#writers;
+        last = attempt;
         return body({
           async read(key) {
             const value = await tx.get(key);
             steps.push({ do: 'read', key, value: value ?? null });
+            attempt.version = Math.max(attempt.version, (writers.get(value)?.version ?? 0) + 1);
             return amountOf(value);
           },
           write(key, amount) {
             const value = `${amount} #${id}`; // so that a read tells whose write it saw
             tx.put(key, value);
+            writers.set(value, attempt);
             steps.push({ do: 'write', key, value });
           },
         });

@@ -1,5 +1,6 @@
 import { describe } from 'vitest';
 import { memoryFiles, SimulatedCluster } from '../../engine/index.ts';
+import { applySimulatedCommitPath } from '../commit-path.ts';
 import { startOn, transactions } from './transactions.ts';
 
 describe('one machine', () => {
@@ -12,6 +13,7 @@ describe('a cluster', () => {
   transactions(
     async (encoding) => {
       cluster = new SimulatedCluster({ seed: ++seed, storage: 4 });
+      applySimulatedCommitPath(cluster.world);
       return cluster.open(encoding);
     },
     async () => cluster.openSnapshots,
