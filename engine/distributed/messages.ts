@@ -318,7 +318,9 @@ export const DATABASE_BODIES = {
         struct({ id: batchId, version, ...batchOutcome }),
         u32('number of batches', 'length'),
       ),
-      spans: list(struct(keySpan)),
+      /** Identifies `spans`, which are omitted if this log server has already received them. */
+      spansId: u64(),
+      spans: optional(list(struct(keySpan))),
     },
     label('batches', 'key', 'the batches, then the wanted ranges'),
   ),

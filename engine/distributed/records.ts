@@ -13,7 +13,7 @@
 //    Versionstamps are filled in when the entry is applied.
 // 2. The byte arrays of a decoded record are views of the input.
 
-import { copyOf, EMPTY_BYTES, show, text, utf8 } from '../base/bytes.ts';
+import { copyOf, show, text, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, magic, reserved, type Span, shifted, viewOf } from '../base/layout.ts';
 import { putU64, u32At } from '../base/little-endian.ts';
@@ -41,7 +41,6 @@ import {
   type ValueOf,
   varint,
 } from '../wire/fields.ts';
-import type { Decision } from './coordinator/state.ts';
 import { type CommitSizes, describeCommit } from './describe-commit.ts';
 import { isMembership, type Membership } from './identity/roster.ts';
 
@@ -80,17 +79,7 @@ export function removalOf(server: ServerId): LogRecord {
  */
 export const COMMIT_BYTES_MAX = 16 << 20;
 
-/**
- * Returns the decision for a commit that succeeded. Its position in its batch is encoded as the key,
- * because the released formats of responses and snapshots have no other room for it.
- */
-export function committedAt(version: Version, position: number): Decision {
-  positionKeys[position] ??= Uint8Array.of(position >> 8, position & 0xff);
-  return { outcome: 'done', version, key: positionKeys[position] };
-}
-
-const positionKeys: Uint8Array[] = [EMPTY_BYTES];
-
+/** Decodes a commit's position in its batch from the key of its decision (`committedAt`). */
 export function positionIn(key: Uint8Array): number {
   return ((key[0] ?? 0) << 8) | (key[1] ?? 0);
 }

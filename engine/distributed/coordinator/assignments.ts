@@ -10,7 +10,6 @@
 
 import type { NodeId } from '../../env/program.ts';
 import type { RaftStatus } from '../../raft/raft.ts';
-import { majorityOf } from '../client/fault-tolerance.ts';
 import { FOUNDER_STORAGE_OFFSET } from '../identity/roster.ts';
 import type { MessageOf } from '../messages.ts';
 import type { ServerId, Version } from '../records.ts';
@@ -50,7 +49,8 @@ export class Assignments {
     const upToDate = peers.filter(
       ({ state, matchIndex }) => state === 'replicate' && matchIndex >= expected,
     );
-    const copies = Math.max(options.replicationFactor, majorityOf(configuration.voters.length));
+    const majority = Math.floor(configuration.voters.length / 2) + 1;
+    const copies = Math.max(options.replicationFactor, majority);
     this.proxies = divideServers(seen, options).proxies;
     this.#leader = id;
     this.#term = term;

@@ -11,6 +11,7 @@
 // and does not treat a missing report as an empty range or an idle server.
 
 import { compareBytes } from '../../base/bytes.ts';
+import { isBefore } from '../../lsm/key-span.ts';
 import type { RangeLoad } from '../messages.ts';
 import { type LogRecord, REMOVAL_NODE, type ServerId } from '../records.ts';
 import { divideServers } from './assignments.ts';
@@ -38,16 +39,22 @@ const MERGE_PART = 4;
 const UNEVEN = 1.5;
 /** Ranges are not moved off a server with a lower burden. */
 const BURDEN_MIN = 0.5;
+/** A smaller share of a server's traffic is easy to move, and hard to measure by sampling. */
+const SPLIT_SHARE_MIN = 1 / 6;
 
 /** Returns the next change to the range map, or undefined if none is needed. */
 export function decide(view: Observation, options: ControllerOptions): LogRecord | undefined {
   const controller = new Controller(view, options);
   const needed = controller.abandon() ?? controller.dropSurplus() ?? controller.repair();
   if (needed !== undefined || !options.balances) return needed;
-  return controller.split() ?? controller.rebalance() ?? controller.merge();
+  // Heavy traffic always has a range to split, which must not keep new servers idle.
+  const urgent = controller.isScaled ? controller.rebalance() : undefined;
+  return urgent ?? controller.split() ?? controller.rebalance() ?? controller.merge();
 }
 
 class Controller {
+  /** With a commit path, the map changes faster than the load reports, which arrive once a second. */
+  readonly isScaled: boolean;
   readonly #view: Observation;
   readonly #options: ControllerOptions;
   readonly #ranges: readonly Range[];
@@ -56,14 +63,16 @@ class Controller {
   readonly #isBusy: boolean;
 
   constructor(view: Observation, options: ControllerOptions) {
+    this.isScaled = view.state.commitPath !== undefined;
     this.#view = view;
     this.#options = options;
     this.#ranges = view.state.map.ranges;
     this.#isBusy = this.#ranges.filter(isBeingCopied).length >= MOVES_MAX;
     const { reserved } = divideServers(view, options);
+    const planned = this.isScaled ? this.#plannedBurdens() : undefined;
     for (const [id, { node, isDraining }] of view.state.servers)
       if (node !== REMOVAL_NODE && !this.#hasFailed(id) && !isDraining && !reserved.includes(node))
-        this.#eligible.set(id, this.#burdenOf(id));
+        this.#eligible.set(id, planned === undefined ? this.#burdenOf(id) : (planned.get(id) ?? 0));
   }
 
   /** Cancels a join whose server has failed. */
@@ -110,7 +119,9 @@ class Controller {
   }
 
   split(): LogRecord | undefined {
-    const { rangeBytesMax, rangePerSecondMax } = this.#options;
+    const { rangeBytesMax } = this.#options;
+    const sharePerSecond = this.isScaled ? this.#busiestPerSecond() * SPLIT_SHARE_MIN : 0;
+    const rangePerSecondMax = Math.max(this.#options.rangePerSecondMax, sharePerSecond);
     for (const range of this.#ranges) {
       if (isBeingCopied(range)) continue;
       const load = this.#loadOf(range);
@@ -118,7 +129,9 @@ class Controller {
       const { bytes, middle, perSecond, busyMiddle } = load;
       const large = bytes > rangeBytesMax ? middle : undefined;
       const at = large ?? (perSecond > rangePerSecondMax ? busyMiddle : undefined);
-      if (at !== undefined) return { type: 'split', at, basedOn: range.changed };
+      // A report from before the last split names a key that has left the range.
+      if (at === undefined || (this.isScaled && !isBefore(at, range.end))) continue;
+      return { type: 'split', at, basedOn: range.changed };
     }
     return undefined;
   }
@@ -170,9 +183,28 @@ class Controller {
     return hasFailed(this.#view, server, this.#options.silentTicks);
   }
 
+  #busiestPerSecond(): number {
+    const totalOf = (server: ServerId): number =>
+      (this.#view.reports.get(server)?.loads ?? []).reduce((sum, load) => sum + load.perSecond, 0);
+    return Math.max(0, ...[...this.#eligible.keys()].map(totalOf));
+  }
+
   #burdenOf(server: ServerId): number {
     const loads = this.#view.reports.get(server)?.loads ?? [];
     return loads.reduce((sum, load) => sum + this.#burden(load), 0);
+  }
+
+  /** Returns each server's burden as it will be once the moves in progress have finished. */
+  #plannedBurdens(): Map<ServerId, number> {
+    const burdens = new Map<ServerId, number>();
+    for (const range of this.#ranges) {
+      const load = this.#loadOf(range);
+      if (load === undefined) continue;
+      for (const { server } of range.replicas)
+        if (!range.replicas.some(({ replaces }) => replaces === server))
+          burdens.set(server, (burdens.get(server) ?? 0) + this.#burden(load));
+    }
+    return burdens;
   }
 
   /** Combines size and traffic into one number; each contributes 1 at its limit. */

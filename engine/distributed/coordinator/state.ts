@@ -32,7 +32,6 @@ import type { Roster } from '../identity/roster.ts';
 import {
   type Commit,
   type CommitPath,
-  committedAt,
   type LogRecord,
   REGISTER,
   REMOVAL_NODE,
@@ -284,6 +283,17 @@ function ascending(servers: ServerId[]): readonly ServerId[] {
     if ((servers[i - 1] as number) > (servers[i] as number)) return servers.sort((a, b) => a - b);
   return servers;
 }
+
+/**
+ * Returns the decision for a commit that succeeded. Its position in its batch is encoded as the key,
+ * because the released formats of responses and snapshots have no other room for it.
+ */
+export function committedAt(version: Version, position: number): Decision {
+  positionKeys[position] ??= Uint8Array.of(position >> 8, position & 0xff);
+  return { outcome: 'done', version, key: positionKeys[position] };
+}
+
+const positionKeys: Uint8Array[] = [EMPTY_BYTES];
 
 function done(version: Version): Decision {
   return { outcome: 'done', version, key: EMPTY_BYTES };

@@ -11,11 +11,11 @@
 
 import type { NodeEnvironment, NodeId } from '../../env/program.ts';
 import { discard } from '../../env/sync.ts';
-import { spansMeet } from '../../lsm/key-span.ts';
+import type { KeySpan } from '../../lsm/key-span.ts';
+import { SpanIndex } from '../../lsm/span-index.ts';
 import type { LogWriter } from '../../lsm/wal/writer.ts';
 import { serverFileName } from '../../replication/file-names.ts';
 import type { Sender } from '../../wire/outbox.ts';
-import { holds } from '../client/locations.ts';
 import { batchName, resolveContents } from '../commit-batch.ts';
 import { type KeyFilter, selectWrites } from '../coordinator/own-writes.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
@@ -47,6 +47,8 @@ export class LogServer {
   readonly #outbox: Sender<DatabaseMessage>;
   readonly #batches = new Map<string, HeldBatch>();
   #heldBytes = 0;
+  /** The ranges that each storage server last asked for. */
+  readonly #filters = new Map<NodeId, KeyFilter & { readonly spansId: number }>();
   /** The newest basis in each file. */
   readonly #bases = new Map<number, Version>();
   #fileNumber = 0;
@@ -76,12 +78,13 @@ export class LogServer {
     else this.#outbox.send(from, { type: 'refused', request, reason: 'busy', leader: 0 });
   }
 
-  fetch(from: NodeId, { request, batches, spans }: MessageOf<'fetch'>): void {
-    const filter: KeyFilter = {
-      isTotal: spans[0]?.start.length === 0 && spans[0].end === undefined,
-      hasKey: (key) => spans.some((span) => holds(span, key)),
-      hasPartOf: (deleted) => spans.some((span) => spansMeet(span, deleted)),
-    };
+  fetch(from: NodeId, { request, batches, spansId, spans }: MessageOf<'fetch'>): void {
+    if (spans !== undefined) this.#filters.set(from, { ...filterOf(spans), spansId });
+    const filter = this.#filters.get(from);
+    if (filter?.spansId !== spansId) {
+      this.#outbox.send(from, { type: 'refused', request, reason: 'starting', leader: 0 });
+      return;
+    }
     const writes = batches.map((wanted) => {
       const batch = this.#batches.get(batchName(wanted.id));
       if (batch === undefined) return undefined;
@@ -139,4 +142,14 @@ export class LogServer {
     this.#batches.set(name, { basis, contents });
     this.#heldBytes += contents.length;
   }
+}
+
+function filterOf(spans: readonly KeySpan[]): KeyFilter {
+  const index = new SpanIndex();
+  for (const span of spans) index.add(span);
+  return {
+    isTotal: spans.some(({ start, end }) => start.length === 0 && end === undefined),
+    hasKey: (key) => index.containing(key).length > 0,
+    hasPartOf: (span) => index.overlapping(span).length > 0,
+  };
 }

@@ -19,14 +19,9 @@ import type { DatabaseClient } from '../client/database-client.ts';
 import { requestOnce } from '../client/request-once.ts';
 import { batchName, encodeContents, withoutValues } from '../commit-batch.ts';
 import { readRecord } from '../coordinator/read-record.ts';
+import { committedAt } from '../coordinator/state.ts';
 import type { DatabaseMessage, MessageOf, Refusal } from '../messages.ts';
-import {
-  type Commit,
-  committedAt,
-  encodeRecord,
-  type StoredBatch,
-  type Version,
-} from '../records.ts';
+import { type Commit, encodeRecord, type StoredBatch, type Version } from '../records.ts';
 import { ProxyOffers } from './proxy-offers.ts';
 
 interface Request {

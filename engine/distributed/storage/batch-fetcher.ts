@@ -4,6 +4,8 @@
 //    is in the team, and otherwise to the members in rotation.
 // 2. A log server that fails or lacks a batch is asked last for a while, but never excluded, and its
 //    late response still counts. The fetch continues until it succeeds or is canceled.
+// 3. A server may have hundreds of ranges, so it sends them to a log server only when they change, or
+//    when that log server has forgotten them. Their ID is that of the request that first had them.
 
 import type { NodeEnvironment, NodeId } from '../../env/program.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
@@ -11,9 +13,8 @@ import type { ClientContext, Done } from '../client/context.ts';
 import type { StoredEntry, TailEntry, TailWrites } from '../coordinator/tail.ts';
 import type { Version } from '../records.ts';
 
-interface Fetch {
+interface Job {
   readonly entries: readonly TailEntry[];
-  readonly spans: readonly KeySpan[];
   readonly found: Map<Version, TailWrites>;
   readonly wantedCount: number;
   readonly done: Done<readonly TailEntry[]>;
@@ -29,8 +30,11 @@ export class BatchFetcher {
   readonly #avoidUntilTicks = new Map<NodeId, number>();
   /** The destination of each request in flight. */
   readonly #requests = new Map<number, NodeId>();
-  #fetch: Fetch | undefined;
+  #job: Job | undefined;
   #rotation = 0;
+  #spans: readonly KeySpan[] = [];
+  /** The ID of `#spans` at each log server that they have been sent to. */
+  readonly #spansIds = new Map<NodeId, number>();
 
   constructor(client: ClientContext, environment: NodeEnvironment) {
     this.#client = client;
@@ -38,23 +42,24 @@ export class BatchFetcher {
   }
 
   /** Calls `done` with the same entries, once they all have their writes to `spans`. */
-  fetch(entries: readonly TailEntry[], spans: readonly KeySpan[], done: Fetch['done']): void {
+  start(entries: readonly TailEntry[], spans: readonly KeySpan[], done: Job['done']): void {
     const wanted = entries.filter((entry): entry is StoredEntry => entry.stored !== undefined);
     if (wanted.length === 0) {
       done(entries);
       return;
     }
     const warnAtTicks = this.#laterTicks;
-    this.#fetch = {
+    this.#job = {
       entries,
-      spans,
       found: new Map(),
       wantedCount: wanted.length,
       done,
       warnAtTicks,
     };
+    if (spans !== this.#spans) this.#spansIds.clear();
+    this.#spans = spans;
     this.#rotation++;
-    this.#requestAll(this.#fetch, wanted);
+    this.#requestAll(this.#job, wanted);
   }
 
   awaits(node: NodeId): boolean {
@@ -64,21 +69,21 @@ export class BatchFetcher {
   cancel(): void {
     for (const request of this.#requests.keys()) this.#client.calls.cancel(request);
     this.#requests.clear();
-    this.#fetch = undefined;
+    this.#job = undefined;
   }
 
   get #laterTicks(): number {
     return this.#client.nowTicks + FAILURE_TIMEOUTS * this.#client.timeoutTicks;
   }
 
-  #requestAll(fetch: Fetch, wanted: readonly StoredEntry[]): void {
+  #requestAll(job: Job, wanted: readonly StoredEntry[]): void {
     const byNode = new Map<NodeId, StoredEntry[]>();
     for (const entry of wanted) {
       const node = this.#choose(entry.stored.logServers);
       if (!byNode.has(node)) byNode.set(node, []);
       byNode.get(node)?.push(entry);
     }
-    for (const [node, entries] of byNode) this.#request(fetch, node, entries);
+    for (const [node, entries] of byNode) this.#request(job, node, entries);
   }
 
   #choose(logServers: readonly NodeId[]): NodeId {
@@ -94,7 +99,7 @@ export class BatchFetcher {
     );
   }
 
-  #request(fetch: Fetch, node: NodeId, wanted: readonly StoredEntry[]): void {
+  #request(job: Job, node: NodeId, wanted: readonly StoredEntry[]): void {
     const { calls, nowTicks, totalTimeoutTicks } = this.#client;
     const batches = wanted.map(({ version, stored }) => ({ version, ...stored }));
     let hasFailed = false;
@@ -103,10 +108,16 @@ export class BatchFetcher {
       if (hasFailed) return;
       hasFailed = true;
       this.#avoidUntilTicks.set(node, this.#laterTicks);
-      calls.later(this.#client.nowTicks, () => this.#retry(fetch, wanted));
+      calls.later(this.#client.nowTicks, () => this.#retry(job, wanted));
     };
     const request = calls.start(nowTicks, totalTimeoutTicks, {
-      message: (request) => ({ type: 'fetch', request, batches, spans: fetch.spans }),
+      message: (request) => {
+        const spansId = this.#spansIds.get(node) ?? request;
+        const spans = spansId === request ? this.#spans : undefined;
+        this.#spansIds.set(node, spansId);
+        return { type: 'fetch', request, batches, spansId, spans };
+      },
+      refused: () => this.#spansIds.delete(node),
       to: () => node,
       responded: (response) => {
         if (response.type !== 'fetched') return false;
@@ -114,9 +125,9 @@ export class BatchFetcher {
         for (const [i, { version }] of wanted.entries()) {
           const writes = response.writes[i];
           if (writes === undefined) fail();
-          else fetch.found.set(version, writes);
+          else job.found.set(version, writes);
         }
-        if (fetch.found.size === fetch.wantedCount) this.#finish(fetch);
+        if (job.found.size === job.wantedCount) this.#finish(job);
         return true;
       },
       timedOut: fail,
@@ -129,11 +140,11 @@ export class BatchFetcher {
     this.#requests.set(request, node);
   }
 
-  #retry(fetch: Fetch, wanted: readonly StoredEntry[]): void {
-    const missing = wanted.filter(({ version }) => !fetch.found.has(version));
-    if (fetch !== this.#fetch || missing[0] === undefined) return;
-    if (this.#client.nowTicks >= fetch.warnAtTicks) {
-      fetch.warnAtTicks = Number.POSITIVE_INFINITY;
+  #retry(job: Job, wanted: readonly StoredEntry[]): void {
+    const missing = wanted.filter(({ version }) => !job.found.has(version));
+    if (job !== this.#job || missing[0] === undefined) return;
+    if (this.#client.nowTicks >= job.warnAtTicks) {
+      job.warnAtTicks = Number.POSITIVE_INFINITY;
       const { version, stored } = missing[0];
       this.#environment.trace?.({
         type: 'storage.blocked',
@@ -141,10 +152,10 @@ export class BatchFetcher {
         logServers: stored.logServers,
       });
     }
-    this.#requestAll(fetch, missing);
+    this.#requestAll(job, missing);
   }
 
-  #finish({ entries, found, done }: Fetch): void {
+  #finish({ entries, found, done }: Job): void {
     this.cancel();
     done(entries.map((entry) => ({ ...entry, writes: found.get(entry.version) ?? entry.writes })));
   }

@@ -133,14 +133,12 @@ export class LogFeed {
 
   #complete(feed: MessageOf<'feed'>): void {
     this.#request = 0;
-    const joined = feed.entries.flatMap(({ roles }) => roles);
-    this.#fetcher.fetch(
-      feed.entries,
-      [...this.#host.replicas.listedSpans, ...joined],
-      (entries) => {
-        this.#host.apply({ ...feed, entries });
-        this.#follow();
-      },
-    );
+    const listed = this.#host.replicas.listedSpans;
+    const changed = feed.entries.flatMap(({ roles }) => roles);
+    const spans = changed.length === 0 ? listed : [...listed, ...changed];
+    this.#fetcher.start(feed.entries, spans, (entries) => {
+      this.#host.apply({ ...feed, entries });
+      this.#follow();
+    });
   }
 }

@@ -215,7 +215,7 @@ class Storage implements SupervisedServer {
     const [version = 0, timeMs = 0] = progress;
     this.#timeMs = timeMs;
     this.#clock.ms = timeMs;
-    this.#replicas.recover(store, version);
+    this.#replicas.recover(store, version, this.#options.sortsReplicas);
     this.#restartAt(version);
     this.#durable = version;
     this.#loads = new Loads(store, report);

@@ -1,9 +1,10 @@
-// Store sizes for storage servers.
+// The settings of real storage servers.
 
 import type { StorageOptions } from './view.ts';
 
 /** Options for a storage server that runs in its own process. */
 export const PRODUCTION_STORAGE = {
+  sortsReplicas: true,
   store: {
     memtableBytes: 8 << 20,
     logBytes: 16 << 20,

@@ -30,6 +30,11 @@ export interface StorageOptions extends DatabaseClientOptions {
    * then served, because there is no other replica to contradict or replace it. Default false.
    */
   readonly isOnlyServer?: boolean;
+  /**
+   * Sorts the replicas at startup. Otherwise the controller can miss their loads until one of them
+   * changes. Real servers set it; the default is false so that share links replay unchanged.
+   */
+  readonly sortsReplicas?: boolean;
 }
 
 /** A read-only view of a storage server. */

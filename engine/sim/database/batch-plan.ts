@@ -36,7 +36,10 @@ export function onLogServers(plan: DatabasePlan): DatabasePlan {
     commitPath: 'log-servers',
     groupsAppends: true,
   } as const;
-  return { ...plan, setup: { ...setup, coordinator } };
+  return {
+    ...plan,
+    setup: { ...setup, coordinator, server: { ...setup.server, sortsReplicas: true } },
+  };
 }
 
 export function drawBatches(seed: number): DatabasePlan {

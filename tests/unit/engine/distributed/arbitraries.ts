@@ -167,7 +167,8 @@ export const MESSAGES = [
   of('fetch', {
     request,
     batches: few(fc.record({ id, version: number, ...batchOutcome })),
-    spans: few(fc.record({ start: bytes, end })),
+    spansId: number,
+    spans: maybe(few(fc.record({ start: bytes, end }))),
   }),
   of('fetched', { request, writes: few(maybe(writes)) }),
   of('inspect', { request }),

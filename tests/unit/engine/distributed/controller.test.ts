@@ -6,6 +6,9 @@ import { Random } from '../../../../engine/base/random.ts';
 import { decide } from '../../../../engine/distributed/coordinator/controller.ts';
 import type { Report } from '../../../../engine/distributed/coordinator/health.ts';
 import { CoordinatorState } from '../../../../engine/distributed/coordinator/state.ts';
+import { PRODUCTION_STORAGE } from '../../../../engine/distributed/storage/tuning.ts';
+import type { StorageView } from '../../../../engine/distributed/storage/view.ts';
+import { TestCluster } from './test-cluster.ts';
 
 const OPTIONS = {
   replicationFactor: 3,
@@ -133,4 +136,31 @@ test('the map stays valid whatever the servers report', () => {
     for (const { replicas } of fleet.state.map.ranges)
       expect(replicas.some(({ serves }) => serves)).toBe(true);
   }
+});
+
+test('with a commit path, idle servers get ranges while others still need splitting', () => {
+  const fleet = new Fleet(6, 500);
+  const { state } = fleet;
+  state.apply({ type: 'split', at: utf8('key 0250'), basedOn: state.version }, 8, 0);
+  expect(fleet.firstWishOf([1, 2, 3, 4, 5, 6])).toBe('split');
+  state.apply({ type: 'path', path: 'log-servers' }, 9, 0);
+  expect(fleet.firstWishOf([1, 2, 3, 4, 5, 6])).toBe('join');
+  fleet.settle();
+  const sizes = [1, 2, 3, 4, 5, 6].map((server) => fleet.bytesOn(server));
+  expect(Math.max(...sizes)).toBeLessThan(2 * Math.min(...sizes));
+});
+
+// The controller finds a range's load by binary search.
+test('a restarted server reports its loads in key order', () => {
+  const cluster = new TestCluster({ storage: 4, server: PRODUCTION_STORAGE });
+  const [, , from] = cluster.view.ranges[0]!.copies.map(({ node }) => node);
+  const to = cluster.view.servers.find(({ replicas }) => replicas === 0)!.node;
+  cluster.call({ admin: 'split', at: 'm' });
+  for (const key of ['x', 'a']) cluster.call({ admin: 'move', key, from, to });
+  cluster.run(2_000);
+  cluster.world.act({ do: 'crash', node: to });
+  cluster.world.act({ do: 'restart', node: to });
+  cluster.run(2_000);
+  const { loads } = cluster.world.node(to).program as StorageView;
+  expect(loads.map(({ start }) => start)).toEqual([utf8(''), utf8('m')]);
 });
