@@ -183,3 +183,12 @@ test('a server that cannot reach the log servers of a batch says so', () => {
     expect.stringMatching(/version 7.* 14 \(db14\), 15 .*; start one of them/),
   ]);
 });
+
+test('a voter that stands in for failed servers stays healthy', () => {
+  const { cluster, watch } = monitored({ storage: 6 });
+  cluster.call({ admin: 'path', path: 'log-servers' });
+  expect(watch(6).at(-1)).toBe('healthy');
+  for (const node of [11, 14, 15]) cluster.world.act({ do: 'crash', node });
+  expect(watch(6)).toEqual(['healthy']);
+  expect(cluster.view.ranges[0]!.copies).toContainEqual(expect.objectContaining({ node: 13 }));
+});

@@ -20,6 +20,7 @@
 import { copyOf } from '../../base/bytes.ts';
 import type { Random } from '../../base/random.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
+import { BatchHeader } from '../../lsm/batch.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Sender } from '../../wire/outbox.ts';
 import type { Decision } from '../coordinator/state.ts';
@@ -218,7 +219,9 @@ export class DatabaseClient implements ClientContext {
     const bytes = encodeRecord(record);
     const message: Call['message'] = (request) => ({ type: 'propose', request, record: bytes });
     const options = { sizeBytes: bytes.length };
-    if (record.type !== 'commit') this.requestLeader(message, decisionIn, done, options);
+    // The purpose of an empty commit is to take a version, which it would have to share in a batch.
+    const isBatched = record.type === 'commit' && record.writes.length > BatchHeader.size;
+    if (!isBatched) this.requestLeader(message, decisionIn, done, options);
     else this.proxy.request(message, decisionIn, done, options, this.totalTimeoutTicks);
   }
 

@@ -56,7 +56,6 @@ export class LogServer {
   /** The requests that the sync in progress covers, and those that will share the next one. */
   #syncing: StoreRequest[] = [];
   #waiting: StoreRequest[] = [];
-  #sealed: Version = 0;
 
   constructor(environment: NodeEnvironment, outbox: Sender<DatabaseMessage>) {
     this.#environment = environment;
@@ -106,17 +105,16 @@ export class LogServer {
     }
   }
 
-  deleteBefore(sealed: Version): void {
-    if (sealed <= this.#sealed) return;
-    this.#sealed = sealed;
+  /** @param expectsMore keeps the current file, which would otherwise be recreated constantly */
+  deleteBefore(sealed: Version, expectsMore: boolean): void {
     for (const [name, { basis, contents }] of this.#batches) {
       if (basis >= sealed) continue;
       this.#batches.delete(name);
       this.#heldBytes -= contents.length;
     }
-    // The newest file stays, so that its number is not reused.
+    if (!expectsMore && this.#syncing.length === 0) this.close();
     for (const [number, basis] of this.#bases) {
-      if (basis >= sealed || number === this.#fileNumber) continue;
+      if (basis >= sealed || (number === this.#fileNumber && this.#writer !== undefined)) continue;
       discard(this.#environment.files, serverFileName('batches', number));
       this.#bases.delete(number);
     }

@@ -316,7 +316,7 @@ class Storage implements SupervisedServer {
     const server = this.id as ServerId;
     this.#feed.assign(assignment);
     this.#proxy.assign(assignment);
-    this.#logServer.deleteBefore(assignment.sealed);
+    this.#logServer.deleteBefore(assignment.sealed, assignment.logServers.length > 0);
     if (!this.#feed.isBehind) this.pullsAnswered++;
     if (this.#isReceiving)
       this.#outbox.send(leader.node, { type: 'receiving', request: 0, server }, true);

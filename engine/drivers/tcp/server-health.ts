@@ -7,6 +7,8 @@
 //    again, and still considers itself a voter.
 // 3. A server that started without its data is unhealthy until it has copied all of its ranges, so
 //    that a rolling restart waits for it. A server that merely receives one more range is healthy.
+// 4. With commit proxies, voters are empty by design and take ranges together after a failure. That
+//    must not make all of them unhealthy.
 
 import type { CoordinatorView } from '../../distributed/coordinator/coordinator.ts';
 import type { CoordinatorState } from '../../distributed/coordinator/state.ts';
@@ -47,6 +49,8 @@ export class ServerHealth {
   #blockedVersion: Version = 0;
   /** When the server was last seen refilling its store; undefined once it has finished. */
   #lastRefillMs: number | undefined;
+  /** True if the server has been healthy without replicas, by rule 4. */
+  #isStandby = false;
   #replicas: readonly StoredReplica[] | undefined;
 
   constructor(nowMs: () => number) {
@@ -75,7 +79,12 @@ export class ServerHealth {
       isDiskFull: nowMs < this.#diskFullUntilMs,
       isDiskStalled: this.#stalledMs(nowMs) >= STALL_TIMEOUT_MS,
     };
-    return { ...signals, problem: this.#problem(signals) };
+    const problem = this.#problem(signals);
+    const path = this.coordinator?.machine?.state.commitPath;
+    const isEmpty = this.#replicas?.every(({ until }) => Number.isFinite(until)) === true;
+    if (path !== 'proxies' && path !== 'log-servers') this.#isStandby = false;
+    else this.#isStandby ||= isEmpty && problem === undefined;
+    return { ...signals, problem };
   }
 
   #problem(signals: Omit<HealthReport, 'problem'>): string | undefined {
@@ -124,7 +133,8 @@ export class ServerHealth {
     const incomplete = listed.filter(({ serves }) => !serves).length;
     const nowMs = this.#nowMs();
     if (incomplete > 0) {
-      const isRefill = isStart || incomplete === listed.length || this.#lastRefillMs !== undefined;
+      const isFirstRange = incomplete === listed.length && !this.#isStandby;
+      const isRefill = isStart || isFirstRange || this.#lastRefillMs !== undefined;
       if (isRefill) this.#lastRefillMs = nowMs;
     } else if (nowMs - (this.#lastRefillMs ?? nowMs) >= COPY_PAUSE_MS)
       this.#lastRefillMs = undefined;

@@ -1,8 +1,9 @@
 // Six simulated servers with commit proxies and log servers, and their failures.
 
 import { expect, test } from 'vitest';
-import { text } from '../../../../engine/base/bytes.ts';
+import { hex, text } from '../../../../engine/base/bytes.ts';
 import { COMMIT_PATHS } from '../../../../engine/distributed/records.ts';
+import { Batch } from '../../../../engine/lsm/batch.ts';
 import type { DatabaseSetup } from '../../../../engine/sim/database/database-world.ts';
 import { TestCluster } from './test-cluster.ts';
 
@@ -142,4 +143,23 @@ test.each([true, false])('groupsAppends: %s', (groupsAppends) => {
   cluster.run(30);
   expect(cluster.events('transaction.end')).toHaveLength(21);
   expect(appends() - before < 20).toBe(groupsAppends);
+});
+
+test('a drained log server deletes its last file', () => {
+  const cluster = scaled({ storage: 7 });
+  const [node] = cluster.events('proxy.store').at(-1)!.logServers;
+  cluster.call({ admin: 'drain', node, isWanted: true });
+  cluster.run(2_000);
+  expect(cluster.world.node(node!).disk.namesNow.join()).not.toContain('.val');
+});
+
+// `restore --advance-version` depends on this.
+test('each empty commit gets its own version', () => {
+  const cluster = scaled();
+  const body = { readVersion: 0, stamps: [], openEnded: [], reads: '', touched: '' };
+  const writes = hex(new Batch().bytes);
+  const { version } = cluster.state;
+  for (let id = 1; id <= 300; id++) cluster.send({ id, ask: 'commit', ...body, writes });
+  cluster.until(() => cluster.events('database.answer').length === 300);
+  expect(cluster.state.version - version).toBeGreaterThanOrEqual(300);
 });
