@@ -1,4 +1,6 @@
 // Mutants of commit proxies, log servers and feeding by followers (PROTOCOL.md, rules 27 to 35).
+// Random runs rarely need the fence or a feeder's check for trimmed versions, so unit tests cover
+// those two (batches.test.ts).
 
 import { bug } from './database.ts';
 import type { Mutant } from './mutants.ts';
@@ -38,11 +40,6 @@ export const PATH_MUTANTS: readonly Mutant[] = [
     'proxy/commit-proxy.ts',
     'this.#epoch = decision?.version;',
     'this.#epoch = this.#environment.id;',
-  ]),
-  bug('no fence', 'a delayed entry names a batch that has been deleted', [
-    'coordinator/state.ts',
-    'return basis < this.tail.trimmed;',
-    'return false;',
   ]),
   bug('deletion ignores the tail', 'a batch is deleted before every replica has it', [
     'coordinator/assignments.ts',
