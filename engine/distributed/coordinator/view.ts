@@ -48,6 +48,10 @@ export interface DatabaseView {
   readonly commitProxies?: readonly NodeId[] | undefined;
 }
 
+/** The view that a leader of this release provides. */
+export type LeaderView = DatabaseView &
+  Required<Omit<DatabaseView, 'commitPath' | 'commitProxies'>>;
+
 export interface RangeView {
   /** The first key as text, possibly truncated. */
   readonly start: string;
@@ -114,7 +118,7 @@ export function viewOf(
   { replicationFactor, silentTicks, tailBytesMax }: LeaderTaskOptions,
   clockAheadMs: number,
   probedTicks?: ReadonlyMap<NodeId, number>,
-): Required<DatabaseView> {
+): LeaderView {
   const { version, floor, tail, sessions, map, servers, commitPath } = seen.state;
   const nodeOf = (server: ServerId): NodeId => servers.get(server)?.node ?? 0;
   const ranges = map.ranges.map((range) => ({
@@ -147,7 +151,7 @@ export function viewOf(
 
 /** Derives the controller's metrics from the view, so that the two always agree. */
 export function controllerMetrics(
-  { ranges, servers, underReplicatedRanges }: Required<DatabaseView>,
+  { ranges, servers, underReplicatedRanges }: LeaderView,
   changesProposed: number,
 ): ControllerMetrics {
   const reachable = servers.filter(({ health }) => health !== 'unreachable');
