@@ -53,7 +53,7 @@ const tailEntryFields = {
 /** The released form of an entry, which cannot refer to log servers. */
 export const tailEntry: Field<TailEntry> = struct(tailEntryFields);
 
-/** What the log adds to a stored batch. */
+/** The fields that the log adds to a stored batch. */
 export const batchOutcome = { timeMs: u64(), skipped: list(u16(), u16()) };
 
 export const storedWrites: Field<StoredWrites> = struct({ ...storedBatchFields, ...batchOutcome });

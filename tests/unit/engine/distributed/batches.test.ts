@@ -1,4 +1,4 @@
-// How the coordinators' state machine decides batches, and what reaches the storage servers.
+// Tests the decisions on batches, and the writes that reach the storage servers.
 
 import { expect, test } from 'vitest';
 import { concatBytes, EMPTY_BYTES, hex, utf8 } from '../../../../engine/base/bytes.ts';
