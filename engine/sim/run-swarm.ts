@@ -26,7 +26,7 @@ import type { World } from './world.ts';
 /** The result of a run. Every kind except `ok` and `unknown` is a failure. */
 export type SwarmVerdict =
   | { readonly kind: 'ok' }
-  /** No failure was found, but the history was too complex to check. */
+  /** No failure was found, but the history was too complex to check or no guarantee applies. */
   | { readonly kind: 'unknown'; readonly message: string }
   | { readonly kind: 'violation'; readonly message: string; readonly violation: Violation }
   | { readonly kind: 'not linearizable'; readonly message: string }

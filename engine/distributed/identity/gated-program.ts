@@ -27,6 +27,11 @@ export interface GatedOptions {
   readonly founders: readonly NodeId[];
   /** A client keeps no identity on its disk. */
   readonly role: 'coordinator' | 'storage' | 'client';
+  /**
+   * A running node that drops a message of an unknown session makes the sender's program receive
+   * `unreachable`, as a TCP reset does. Default false, because share links replay runs without it.
+   */
+  readonly resetsConnections?: boolean | undefined;
 }
 
 export interface GatedProgram<Inner> extends RunningProgram {
@@ -38,13 +43,15 @@ export interface GatedProgram<Inner> extends RunningProgram {
 }
 
 const Header = layout('gated message', {
-  kind: u8('data, hello request or hello response'),
+  kind: u8('data, hello request, hello response or reset'),
   sender: u32('the session of the sender'),
   check: u32('data: the session of the receiver; hello: CRC32 of the body'),
 });
 const DATA = 0;
 const REQUEST = 1;
 const RESPONSE = 2;
+/** A hello request that also reports a dropped message. */
+const RESET = 3;
 
 /** The duration of a round of hellos, and the minimum interval between requests to one peer. */
 const ROUND_TICKS = 100 * TICKS_PER_MS;
@@ -68,6 +75,7 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
   readonly inner: Inner;
   readonly #id: NodeId;
   readonly #founders: readonly NodeId[];
+  readonly #resetsConnections: boolean;
   readonly #random: Random;
   readonly #files: IdentityFiles<Identity>;
   readonly #gate: Gate;
@@ -91,6 +99,7 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     this.inner = inner;
     this.#id = id;
     this.#founders = founders;
+    this.#resetsConnections = options.resetsConnections ?? false;
     this.#random = random;
     this.#session = random.u32();
     // As over TCP, a node's messages to itself need no handshake.
@@ -172,7 +181,8 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     const { kind, sender, check } = Header.read(viewOf(bytes), 0);
     const body = bytes.subarray(Header.size);
     if (kind === DATA) {
-      if (check !== this.#session || sender !== this.#sessions.get(from)) this.#connect(from);
+      if (check !== this.#session || sender !== this.#sessions.get(from))
+        this.#connect(from, this.#resetsConnections && this.state === 'running' ? RESET : REQUEST);
       else if (this.state === 'running') this.#inputs.push({ type: 'message', from, bytes: body });
       return;
     }
@@ -180,9 +190,11 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     const hello: Hello = JSON.parse(text(body));
     // A response from this node itself was sent by its previous process.
     const mismatch = this.#gate.receive(hello, kind === RESPONSE && from !== this.#id);
-    if (kind === REQUEST) this.#sendHello(from, RESPONSE);
+    if (kind !== RESPONSE) this.#sendHello(from, RESPONSE);
     if (mismatch !== undefined || !hello.isRunning || from === this.#id) return;
     this.#sessions.set(from, sender);
+    if (kind === RESET && this.state === 'running')
+      this.#inputs.push({ type: 'unreachable', node: from });
     for (const message of this.#backlog.get(from)?.splice(0) ?? []) this.#sendData(from, message);
   }
 
@@ -191,14 +203,14 @@ class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
     if (session !== undefined) this.#send(to, DATA, session, bytes, isUrgent);
     else {
       this.#backlog.set(to, [...(this.#backlog.get(to) ?? []), bytes].slice(-BACKLOG_MAX));
-      this.#connect(to);
+      this.#connect(to, REQUEST);
     }
   }
 
-  #connect(peer: NodeId): void {
+  #connect(peer: NodeId, kind: number): void {
     if (this.#nowTicks < (this.#requestedAtTicks.get(peer) ?? -Infinity) + ROUND_TICKS) return;
     this.#requestedAtTicks.set(peer, this.#nowTicks);
-    this.#sendHello(peer, REQUEST);
+    this.#sendHello(peer, kind);
   }
 
   #sendHello(to: NodeId, kind: number): void {

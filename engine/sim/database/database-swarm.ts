@@ -36,6 +36,9 @@ const POLL_TICKS = 50 * TICKS_PER_MS;
 /** The interval at which the liveness phase repeats its requests, since one may fail. */
 const RETRY_TICKS = 500 * TICKS_PER_MS;
 
+/** Called after every step. A verdict ends the run. */
+export type Monitor = () => SwarmVerdict | undefined;
+
 /**
  * Creates the world of a run, and optionally a check to run after the planned faults. Any verdict
  * of the check ends the run, so `ok` skips the liveness phase.
@@ -43,6 +46,7 @@ const RETRY_TICKS = 500 * TICKS_PER_MS;
 export type Harness = (options: Parameters<typeof databaseWorld>[0]) => {
   readonly world: World;
   readonly check?: () => SwarmVerdict | undefined;
+  readonly monitor?: Monitor | undefined;
 };
 
 /** Runs a plan to its verdict. */
@@ -52,13 +56,16 @@ export function runDatabase(
   harness: Harness = (setup) => ({ world: databaseWorld(setup) }),
 ): SwarmOutcome {
   const listener = new Listener(plan, options);
-  const { world, check } = harness({
+  const { world, check, monitor } = harness({
     ...plan.setup,
     seed: plan.seed,
     trace: listener.onEvent,
     stamp: listener.stamp,
     describe: listener.describe,
-    onStep: () => listener.stopIfBroken(world),
+    onStep: () => {
+      listener.failure ??= monitor?.();
+      listener.stopIfBroken(world);
+    },
   });
   const isComplete = play(world, plan, options.run);
   const failure = isComplete && world.violation === undefined ? check?.() : undefined;

@@ -22,7 +22,8 @@ import type { ProgramCall } from '../workload/programs.ts';
 import type { World } from '../world.ts';
 import { databaseNodes, databaseWorld, FIRST_STORAGE, programOf } from './database-world.ts';
 
-export type DeploymentOptions = Parameters<typeof databaseWorld>[0];
+export type DeploymentOptions = Parameters<typeof databaseWorld>[0] &
+  Pick<GatedOptions, 'resetsConnections'>;
 
 /** The result of a transaction, as its client saw it. */
 export interface RequestResult {
@@ -67,12 +68,12 @@ export class Deployment {
   readonly #latest = new Map<WorldEvent['type'], WorldEvent>();
 
   constructor(options: DeploymentOptions) {
-    const { trace, stamp, describe = nameDatabaseMessage } = options;
+    const { trace, stamp, describe = nameDatabaseMessage, resetsConnections } = options;
+    const founders = SERVERS.slice(0, options.founders);
     this.#client = databaseNodes(options).clients.at(-1) as NodeId;
     let source: NodeId = 0;
     this.world = databaseWorld({
-      wrap: (program, node) =>
-        gated(program, { founders: SERVERS.slice(0, options.founders), role: roleOf(node) }),
+      wrap: (program, node) => gated(program, { founders, role: roleOf(node), resetsConnections }),
       ...options,
       coordinator: { ...DEPLOYED_SERVER, ...options.coordinator },
       describe: (bytes) => {

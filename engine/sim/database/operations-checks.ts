@@ -1,11 +1,13 @@
 // The checks of the operations scenarios. Each drives the cluster after the transient faults have
 // ended, and also verifies that the run reached the limit or the code path that it is meant to test.
 
+import { areDifferentClusters, type Identity } from '../../distributed/identity/roster.ts';
 import { HEADER_BYTES } from '../../env/header.ts';
 import type { NodeId } from '../../env/program.ts';
 import { TRANSFER_LEADERSHIP } from '../../replication/leadership-transfer.ts';
 import type { SwarmVerdict } from '../run-swarm.ts';
 import type { ProgramCall } from '../workload/programs.ts';
+import type { Monitor } from './database-swarm.ts';
 import { type Deployment, nodesOf, type RequestResult, SERVERS } from './deployment.ts';
 import { LOG_BYTES_MAX, TAIL_BYTES_MAX } from './operations-plan.ts';
 
@@ -115,6 +117,30 @@ export function isBootstrapBlocked(cluster: Deployment): boolean {
   const hasMap = (server: NodeId) => cluster.coordinator(server)?.machine?.state.map.ranges.length;
   const isRejected = SERVERS.flatMap(nodesOf).some((node) => cluster.admission(node) === 'refused');
   return isRejected && cluster.count('storage.read') === 0 && !SERVERS.some(hasMap);
+}
+
+/**
+ * A wiped founder and a founder that has never met a peer are indistinguishable from a new cluster
+ * (`unaware` in Bootstrap.tla). If they bootstrap a second cluster, no guarantee applies, so the run
+ * ends as `unknown`. A second cluster still fails the run if every intact founder had met a peer.
+ */
+export function monitorSecondBootstrap(cluster: Deployment, intact: readonly NodeId[]): Monitor {
+  /** Also holds the last identity of a founder that is down. */
+  const identities = new Map<NodeId, Identity>();
+  let wasUnaware = false;
+  return () => {
+    const isWiped = cluster.count('node.disk.replace') > 0;
+    for (const server of intact) {
+      const identity = cluster.identity(server);
+      if (identity === undefined) continue;
+      identities.set(server, identity);
+      wasUnaware ||= isWiped && Object.keys(identity.promises).length === 0;
+    }
+    const [a, b] = identities.values();
+    return wasUnaware && a && b && areDifferentClusters(a, b)
+      ? { kind: 'unknown', message: 'two founders without any state bootstrapped a second cluster' }
+      : undefined;
+  };
 }
 
 /**

@@ -13,6 +13,7 @@ import { TRANSFER_LEADERSHIP } from '../../replication/leadership-transfer.ts';
 import type { WorldAction } from '../actions.ts';
 import { drawEpisodes, drawFaultPlans, FAULT_KINDS, type TimedAction } from '../nemesis.ts';
 import { type DatabasePlan, drawCalls, drawWatches } from './database-plan.ts';
+import type { Monitor } from './database-swarm.ts';
 import { type DatabaseSetup, databaseNodes } from './database-world.ts';
 import { type Deployment, nodesOf, SERVERS } from './deployment.ts';
 
@@ -32,6 +33,7 @@ export interface Scenario extends OperationsFaults {
   /** Changes the common plan, for example its network or its limits. */
   adjust?(plan: DatabasePlan): DatabasePlan;
   check(cluster: Deployment): void;
+  monitor?(cluster: Deployment): Monitor;
   /** Returns true if the faults have legitimately kept the cluster from bootstrapping. */
   isBootstrapBlocked?(cluster: Deployment): boolean;
 }

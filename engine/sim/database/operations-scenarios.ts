@@ -32,6 +32,7 @@ import {
   checkSustainedWrites,
   checkWipedCoordinator,
   isBootstrapBlocked,
+  monitorSecondBootstrap,
   runChecks,
 } from './operations-checks.ts';
 import {
@@ -78,12 +79,12 @@ export function operationsRun(
   return {
     plan: scenario.adjust?.(plan) ?? plan,
     harness(options) {
-      const cluster = new Deployment(options);
+      const cluster = new Deployment({ ...options, resetsConnections: true });
       const check = (): SwarmVerdict | undefined =>
         scenario.isBootstrapBlocked?.(cluster)
           ? { kind: 'ok' }
           : runChecks(cluster, scenario.check);
-      return { world: cluster.world, check };
+      return { world: cluster.world, check, monitor: scenario.monitor?.(cluster) };
     },
   };
 }
@@ -121,6 +122,7 @@ function wipeDuringFounding(random: Random): Scenario {
       ...at(stopMs + random.below(500), onServer(victim, 'restart')),
     ],
     isBootstrapBlocked,
+    monitor: (cluster) => monitorSecondBootstrap(cluster, others),
     check: (cluster) => checkAdmitted(cluster, others),
   };
 }
