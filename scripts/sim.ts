@@ -21,9 +21,9 @@ import { performance } from 'node:perf_hooks';
 import { parseArgs } from 'node:util';
 import { TICKS_PER_MS } from '../engine/env/program.ts';
 import { isFailure } from '../engine/sim/run-swarm.ts';
-import { SWARM_NAMES } from '../engine/sim/swarms.ts';
+import { SWARM_NAMES, swarmRun } from '../engine/sim/swarms.ts';
 import { failureText, type SeedReport, sweep } from './sim/pool.ts';
-import { clientHistory, linkOf, type StoredRun, shrinkSeed, store, tell } from './sim/story.ts';
+import { clientHistory, linkOf, type StoredRun, shrinkSwarm, store, tell } from './sim/story.ts';
 
 /** The number of failures to shrink and print. Further ones usually have the same cause. */
 const STORIES_MAX = 3;
@@ -141,7 +141,8 @@ function summarize(scenario: string, reports: readonly SeedReport[], ms: number)
 function shrinkFirst(): void {
   mkdirSync('.reports', { recursive: true });
   for (const { scenario, seed } of failures.slice(0, STORIES_MAX)) {
-    const { stored, runs } = shrinkSeed(scenario, seed, options.messages);
+    const { run, runs } = shrinkSwarm(swarmRun(scenario, seed), options.messages);
+    const stored: StoredRun = { scenario, seed, run };
     const path = `.reports/sim-${scenario}-${seed}.json`;
     store(stored, path);
     console.log(`\n${scenario}, seed ${seed}, after ${runs} runs of shrinking:`);

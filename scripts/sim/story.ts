@@ -9,9 +9,15 @@ import { DatabaseHistory } from '../../engine/sim/database/database-history.ts';
 import { OPERATIONS_NAMES } from '../../engine/sim/database/operations-scenarios.ts';
 import { isFailure, type SwarmVerdict } from '../../engine/sim/run-swarm.ts';
 import { SWARM_SCENARIOS } from '../../engine/sim/scenarios.ts';
-import { shrinkRun, type TimedRun } from '../../engine/sim/shrink.ts';
+import { type Shrunk, shrinkRun, type TimedRun } from '../../engine/sim/shrink.ts';
 import { historyOf } from '../../engine/sim/swarm.ts';
-import { BATCHES, REACTIVE_DATABASE, SCALED, swarmRun } from '../../engine/sim/swarms.ts';
+import {
+  BATCHES,
+  REACTIVE_DATABASE,
+  SCALED,
+  type SwarmRun,
+  swarmRun,
+} from '../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { printEvent } from '../../engine/trace/print.ts';
 import { type Recorded, Recorder } from '../../engine/trace/recorder.ts';
@@ -24,35 +30,37 @@ export interface StoredRun {
   readonly run?: TimedRun;
 }
 
-/** Classifies a failure. Violations of different invariants are different kinds. */
+/** Classifies a failure. Violations of different invariants or checks are different kinds. */
 function kindOf(verdict: SwarmVerdict): string {
+  if (verdict.kind === 'no progress')
+    return `no progress ${verdict.message.replace(/[\d.]+/g, '')}`;
   return verdict.kind === 'violation'
     ? `violation ${verdict.violation.invariant}`
     : `${verdict.kind} ${verdict.kind === 'threw' ? verdict.code : ''}`;
 }
 
-/** Returns a minimal run that fails in the same way as the seed. */
-export function shrinkSeed(
-  name: string,
-  seed: number,
-  messages: boolean,
-): { stored: StoredRun; runs: number } {
-  const swarm = swarmRun(name, seed);
+/** Returns a minimal run that fails in the same way as the whole run. */
+export function shrinkSwarm(swarm: SwarmRun, messages: boolean): Shrunk {
   const { whole } = swarm;
   const kind = kindOf(swarm.run().verdict);
   const needsEnd = kind.startsWith('no progress');
+  // Progress is required only after the faults end, so a liveness failure must keep both its
+  // duration and the actions that end the faults.
+  const recovery = whole.actions.filter(({ atTicks }) => needsEnd && atTicks >= whole.endTicks);
+  const complete = ({ actions, endTicks }: TimedRun): TimedRun => ({
+    actions: [...actions, ...recovery].sort((a, b) => a.atTicks - b.atTicks),
+    endTicks: needsEnd ? whole.endTicks : endTicks,
+  });
   const { run, runs } = shrinkRun(
-    whole,
+    { ...whole, actions: whole.actions.filter((action) => !recovery.includes(action)) },
     (candidate) => {
-      // A liveness failure shows only after the faults are healed, so the run must keep its end.
-      const run = needsEnd ? { ...candidate, endTicks: whole.endTicks } : candidate;
-      const { verdict, ticks, delivered } = swarm.run({ run, messages });
+      const { verdict, ticks, delivered } = swarm.run({ run: complete(candidate), messages });
       if (!isFailure(verdict) || kindOf(verdict) !== kind) return undefined;
       return { atTicks: Math.min(ticks, whole.endTicks), delivered };
     },
     { messages },
   );
-  return { stored: { scenario: name, seed, run }, runs };
+  return { run: complete(run), runs };
 }
 
 /** Returns the client history of a seed as JSON Lines. */
