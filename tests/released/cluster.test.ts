@@ -1,27 +1,31 @@
 // Server directories, coordinator records and wire messages written by a release still work.
 // write-cluster.ts describes the fixtures.
 
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { crc32 } from 'node:zlib';
 import { unzipSync } from 'fflate';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
 import { decodeRecord, encodeRecord, stampRecord } from '../../engine/distributed/records.ts';
+import { SurvivingBatches } from '../../engine/distributed/recovery/batches.ts';
+import { readHistory } from '../../engine/distributed/recovery/history.ts';
 import { FRAME_BYTES_MAX, FrameReader } from '../../engine/drivers/tcp/frames.ts';
 import { decodeControl } from '../../engine/drivers/tcp/greeting.ts';
 import { readDiskId, readServerFile } from '../../engine/drivers/tcp/server-file.ts';
-import { connect, hex, serve, text } from '../../engine/node.ts';
+import { connect, hex, nodeFiles, serve, text, utf8 } from '../../engine/node.ts';
+import { scratch } from '../cli/ferrisdb.ts';
+import { expectStoredBatches } from '../commit-path.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { fixturePath, readFixture, releasesWith } from './fixtures.ts';
 import { plainJson } from './plain-json.ts';
 
+const CRC_BYTES = 4;
+
 const fromHex = (digits: string) => new Uint8Array(Buffer.from(digits.replaceAll(' ', ''), 'hex'));
 
-describe.each(releasesWith('cluster.zip'))('release %s', (release) => {
+describe.each(releasesWith('wire.json'))('release %s', (release) => {
   const wire = readFixture(release, 'wire.json');
-  const cluster = readFixture(release, 'cluster.json');
-  const files = unzipSync(readFileSync(fixturePath(release, 'cluster.zip')));
 
   test('every message decodes to the same value and encodes to the same bytes', () => {
     for (const { value, bytes } of wire.messages) {
@@ -49,23 +53,70 @@ describe.each(releasesWith('cluster.zip'))('release %s', (release) => {
       expect(received).toEqual([value]);
     }
   });
+});
 
-  /** Unpacks the server directories, replacing the recorded ports with ones that are free now. */
-  async function unpack(directory: string): Promise<void> {
-    const ports = await freePorts(cluster.ports.length);
-    const withFreePorts = (json: string) =>
-      json.replace(/(?<=127\.0\.0\.1:)\d+/g, (port) => `${ports[cluster.ports.indexOf(+port)]}`);
-    for (const [name, bytes] of Object.entries(files)) {
-      const path = join(directory, name);
-      mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, name.endsWith('server.json') ? withFreePorts(text(bytes)) : bytes);
-    }
+/** Unpacks the server directories, replacing the recorded ports with ones that are free now. */
+async function unpack(release: string, fixture: string) {
+  const cluster = readFixture(release, `${fixture}.json`);
+  const files = unzipSync(readFileSync(fixturePath(release, `${fixture}.zip`)));
+  const directory = scratch();
+  const ports = await freePorts(cluster.ports.length);
+  const withFreePorts = (json: Uint8Array) =>
+    utf8(
+      text(json).replace(
+        /(?<=127\.0\.0\.1:)\d+/g,
+        (port) => `${ports[cluster.ports.indexOf(+port)]}`,
+      ),
+    );
+  for (const [name, bytes] of Object.entries(files)) {
+    const path = join(directory, name);
+    mkdirSync(dirname(path), { recursive: true });
+    if (name.endsWith('server.json')) writeFileSync(path, withFreePorts(bytes));
+    else if (/identity-\d+$/.test(name))
+      writeFileSync(path, withChecksum(withFreePorts(bytes.subarray(CRC_BYTES))));
+    else writeFileSync(path, bytes);
   }
+  return { cluster, files, directory };
+}
 
-  test('servers restart from their snapshots and logs with every entry, and accept writes', async () => {
-    const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
-    await unpack(directory);
+/** Returns the contents of an identity file. */
+function withChecksum(json: Uint8Array): Uint8Array {
+  const bytes = Buffer.concat([Buffer.alloc(CRC_BYTES), json]);
+  bytes.writeUInt32LE(crc32(json));
+  return bytes;
+}
+
+// A restart does not show this, because the storage servers may already have the values.
+test.each(releasesWith('log-servers.zip'))(
+  'the log servers of release %s have the values of every logged commit',
+  async (release) => {
+    const { cluster, directory } = await unpack(release, 'log-servers');
+    const mount = async (port: number, part: string) => {
+      const volume = await nodeFiles(join(directory, `${port}`, part)).mount();
+      onTestFinished(() => volume.close());
+      return volume.files;
+    };
+    const log = await mount(cluster.ports[0], 'coordinator');
+    const batches = new SurvivingBatches();
+    const loggedWrites = () =>
+      readHistory(log, batches).commits.map(({ writes }) => text(writes.batch));
+    const value = expect.stringMatching(/after the snapshot\/9.+value 9/s);
+    expect(loggedWrites()).not.toContainEqual(value);
+    for (const port of cluster.ports) batches.read(await mount(port, 'storage'));
+    expect(loggedWrites()).toContainEqual(value);
+    expect(readHistory(log, batches).commits.filter(({ gap }) => gap)).toEqual([]);
+  },
+);
+
+const CLUSTERS = ['cluster', 'log-servers'].flatMap((fixture) =>
+  releasesWith(`${fixture}.zip`).map((release) => [fixture, release] as const),
+);
+
+describe.each(CLUSTERS)('%s.zip of release %s', (fixture, release) => {
+  test('servers restart from their snapshots and logs with every entry, and accept writes', {
+    tags: fixture === 'cluster' ? 'extended' : [],
+  }, async () => {
+    const { cluster, files, directory } = await unpack(release, fixture);
     expect(globSync('*/coordinator/*.snp', { cwd: directory })).toHaveLength(3);
     const addresses: string[] = [];
     for (const name of cluster.ports) {
@@ -80,7 +131,11 @@ describe.each(releasesWith('cluster.zip'))('release %s', (release) => {
     await db.add('counter', 1);
     expect(await db.get('counter')).toEqual(Uint8Array.of(201, 0, 0, 0, 0, 0, 0, 0));
     const { servers } = await db.status();
-    expect(servers.map(({ node }) => node).sort()).toEqual([11, 12, 13]);
+    expect(servers.map(({ node }) => node).sort()).toEqual(cluster.nodes?.sort() ?? [11, 12, 13]);
+    if (fixture === 'log-servers') {
+      await using client = await connect(addresses, { encoding: 'utf8', timeoutMs: 50_000 });
+      await expectStoredBatches(client);
+    }
 
     // A server that had an identity keeps it, and counts this start as a new incarnation.
     for (const name of cluster.ports) {
@@ -90,7 +145,9 @@ describe.each(releasesWith('cluster.zip'))('release %s', (release) => {
       const current = readServerFile(join(directory, `${name}`))?.identity;
       expect(current).toMatchObject({ node, disk, clusterId });
       expect(current?.members[node]?.incarnation).toBeGreaterThan(members[node].incarnation);
-      for (const part of ['coordinator', 'storage'])
+      for (const part of ['coordinator', 'storage'].filter(
+        (part) => `${name}/${part}/=disk` in files,
+      ))
         expect(readDiskId(join(directory, `${name}`, part))).toBe(disk);
     }
   });

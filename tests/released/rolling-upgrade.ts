@@ -5,12 +5,16 @@ import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { connect } from '../../engine/node.ts';
 import { Processes } from '../cluster/processes.ts';
+import { switchToLogServers } from '../commit-path.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { Subscriber } from '../unit/engine/api/subscriber.ts';
 import { ROOT } from './checkout.ts';
 
 /** Follows the procedure in the manual's Upgrading page, starting from the release in `checkout`. */
-export async function upgradeAndRollBack(checkout: string): Promise<void> {
+export async function upgradeAndRollBack(
+  checkout: string,
+  { hasLogServers = false } = {},
+): Promise<void> {
   const ports = await freePorts(3);
   const cluster = ['--cluster', ports.join()];
   const released = new Processes(join(checkout, 'data'), checkout);
@@ -23,6 +27,7 @@ export async function upgradeAndRollBack(checkout: string): Promise<void> {
   await Promise.all(ports.map((port) => released.start(port, cluster)));
   const db = await connect(ports.map(String), { encoding: 'utf8', patienceMs: 50_000 });
   onTestFinished(() => db.close());
+  if (hasLogServers) await switchToLogServers(db);
   const list = new Subscriber(db, { prefix: 'old/' });
   await list.sees('');
   for (const port of ports) {

@@ -6,19 +6,20 @@ import { memoryFiles, open } from '../../engine/index.ts';
 import { sqlDatabase } from '../../engine/sql/index.ts';
 import { fixturePath, readFixture, releasesWith } from './fixtures.ts';
 import { plainJson } from './plain-json.ts';
+import { outcomeOf } from './write-sql-version-2.ts';
+
+async function openTables(release: string, name = 'sql.export') {
+  const db = await open({ files: memoryFiles() });
+  onTestFinished(() => db.close());
+  await db.import(new Blob([readFileSync(fixturePath(release, name))]).stream());
+  return sqlDatabase(db);
+}
 
 describe.each(releasesWith('sql.json'))('release %s', (release) => {
   const { queries, violations } = readFixture(release, 'sql.json');
 
-  async function openTables() {
-    const db = await open({ files: memoryFiles() });
-    onTestFinished(() => db.close());
-    await db.import(new Blob([readFileSync(fixturePath(release, 'sql.export'))]).stream());
-    return sqlDatabase(db);
-  }
-
   test('queries return the same rows through the same indexes', async () => {
-    const sql = await openTables();
+    const sql = await openTables(release);
     for (const { text, index, rows } of queries) {
       expect(plainJson((await sql.query(text)).rows), text).toEqual(rows);
       if (index === undefined) continue;
@@ -28,13 +29,13 @@ describe.each(releasesWith('sql.json'))('release %s', (release) => {
   });
 
   test('every constraint is enforced', async () => {
-    const sql = await openTables();
+    const sql = await openTables(release);
     for (const { text, code } of violations)
       await expect(sql.query(text), text).rejects.toMatchObject({ code });
   });
 
   test('new rows get defaults, unused IDs and index entries', async () => {
-    const sql = await openTables();
+    const sql = await openTables(release);
     const [customer] = await sql`INSERT INTO customers DEFAULT VALUES RETURNING id, name`;
     expect(customer?.id).toBeGreaterThan(3);
     expect(customer?.name).toBe('unknown');
@@ -46,8 +47,17 @@ describe.each(releasesWith('sql.json'))('release %s', (release) => {
   });
 
   test('a new table does not share keys with an old or dropped one', async () => {
-    const sql = await openTables();
+    const sql = await openTables(release);
     await sql`CREATE TABLE dropped (id INTEGER PRIMARY KEY)`;
     expect(await sql`SELECT * FROM dropped`).toEqual([]);
   });
+});
+
+describe.each(releasesWith('sql-2.json'))('format version 2 of release %s', (release) => {
+  for (const { feature, statements } of readFixture(release, 'sql-2.json'))
+    test(feature, async () => {
+      const sql = (await openTables(release, 'sql-2.export')).connect();
+      for (const { text, outcome } of statements)
+        expect(await outcomeOf(sql.query(text)), text).toEqual(outcome);
+    });
 });

@@ -1,4 +1,4 @@
-// Runs released source against this version: servers without cluster identity, and browser tabs.
+// Runs released source against this version: the servers of older releases, and browser tabs.
 
 import { expect, test } from 'vitest';
 import { checkOut, ROOT } from './checkout.ts';
@@ -6,8 +6,14 @@ import { readFixture, releasesWith } from './fixtures.ts';
 import { recordTabs } from './record-tabs.ts';
 import { upgradeAndRollBack } from './rolling-upgrade.ts';
 
-test('a rolling upgrade from 11223b8 serves old and new clients at every step', async (context) => {
-  await upgradeAndRollBack(checkOut('11223b8', context));
+test.for(['9ec5d873', '11223b8'])(
+  'a rolling upgrade from %s serves old and new clients at every step',
+  { timeout: 300_000 },
+  (release, context) => upgradeAndRollBack(checkOut(release, context)),
+);
+
+test('a cluster of 752fe175 on log servers is upgraded in the same way', async (context) => {
+  await upgradeAndRollBack(checkOut('752fe175', context), { hasLogServers: true });
 }, 300_000);
 
 const TABS = releasesWith('tabs.json').flatMap((release) =>

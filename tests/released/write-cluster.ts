@@ -1,9 +1,11 @@
 // Freezes a release's cluster formats; write.ts calls it.
 //
-//     cluster.zip    the directories of three real servers that were stopped with SIGKILL,
-//                    including their identity files
-//     cluster.json   their ports, and every entry that the cluster held
-//     wire.json      samples of every message and log record, and the TCP handshake
+//     cluster.zip      the directories of three real servers that were stopped with SIGKILL,
+//                      including their identity files
+//     cluster.json     their ports, and every entry that the cluster held
+//     log-servers.*    the same on the commit path `log-servers`. A fourth server joined after the
+//                      snapshots, so both the snapshots and the logs contain a roster.
+//     wire.json        samples of every message and log record, and the TCP handshake
 
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,13 +24,15 @@ const CENTURY_MS = 100 * 365 * 86_400_000;
 export async function writeCluster(checkout: string, scratch: string, target: string) {
   const save = (name: string, value: unknown) =>
     writeFileSync(join(target, name), `${JSON.stringify(plainJson(value), null, 1)}\n`);
-  const directory = join(scratch, 'cluster');
-  save('cluster.json', await runCluster(checkout, directory));
-  writeFileSync(join(target, 'cluster.zip'), zipDirectory(directory));
-  save('wire.json', await wireSamples(checkout, directory));
+  for (const name of ['cluster', 'log-servers']) {
+    const directory = join(scratch, name);
+    save(`${name}.json`, await runCluster(checkout, directory, name === 'log-servers'));
+    writeFileSync(join(target, `${name}.zip`), zipDirectory(directory));
+  }
+  save('wire.json', await wireSamples(checkout, join(scratch, 'cluster')));
 }
 
-async function runCluster(checkout: string, directory: string) {
+async function runCluster(checkout: string, directory: string, hasLogServers: boolean) {
   const { connect }: typeof import('../../engine/node.ts') = await importFrom(
     checkout,
     'engine/node.ts',
@@ -47,17 +51,27 @@ async function runCluster(checkout: string, directory: string) {
     await db.transact(async (tx) => tx.put(`${prefix}/copy`, (await tx.get('counter'))!));
   };
   await writeEveryKind('before the snapshot');
+  if (hasLogServers) await db.setCommitPath('log-servers');
+  // The key is long, because the coordinators do not log values that are on log servers.
+  const filler = 'x'.repeat(4000);
   const snapshots = () => globSync('*/coordinator/*.snp', { cwd: directory });
-  while (snapshots().length < ports.length) await db.put('filler', 'x'.repeat(4200));
-  await db.delete('filler');
+  while (snapshots().length < ports.length) await db.put(filler, '');
+  await db.delete(filler);
+  if (hasLogServers) {
+    const [port] = (await freePorts(1)) as [number];
+    await servers.start(port, ['--cluster', ports.join()]);
+    ports.push(port);
+    while ((await db.status()).servers.length < ports.length) await sleep(100);
+  }
   await sleep(1000);
   await writeEveryKind('after the snapshot');
   await db.put(Uint8Array.of(0, 200, 255), Uint8Array.of(255, 0));
   await sleep(500);
   const entries = await db.scan().all();
+  const nodes = (await db.status()).servers.map(({ node }) => node);
   await servers.close();
   await db.close();
-  return { ports, entries };
+  return { ports, nodes, entries };
 }
 
 function zipDirectory(directory: string): Uint8Array {
@@ -80,6 +94,8 @@ async function wireSamples(checkout: string, directory: string) {
   const common = { ferrisdb: PROTOCOL, cluster: '127.0.0.1:4501', coordinators, book };
   const [serverFile] = globSync(join(directory, '*/server.json'));
   const hello = { ...JSON.parse(readFileSync(serverFile!, 'utf8')).identity, isRunning: true };
+  const { clusterId, members } = hello.roster;
+  const roster = { type: 'roster', membership: { clusterId, members } };
   const handshake = [
     { ferrisdb: PROTOCOL, asks: 'client' },
     { ...common, id: 32771 },
@@ -96,7 +112,7 @@ async function wireSamples(checkout: string, directory: string) {
       value,
       bytes: hex(DATABASE_CODEC.encode(1, 2, value)),
     })),
-    records: samples(RECORDS).map((record, timeMs) => ({
+    records: [...samples(RECORDS), roster].map((record, timeMs) => ({
       value: { record, timeMs },
       bytes: hex(stampRecord(encodeRecord(record), timeMs)),
     })),

@@ -11,7 +11,10 @@ const ENTRY_POINTS = [
   'engine/index.ts',
   'engine/level.ts',
   'engine/node.ts',
+  'engine/sql/adapters/drizzle.ts',
+  'engine/sql/adapters/kysely.ts',
   'engine/sql/index.ts',
+  'engine/sql/transfer/load/index.ts',
 ];
 const STANDALONE_COMMANDS = ['cluster', 'recover', 'serve'];
 const BUILT_IN_MEMBERS = ['constructor', 'length', 'name', 'prototype'];

@@ -25,6 +25,7 @@ import { liveSetupsIn, scenariosIn } from './scenarios.ts';
 import { writeCluster } from './write-cluster.ts';
 import { publicNames } from './write-interface.ts';
 import { writeSql } from './write-sql.ts';
+import { writeSqlVersion2 } from './write-sql-version-2.ts';
 
 const [checkoutPath, release] = process.argv.slice(2);
 if (!checkoutPath || !release) throw new Error('usage: node tests/released/write.ts CHECKOUT NAME');
@@ -181,9 +182,9 @@ function writeServers(name: string, machine: 'map' | 'store'): void {
 /** For each figure its script, and a few of the things that a reader may do then. */
 async function writeLinks(): Promise<void> {
   const { run, scriptOf } =
-    await from<typeof import('../../src/kit/play/history.ts')>('src/player/history.ts');
+    await from<typeof import('../../src/kit/play/history.ts')>('src/kit/play/history.ts');
   const { encodeLink } =
-    await from<typeof import('../../src/kit/play/link.ts')>('src/player/link.ts');
+    await from<typeof import('../../src/kit/play/link.ts')>('src/kit/play/link.ts');
   const links: Record<string, string> = {};
   for (const [id, scenario] of await scenariosIn(checkout)) {
     const random = new engine.Random(1);
@@ -204,10 +205,10 @@ async function writeLinks(): Promise<void> {
 /** A reader who has tried every exercise, with the code of those that are answered by code. */
 async function writeProgress(): Promise<void> {
   const progress = await from<typeof import('../../src/kit/exercise/progress.ts')>(
-    'src/exercise/progress.ts',
+    'src/kit/exercise/progress.ts',
   );
   const answers = (folder: string) =>
-    from<Record<string, string>>(`src/figures/${folder}/exercises/answers.ts`);
+    from<Record<string, string>>(`src/chapters/${folder}/exercises/answers.ts`);
   const store = await answers('memory/key-value-store');
   const drafts: Record<string, string | undefined> = {
     'key-value-store/delete': store['DELETE_SOLUTION'],
@@ -218,9 +219,10 @@ async function writeProgress(): Promise<void> {
     'recovery/replay-twice': (await answers('durability/recovery'))['SOLUTION'],
   };
   let kept = progress.NO_PROGRESS;
-  for (const path of globSync('{content,src}/**/*.{mdx,svelte}', { cwd: checkout }).sort())
+  const sources = globSync('{content,src}/**/{*.mdx,*.svelte,predictions.ts}', { cwd: checkout });
+  for (const path of sources.sort())
     for (const [, id = ''] of readFileSync(join(checkout, path), 'utf8').matchAll(
-      /\sid="([a-z0-9-]+\/[a-z0-9-]+)"/g,
+      /\sid(?:="|: ')([a-z0-9-]+\/[a-z0-9-]+)["']/g,
     )) {
       if (id.startsWith('exercises/')) continue; // examples for those who write exercises
       kept = progress.withHints(kept, id, 1);
@@ -250,13 +252,37 @@ async function writeLiveLinks(): Promise<void> {
   );
 }
 
+/** For each challenge, the link to a win and the ID under which the win is saved. */
+async function writeChallenges(): Promise<void> {
+  const { CHALLENGES, progressIdOf } = await importFrom(
+    checkout,
+    'src/labs/challenges/challenges.ts',
+  );
+  const { challengeScenario, winOf } = await importFrom(
+    checkout,
+    'src/labs/challenges/scenario.ts',
+  );
+  const { run, scriptOf } = await importFrom(checkout, 'src/kit/play/history.ts');
+  const { encodeLink } = await importFrom(checkout, 'src/kit/play/link.ts');
+  const wins = [];
+  for (const challenge of CHALLENGES) {
+    const scenario = challengeScenario(challenge);
+    const history = { ...scriptOf(scenario), actions: challenge.solution.moves };
+    const state = run(scenario, history).entries.reduce(scenario.project, scenario.initial);
+    const { moves, balances } = winOf(challenge, state);
+    const link = encodeLink(scenario.id, { history, cursor: 1 });
+    wins.push({ id: challenge.id, progressId: progressIdOf(challenge), link, moves, balances });
+  }
+  saveJson('challenges.json', wins);
+}
+
 /**
  * The browser storage of a reader who has solved some steps of a workshop.
  * @param idPrefix the ID of a step's exercise, without its number
  */
 async function workshopStorage(directory: string, idPrefix: string, steps: readonly number[]) {
   const progress = await from<typeof import('../../src/kit/exercise/progress.ts')>(
-    'src/exercise/progress.ts',
+    'src/kit/exercise/progress.ts',
   );
   const solutionOf = (step: number) => {
     const [path] = globSync(join(checkout, directory, `${String(step).padStart(2, '0')}-*.ts`));
@@ -304,10 +330,12 @@ writeServers('servers', 'map');
 writeServers('store-servers', 'store');
 await writeLinks();
 await writeLiveLinks();
+await writeChallenges();
 await writeProgress();
 await writeWorkshops();
 writeTextExports();
 await writeSql(checkout, target);
+await writeSqlVersion2(checkout, target);
 saveJson('interface.json', await publicNames(checkout));
 // One line for each message.
 const tabs = JSON.stringify(await recordTabs({ owner: checkout, client: checkout }));

@@ -1,15 +1,20 @@
-// Tabs of this release and of the previous one share a database, as they do after a deployment.
+// Tabs of this release and of an earlier one share a database, as they do after a deployment.
 
 import { test } from 'vitest';
 import { checkOut } from '../released/checkout.ts';
+import { releasesWith } from '../released/fixtures.ts';
 import { audit, progress } from './audit.ts';
 import type { Outcomes } from './bank.ts';
 import { FAULTS, openBank, startBrowser } from './tabs.ts';
 
-test.for(['opfs', 'idb'] as const)(
-  'owners of both versions take turns on %s',
-  async (storage, context) => {
-    const browser = await startBrowser(checkOut('9ec5d873', context));
+const CASES = releasesWith('tabs.json').flatMap((release) =>
+  (['opfs', 'idb'] as const).map((storage) => ({ release, storage })),
+);
+
+test.for(CASES)(
+  'owners of $release and of this version take turns on $storage',
+  async ({ release, storage }, context) => {
+    const browser = await startBrowser(checkOut(release, context));
     context.onTestFinished(() => browser.close());
     const site = await browser.newSite();
     context.onTestFinished(() => site.close());

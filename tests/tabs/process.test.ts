@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, type TestContext, test, vi } from 'vitest';
 import { type OpenOptions, open } from '../../engine/api/open.ts';
 import { memoryFiles } from '../../engine/env/files-memory.ts';
 import { nodeFiles } from '../../engine/env/node/files-node.ts';
@@ -152,8 +152,8 @@ test('a second instance of the package shares the store and recognizes its error
   await second.close();
 });
 
-test('release 9ec5d873 shares a store with this version, whichever opens it first', async (context) => {
-  const load = createRequire(join(checkOut('9ec5d873', context), 'engine/'));
+async function expectSharedStore(release: string, context: TestContext): Promise<void> {
+  const load = createRequire(join(checkOut(release, context), 'engine/'));
   const openReleased: typeof open = load('./api/open.ts').open;
   for (const [openFirst, openSecond] of [
     [open, openReleased],
@@ -176,4 +176,11 @@ test('release 9ec5d873 shares a store with this version, whichever opens it firs
     expect((await new Response(second.backup()).blob()).size).toBeGreaterThan(0);
     expect((await second.verify()).problems).toEqual([]);
   }
-});
+}
+
+test('release 752fe175 shares a store with this version, whichever opens it first', (context) =>
+  expectSharedStore('752fe175', context));
+
+test('release 9ec5d873 shares a store with this version', { tags: 'long' }, (context) =>
+  expectSharedStore('9ec5d873', context),
+);

@@ -1,0 +1,22 @@
+// A link to a win that a release shared still replays that win, and a saved win still counts.
+
+import { assert, describe, expect, test } from 'vitest';
+import { run } from '../../src/kit/play/history.ts';
+import { decodeLink } from '../../src/kit/play/link.ts';
+import { challengeOf, progressIdOf } from '../../src/labs/challenges/challenges.ts';
+import { challengeScenario, winOf } from '../../src/labs/challenges/scenario.ts';
+import { readFixture, releasesWith } from './fixtures.ts';
+
+describe.each(releasesWith('challenges.json'))('release %s', (release) => {
+  for (const { id, progressId, link, moves, balances } of readFixture(release, 'challenges.json'))
+    test(`the link to ${id} wins`, () => {
+      const challenge = challengeOf(id);
+      expect(progressIdOf(challenge)).toBe(progressId);
+      const scenario = challengeScenario(challenge);
+      const opened = decodeLink(link, scenario);
+      if (!opened.ok) assert.fail(opened.refusal.message);
+      const { entries } = run(scenario, opened.shared.history);
+      const state = entries.reduce(scenario.project, scenario.initial);
+      expect(winOf(challenge, state)).toMatchObject({ moves, balances });
+    });
+});
