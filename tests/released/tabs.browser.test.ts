@@ -39,6 +39,7 @@ interface Envelope {
 const INTERNAL_CALLS = /Backup|commit|setOptions|verify|stats|latencies/;
 /** The client chooses the IDs in these calls, and their responses are empty. */
 const BOOKKEEPING_CALLS = /snapshotNow|releaseSnapshot|cancelWatch|closeScan/;
+const CHOSEN_BY_CLIENT = /(?<="snapshot":-|"number":|"oldest":)\d+|(?<="writer":")[^"]+/g;
 
 const FIXTURES = import.meta.glob<Record<Storage, Recording>>('../fixtures/released/*/tabs.json', {
   import: 'default',
@@ -257,9 +258,9 @@ function typesOf(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, typesOf(member)]));
 }
 
-/** Ignores new fields, the form of a range, and the snapshot IDs that the client chooses. */
+/** Ignores new fields, the form of a range, and the snapshot IDs and tickets that the client chooses. */
 function isSameRequest({ call, body }: Request, recorded: Request): boolean {
-  const textOf = (value: unknown) => JSON.stringify(value).replace(/(?<="snapshot":-)\d+/, '');
+  const textOf = (value: unknown) => JSON.stringify(value).replace(CHOSEN_BY_CLIENT, '');
   const expected = withBounds(recorded.body);
   const known = withoutAdditions(withBounds(pack(body)), expected);
   return call === recorded.call && textOf(known) === textOf(expected);
