@@ -4,6 +4,7 @@ import type { Page, Worker } from 'playwright';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { audit, progress } from './audit.ts';
 import type { Outcomes } from './bank.ts';
+import { writeWhenLeaving } from './leaving.ts';
 import {
   FAULTS,
   openBank,
@@ -25,6 +26,26 @@ beforeEach(async () => {
   site = await browser.newSite();
 });
 afterEach(() => site.close());
+
+test('a page that leaves with a write pending blocks for 50 ms, or 200 ms if it is closing', async () => {
+  const [tab] = await openTabs(site, 1, 'opfs');
+  const blockedMs = (visibility: DocumentVisibilityState, isWriting: boolean) =>
+    tab.evaluate(
+      async ([value, isWriting]) => {
+        Object.defineProperty(document, 'visibilityState', { value, configurable: true });
+        let clockMs = 0;
+        performance.now = () => (clockMs += 0.001);
+        dispatchEvent(new PageTransitionEvent('pagehide'));
+        await (isWriting ? bank.db.put('a', '') : bank.db.get('a'));
+        dispatchEvent(new PageTransitionEvent('pageshow'));
+        return Math.round(clockMs);
+      },
+      [visibility, isWriting] as const,
+    );
+  expect(await blockedMs('visible', false)).toBe(0);
+  expect(await blockedMs('visible', true)).toBe(50);
+  expect(await blockedMs('hidden', true)).toBe(200);
+});
 
 describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {
   test('unsynced transfers survive owners that crash, close, reload and freeze', async () => {
@@ -67,26 +88,19 @@ describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {
 
   test.each(['reload', 'close'] as const)(
     'writes during a %s are stored in either role',
-    // A page that leaves waits only 50 ms for its worker, which a busy machine can miss.
-    { retry: 2 },
     async (how) => {
       const [owner, client, other] = await openTabs(site, 3, storage);
+      // The client's writes need an owner that is responding, so the owner stays until they arrive.
       for (const [role, tab] of Object.entries({ client, owner })) {
-        await tab.bringToFront();
-        await tab.evaluate((role) => {
-          for (const type of ['pagehide', 'visibilitychange'])
-            addEventListener(type, () => void bank.db.put(`${role} ${type}`, ''));
-        }, role);
+        await writeWhenLeaving(tab, role);
         await FAULTS[how](tab);
+        await expect
+          .poll(() => other.evaluate((prefix) => bank.db.scan({ prefix }).all(), role))
+          .toEqual([
+            [`${role} pagehide`, ''],
+            [`${role} visibilitychange`, ''],
+          ]);
       }
-      await expect
-        .poll(() => other.evaluate(async () => (await bank.db.scan().all()).map(([key]) => key)))
-        .toEqual([
-          'client pagehide',
-          'client visibilitychange',
-          'owner pagehide',
-          'owner visibilitychange',
-        ]);
     },
   );
 

@@ -53,6 +53,7 @@ export async function startBrowser(oldCheckout?: string): Promise<TestBrowser> {
   const profile = mkdtempSync(join(tmpdir(), 'ferrisdb-tabs-'));
   const flags = ['--headless', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage'];
   flags.push('--disable-background-networking', '--remote-debugging-port=0');
+  flags.push('--enable-features=SharedArrayBuffer'); // for leaving.ts
   const child = spawn(executablePath, [...flags, `--user-data-dir=${profile}`, 'about:blank']);
   process.once('exit', () => child.kill());
   const exited = once(child, 'exit');
