@@ -93,7 +93,9 @@ test('a server that moves after its clock was set back is reachable', async () =
   await servers.stop('a');
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() - 3_600_000 });
   await servers.start('a', { listen: second });
-  await (await servers.connect([second!])).put('k', 'v');
+  const db = await servers.connect([second!]);
+  await db.put('k', 'v');
+  expect(await db.get('k')).toBe('v');
 });
 
 test('a copy of a one-server cluster runs independently', async () => {
