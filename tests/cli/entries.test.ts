@@ -2,8 +2,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, closeSync, existsSync, openSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
+import { compiledUrl } from '../compiled.ts';
 import { ferrisdb, scratch } from './ferrisdb.ts';
 import { cli, databaseWith } from './in-process.ts';
 
@@ -93,7 +93,7 @@ test.runIf(existsSync('/dev/full'))('a full disk behind standard output is an er
 
 test('a locked database reports the process that holds it', async () => {
   const data = scratch();
-  const engine = pathToFileURL(join(import.meta.dirname, '../../engine/node.ts')).href;
+  const engine = compiledUrl('package/node.ts');
   const code = `
     const { nodeFiles, open } = await import(${JSON.stringify(engine)});
     await open({ files: nodeFiles(${JSON.stringify(data)}) });
@@ -117,7 +117,7 @@ test.skipIf(process.platform === 'win32')('a read-only directory can be read', a
   // Permissions do not apply to root, so the child switches to another user. It loads the command
   // first, because that user may have no access to the checkout or to the node binary.
   const script = `
-    const { run } = await import(${JSON.stringify(new URL('../../cli/run.ts', import.meta.url))});
+    const { run } = await import(${JSON.stringify(compiledUrl('cli/run.ts'))});
     if (process.getuid() === 0) process.setuid(65534);
     for (const words of [['get', 'crab'], ['verify'], ['put', 'a', 'b']])
       console.log(words[0], await run(['.', ...words]));`;

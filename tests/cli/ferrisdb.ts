@@ -5,8 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-
-export const MAIN = join(import.meta.dirname, '../../cli/main.ts');
+import { compiled } from '../compiled.ts';
 
 export interface Ended {
   readonly status: number | null;
@@ -15,7 +14,11 @@ export interface Ended {
 }
 
 export function ferrisdb(words: readonly string[], options: SpawnSyncOptions = {}): Ended {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...words], options);
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [compiled('cli/main.ts'), ...words],
+    options,
+  );
   return { status, stdout: String(stdout), stderr: String(stderr) };
 }
 

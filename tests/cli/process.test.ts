@@ -5,7 +5,8 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { MAIN, scratch } from './ferrisdb.ts';
+import { compiled } from '../compiled.ts';
+import { scratch } from './ferrisdb.ts';
 import { cli, contentsOf, databaseWith, fileWith, numberedRows } from './in-process.ts';
 
 const TABLE = numberedRows(10_000, 'x'.repeat(200));
@@ -29,7 +30,9 @@ function signalWhileWriting(
       if (signals < 2) setImmediate(poll).unref();
     })();`,
   );
-  return spawnSync(process.execPath, ['-r', poller, MAIN, ...words], { encoding: 'utf8' });
+  return spawnSync(process.execPath, ['-r', poller, compiled('cli/main.ts'), ...words], {
+    encoding: 'utf8',
+  });
 }
 
 async function expectUnchanged(data: string): Promise<void> {
@@ -37,6 +40,13 @@ async function expectUnchanged(data: string): Promise<void> {
   expect(await contentsOf(data)).toBe('{"key":"0","value":"old"}\n');
   expect((await cli([data, 'verify'])).status).toBe(0);
 }
+
+test('the command runs from its TypeScript source, as it does in a clone', async () => {
+  const data = await databaseWith([['crab', 'orange']]);
+  const args = [join(import.meta.dirname, '../../cli/main.ts'), data, 'get', 'crab'];
+  const child = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  expect(child).toMatchObject({ status: 0, stdout: 'orange\n', stderr: '' });
+});
 
 describe.skipIf(process.platform === 'win32')('POSIX', () => {
   test.each(['SIGINT', 'SIGKILL'])('%s during an import writes nothing', async (signal) => {
@@ -51,7 +61,13 @@ describe.skipIf(process.platform === 'win32')('POSIX', () => {
 
   test('an import that runs out of space writes nothing', async () => {
     const data = await databaseWith([['0', 'old']]);
-    const command = [process.execPath, MAIN, data, 'import', fileWith('rows.csv', TABLE)];
+    const command = [
+      process.execPath,
+      compiled('cli/main.ts'),
+      data,
+      'import',
+      fileWith('rows.csv', TABLE),
+    ];
     const child = spawnSync('sh', ['-c', 'ulimit -f 1000; exec "$@"', 'sh', ...command]);
     expect(child.status).toBe(2);
     await expectUnchanged(data);
@@ -60,9 +76,13 @@ describe.skipIf(process.platform === 'win32')('POSIX', () => {
 
   test('an import that is waiting for input can be interrupted and leaves no files', async () => {
     const directory = scratch();
-    const child = spawn(process.execPath, [MAIN, join(directory, 'data'), 'import', '-'], {
-      env: { ...process.env, TMPDIR: directory },
-    });
+    const child = spawn(
+      process.execPath,
+      [compiled('cli/main.ts'), join(directory, 'data'), 'import', '-'],
+      {
+        env: { ...process.env, TMPDIR: directory },
+      },
+    );
     // This is more than the sort buffer holds, so the child has created its temporary file.
     child.stdin.write(numberedRows(200, 'x'.repeat(100_000)), () => child.kill('SIGINT'));
     expect(await once(child, 'close')).toEqual([null, 'SIGINT']);
@@ -81,7 +101,7 @@ describe.skipIf(process.platform === 'win32')('POSIX', () => {
 
   test('imports a pipe that is given by name', async () => {
     const data = scratch();
-    const command = [process.execPath, MAIN, data, 'import', '/dev/fd/3'];
+    const command = [process.execPath, compiled('cli/main.ts'), data, 'import', '/dev/fd/3'];
     spawnSync('sh', ['-c', 'cat | "$@" 3<&0', 'sh', ...command], { input: numberedRows(2) });
     expect((await cli([data, 'count'])).stdout).toBe('2\n');
   });

@@ -6,9 +6,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { ferrisdb, MAIN, scratch } from '../cli/ferrisdb.ts';
+import { ferrisdb, scratch } from '../cli/ferrisdb.ts';
 import { cli } from '../cli/in-process.ts';
 import { applyCommitPath } from '../commit-path.ts';
+import { compiled } from '../compiled.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { Processes } from './processes.ts';
 
@@ -79,7 +80,11 @@ test('import, backup and export work on a cluster', async () => {
 
 test('a transaction in the prompt notices what others change, however long one types', async () => {
   await inCluster('put', 'stock', '12');
-  const child = spawn(process.execPath, [MAIN, '--cluster', `127.0.0.1:${port}`]);
+  const child = spawn(process.execPath, [
+    compiled('cli/main.ts'),
+    '--cluster',
+    `127.0.0.1:${port}`,
+  ]);
   let [shown, told] = ['', ''];
   child.stdout.on('data', (text) => (shown += text));
   child.stderr.on('data', (text) => (told += text));

@@ -3,7 +3,8 @@
 import { spawn } from 'node:child_process';
 import { expect, onTestFinished } from 'vitest';
 import { planCluster } from '../../cli/local-cluster-plan.ts';
-import { MAIN, scratch } from '../cli/ferrisdb.ts';
+import { scratch } from '../cli/ferrisdb.ts';
+import { compiled } from '../compiled.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 
 export const POLL = { timeout: 50_000 };
@@ -16,7 +17,7 @@ export async function freeFirstPort(): Promise<number> {
 }
 
 export async function launch(...words: string[]) {
-  const child = spawn(process.execPath, [MAIN, 'cluster', ...words]);
+  const child = spawn(process.execPath, [compiled('cli/main.ts'), 'cluster', ...words]);
   onTestFinished(() => void child.kill('SIGKILL'));
   const output = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr'] as const)

@@ -14,10 +14,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { type ClusterStatus, connect } from '../../package/node.ts';
-import { type Ended, MAIN, scratch } from '../cli/ferrisdb.ts';
+import { type Ended, scratch } from '../cli/ferrisdb.ts';
 import { cli } from '../cli/in-process.ts';
 import { type CodeBlock, codeBlocks } from '../code-blocks.ts';
 import { applyCommitPath } from '../commit-path.ts';
+import { compiled } from '../compiled.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 
 const MANUAL_PORTS = [4501, 4502, 4503, 4504, 4505, 4506, 4511, 4512, 4513, 9501];
@@ -149,7 +150,7 @@ export class Operator {
 
   /** Resolves with the server's log once it listens. */
   #serve(words: readonly string[]): Promise<string> {
-    const child = spawn(process.execPath, [MAIN, ...words], { cwd: this.#root });
+    const child = spawn(process.execPath, [compiled('cli/main.ts'), ...words], { cwd: this.#root });
     const server = { child, address: '' };
     this.#running.set(words[1]!, server);
     let log = '';

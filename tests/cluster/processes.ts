@@ -4,8 +4,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-
-const ROOT = join(import.meta.dirname, '../..');
+import { compiled } from '../compiled.ts';
 
 /** In a space of names of its own a process may mount what it likes, and nobody else sees it. */
 const MOUNT = 'mount -t tmpfs -o size="$1" tmpfs "$0" && shift && exec "$@"';
@@ -25,8 +24,8 @@ export class Processes {
   readonly log: string[] = [];
 
   /** @param checkout the source tree that the servers run; this one by default */
-  constructor(directory: string, checkout = ROOT) {
-    this.#main = join(checkout, 'cli/main.ts');
+  constructor(directory: string, checkout?: string) {
+    this.#main = compiled('cli/main.ts', checkout);
     this.#directory = directory;
   }
 

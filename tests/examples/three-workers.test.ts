@@ -2,8 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'vitest';
-import { startInNode } from '../../examples/three-workers/node.ts';
+import { compiledUrl } from '../compiled.ts';
 import { checkThreeWorkers } from './three-workers.ts';
+
+const { startInNode } = await import(compiledUrl('examples/three-workers/node.ts'));
 
 test('three Node worker threads form a cluster on files in directories', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-three-'));

@@ -6,19 +6,10 @@ import { cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { onTestFinished } from 'vitest';
+import { builtPackage } from '../package/project.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const VITE = join(ROOT, 'node_modules/vite/bin/vite.js');
-const PACKAGE_SOURCES = [
-  'cli',
-  'engine',
-  'package',
-  'package.json',
-  'LICENSE',
-  'scripts/package.mjs',
-  'scripts/target.mjs',
-  'tsconfig.package.json',
-];
 
 /** Vite and its plugins behave differently under Vitest's variables. */
 const env = Object.fromEntries(
@@ -28,16 +19,10 @@ const env = Object.fromEntries(
 const runNode = (cwd: string, ...args: string[]) =>
   promisify(execFile)(process.execPath, args, { cwd, env });
 
-/**
- * Creates the project in `scratch` and returns its path. The package is built from a copy, because
- * other tests rebuild lib/. The other dependencies are the repository's.
- */
-export async function createProject(scratch: string): Promise<string> {
-  const [source, project] = [join(scratch, 'source'), join(scratch, 'todo')];
+/** Creates the project in `scratch` and returns its path. Other dependencies are the repository's. */
+export function createProject(scratch: string): string {
+  const [source, project] = [builtPackage(), join(scratch, 'todo')];
   symlinkSync(join(ROOT, 'node_modules'), join(scratch, 'node_modules'), 'junction');
-  for (const path of PACKAGE_SOURCES)
-    cpSync(join(ROOT, path), join(source, path), { recursive: true });
-  await runNode(source, 'scripts/package.mjs');
   cpSync(join(ROOT, 'examples/todo'), project, { recursive: true });
   for (const path of ['lib', 'package.json'])
     cpSync(join(source, path), join(project, 'node_modules/ferrisdb', path), { recursive: true });

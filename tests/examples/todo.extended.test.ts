@@ -20,7 +20,7 @@ let browser: Browser;
 
 beforeAll(async () => {
   scratch = realpathSync(mkdtempSync(join(tmpdir(), 'ferrisdb-')));
-  project = await createProject(scratch);
+  project = createProject(scratch);
   await build(project);
   browser = await chromium.launch(await testLaunchOptions());
 });

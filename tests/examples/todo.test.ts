@@ -1,4 +1,4 @@
-// Runs the to-do example's own unit tests on the package's source, and checks its manifest.
+// Runs the to-do example's own unit tests on a bundle of the package, and checks its manifest.
 
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';

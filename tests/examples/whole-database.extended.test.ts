@@ -4,9 +4,11 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { memoryFiles, open, restore } from '../../engine/index.ts';
-import { startInNode } from '../../examples/three-workers/node.ts';
 import { move, openAccounts, sum } from '../../examples/whole-database/bank.ts';
+import { compiledUrl } from '../compiled.ts';
 import { checkWholeDatabase, during } from './whole-database.ts';
+
+const { startInNode } = await import(compiledUrl('examples/three-workers/node.ts'));
 
 async function inDirectory(use: (place: (id: number) => string) => Promise<void>): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-whole-'));

@@ -5,10 +5,10 @@ import { execSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import ts from 'typescript';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { codeBlocks } from '../code-blocks.ts';
+import { compiledUrl } from '../compiled.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const TIMEOUT_MS = 600_000; // npm, on a slow network and a shared machine
@@ -26,7 +26,7 @@ beforeAll(() => {
   execSync(`npm install --no-audit --no-fund --prefer-offline ${PACKAGES}`, { cwd, env });
 
   const ferrisdb = join(cwd, 'node_modules/ferrisdb');
-  const entry = JSON.stringify(pathToFileURL(join(ROOT, 'package/node.ts')));
+  const entry = JSON.stringify(compiledUrl('package/node.ts'));
   mkdirSync(ferrisdb);
   writeFileSync(join(ferrisdb, 'package.json'), '{"type":"module","exports":"./index.js"}');
   writeFileSync(join(ferrisdb, 'index.js'), `export * from ${entry};`);

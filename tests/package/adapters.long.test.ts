@@ -36,7 +36,7 @@ main();
 
 test('the installed adapters compile and run', { timeout: 600_000 }, () => {
   const folder = scratch();
-  const tarball = pack(scratch());
+  const tarball = pack();
   writeFileSync(join(folder, 'package.json'), '{"private":true}');
   for (const file of ['app.mts', 'app.cts']) writeFileSync(join(folder, file), PROGRAM);
   const tsc = join(ROOT, 'node_modules/@typescript/native/bin/tsc');

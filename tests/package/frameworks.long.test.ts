@@ -41,7 +41,7 @@ let browser: BrowserContext;
 
 beforeAll(async () => {
   scratch = realpathSync(mkdtempSync(join(tmpdir(), 'ferrisdb-')));
-  tarball = pack(scratch);
+  tarball = pack();
   browser = await chromium.launchPersistentContext('', await testLaunchOptions());
 });
 

@@ -18,7 +18,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { codeBlocks } from '../code-blocks.ts';
-import { ROOT, run } from './project.ts';
+import { pack, ROOT, run } from './project.ts';
 
 const TIMEOUT_MS = 600_000; // npm, on a slow network and a shared machine
 
@@ -170,9 +170,7 @@ function expectToCompile(folder: string): void {
 }
 
 test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {
-  run('npm', ['pack', '--pack-destination', scratch], ROOT);
-  const [file] = readdirSync(scratch).filter((name) => name.endsWith('.tgz'));
-  const folder = install('packed', join(scratch, file!));
+  const folder = install('packed', pack());
   expectToWork(folder);
   expectToCompile(folder);
   const packages = readdirSync(join(folder, 'node_modules')).filter(

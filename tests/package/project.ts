@@ -1,16 +1,20 @@
 // Packs the package and runs commands in projects that install it.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, readdirSync, symlinkSync } from 'node:fs';
+import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { cachedBuild, ROOT, readInputs } from '../cached-build.ts';
 
-export const ROOT = join(import.meta.dirname, '../..');
+export { ROOT };
 
 /** The files from which the package is built. */
 const SOURCES = [
-  ...['cli', 'engine', 'package', 'scripts'],
-  ...['.npmrc', 'LICENSE', 'package.json', 'tsconfig.package.json'],
+  ...['cli', 'engine', 'package', 'scripts/package.mjs', 'scripts/target.mjs'],
+  ...['.npmrc', 'LICENSE', 'README.md', 'package.json', 'tsconfig.package.json'],
 ];
+
+/** cmd.exe would split a path at its spaces. */
+const quoted = (word: string): string => (word.includes(' ') ? `"${word}"` : word);
 
 /** Runs a command and returns its output. */
 export function run(command: string, args: readonly string[], cwd: string): string {
@@ -21,14 +25,33 @@ export function run(command: string, args: readonly string[], cwd: string): stri
   const env = { ...Object.fromEntries(inherited), NEXT_TELEMETRY_DISABLED: '1' };
   const shell = process.platform === 'win32';
   const timeout = 600_000; // a synchronous call is not subject to the test's timeout
-  return execFileSync(command, args, { cwd, env, encoding: 'utf8', shell, stdio: 'pipe', timeout });
+  const words = shell ? [command, ...args].map(quoted) : [command, ...args];
+  return execFileSync(words[0]!, words.slice(1), {
+    cwd,
+    env,
+    encoding: 'utf8',
+    shell,
+    stdio: 'pipe',
+    timeout,
+  });
 }
 
-/** Packs a copy of the sources, because other tests may be rebuilding lib/. Returns the tarball. */
-export function pack(scratch: string): string {
-  const copy = join(scratch, 'sources');
-  for (const path of SOURCES) cpSync(join(ROOT, path), join(copy, path), { recursive: true });
-  symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'), 'junction');
-  run('npm', ['pack'], copy);
-  return join(copy, readdirSync(copy).find((name) => name.endsWith('.tgz'))!);
+/** Returns a shared directory with the tarball, and with the lib/ and package.json that it holds. */
+export function builtPackage(): string {
+  const inputs = readInputs(ROOT, [...SOURCES, 'tests/package/project.ts']);
+  return cachedBuild('package', inputs, (sources, output) => {
+    run('npm', ['pack'], sources);
+    for (const name of [tarballIn(sources), 'lib', 'package.json'])
+      cpSync(join(sources, name), join(output, name), { recursive: true });
+  });
+}
+
+/** Returns the path of the tarball, which is packed once for all tests. */
+export function pack(): string {
+  const directory = builtPackage();
+  return join(directory, tarballIn(directory));
+}
+
+function tarballIn(directory: string): string {
+  return readdirSync(directory).find((name) => name.endsWith('.tgz'))!;
 }

@@ -5,11 +5,11 @@ import { execSync, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { findWine } from '../../scripts/programs.mjs';
+import { pack } from '../package/project.ts';
 
-const ROOT = join(import.meta.dirname, '../..');
 const OLDEST_NODE = '20.19.0';
 const TIMEOUT_MS = 1_200_000;
 const WINE = findWine();
@@ -66,14 +66,8 @@ function expectScenariosToPass(node: string[], platform: string, env = ENV): voi
 
 beforeAll(() => {
   scratch = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'ferrisdb-')));
-  // Packing rewrites lib/, which other tests may be packing too, so it happens in a copy.
-  const copy = join(scratch, 'source');
-  const unused = /^(\..*|node_modules|dist.*|lib|content|public|src|bench|test.*)$/;
-  fs.cpSync(ROOT, copy, { recursive: true, filter: (path) => !unused.test(relative(ROOT, path)) });
-  fs.symlinkSync(join(ROOT, 'node_modules'), join(copy, 'node_modules'), 'junction');
-  const tarball = npm('pack', copy).trim().split('\n').at(-1);
   app = newProject('my app');
-  npm(`install --prefer-offline ../source/${tarball}`, app);
+  npm(`install --prefer-offline "${pack()}"`, app);
   fs.writeFileSync(join(app, 'scenarios.mjs'), stripTypeScriptTypes(SCENARIOS));
 }, TIMEOUT_MS);
 

@@ -6,6 +6,7 @@ import { expect, onTestFinished } from 'vitest';
 import { connect } from '../../engine/node.ts';
 import { Processes } from '../cluster/processes.ts';
 import { switchToLogServers } from '../commit-path.ts';
+import { compiled } from '../compiled.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { Subscriber } from '../unit/engine/api/subscriber.ts';
 import { ROOT } from './checkout.ts';
@@ -22,7 +23,7 @@ export async function upgradeAndRollBack(
   onTestFinished(() => released.close());
   onTestFinished(() => current.close());
   const client = (source: string, ...args: string[]) =>
-    String(execFileSync(process.execPath, [join(source, 'cli/main.ts'), ...cluster, ...args]));
+    String(execFileSync(process.execPath, [compiled('cli/main.ts', source), ...cluster, ...args]));
 
   await Promise.all(ports.map((port) => released.start(port, cluster)));
   const db = await connect(ports.map(String), { encoding: 'utf8', patienceMs: 50_000 });

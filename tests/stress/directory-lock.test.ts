@@ -8,11 +8,11 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
+import { compiledUrl } from '../compiled.ts';
 
 const SECONDS = Number(process.env['STRESS_SECONDS'] ?? 3);
-const MODULE = pathToFileURL(join(import.meta.dirname, '../../engine/env/node/files-node.ts')).href;
+const MODULE = compiledUrl('package/node.ts');
 
 /** Whoever has the directory makes a file beside it, which must not be there. */
 const OPENER = (directory: string) => `

@@ -4,19 +4,20 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { compiled } from '../../compiled.ts';
 import { freePorts } from './free-ports.ts';
 import type { Told } from './scribe.ts';
 import type { Nodes } from './suite.ts';
 
-const PROGRAM = join(import.meta.dirname, 'process.ts');
 const IDS = [1, 2, 3];
 
 export async function inProcesses(directory: string): Promise<Nodes> {
+  const program = compiled('tests/conformance/drivers/process.ts');
   const told = new Map<number, Told[]>(IDS.map((id) => [id, []]));
   const processes = new Map<number, ChildProcess>();
   const addresses = (await freePorts(IDS.length)).map((port) => `127.0.0.1:${port}`).join();
   const start = (id: number) => {
-    const words = [PROGRAM, `${id}`, join(directory, `${id}`), addresses];
+    const words = [program, `${id}`, join(directory, `${id}`), addresses];
     const child = spawn(process.execPath, words, { stdio: ['pipe', 'pipe', 'inherit'] });
     child.stdin.on('error', () => {}); // it was killed
     createInterface({ input: child.stdout }).on('line', (line) =>

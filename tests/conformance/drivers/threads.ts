@@ -4,6 +4,7 @@
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { connect } from '../../../examples/three-workers/channels.ts';
+import { compiled } from '../../compiled.ts';
 import type { Told } from './scribe.ts';
 import type { Nodes } from './suite.ts';
 
@@ -17,7 +18,7 @@ export async function inThreads(directory: string, areTabs = false): Promise<Nod
   const told = new Map<number, Told[]>(IDS.map((id) => [id, []]));
   const threads = new Map<number, Worker>();
   const start = async (id: number) => {
-    const thread = new Worker(new URL('./thread.ts', import.meta.url));
+    const thread = new Worker(compiled('tests/conformance/drivers/thread.ts'));
     thread.on('message', (one: Told) => told.get(id)?.push(one));
     thread.on('error', () => {}); // a program that was told to fail
     thread.postMessage({ id, directory: join(directory, `${id}`), isTab: areTabs });

@@ -17,6 +17,7 @@ import * as api from '../../../package/node.ts';
 import { scratch } from '../../cli/ferrisdb.ts';
 import { startCluster } from '../../cli/servers.ts';
 import { type CodeBlock, codeBlocks } from '../../code-blocks.ts';
+import { compiled } from '../../compiled.ts';
 
 const PAGES = globSync([
   '*.md',
@@ -25,14 +26,14 @@ const PAGES = globSync([
   'content/docs/reference/{console,errors}.mdx',
 ]).sort();
 const ENTRY_POINTS = {
-  ferrisdb: 'package/node.ts',
+  ferrisdb: compiled('package/node.ts'),
   'drizzle-orm/sqlite-core': 'node_modules/drizzle-orm/sqlite-core/index.js',
   kysely: 'node_modules/kysely/dist/index.js',
-  'ferrisdb/drizzle': 'engine/sql/adapters/drizzle.ts',
-  'ferrisdb/kysely': 'engine/sql/adapters/kysely.ts',
-  'ferrisdb/level': 'engine/level.ts',
-  'ferrisdb/sql/load': 'engine/sql/transfer/load/index.ts',
-  'ferrisdb/sql': 'engine/sql/index.ts',
+  'ferrisdb/drizzle': compiled('engine/sql/adapters/drizzle.ts'),
+  'ferrisdb/kysely': compiled('engine/sql/adapters/kysely.ts'),
+  'ferrisdb/level': compiled('engine/level.ts'),
+  'ferrisdb/sql/load': compiled('engine/sql/transfer/load/index.ts'),
+  'ferrisdb/sql': compiled('engine/sql/index.ts'),
 };
 
 const samples = PAGES.flatMap((page) =>
