@@ -22,7 +22,8 @@ import { parseArgs } from 'node:util';
 import { TICKS_PER_MS } from '../engine/env/program.ts';
 import { isFailure } from '../engine/sim/run-swarm.ts';
 import { SWARM_NAMES, swarmRun } from '../engine/sim/swarms.ts';
-import { failureText, type SeedReport, sweep } from './sim/pool.ts';
+import { failureText, sweep } from './sim/pool.ts';
+import type { SeedReport } from './sim/report.ts';
 import { clientHistory, linkOf, type StoredRun, shrinkSwarm, store, tell } from './sim/story.ts';
 
 /** The number of failures to shrink and print. Further ones usually have the same cause. */

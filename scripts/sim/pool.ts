@@ -4,22 +4,8 @@
 
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
+import type { SeedReport } from './report.ts';
 import { linkOf } from './story.ts';
-
-/** The result of one seed. */
-export interface SeedReport {
-  readonly scenario: string;
-  readonly seed: number;
-  readonly kind: string;
-  readonly failed: boolean;
-  /** The violated invariant, if any. */
-  readonly invariant: string;
-  readonly message: string;
-  /** Virtual time. */
-  readonly ticks: number;
-  readonly events: number;
-  readonly operations: number;
-}
 
 export interface SweepOptions {
   readonly scenario: string;

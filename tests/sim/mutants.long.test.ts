@@ -1,4 +1,5 @@
 // Mutation tests for the swarm, which must catch deliberate bugs in copies of the engine.
+// Each test has its own copy, and runs the seeds from 1 until one fails.
 //
 // `npm run sim:mutants` does the same and reports how each was caught and after how many seeds.
 
@@ -21,5 +22,6 @@ const RARE = [
 for (const mutant of MUTANTS.filter(({ name }) => !RARE.includes(name)))
   test(`caught: ${mutant.name}`, { timeout: TIMEOUT_MS }, async ({ signal }) => {
     const { how, seeds } = await hunt(mutant, SEEDS_MAX, availableParallelism(), signal);
-    expect(how, `it lived through ${seeds} seeds: ${mutant.why}`).toBeDefined();
+    const command = `npm run sim:mutants -- "${mutant.name}"`;
+    expect(how, `the mutant survived ${seeds} seeds: ${mutant.why}\n${command}\n`).toBeDefined();
   });
