@@ -14,3 +14,11 @@ export function sampleSize(defaultCount: number, extendedCount: number, variable
     throw new Error(`${variable} must be a positive number, not ${JSON.stringify(override)}`);
   return Number(override);
 }
+
+/**
+ * Pairs each case of a large table with the options of its test. One case in `stride` runs in
+ * `npm test`, and the others run in the extended suite.
+ */
+export function oneIn<T>(stride: number, cases: readonly T[]): [T, { tags: string[] }][] {
+  return cases.map((item, index) => [item, { tags: index % stride === 0 ? [] : ['extended'] }]);
+}

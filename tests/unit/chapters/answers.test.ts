@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { chapters } from '../../../src/site/contents.ts';
 import { pageOf } from '../../../src/site/exercise-pages.ts';
+import { oneIn } from '../../suite.ts';
 import type { AnswerTable } from './answers/table.ts';
 
 const files = import.meta.glob<Record<string, AnswerTable>>('./answers/*.ts', { eager: true });
@@ -36,14 +37,15 @@ test.each(chapters)('$slug leaves the number of each exercise to the build', ({ 
   expect(labels).toEqual(own.map(() => 'Exercise'));
 });
 
-describe.each(TABLES)('$id', ({ judge, right, wrong }) => {
-  test.each(Object.entries(right))('right: %s', async (_, made) => {
-    expect(await judge(made)).toMatchObject({ verdict: 'right' });
-  });
+for (const [{ id, judge, right, wrong }, tier] of oneIn(10, TABLES))
+  describe(id, tier, () => {
+    test.each(Object.entries(right))('right: %s', async (_, made) => {
+      expect(await judge(made)).toMatchObject({ verdict: 'right' });
+    });
 
-  test.each(Object.entries(wrong))('wrong: %s', async (_, [made, told]) => {
-    const { verdict, message } = await judge(made);
-    expect(message).toMatch(told);
-    expect(verdict).not.toBe('right');
+    test.each(Object.entries(wrong))('wrong: %s', async (_, [made, told]) => {
+      const { verdict, message } = await judge(made);
+      expect(message).toMatch(told);
+      expect(verdict).not.toBe('right');
+    });
   });
-});

@@ -1,6 +1,7 @@
 // Points in the transfer that the page links to, found by running it.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import { killed, MOMENTS, type Moment, SERVERS, transfer, transferIn } from './transfer.ts';
 
@@ -15,9 +16,9 @@ export interface Place {
 }
 
 /** A coordinator applies the transfer before any storage server has received it. */
-export const committed = placeOf('coordinator.apply');
+export const committed = recorded('commit/committed', () => placeOf('coordinator.apply'));
 /** The first storage server has applied the transfer, and the others have not. */
-export const firstFollows = placeOf('storage.apply');
+export const firstFollows = recorded('commit/first-follows', () => placeOf('storage.apply'));
 
 function placeOf(type: 'coordinator.apply' | 'storage.apply'): Place {
   const { entries, state } = madeBy(transfer, undisturbed);

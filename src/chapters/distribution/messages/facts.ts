@@ -1,9 +1,9 @@
-// Numbers quoted on the page and the targets of its links, computed at build time by running the
-// servers.
+// Numbers quoted on the page and the targets of its links, computed by running the servers.
 
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
 import type { MessagesAction } from './actions.ts';
 import { PERIOD_TICKS, TIMEOUT_TICKS } from './detector.ts';
@@ -64,8 +64,8 @@ export function firstSuspicion(actions: readonly MessagesAction[]): number {
   return entries.findIndex(({ event }) => event.type === 'peer.suspect') + 1;
 }
 
-export const KNOWN_TIMES = measureAll(detectionTime);
-export const KNOWN_FALSE = measureAll(falseSuspicions);
+export const KNOWN_TIMES = recorded('messages/times', () => measureAll(detectionTime));
+export const KNOWN_FALSE = recorded('messages/false', () => measureAll(falseSuspicions));
 
 /** Returns the measurements for one timeout and loss rate in the plots. */
 export function at(timeoutMs: number, lossPercent: number) {

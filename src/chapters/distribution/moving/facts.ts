@@ -1,8 +1,9 @@
 // Numbers quoted on the page, each from a run that its figures can show.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { BALANCED } from './balance.ts';
-import type { LoadName } from './load.ts';
+import { LOADS, type LoadName } from './load.ts';
 import { moving, requestRates } from './scenario.ts';
 import type { MovingAction, Sent } from './world.ts';
 
@@ -19,8 +20,8 @@ const sentBy = (type: 'range.split' | 'range.move'): Sent => {
   return { bytes: found.bytes, versions: found.versions };
 };
 
-export const SPLIT = sentBy('range.split');
-export const MOVE = sentBy('range.move');
+export const SPLIT = recorded('moving/split', () => sentBy('range.split'));
+export const MOVE = recorded('moving/move', () => sentBy('range.move'));
 
 /** Applies the exercise's solution and then switches to another workload. */
 export const turnedTo = (load: LoadName): readonly MovingAction[] => [
@@ -28,6 +29,9 @@ export const turnedTo = (load: LoadName): readonly MovingAction[] => [
   { do: 'load', load },
 ];
 
+const BUSIEST = recorded('moving/busiest', () =>
+  LOADS.map((load) => Math.max(...requestRates(madeBy(moving, turnedTo(load)).state))),
+);
+
 /** Returns the busiest server's requests per second under that workload. */
-export const busiestWith = (load: LoadName): number =>
-  Math.max(...requestRates(madeBy(moving, turnedTo(load)).state));
+export const busiestWith = (load: LoadName): number => BUSIEST[LOADS.indexOf(load)] as number;

@@ -21,12 +21,13 @@ export const QUESTIONS = {
   again: questions([...CORRECTED, { do: 'read' }]),
 };
 
+const initialRanges = madeBy(ranges, []).state.ranges;
 const hashed = (key: string, servers: number) => crc32(utf8(key)) % servers;
 
 /** The location of each key under range partitioning and under hashing modulo the server count. */
 export const PLACES = KEYS.map((key) => ({
   key,
-  byRange: letterOf(rangeAt(madeBy(ranges, []).state.ranges, key)?.copies[0]?.node ?? 0),
+  byRange: letterOf(rangeAt(initialRanges, key)?.copies[0]?.node ?? 0),
   byHash: letterOf(STORAGE[hashed(key, STORAGE.length)] as number),
 }));
 

@@ -3,6 +3,7 @@
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { resultOf } from './results.ts';
 import { keyPatterns } from './scenario.ts';
 import { KEYS, type Series } from './series.ts';
@@ -10,6 +11,7 @@ import { KEYS, type Series } from './series.ts';
 const line = KEYS.findIndex(({ trial }) => trial.workload === 'hot key');
 const perSecond = (servers: number) =>
   resultOf({ ...(KEYS[line] as Series).trial, servers }).perSecond;
+const speedup = recorded('scaling-writes/hot-key', () => perSecond(24) / perSecond(12));
 
 export const hotKey: PredictionDeclaration = {
   id: 'scaling-writes/hot-key',
@@ -32,6 +34,6 @@ export const hotKey: PredictionDeclaration = {
       why: 'A transaction commits only if it has read the previous commit’s value, so the updates happen one at a time.',
     },
   ],
-  answer: perSecond(24) < 1.25 * perSecond(12) ? 'same' : 'batches',
+  answer: speedup < 1.25 ? 'same' : 'batches',
   see: linkToRun(keyPatterns.id, { ...scriptOf(keyPatterns), actions: [{ do: 'measure', line }] }),
 };

@@ -1,14 +1,17 @@
-// Numbers and link targets for the group commit page, computed at build time by running the engine.
+// Numbers and link targets for the group commit page, computed by running the engine.
 
 import { run, scriptOf } from '../../../kit/play/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
 import { msText } from './caption.ts';
 import { TICKS_PER_MS } from './machine.ts';
 import { groupCommit, loadUnder, RULES } from './scenario.ts';
 import { commitDelaySweep, latencyAgainstGroup, measureLoad } from './sweeps.ts';
 
-export const KNOWN_LATENCY = measureAll(latencyAgainstGroup);
-export const KNOWN_WAITING = measureAll(commitDelaySweep);
+export const KNOWN_LATENCY = recorded('group-commit/latency', () =>
+  measureAll(latencyAgainstGroup),
+);
+export const KNOWN_WAITING = recorded('group-commit/waiting', () => measureAll(commitDelaySweep));
 
 const load = groupCommit.script.find((action) => action.do === 'serve');
 

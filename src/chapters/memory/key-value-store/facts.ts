@@ -1,8 +1,8 @@
-// Numbers and link targets for the key-value store page, computed at build time by running the hash
-// table.
+// Numbers and link targets for the key-value store page, computed by running the hash table.
 
 import { HashTable, utf8 } from '../../../kit/engine.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { type HashFigureEvent, hashTable } from './scenario.ts';
 
@@ -60,8 +60,7 @@ class Counted {
 
 const users = (count: number) => Array.from({ length: count }, (_, i) => utf8(`user-${i}`));
 
-/** The cost of lookups and resizing, with one row per table size. */
-export const COSTS = [10, 1_000, 100_000].map((count) => {
+function costsOf(count: number) {
   const keys = users(count);
   const counted = new Counted();
   counted.fill(keys);
@@ -75,10 +74,13 @@ export const COSTS = [10, 1_000, 100_000].map((count) => {
     movesPerPut: (counted.moves / count).toFixed(2),
     movesMax: grouped(counted.movesMax),
   };
-});
+}
+
+/** The cost of lookups and resizing, with one row per table size. */
+export const COSTS = recorded('key-value-store/costs', () => [10, 1_000, 100_000].map(costsOf));
 
 /** The cost of a hash-flooding attack: 1,000 keys chosen to collide in one bucket. */
-export const FLOOD = (() => {
+export const FLOOD = recorded('key-value-store/flood', () => {
   const probe = new HashTable({ buckets: 1024 });
   const keys: Uint8Array[] = [];
   for (let i = 0; keys.length < 1000; i++) {
@@ -94,4 +96,4 @@ export const FLOOD = (() => {
     probes: grouped(chosen.probesOfGets(keys)),
     probesOfAny: any.probesOfGets(users(1000)).toFixed(1),
   };
-})();
+});

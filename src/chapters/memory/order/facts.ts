@@ -1,7 +1,8 @@
-// Numbers and link targets for the order page, computed at build time by running both structures.
+// Numbers and link targets for the order page, computed by running both structures.
 
 import { HashTable, KIND_PUT, Memtable, pathOf, SEQUENCE_MAX, utf8 } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { RANGE } from './keys.ts';
 import { order } from './scenario.ts';
@@ -69,7 +70,7 @@ function mean(all: readonly number[]): string {
   return (all.reduce((sum, each) => sum + each, 0) / all.length).toFixed(1);
 }
 
-export const PRICES = [10, 1_000, 100_000].map(pricesOf);
+export const PRICES = recorded('order/prices', () => [10, 1_000, 100_000].map(pricesOf));
 
 /** The additional comparisons for each hundredfold increase in the number of keys. */
 export const MORE_COMPARED = [1, 2].map((i) =>

@@ -1,6 +1,7 @@
 // Numbers for the load page, each computed from a run that the page's figures can open.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { burst } from './burst.ts';
 import { type LoadSetup, RUN_MS } from './requests.ts';
 import { LOADS, type LoadState, load, percentileOf, QUEUE_LIMIT } from './scenario.ts';
@@ -32,7 +33,7 @@ function curveOf(queueMax: number | null): readonly CurvePoint[] {
 }
 
 /** Measures the latency curves of the first figure. */
-export function measureCurves(): Curves {
+function measureCurves(): Curves {
   return { unlimited: curveOf(null), limited: curveOf(QUEUE_LIMIT) };
 }
 
@@ -58,11 +59,13 @@ export const TOLD = (() => {
 })();
 
 /** The number of responses in two seconds of overload, with an unbounded and a short queue. */
-export const ANSWERED = {
+export const ANSWERED = recorded('load/answered', () => ({
   unlimited: stateOf(OVERLOAD).answers.length,
   limited: stateOf({ ...OVERLOAD, queueMax: QUEUE_LIMIT }).answers.length,
-};
+}));
 
 function meanOf(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
+
+export const CURVES = recorded('load/curves', measureCurves);

@@ -1,11 +1,12 @@
-// Measures, at build time, the numbers that the indexes chapter quotes.
+// Measures the numbers that the indexes chapter quotes.
 
+import { recorded } from '../../../kit/recorded.ts';
 import { keysRead } from '../../../kit/worlds/sql/events.ts';
 import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
 import { Trial } from '../../../kit/worlds/sql/trial.ts';
 
 /** Returns the keys that one customer's query reads in a large shop, as indexes are added. */
-export function largeShop() {
+function largeShop() {
   const size = { customers: 2000, orders: 10_000 };
   const trial = new Trial(shopStatements(size));
   const cost = (columns: string) => {
@@ -18,3 +19,5 @@ export function largeShop() {
   trial.store.close();
   return { orders: size.orders.toLocaleString('en-US'), ...facts };
 }
+
+export const LARGE_SHOP = recorded('indexes/large-shop', largeShop);

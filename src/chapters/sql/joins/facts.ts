@@ -1,6 +1,7 @@
 // The numbers that the chapter quotes, taken from a run of its figure.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { METHOD_NAMES, METHODS } from './methods.ts';
 import { elapsedMs, list, roundTrips } from './scenario.ts';
 
@@ -13,7 +14,7 @@ export interface Cost {
 }
 
 /** Returns what it costs each method to list this many orders. */
-export function costsOf(orders: number): Cost[] {
+function costsOf(orders: number): Cost[] {
   const { state, error } = madeBy(roundTrips, [list(orders)]);
   if (error !== undefined) throw new Error(error.message);
   return METHOD_NAMES.map((name) => {
@@ -27,3 +28,5 @@ export function costsOf(orders: number): Cost[] {
     };
   });
 }
+
+export const COSTS_OF_100 = recorded('joins/costs', () => costsOf(100));

@@ -2,13 +2,21 @@
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
+import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { list, roundTrips } from './scenario.ts';
 
 const [FEW, MANY] = [10, 100];
-const before = madeBy(roundTrips, [list(FEW)]).state.lanes.join.trips.length;
-const { state, history } = madeBy(roundTrips, [list(MANY)]);
-const after = state.lanes.join.trips.length;
+const { before, after, loop } = recorded('joins/longer-list', () => {
+  const few = madeBy(roundTrips, [list(FEW)]).state.lanes;
+  const many = madeBy(roundTrips, [list(MANY)]).state.lanes;
+  return {
+    before: few.join.trips.length,
+    after: many.join.trips.length,
+    loop: many.loop.trips.length,
+  };
+});
 const proportional = (before * MANY) / FEW;
 
 export const longerList: PredictionDeclaration = {
@@ -18,7 +26,7 @@ export const longerList: PredictionDeclaration = {
     {
       id: String(before),
       text: `Still ${before}.`,
-      why: `The join requests all of the customers together, so only its messages grow. The loop now takes ${state.lanes.loop.trips.length} round trips.`,
+      why: `The join requests all of the customers together, so only its messages grow. The loop now takes ${loop} round trips.`,
     },
     {
       id: String(proportional),
@@ -32,5 +40,5 @@ export const longerList: PredictionDeclaration = {
     },
   ],
   answer: String(after),
-  see: linkToRun(roundTrips.id, history),
+  see: linkToRun(roundTrips.id, { ...scriptOf(roundTrips), actions: [list(MANY)] }),
 };

@@ -1,5 +1,6 @@
-// Measures, at build time, the numbers that the pagination chapter quotes.
+// Measures the numbers that the pagination chapter quotes.
 
+import { recorded } from '../../../kit/recorded.ts';
 import { keysRead } from '../../../kit/worlds/sql/events.ts';
 import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
 import { Trial } from '../../../kit/worlds/sql/trial.ts';
@@ -8,7 +9,7 @@ const SIZE = { customers: 100, orders: 10_000 };
 const PAGE_ROWS = 20;
 
 /** Returns the number of keys that each method reads for some pages of a large table. */
-export function pageCosts(): { page: number; offset: string; cursor: string }[] {
+function pageCosts(): { page: number; offset: string; cursor: string }[] {
   const trial = new Trial(shopStatements(SIZE));
   const cost = (query: string) => keysRead(trial.query(query).reads).toLocaleString('en-US');
   const newest = `ORDER BY id DESC LIMIT ${PAGE_ROWS}`;
@@ -23,3 +24,5 @@ export function pageCosts(): { page: number; offset: string; cursor: string }[] 
   trial.store.close();
   return costs;
 }
+
+export const PAGE_COSTS = recorded('pagination/page-costs', pageCosts);

@@ -1,8 +1,9 @@
-// Numbers quoted on the page, computed at build time by running every story in every interleaving
-// at every isolation level.
+// Numbers quoted on the page, computed by running every story in every interleaving at every
+// isolation level.
 
 import type { Isolation } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { isolation, LEVELS } from './scenario.ts';
 import { serialOrder } from './schedule.ts';
 import { STORIES, STORY_NAMES, type StoryName } from './stories.ts';
@@ -14,7 +15,7 @@ export interface BrokenOrders {
   readonly broken: Readonly<Record<Isolation, number>>;
 }
 
-export function allBroken(): BrokenOrders[] {
+function allBroken(): BrokenOrders[] {
   return STORY_NAMES.map((story) => {
     const orders = ordersOf([...serialOrder(STORIES[story])]);
     const broken = LEVELS.map(
@@ -41,3 +42,5 @@ function ordersOf(letters: readonly string[]): string[] {
     return ordersOf(rest).map((order) => first + order);
   });
 }
+
+export const BROKEN_ORDERS = recorded('isolation/broken-orders', allBroken);

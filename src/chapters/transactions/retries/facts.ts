@@ -1,13 +1,14 @@
 // Numbers quoted on the page, each from a run that the figure can open.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { measureAll } from '../../../kit/sweep/sweep.ts';
 import { type CrowdSetup, type Program, REQUEST_MS } from './crowd.ts';
 import { type CrowdAction, crowd } from './scenario.ts';
 import { againstThinking, measureCrowd } from './sweeps.ts';
 
 /** Precomputed results, which the plot shows until it is measured again. */
-export const KNOWN_THINKING = measureAll(againstThinking);
+export const KNOWN_THINKING = recorded('retries/thinking', () => measureAll(againstThinking));
 
 export interface Second {
   readonly actions: readonly CrowdAction[];

@@ -1,6 +1,7 @@
 // Finds which concurrent writes conflict with each kind of read, by running every combination.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { HOURS, READ_NAMES, type ReadName } from './reads.ts';
 import { validation } from './scenario.ts';
 
@@ -10,7 +11,7 @@ export interface Refusals {
   readonly hours: readonly number[];
 }
 
-export const refusals = (): Refusals[] =>
+const refusals = (): Refusals[] =>
   READ_NAMES.map((read) => ({
     read,
     hours: HOURS.filter((hour) => {
@@ -18,3 +19,5 @@ export const refusals = (): Refusals[] =>
       return state.result === 'refused';
     }),
   }));
+
+export const REFUSALS = recorded('serializable/refusals', refusals);

@@ -1,7 +1,8 @@
-// Numbers and link targets for the B-tree page, computed at build time by running the engine.
+// Numbers and link targets for the B-tree page, computed by running the engine.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, type Values } from '../../../kit/sweep/sweep.ts';
 import { BATCH, BATCHES, both, loadAt, loadOf, SIZES } from './scenario.ts';
 import { VACUUM_AT } from './sides.ts';
@@ -11,7 +12,7 @@ import type { BothAction } from './world.ts';
 
 export { BATCH, SCAN_KEYS, SIZES, VACUUM_AT };
 
-export const KNOWN_SHARE: readonly Values[] = measureAll(readShare);
+export const KNOWN_SHARE: readonly Values[] = recorded('b-tree/share', () => measureAll(readShare));
 
 const whole = run(both, scriptOf(both));
 
@@ -34,10 +35,12 @@ export const RATIO =
   Math.round((INSERTED.btreeWritten * 10) / Math.max(INSERTED.lsmWritten, 1)) / 10;
 
 /** The same ratio for each batch size. */
-export const RATIOS = BATCHES.map((batch) => {
-  const { lsm, btree } = writtenBy([loadOf('inserts', INSERTED.operations, 0, batch)]);
-  return { batch, lsm, btree, ratio: (btree / lsm).toFixed(1) };
-});
+export const RATIOS = recorded('b-tree/ratios', () =>
+  BATCHES.map((batch) => {
+    const { lsm, btree } = writtenBy([loadOf('inserts', INSERTED.operations, 0, batch)]);
+    return { batch, lsm, btree, ratio: (btree / lsm).toFixed(1) };
+  }),
+);
 
 /** The cursor at the first leaf split. */
 export const SPLIT_CURSOR = cursorOf('btree.split');

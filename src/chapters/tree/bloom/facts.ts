@@ -1,7 +1,7 @@
-// Numbers for the text about Bloom filters and compression, computed at build time by running the
-// engine.
+// Numbers for the text about Bloom filters and compression, computed by running the engine.
 
 import { run, scriptOf } from '../../../kit/play/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, measureAt, type Values } from '../../../kit/sweep/sweep.ts';
 import type { FilterAction } from './filter.ts';
 import { bloom } from './scenario.ts';
@@ -9,8 +9,8 @@ import { expectedPercent, falsePositiveMap, falsePositives } from './sweeps.ts';
 import { blocks, NO_TABLES, type TablesAction } from './tables.ts';
 import { dataBytes } from './tables-story.ts';
 
-export const KNOWN_LINES = measureAll(falsePositives);
-export const KNOWN_MAP = measureAll(falsePositiveMap);
+export const KNOWN_LINES = recorded('bloom/lines', () => measureAll(falsePositives));
+export const KNOWN_MAP = recorded('bloom/map', () => measureAll(falsePositiveMap));
 
 const [build] = run(bloom, scriptOf(bloom)).entries;
 const built = build?.event.type === 'filter.build' ? build.event : undefined;

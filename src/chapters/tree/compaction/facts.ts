@@ -1,7 +1,8 @@
-// Numbers and link targets for the compaction page, computed at build time by running the engine.
+// Numbers and link targets for the compaction page, computed by running the engine.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, type Values } from '../../../kit/sweep/sweep.ts';
 import { factor } from './caption.ts';
 import { entriesIn, type TreesState } from './projection.ts';
@@ -10,8 +11,8 @@ import { againstFanout, againstRuns } from './sweeps.ts';
 import { BATCH_ENTRIES } from './workload.ts';
 import type { TreesAction } from './world.ts';
 
-export const KNOWN_RUNS = measureAll(againstRuns);
-export const KNOWN_FANOUT = measureAll(againstFanout);
+export const KNOWN_RUNS = recorded('compaction/runs', () => measureAll(againstRuns));
+export const KNOWN_FANOUT = recorded('compaction/fanout', () => measureAll(againstFanout));
 
 const { script } = compaction;
 const BURST: TreesAction = { do: 'burst', batches: BURST_BATCHES, hurried: false };
@@ -23,52 +24,67 @@ const outcome = (actions: readonly TreesAction[]) => madeBy(compaction, actions)
 const writeOf = ({ points }: TreesState, policy: 'leveled' | 'tiered') =>
   factor(points.at(-1)?.[policy].write);
 
-const first = outcome(script);
-export const FIRST = {
-  puts: 3 * BURST_BATCHES * BATCH_ENTRIES,
-  leveled: writeOf(first.state, 'leveled'),
-  tiered: writeOf(first.state, 'tiered'),
-};
+export const FIRST = recorded('compaction/first', () => {
+  const { state } = outcome(script);
+  return {
+    puts: 3 * BURST_BATCHES * BATCH_ENTRIES,
+    leveled: writeOf(state, 'leveled'),
+    tiered: writeOf(state, 'tiered'),
+  };
+});
 
-const ordered: readonly TreesAction[] = treesAfter({ workload: 'sequential' }, 3 * BURST_BATCHES);
-const inOrder = outcome(ordered);
 /** A sequential workload, for which leveled compaction moves tables without rewriting them. */
-export const IN_ORDER = {
-  actions: ordered,
-  cursor: inOrder.entries.findIndex(({ event }) => event.type === 'compaction.move') + 1,
-  leveled: writeOf(inOrder.state, 'leveled'),
-  tiered: writeOf(inOrder.state, 'tiered'),
-  moves: inOrder.state.leveled.tree.moves,
-};
+export const IN_ORDER = recorded('compaction/in-order', () => {
+  const actions: readonly TreesAction[] = treesAfter({ workload: 'sequential' }, 3 * BURST_BATCHES);
+  const { entries, state } = outcome(actions);
+  return {
+    actions,
+    cursor: entries.findIndex(({ event }) => event.type === 'compaction.move') + 1,
+    leveled: writeOf(state, 'leveled'),
+    tiered: writeOf(state, 'tiered'),
+    moves: state.leveled.tree.moves,
+  };
+});
 
-const wholeRun = run(compaction, scriptOf(compaction));
-const amid = compaction.poster?.(first.entries) ?? 0;
 /** A power cut between writing a compaction's outputs and its manifest edit, then a restart. */
-export const CUT_AMID: readonly TreesAction[] = [
-  ...actionsAt(wholeRun, amid, { do: 'cut' }),
-  { do: 'restart', survive: 'everything' },
-];
-const cutRun = outcome(CUT_AMID).entries;
-export const CUT_CURSOR = cutRun.findIndex(({ event }) => event.type === 'power.cut') + 1;
-export const CUT_KEYS = cutRun.reduce(
-  (keys, { event }) => (event.type === 'client.verify' ? Math.max(keys, event.keys) : keys),
-  0,
-);
+export const CUT = recorded('compaction/cut', () => {
+  const wholeRun = run(compaction, scriptOf(compaction));
+  const actions: readonly TreesAction[] = [
+    ...actionsAt(wholeRun, compaction.poster?.(wholeRun.entries) ?? 0, { do: 'cut' }),
+    { do: 'restart', survive: 'everything' },
+  ];
+  const { entries } = outcome(actions);
+  return {
+    actions,
+    cursor: entries.findIndex(({ event }) => event.type === 'power.cut') + 1,
+    keys: entries.reduce(
+      (keys, { event }) => (event.type === 'client.verify' ? Math.max(keys, event.keys) : keys),
+      0,
+    ),
+  };
+});
 
 export const HELD: readonly TreesAction[] = [...script, { do: 'snapshot' }, BURST, BURST];
-const held = outcome(HELD).state;
-const free = outcome([...script, BURST, BURST]).state;
 /** Entries in tables after two more bursts, with and without a snapshot taken before them. */
-export const SNAPSHOT = {
-  keys: held.liveKeys,
-  leveled: { held: entriesIn(held.leveled), free: entriesIn(free.leveled) },
-  tiered: { held: entriesIn(held.tiered), free: entriesIn(free.tiered) },
-};
+export const SNAPSHOT = recorded('compaction/snapshot', () => {
+  const held = outcome(HELD).state;
+  const free = outcome([...script, BURST, BURST]).state;
+  return {
+    keys: held.liveKeys,
+    leveled: { held: entriesIn(held.leveled), free: entriesIn(free.leveled) },
+    tiered: { held: entriesIn(held.tiered), free: entriesIn(free.tiered) },
+  };
+});
 
 export const HURRY: readonly TreesAction[] = [...script, HURRIED, HURRIED];
-const hurried = outcome(HURRY).entries;
-export const STALLS = hurried.filter(({ event }) => event.type === 'store.stall').length;
-export const STALL_CURSOR = hurried.findIndex(({ event }) => event.type === 'store.stall') + 1;
+/** The number of write stalls in `HURRY`, and the cursor at the first one. */
+export const STALLS = recorded('compaction/stalls', () => {
+  const types = outcome(HURRY).entries.map(({ event }) => event.type);
+  return {
+    count: types.filter((type) => type === 'store.stall').length,
+    cursor: types.indexOf('store.stall') + 1,
+  };
+});
 
 const numberOf = (values: Values | undefined, id: string) => values?.[id] ?? 0;
 

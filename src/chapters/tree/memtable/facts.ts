@@ -2,6 +2,7 @@
 
 import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { tableFile } from '../../../kit/worlds/store/tables.ts';
 import { DELETED_KEY, memtable } from './scenario.ts';
 import {
@@ -94,7 +95,7 @@ export interface CutsTried {
 }
 
 /** Cuts the power after each event of the script, drops all unsynced data and reads every key. */
-export function cutEverywhere(): CutsTried {
+function cutEverywhere(): CutsTried {
   let wrong = 0;
   for (let cursor = 0; cursor <= script.entries.length; cursor++) {
     const actions = [
@@ -125,3 +126,5 @@ function wrongReads(entries: readonly Recorded<MemtableFigureEvent>[]): number {
   }
   return wrong;
 }
+
+export const CUTS = recorded('memtable/cuts', cutEverywhere);

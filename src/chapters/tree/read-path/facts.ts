@@ -2,6 +2,7 @@
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { measureAll, measureAt } from '../../../kit/sweep/sweep.ts';
 import { mergeScan } from './merge-scenario.ts';
 import { type MergeAction, NEWEST } from './merge-world.ts';
@@ -12,8 +13,8 @@ import type { ReadAction } from './world.ts';
 
 export { GETS, KEYS, SCAN_EVERY };
 
-export const KNOWN_CACHE = measureAll(readsByCache);
-export const KNOWN_BITS = measureAll(readsByBits);
+export const KNOWN_CACHE = recorded('read-path/cache', () => measureAll(readsByCache));
+export const KNOWN_BITS = recorded('read-path/bits', () => measureAll(readsByBits));
 
 const OPEN = readPath.script[0] as ReadAction;
 
@@ -60,15 +61,14 @@ export function keptByScan() {
   };
 }
 
-/** Formats the block reads per get for a cache of `cacheBlocks` blocks: `0.24`. */
-export function readsWith(
-  cacheBlocks: number,
-  by: 'reads' | 'lru',
-  scanEvery = SCAN_EVERY,
-): string {
-  const values = measureAt(readsByCache, { cacheBlocks, scanEvery });
-  return (values[by] ?? 0).toFixed(2);
-}
+/** The block reads per get with a cache of eight blocks, with and without periodic scans. */
+export const SMALL_CACHE = recorded('read-path/small-cache', () => {
+  const measure = (scanEvery: number) => {
+    const { reads = 0, lru = 0 } = measureAt(readsByCache, { cacheBlocks: 8, scanEvery });
+    return { reads: reads.toFixed(2), lru: lru.toFixed(2) };
+  };
+  return { withScans: measure(SCAN_EVERY), withoutScans: measure(0) };
+});
 
 export function missingWith(bitsPerKey: number): string {
   return (measureAt(readsByBits, { bitsPerKey })['reads'] ?? 0).toFixed(2);

@@ -1,7 +1,8 @@
-// Numbers and link targets for the skip list page, computed at build time by running the engine.
+// Numbers and link targets for the skip list page, computed by running the engine.
 
 import { codeOf, offsetOf, utf8 } from '../../../kit/engine.ts';
 import { madeBy } from '../../../kit/exercise/history.ts';
+import { recorded } from '../../../kit/recorded.ts';
 import { measureAll } from '../../../kit/sweep/sweep.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { comparisons } from './projection.ts';
@@ -37,7 +38,7 @@ export const LINKS = {
   highest: KEYS.length * LEVELS,
 };
 
-export const KNOWN_COST = measureAll(costSweep);
+export const KNOWN_COST = recorded('skip-list/cost', () => measureAll(costSweep));
 
 const largest = KNOWN_COST.at(-1);
 const rounded = (value: number | undefined) => grouped(Math.round(value ?? 0));

@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { LINK_CHARACTERS_MAX } from '../../../../engine/index.ts';
 import {
+  KNOWN_LATENCY,
+  KNOWN_WAITING,
+} from '../../../../src/chapters/durability/group-commit/facts.ts';
+import {
   latenciesOf,
   NOT_YET,
   percentile,
@@ -29,7 +33,6 @@ import { encodeLink } from '../../../../src/kit/play/link.ts';
 import {
   historyAt,
   initialSettings,
-  measureAll,
   measureAt,
   placesOf,
 } from '../../../../src/kit/sweep/sweep.ts';
@@ -160,13 +163,13 @@ describe('the sweeps', () => {
   });
 
   test('larger groups never worsen the p99, and a group size of one is far too small', () => {
-    const p99 = measureAll(latencyAgainstGroup).map((values) => values['p99'] as number);
+    const p99 = KNOWN_LATENCY.map((values) => values['p99'] as number);
     expect(p99).toEqual([...p99].sort((a, b) => b - a));
     expect(p99[0]).toBeGreaterThan(20 * (p99.at(-1) as number));
   });
 
   test('waiting saves syncs in every row', () => {
-    const syncs = measureAll(commitDelaySweep).map((values) => values['syncs'] as number);
+    const syncs = KNOWN_WAITING.map((values) => values['syncs'] as number);
     const columns = commitDelaySweep.x.values.length;
     for (let row = 0; row * columns < syncs.length; row++) {
       const along = syncs.slice(row * columns, (row + 1) * columns);

@@ -1,10 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import {
-  ANSWERED,
-  measureCurves,
-  OVERLOAD,
-  TOLD,
-} from '../../../../src/chapters/operation/load/facts.ts';
+import { ANSWERED, CURVES, OVERLOAD, TOLD } from '../../../../src/chapters/operation/load/facts.ts';
 import { type LoadAction, load, p99Of } from '../../../../src/chapters/operation/load/scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
@@ -45,7 +40,7 @@ describe('two seconds of load', () => {
 
 describe('what the page says', () => {
   test('latency is flat, then rises sharply; a short queue keeps it low', () => {
-    const { unlimited, limited } = measureCurves();
+    const { unlimited, limited } = CURVES;
     const at = (perSecond: number) => unlimited.find((point) => point.perSecond === perSecond)!.p99;
     expect(at(300)).toBeLessThan(50);
     expect(at(400)).toBeGreaterThan(3 * at(300));

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../engine/index.ts';
 import { ownOrders, race, shipping } from '../../../../src/chapters/sql/conflicts/scenario.ts';
 import { overlaps } from '../../../../src/chapters/sql/conflicts/state.ts';
-import { costsOf } from '../../../../src/chapters/sql/joins/facts.ts';
+import { COSTS_OF_100 } from '../../../../src/chapters/sql/joins/facts.ts';
 import { METHODS } from '../../../../src/chapters/sql/joins/methods.ts';
 import { list, roundTrips } from '../../../../src/chapters/sql/joins/scenario.ts';
 import { ShopCluster } from '../../../../src/chapters/sql/joins/shop-cluster.ts';
@@ -79,7 +79,7 @@ describe('joins', () => {
   });
 
   test('they read the same rows, and the loop takes three round trips per query', () => {
-    const [loop, batch, join] = costsOf(100);
+    const [loop, batch, join] = COSTS_OF_100;
     expect([loop, batch, join]).toMatchObject(
       [101, 2, 1].map((queries) => ({ queries, rows: 200 })),
     );

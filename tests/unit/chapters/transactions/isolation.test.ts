@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { layOutCycle } from '../../../../src/chapters/transactions/isolation/cycle.ts';
 import { doctorsOf } from '../../../../src/chapters/transactions/isolation/doctors.ts';
-import { allBroken } from '../../../../src/chapters/transactions/isolation/facts.ts';
+import { BROKEN_ORDERS } from '../../../../src/chapters/transactions/isolation/facts.ts';
 import {
   anomalies,
   BOTH_LEAVE,
@@ -61,7 +61,7 @@ describe('each story, in every order at every level', () => {
     Phantom: 2,
     'Read-only anomaly': 2,
   };
-  const all = allBroken();
+  const all = BROKEN_ORDERS;
 
   test.each(STORY_NAMES)('%s', (story) => {
     const { broken, orders } = all.find((one) => one.story === story) ?? {};

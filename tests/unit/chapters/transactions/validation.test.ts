@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { refusals } from '../../../../src/chapters/transactions/serializable/facts.ts';
+import { REFUSALS } from '../../../../src/chapters/transactions/serializable/facts.ts';
 import {
   HOURS,
   READ_NAMES,
@@ -31,7 +31,7 @@ test('the poster poses the question, and the script answers it', () => {
 });
 
 test('a transaction aborts exactly when another commit writes to a range that it read', () => {
-  for (const { read, hours } of refusals()) {
+  for (const { read, hours } of REFUSALS) {
     const { spans } = stateOf(read);
     const inside = HOURS.filter((hour) => spans.some(({ from, to }) => hour >= from && hour < to));
     expect(hours, read).toEqual(inside);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { reachesOnePercent, SOLUTION } from '../../../../src/chapters/tree/bloom/check.ts';
-import { ONE_PLACE } from '../../../../src/chapters/tree/bloom/facts.ts';
+import { KNOWN_LINES, KNOWN_MAP, ONE_PLACE } from '../../../../src/chapters/tree/bloom/facts.ts';
 import type { FilterAction } from '../../../../src/chapters/tree/bloom/filter.ts';
 import { untilFalsePositive } from '../../../../src/chapters/tree/bloom/next-false-positive.ts';
 import { isSet, setCount } from '../../../../src/chapters/tree/bloom/projection.ts';
@@ -10,13 +10,12 @@ import {
   ASKED,
   expectedPercent,
   falsePositiveMap,
-  falsePositives,
 } from '../../../../src/chapters/tree/bloom/sweeps.ts';
 import { BLOCK_BYTES, blocks, VALUES } from '../../../../src/chapters/tree/bloom/tables.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { historyAt, measureAll, placesOf } from '../../../../src/kit/sweep/sweep.ts';
+import { historyAt, placesOf } from '../../../../src/kit/sweep/sweep.ts';
 import { sentencesOf } from './suggested-press.ts';
 
 const history = (actions: readonly FilterAction[]) => ({ ...scriptOf(bloom), actions });
@@ -134,8 +133,7 @@ describe('the figure of a filter', () => {
 
 describe('the sweeps of false positives', () => {
   test('measured rates match the formula within sampling error', () => {
-    const known = measureAll(falsePositives);
-    for (const [index, { measured = -1, formula = -1 }] of known.entries()) {
+    for (const [index, { measured = -1, formula = -1 }] of KNOWN_LINES.entries()) {
       // Five standard deviations of a count of ASKED tries, and of the bits that happen to be set.
       const share = formula / 100;
       const allowed = 500 * Math.sqrt((share * (1 - share)) / ASKED) + formula * 0.1;
@@ -148,7 +146,7 @@ describe('the sweeps of false positives', () => {
       const opened = historyAt(falsePositiveMap, place);
       for (const action of opened.actions) expect(bloom.parse(action)).toEqual(action);
     }
-    expect(measureAll(falsePositiveMap).every(({ measured }) => measured !== undefined)).toBe(true);
+    expect(KNOWN_MAP.every(({ measured }) => measured !== undefined)).toBe(true);
   });
 
   test('the formula gives the textbook value at ten bits per key', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../engine/index.ts';
+import { KNOWN_RUNS } from '../../../../src/chapters/tree/compaction/facts.ts';
 import { oneTree } from '../../../../src/chapters/tree/compaction/one-tree.ts';
 import {
   beatsThePicker,
@@ -38,12 +39,7 @@ import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../../src/kit/play/link.ts';
-import {
-  historyAt,
-  initialSettings,
-  measureAt,
-  placesOf,
-} from '../../../../src/kit/sweep/sweep.ts';
+import { historyAt, initialSettings, placesOf } from '../../../../src/kit/sweep/sweep.ts';
 import { liveTables } from '../../../../src/kit/worlds/projections/levels.ts';
 import { sentencesAfter } from '../sentences.ts';
 
@@ -183,8 +179,8 @@ describe('the sweeps', () => {
   });
 
   test('more runs cost fewer bytes written, and more reads', () => {
-    const few = measureAt(againstRuns, { runs: 2 });
-    const many = measureAt(againstRuns, { runs: 10 });
+    const few = KNOWN_RUNS[againstRuns.x.values.indexOf(2)]!;
+    const many = KNOWN_RUNS[againstRuns.x.values.indexOf(10)]!;
     for (const policy of POLICIES) {
       expect(many[`${policy}.write`]).toBeLessThan(few[`${policy}.write`] ?? 0);
       expect(many[`${policy}.read`]).toBeGreaterThan(few[`${policy}.read`] ?? 0);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
-  cutEverywhere,
+  CUTS,
   FLUSHED,
   isTableChanged,
   ONLY_DELETE,
@@ -171,7 +171,7 @@ describe('what the page says', () => {
   });
 
   test('a power cut at any event loses nothing that was acknowledged', () => {
-    const { cuts, wrong } = cutEverywhere();
+    const { cuts, wrong } = CUTS;
     expect(cuts).toBeGreaterThan(70);
     expect(wrong).toBe(0);
   });

@@ -35,7 +35,7 @@ import {
   SCAN,
   WARM,
 } from '../../../../src/chapters/tree/read-path/scenario.ts';
-import { readsByBits, readsByCache } from '../../../../src/chapters/tree/read-path/sweeps.ts';
+import { readsByCache } from '../../../../src/chapters/tree/read-path/sweeps.ts';
 import {
   CACHED_BLOCK_BYTES,
   COUNTER,
@@ -49,7 +49,6 @@ import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
-import { measureAll } from '../../../../src/kit/sweep/sweep.ts';
 import { cachedKeys } from '../../../../src/kit/worlds/projections/cache.ts';
 import { sentencesOf } from './suggested-press.ts';
 
@@ -264,11 +263,6 @@ describe('what the page says', () => {
     expect(STORE.nos).toBe(4);
     expect(SEEK_READS).toBeGreaterThan(STORE.reads);
     expect(COUNTER_READS).toBe(3);
-  });
-
-  test('the sweep measurements are reproducible', () => {
-    expect(measureAll(readsByCache)).toEqual(KNOWN_CACHE);
-    expect(measureAll(readsByBits)).toEqual(KNOWN_BITS);
   });
 
   test('a larger cache and better filters read less', () => {

@@ -9,6 +9,7 @@ import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.t
 import { challengeOf } from '../../../../src/labs/challenges/challenges.ts';
 import { challengeScenario } from '../../../../src/labs/challenges/scenario.ts';
 import { scenarios } from '../../../scenarios.ts';
+import { oneIn } from '../../../suite.ts';
 import { type LedgerAction, ledger } from './ledger.ts';
 
 beforeAll(() => {
@@ -93,31 +94,33 @@ test('an action during another is queued after it, and is refused if it is inval
 
 const isLike = (one: AnyAction) => (other: AnyAction) => one.do === other.do;
 
-test.each([...scenarios, readingVarint].map((scenario) => [scenario.id, scenario] as const))(
-  '%s: every button plays one to five steps, and counts when it is pressed twice',
-  (_, scenario: AnyScenario) => {
-    checkSteps(scenario, new Player(scenario).run);
-    const buttons = new Player(scenario).buttons.filter(({ unavailable }) => !unavailable);
-    for (const { action } of buttons) {
-      const player = new Player(scenario);
-      player.act(action);
-      const once = player.run.history.actions.filter(isLike(action)).length;
-      const label = scenario.label(action);
-      const why = player.buttons.find((one) => scenario.label(one.action) === label)?.unavailable;
-      expect(player.playing || why, `${label} shows something`).toBeTruthy();
-      if (!player.playing) continue;
-      expect(player.stepsAhead().length, `steps of ${label}`).toBeLessThanOrEqual(5);
-      checkSteps(scenario, player.run);
-      const afterwards = player.stateAt(player.length);
-      const again = scenario.buttons(afterwards).find((one) => one.action.do === action.do);
-      player.act(action);
-      const twice = player.run.history.actions.filter(isLike(action)).length;
-      expect(player.run.error).toBeUndefined();
-      checkSteps(scenario, player.run);
-      if (!again?.unavailable && !scenario.ended?.(afterwards)) expect(twice).toBe(once + 1);
-    }
-  },
-);
+for (const [scenario, tier] of oneIn<AnyScenario>(10, [readingVarint, ...scenarios]))
+  test(
+    `${scenario.id}: every button plays one to five steps, and counts when it is pressed twice`,
+    tier,
+    () => {
+      checkSteps(scenario, new Player(scenario).run);
+      const buttons = new Player(scenario).buttons.filter(({ unavailable }) => !unavailable);
+      for (const { action } of buttons) {
+        const player = new Player(scenario);
+        player.act(action);
+        const once = player.run.history.actions.filter(isLike(action)).length;
+        const label = scenario.label(action);
+        const why = player.buttons.find((one) => scenario.label(one.action) === label)?.unavailable;
+        expect(player.playing || why, `${label} shows something`).toBeTruthy();
+        if (!player.playing) continue;
+        expect(player.stepsAhead().length, `steps of ${label}`).toBeLessThanOrEqual(5);
+        checkSteps(scenario, player.run);
+        const afterwards = player.stateAt(player.length);
+        const again = scenario.buttons(afterwards).find((one) => one.action.do === action.do);
+        player.act(action);
+        const twice = player.run.history.actions.filter(isLike(action)).length;
+        expect(player.run.error).toBeUndefined();
+        checkSteps(scenario, player.run);
+        if (!again?.unavailable && !scenario.ended?.(afterwards)) expect(twice).toBe(once + 1);
+      }
+    },
+  );
 
 test('a press that immediately follows a change of settings keeps the settings', () => {
   const player = new Player(challengeScenario(challengeOf('fsync')));

@@ -1,0 +1,21 @@
+// Results that take too long to compute while a page renders, such as a parameter sweep:
+//
+//     export const KNOWN_RUNS = recorded('compaction/runs', () => measureAll(againstRuns));
+//
+// Pages and tests read the result from content/recorded/. One test computes every result again and
+// fails if a file differs, and `npm run record` rewrites the files. This module runs only in Node.
+
+import { existsSync, readFileSync } from 'node:fs';
+
+/** The computation behind each file that a loaded module reads, by the file's path. */
+export const computations = new Map<string, () => unknown>();
+
+/**
+ * Returns the recorded result of `compute`, or calls it if the result has not been recorded yet.
+ * Call this at the top level of a module, so that the test finds it. The result must be JSON data.
+ */
+export function recorded<T>(name: string, compute: () => T): T {
+  const path = `content/recorded/${name}.json`;
+  computations.set(path, compute);
+  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : compute();
+}
