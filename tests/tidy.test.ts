@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { test } from 'vitest';
 import { ERROR_CODES } from '../engine/base/errors.ts';
+import { findEmitters } from '../src/site/build/engine-scan.mjs';
 import { deadExports } from './tidy/dead-exports.ts';
 import { expectNone } from './tidy/expect-none.ts';
 import { forbiddenImport } from './tidy/import-rule.ts';
@@ -164,37 +165,11 @@ test('the core is deterministic: no promises, timers, clocks or randomness outsi
 
 // ---------------------------------------------------------------------------------- events and errors
 
-/** The event types of the union, read from its source, so that a type is one literal in one place. */
-function eventTypes(): string[] {
-  const types: string[] = [];
-  for (const source of sources('engine/trace/events*.ts'))
-    walk(source, (node) => {
-      if (!ts.isPropertySignature(node) || node.name.getText() !== 'type' || !node.type) return;
-      if (ts.isLiteralTypeNode(node.type) && ts.isStringLiteral(node.type.literal))
-        types.push(node.type.literal.text);
-    });
-  return types;
-}
-
-/** Where the object literal `{ type: '...' }` of each event type is written. */
-function emissions(): Map<string, string[]> {
-  const places = new Map<string, string[]>();
-  for (const source of sources('engine/**/*.ts')) {
-    if (source.path.startsWith('engine/trace/')) continue;
-    walk(source, (node) => {
-      if (!ts.isPropertyAssignment(node) || node.name.getText() !== 'type') return;
-      if (!ts.isStringLiteral(node.initializer)) return;
-      const type = node.initializer.text;
-      places.set(type, [...(places.get(type) ?? []), at(source, node)]);
-    });
-  }
-  return places;
-}
+const emitters = findEmitters('.');
 
 test('every event type is emitted in exactly one place', () => {
-  const places = emissions();
-  const problems = eventTypes().flatMap((type) => {
-    const found = places.get(type) ?? [];
+  const problems = [...emitters].flatMap(([type, places]) => {
+    const found = places.map(({ file, line }) => `${file}:${line}`);
     if (found.length === 1) return [];
     return [found.length === 0 ? `${type} is never emitted` : `${type}: ${found.join(' and ')}`];
   });
@@ -207,7 +182,7 @@ test('every event type is handled by the printer', () => {
     walk(printer, (node) => {
       if (ts.isStringLiteral(node)) literals.add(node.text);
     });
-  const problems = eventTypes().filter((type) => !literals.has(type));
+  const problems = [...emitters.keys()].filter((type) => !literals.has(type));
   expectNone(problems, 'Print it in engine/trace/print*.ts: transcripts are read by people.');
 });
 

@@ -5,15 +5,13 @@
 //     await files[file]()           its lines, as HTML
 //
 // Each file is a separate chunk, fetched when the reader opens it. engine-scan.mjs finds the
-// emitters at build time, and the build warns if an event type has none or several.
+// emitters. Source is shown only in the browser, so the module is empty while a page renders.
 //
 // The Astro integration in this file also injects page.ts into every page, and registers the
 // `client:use` directive (client-use.ts).
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { engineFiles, scanEngine } from './engine-scan.mjs';
-import { highlightLines } from './highlight.mjs';
 
 const INDEX = 'virtual:engine-source';
 const FILE = `${INDEX}/`;
@@ -24,26 +22,27 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 export function engineSource() {
   return {
     name: 'engine-source',
-    resolveId: (id) => (id === INDEX || id.startsWith(FILE) ? `\0${id}` : undefined),
-    load(id) {
-      if (id === `\0${INDEX}`) return indexModule(this);
-      if (!id.startsWith(`\0${FILE}`)) return undefined;
-      const file = id.slice(FILE.length + 1, -SUFFIX.length);
-      this.addWatchFile(root + file);
-      return `export default ${JSON.stringify(highlightLines(readFileSync(root + file, 'utf8')))};`;
+    resolveId: { filter: { id: new RegExp(`^${INDEX}`) }, handler: (id) => `\0${id}` },
+    load: {
+      filter: { id: new RegExp(`^\0${INDEX}`) },
+      // The imports are dynamic, because loading the compiler would delay the server's start.
+      async handler(id) {
+        if (this.environment.name !== 'client') return indexModule(this, new Map());
+        const { findEmitters } = await import('./engine-scan.mjs');
+        if (id === `\0${INDEX}`) return indexModule(this, findEmitters(root));
+        const { highlightLines } = await import('./highlight.mjs');
+        const path = root + id.slice(FILE.length + 1, -SUFFIX.length);
+        this.addWatchFile(path);
+        return `export default ${JSON.stringify(highlightLines(readFileSync(path, 'utf8')))};`;
+      },
     },
   };
 }
 
-function indexModule(context) {
-  const files = engineFiles(root);
-  for (const file of files) context.addWatchFile(root + file);
-  const { emitters, problems } = scanEngine(root);
-  for (const problem of problems) context.warn(problem);
-  const first = Object.fromEntries(
-    Object.entries(emitters).map(([type, [place]]) => [type, place]),
-  );
-  const shown = new Set(Object.values(first).map(({ file }) => file));
+function indexModule(context, emitters) {
+  const first = Object.fromEntries([...emitters].map(([type, [place]]) => [type, place]));
+  const shown = new Set([...emitters.values()].flat().map(({ file }) => file));
+  for (const file of shown) context.addWatchFile(root + file);
   const imports = [...shown]
     .sort()
     .map(

@@ -2,7 +2,7 @@
 
 import ts from 'typescript';
 import { ERROR_CODES, type ErrorCode, FerrisError } from '../../kit/engine.ts';
-import { nodesOf, paths, treeOf } from './source.ts';
+import { nodesOf, paths, textOf, treeOf } from './source.ts';
 
 export interface ErrorRow {
   readonly code: string;
@@ -27,7 +27,8 @@ export interface FormatRow {
 
 /** Every file format: an object in the engine with a magic, a version and a noun. */
 export function fileFormats(): FormatRow[] {
-  return paths('engine/**/*.ts').flatMap((path) => {
+  const candidates = paths('engine/**/*.ts').filter((path) => textOf(path).includes('magic:'));
+  return candidates.flatMap((path) => {
     const rows: FormatRow[] = [];
     for (const node of nodesOf(treeOf(path))) {
       const row = ts.isObjectLiteralExpression(node) ? formatOf(node, path) : undefined;

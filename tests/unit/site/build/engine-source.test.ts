@@ -2,11 +2,12 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
   declaredTypes,
-  emittersIn,
-  engineFiles,
-  scanEngine,
+  findEmitters,
+  typedObjectsIn,
 } from '../../../../src/site/build/engine-scan.mjs';
 import { highlightLines } from '../../../../src/site/build/highlight.mjs';
+
+const emitters = findEmitters('.');
 
 describe('finding the line that emits an event', () => {
   test('handles every form that the engine uses', () => {
@@ -18,11 +19,11 @@ describe('finding the line that emits an event', () => {
       '});',
       'const { trace } = this;',
       'trace?.({ type: "c", ...file });',
-      'other({ type: "no" });',
-      'const layout = { type: "no" };',
+      '// trace({ type: "no" });',
+      'type Layout = { type: "no" };',
       'trace?.(ok ? { type: "d" } : { type: "e" });',
     ];
-    expect(emittersIn(text.join('\n'))).toEqual([
+    expect(typedObjectsIn(text.join('\n'))).toEqual([
       { type: 'a', line: 1 },
       { type: 'b', line: 4 },
       { type: 'c', line: 7 },
@@ -38,9 +39,9 @@ describe('finding the line that emits an event', () => {
   });
 
   test('the line that is found names the event', () => {
-    const { emitters } = scanEngine('.');
-    expect(emitters['file.append']).toHaveLength(1);
-    for (const [type, places] of Object.entries(emitters)) {
+    for (const type of ['file.append', 'btree.split', 'coordinator.apply'])
+      expect(emitters.get(type), type).toHaveLength(1);
+    for (const [type, places] of emitters) {
       for (const { file, line } of places) {
         expect(readFileSync(file, 'utf8').split('\n')[line - 1]).toContain(`type: '${type}'`);
       }
@@ -56,8 +57,8 @@ describe('highlighting', () => {
       .replaceAll('&gt;', '>')
       .replaceAll('&amp;', '&');
 
-  test('preserves the text of every engine file', () => {
-    for (const file of engineFiles('.')) {
+  test('preserves the text of every file that the site shows', () => {
+    for (const file of new Set([...emitters.values()].flat().map(({ file }) => file))) {
       const text = readFileSync(file, 'utf8');
       expect(highlightLines(text).map(plain).join('\n'), file).toBe(text);
     }
