@@ -17,7 +17,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { base, outDir } from './address.mjs';
 import { launchOptions } from './browsers.mjs';
-import { serveBuilt } from './serve-built.mjs';
+import { SiteServer } from './site-server.ts';
 
 const PAGES = [
   '',
@@ -118,7 +118,11 @@ try {
 }
 const chromium = await launchOptions();
 const pages = process.argv.length > 2 ? process.argv.slice(2) : PAGES;
-const sites = [await serveBuilt(outDir, base), await serveBuilt(await buildPlain(pages), '/')];
+const sites = [
+  new SiteServer(outDir, base, { gzip: true }),
+  new SiteServer(await buildPlain(pages), '/', { gzip: true }),
+];
+for (const site of sites) await site.start();
 for (const page of pages) {
   const visits = sites.map(() => []);
   for (let i = 0; i < VISITS; i++)
@@ -126,4 +130,4 @@ for (const page of pages) {
       visits[at].push(await visit(home + page, chromium));
   console.log(`${page || 'home'}: ${say(visits[0])}; plain Starlight ${say(visits[1])}`);
 }
-for (const { stop } of sites) stop();
+for (const site of sites) await site.stop();

@@ -1,4 +1,4 @@
-// node scripts/phone.mjs [--figures | --tabs | --live] [page ...]       `npm run build` first
+// npx node scripts/phone.mjs [--figures | --tabs | --live] [page ...]       `npm run build` first
 //
 // Measures the built site on a simulated mid-range phone: a CPU slowed 4 times, 150 ms of latency,
 // 1.6 Mbit/s, an empty cache and gzip. It reports the median of three visits to each page:
@@ -25,7 +25,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
 import { base, outDir } from './address.mjs';
 import { launchOptions } from './browsers.mjs';
-import { serveBuilt } from './serve-built.mjs';
+import { SiteServer } from './site-server.ts';
 
 const LIVE_PAGE = 'lab/database/';
 const PAGES = [
@@ -260,11 +260,12 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const named = positionals.length > 0 ? positionals : undefined;
-const site = await serveBuilt(outDir, base);
+const site = new SiteServer(outDir, base, { gzip: true });
+await site.start();
 const browser = await chromium.launch(await launchOptions());
 if (values.live) await sayLive(browser, site.home);
 else if (values.figures || values.tabs)
   await sayFigures(browser, site.home, named ?? pagesThatPlay(), values.tabs);
 else await sayVisits(browser, site.home, named ?? PAGES);
 await browser.close();
-site.stop();
+await site.stop();

@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { base, outDir } from '../../scripts/address.mjs';
-import { SiteServer } from './site-server.ts';
+import { SiteServer } from '../../scripts/site-server.ts';
 
 test('the home page explains what to do when served from the wrong base path', async ({ page }) => {
   const site = new SiteServer(outDir, '/');

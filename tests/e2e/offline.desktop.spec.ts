@@ -14,10 +14,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
 import { base, outDir } from '../../scripts/address.mjs';
+import { SiteServer } from '../../scripts/site-server.ts';
 import { writeServiceWorker } from '../../src/site/offline/integration.mjs';
 import { moment, startFigure } from './figure.ts';
 import { builtPages, watchForTrouble } from './pages.ts';
-import { SiteServer } from './site-server.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -220,6 +220,38 @@ test('a new build takes over once it is complete, and an open page keeps its eng
     rmSync(second, { recursive: true });
   }
 });
+
+for (const serviceWorkers of ['allow', 'block'] as const)
+  test.describe(`service workers: ${serviceWorkers}`, () => {
+    test.use({ serviceWorkers });
+
+    test('after a deployment, cached and prefetched pages open with their scripts', async ({
+      page,
+    }) => {
+      const second = await secondEdition();
+      try {
+        const requested = new Set<string>();
+        site.hides = (path) => !requested.add(path);
+        await page.goto(`${site.home}start/level/`);
+        if (serviceWorkers === 'allow')
+          await page.waitForFunction(() => navigator.serviceWorker.controller);
+        await page.goto(`${site.home}memory/`);
+        const link = page.locator('main a[href$="memory/order/"]').first();
+        await link.hover();
+        await expect.poll(() => requested).toContain('memory/order/');
+
+        site.root = second;
+        await link.click();
+        await expect(heading(page), 'the prefetched page').toContainText(NEWS);
+        await page.goto(`${site.home}start/level/`);
+        await expect(heading(page), 'the visited page').toContainText(NEWS);
+        expect(await useConsole(page, 'crab')).toMatchObject({ engine: 'engine.second' });
+      } finally {
+        await site.stop();
+        rmSync(second, { recursive: true });
+      }
+    });
+  });
 
 for (const [what, refuse] of Object.entries({
   'has no service workers': () =>

@@ -53,7 +53,8 @@ const ENGINE = 'ferrisdb.js';
 const worker = globalThis as unknown as Worker;
 const { base, engine, files } = EDITION;
 const shelf = new OfflineCache(EDITION);
-const paths = new Set(files.map(({ path }) => path));
+/** Excludes the pages, which Revalidate.astro must fetch from the server. */
+const assets = new Set(files.filter(({ mark }) => !mark).map(({ path }) => path));
 /** The edition tag of each page, by path. */
 const marks = new Map(files.flatMap(({ path, mark }) => (mark ? [[path, mark]] : [])));
 
@@ -77,7 +78,7 @@ worker.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || path === undefined) return;
   if (request.mode === 'navigate') event.respondWith(page(request));
   else if (path === ENGINE) event.respondWith(fetch(request).catch(sameEngine));
-  else if (paths.has(path) || path.startsWith('_astro/')) event.respondWith(file(request, path));
+  else if (assets.has(path) || path.startsWith('_astro/')) event.respondWith(file(request, path));
 });
 
 worker.addEventListener('message', (event) => {
@@ -103,7 +104,8 @@ function pageAt(url: string): string | undefined {
 }
 
 async function page(request: Request): Promise<Response> {
-  const online = fetch(request);
+  // A copy in the HTTP cache may name scripts that a deployment has removed.
+  const online = fetch(request, { cache: 'no-cache' });
   const waited = new Promise<undefined>((resolve) => setTimeout(resolve, PAGE_WAIT_MS));
   const first = await Promise.race([online.catch(() => undefined), waited]);
   if (first && first.status < 500) return first;
