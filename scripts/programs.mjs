@@ -30,10 +30,14 @@ export function findPromtool() {
   return PATH.map((directory) => join(directory, 'promtool')).find(existsSync);
 }
 
-/** Each key is an option of setup.mjs. `packages` are Debian's names. */
+/** Each key is an option of setup.mjs. `packages` are Debian's names, with alternatives after `|`. */
 export const PROGRAMS = {
   firefox: { name: 'Firefox', find: findFirefox, packages: ['firefox-esr'] },
-  webkit: { name: 'WebKitGTK', find: findWebKit, packages: ['webkit2gtk-driver', 'xvfb'] },
+  webkit: {
+    name: 'WebKitGTK',
+    find: findWebKit,
+    packages: ['webkit2gtk-driver | webkitgtk-webdriver', 'xvfb'],
+  },
   postgres: { name: 'PostgreSQL', find: findPostgres, packages: ['postgresql'] },
   wine: { name: 'Wine', find: findWine, packages: ['wine', 'wine64'] },
 };
