@@ -1,5 +1,5 @@
 // Generates the API reference pages from the package's types and doc comments, using TypeDoc.
-// site.mjs runs this before it builds or serves the site. The pages are not in git.
+// prebuild.mjs runs this script. The pages are not in git.
 
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -3,3 +3,8 @@
 // have.
 
 export const target = ['safari16.4', 'ios16.4', 'chrome111', 'firefox121'];
+
+/** Engine modules have no side effects, so a bundle includes only those that it uses. */
+export const treeshake = {
+  moduleSideEffects: [{ test: /[\\/]engine([\\/]|\.ts$)/, sideEffects: false }],
+};

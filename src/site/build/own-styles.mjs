@@ -11,10 +11,12 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { assetNamesIn } from './asset-names.mjs';
 
 const COMPONENT = /svelte-[0-9a-z]+/g;
 const STYLE = /<style[^>]*>([\s\S]*?)<\/style>/g;
-const SCRIPT = /(?<![\w./@-])[\w./@-]+\.js\b/g;
+
+const scriptsIn = (text) => assetNamesIn(text).filter((name) => name.endsWith('.js'));
 
 /** @returns {import('astro').AstroIntegration} */
 export function ownStyles() {
@@ -57,15 +59,14 @@ class Site {
   #componentsOf(html) {
     const shown = new Set(html.replace(STYLE, '').match(COMPONENT));
     const seen = new Set();
-    const visit = (path) => {
-      const name = posix.basename(path);
+    const visit = (name) => {
       if (seen.has(name)) return;
       seen.add(name);
       const { components, scripts } = this.#script(name);
       for (const component of components) shown.add(component);
       scripts.forEach(visit);
     };
-    (html.match(SCRIPT) ?? []).forEach(visit);
+    scriptsIn(html).forEach(visit);
     return shown;
   }
 
@@ -73,8 +74,10 @@ class Site {
     if (!this.#scripts.has(name)) {
       const path = join(this.root, '_astro', name);
       const code = existsSync(path) ? readFileSync(path, 'utf8') : '';
-      const [components, scripts] = [COMPONENT, SCRIPT].map((what) => code.match(what) ?? []);
-      this.#scripts.set(name, { components, scripts });
+      this.#scripts.set(name, {
+        components: new Set(code.match(COMPONENT)),
+        scripts: scriptsIn(code),
+      });
     }
     return this.#scripts.get(name);
   }

@@ -8,10 +8,10 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { assetNamesIn } from '../build/asset-names.mjs';
 
 const ASSETS = '_astro/';
 const ENGINE = /^_astro\/engine\.\w+\/ferrisdb\.js$/;
-const NAME = /(?<![\w.~@-])[\w.~@-]+\.(?:js|css|woff2|wasm)\b/g;
 /** SQLite's package emits these workers, which the site never starts. */
 const UNUSED = /\/sqlite3-(worker1|opfs-async-proxy)/;
 /** Files that the browser requests for every page. */
@@ -83,7 +83,7 @@ function namesIn(root, assets) {
   const found = new Map();
   return (text, file) => {
     if (file && found.has(file)) return found.get(file);
-    const names = (text ?? readFileSync(join(root, file), 'utf8')).match(NAME) ?? [];
+    const names = assetNamesIn(text ?? readFileSync(join(root, file), 'utf8'));
     const files = new Set(names.flatMap((name) => byName.get(name) ?? []));
     if (file) found.set(file, files);
     return files;

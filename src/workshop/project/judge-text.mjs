@@ -9,6 +9,7 @@ const ENTRY_POINTS = new Map([
   ['virtual:workshop-judge', 'judge.ts'],
   ['virtual:raft-workshop-judge', 'raft-judge.ts'],
 ]);
+const filter = { id: /virtual:.*workshop-judge$/ };
 
 /** @param {string} entryPoint @returns {Promise<string>} */
 async function judgeText(entryPoint) {
@@ -34,10 +35,14 @@ async function judgeText(entryPoint) {
 export function workshopJudge() {
   return {
     name: 'workshop-judge',
-    resolveId: (id) => (ENTRY_POINTS.has(id) ? `\0${id}` : undefined),
-    async load(id) {
-      const entryPoint = id.startsWith('\0') ? ENTRY_POINTS.get(id.slice(1)) : undefined;
-      return entryPoint && `export default ${JSON.stringify(await judgeText(entryPoint))};`;
+    resolveId: { filter, handler: (id) => (ENTRY_POINTS.has(id) ? `\0${id}` : undefined) },
+    load: {
+      filter,
+      async handler(id) {
+        // Only a download needs the text, and a page that is being rendered starts none.
+        if (this.environment.name === 'prerender') return "export default '';";
+        return `export default ${JSON.stringify(await judgeText(ENTRY_POINTS.get(id.slice(1))))};`;
+      },
     },
   };
 }
