@@ -3,16 +3,32 @@
 // share its chunks.
 
 import { globSync } from 'node:fs';
+import { basename } from 'node:path';
 import { build } from 'vite';
 import { engineWithout } from '../src/chapters/operation/simulation/engine-without.mjs';
 import { target, treeshake } from './target.mjs';
+
+/**
+ * Makes each worker import all of its chunks directly. The browser would otherwise discover them
+ * import by import, in up to six round trips.
+ * @type {import('vite').Plugin}
+ */
+const hoistImports = {
+  name: 'hoist-imports',
+  renderChunk(code, { isEntry, imports }, _options, { chunks }) {
+    if (!isEntry) return undefined;
+    const paths = new Set(imports);
+    for (const path of paths) for (const next of chunks[path].imports) paths.add(next);
+    return [code, ...[...paths].map((path) => `import './${basename(path)}';`)].join('\n');
+  },
+};
 
 await build({
   configFile: false,
   publicDir: false,
   logLevel: 'warn',
   base: './',
-  plugins: [engineWithout()],
+  plugins: [engineWithout(), hoistImports],
   worker: { format: 'es' },
   build: {
     target,

@@ -6,6 +6,7 @@ import { delimiter, join } from 'node:path';
 import { findFirefox, findWebKit } from './browsers.mjs';
 
 const PATH = (process.env.PATH ?? '').split(delimiter).filter(Boolean);
+const USES_WINE = process.platform === 'linux' && process.arch === 'x64';
 const DEBIAN_POSTGRES = '/usr/lib/postgresql';
 
 /** Returns the directory of PostgreSQL's server programs, or undefined. */
@@ -21,7 +22,7 @@ export function findPostgres() {
 
 /** Returns the path of Wine, or undefined. The tests use it only on x64 Linux. */
 export function findWine() {
-  if (process.platform !== 'linux' || process.arch !== 'x64') return undefined;
+  if (!USES_WINE) return undefined;
   return PATH.map((directory) => join(directory, 'wine')).find(existsSync);
 }
 
@@ -39,5 +40,5 @@ export const PROGRAMS = {
     packages: ['webkit2gtk-driver | webkitgtk-webdriver', 'xvfb'],
   },
   postgres: { name: 'PostgreSQL', find: findPostgres, packages: ['postgresql'] },
-  wine: { name: 'Wine', find: findWine, packages: ['wine', 'wine64'] },
+  wine: { name: 'Wine', find: findWine, packages: ['wine', 'wine64'], isUnused: !USES_WINE },
 };

@@ -3,32 +3,42 @@
 // A failure is never hidden: a missing, unreadable or empty report counts as one failure, and so
 // does a nonzero exit code with no failed test. A test that passes only on retry is flaky, not passed.
 
-import { relative } from 'node:path';
+import { relative, sep } from 'node:path';
+
+const SLOWEST_FILES = 10;
 
 /**
  * @typedef {'passed' | 'failed' | 'flaky' | 'skipped'} Status
- * @typedef {{ name: string, status: Status }} Outcome
- * @typedef {{ name: string, seconds: number, outcomes: Outcome[] }} StepResult
+ * @typedef {{ name: string, status: Status, file?: string, seconds?: number }} Outcome
+ * @typedef {{ name: string, seconds: number, outcomes: Outcome[], command?: string }} StepResult
+ *   `command` repeats the step, or one of its files if the path is appended
  * @typedef {{ title: string, specs?: PlaywrightSpec[], suites?: PlaywrightSuite[] }} PlaywrightSuite
  * @typedef {{ title: string, file: string, tests: PlaywrightTest[] }} PlaywrightSpec
- * @typedef {{ projectName: string, status: string, annotations: { type: string, description?: string }[] }} PlaywrightTest
- * @typedef {{ fullName: string, status: string, failureMessages?: string[] }} VitestTest
+ * @typedef {{ projectName: string, status: string, results: { duration: number }[], annotations: { type: string, description?: string }[] }} PlaywrightTest
+ * @typedef {{ fullName: string, status: string, tags: string[], duration?: number, failureMessages?: string[] }} VitestTest
  */
 
 /**
  * @param {{ testResults: { name: string, status: string, assertionResults: VitestTest[] }[] }} report
+ * @param {string} [tagFilter] the run's filter, `TAG` or `!TAG`. Vitest reports the tests that it
+ *   excludes as skipped, although they belong to another step.
  * @returns {Outcome[]}
  */
-export function vitestOutcomes(report) {
+export function vitestOutcomes(report, tagFilter) {
+  /** @param {VitestTest} test */
+  const isSelected = ({ tags }) =>
+    !tagFilter || tags.includes(tagFilter.replace('!', '')) !== tagFilter.startsWith('!');
   return report.testResults.flatMap((file) => {
-    const path = relative('.', file.name);
-    const outcomes = file.assertionResults.map((test) => ({
+    const path = relative('.', file.name).replaceAll(sep, '/');
+    const outcomes = file.assertionResults.filter(isSelected).map((test) => ({
       name: `${path}: ${test.fullName}`,
       status: vitestStatus(test),
+      file: path,
+      seconds: (test.duration ?? 0) / 1000,
     }));
     // A file also fails if it does not load or one of its hooks throws.
     if (file.status === 'failed' && count(outcomes, 'failed') === 0)
-      outcomes.push({ name: path, status: 'failed' });
+      outcomes.push({ name: path, status: 'failed', file: path, seconds: 0 });
     return outcomes;
   });
 }
@@ -45,12 +55,14 @@ const PLAYWRIGHT_STATUS = { expected: 'passed', flaky: 'flaky', skipped: 'skippe
 /** @param {Omit<PlaywrightSuite, 'title'>} suite @returns {Outcome[]} */
 export function playwrightOutcomes({ specs = [], suites = [] }) {
   const outcomes = specs.flatMap(({ file, title, tests }) =>
-    tests.map(({ projectName, status, annotations }) => {
+    tests.map(({ projectName, status, results, annotations }) => {
       // Tests skipped for the same reason get the same name, and so share one line in the summary.
       const skipReason = annotations.find(({ type }) => type === 'skip')?.description;
       return {
         name: `[${projectName}] ${file}: ${skipReason ?? title}`,
         status: PLAYWRIGHT_STATUS[status] ?? 'failed',
+        file: `tests/e2e/${file}`,
+        seconds: results.reduce((sum, { duration }) => sum + duration, 0) / 1000,
       };
     }),
   );
@@ -97,9 +109,32 @@ function listOf(outcomes, status, heading) {
   return ['', `${heading} (${names.length}):`, ...new Set(names.map((name) => `  ${name}`))];
 }
 
+/** @param {Outcome[]} outcomes */
+function slowestFiles(outcomes) {
+  /** @type {Map<string, number>} */
+  const totals = new Map();
+  for (const { file, seconds = 0 } of outcomes)
+    if (file) totals.set(file, (totals.get(file) ?? 0) + seconds);
+  const lines = [...totals]
+    .sort(([, a], [, b]) => b - a)
+    .slice(0, SLOWEST_FILES)
+    .map(([file, seconds]) => `${seconds.toFixed(1).padStart(7)} s  ${file}`);
+  return lines.length === 0 ? [] : ['', 'Slowest files:', ...lines];
+}
+
+/** @param {StepResult[]} results */
+function repeatCommands(results) {
+  const lines = results.flatMap(({ command, outcomes }) =>
+    outcomes
+      .filter(({ status }) => command && (status === 'failed' || status === 'flaky'))
+      .map(({ file }) => (file ? `  ${command} ${file}` : `  ${command}`)),
+  );
+  return lines.length === 0 ? [] : ['', 'To repeat:', ...new Set(lines)];
+}
+
 /**
- * Lists every step, then every test that did not pass. The last line is `N passed, N failed`,
- * followed by `, N skipped` if any test was skipped.
+ * Lists every step, the slowest files, and every test that did not pass. The last line is
+ * `N passed, N failed`, followed by `, N skipped` if any test was skipped.
  * @param {StepResult[]} results
  * @param {number} elapsedSeconds
  */
@@ -107,13 +142,15 @@ export function summary(results, elapsedSeconds) {
   const all = results.flatMap(({ outcomes }) => outcomes);
   const steps = results.map(({ name, seconds, outcomes }) => {
     const verdict = count(outcomes, 'failed') > 0 ? 'FAIL' : 'ok  ';
-    return `${verdict} ${name.padEnd(24)}${seconds.toFixed(1).padStart(7)} s  ${totals(outcomes)}`;
+    return `${verdict} ${name.padEnd(26)}${seconds.toFixed(1).padStart(7)} s  ${totals(outcomes)}`;
   });
   return [
     ...steps,
+    ...slowestFiles(all),
     ...listOf(all, 'skipped', 'Skipped'),
     ...listOf(all, 'flaky', 'Flaky, not counted as passed'),
     ...listOf(all, 'failed', 'Failed'),
+    ...repeatCommands(results),
     '',
     `Finished in ${Math.round(elapsedSeconds)} s`,
     totals(all),

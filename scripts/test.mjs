@@ -1,19 +1,22 @@
 // Runs the test suites, continues after a failure, and ends with one summary (docs/testing.md).
 //
 //     node scripts/test.mjs                    the default suite: npm test
-//     node scripts/test.mjs --ci               both suites without the long stages: .ci/run
-//     node scripts/test.mjs --long-only        the stages that --ci leaves out
-//     node scripts/test.mjs --extended         both suites, with one build
+//     node scripts/test.mjs --ci               both suites, with one slice of the long stages: .ci/run
+//     node scripts/test.mjs --long-only        the long stages
+//     node scripts/test.mjs --extended         everything, with one build
 //     node scripts/test.mjs --extended-only    npm run test:extended
-//     node scripts/test.mjs STAGE...           only these stages, in order
+//     node scripts/test.mjs STAGE... [FILE...] only these stages, in order, and only these test files
+//
+// --slice=N limits the long stages to one slice (slices.ts). --ci chooses N from the commit hash.
 //
 // The extended suite first installs the browsers and servers that it needs. With --strict, which
 // --ci implies, a program that cannot be installed is a failure. Reports are written to .reports/.
 
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { SLICES, sliceOfCommit } from './slices.ts';
 import {
   count,
   playwrightOutcomes,
@@ -27,7 +30,8 @@ import {
  * @property {string} name
  * @property {string} run a shell command
  * @property {Record<string, string>} [env]
- * @property {{ file: string, parse: typeof vitestOutcomes | typeof playwrightOutcomes }} [report]
+ * @property {RegExp} [forbids] output that fails the step
+ * @property {{ file: string, parse: (report: object) => StepResult['outcomes'] }} [report]
  * @typedef {import('./test-results.mjs').StepResult} StepResult
  */
 
@@ -35,8 +39,32 @@ process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 
 const args = process.argv.slice(2);
 const isStrict = args.includes('--strict') || args.includes('--ci');
+const files = args.filter((arg) => arg.startsWith('tests/'));
+const slice = chooseSlice();
+
+/** @param {string} message @returns {never} */
+function failUsage(message) {
+  console.error(message);
+  process.exit(2);
+}
+
+/** @returns {number | undefined} */
+function chooseSlice() {
+  const given = args.find((arg) => arg.startsWith('--slice='))?.slice('--slice='.length);
+  if (given !== undefined) {
+    const number = Number(given);
+    if (Number.isInteger(number) && number >= 1 && number <= SLICES) return number;
+    failUsage(`There is no slice "${given}". Use a number from 1 to ${SLICES}.`);
+  }
+  if (!args.includes('--ci')) return undefined;
+  // A copy without git runs the first slice.
+  return sliceOfCommit(spawnSync('git', ['rev-parse', 'HEAD'], { encoding: 'utf8' }).stdout || '0');
+}
 
 const REPORTS = '.reports';
+/** How Astro, Vite and TypeDoc mark a warning. */
+const WARNING = /\[WARN\]|\(!\)|\[warning\]/;
+const TAG_FILTERS = { quick: '!extended', default: '!extended', tagged: 'extended' };
 /** The second build differs from the first in its base path, and links to a repository. */
 const ROOT_BUILD = {
   BASE_PATH: '/',
@@ -52,11 +80,13 @@ function setup(name, options) {
 /** @param {string} name @param {string} suite @param {string[]} projects @returns {Step} */
 function vitest(name, suite, projects) {
   const file = `${REPORTS}/${name}.json`;
+  const tagFilter = TAG_FILTERS[suite];
+  const tags = tagFilter ? ` --tags-filter=${tagFilter}` : '';
   return {
     name: `vitest ${name}`,
-    run: `vitest run ${projectFlags(projects)} --reporter=default --reporter=json --outputFile.json=${file}`,
+    run: `vitest run ${selection(projects)}${tags} --reporter=default --reporter=json --outputFile.json=${file}`,
     env: { TEST_SUITE: suite },
-    report: { file, parse: vitestOutcomes },
+    report: { file, parse: (report) => vitestOutcomes(report, tagFilter) },
   };
 }
 
@@ -65,20 +95,20 @@ function playwright(name, projects) {
   const file = `${REPORTS}/${name}.json`;
   return {
     name: `playwright ${name}`,
-    run: `playwright test ${projectFlags(projects)} --reporter=list,json --output=test-results/${name}`,
+    run: `playwright test ${selection(projects)} --reporter=list,json --output=test-results/${name}`,
     env: { PLAYWRIGHT_JSON_OUTPUT_FILE: file },
     report: { file, parse: playwrightOutcomes },
   };
 }
 
 /** @param {string[]} projects */
-function projectFlags(projects) {
-  return projects.map((project) => `--project=${project}`).join(' ');
+function selection(projects) {
+  return [...files, ...projects.map((project) => `--project=${project}`)].join(' ');
 }
 
 /** @type {Record<string, Step[]>} */
 const STAGES = {
-  // Writes .astro/types.d.ts, which the type checks need and a fresh clone lacks.
+  // Writes .astro/types.d.ts, which the type checks need. A build also writes it.
   sync: [{ name: 'astro sync', run: 'astro sync' }],
   types: [
     {
@@ -106,20 +136,37 @@ const STAGES = {
   node: [vitest('node', 'default', ['node', 'isolated'])],
   browser: [vitest('browser', 'default', ['browser'])],
   build: [
-    { name: 'build', run: 'node scripts/site.mjs build' },
+    { name: 'build', run: 'node scripts/site.mjs build', forbids: WARNING },
     { name: 'library types', run: 'tsc -p tests/consumer/tsconfig.json' },
   ],
   e2e: [playwright('e2e', ['core'])],
   'setup-extended': [setup('browsers and servers', '--firefox --webkit --postgres')],
+  'unit-tagged': [vitest('tagged', 'tagged', ['node', 'isolated', 'browser'])],
   'unit-extended': [vitest('extended', 'extended', ['node', 'isolated', 'browser'])],
-  'e2e-extended': [playwright('e2e-extended', ['desktop', 'phone'])],
+  'e2e-extended': [playwright('e2e-extended', ['pages', 'desktop', 'phone'])],
   'setup-long': [setup('browsers and Wine', '--firefox --webkit --wine')],
   'unit-long': [vitest('long', 'long', ['node', 'isolated', 'browser'])],
   'build-root': [
-    { name: 'build under /', run: 'astro build', env: ROOT_BUILD },
-    { name: 'links under /', run: 'node scripts/check-links.mjs', env: ROOT_BUILD },
+    {
+      name: 'build under /',
+      run: 'node scripts/site.mjs build',
+      env: ROOT_BUILD,
+      forbids: WARNING,
+    },
   ],
-  'e2e-long': [playwright('e2e-long', ['long', 'root'])],
+  'e2e-long': [playwright('e2e-long', ['long', 'long-phone'])],
+  'e2e-root': [playwright('e2e-root', ['root'])],
+};
+
+/** The stages that must precede a stage when it is repeated in a fresh clone. */
+const PREREQUISITES = {
+  types: ['sync'],
+  e2e: ['build'],
+  'unit-extended': ['setup-extended'],
+  'e2e-extended': ['setup-extended', 'build'],
+  'unit-long': ['setup-long'],
+  'e2e-long': ['setup-long', 'build'],
+  'e2e-root': ['build', 'build-root'],
 };
 
 /** @type {StepResult[]} */
@@ -131,7 +178,7 @@ const results = [];
  * @param {Step} step
  * @returns {Promise<boolean>} whether the command succeeded
  */
-function execute({ run, env, report }) {
+function execute({ run, env, forbids, report }) {
   const child = spawn(run, {
     shell: true,
     stdio: report ? 'inherit' : ['ignore', 'pipe', 'pipe'],
@@ -147,63 +194,79 @@ function execute({ run, env, report }) {
   for (const stream of [child.stdout, child.stderr]) stream?.on('data', (data) => (output += data));
   return new Promise((done) => {
     child.on('close', (code) => {
-      if (code !== 0) process.stdout.write(output);
-      done(code === 0);
+      const succeeded = code === 0 && !forbids?.test(output);
+      if (!succeeded) process.stdout.write(output);
+      done(succeeded);
     });
   });
 }
 
-/** @param {string[]} stages */
-async function runStages(...stages) {
-  for (const step of stages.flatMap((stage) => STAGES[stage])) {
-    const { name, report } = step;
+/** @param {string} stage */
+async function runStage(stage) {
+  const isSliced = slice !== undefined && stage.endsWith('-long');
+  const words = [...(PREREQUISITES[stage] ?? []), stage, ...(isSliced ? [`--slice=${slice}`] : [])];
+  const command = `npm test -- ${words.join(' ')}`;
+  for (const step of STAGES[stage]) {
+    const { report } = step;
+    const name = isSliced && report ? `${step.name} ${slice}/${SLICES}` : step.name;
     console.log(`— ${name}`);
     if (report) rmSync(report.file, { force: true });
     const startedMs = performance.now();
-    const succeeded = await execute(step);
+    const succeeded = await execute({
+      ...step,
+      env: { ...step.env, SLICE: isSliced ? `${slice}` : '' },
+    });
     const seconds = (performance.now() - startedMs) / 1000;
     const readReport =
       report && (() => report.parse(JSON.parse(readFileSync(report.file, 'utf8'))));
-    results.push({ name, seconds, outcomes: stepOutcomes(name, succeeded, readReport) });
+    results.push({ name, seconds, command, outcomes: stepOutcomes(name, succeeded, readReport) });
   }
+}
+
+/** @param {string[]} stages */
+async function runStages(...stages) {
+  for (const stage of stages) await runStage(stage);
 }
 
 // A build uses about one core, so builds run alongside Vitest.
 
 async function runDefaultSuite() {
-  await Promise.all([runStages('lint', 'sync', 'types', 'build'), runStages('node', 'browser')]);
-  await runStages('e2e');
+  await Promise.all([runStages('build', 'types'), runStages('node', 'browser')]);
+  await Promise.all([runStages('lint'), runStages('e2e')]);
 }
 
 /** @param {string[]} builds the build stages that have not run yet */
 async function runExtendedStages(...builds) {
   await runStages('setup-extended');
-  await Promise.all([runStages(...builds), runStages('unit-extended')]);
+  await Promise.all([runStages(...builds), runStages('unit-tagged', 'unit-extended')]);
   await runStages('e2e-extended');
 }
 
 /** @param {string[]} builds the build stages that have not run yet */
 async function runLongStages(...builds) {
   await runStages('setup-long');
-  await Promise.all([runStages(...builds, 'build-root'), runStages('unit-long')]);
+  const root = slice === undefined || slice === SLICES ? ['build-root', 'e2e-root'] : [];
+  await Promise.all([runStages(...builds, ...root), runStages('unit-long')]);
   await runStages('e2e-long');
 }
 
 /** @type {Record<string, (() => Promise<void>)[]>} */
 const PLANS = {
-  '--ci': [runDefaultSuite, runExtendedStages],
+  '--ci': [runDefaultSuite, runExtendedStages, runLongStages],
   '--long-only': [() => runLongStages('build')],
   '--extended': [runDefaultSuite, runExtendedStages, runLongStages],
   '--extended-only': [() => runExtendedStages('build'), runLongStages],
 };
 
 const plan = args.map((arg) => PLANS[arg]).find(Array.isArray) ?? [runDefaultSuite];
-const stages = args.filter((arg) => arg !== '--strict' && !Object.hasOwn(PLANS, arg));
+const stages = args.filter(
+  (arg) => !/^(--strict$|--slice=|tests\/)/.test(arg) && !Object.hasOwn(PLANS, arg),
+);
 const unknown = stages.filter((stage) => !Object.hasOwn(STAGES, stage));
-if (unknown.length > 0) {
-  console.error(`Unknown stage ${unknown.join(', ')}. Use: ${Object.keys(STAGES).join(', ')}.`);
-  process.exit(2);
-}
+if (unknown.length > 0)
+  failUsage(`Unknown stage ${unknown.join(', ')}. Use: ${Object.keys(STAGES).join(', ')}.`);
+if (files.length > 0 && stages.length === 0)
+  failUsage(`Name a stage too, or use: npx vitest run ${files.join(' ')}`);
 
 mkdirSync(REPORTS, { recursive: true });
 if (stages.length > 0) await runStages(...stages);

@@ -23,7 +23,8 @@ async function time(name, work) {
 
 /** Resolves when the server prints its address. @returns {Promise<void>} */
 function startServer() {
-  const server = spawn('npm', ['start', '--', '--', '--ignore-lock', '--port', `${PORT}`], {
+  const server = spawn(`npm start -- -- --ignore-lock --port ${PORT}`, {
+    shell: true,
     cwd: checkout,
     detached: true,
     stdio: ['ignore', 'pipe', 'inherit'],

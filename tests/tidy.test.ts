@@ -11,6 +11,9 @@ import { expectNone } from './tidy/expect-none.ts';
 import { forbiddenImport } from './tidy/import-rule.ts';
 import { at, importsOf, lineOf, paths, type Source, sources, walk } from './tidy/sources.ts';
 
+// The other checks run as part of this file, so that the project is parsed once.
+import.meta.glob('./tidy/*.check.ts', { eager: true });
+
 const TEXT = [
   '{engine,cli,package}/**/*.{ts,cts,md}',
   'src/**/*.{ts,svelte,astro,css}',

@@ -3,6 +3,7 @@
 import { expect, test } from '@playwright/test';
 import type { Browser, Page } from 'puppeteer-core';
 import { linkOf } from '../../scripts/sim/story.ts';
+import { inSlice } from '../../scripts/slices.ts';
 import { run, scriptOf } from '../../src/kit/play/history.ts';
 import { databaseSwarm } from '../../src/labs/database/swarm.ts';
 import { challengeLinks, hashOfWin } from './challenge-links.ts';
@@ -45,26 +46,20 @@ test('Firefox: the link of every challenge replays its loss', { tag: '@long' }, 
 });
 
 test.describe('every page', { tag: '@long' }, () => {
-  /** The figures whose hash has been compared with Node's. */
-  const compared = new Set<string>();
-
-  for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
+  for (const { path, name } of inSlice(builtPages().filter(({ hasFigures }) => hasFigures))) {
     test(`Firefox: ${name}: every figure runs and has the same trace hash as in Node`, async ({
       baseURL,
     }) => {
       await page.goto(`${baseURL}${path}`, { waitUntil: 'load' });
-      for (const [id, hash] of await page.evaluate(figureHashes)) {
+      const hashes = await page.evaluate(figureHashes);
+      expect(hashes).not.toEqual([]);
+      for (const [id, hash] of hashes) {
         expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
         if (!hashedFigures.has(id)) continue;
         expect(hash, id).toBe(nodeHash(id));
-        compared.add(id);
       }
     });
   }
-
-  test('Firefox: every figure with a known trace hash was checked', () => {
-    expect(compared).toEqual(hashedFigures);
-  });
 });
 
 test('Firefox: a swarm run of the database has the same trace hash as in Node', async ({

@@ -2,6 +2,7 @@
 // event, rendering, keyboard control and share link. The fast checks are in pages.spec.ts.
 
 import { type Browser, expect, type Locator, test } from '@playwright/test';
+import { inSlice } from '../../scripts/slices.ts';
 import { type Hooked, moment, seek, share, startWithEvents, tabTo } from './figure.ts';
 import {
   builtPages,
@@ -19,7 +20,7 @@ const MOMENTS_MAX = 75;
 /** More tab stops than this before the scrubber, and a figure is tiring: rows of things are one. */
 const TABS_MAX = 16;
 
-for (const { path, name } of builtPages()) {
+for (const { path, name } of inSlice(builtPages())) {
   test(`${name}: passes axe, and its figures rewind, take keys and share links`, async ({
     page,
     browser,

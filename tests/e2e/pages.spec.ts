@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { base, outDir, site } from '../../scripts/address.mjs';
+import { inSlice } from '../../scripts/slices.ts';
 import { captionOf, moment, press, seek, startWithEvents } from './figure.ts';
 import { checkOpeningFigure } from './opening-figures.ts';
 import {
@@ -19,15 +20,29 @@ import {
   violations,
   watchForTrouble,
 } from './pages.ts';
-import { nodeHash } from './scenario-hashes.ts';
+import { hashedFigures, nodeHash } from './scenario-hashes.ts';
 import { LIMIT_FIGURES_BYTES, LIMIT_PLAIN_BYTES, watchWeight } from './weight.ts';
 
 /** The minimum size of a touch target. */
 const TARGET_PX = 44;
 
-/** These pages repeat the template of the first of their series, so only the long stages run axe. */
-const LATER_OF_A_SERIES =
-  /^(challenges\/(?!lost-update)|workshop\/(?!append-and-find|raft\/(requests|live|$)|at-work))./;
+/** One page of each kind, for `npm test`. Every lab is a kind of its own. */
+const SAMPLE = [
+  '',
+  'challenges/',
+  'challenges/lost-update/',
+  'distribution/ranges/',
+  'durability/files-sync-crash/',
+  'reference/glossary/',
+  'reference/level/',
+  'sql/indexes/',
+  'start/getting-started/',
+  'tree/',
+  'workshop/append-and-find/',
+  'workshop/raft/live/',
+  'workshop/raft/requests/',
+];
+const isInSample = (path: string) => SAMPLE.includes(path) || path.startsWith('lab/');
 
 /** Checks the narrowest width that WCAG requires, which equals a desktop at 400% zoom. */
 async function fitsSmallPhone(page: Page): Promise<void> {
@@ -62,11 +77,11 @@ async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(TARGET_PX);
 }
 
-for (const { path, name, hasFigures } of builtPages()) {
+for (const { path, name, hasFigures } of inSlice(builtPages())) {
   const limitBytes = hasFigures ? LIMIT_FIGURES_BYTES : LIMIT_PLAIN_BYTES;
 
   test(`${name}: loads cleanly, weighs under ${limitBytes / 1000} kB and runs its figures`, {
-    tag: '@phone',
+    tag: isInSample(path) ? '@phone' : ['@phone', '@extended'],
   }, async ({ page, hasTouch }) => {
     const theme = hasTouch ? 'light' : 'dark';
     const trouble = watchForTrouble(page);
@@ -89,7 +104,7 @@ for (const { path, name, hasFigures } of builtPages()) {
     if (!hasTouch) await test.step('the opening figure', () => checkOpeningFigure(page, path));
     if (hasTouch) {
       await test.step('a small phone', () => fitsSmallPhone(page));
-      if (!LATER_OF_A_SERIES.test(path)) expect.soft(await violations(page), 'axe').toEqual([]);
+      expect.soft(await violations(page), 'axe').toEqual([]);
     }
 
     for (const figure of await page.locator('[data-figure]').all()) {
@@ -99,6 +114,14 @@ for (const { path, name, hasFigures } of builtPages()) {
     expect(trouble).toEqual([]);
   });
 }
+
+test('the site has every page of the sample, and every figure with a known trace hash', () => {
+  const paths = builtPages().map(({ path }) => path);
+  expect(paths).toEqual(expect.arrayContaining(SAMPLE));
+  const html = paths.map((path) => readFileSync(join(outDir, path, 'index.html'), 'utf8')).join();
+  const figures = Array.from(html.matchAll(/ data-figure="(.+?)"/g), ([, id]) => id);
+  expect([...hashedFigures].filter((id) => !figures.includes(id))).toEqual([]);
+});
 
 test('no reference page skips a heading level', () => {
   for (const { path } of builtPages().filter(({ path }) => path.startsWith('reference/'))) {
@@ -119,7 +142,9 @@ test('code in a summary stays within its line of text', async ({ page }) => {
   expect(await code.evaluate((element) => getComputedStyle(element).display)).toBe('inline');
 });
 
-test('the modules of the first figure are named in the head of its page', async ({ page }) => {
+test('the modules of the first figure are named in the head of its page', {
+  tag: '@extended',
+}, async ({ page }) => {
   for (const { path } of builtPages().filter(({ hasFigures }) => hasFigures)) {
     await page.setContent(readFileSync(join(outDir, path, 'index.html'), 'utf8'));
     const first = page.locator('astro-island[client="visible"]').first();

@@ -1,11 +1,12 @@
 // Makes the suggested press of every chapter's opening figure, and steps through what it plays.
 
 import { expect, test } from '@playwright/test';
+import { inSlice } from '../../scripts/slices.ts';
 import { captionOf, type Hooked, press } from './figure.ts';
 import { CHAPTERS } from './opening-figures.ts';
 import { start, useTheme, watchForTrouble } from './pages.ts';
 
-for (const path of ['', ...CHAPTERS])
+for (const path of inSlice(['', ...CHAPTERS]))
   test(`${path || 'home'}: the suggested press plays one to five steps, and nothing shifts`, {
     tag: '@long',
   }, async ({ page, hasTouch }) => {

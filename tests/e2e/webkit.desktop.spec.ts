@@ -1,6 +1,7 @@
 // The site in Safari's engine. Skipped, with a notice, on machines that have no WebKitGTK.
 
 import { expect, test } from '@playwright/test';
+import { inSlice } from '../../scripts/slices.ts';
 import { challengeLinks, hashOfWin } from './challenge-links.ts';
 import { figureHashes } from './figure-hashes.ts';
 import { builtPages } from './pages.ts';
@@ -27,26 +28,20 @@ test('WebKit: the link of every challenge replays its loss', { tag: '@long' }, a
 });
 
 test.describe('every page', { tag: '@long' }, () => {
-  /** The figures whose hash has been compared with Node's. */
-  const compared = new Set<string>();
-
-  for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
+  for (const { path, name } of inSlice(builtPages().filter(({ hasFigures }) => hasFigures))) {
     test(`WebKit: ${name}: every figure runs and has the same trace hash as in Node`, async ({
       baseURL,
     }) => {
       await browser.goto(`${baseURL}${path}`);
-      for (const [id, hash] of await browser.evaluate(figureHashes)) {
+      const hashes = await browser.evaluate(figureHashes);
+      expect(hashes).not.toEqual([]);
+      for (const [id, hash] of hashes) {
         expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
         if (!hashedFigures.has(id)) continue;
         expect(hash, id).toBe(nodeHash(id));
-        compared.add(id);
       }
     });
   }
-
-  test('WebKit: every figure with a known trace hash was checked', () => {
-    expect(compared).toEqual(hashedFigures);
-  });
 });
 
 test('WebKit: the first press of Share copies the link', async ({ baseURL }) => {

@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { cachedBuild, ROOT, readInputs } from '../cached-build.ts';
+import { cachedBuild, ROOT, readInputs } from '../../scripts/cached-build.ts';
 
 export { ROOT };
 

@@ -65,6 +65,7 @@ test.skipIf(!existsSync('.git'))(
     for (const [path, content] of [
       ['', 'data-figure='],
       ['reference/api/', 'nodeFiles'],
+      ['tree/compaction/', 'data-sweep='],
       ['ferrisdb.js', 'FERRIS_LOCKED'],
     ]) {
       const response = await fetch(`http://localhost:${port}/ferrisdb/${path}`);

@@ -3,12 +3,14 @@
 //
 // `npm run sim:mutants` does the same and reports how each was caught and after how many seeds.
 
-import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { MUTANTS } from '../../scripts/mutants/mutants.ts';
 import { hunt } from '../../scripts/mutants/run.ts';
+import { inSlice } from '../../scripts/slices.ts';
 
 const SEEDS_MAX = 10_000;
+/** Most mutants are caught sooner than another thread could load the engine. */
+const THREADS = 1;
 const TIMEOUT_MS = 600_000;
 
 /** These fail in one run of thousands, which takes minutes, so only the nightly job runs them. */
@@ -19,9 +21,9 @@ const RARE = [
   'who joins isn’t counted',
 ];
 
-for (const mutant of MUTANTS.filter(({ name }) => !RARE.includes(name)))
+for (const mutant of inSlice(MUTANTS.filter(({ name }) => !RARE.includes(name))))
   test(`caught: ${mutant.name}`, { timeout: TIMEOUT_MS }, async ({ signal }) => {
-    const { how, seeds } = await hunt(mutant, SEEDS_MAX, availableParallelism(), signal);
+    const { how, seeds } = await hunt(mutant, SEEDS_MAX, THREADS, signal);
     const command = `npm run sim:mutants -- "${mutant.name}"`;
     expect(how, `the mutant survived ${seeds} seeds: ${mutant.why}\n${command}\n`).toBeDefined();
   });

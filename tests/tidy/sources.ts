@@ -1,6 +1,6 @@
 // The project's own files as text and as syntax trees, for tests/tidy.test.ts.
 //
-// Only parsing, no type checking: the whole tree takes a few hundred milliseconds. Of a Svelte or
+// Only parsing, no type checking. Of a Svelte or
 // Astro file the scripts are parsed, in place, so that line numbers stay right. Of an MDX page, only
 // the relative imports are parsed.
 
@@ -27,7 +27,8 @@ export interface Import {
 
 /** Paths of the project's files that match any of these globs, sorted. */
 export function paths(...patterns: string[]): string[] {
-  const exclude = ['**/node_modules/**', 'dist*/**', '.astro/**'];
+  // A function is several times faster than a list of patterns.
+  const exclude = (path: string): boolean => path.endsWith('node_modules');
   return globSync(patterns, { exclude })
     .map((path) => path.replaceAll('\\', '/'))
     .sort();

@@ -7,8 +7,7 @@ import ts from 'typescript';
 
 /** Returns the sorted matching paths, relative to the project root. */
 export function paths(...patterns: string[]): string[] {
-  const exclude = ['**/node_modules/**'];
-  return globSync(patterns, { exclude })
+  return globSync(patterns)
     .map((path) => path.replaceAll('\\', '/'))
     .sort();
 }

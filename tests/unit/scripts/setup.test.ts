@@ -21,10 +21,10 @@ function setUp(...options: string[]) {
 }
 
 test.each([
-  [['--wine'], 0],
-  [['--wine', '--strict'], 1],
+  [['--webkit'], 0],
+  [['--webkit', '--strict'], 1],
 ])('a missing program is reported, and %j exits with %i', (options, expected) => {
   const { status, stderr } = setUp(...options);
-  expect(stderr).toContain('Wine is missing, so its tests cannot run');
+  expect(stderr).toContain('WebKitGTK is missing, so its tests cannot run');
   expect(status).toBe(expected);
 });

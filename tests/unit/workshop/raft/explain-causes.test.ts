@@ -13,10 +13,7 @@ import { play, type Scenario } from '../../../../src/workshop/raft/judge/scenari
 import type { TestRun } from '../../../../src/workshop/raft/judge/test-run.ts';
 import { FIRST_CLIENT } from '../../../../src/workshop/raft/sim/events.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
-import { sampleSize } from '../../../suite.ts';
 
-/** Each stall plays ten virtual seconds, so only the long stage runs all of them. */
-const IS_LONG = sampleSize(1, 2) === 2;
 const PUT = { kind: 'put', key: 'x', value: '' } as const;
 
 function edited(step: number, find: string | RegExp, replace: string): string {
@@ -70,7 +67,7 @@ function lateHeartbeatAndTakeover(run: TestRun): void {
   put(run, 3, [2], FIRST_CLIENT + 1);
 }
 
-describe.each(IS_LONG ? [8, 11] : [8])('a follower that always truncates in step %i', (step) => {
+describe.each([8, 11])('a follower that always truncates in step %i', (step) => {
   test.each([
     ['a stall', lateHeartbeat, /within 10 seconds/],
     ['a lost write', lateHeartbeatAndTakeover, /State machine safety/],
@@ -103,7 +100,7 @@ test('a shrunk stall keeps its cause and a majority', async () => {
   );
 });
 
-test.runIf(IS_LONG).each([
+test.each([
   ['a wrong number', 7, 'reply(request', 'reply({ ...request, seq: 9 }', /responded to request #9/],
   ['a wrong role', 8, "this.role = 'leader';", '', /its role stayed candidate/],
   ['no response', 7, 'this.node.reply(', 'void (', /applied the request .* never responded/],

@@ -1,0 +1,6 @@
+// Property tests use a fixed seed, so that a commit always gets the same result. The nightly workflow
+// sets PROPERTY_SEED to try new ones. A test that names its own seed keeps it.
+
+import fc from 'fast-check';
+
+fc.configureGlobal({ seed: Number(process.env['PROPERTY_SEED'] ?? 1) });
