@@ -20,7 +20,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [macos-latest, windows-latest]
+        os: [macos-26, windows-2025]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 90
     defaults:
@@ -33,6 +33,9 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm test
+      - name: Run the slower tests of the same files
+        if: ${{ !cancelled() }}
+        run: npm test -- unit-tagged
       - name: Test npm start and the installed package
         if: ${{ !cancelled() }}
         run: npx vitest run tests/platform
@@ -46,7 +49,7 @@ jobs:
 
   # This Node and its npm install the project and build the package, which then runs on it.
   oldest-node:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7

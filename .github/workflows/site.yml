@@ -1,5 +1,5 @@
-# Runs every test on Linux, in two parallel jobs. A pull request also gets a quick job for early
-# feedback. If both jobs pass, a push to main is published to GitHub Pages (docs/hosting.md).
+# Publishes a push to main to GitHub Pages once `npm test` and the build pass (docs/hosting.md). The
+# other tests are in separate workflows, so that they do not delay the next deployment.
 name: site
 
 on:
@@ -20,31 +20,18 @@ env:
   NODE_VERSION: 24
 
 jobs:
-  check:
-    if: github.event_name == 'pull_request'
-    runs-on: ubuntu-latest
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@v7
-      - uses: actions/setup-node@v7
-        with:
-          node-version: ${{ env.NODE_VERSION }}
-          cache: npm
-      - run: npm run setup
-      - run: npm run check
-
   test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # the upgrade tests run earlier releases
+          fetch-depth: 0 # the compatibility tests run earlier releases
       - uses: actions/setup-node@v7
         with:
           node-version: ${{ env.NODE_VERSION }}
           cache: npm
-      - run: .ci/run
+      - run: npm test
       - name: Upload the results of failed tests
         if: failure()
         uses: actions/upload-artifact@v7
@@ -53,24 +40,10 @@ jobs:
           path: test-results
           if-no-files-found: ignore
 
-  # The stages that .ci/run leaves out.
-  long:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0
-      - uses: actions/setup-node@v7
-        with:
-          node-version: ${{ env.NODE_VERSION }}
-          cache: npm
-      - run: npm test -- --long-only --strict
-
   # Finds the address of the site. If Pages is not enabled, there is none and nothing is published.
   pages:
     if: github.ref == 'refs/heads/main'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
       pages: read
@@ -82,12 +55,12 @@ jobs:
         uses: actions/configure-pages@v6
         continue-on-error: true
       - if: steps.pages.outcome == 'failure'
-        run: echo "::notice::The site was not published. To enable GitHub Pages, see docs/hosting.md."
+        run: echo "::notice::The site was not published, because its Pages settings could not be read. To enable GitHub Pages, see docs/hosting.md."
 
   build:
-    needs: [test, long, pages]
+    needs: pages
     if: needs.pages.outputs.origin != ''
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
@@ -108,8 +81,8 @@ jobs:
 
   # A separate job, so that no installed package runs with permission to publish.
   deploy:
-    needs: build
-    runs-on: ubuntu-latest
+    needs: [test, build]
+    runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
       pages: write

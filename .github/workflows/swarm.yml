@@ -1,4 +1,4 @@
-# Runs every night: the swarm on new seeds, and the mutants of the engine and of both workshops.
+# Runs every night: the swarm and the property tests on new seeds, and all mutants.
 # A swarm failure prints its seed and a command that reproduces it, and its shrunk run is uploaded.
 name: swarm
 
@@ -20,8 +20,8 @@ env:
 
 jobs:
   sweep:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -39,9 +39,19 @@ jobs:
           include-hidden-files: true # .reports is one
           if-no-files-found: ignore
 
-  mutants:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
+  check:
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - PROPERTY_SEED=${{ github.run_number }} npm test -- node unit-tagged
+          - npm run sim:mutants
+          - npm run workshop:mutants
+          - npm run raft-workshop:mutants
+          - npm run raft-workshop:mutants -- --correct
+          - npm run raft-workshop:mutants -- --steps
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
@@ -49,8 +59,4 @@ jobs:
           node-version: ${{ env.NODE_VERSION }}
           cache: npm
       - run: npm run setup
-      - run: npm run sim:mutants
-      - run: npm run workshop:mutants
-      - run: npm run raft-workshop:mutants
-      - run: npm run raft-workshop:mutants -- --correct
-      - run: npm run raft-workshop:mutants -- --steps
+      - run: ${{ matrix.command }}
