@@ -23,7 +23,7 @@ interface Props {
   sweep: Sweep;
   /** The figure's title. */
   question: string;
-  /** The result of `measureAll(sweep)` at build time. */
+  /** The recorded result of `measureAll(sweep)`. */
   known: readonly Values[];
   worker: () => Worker;
   /** The figure that opens a run; the scenario's id by default. */

@@ -21,12 +21,12 @@
 // 4. A worker runs the points in order and reports each result (`serve.ts`). Canceling terminates
 //    the worker, so there is no flag to poll. The worker is loaded only when the reader requests a
 //    measurement, so it adds nothing to the page's weight.
-// 5. Until then, the page shows the results of running the same code at build time (`measureAll`).
+// 5. Until then, the page shows the results of the same code (`measureAll`), from recorded.ts.
 //    The reader's results are compared with those, value by value.
 //
 // To add a sweep, define a `Sweep` in a file without Svelte, add a two-line worker, and use it:
 //
-//     <XSweep client:use known={measureAll(x)} />      which is a SweepPlot with its worker
+//     <XSweep client:use known={KNOWN_X} />      which is a SweepPlot with its worker
 
 import type { EngineEvent, Recorded } from '../engine.ts';
 import { type History, run, scriptOf } from '../play/history.ts';
@@ -104,7 +104,7 @@ export function measureAt(sweep: Sweep, at: Coordinates): Values {
   return sweep.measure(entries, at);
 }
 
-/** Measures every point with the default settings. Used by the build and by tests. */
+/** Measures every point with the default settings. Pages show a recording of the result. */
 export function measureAll(sweep: Sweep): Values[] {
   return placesOf(sweep, initialSettings(sweep)).map((at) => measureAt(sweep, at));
 }
