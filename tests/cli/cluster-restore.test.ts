@@ -56,7 +56,9 @@ async function expiriesOf(db: Database<'utf8'>): Promise<Record<string, number>>
 
 const errorOf = ({ stderr }: { stderr: string }) => JSON.parse(stderr).error;
 
-test('values, counters and expiry times are restored, and only into an empty cluster', async () => {
+test('values, counters and expiry times are restored, and only into an empty cluster', {
+  tags: 'extended',
+}, async () => {
   const writtenMs = Date.now() - 10 * HOUR_MS;
   const fill = async (db: Database) => {
     await db.put('plain', 'value');
@@ -87,7 +89,9 @@ test('values, counters and expiry times are restored, and only into an empty clu
   });
 });
 
-test('an interrupted restore reports its progress and can be resumed', async () => {
+test('an interrupted restore reports its progress and can be resumed', {
+  tags: 'extended',
+}, async () => {
   const backup = await backupOf((db) => putRows(db, 2_500));
   const { flag } = await startCluster(1);
   const show = vi.spyOn(Progress.prototype, 'show').mockImplementation((count) => {
@@ -116,7 +120,9 @@ test('an interrupted restore reports its progress and can be resumed', async () 
   expect((await cli([flag, 'count'])).stdout).toBe('2500\n');
 });
 
-test('a custom merge must be skipped or resolved by its function', async () => {
+test('a custom merge must be skipped or resolved by its function', {
+  tags: 'extended',
+}, async () => {
   const merge = (_key: Uint8Array, _value: Uint8Array | undefined, operand: Uint8Array) => operand;
   const fill = async (db: Database) => {
     await db.put('a', 'plain');

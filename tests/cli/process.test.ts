@@ -41,7 +41,9 @@ async function expectUnchanged(data: string): Promise<void> {
   expect((await cli([data, 'verify'])).status).toBe(0);
 }
 
-test('the command runs from its TypeScript source, as it does in a clone', async () => {
+test('the command runs from its TypeScript source, as it does in a clone', {
+  tags: 'extended',
+}, async () => {
   const data = await databaseWith([['crab', 'orange']]);
   const args = [join(import.meta.dirname, '../../cli/main.ts'), data, 'get', 'crab'];
   const child = spawnSync(process.execPath, args, { encoding: 'utf8' });
@@ -49,15 +51,19 @@ test('the command runs from its TypeScript source, as it does in a clone', async
 });
 
 describe.skipIf(process.platform === 'win32')('POSIX', () => {
-  test.each(['SIGINT', 'SIGKILL'])('%s during an import writes nothing', async (signal) => {
-    const data = await databaseWith([['0', 'old']]);
-    const words = [data, 'import', fileWith('rows.csv', TABLE)];
-    const child = signalWhileWriting(signal, data, words);
-    expect(child.signal).toBe(signal);
-    await expectUnchanged(data);
-    if (signal === 'SIGINT') expect(child.stderr).toContain('interrupted (nothing was written)');
-    expect((await cli(words)).stderr).toContain('imported 10,000 rows');
-  });
+  test.each(['SIGINT', 'SIGKILL'])(
+    '%s during an import writes nothing',
+    { tags: 'extended' },
+    async (signal) => {
+      const data = await databaseWith([['0', 'old']]);
+      const words = [data, 'import', fileWith('rows.csv', TABLE)];
+      const child = signalWhileWriting(signal, data, words);
+      expect(child.signal).toBe(signal);
+      await expectUnchanged(data);
+      if (signal === 'SIGINT') expect(child.stderr).toContain('interrupted (nothing was written)');
+      expect((await cli(words)).stderr).toContain('imported 10,000 rows');
+    },
+  );
 
   test('an import that runs out of space writes nothing', async () => {
     const data = await databaseWith([['0', 'old']]);
@@ -89,7 +95,9 @@ describe.skipIf(process.platform === 'win32')('POSIX', () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  test('an interrupted export keeps the previous file and leaves no other', async () => {
+  test('an interrupted export keeps the previous file and leaves no other', {
+    tags: 'extended',
+  }, async () => {
     const data = scratch();
     await cli([data, 'import', '-'], { input: TABLE });
     const file = fileWith('out.csv', 'previous');

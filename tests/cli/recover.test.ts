@@ -30,7 +30,9 @@ async function entriesIn(backup: string): Promise<string[][]> {
   return stdout.split('\n').flatMap((line) => (line ? [line.split('\t')] : []));
 }
 
-test('each survivor yields the commits that reached it, and a new cluster takes the backup', async () => {
+test('each survivor yields the commits that reached it, and a new cluster takes the backup', {
+  tags: 'extended',
+}, async () => {
   const lost = await startCluster(3);
   const [a, b, lagging] = lost.servers;
   await lost.db.put('early', '1', { ttlMs: 3_600_000 });
@@ -62,7 +64,9 @@ test('each survivor yields the commits that reached it, and a new cluster takes 
   ]);
 });
 
-test('directories of different clusters are refused, even on the same port', async () => {
+test('directories of different clusters are refused, even on the same port', {
+  tags: 'extended',
+}, async () => {
   const first = await startCluster(1);
   await first.stop();
   const directory = first.servers[0]!.directory;

@@ -93,23 +93,25 @@ describe.each([...TEXT_FORMATS, 'ferrisdb'])('%s', (format) => {
     expect(isWarned).toBe(false);
   }
 
-  test('known awkward entries are unchanged', async () => {
+  test('known awkward entries are unchanged', { tags: 'extended' }, async () => {
     for (const entries of REGRESSIONS) await expectIdentity(entries);
   });
 
-  test('arbitrary entries are unchanged', async () => {
+  test('arbitrary entries are unchanged', { tags: 'extended' }, async () => {
     const data = format.endsWith('sv') ? text : fc.oneof(text, fc.uint8Array());
     const entries = fc.array(fc.tuple(data, data), { minLength: 1, maxLength: 40, size: 'max' });
     await fc.assert(fc.asyncProperty(entries, expectIdentity), RUNS);
   });
 
-  test('imported tables are unchanged', async () => {
+  test('imported tables are unchanged', { tags: 'extended' }, async () => {
     const cells = cleanText.map((cell) => JSON.stringify(cell));
     const entries = tables(cleanText.filter(Boolean), cells);
     await fc.assert(fc.asyncProperty(entries, expectIdentity), RUNS);
   });
 
-  test('other rows are unchanged, or export names the layout that preserves them', async () => {
+  test('other rows are unchanged, or export names the layout that preserves them', {
+    tags: 'extended',
+  }, async () => {
     const property = fc.asyncProperty(tables(text, jsonValue), async (entries) => {
       let result = await roundTrip(entries, format);
       if (result.isWarned) result = await roundTrip(entries, format, '--layout', 'entries');

@@ -166,7 +166,9 @@ describe('import --table', () => {
   });
 });
 
-test('a dump of a directory loads into a cluster, which dumps the same script', async () => {
+test('a dump of a directory loads into a cluster, which dumps the same script', {
+  tags: 'extended',
+}, async () => {
   const directory = await shop();
   const file = join(scratch(), 'shop.sql');
   await cli([directory, 'import', '-', '--table', 'rows'], { input: numberedRows(1200) });

@@ -117,7 +117,7 @@ test('commit-path sets and shows the path', async () => {
   expect(await inCluster('commit-path', initial)).toMatchObject({ status: 0 });
 });
 
-test('a server that cannot start names the remedy', async () => {
+test('a server that cannot start names the remedy', { tags: 'extended' }, async () => {
   const [other = 0, unused = 0] = await freePorts(2);
   const folder = join(scratch(), 'other');
   const serve = (...words: string[]) => ferrisdb(['serve', folder, ...words], { timeout: 30_000 });

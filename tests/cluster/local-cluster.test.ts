@@ -19,7 +19,9 @@ function isRunning(pid: number): boolean {
   }
 }
 
-test('the cluster survives a killed server, and stops on SIGINT', async () => {
+test('the cluster survives a killed server, and stops on SIGINT', {
+  tags: 'extended',
+}, async () => {
   const directory = join(scratch(), 'demo');
   const port = await freeFirstPort();
   const flag = `--cluster=${port},${port + 1},${port + 2}`;

@@ -6,7 +6,10 @@ import { startCluster } from '../cli/servers.ts';
 import { applyCommitPath } from '../commit-path.ts';
 import { Subscriber } from '../unit/engine/api/subscriber.ts';
 
-test('a subscription follows a cluster through a rolling restart', async ({ onTestFinished }) => {
+test('a subscription follows a cluster through a rolling restart', {
+  tags: 'extended',
+  timeout: 120_000,
+}, async ({ onTestFinished }) => {
   const { db, servers } = await startCluster(3);
   await applyCommitPath(db);
   const list = new Subscriber(db, { prefix: 'round' });
@@ -20,4 +23,4 @@ test('a subscription follows a cluster through a rolling restart', async ({ onTe
   }
   expect(list.results).toHaveLength(4);
   expect(list.errors).toEqual([]);
-}, 120_000);
+});

@@ -41,24 +41,23 @@ const CALLS = ['create', 'append', 'read', 'sync', 'delete', 'syncDirectory'] as
 const TIMEOUT_MS = 600_000;
 
 for (const durability of ['at-once', 'manual'] as const) {
-  test(
-    `any failing call leaves the data complete and correct, and the store continues; syncs ${durability}`,
-    () => {
-      const seeds = ONLY_SEED === undefined ? Array.from({ length: RUNS }, (_, i) => i + 1) : [];
-      if (ONLY_SEED !== undefined) seeds.push(Number(ONLY_SEED));
-      for (const seed of seeds) {
-        try {
-          new Life(seed, durability).run();
-        } catch (error) {
-          const where = `seed ${seed}, syncs ${durability}`;
-          throw new Error(`${where}: ${(error as Error).message}\nFAULT_SEED=${seed} repeats it`, {
-            cause: error,
-          });
-        }
+  test(`any failing call leaves the data complete and correct, and the store continues; syncs ${durability}`, {
+    tags: 'extended',
+    timeout: TIMEOUT_MS,
+  }, () => {
+    const seeds = ONLY_SEED === undefined ? Array.from({ length: RUNS }, (_, i) => i + 1) : [];
+    if (ONLY_SEED !== undefined) seeds.push(Number(ONLY_SEED));
+    for (const seed of seeds) {
+      try {
+        new Life(seed, durability).run();
+      } catch (error) {
+        const where = `seed ${seed}, syncs ${durability}`;
+        throw new Error(`${where}: ${(error as Error).message}\nFAULT_SEED=${seed} repeats it`, {
+          cause: error,
+        });
       }
-    },
-    TIMEOUT_MS,
-  );
+    }
+  });
 }
 
 /** One machine, one database on it, and what is known of it. */

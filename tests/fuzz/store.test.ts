@@ -85,7 +85,7 @@ function withFile(name: string, bytes: Uint8Array): Image {
 }
 
 for (const [name, bytes] of image) {
-  test(`${name}: each byte changed in turn`, () => {
+  test(`${name}: each byte changed in turn`, { tags: 'extended' }, () => {
     for (let offset = 0; offset < bytes.length; offset++) {
       const damaged = bytes.slice();
       damaged[offset] = (damaged[offset] as number) ^ (1 << (offset & 7));
@@ -94,7 +94,7 @@ for (const [name, bytes] of image) {
     }
   });
 
-  test(`${name}: truncated at each length, and deleted`, () => {
+  test(`${name}: truncated at each length, and deleted`, { tags: 'extended' }, () => {
     for (let length = 0; length < bytes.length; length++) {
       const mode = MODES[length % MODES.length] as RecoveryMode;
       judge(withFile(name, bytes.subarray(0, length)), mode, `${name} cut at ${length}, ${mode}`);

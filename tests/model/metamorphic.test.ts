@@ -52,20 +52,19 @@ async function expectAlike(variants: readonly Variant[], program: Command[]): Pr
   for (const other of others) expect(await answersOf(other, program)).toEqual(expected);
 }
 
-test(
-  'the same program gives the same answers under all options',
-  async () => {
-    const variants = fc.tuple(
-      variantAt('memory'),
-      variantAt('disk'),
-      variantAt('slow disk'),
-      variantAt('memory', 'disk', 'slow disk'),
-    );
-    const alike = fc.asyncProperty(variants, commands, expectAlike);
-    await fc.assert(alike, { numRuns: Math.ceil(RUNS / 4), ...PARAMETERS });
-  },
-  TIMEOUT_MS,
-);
+test('the same program gives the same answers under all options', {
+  tags: 'extended',
+  timeout: TIMEOUT_MS,
+}, async () => {
+  const variants = fc.tuple(
+    variantAt('memory'),
+    variantAt('disk'),
+    variantAt('slow disk'),
+    variantAt('memory', 'disk', 'slow disk'),
+  );
+  const alike = fc.asyncProperty(variants, commands, expectAlike);
+  await fc.assert(alike, { numRuns: Math.ceil(RUNS / 4), ...PARAMETERS });
+});
 
 test(
   'the same program gives the same answers in a Node directory',

@@ -32,6 +32,7 @@ test('openLazy does not import the store statically', () => {
 
 test.each(['package/node.ts', 'engine/index.ts', 'engine/sim/database/database-world.ts'])(
   '%s does not load the SQL layer',
+  { tags: 'extended' },
   (entry) => {
     expect(loadedWith(entry).filter(({ path }) => path.startsWith('engine/sql/'))).toEqual([]);
   },

@@ -146,7 +146,9 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
     }
   });
 
-  test('share links: every figure is there, and takes what they say', async () => {
+  test('share links: every figure is there, and takes what they say', {
+    tags: 'extended',
+  }, async () => {
     const scenarios = await scenariosIn(ROOT);
     for (const [figure, link] of Object.entries(readJson('links.json') as Record<string, string>)) {
       const scenario = scenarios.get(figure);

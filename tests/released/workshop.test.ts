@@ -35,7 +35,9 @@ function draftsIn(text: string): { step: number; draft: string }[] {
 describe.each(releasesWith('workshop.json'))('the storage workshop of release %s', (release) => {
   const saved = readFixture(release, 'workshop.json');
 
-  test('every draft loads unchanged, and the last one passes its step once it is correct', async () => {
+  test('every draft loads unchanged, and the last one passes its step once it is correct', {
+    tags: 'extended',
+  }, async () => {
     const { step, draft } = draftsIn(saved.progress).at(-1)!;
     const code = release === THROWS_ON_REVERSED ? withRangeCheck(draft) : draft;
     expect(await byCode(harnessOf(step))(code)).toMatchObject({ verdict: 'right' });
@@ -55,6 +57,7 @@ test('a draft that throws on a reversed range is told how to fix it', async () =
 
 test.each(releasesWith('raft-workshop.json'))(
   'every Raft draft of release %s loads unchanged and passes its step',
+  { tags: 'extended' },
   async (release) => {
     const drafts = draftsIn(readFixture(release, 'raft-workshop.json').progress);
     expect(drafts).not.toEqual([]);

@@ -44,6 +44,7 @@ test('snapshot: write skew and phantoms occur, but nothing worse', { timeout: TI
 });
 
 test('read committed: updates are lost, but no uncommitted data is read', {
+  tags: 'extended',
   timeout: TIMEOUT_MS,
 }, () => {
   const found = anomaliesOf('read committed', SEEDS / 2);

@@ -131,7 +131,9 @@ test.each([
   expect(await dumpText(sql)).toMatch(/^PRAGMA foreign_keys = OFF/);
 });
 
-test('a dump splits a table that refers to itself if its INSERT would be too long to parse', async () => {
+test('a dump splits a table that refers to itself if its INSERT would be too long to parse', {
+  tags: 'extended',
+}, async () => {
   const sql = await emptySql();
   await sql.exec(`CREATE TABLE t (a INTEGER PRIMARY KEY, b INT REFERENCES t, c TEXT);
     INSERT INTO t (c) VALUES ${Array(25).fill("(printf('%.90000c', ''''))")}`);

@@ -25,6 +25,7 @@ function formatRows(rows: unknown[], isOrdered: boolean): string[] {
 
 test.for(Array.from({ length: SEEDS }, (_, index) => index + 1))(
   'random queries match SQLite, with and without indexes (seed %i)',
+  { tags: 'extended' },
   (seed) => {
     const random = new Random(seed);
     const tables = generateTables(random);

@@ -76,7 +76,9 @@ test('a default reads the clock once in each statement, and draws a number for e
   expect(sql.run('SELECT at FROM t').rows.flat()).toEqual(['00:00:01', '00:00:01', '00:00:02']);
 });
 
-test('interleaved transactions have the effect of running in commit order', () => {
+test('interleaved transactions have the effect of running in commit order', {
+  tags: 'extended',
+}, () => {
   let conflicts = 0;
   for (let seed = 1; seed <= sampleSize(3, 10, 'SQL_CHANGE_SEEDS'); seed++) {
     const random = new Random(seed);

@@ -54,23 +54,27 @@ const WRITES = [
   'DELETE FROM t',
 ];
 
-test.each(BUILDS)('%s, with a writer that starts and commits at any steps', (create) => {
-  for (const text of WRITES)
-    for (let start = 0, isOver = false; !isOver; start++)
-      for (const duration of DURATIONS) {
-        const db = new TestDatabase(TABLE);
-        const build = db.connect({ limits }).start(create);
-        isOver = advance(build, start);
-        db.sql.run('BEGIN');
-        errorCode(() => db.sql.run(text));
-        advance(build, duration);
-        errorCode(() => db.sql.run('COMMIT'));
-        finish(db, build);
-        expect(db.indexProblems(), `${text} at step ${start}`).toEqual([]);
-      }
-});
+test.each(BUILDS)(
+  '%s, with a writer that starts and commits at any steps',
+  { tags: 'extended' },
+  (create) => {
+    for (const text of WRITES)
+      for (let start = 0, isOver = false; !isOver; start++)
+        for (const duration of DURATIONS) {
+          const db = new TestDatabase(TABLE);
+          const build = db.connect({ limits }).start(create);
+          isOver = advance(build, start);
+          db.sql.run('BEGIN');
+          errorCode(() => db.sql.run(text));
+          advance(build, duration);
+          errorCode(() => db.sql.run('COMMIT'));
+          finish(db, build);
+          expect(db.indexProblems(), `${text} at step ${start}`).toEqual([]);
+        }
+  },
+);
 
-test.each(BUILDS)('%s, run twice at once among random writers', (create) => {
+test.each(BUILDS)('%s, run twice at once among random writers', { tags: 'extended' }, (create) => {
   for (let seed = 1; seed <= sampleSize(20, 100); seed++) {
     const random = new Random(seed);
     const db = new TestDatabase(TABLE);

@@ -55,7 +55,9 @@ describe.each(CHALLENGES)('$id', (challenge) => {
     checkRewind(scenario, { ...scriptOf(scenario), actions: solution.moves });
   });
 
-  test('with the safeguard on, the same moves are harmless, and the replay shows why', () => {
+  test('with the safeguard on, the same moves are harmless, and the replay shows why', {
+    tags: 'extended',
+  }, () => {
     const replay = replayOf(challenge, solution.moves);
     expect(replay.scenario.script.slice(0, solution.moves.length)).toEqual(solution.moves);
     expect(replay.balances).toEqual(safe);
@@ -64,7 +66,7 @@ describe.each(CHALLENGES)('$id', (challenge) => {
     expect(costOf(safeguard)).toMatch(cost);
   });
 
-  test('waiting and killing the leader do not win', () => {
+  test('waiting and killing the leader do not win', { tags: 'extended' }, () => {
     const rehearsal = new Rehearsal(safeguard);
     for (const account of [0, 2, 0]) {
       rehearsal.play({ do: 'pay', account });

@@ -19,7 +19,7 @@ import { consoleOf, labOf, SIZES } from '../../../src/labs/database/scenario.ts'
 import { databaseSwarm } from '../../../src/labs/database/swarm.ts';
 
 describe('a database with fault injection', () => {
-  test('rewinds', () => {
+  test('rewinds', { tags: 'extended' }, () => {
     checkRewind(labOf(3));
   });
 

@@ -94,7 +94,7 @@ describe('a file of 64 MiB', () => {
     expect(readBytes).toBeLessThan(SIZE / 8);
   }
 
-  test('is not read in full if it is a table', () => {
+  test('is not read in full if it is a table', { tags: 'extended' }, () => {
     const memory = new MemoryFiles();
     const writer = new TableWriter(memory, '000001.sst', 1);
     const value = new Uint8Array(4000);

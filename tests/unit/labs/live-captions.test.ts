@@ -106,6 +106,6 @@ test.each<[string, Step[], string[]]>([
     [{ do: 'restart', node: 15 }, 7, move, 15],
     ['no replicas', 'first copies', 'now serves', 'Each coin'],
   ],
-])('the captions are true and readable when %s', (_, steps, story) => {
+])('the captions are true and readable when %s', { tags: 'extended' }, (_, steps, story) => {
   expect(play(steps)).toEqual(story.map((part) => expect.stringContaining(part)));
 });

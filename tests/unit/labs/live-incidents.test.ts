@@ -87,7 +87,9 @@ describe.each(INCIDENTS)('$name', (incident) => {
   const nameOf = (id: string) =>
     id === KILL ? 'kill the leader (A)' : remedyOf(id).label.slice(1);
 
-  test('is not restored by waiting, or by the healthy period before the fault', () => {
+  test('is not restored by waiting, or by the healthy period before the fault', {
+    tags: 'extended',
+  }, () => {
     const machine = start(incident, 1.15 * SECOND);
     expect(reportOf(machine).checks).toMatchObject({ latency: true, balance: true });
     machine.run(incident.setup.warmTicks + 4 * SECOND);
@@ -96,7 +98,7 @@ describe.each(INCIDENTS)('$name', (incident) => {
     expect(isExerciseId(`database/incident-${incident.name}`)).toBe(true);
   });
 
-  test.each(wrong)('explains why "%s" fails', (id) => {
+  test.each(wrong)('explains why "%s" fails', { tags: 'extended' }, (id) => {
     const { machine, attempt } = shift(incident);
     const { outcome, text } = attempt(stage(id));
     expect(outcome).toBe('failed');
@@ -107,18 +109,22 @@ describe.each(INCIDENTS)('$name', (incident) => {
     expect(reportOf(machine).restored).toBeUndefined();
   });
 
-  test.each(workarounds)('is mitigated by "%s", and then resolved by the fix', (id) => {
-    const { attempt } = shift(incident);
-    const { outcome, text } = attempt(stage(id));
-    expect(outcome).toBe('mitigated');
-    expect(text).toContain(nameOf(id));
-    expect(text).toContain(risk);
-    expect(text.includes('one more coordinator failure')).toBe(id === KILL);
-    const fixed = attempt(...fix.map(stage));
-    expect(fixed.text).not.toContain(risk);
-    expect(fixed.outcome).toBe(id === KILL ? 'mitigated' : 'resolved');
-    if (id === KILL) expect(attempt({ do: 'restart', node: 1 }).outcome).toBe('resolved');
-  });
+  test.each(workarounds)(
+    'is mitigated by "%s", and then resolved by the fix',
+    { tags: 'extended' },
+    (id) => {
+      const { attempt } = shift(incident);
+      const { outcome, text } = attempt(stage(id));
+      expect(outcome).toBe('mitigated');
+      expect(text).toContain(nameOf(id));
+      expect(text).toContain(risk);
+      expect(text.includes('one more coordinator failure')).toBe(id === KILL);
+      const fixed = attempt(...fix.map(stage));
+      expect(fixed.text).not.toContain(risk);
+      expect(fixed.outcome).toBe(id === KILL ? 'mitigated' : 'resolved');
+      if (id === KILL) expect(attempt({ do: 'restart', node: 1 }).outcome).toBe('resolved');
+    },
+  );
 
   test('is resolved by its fix, with no other verdict in the meantime', () => {
     const { machine, attempt } = shift(incident);

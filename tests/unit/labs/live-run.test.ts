@@ -62,7 +62,9 @@ describe('a run', () => {
     expect(summary(replayed)).toEqual(summary(run));
   });
 
-  test('keeps bounded windows, and its history does not grow with time', () => {
+  test('keeps bounded windows, and its history does not grow with time', {
+    tags: 'extended',
+  }, () => {
     const run = started();
     run.advance(20_000 * MS);
     expect(run.history.actions).toEqual([]);

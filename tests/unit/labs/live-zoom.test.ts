@@ -57,7 +57,9 @@ function zoomEverywhere(run: LiveRun): void {
   for (const transaction of run.state.transactions.slice(-3)) stepsOf(run, transaction);
 }
 
-test('zooming changes no event, disk call or byte of the run, even during faults', () => {
+test('zooming changes no event, disk call or byte of the run, even during faults', {
+  tags: 'extended',
+}, () => {
   const faults: DatabaseAction[] = [
     { do: 'crash', node: S1 },
     { do: 'isolate', node: 1 },
@@ -114,7 +116,9 @@ test('a server that is down has lost its memory, and keeps its files', () => {
   expect(storeOf(run, S1)).toEqual({ ...before.store, memtable: undefined });
 });
 
-test('a transfer completes its steps in order, and marks the machines that take part', () => {
+test('a transfer completes its steps in order, and marks the machines that take part', {
+  tags: 'extended',
+}, () => {
   const run = opened();
   const count = run.state.transactions.at(-1)?.beganAtTicks;
   while (run.state.transactions.at(-1)?.beganAtTicks === count) run.advance(ms(1));

@@ -45,7 +45,9 @@ describe('one session', { timeout: 120_000, shuffle: false }, () => {
   const follow = ({ examples }: Guide) => act(...examples.map(({ action }) => action));
   const type = (text: string, who: 'A' | 'B' = 'A') => act(runAction(text, who)).statements.at(-1);
 
-  test('an index that is built during a crash reduces 10,000 keys to 12', () => {
+  test('an index that is built during a crash reduces 10,000 keys to 12', {
+    tags: 'extended',
+  }, () => {
     const state = follow(SLOW_QUERY);
     const [, slow, build, fast] = state.statements;
     expect(slow).toMatchObject({ keysRead: 10_000, loggedBytes: 0, outcome: { rowCount: 6 } });
@@ -86,7 +88,7 @@ describe('one session', { timeout: 120_000, shuffle: false }, () => {
     ]);
   });
 
-  test('another cluster replays the same events', () => {
+  test('another cluster replays the same events', { tags: 'extended' }, () => {
     expect(new Simulator().run(actions.slice(0, 2))).toEqual(simulator.run(actions).slice(0, 2));
   });
 

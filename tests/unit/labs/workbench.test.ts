@@ -314,7 +314,7 @@ test('pause, hide, resume, change and end', async () => {
   await host.calls.close();
 });
 
-test('a target rate is kept', async () => {
+test('a target rate is kept', { tags: 'extended' }, async () => {
   const { host, readings } = await bench();
   await host.calls.startLoad({ ...LOAD, rate: 500, mix: { put: 1, get: 0, scan: 0, delete: 0 } });
   await pause(1000);

@@ -39,28 +39,32 @@ describe('a world of any size', () => {
 });
 
 describe('a swarm run', () => {
-  test.each(SWARM_NAMES)('%s: the figure shows what the sweep runs', (name) => {
-    const scenario = SWARM_SCENARIOS.get(name);
-    const figure = swarmOf(swarmId(name));
-    if (!scenario || !figure) throw new Error('no such scenario');
-    const seed = 5;
-    const told: string[] = [];
-    const plan = planSwarm(seed, scenario);
-    const { verdict } = runSwarm(scenario, plan, {
-      onEntry: ({ event, timeTicks }) => {
-        if (timeTicks < plan.healTicks) told.push(`${timeTicks} ${event.type}`);
-      },
-    });
-    expect(isFailure(verdict)).toBe(false);
-    const { entries, error } = run(figure, { ...scriptOf(figure), seed });
-    // Some are longer than a page shows; their beginning is the same.
-    expect([undefined, 'too many events']).toContain(error?.kind);
-    const shown = entries
-      .filter(({ timeTicks }) => timeTicks < plan.healTicks)
-      .map(({ event, timeTicks }) => `${timeTicks} ${event.type}`);
-    expect(shown).toEqual(error ? told.slice(0, shown.length) : told);
-    expect(shown.length).toBeGreaterThan(1000);
-  });
+  test.each(SWARM_NAMES)(
+    '%s: the figure shows what the sweep runs',
+    { tags: 'extended' },
+    (name) => {
+      const scenario = SWARM_SCENARIOS.get(name);
+      const figure = swarmOf(swarmId(name));
+      if (!scenario || !figure) throw new Error('no such scenario');
+      const seed = 5;
+      const told: string[] = [];
+      const plan = planSwarm(seed, scenario);
+      const { verdict } = runSwarm(scenario, plan, {
+        onEntry: ({ event, timeTicks }) => {
+          if (timeTicks < plan.healTicks) told.push(`${timeTicks} ${event.type}`);
+        },
+      });
+      expect(isFailure(verdict)).toBe(false);
+      const { entries, error } = run(figure, { ...scriptOf(figure), seed });
+      // Some are longer than a page shows; their beginning is the same.
+      expect([undefined, 'too many events']).toContain(error?.kind);
+      const shown = entries
+        .filter(({ timeTicks }) => timeTicks < plan.healTicks)
+        .map(({ event, timeTicks }) => `${timeTicks} ${event.type}`);
+      expect(shown).toEqual(error ? told.slice(0, shown.length) : told);
+      expect(shown.length).toBeGreaterThan(1000);
+    },
+  );
 
   test('an unknown name is rejected', () => {
     expect(swarmOf('swarm-raft-99')).toBeUndefined();

@@ -26,7 +26,9 @@ function reportOf(command: string[], source: string) {
 const summaryOf = (outcomes: ReturnType<typeof stepOutcomes>) =>
   summary([{ name: 'step', seconds: 1, outcomes }], 1);
 
-test('Playwright: a flaky test is named and not counted, and a skip gives its reason', () => {
+test('Playwright: a flaky test is named and not counted, and a skip gives its reason', {
+  tags: 'extended',
+}, () => {
   const report = reportOf(
     ['node_modules/@playwright/test/cli.js', 'test', '--retries=1'],
     `import { expect, test } from '@playwright/test';
@@ -40,7 +42,9 @@ test('Playwright: a flaky test is named and not counted, and a skip gives its re
   expect(text).toMatch(/\n1 passed, 0 failed, 1 skipped$/);
 });
 
-test('Vitest: a flaky test is named and not counted, and a failing hook is a failure', () => {
+test('Vitest: a flaky test is named and not counted, and a failing hook is a failure', {
+  tags: 'extended',
+}, () => {
   const report = reportOf(
     ['node_modules/vitest/vitest.mjs', 'run', '--no-cache', '--outputFile=report.json'],
     `import { afterAll, expect, test } from 'vitest';
@@ -64,4 +68,36 @@ test.each([
 test('a command that fails is a failure even if all its tests passed', () => {
   const outcomes = stepOutcomes('step', false, () => [{ name: 'stable', status: 'passed' }]);
   expect(summaryOf(outcomes)).toMatch(/\n1 passed, 1 failed$/);
+});
+
+/** A report of one file, in which the test with the tag `extended` did not run. */
+const fileReport = (name: string, status: string, duration: number) => ({
+  name: resolve(name),
+  status,
+  assertionResults: [
+    { fullName: 'quick', status, tags: [], duration },
+    { fullName: 'slow', status: 'skipped', tags: ['extended'] },
+  ],
+});
+
+test('a test counts as skipped only in the step that selects its tag', () => {
+  const report = { testResults: [fileReport('tests/a.ts', 'passed', 1)] };
+  expect(summaryOf(vitestOutcomes(report, '!extended'))).toMatch(/\n1 passed, 0 failed$/);
+  expect(summaryOf(vitestOutcomes(report, 'extended'))).toMatch(/\n0 passed, 0 failed, 1 skipped$/);
+});
+
+test('the summary lists the slowest files, and the command that repeats a failure', () => {
+  const testResults = [
+    fileReport('tests/a.ts', 'failed', 500),
+    fileReport('tests/b.ts', 'passed', 2000),
+  ];
+  const step = {
+    name: 'step',
+    seconds: 1,
+    command: 'npm test -- node',
+    outcomes: vitestOutcomes({ testResults }),
+  };
+  const text = summary([step], 1);
+  expect(text).toContain('Slowest files:\n    2.0 s  tests/b.ts\n    0.5 s  tests/a.ts\n');
+  expect(text).toContain('To repeat:\n  npm test -- node tests/a.ts\n\n');
 });

@@ -18,6 +18,7 @@ import { scratch } from '../../cli/ferrisdb.ts';
 import { startCluster } from '../../cli/servers.ts';
 import { type CodeBlock, codeBlocks } from '../../code-blocks.ts';
 import { compiled } from '../../compiled.ts';
+import { oneIn } from '../../suite.ts';
 
 const PAGES = globSync([
   '*.md',
@@ -72,18 +73,19 @@ async function withOwnCluster(code: string, directory: string): Promise<string> 
   return code.replace(address, `connect('${flag.replace('--cluster=', '')}'`);
 }
 
-test.each(programs)('$name runs and prints its output', async ({ language, code, output }) => {
-  const cwd = scratch();
-  let program = /(?<!sql\.)connect\(/.test(code) ? await withOwnCluster(code, cwd) : code;
-  for (const [name, path] of Object.entries(ENTRY_POINTS))
-    program = program.replace(`from '${name}'`, `from '${pathToFileURL(path).href}'`);
-  const file = `sample.m${language}`;
-  writeFileSync(join(cwd, file), program);
-  const env = { ...process.env, FORCE_COLOR: '0', NO_COLOR: undefined };
-  const { stdout, stderr } = await promisify(execFile)(process.execPath, [file], { cwd, env });
-  expect(stderr).toBe('');
-  if (output !== undefined) expect(stdout).toBe(output);
-});
+for (const [{ name, language, code, output }, tier] of oneIn(10, programs))
+  test(`${name} runs and prints its output`, tier, async () => {
+    const cwd = scratch();
+    let program = /(?<!sql\.)connect\(/.test(code) ? await withOwnCluster(code, cwd) : code;
+    for (const [name, path] of Object.entries(ENTRY_POINTS))
+      program = program.replace(`from '${name}'`, `from '${pathToFileURL(path).href}'`);
+    const file = `sample.m${language}`;
+    writeFileSync(join(cwd, file), program);
+    const env = { ...process.env, FORCE_COLOR: '0', NO_COLOR: undefined };
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, [file], { cwd, env });
+    expect(stderr).toBe('');
+    if (output !== undefined) expect(stdout).toBe(output);
+  });
 
 test.each(unitTests)('$name passes', async ({ code }) => {
   onTestFinished(() => void vi.useRealTimers());

@@ -51,7 +51,7 @@ describe('a Raft project in Node', () => {
     expect(status).toBe(0);
   });
 
-  test('test.js prints the failing run of a later step', () => {
+  test('test.js prints the failing run of a later step', { tags: 'extended' }, () => {
     const { stdout, status } = node('test.js', '5');
     expect(stdout).toMatch(/^fails .*\n.*\n\n(?:.*\n){3,}\nStep 5: /m);
     expect(status).toBe(1);

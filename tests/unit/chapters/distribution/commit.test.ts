@@ -24,24 +24,28 @@ import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { moneyIn } from '../../../../src/kit/worlds/database/state.ts';
 
-test('the figures rewind', () => {
+test('the figures rewind', { tags: 'extended' }, () => {
   checkRewind(transfer);
   checkRewind(stopTheLog);
 });
 
-test.each(VICTIMS)('killing node %i after any message preserves the total balance', (victim) => {
-  const asked = MOMENTS.findLastIndex(({ node }) => node === PAYER);
-  for (const [index, moment] of MOMENTS.entries()) {
-    const actions = killed(victim, moment);
-    const { state, error } = madeBy(transfer, actions);
-    const where = `after message ${index + 1}`;
-    expect(error, where).toBeUndefined();
-    expect(countedIn(state), where).toBe(`${SUM}`);
-    // Only the client can leave without having asked for anything.
-    expect(transferIn(state) !== undefined, where).toBe(victim !== PAYER || index >= asked);
-    expect(killIn(actions)).toEqual({ victim, moment: index });
-  }
-});
+test.each(VICTIMS)(
+  'killing node %i after any message preserves the total balance',
+  { tags: 'extended' },
+  (victim) => {
+    const asked = MOMENTS.findLastIndex(({ node }) => node === PAYER);
+    for (const [index, moment] of MOMENTS.entries()) {
+      const actions = killed(victim, moment);
+      const { state, error } = madeBy(transfer, actions);
+      const where = `after message ${index + 1}`;
+      expect(error, where).toBeUndefined();
+      expect(countedIn(state), where).toBe(`${SUM}`);
+      // Only the client can leave without having asked for anything.
+      expect(transferIn(state) !== undefined, where).toBe(victim !== PAYER || index >= asked);
+      expect(killIn(actions)).toEqual({ victim, moment: index });
+    }
+  },
+);
 
 function stateAt({ actions, cursor }: Place) {
   const { entries } = run(transfer, { ...scriptOf(transfer), actions });

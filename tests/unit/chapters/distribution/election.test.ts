@@ -15,7 +15,7 @@ import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 describe('the figures of the page on elections', () => {
-  test('rewind', () => {
+  test('rewind', { tags: 'extended' }, () => {
     checkRewind(election);
     checkRewind(equalTimeouts);
     checkRewind(threeSplits);

@@ -131,7 +131,7 @@ describe('the bench', () => {
 });
 
 describe('leases compared with ReadIndex', () => {
-  test('rewinds', () => checkRewind(leases));
+  test('rewinds', { tags: 'extended' }, () => checkRewind(leases));
 
   test('a slow clock causes a stale read with a lease, but not with ReadIndex', () => {
     expect(verdictOf(leases.script, 0)).toBe('not linearizable');

@@ -28,7 +28,7 @@ const grown = (...actions: ClusterAction[]) =>
 const remove: ClusterAction = { do: 'stage', stage: 'Remove the leader', forTicks: 1_500_000 };
 
 describe('the live cluster', () => {
-  test('rewinds, with a change of every kind', () => {
+  test('rewinds, with a change of every kind', { tags: 'extended' }, () => {
     checkRewind(membership);
     const actions = [
       ...membership.script,
@@ -132,6 +132,7 @@ describe('the direct membership change', () => {
   });
 
   test('the search finds two leaders, and the figure plays what it found', {
+    tags: 'extended',
     timeout: 120_000,
   }, () => {
     const explorer = startHunt({ step: 'at once' });

@@ -5,7 +5,7 @@ import { moving, requestRates } from '../../../../src/chapters/distribution/movi
 import type { MovingAction } from '../../../../src/chapters/distribution/moving/world.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 
-test('alternating between the two buttons evens out the load', () => {
+test('alternating between the two buttons evens out the load', { tags: 'extended' }, () => {
   const actions = [...moving.script];
   for (let press = 0; press < 6; press++) {
     const choice = choicesIn(madeBy(moving, actions).state)[press % 2];

@@ -28,7 +28,7 @@ const OUTCOMES: [result: string, TrialScenario, Partial<Settings>][] = [
   ['C had stored record 2', configure, { read: 'latest', replicas: 2, promote: 'longest' }],
 ];
 
-test.each(OUTCOMES)('a trial ends with “%s”', (result, scenario, changes) => {
+test.each(OUTCOMES)('a trial ends with “%s”', { tags: 'extended' }, (result, scenario, changes) => {
   const actions = [set({ ...scenario.initial.trial, ...changes }), RUN];
   expect(sentencesAfter(scenario, (player) => player.actInstead(actions)).at(-1)).toContain(result);
   checkRewind(scenario, { ...scriptOf(scenario), actions: [...actions, RUN] });

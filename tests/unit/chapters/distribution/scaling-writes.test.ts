@@ -12,7 +12,7 @@ import { measure } from '../../../../src/chapters/distribution/scaling-writes/tr
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 
-test('with log servers, the chart climbs as servers are added', () => {
+test('with log servers, the chart climbs as servers are added', { tags: 'extended' }, () => {
   const perSecond = (servers: number) => measure({ ...PATHS.at(-1)!.trial, servers }).perSecond;
   expect(perSecond(12)).toBeGreaterThan(2 * perSecond(3));
 });

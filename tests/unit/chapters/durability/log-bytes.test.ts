@@ -108,7 +108,7 @@ describe('the figure of the log’s bytes', () => {
 });
 
 describe('what the page says of recovery', () => {
-  test('no byte can change unnoticed, in any mode', () => {
+  test('no byte can change unnoticed, in any mode', { tags: 'extended' }, () => {
     for (let offset = 0; offset < log.written.length; offset++) {
       for (const bit of [0, 7]) {
         const value = (log.written[offset] as number) ^ (1 << bit);

@@ -70,7 +70,9 @@ describe('crash anywhere', () => {
     expect(whole.entries.filter(({ event }) => event.type === 'store.obsolete')).toHaveLength(1);
   });
 
-  test('recovery yields a prefix with every durable write, at every event and for every disk', () => {
+  test('recovery yields a prefix with every durable write, at every event and for every disk', {
+    tags: 'extended',
+  }, () => {
     const disks: Partial<DiskChoice>[] = [
       { keeps: 'nothing' },
       { keeps: 'torn' },
@@ -205,7 +207,7 @@ describe('recovery, step by step', () => {
 
   test('rewinds', () => checkRewind(recoverySteps));
 
-  test('rewinds after a power cut anywhere and a restart', () => {
+  test('rewinds after a power cut anywhere and a restart', { tags: 'extended' }, () => {
     const whole = run(recoverySteps, script);
     for (let cursor = 0; cursor <= whole.entries.length; cursor += EVERY) {
       const actions: CrashAction[] = [

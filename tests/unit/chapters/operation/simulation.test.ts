@@ -80,7 +80,9 @@ describe('an engine without one of its rules', () => {
     expect(entries.at(-1)?.event).toMatchObject({ type: 'sim.violation', ...violation });
   });
 
-  test('without crashes, a log that is never synced goes unnoticed', async () => {
+  test('without crashes, a log that is never synced goes unnoticed', {
+    tags: 'extended',
+  }, async () => {
     const { swarmWorld: make } = await BUGS[2]!.load();
     expect(runSeed(make, 'everything', 160).violation).toBeDefined();
     expect(runSeed(make, 'no crashes', 160)).toMatchObject({ violation: undefined });

@@ -12,6 +12,7 @@ import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 describe('bugs that were found', () => {
   test.each([hangingDisk, mistypedMember])(
     '$id leaves a client without a response although two of three servers are up',
+    { tags: 'extended' },
     (scenario) => {
       checkRewind(scenario);
       const { state } = madeBy(scenario, scenario.script);

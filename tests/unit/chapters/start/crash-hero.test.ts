@@ -51,7 +51,9 @@ describe('the figure of surviving a crash', () => {
     );
   });
 
-  test('acknowledged orders survive a power cut at every event, with 6 seeds', () => {
+  test('acknowledged orders survive a power cut at every event, with 6 seeds', {
+    tags: 'extended',
+  }, () => {
     const fates = new Set<string>();
     for (let seed = 1; seed <= 6; seed++) {
       for (let orders = 1; orders <= script.actions.length; orders++) {

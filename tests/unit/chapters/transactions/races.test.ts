@@ -30,12 +30,16 @@ test.each<[RaceId, string, boolean]>([
   ['duplicate', 'Row lock', false],
   ['duplicate', 'Unique constraint', true],
   ['duplicate', 'Upsert', true],
-])('%s with the repair %s is correct in every order: %s', (race, repair, isRepaired) => {
-  const verdicts = everyRun(race, repair).map(({ view }) => isCorrect(race, view));
-  expect(verdicts).toContain(true);
-  expect(verdicts.every(Boolean)).toBe(isRepaired);
-  checkRewind(SCENARIOS[race], { ...scriptOf(SCENARIOS[race]), actions: overlap(repair) });
-});
+])(
+  '%s with the repair %s is correct in every order: %s',
+  { tags: 'extended' },
+  (race, repair, isRepaired) => {
+    const verdicts = everyRun(race, repair).map(({ view }) => isCorrect(race, view));
+    expect(verdicts).toContain(true);
+    expect(verdicts.every(Boolean)).toBe(isRepaired);
+    checkRewind(SCENARIOS[race], { ...scriptOf(SCENARIOS[race]), actions: overlap(repair) });
+  },
+);
 
 test('the suggested press loses an update', () => {
   expect(sentencesAfter(lostUpdateRace, (player) => player.act({ do: 'overlap' }))).toEqual([

@@ -173,7 +173,9 @@ describe('the exercise: choose by workload', () => {
     expect(verdictOf({ ...SOLUTION, reports: undefined })).toBe('open');
   });
 
-  test('each job has one choice within its limits, and no choice suits every job', () => {
+  test('each job has one choice within its limits, and no choice suits every job', {
+    tags: 'extended',
+  }, () => {
     for (const job of JOBS) {
       const fitting = CHOICES.filter((choice) => resultOf(job, choice).fits);
       expect(fitting, job.id).toEqual([SOLUTION[job.id]]);

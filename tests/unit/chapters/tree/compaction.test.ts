@@ -109,7 +109,9 @@ describe('the figure of two trees', () => {
     expect(live).toEqual(expect.arrayContaining([...(tree.compaction?.inputs ?? [0])]));
   });
 
-  test('a power cut at any moment loses nothing, and both stores continue', () => {
+  test('a power cut at any moment loses nothing, and both stores continue', {
+    tags: 'extended',
+  }, () => {
     const whole = run(compaction, history(small));
     for (let cursor = 1; cursor < whole.entries.length; cursor += 11) {
       for (const survive of ['nothing', 'everything'] as const) {

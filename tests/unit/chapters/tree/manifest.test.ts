@@ -41,7 +41,9 @@ describe('the figure of the manifest', () => {
     );
   });
 
-  test('a power cut inside a crash leaves the power off, and loses nothing', () => {
+  test('a power cut inside a crash leaves the power off, and loses nothing', {
+    tags: 'extended',
+  }, () => {
     const crash: ManifestAction[] = [
       ...manifest.script.slice(0, 4),
       { do: 'crash', when: 'after' },
@@ -55,10 +57,13 @@ describe('the figure of the manifest', () => {
     }
   });
 
-  test('rewinds after a power cut at any event of a compaction', () =>
-    checkCuts({ ...manifest, script: [{ do: 'open' }, { do: 'fill' }, { do: 'compact' }] }));
+  test('rewinds after a power cut at any event of a compaction', { tags: 'extended' }, () =>
+    checkCuts({ ...manifest, script: [{ do: 'open' }, { do: 'fill' }, { do: 'compact' }] }),
+  );
 
-  test('any power cut keeps acknowledged writes in the best and worst case, and leftover files are named', () => {
+  test('any power cut keeps acknowledged writes in the best and worst case, and leftover files are named', {
+    tags: 'extended',
+  }, () => {
     const whole = run(manifest, scriptOf(manifest));
     for (let cursor = 0; cursor <= whole.entries.length; cursor++) {
       for (const survive of ['nothing', 'everything'] as const) {
@@ -173,7 +178,9 @@ describe('the exercise: a crash between two steps', () => {
     );
   });
 
-  test('a single power cut is rejected, as are cuts in the wrong places', () => {
+  test('a single power cut is rejected, as are cuts in the wrong places', {
+    tags: 'extended',
+  }, () => {
     const { spans } = run(betweenSteps, scriptOf(betweenSteps));
     const { first = 0, end = 0 } = spans.at(-1) ?? {};
     expect(judged(script)).toBe('open');

@@ -77,7 +77,7 @@ describe('the figure of three lanes', () => {
     }
   });
 
-  test('survives a power cut anywhere', () => checkCuts(memtable));
+  test('survives a power cut anywhere', { tags: 'extended' }, () => checkCuts(memtable));
 
   test('every event has its own caption', () => {
     const cut: MemtableAction[] = [...RANGE_DELETED, { do: 'put', key: 'tuna' }];

@@ -104,7 +104,9 @@ describe('the figure of the read path of a get', () => {
     checkSentences(readPath, small);
   });
 
-  test('finds every order that is there, in the newest version, and no other', () => {
+  test('finds every order that is there, in the newest version, and no other', {
+    tags: 'extended',
+  }, () => {
     for (let n = 0; n < ORDERS; n++) {
       const { state, error } = read({ do: 'get', key: orderKey(n) });
       expect(error).toBeUndefined();

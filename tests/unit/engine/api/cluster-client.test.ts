@@ -28,7 +28,10 @@ const MOMENT = { version: 7, timeMs: 0 };
 const DONE = { outcome: 'done', version: 8, key: new Uint8Array(0) };
 const SPAN = { start: utf8('a'), end: utf8('b') };
 
-test('joinCluster commits, reads, holds and watches through the production client', async () => {
+test('joinCluster commits, reads, holds and watches through the production client', {
+  tags: 'extended',
+  timeout: 30_000,
+}, async () => {
   const ports = connect([1, 11, 12, 13, 100]);
   const configuration = {
     voters: [1],
@@ -66,7 +69,7 @@ test('joinCluster commits, reads, holds and watches through the production clien
   const watch = db.watch('a').then(() => (hasChanged = true));
   for (let i = 2; !hasChanged; i++) await db.put('a', `${i}`);
   await watch;
-}, 30_000);
+});
 
 test('a commit is not affected by a caller that reuses its buffer', async () => {
   const requests: ClientRequest[] = [];

@@ -22,23 +22,27 @@ const STEP_COUNT = 100;
 /** Transactions have the most combinations, so they are drawn more often. */
 const STEP_NAMES = [...Object.keys(STEPS), 'batch', ...Array<string>(6).fill('transaction')];
 
-test.each(SEEDS)('seed %i: all backends return the same results', async (seed) => {
-  const databases: Database[] = [];
-  for (const backend of BACKENDS) databases.push(await opener(backend, 'bytes', seed)());
-  const random = new Random(seed);
-  for (let i = 0; i < STEP_COUNT; i++) {
-    const name = random.pick(STEP_NAMES);
-    const stepSeed = random.u32();
-    const [local, worker, cluster] = await Promise.all(
-      databases.map(async (db) => ({
-        outcome: await outcomeOf(() => STEPS[name]!(db, new Random(stepSeed))),
-        contents: await db.scan().all(),
-      })),
-    );
-    expect(worker, `step ${i} (${name}) on the worker`).toEqual(local);
-    expect(cluster, `step ${i} (${name}) on the cluster`).toEqual(local);
-  }
-});
+test.each(SEEDS)(
+  'seed %i: all backends return the same results',
+  { tags: 'extended' },
+  async (seed) => {
+    const databases: Database[] = [];
+    for (const backend of BACKENDS) databases.push(await opener(backend, 'bytes', seed)());
+    const random = new Random(seed);
+    for (let i = 0; i < STEP_COUNT; i++) {
+      const name = random.pick(STEP_NAMES);
+      const stepSeed = random.u32();
+      const [local, worker, cluster] = await Promise.all(
+        databases.map(async (db) => ({
+          outcome: await outcomeOf(() => STEPS[name]!(db, new Random(stepSeed))),
+          contents: await db.scan().all(),
+        })),
+      );
+      expect(worker, `step ${i} (${name}) on the worker`).toEqual(local);
+      expect(cluster, `step ${i} (${name}) on the cluster`).toEqual(local);
+    }
+  },
+);
 
 describe.each(BACKENDS)('%s', (backend) => {
   test('an invalid call has the same code and no effect, inside or outside a transaction', async () => {

@@ -114,27 +114,31 @@ async function imported(pieces: readonly Uint8Array[]): Promise<Database<'utf8'>
 test.each([
   ['backup', restored],
   ['export', imported],
-] as const)('%s that is read a piece every few seconds is of one version', async (call, read) => {
-  const bank = new Bank();
-  await bank.fill();
-  const before = await bank.db.scan().all();
-  const pieces: Uint8Array[] = [];
-  for await (const piece of bank.db[call]()) {
-    pieces.push(piece);
-    if (pieces.length % 2 === 0) await bank.liveOn();
-  }
-  expect(pieces.length).toBeGreaterThan(10);
-  const copy = await read(pieces);
-  expect(await copy.verify()).toMatchObject({ problems: [] });
-  expect(await copy.scan().all()).toEqual(before);
-  const after = await bank.db.scan().all();
-  expect(after).not.toEqual(before);
-  expect([sumOf(before), sumOf(after)]).toEqual([ACCOUNTS * PER_ACCOUNT, ACCOUNTS * PER_ACCOUNT]);
-  bank.run(100);
-  expect(bank.metrics.map(({ versionsHeld }) => versionsHeld)).toEqual(Array(STORAGE).fill(0));
-});
+] as const)(
+  '%s that is read a piece every few seconds is of one version',
+  { tags: 'extended' },
+  async (call, read) => {
+    const bank = new Bank();
+    await bank.fill();
+    const before = await bank.db.scan().all();
+    const pieces: Uint8Array[] = [];
+    for await (const piece of bank.db[call]()) {
+      pieces.push(piece);
+      if (pieces.length % 2 === 0) await bank.liveOn();
+    }
+    expect(pieces.length).toBeGreaterThan(10);
+    const copy = await read(pieces);
+    expect(await copy.verify()).toMatchObject({ problems: [] });
+    expect(await copy.scan().all()).toEqual(before);
+    const after = await bank.db.scan().all();
+    expect(after).not.toEqual(before);
+    expect([sumOf(before), sumOf(after)]).toEqual([ACCOUNTS * PER_ACCOUNT, ACCOUNTS * PER_ACCOUNT]);
+    bank.run(100);
+    expect(bank.metrics.map(({ versionsHeld }) => versionsHeld)).toEqual(Array(STORAGE).fill(0));
+  },
+);
 
-test('a slow scan keeps its version, and so does a snapshot', async () => {
+test('a slow scan keeps its version, and so does a snapshot', { tags: 'extended' }, async () => {
   const bank = new Bank(10_000);
   await bank.fill();
   const before = await bank.db.scan().all();
@@ -171,7 +175,9 @@ test('expiry times are consistent across the pages of a slow export', async () =
   expect(await copy.scan().all()).toEqual([]);
 });
 
-test('an export resumes after all servers were unreachable for 30 seconds', async () => {
+test('an export resumes after all servers were unreachable for 30 seconds', {
+  tags: 'extended',
+}, async () => {
   const bank = new Bank();
   await bank.fill();
   const before = await bank.db.scan().all();
@@ -187,7 +193,9 @@ test('an export resumes after all servers were unreachable for 30 seconds', asyn
   expect(await (await imported(pieces)).scan().all()).toEqual(before);
 });
 
-test('a reader is told to start over when all replicas of its range have restarted', async () => {
+test('a reader is told to start over when all replicas of its range have restarted', {
+  tags: 'extended',
+}, async () => {
   const bank = new Bank();
   await bank.fill();
   const reader = bank.db.export().getReader();

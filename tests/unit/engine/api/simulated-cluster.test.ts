@@ -154,7 +154,9 @@ test('a server drops old watches, so one change causes at most two notifications
   expect(told).toBeLessThanOrEqual(2);
 });
 
-test('a value of the maximum size is accepted, and an oversized commit is rejected', async () => {
+test('a value of the maximum size is accepted, and an oversized commit is rejected', {
+  tags: 'extended',
+}, async () => {
   const cluster = new SimulatedCluster({ seed: 3, storage: 3 }).open('bytes');
   const value = new Uint8Array(10 << 20).fill(7);
   await cluster.put('large', value);

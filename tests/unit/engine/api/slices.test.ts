@@ -10,7 +10,9 @@ const tiny = {
   tableBytes: 1024,
 };
 
-test('writers that outpace compaction are stalled, and level 0 stays bounded', async () => {
+test('writers that outpace compaction are stalled, and level 0 stays bounded', {
+  tags: 'extended',
+}, async () => {
   const db = await open({ files: memoryFiles(), ...tiny });
   const value = 'x'.repeat(40);
   for (let round = 0; round < 150; round++) {

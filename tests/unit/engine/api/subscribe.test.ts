@@ -152,7 +152,7 @@ describe.each(BACKENDS)('%s', (backend) => {
     await expect.poll(() => errors.map(String)).toEqual([expect.stringMatching('FERRIS_CLOSED')]);
   });
 
-  test('a result that outgrows the limit ends the subscription', async () => {
+  test('a result that outgrows the limit ends the subscription', { tags: 'extended' }, async () => {
     const db = await openEmpty(backend);
     await fill(db, 10_000);
     const list = new Subscriber(db, {});

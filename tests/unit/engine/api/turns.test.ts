@@ -33,7 +33,9 @@ async function turnsOf(work: () => Promise<unknown>): Promise<number> {
   return turns;
 }
 
-test('loops over scans, lookups and copies yield to the event loop', async () => {
+test('loops over scans, lookups and copies yield to the event loop', {
+  tags: 'extended',
+}, async () => {
   await using db = await open({ files: memoryFiles() });
   await using copy = await open({ files: memoryFiles() });
   await fill((operations) => db.batch(operations));

@@ -125,7 +125,9 @@ function expectContradiction(history: readonly Operation[], contradiction: Contr
 }
 
 describe('small histories', () => {
-  test('the verdict matches a brute-force search, and its proof is valid', () => {
+  test('the verdict matches a brute-force search, and its proof is valid', {
+    tags: 'extended',
+  }, () => {
     const counts = { linearizable: 0, 'not linearizable': 0, unknown: 0 };
     let withUnknown = 0;
     for (let seed = 1; seed <= RUNS; seed++) {

@@ -122,7 +122,7 @@ test('values on log servers cause back-pressure, which is a definite failure', (
   expect(put(cluster, 'refused').outcome).toBe('failed');
 });
 
-test('log servers delete the files that every replica has persisted', () => {
+test('log servers delete the files that every replica has persisted', { tags: 'extended' }, () => {
   const cluster = scaled();
   for (let i = 0; i < 80; i++) put(cluster, 'v'.repeat(60_000));
   cluster.run(1_000);

@@ -30,7 +30,9 @@ function start({ server, ...setup }: DatabaseSetup = {}) {
   return { cluster, db: cluster.open('utf8'), run, metrics, held };
 }
 
-test('a hold preserves its version through compactions and expiry', async () => {
+test('a hold preserves its version through compactions and expiry', {
+  tags: 'extended',
+}, async () => {
   const { db, run, metrics } = start();
   await db.put('short', 'alive', { ttlMs: 8_000 });
   await db.add('count', 3);
@@ -66,7 +68,7 @@ test('the hold of a dead client lapses, and a live client renews its hold', asyn
   expect(held()).toEqual([0, 0, 0]);
 });
 
-test('a full disk releases holds, and the database continues', async () => {
+test('a full disk releases holds, and the database continues', { tags: 'extended' }, async () => {
   const { db, run, held, metrics } = start({
     disk: { capacityBytes: 14 << 20 },
     server: { store: {} },

@@ -79,7 +79,9 @@ test('a range that is being copied is neither split nor merged', () => {
   expect(shown()).toEqual([': 1 2 3']);
 });
 
-test('after any sequence of records, every key has one range with a serving replica', () => {
+test('after any sequence of records, every key has one range with a serving replica', {
+  tags: 'extended',
+}, () => {
   const random = new Random(11);
   const keys = ['', 'c', 'g', 'm', 't'].map(utf8);
   for (let version = 6; version < 5000; version++) {

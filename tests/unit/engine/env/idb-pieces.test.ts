@@ -47,7 +47,9 @@ test('records tile the file after every write, whatever the sizes', () => {
   );
 });
 
-test('four thousand small syncs leave few records, and write each byte a few times', () => {
+test('four thousand small syncs leave few records, and write each byte a few times', {
+  tags: 'extended',
+}, () => {
   const size = 116;
   const ends = Array.from({ length: 4000 }, (_, i) => (i + 1) * size);
   const { records, writtenBytes } = store(0, ends);

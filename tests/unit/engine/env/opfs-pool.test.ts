@@ -50,7 +50,9 @@ function churn(
   }
 }
 
-test('a power cut at any call leaves every file whole, or as it was before or after the call', async () => {
+test('a power cut at any call leaves every file whole, or as it was before or after the call', {
+  tags: 'extended',
+}, async () => {
   let cuts = 0;
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 0, max: 260 }), fc.nat(), async (callsLeft, seed) => {

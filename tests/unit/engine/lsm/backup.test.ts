@@ -61,7 +61,9 @@ function write(store: Store, random: Random, batches: number): void {
 
 const SMALL = { memtableBytes: 2048, tableBytes: 4096, levelBytes: 8192, level0Tables: 2 };
 
-test('a checkpoint captures the current state, and a second checkpoint copies only new files', () => {
+test('a checkpoint captures the current state, and a second checkpoint copies only new files', {
+  tags: 'extended',
+}, () => {
   let kept = 0;
   for (let seed = 1; seed <= 20; seed++) {
     const random = new Random(seed);

@@ -38,7 +38,9 @@ test('inserting a new key changes the gap that contains it', () => {
   expect(snapshot.changeIn({ start: key(6), end: key(8) })).toBeUndefined();
 });
 
-test('every difference from a snapshot is reported after random writes, flushes and compactions', () => {
+test('every difference from a snapshot is reported after random writes, flushes and compactions', {
+  tags: 'extended',
+}, () => {
   for (let seed = 1; seed <= 60; seed++) {
     const random = new Random(seed);
     const db = store();

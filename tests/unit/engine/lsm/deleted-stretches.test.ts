@@ -35,7 +35,7 @@ function rangeOf(random: Random): ScanRange {
   };
 }
 
-test('random range deletes, over all runs and as of any snapshot', () => {
+test('random range deletes, over all runs and as of any snapshot', { tags: 'extended' }, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
     const random = new Random(seed);
     const store = Store.open({

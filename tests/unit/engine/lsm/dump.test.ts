@@ -142,7 +142,7 @@ describe('the command', () => {
   const run = (...args: string[]) =>
     spawnSync(process.execPath, ['scripts/dump.ts', ...args], { cwd: root, encoding: 'utf8' });
 
-  test('prints every byte with its name, or a line for each part', () => {
+  test('prints every byte with its name, or a line for each part', { tags: 'extended' }, () => {
     const whole = run(path);
     expect(whole.status).toBe(0);
     expect(whole.stdout.split('\n').slice(0, -1)).toEqual([...dumpLines(tableFile, tableBytes)]);
@@ -151,7 +151,7 @@ describe('the command', () => {
     expect(run(join(folder, 'rotten')).stdout).toMatch(/1 damaged place: /);
   });
 
-  test('prints one JSON line per part and respects the line limit', () => {
+  test('prints one JSON line per part and respects the line limit', { tags: 'extended' }, () => {
     const lines = run('--json', path).stdout.trim().split('\n');
     const parts = lines.map((line) => JSON.parse(line));
     expect(parts.map(({ name }) => name)).toEqual(
@@ -163,7 +163,7 @@ describe('the command', () => {
     expect(short.stderr).toContain('Stopped after 3 lines');
   });
 
-  test('explains its usage after invalid arguments', () => {
+  test('explains its usage after invalid arguments', { tags: 'extended' }, () => {
     for (const args of [[], ['a', 'b'], ['--max', 'x', path], ['--what', path]]) {
       const { status, stderr } = run(...args);
       expect(status).toBe(2);

@@ -28,7 +28,9 @@ function filled(random: Random): Store {
 }
 
 // A cache that is full reads blocks into the memory of those that it dropped.
-test('a returned value never changes, however many blocks are read afterward', () => {
+test('a returned value never changes, however many blocks are read afterward', {
+  tags: 'extended',
+}, () => {
   const random = new Random(7);
   const store = filled(random);
   const kept: { readonly value: Uint8Array; readonly was: Uint8Array }[] = [];

@@ -171,7 +171,9 @@ test('with any file deleted, the repaired database opens and the loss is reporte
   }
 });
 
-test('with any file corrupt, the repaired database opens, holds only written data, and the loss is reported', () => {
+test('with any file corrupt, the repaired database opens, holds only written data, and the loss is reported', {
+  tags: 'extended',
+}, () => {
   for (let seed = 1; seed <= 6; seed++) {
     const written = write(seed, { blockBytes: 256 });
     const random = new Random(seed);

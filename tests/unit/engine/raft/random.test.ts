@@ -157,7 +157,7 @@ class Life {
   }
 }
 
-test(`${SEEDS} random runs satisfy all invariants and converge`, () => {
+test(`${SEEDS} random runs satisfy all invariants and converge`, { tags: 'extended' }, () => {
   for (let seed = FIRST; seed < FIRST + SEEDS; seed++) {
     const life = new Life(seed);
     try {

@@ -73,7 +73,9 @@ test('invalid actions are rejected', () => {
     expect(parseWorldAction(value), JSON.stringify(value)).toBeUndefined();
 });
 
-test('any parsed actions can be applied in any order without stopping the simulation', () => {
+test('any parsed actions can be applied in any order without stopping the simulation', {
+  tags: 'extended',
+}, () => {
   const node = fc.integer({ min: 1, max: 5 });
   const any = fc.oneof(
     fc.constantFrom(...VALID),

@@ -54,7 +54,7 @@ function options(isPolite: boolean): Pick<ExploreOptions, 'make'> {
   };
 }
 
-test('finds the shortest order that violates the invariant', () => {
+test('finds the shortest order that violates the invariant', { tags: 'extended' }, () => {
   const explorer = new Explorer({ ...options(false), depthMax: 12 });
   while (explorer.work(50));
   expect(explorer.verdict).toBe('found');
@@ -76,7 +76,7 @@ test('reports whether it tried all orders or ran out of budget', () => {
   expect(some.verdict).toBe('out of budget');
 });
 
-test('injects faults up to the fault budget', () => {
+test('injects faults up to the fault budget', { tags: 'extended' }, () => {
   const crash = () => [{ do: 'crash', node: 1 }] as const;
   const count = (faultsMax: number) => {
     const explorer = new Explorer({ ...options(true), depthMax: 20, faults: crash, faultsMax });

@@ -31,7 +31,7 @@ describe('types in the editor', () => {
   /** Node and this differ in where they leave a semicolon. */
   const compact = (code: string) => code.replace(/[\s;]/g, '');
 
-  test('are stripped from each engine file as Node strips them', () => {
+  test('are stripped from each engine file as Node strips them', { tags: 'extended' }, () => {
     const files = globSync('engine/**/*.ts');
     expect(files.length).toBeGreaterThan(100);
     for (const file of files) {

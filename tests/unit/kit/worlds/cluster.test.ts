@@ -85,7 +85,7 @@ describe('a cluster in a figure', () => {
     }
   });
 
-  test('every offered action can be undone, shared and captioned', () => {
+  test('every offered action can be undone, shared and captioned', { tags: 'extended' }, () => {
     const telling = clusterScenario({
       id: 'cluster-tell',
       seed: 3,

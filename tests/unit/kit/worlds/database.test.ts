@@ -33,7 +33,7 @@ function after(...actions: readonly DatabaseAction[]): DatabaseState {
 }
 
 describe('the database as a scenario', () => {
-  test('rewinds, and the same seed gives the same run', () => {
+  test('rewinds, and the same seed gives the same run', { tags: 'extended' }, () => {
     const load = { do: 'load', perSecond: 20, forTicks: SECOND / 2 } as const;
     const crash = { do: 'crash', node: 1, forTicks: SECOND / 5 } as const;
     checkRewind(bank, { ...scriptOf(bank), actions: [...bank.script, load, crash] });

@@ -57,7 +57,7 @@ describe('highlighting', () => {
       .replaceAll('&gt;', '>')
       .replaceAll('&amp;', '&');
 
-  test('preserves the text of every file that the site shows', () => {
+  test('preserves the text of every file that the site shows', { tags: 'extended' }, () => {
     for (const file of new Set([...emitters.values()].flat().map(({ file }) => file))) {
       const text = readFileSync(file, 'utf8');
       expect(highlightLines(text).map(plain).join('\n'), file).toBe(text);

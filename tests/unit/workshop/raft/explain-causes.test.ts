@@ -71,15 +71,19 @@ describe.each([8, 11])('a follower that always truncates in step %i', (step) => 
   test.each([
     ['a stall', lateHeartbeat, /within 10 seconds/],
     ['a lost write', lateHeartbeatAndTakeover, /State machine safety/],
-  ])('is shown deleting an acknowledged entry before %s', async (_, faults, symptom) => {
-    const code = edited(step, /const firstNew = .*/, 'const firstNew = 0;');
-    const text = await explained(code, { faults });
-    expect(text).toMatch(symptom);
-    expect(text).toMatch(
-      /\((delayed|duplicate)\): AppendEntries .*\n.*late message makes S\d delete/,
-    );
-    expect(text).toMatch(/A late message .* had acknowledged\.\nLine \d+: this\.log\.length =/);
-  });
+  ])(
+    'is shown deleting an acknowledged entry before %s',
+    { tags: 'extended' },
+    async (_, faults, symptom) => {
+      const code = edited(step, /const firstNew = .*/, 'const firstNew = 0;');
+      const text = await explained(code, { faults });
+      expect(text).toMatch(symptom);
+      expect(text).toMatch(
+        /\((delayed|duplicate)\): AppendEntries .*\n.*late message makes S\d delete/,
+      );
+      expect(text).toMatch(/A late message .* had acknowledged\.\nLine \d+: this\.log\.length =/);
+    },
+  );
 });
 
 test('a shrunk stall keeps its cause and a majority', async () => {
@@ -107,13 +111,19 @@ test.each([
   ['a refused vote', 8, 'lastLogIndex >= ', 'lastLogIndex > ', /S\d did not vote for S\d/],
   ['no candidate', 8, "name === 'election'", 'false', /stayed a follower in term 0/],
   ['a cycle', 8, '=== prevLogTerm', '> prevLogTerm', /success: false.*\n.*like this one repeat/],
-])('a stall with %s says so, and marks a line', async (_, step, find, replace, cause) => {
-  const text = await explained(edited(step, find, replace));
-  expect(text).toMatch(cause);
-  expect(text).toMatch(/^Line \d+/m);
-});
+])(
+  'a stall with %s says so, and marks a line',
+  { tags: 'extended' },
+  async (_, step, find, replace, cause) => {
+    const text = await explained(edited(step, find, replace));
+    expect(text).toMatch(cause);
+    expect(text).toMatch(/^Line \d+/m);
+  },
+);
 
-test('an entry that a retry appended is not mistaken for the first one', async () => {
+test('an entry that a retry appended is not mistaken for the first one', {
+  tags: 'extended',
+}, async () => {
   const code = edited(
     8,
     'majority(): number {',

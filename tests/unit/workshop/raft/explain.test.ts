@@ -36,9 +36,13 @@ test.each<[Bug, RegExp, RegExp]>([
   ['counts a duplicate vote', /duplicated votes/, /2 of 5 servers, which is not a majority/],
   ['counts a late vote from an earlier term', /duplicated votes/, /belongs to an earlier election/],
   ['reads without confirming leadership', /deposed leader serves/, /responded after S\d had won/],
-])('the explanation names the cause when a server %s', async (bug, title, cause) => {
-  expect(await explained(mutant(bug), 11, title)).toMatch(cause);
-});
+])(
+  'the explanation names the cause when a server %s',
+  { tags: 'extended' },
+  async (bug, title, cause) => {
+    expect(await explained(mutant(bug), 11, title)).toMatch(cause);
+  },
+);
 
 test('a pre-vote is not mistaken for a vote', async () => {
   const code = mutantOf(IMPLEMENTATIONS[1] as Implementation, 'counts a duplicate vote');
@@ -50,11 +54,17 @@ test.each<[number, RegExp, RegExp]>([
   [4, /S1 acknowledged .*, but S2 never received it/, /reply/],
   [8, /won term \d although it did not have/, /RequestVoteResponse/],
   [10, /committed an entry from term 1 while leading term 3/, /commitUpTo/],
-])('step %i explains why the previous solution fails', async (step, cause, line) => {
-  const [message, source] = (await explained(raftSolutionOf(step - 1), step)).split('\n').slice(-2);
-  expect(message).toMatch(cause);
-  expect(source).toMatch(line);
-});
+])(
+  'step %i explains why the previous solution fails',
+  { tags: 'extended' },
+  async (step, cause, line) => {
+    const [message, source] = (await explained(raftSolutionOf(step - 1), step))
+      .split('\n')
+      .slice(-2);
+    expect(message).toMatch(cause);
+    expect(source).toMatch(line);
+  },
+);
 
 /** Replaces each text, which must occur in the code. */
 function edited(code: string, ...edits: Edit[]): string {
@@ -89,12 +99,18 @@ test.each<[string, Bug, RegExp, Edit[], RegExp]>([
   ['a helper', 'does not save the vote', /voter restarts/, NESTED_HELPERS, /RequestVoteResponse/],
   ['reply', 'reads without confirming leadership', /leader serves/, REPLY_HELPER, /this\.answer/],
   ['save', 'always truncates', /entry survives/, UNKNOWN_LOG, /this\.persist\(\)/],
-])('the caller of a helper around %s is marked', async (_, bug, title, edits, line) => {
-  const text = await explained(edited(mutant(bug), ...edits), 11, title);
-  expect(text.split('\n').at(-1)).toMatch(line);
-});
+])(
+  'the caller of a helper around %s is marked',
+  { tags: 'extended' },
+  async (_, bug, title, edits, line) => {
+    const text = await explained(edited(mutant(bug), ...edits), 11, title);
+    expect(text.split('\n').at(-1)).toMatch(line);
+  },
+);
 
-test('a function that builds one type of message keeps its line, whoever calls it', async () => {
+test('a function that builds one type of message keeps its line, whoever calls it', {
+  tags: 'extended',
+}, async () => {
   const code = mutant('commits without a majority');
   const replay = (await firstFailure(raftHarnessOf(8), code))?.replay as Replay;
   const lines = replay.events.flatMap(({ type, node, line = 0 }) =>
@@ -121,11 +137,17 @@ test.each<[Bug, RegExp, RegExp]>([
     /survive restarts/,
     /crashed before saving the entry/,
   ],
-])('the verdict names the crash when a server %s', async (bug, title, verdict) => {
-  expect((await explained(mutant(bug), 9, title)).split('\n').at(-2)).toMatch(verdict);
-});
+])(
+  'the verdict names the crash when a server %s',
+  { tags: 'extended' },
+  async (bug, title, verdict) => {
+    expect((await explained(mutant(bug), 9, title)).split('\n').at(-2)).toMatch(verdict);
+  },
+);
 
-test('a stale read mentions the clocks only if the program reads them', async () => {
+test('a stale read mentions the clocks only if the program reads them', {
+  tags: 'extended',
+}, async () => {
   const lease = edited(
     raftSolutionOf(11),
     ['this.serveReads();', 'this.leaseEndsMs = Date.now() + 100; this.serveReads();'],
@@ -151,15 +173,21 @@ test.each<[string, Edit, RegExp]>([
   ['has a fixed timeout', ['ELECTION_MS_MAX = 400', 'ELECTION_MS_MAX = 200'], /must be random/],
   ['counts no votes', ['this.votes.add(from);', ''], /a majority, voted.*share no variables/],
   ['sends no votes', ['this.node.send(from,', 'void (from,'], /too few.*share no variables/],
-])('the advice fits an election that fails because the code %s', async (_, edit, advice) => {
-  const failed = await firstFailure(
-    raftHarnessOf(6, { seeds: 1 }),
-    edited(raftSolutionOf(6), edit),
-  );
-  expect(failed?.message).toMatch(advice);
-});
+])(
+  'the advice fits an election that fails because the code %s',
+  { tags: 'extended' },
+  async (_, edit, advice) => {
+    const failed = await firstFailure(
+      raftHarnessOf(6, { seeds: 1 }),
+      edited(raftSolutionOf(6), edit),
+    );
+    expect(failed?.message).toMatch(advice);
+  },
+);
 
-test('a flood marks the line that answers each response with a request', async () => {
+test('a flood marks the line that answers each response with a request', {
+  tags: 'extended',
+}, async () => {
   const code = edited(raftSolutionOf(11), [
     'this.serveReads();',
     'this.sendAppendEntries(from); this.serveReads();',

@@ -104,7 +104,9 @@ describe('a live run', () => {
     expect(run.nowMs).toBeLessThan(2_000);
   });
 
-  test('has a short replay if it fails after a long healthy period', async () => {
+  test('has a short replay if it fails after a long healthy period', {
+    tags: 'extended',
+  }, async () => {
     const program = (await programOf(raftSolutionOf(8), 'start')) as Program;
     const run = new LiveRun(program, 3);
     run.advanceTo(25_000);

@@ -24,6 +24,7 @@ const OPENING_FAILURES: readonly (readonly [Property, RegExp])[] = [
 
 test.each(raftSteps)(
   'the first case of step $number rejects the previous solution',
+  { tags: 'extended' },
   async (step) => {
     const [property, message] = OPENING_FAILURES[step.number - 1] ?? [];
     const harness = raftHarnessOf(step.number);
@@ -33,7 +34,11 @@ test.each(raftSteps)(
   },
 );
 
-test.each(raftSteps)('solution $number passes a few seeds of every case', async ({ number }) => {
-  const harness = raftHarnessOf(number, { seeds: 3 });
-  expect(await firstFailure(harness, raftSolutionOf(number))).toBeUndefined();
-});
+test.each(raftSteps)(
+  'solution $number passes a few seeds of every case',
+  { tags: 'extended' },
+  async ({ number }) => {
+    const harness = raftHarnessOf(number, { seeds: 3 });
+    expect(await firstFailure(harness, raftSolutionOf(number))).toBeUndefined();
+  },
+);

@@ -38,7 +38,9 @@ function meanOf(count: number): number {
   return compared.reduce((sum, each) => sum + each, 0) / keys.length;
 }
 
-test('a hundred times as many keys cost a few times as many comparisons', () => {
+test('a hundred times as many keys cost a few times as many comparisons', {
+  tags: 'extended',
+}, () => {
   expect(meanOf(20_000)).toBeLessThan(5 * meanOf(200));
   expect(meanOf(20_000)).toBeLessThan(100);
 });

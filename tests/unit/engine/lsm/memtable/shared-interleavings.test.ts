@@ -124,7 +124,7 @@ test('a tall node and a short node between existing nodes', () => {
   expect(seen).toEqual({ schedules: 2934, retried: 2555 });
 });
 
-test('three inserts at the same position', () => {
+test('three inserts at the same position', { tags: 'extended' }, () => {
   const seen = explore(
     1,
     [],

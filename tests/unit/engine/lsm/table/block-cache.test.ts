@@ -219,7 +219,9 @@ const actions = fc.array(
 const namesOf = (queue: readonly CachedBlock[]) =>
   queue.map(({ table, block }) => `${table} ${block}`);
 
-test('matches the model in contents and events, and stays within its capacity', () => {
+test('matches the model in contents and events, and stays within its capacity', {
+  tags: 'extended',
+}, () => {
   const sizeOf = (block: number) => SIZES[block % SIZES.length] as number;
   const costs = new Map(SIZES.map((size) => [size, costOf(size)]));
   const cost = (name: string) => costs.get(sizeOf(Number(name.slice(2)))) as number;

@@ -37,6 +37,7 @@ function keysOf(random: Random, prefixBytes: number, count: number): Uint8Array[
 
 test.each([0, 3, 14, 63, 64, 90])(
   'lookups succeed for keys with a shared prefix of %i bytes',
+  { tags: 'extended' },
   (prefix) => {
     const random = new Random(prefix + 1);
     for (let round = 0; round < 20; round++) {

@@ -125,7 +125,7 @@ test('the test table is intact and has several blocks', () => {
   expect(openBytes(whole).index.count).toBeGreaterThan(3);
 });
 
-test('flipping any byte never gives a wrong result', () => {
+test('flipping any byte never gives a wrong result', { tags: 'extended' }, () => {
   for (let at = 0; at < whole.length; at++) {
     for (const mask of [0x01, 0x80, 0xff]) {
       expect(readAll(flipped(whole, at, mask)), `byte ${at} ^ ${mask}`).toBeGreaterThan(0);
@@ -299,7 +299,9 @@ describe('corruption with a valid checksum', () => {
     expect(describeTable(bytes).children?.[1]?.children?.[0]?.kind).toBe('corrupt');
   });
 
-  test('never causes an out-of-bounds read, an infinite loop or an untyped exception', () => {
+  test('never causes an out-of-bounds read, an infinite loop or an untyped exception', {
+    tags: 'extended',
+  }, () => {
     const random = new Random(5);
     const blocks = (describeTable(whole).children ?? []).length - 1;
     for (let index = 1; index < blocks; index++) {

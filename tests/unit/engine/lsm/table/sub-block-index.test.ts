@@ -56,38 +56,42 @@ function outlined(options = {}) {
 
 const SEEDS = Array.from({ length: sampleSize(3, 6) }, (_, i) => i + 1);
 
-test.each(SEEDS)('lookups by section agree with the entries, seed %i', (seed) => {
-  const random = new Random(seed);
-  // Zeros look like the end of a key in a head, and long stems make heads alike.
-  const stems = [[], [0], [1, 0, 0, 0, 0, 0], [255, 255], Array(70).fill(7)];
-  const letters = [0, 1, 255, 128, 2].slice(0, 3 + (seed % 3));
-  const draw = () =>
-    Uint8Array.from([
-      ...random.pick(stems),
-      ...Array.from({ length: random.below(12) }, () => random.pick(letters)),
-    ]);
-  const stored = new Map(Array.from({ length: KEYS }, draw).map((key) => [hex(key), key]));
-  const versions = new Map(
-    [...stored.keys()].map((name) => [name, random.below(200) === 0 ? 60 : 1 + random.below(2)]),
-  );
-  const versionsOf = (key: Uint8Array) => versions.get(hex(key)) ?? 0;
-  const sorted = [...stored.values()].sort((a, b) => compareBytes(a, b));
-  // With such a filter most keys that are missing are looked for.
-  const { get, disk, cache } = tableOf(sorted, { bloomBitsPerKey: 1 }, versionsOf);
-  const answers = Array.from({ length: 20_000 }, (_, i) => {
-    const key = i % 2 === 0 ? random.pick(sorted) : draw();
-    const upTo = random.pick([0, 1, 2, 30, SEQUENCE_MAX]);
-    return { key, sequence: Math.min(upTo, versionsOf(key)), value: get(key, upTo) };
-  });
-  // Compared at the end: a value has to outlive the reads after it.
-  const wrong = answers.filter(
-    ({ key, sequence, value }) =>
-      (value && hex(value)) !== (sequence === 0 ? undefined : hex(valueFor(key, sequence))),
-  );
-  expect(wrong.slice(0, 1)).toEqual([]);
-  expect(disk.reads.filter((size) => size < SECTION_BYTES_MAX).length).toBeGreaterThan(2000);
-  expect(cache.stats.bytes).toBeLessThanOrEqual(CACHE_BYTES);
-});
+test.each(SEEDS)(
+  'lookups by section agree with the entries, seed %i',
+  { tags: 'extended' },
+  (seed) => {
+    const random = new Random(seed);
+    // Zeros look like the end of a key in a head, and long stems make heads alike.
+    const stems = [[], [0], [1, 0, 0, 0, 0, 0], [255, 255], Array(70).fill(7)];
+    const letters = [0, 1, 255, 128, 2].slice(0, 3 + (seed % 3));
+    const draw = () =>
+      Uint8Array.from([
+        ...random.pick(stems),
+        ...Array.from({ length: random.below(12) }, () => random.pick(letters)),
+      ]);
+    const stored = new Map(Array.from({ length: KEYS }, draw).map((key) => [hex(key), key]));
+    const versions = new Map(
+      [...stored.keys()].map((name) => [name, random.below(200) === 0 ? 60 : 1 + random.below(2)]),
+    );
+    const versionsOf = (key: Uint8Array) => versions.get(hex(key)) ?? 0;
+    const sorted = [...stored.values()].sort((a, b) => compareBytes(a, b));
+    // With such a filter most keys that are missing are looked for.
+    const { get, disk, cache } = tableOf(sorted, { bloomBitsPerKey: 1 }, versionsOf);
+    const answers = Array.from({ length: 20_000 }, (_, i) => {
+      const key = i % 2 === 0 ? random.pick(sorted) : draw();
+      const upTo = random.pick([0, 1, 2, 30, SEQUENCE_MAX]);
+      return { key, sequence: Math.min(upTo, versionsOf(key)), value: get(key, upTo) };
+    });
+    // Compared at the end: a value has to outlive the reads after it.
+    const wrong = answers.filter(
+      ({ key, sequence, value }) =>
+        (value && hex(value)) !== (sequence === 0 ? undefined : hex(valueFor(key, sequence))),
+    );
+    expect(wrong.slice(0, 1)).toEqual([]);
+    expect(disk.reads.filter((size) => size < SECTION_BYTES_MAX).length).toBeGreaterThan(2000);
+    expect(cache.stats.bytes).toBeLessThanOrEqual(CACHE_BYTES);
+  },
+);
 
 test('a block that was read once is then read by section, without evicting anything', () => {
   const { get, disk, cache } = outlined();

@@ -108,7 +108,9 @@ function goOn(disk: FaultyFiles, commits: number, model: Model): void {
 }
 
 for (const durability of ['at-once', 'manual'] as const) {
-  test(`every crash point recovers a complete commit and all durable data, syncs ${durability}`, () => {
+  test(`every crash point recovers a complete commit and all durable data, syncs ${durability}`, {
+    tags: 'extended',
+  }, () => {
     let points = 0;
     for (let seed = 1; points < POINTS; seed++) {
       const whole = diskOf(seed, durability);

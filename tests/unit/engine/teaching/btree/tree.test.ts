@@ -48,7 +48,7 @@ function filled(count: number, options: Partial<BTreeOptions> = {}, perWrite = 8
 }
 
 describe('results', () => {
-  test('agree with a map after random operations and after reopening', () => {
+  test('agree with a map after random operations and after reopening', { tags: 'extended' }, () => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const random = new Random(seed);
       const files = new MemoryFiles();

@@ -97,24 +97,29 @@ class Cluster {
 }
 
 describe.each(Object.entries(MACHINES))('on a %s', (_name, machine) => {
-  test.each([1, 2, 3, 4])('a leader’s disk is full for three seconds, seed %i', (seed) => {
-    const cluster = new Cluster(seed, machine);
-    expect(cluster.run(1500)).toBeGreaterThan(10);
-    const full = cluster.leader;
-    cluster.fill(full);
-    expect(cluster.run(3000)).toBeGreaterThan(20);
-    expect(cluster.leader).not.toBe(full);
-    expect(new Set(cluster.refusals)).toEqual(new Set([full]));
-    const refusals = cluster.refusals.length;
-    expect(refusals, 'it does not try all the time').toBeLessThan(8);
-    cluster.empty(full);
-    expect(cluster.run(3000)).toBeGreaterThan(20);
-    expect(cluster.refusals.length).toBe(refusals);
-    cluster.expectValid();
-  });
+  test.each([1, 2, 3, 4])(
+    'a leader’s disk is full for three seconds, seed %i',
+    { tags: 'extended' },
+    (seed) => {
+      const cluster = new Cluster(seed, machine);
+      expect(cluster.run(1500)).toBeGreaterThan(10);
+      const full = cluster.leader;
+      cluster.fill(full);
+      expect(cluster.run(3000)).toBeGreaterThan(20);
+      expect(cluster.leader).not.toBe(full);
+      expect(new Set(cluster.refusals)).toEqual(new Set([full]));
+      const refusals = cluster.refusals.length;
+      expect(refusals, 'it does not try all the time').toBeLessThan(8);
+      cluster.empty(full);
+      expect(cluster.run(3000)).toBeGreaterThan(20);
+      expect(cluster.refusals.length).toBe(refusals);
+      cluster.expectValid();
+    },
+  );
 
   test.each([5, 6])(
     'when all disks are full, no request completes until space is available, seed %i',
+    { tags: 'extended' },
     (seed) => {
       const cluster = new Cluster(seed, machine);
       cluster.run(1500);
@@ -127,7 +132,7 @@ describe.each(Object.entries(MACHINES))('on a %s', (_name, machine) => {
     },
   );
 
-  test('a disk fills up repeatedly', () => {
+  test('a disk fills up repeatedly', { tags: 'extended' }, () => {
     const cluster = new Cluster(7, machine);
     for (let round = 0; round < 8; round++) {
       const node = SERVERS[round % 3] as number;

@@ -102,6 +102,7 @@ function flush(machine: StateMachine, files: FaultyFiles): void {
 // disk shows an older generation's. The superblock that names the manifest was written.
 test.each([0, 1, 2, 3, 4])(
   'stale files of an older generation are ignored, %i restarts',
+  { tags: 'extended' },
   (restarts) => {
     const parts = snapshotAt(100);
     for (let syncs = 0; syncs < 12; syncs++) {

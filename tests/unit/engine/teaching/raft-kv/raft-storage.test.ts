@@ -111,7 +111,9 @@ function live(files: FaultyFiles, random: Random, steps: number, before: string,
 const NOTHING = stateOf(new RaftImage());
 
 for (const durability of ['at-once', 'manual'] as const) {
-  test(`a prefix with all persisted requests survives any power failure (${durability})`, () => {
+  test(`a prefix with all persisted requests survives any power failure (${durability})`, {
+    tags: 'extended',
+  }, () => {
     fc.assert(
       fc.property(fc.nat(), (seed) => {
         const random = new Random(seed);

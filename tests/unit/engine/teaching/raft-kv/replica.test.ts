@@ -208,7 +208,7 @@ for (const [name, machine] of Object.entries(MACHINES))
       expect(generations.size).toBe(machine.keepsFiles ? 1 : 0);
     });
 
-    test('the cluster survives repeated crashes during any disk call', () => {
+    test('the cluster survives repeated crashes during any disk call', { tags: 'extended' }, () => {
       for (let seed = 1; seed <= 6; seed++) {
         const cluster = new Cluster({ machine, seed, calls: 150, clients: 2, snapshotEntries: 8 });
         for (let round = 0; round < 12; round++) {
