@@ -72,7 +72,7 @@ export class SiteServer {
   private respond({ url = '/', headers }: IncomingMessage, response: ServerResponse): void {
     const { pathname, search } = new URL(url, this.home);
     const found = this.fileAt(pathname);
-    if (!found && this.fileAt(`${pathname}/`)) {
+    if (!pathname.endsWith('/') && this.fileAt(`${pathname}/`)) {
       response.writeHead(301, { Location: `${pathname}/${search}` }).end();
       return;
     }

@@ -6,7 +6,14 @@
 import { readFileSync } from 'node:fs';
 import seconds from '../tests/long-seconds.json' with { type: 'json' };
 
+/** The number of slices that a commit can choose from. */
 export const SLICES = 12;
+/** One more slice has the longest repetitions of other tests, which `.ci/run` leaves out. */
+export const EXTRA_SLICE = SLICES + 1;
+const EXTRA_FILES = [
+  'tests/cluster/procedures-on-log-servers.long.test.ts',
+  'tests/conformance/level.long.browser.test.ts',
+];
 /** The assumed duration of a file that tests/long-seconds.json does not list. */
 const USUAL_SECONDS = 6;
 
@@ -19,7 +26,8 @@ export function sliceOfCommit(hash: string): number {
 
 /** Returns the cases that belong to the slice. */
 export function inSlice<T>(cases: readonly T[], slice = selected()): T[] {
-  return cases.filter((_, index) => slice === undefined || (index % SLICES) + 1 === slice);
+  if (slice === undefined || slice === EXTRA_SLICE) return [...cases];
+  return cases.filter((_, index) => (index % SLICES) + 1 === slice);
 }
 
 /** Assigns each file, longest first, to the slice that is shortest so far, and returns one slice. */
@@ -32,7 +40,9 @@ export function filesInSlice(paths: readonly string[], slice = selected()): stri
     .sort()
     .sort((a, b) => secondsOf(b) - secondsOf(a));
   return longestFirst.filter((path) => {
-    if (slice === undefined || readFileSync(path, 'utf8').includes('inSlice(')) return true;
+    if (slice === undefined) return true;
+    if (EXTRA_FILES.includes(path)) return slice === EXTRA_SLICE;
+    if (readFileSync(path, 'utf8').includes('inSlice(')) return slice !== EXTRA_SLICE;
     const shortest = totals.indexOf(Math.min(...totals));
     totals[shortest]! += secondsOf(path);
     return shortest + 1 === slice;

@@ -16,7 +16,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { SLICES, sliceOfCommit } from './slices.ts';
+import { EXTRA_SLICE, SLICES, sliceOfCommit } from './slices.ts';
 import {
   count,
   playwrightOutcomes,
@@ -53,8 +53,8 @@ function chooseSlice() {
   const given = args.find((arg) => arg.startsWith('--slice='))?.slice('--slice='.length);
   if (given !== undefined) {
     const number = Number(given);
-    if (Number.isInteger(number) && number >= 1 && number <= SLICES) return number;
-    failUsage(`There is no slice "${given}". Use a number from 1 to ${SLICES}.`);
+    if (Number.isInteger(number) && number >= 1 && number <= EXTRA_SLICE) return number;
+    failUsage(`There is no slice "${given}". Use a number from 1 to ${EXTRA_SLICE}.`);
   }
   if (!args.includes('--ci')) return undefined;
   // A copy without git runs the first slice.
@@ -155,6 +155,7 @@ const STAGES = {
     },
   ],
   'e2e-long': [playwright('e2e-long', ['long', 'long-phone'])],
+  'e2e-mouse': [playwright('e2e-mouse', ['mouse'])],
   'e2e-root': [playwright('e2e-root', ['root'])],
 };
 
@@ -166,6 +167,7 @@ const PREREQUISITES = {
   'e2e-extended': ['setup-extended', 'build'],
   'unit-long': ['setup-long'],
   'e2e-long': ['setup-long', 'build'],
+  'e2e-mouse': ['build'],
   'e2e-root': ['build', 'build-root'],
 };
 
@@ -208,7 +210,7 @@ async function runStage(stage) {
   const command = `npm test -- ${words.join(' ')}`;
   for (const step of STAGES[stage]) {
     const { report } = step;
-    const name = isSliced && report ? `${step.name} ${slice}/${SLICES}` : step.name;
+    const name = isSliced && report ? `${step.name} ${slice}` : step.name;
     console.log(`— ${name}`);
     if (report) rmSync(report.file, { force: true });
     const startedMs = performance.now();
@@ -247,7 +249,8 @@ async function runLongStages(...builds) {
   await runStages('setup-long');
   const root = slice === undefined || slice === SLICES ? ['build-root', 'e2e-root'] : [];
   await Promise.all([runStages(...builds, ...root), runStages('unit-long')]);
-  await runStages('e2e-long');
+  if (slice !== EXTRA_SLICE) await runStages('e2e-long');
+  if (slice === undefined || slice === EXTRA_SLICE) await runStages('e2e-mouse');
 }
 
 /** @type {Record<string, (() => Promise<void>)[]>} */

@@ -36,8 +36,9 @@ jobs:
           - --long-only --slice=10
           - --long-only --slice=11
           - --long-only --slice=12
+          - --long-only --slice=13
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:

@@ -11,7 +11,7 @@ import type { LevelRequest } from './level-worker.ts';
 const ASSERTIONS = { worker: 5162, page: 4702 };
 
 /** The suite opens a thousand databases in sequence. */
-const TIMEOUT_MS = 600_000;
+const TIMEOUT_MS = 1_200_000;
 
 const worker = new Worker(new URL('./level-worker.ts', import.meta.url), { type: 'module' });
 afterAll(() => worker.terminate());

@@ -36,14 +36,13 @@ test('Firefox: the home page loads without an error', async ({ baseURL }) => {
   expect(errors).toEqual([]);
 });
 
-test('Firefox: the link of every challenge replays its loss', { tag: '@long' }, async ({
-  baseURL,
-}) => {
-  for (const { path, hash } of challengeLinks()) {
-    await page.goto(`${baseURL}${path}`);
-    expect(await page.evaluate(hashOfWin), path).toBe(hash);
-  }
-});
+for (const title of inSlice(['Firefox: the link of every challenge replays its loss']))
+  test(title, { tag: '@long' }, async ({ baseURL }) => {
+    for (const { path, hash } of challengeLinks()) {
+      await page.goto(`${baseURL}${path}`);
+      expect(await page.evaluate(hashOfWin), path).toBe(hash);
+    }
+  });
 
 test.describe('every page', { tag: '@long' }, () => {
   for (const { path, name } of inSlice(builtPages().filter(({ hasFigures }) => hasFigures))) {

@@ -18,14 +18,13 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => browser?.close());
 
-test('WebKit: the link of every challenge replays its loss', { tag: '@long' }, async ({
-  baseURL,
-}) => {
-  for (const { path, hash } of challengeLinks()) {
-    await browser.goto(`${baseURL}${path}`);
-    expect(await browser.evaluate(hashOfWin), path).toBe(hash);
-  }
-});
+for (const title of inSlice(['WebKit: the link of every challenge replays its loss']))
+  test(title, { tag: '@long' }, async ({ baseURL }) => {
+    for (const { path, hash } of challengeLinks()) {
+      await browser.goto(`${baseURL}${path}`);
+      expect(await browser.evaluate(hashOfWin), path).toBe(hash);
+    }
+  });
 
 test.describe('every page', { tag: '@long' }, () => {
   for (const { path, name } of inSlice(builtPages().filter(({ hasFigures }) => hasFigures))) {
