@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer, connect as dial, type Socket } from 'node:net';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { COMMIT_BYTES_MAX } from '../../engine/distributed/records.ts';
 import { connect, memoryFiles, nodeFiles, open } from '../../package/node.ts';
 import { applyCommitPath } from '../commit-path.ts';
@@ -12,6 +12,28 @@ const BYTES_PER_MS = 1_250;
 const LATENCY_MS = 50;
 const VALUE = 'x'.repeat(50_000);
 const SETTLED = { timeout: 120_000, interval: 500 };
+/** One heartbeat interval. */
+const STALL_MS_MAX = 100;
+
+/**
+ * Stops the monotonic clock while the event loop is stalled, until the end of the test. The servers,
+ * clients and links share one thread, so no heartbeat travels while any of them processes a large
+ * commit, which can take longer than an election timeout on a busy machine. The time that a message
+ * waits for a link still counts, because the event loop runs meanwhile.
+ */
+function excludeStallsFromClock(): void {
+  const realNow = performance.now.bind(performance);
+  let sample = { realMs: realNow(), clockMs: realNow() };
+  const now = (): number => sample.clockMs + Math.min(realNow() - sample.realMs, STALL_MS_MAX);
+  const timer = setInterval(() => {
+    sample = { clockMs: now(), realMs: realNow() };
+  }, STALL_MS_MAX / 4);
+  const clock = vi.spyOn(performance, 'now').mockImplementation(now);
+  onTestFinished(() => {
+    clearInterval(timer);
+    clock.mockRestore();
+  });
+}
 
 /** Proxies with unlimited buffers, so that only the sender can keep their queues short. */
 class SlowLinks {
@@ -46,6 +68,7 @@ class SlowLinks {
 }
 
 async function slowCluster(timeoutMs?: number) {
+  excludeStallsFromClock();
   const servers = await Servers.create();
   const links = new SlowLinks();
   const ports = servers.ports.slice(0, 3);
