@@ -59,5 +59,5 @@ jobs:
           cache: npm
       - name: Build the package without the pinned Node
         run: npm install --no-save
-      - run: npm run setup
+      - run: npm run setup -- --browser
       - run: npx vitest run tests/platform tests/package/install

@@ -2,10 +2,20 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { chromium } from 'playwright';
 import { expect, onTestFinished, test } from 'vitest';
+import { testLaunchOptions } from '../../scripts/browsers.mjs';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 
 const TIMEOUT_MS = 900_000;
@@ -54,6 +64,31 @@ async function npmStart(cwd: string, port: number): Promise<void> {
   expect(child.exitCode, output).toBe(null);
 }
 
+/** Checks that a figure's worker runs, and that an edit to the engine reaches server and browser. */
+async function expectLiveEngine(clone: string, home: string): Promise<void> {
+  const browser = await chromium.launch(await testLaunchOptions());
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  page.setDefaultTimeout(TIMEOUT_MS / 5);
+  await page.goto(`${home}contribute/exercises/`);
+  const exercise = page.locator('[data-exercise="exercises/encode-varint"]');
+  await exercise.getByRole('button', { name: 'Run', exact: true }).click();
+  await exercise.locator('.cases').waitFor();
+
+  const path = join(clone, 'engine/base/errors.ts');
+  writeFileSync(
+    path,
+    readFileSync(path, 'utf8').replace('FERRIS_LOCKED:', "FERRIS_EDITED: '', $&"),
+  );
+  const textOf = async (path: string) => (await fetch(home + path)).text();
+  await expect.poll(() => textOf('reference/errors/')).toContain('FERRIS_EDITED');
+  expect(await textOf('ferrisdb.js')).toContain('FERRIS_EDITED');
+  const inBrowser = `import('/src/kit/engine.ts').then(({ ERROR_CODES }) => Object.keys(ERROR_CODES))`;
+  const second = await browser.newPage();
+  await second.goto(home);
+  expect(await second.evaluate(inBrowser)).toContain('FERRIS_EDITED');
+}
+
 test.skipIf(!existsSync('.git'))(
   'npm start serves the site from a fresh clone, and leaves the lock file unchanged',
   { timeout: TIMEOUT_MS },
@@ -72,6 +107,7 @@ test.skipIf(!existsSync('.git'))(
       expect(response.status, path).toBe(200);
       expect(await response.text(), path).toContain(content);
     }
+    await expectLiveEngine(clone, `http://localhost:${port}/ferrisdb/`);
     const lockIn = (directory: string) =>
       readFileSync(join(directory, 'package-lock.json'), 'utf8');
     expect(lockIn(clone)).toBe(lockIn('.'));

@@ -19,6 +19,8 @@ const root = normalizePath(fileURLToPath(new URL('../../..', import.meta.url)));
 const ENGINE = `${root}engine/`;
 const OUTPUT = `${root}node_modules/.cache/engine/`;
 const WORKER = `${ENGINE}api/worker.ts`;
+/** The engine's modules, and the virtual modules that other plugins derive from them. */
+const FROM_ENGINE = /\/engine\/.+\.ts|virtual:(engine-|database-|.*workshop-judge)/;
 /** The site also imports the benchmarks' workloads. */
 const IMPORTERS = ['src/**/*.{ts,svelte,astro}', 'bench/*.ts'];
 
@@ -54,8 +56,12 @@ export function bundledEngine() {
         type !== 'delete' && file.startsWith(`${root}src/`) && engineImportsOf(file).length > 0;
       if (!isImporter && !file.startsWith(ENGINE)) return undefined;
       bundle = undefined;
-      const loaded = [...this.environment.moduleGraph.idToModuleMap.values()];
-      return [...modules, ...loaded.filter(({ id }) => /\/engine\/|virtual:/.test(id))];
+      const { moduleGraph } = this.environment;
+      const stale = [...moduleGraph.idToModuleMap.values()].filter(({ id }) =>
+        FROM_ENGINE.test(id),
+      );
+      for (const module of stale) moduleGraph.invalidateModule(module);
+      return [...modules, ...stale];
     },
   };
 }
