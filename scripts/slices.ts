@@ -8,11 +8,12 @@ import seconds from '../tests/long-seconds.json' with { type: 'json' };
 
 /** The number of slices that a commit can choose from. */
 export const SLICES = 12;
-/** One more slice has the longest repetitions of other tests, which `.ci/run` leaves out. */
+/** One more slice has the longest files, which repeat or measure other tests. `.ci/run` omits it. */
 export const EXTRA_SLICE = SLICES + 1;
 const EXTRA_FILES = [
   'tests/cluster/procedures-on-log-servers.long.test.ts',
   'tests/conformance/level.long.browser.test.ts',
+  'tests/sim/mutants.long.test.ts',
 ];
 /** The assumed duration of a file that tests/long-seconds.json does not list. */
 const USUAL_SECONDS = 6;

@@ -116,16 +116,18 @@ const STAGES = {
       run: 'svelte-check --tsconfig ./tsconfig.json --tsgo --fail-on-warnings --output human',
     },
     {
-      name: 'example types',
-      run: 'svelte-check --workspace examples/todo --tsconfig ../../tests/examples/tsconfig.todo.json --fail-on-warnings',
-    },
-    {
       name: 'astro check',
       run: 'astro check --noSync --tsconfig tsconfig.astro.json --minimumFailingSeverity warning',
     },
     {
       name: 'package types',
       run: 'node node_modules/@typescript/native/bin/tsc -p tsconfig.package.json --noEmit',
+    },
+  ],
+  'example-types': [
+    {
+      name: 'example types',
+      run: 'svelte-check --workspace examples/todo --tsconfig ../../tests/examples/tsconfig.todo.json --fail-on-warnings',
     },
   ],
   lint: [
@@ -230,35 +232,46 @@ async function runStages(...stages) {
   for (const stage of stages) await runStage(stage);
 }
 
-// A build uses about one core, so builds run alongside Vitest.
+// Each part runs two sequences of stages at once, so that no core is idle while a test waits. Only
+// one sequence can use Playwright, whose servers have fixed ports.
 
 async function runDefaultSuite() {
-  await Promise.all([runStages('build', 'types'), runStages('node', 'browser')]);
-  await Promise.all([runStages('lint'), runStages('e2e')]);
+  const built = runStages('build');
+  await Promise.all([
+    built.then(() => runStages('types', 'lint')),
+    Promise.all([built, runStages('node', 'browser')]).then(() => runStages('e2e')),
+  ]);
+}
+
+/** Returns the long stages that use the built site and belong to the slice. */
+function longSiteStages() {
+  const root = ['build-root', 'e2e-root'];
+  if (slice === undefined) return ['e2e-long', 'e2e-mouse', ...root];
+  if (slice === EXTRA_SLICE) return ['e2e-mouse'];
+  return slice === SLICES ? ['e2e-long', ...root] : ['e2e-long'];
 }
 
 /** @param {string[]} builds the build stages that have not run yet */
-async function runExtendedStages(...builds) {
-  await runStages('setup-extended');
-  await Promise.all([runStages(...builds), runStages('unit-tagged', 'unit-extended')]);
-  await runStages('e2e-extended');
+async function runExtendedSuite(...builds) {
+  await runStages('setup-extended', 'setup-long');
+  await Promise.all([runStages(...builds, 'example-types'), runStages('unit-extended')]);
+  await Promise.all([
+    runStages('e2e-extended', ...longSiteStages()),
+    runStages('unit-tagged', 'unit-long'),
+  ]);
 }
 
-/** @param {string[]} builds the build stages that have not run yet */
-async function runLongStages(...builds) {
+async function runLongStages() {
   await runStages('setup-long');
-  const root = slice === undefined || slice === SLICES ? ['build-root', 'e2e-root'] : [];
-  await Promise.all([runStages(...builds, ...root), runStages('unit-long')]);
-  if (slice !== EXTRA_SLICE) await runStages('e2e-long');
-  if (slice === undefined || slice === EXTRA_SLICE) await runStages('e2e-mouse');
+  await Promise.all([runStages('build', ...longSiteStages()), runStages('unit-long')]);
 }
 
 /** @type {Record<string, (() => Promise<void>)[]>} */
 const PLANS = {
-  '--ci': [runDefaultSuite, runExtendedStages, runLongStages],
-  '--long-only': [() => runLongStages('build')],
-  '--extended': [runDefaultSuite, runExtendedStages, runLongStages],
-  '--extended-only': [() => runExtendedStages('build'), runLongStages],
+  '--ci': [runDefaultSuite, runExtendedSuite],
+  '--long-only': [runLongStages],
+  '--extended': [runDefaultSuite, runExtendedSuite],
+  '--extended-only': [() => runExtendedSuite('build')],
 };
 
 const plan = args.map((arg) => PLANS[arg]).find(Array.isArray) ?? [runDefaultSuite];

@@ -22,7 +22,7 @@ jobs:
       max-parallel: 8 # leaves runners for the site workflow
       matrix:
         stages:
-          - setup-extended unit-tagged unit-extended
+          - setup-extended sync example-types unit-tagged unit-extended
           - setup-extended build e2e-extended
           - --long-only --slice=1
           - --long-only --slice=2
@@ -38,7 +38,7 @@ jobs:
           - --long-only --slice=12
           - --long-only --slice=13
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
         with:

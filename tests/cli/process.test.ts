@@ -65,7 +65,7 @@ describe.skipIf(process.platform === 'win32')('POSIX', () => {
     },
   );
 
-  test('an import that runs out of space writes nothing', async () => {
+  test('an import that runs out of space writes nothing', { tags: 'extended' }, async () => {
     const data = await databaseWith([['0', 'old']]);
     const command = [
       process.execPath,
@@ -80,7 +80,9 @@ describe.skipIf(process.platform === 'win32')('POSIX', () => {
     expect(String(child.stderr)).toContain('nothing was written');
   });
 
-  test('an import that is waiting for input can be interrupted and leaves no files', async () => {
+  test('an import that is waiting for input can be interrupted and leaves no files', {
+    tags: 'extended',
+  }, async () => {
     const directory = scratch();
     const child = spawn(
       process.execPath,

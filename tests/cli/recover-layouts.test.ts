@@ -78,7 +78,9 @@ function splitCluster(coordinator: Partial<typeof COMPACTING> = COMPACTING): Tes
   return cluster;
 }
 
-test('ranges are combined from several servers, and those without a survivor are reported', async () => {
+test('ranges are combined from several servers, and those without a survivor are reported', {
+  tags: 'extended',
+}, async () => {
   const cluster = splitCluster();
   expect(await recover(cluster, [1, 11, 15])).toMatchObject({
     status: 0,
@@ -134,7 +136,9 @@ test("a deposed leader's uncommitted writes are dropped if anything newer surviv
     expect((await recover(cluster, [deposed, witness])).data).toEqual({ a: 'committed', c: 'new' });
 });
 
-test('a recovery in the middle of transfers contains whole transactions', async () => {
+test('a recovery in the middle of transfers contains whole transactions', {
+  tags: 'extended',
+}, async () => {
   const cluster = splitCluster();
   cluster.call({ admin: 'split', at: 'account/0002' });
   cluster.call({ admin: 'move', key: 'account/0002', from: 11, to: 15 });

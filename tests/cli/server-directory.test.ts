@@ -38,7 +38,7 @@ test('a server directory and its Raft log are not databases', async () => {
   expect(fingerprintOf(server)).toEqual(before);
 });
 
-test("a server's store can be read but not modified", async () => {
+test("a server's store can be read but not modified", { tags: 'extended' }, async () => {
   const [server = ''] = releasedCluster().directories;
   const storage = join(server, 'storage');
   const link = join(scratch(), 'link');

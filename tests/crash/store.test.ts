@@ -31,19 +31,18 @@ type Durability = NonNullable<FaultyOptions['durability']>;
 const TIMEOUT_MS = 600_000;
 
 for (const durability of ['at-once', 'manual'] as const) {
-  test(
-    `every crash point of random runs recovers a prefix with everything durable, syncs ${durability}`,
-    () => {
-      let points = 0;
-      const seeds = ONLY_SEED === undefined ? countFrom(1) : [Number(ONLY_SEED)];
-      for (const seed of seeds) {
-        points += crashEverywhere(seed, durability);
-        if (points >= POINTS / 2) break;
-      }
-      expect(points).toBeGreaterThanOrEqual(ONLY_SEED === undefined ? POINTS / 2 : 1);
-    },
-    TIMEOUT_MS,
-  );
+  test(`every crash point of random runs recovers a prefix with everything durable, syncs ${durability}`, {
+    tags: 'extended',
+    timeout: TIMEOUT_MS,
+  }, () => {
+    let points = 0;
+    const seeds = ONLY_SEED === undefined ? countFrom(1) : [Number(ONLY_SEED)];
+    for (const seed of seeds) {
+      points += crashEverywhere(seed, durability);
+      if (points >= POINTS / 2) break;
+    }
+    expect(points).toBeGreaterThanOrEqual(ONLY_SEED === undefined ? POINTS / 2 : 1);
+  });
 }
 
 function* countFrom(first: number): Generator<number> {

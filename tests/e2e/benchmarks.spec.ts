@@ -52,7 +52,9 @@ test('nothing on the page is wider than the screen', { tag: '@phone' }, async ({
   expect(await overflowPx(page)).toBe(0);
 });
 
-test('the button runs a small benchmark, by keyboard alone, and cleans up', async ({ page }) => {
+test('the button runs a small benchmark, by keyboard alone, and cleans up', {
+  tag: '@long',
+}, async ({ page }) => {
   const trouble = watchForTrouble(page);
   const run = await open(page);
   await run.getByRole('button', { name: 'Run it here' }).focus();

@@ -38,9 +38,9 @@ const use = <T>(page: Page, act: (ferrisdb: Shell) => Promise<T>): Promise<T> =>
   page.evaluate(`(${act.toString()})(window.ferrisdb)`) as Promise<T>;
 
 for (const [kind, path] of Object.entries(KINDS)) {
-  test(`on a page of the kind ${kind}: put, get, scan, crash; nothing is loaded before`, async ({
-    page,
-  }) => {
+  test(`on a page of the kind ${kind}: put, get, scan, crash; nothing is loaded before`, {
+    tag: '@extended',
+  }, async ({ page }) => {
     const loaded: string[] = [];
     page.on('request', (request) => loaded.push(request.url()));
     await page.goto(path);
@@ -56,7 +56,7 @@ for (const [kind, path] of Object.entries(KINDS)) {
   });
 }
 
-test('works on the not-found page', async ({ page }) => {
+test('works on the not-found page', { tag: '@extended' }, async ({ page }) => {
   await page.goto('no/such/page/');
   expect(await use(page, (ferrisdb) => ferrisdb.put('crab', 'orange'))).toBe('durable');
 });
@@ -68,7 +68,9 @@ test('every console function is exposed', async ({ page }) => {
   expect(verbs.toSorted()).toEqual([...own.filter((n) => n !== 'constructor'), 'load'].toSorted());
 });
 
-test('a cluster can be run, crashed and read, and reports its status', async ({ page }) => {
+test('a cluster can be run, crashed and read, and reports its status', {
+  tag: '@extended',
+}, async ({ page }) => {
   await page.goto('contribute/look/');
   let seen: unknown;
   const said = await consoleOf(page, async () => {
@@ -98,9 +100,9 @@ test('a page that never uses the console loads under a kilobyte for it', async (
   expect(own.join().length).toBeLessThan(2 * INLINE_BYTES_MAX);
 });
 
-test('results that are not awaited are printed, and objects describe themselves', async ({
-  page,
-}) => {
+test('results that are not awaited are printed, and objects describe themselves', {
+  tag: '@extended',
+}, async ({ page }) => {
   await page.goto('contribute/look/');
   const kinds: string[] = [];
   const said = await consoleOf(page, async () => {
@@ -146,7 +148,10 @@ test('data survives a reload, and the output says where it is stored', async ({ 
   expect(found.map(([key]) => key)).toEqual(['key 49', 'key 48']);
 });
 
-test('a second tab shares the database, and takes it over', async ({ page, context }) => {
+test('a second tab shares the database, and takes it over', { tag: '@extended' }, async ({
+  page,
+  context,
+}) => {
   await page.goto('start/architecture/');
   await use(page, (ferrisdb) => ferrisdb.put('crab', 'orange'));
   const second = await context.newPage();
@@ -160,7 +165,9 @@ test('a second tab shares the database, and takes it over', async ({ page, conte
   expect(await use(second, (ferrisdb) => ferrisdb.get('crab'))).toBe('orange');
 });
 
-test('on a simulated disk an unsynced write is lost, and the crash says so', async ({ page }) => {
+test('on a simulated disk an unsynced write is lost, and the crash says so', {
+  tag: '@extended',
+}, async ({ page }) => {
   await page.goto('contribute/look/');
   const crash = () =>
     use(page, async (ferrisdb) => {

@@ -51,9 +51,9 @@ test('figure exercise: the verdict appears when the run ends, and is saved', {
   expect(trouble).toEqual([]);
 });
 
-test('figure exercise: hints open one at a time, and the solution earns no credit', async ({
-  page,
-}) => {
+test('figure exercise: hints open one at a time, and the solution earns no credit', {
+  tag: '@long',
+}, async ({ page }) => {
   await open(page);
   const exercise = figure(page);
   await expect(exercise.locator('summary')).toHaveText(['Hint 1 of 2']);

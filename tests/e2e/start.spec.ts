@@ -20,7 +20,9 @@ test('the console example does what the page says', async ({ page }) => {
   expect(said.join('\n')).toContain(await sample(page, 'What you see'));
 });
 
-test('the power cut sample loses the write that was not durable', async ({ page }) => {
+test('the power cut sample loses the write that was not durable', { tag: '@extended' }, async ({
+  page,
+}) => {
   await page.goto('reference/console/');
   let values: unknown[] = [];
   const said = await consoleOf(page, async () => {
@@ -34,7 +36,9 @@ test('the power cut sample loses the write that was not durable', async ({ page 
   expect(said.join('\n')).toContain('Writes: 2. Recovered: 1. Lost: 1, the newest.');
 });
 
-test('the standalone page sample works in a separate page', async ({ page }) => {
+test('the standalone page sample works in a separate page', { tag: '@extended' }, async ({
+  page,
+}) => {
   await page.goto('start/installation/');
   const html = await sample(page, 'index.html');
   const address = new URL('../../own-page.html', page.url()).href;
@@ -74,7 +78,7 @@ test('a value survives a crash and a reload', { tag: '@phone' }, async ({ page }
   await expect(widget.locator('.held')).toContainText('blue');
 });
 
-test('a second tab uses the same database', async ({ page, context }) => {
+test('a second tab uses the same database', { tag: '@extended' }, async ({ page, context }) => {
   await page.goto(GETTING_STARTED);
   await page
     .locator('[data-try-it][data-state="ready"]')

@@ -178,8 +178,11 @@ async function expectSharedStore(release: string, context: TestContext): Promise
   }
 }
 
-test('release 752fe175 shares a store with this version, whichever opens it first', (context) =>
-  expectSharedStore('752fe175', context));
+test(
+  'release 752fe175 shares a store with this version, whichever opens it first',
+  { tags: 'extended' },
+  (context) => expectSharedStore('752fe175', context),
+);
 
 test('release 9ec5d873 shares a store with this version', { tags: 'extended' }, (context) =>
   expectSharedStore('9ec5d873', context),

@@ -35,7 +35,10 @@ test('serializable: every history is strictly serializable', { timeout: TIMEOUT_
   expect(committed).toBeGreaterThan(SEEDS * 10);
 });
 
-test('snapshot: write skew and phantoms occur, but nothing worse', { timeout: TIMEOUT_MS }, () => {
+test('snapshot: write skew and phantoms occur, but nothing worse', {
+  tags: 'extended',
+  timeout: TIMEOUT_MS,
+}, () => {
   const found = anomaliesOf('snapshot', SEEDS / 2);
   expect(found.get('write skew')).toBeGreaterThan(0);
   expect(found.get('phantom')).toBeGreaterThan(0);

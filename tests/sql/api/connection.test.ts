@@ -56,7 +56,7 @@ describe.each(BACKENDS)('on the %s backend', (backend) => {
   });
 });
 
-test('random transactions and savepoints match SQLite', async () => {
+test('random transactions and savepoints match SQLite', { tags: 'extended' }, async () => {
   const { sql } = await setUp();
   const connection = sql.connect({ transaction: { ageMsMax: 100_000 } });
   const sqlite = new DatabaseSync(':memory:');

@@ -15,7 +15,7 @@ async function fill(sql: SqlDatabase): Promise<void> {
   );
 }
 
-test('a SELECT and a stream outlast the version window', async () => {
+test('a SELECT and a stream outlast the version window', { tags: 'extended' }, async () => {
   let reads = 0;
   const cluster = new SimulatedCluster({
     seed: 1,

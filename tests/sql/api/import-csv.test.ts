@@ -66,7 +66,7 @@ test('the last row of a long source decides the type too', async () => {
   expect(await sql`SELECT count(DISTINCT id) AS n FROM t`).toEqual([{ n: 1201 }]);
 });
 
-test('a wide table and large cells fit in their batches', async () => {
+test('a wide table and large cells fit in their batches', { tags: 'extended' }, async () => {
   const sql = await emptySql();
   const wide = Array.from({ length: 1000 }, (_, index) => `${index}`);
   expect(await importCsv(sql, 'wide', new Array(8).fill(wide))).toMatchObject({ rows: 7 });

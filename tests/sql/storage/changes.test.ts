@@ -235,7 +235,7 @@ const SAMPLES = [
   "UPDATE sqlite_sequence SET seq = 1 WHERE name = 't'",
 ].map((sample) => sample.split(' '));
 
-test('a mutated change either runs or fails with a SQL error', () => {
+test('a mutated change either runs or fails with a SQL error', { tags: 'extended' }, () => {
   const random = new Random(1);
   const { sql } = new TestDatabase(HEIGHTS);
   const outcomeOf = (text: string): string => {

@@ -79,7 +79,7 @@ test('random expressions have the same values and types as in SQLite', () => {
   expect(differences(queries).slice(0, 20)).toEqual([]);
 });
 
-test('random aggregates have the same values and types as in SQLite', () => {
+test('random aggregates have the same values and types as in SQLite', { tags: 'extended' }, () => {
   const random = new Random(2);
   const queries = Array.from({ length: 1500 }, () => {
     const argument = `${random.pick(['', 'DISTINCT'])} ${randomExpression(random, 1)}`;

@@ -91,7 +91,9 @@ function mutate(sample: string[], words: string[], random: Random): string {
   return tokens.join(random.chance(1, 20) ? '' : ' ');
 }
 
-test('a mutated statement either parses or throws a SqlError with a position', () => {
+test('a mutated statement either parses or throws a SqlError with a position', {
+  tags: 'extended',
+}, () => {
   const random = new Random(1);
   const words = [...SAMPLES.flat(), ...'\' " [ /* -- \0 \ud800 1e 0x ?0 constructor'.split(' ')];
   for (const sample of SAMPLES) parseScript(sample.join(' '));
@@ -115,7 +117,7 @@ const QUERIES = [
   'SELECT json_group_array ( DISTINCT value ->> 0 ORDER BY a ) FROM t , json_each ( b ) GROUP BY a',
 ].map((sample) => sample.split(' '));
 
-test('a mutated query either runs or throws a SqlError', () => {
+test('a mutated query either runs or throws a SqlError', { tags: 'extended' }, () => {
   const connection = connect(
     `CREATE TABLE t (a INTEGER PRIMARY KEY, b); CREATE INDEX i ON t (a + 1) WHERE b;
     CREATE VIEW v AS SELECT * FROM t; INSERT INTO t VALUES (1, '[2]'), (2, NULL)`,

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { clusterTraffic, costOf, LOADS } from '../../../scripts/sim/bench-cluster.ts';
 import { databaseTraffic } from '../../../scripts/sim/bench-database.ts';
 
-test('the requested writes complete, with or without a listener', () => {
+test('the requested writes complete, with or without a listener', { tags: 'extended' }, () => {
   const load = { ...LOADS['100 writes a second'], seconds: 3 };
   for (const listener of ['silent', 'told', 'packed', 'recorded'] as const)
     expect(costOf(load, listener).writes).toBeGreaterThan(95);

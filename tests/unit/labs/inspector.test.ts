@@ -107,7 +107,7 @@ describe('a file of 64 MiB', () => {
     expectPartialRead('000001.sst', bytes);
   });
 
-  test('is not scanned needlessly if it is noise with a log header', () => {
+  test('is not scanned needlessly if it is noise with a log header', { tags: 'extended' }, () => {
     const random = new Random(1);
     const bytes = new Uint8Array(SIZE);
     for (let at = 0; at < SIZE; at += 4096) bytes[at] = random.below(256);

@@ -198,7 +198,9 @@ test('a fast cluster with the wrong total balance is not resolved', () => {
   expect(reportOf(machine).checks).toEqual({ throughput: true, latency: true, balance: false });
 });
 
-test('a share link reproduces the verdict, however playback was sliced', () => {
+test('a share link reproduces the verdict, however playback was sliced', {
+  tags: 'extended',
+}, () => {
   const { setup } = named('write-limit');
   const run = new LiveRun(setup);
   run.advanceTo(run.openTicks + 12_345);

@@ -92,7 +92,9 @@ test('zooming changes no event, disk call or byte of the run, even during faults
   expect(outcomeOf(zoomEverywhere)).toEqual(outcomeOf(() => {}));
 });
 
-test('the sandbox flushes and compacts, and each memtable holds the writes of its log', () => {
+test('the sandbox flushes and compacts, and each memtable holds the writes of its log', {
+  tags: 'extended',
+}, () => {
   const run = opened();
   expect(storeOf(run, S1).tables).not.toEqual([]);
   const levels = new Set<number>();
@@ -143,7 +145,9 @@ test('a transfer completes its steps in order, and marks the machines that take 
   expect(holdersOf(trail, run.state).map(({ node }) => node)).toEqual([1, 2, 3, ...replicas]);
 });
 
-test('the highlighted bytes are a balance that the followed transfer wrote, in every kind of file', () => {
+test('the highlighted bytes are a balance that the followed transfer wrote, in every kind of file', {
+  tags: 'extended',
+}, () => {
   const run = opened();
   const followed = newestStored(run);
   const ordered = run.transfers.find(({ id }) => id === followed.id);

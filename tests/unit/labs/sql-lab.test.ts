@@ -30,7 +30,7 @@ const PETS = 1;
 const FILES = new Map([[PETS, 'name;age\r\nRex;3\r\n"O\'Malley; Jr.";11\r\n']]);
 
 // Loading the sample is slow, so the tests extend one history in order.
-describe('one session', { timeout: 120_000, shuffle: false }, () => {
+describe('one session', { tags: 'extended' }, { timeout: 120_000, shuffle: false }, () => {
   const recording = new Recording(new LabCluster().open());
   const scenario = sqlLab(recording);
   const simulator = new Simulator(FILES);
@@ -45,9 +45,7 @@ describe('one session', { timeout: 120_000, shuffle: false }, () => {
   const follow = ({ examples }: Guide) => act(...examples.map(({ action }) => action));
   const type = (text: string, who: 'A' | 'B' = 'A') => act(runAction(text, who)).statements.at(-1);
 
-  test('an index that is built during a crash reduces 10,000 keys to 12', {
-    tags: 'extended',
-  }, () => {
+  test('an index that is built during a crash reduces 10,000 keys to 12', () => {
     const state = follow(SLOW_QUERY);
     const [, slow, build, fast] = state.statements;
     expect(slow).toMatchObject({ keysRead: 10_000, loggedBytes: 0, outcome: { rowCount: 6 } });
@@ -88,7 +86,7 @@ describe('one session', { timeout: 120_000, shuffle: false }, () => {
     ]);
   });
 
-  test('another cluster replays the same events', { tags: 'extended' }, () => {
+  test('another cluster replays the same events', () => {
     expect(new Simulator().run(actions.slice(0, 2))).toEqual(simulator.run(actions).slice(0, 2));
   });
 

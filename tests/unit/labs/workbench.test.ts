@@ -260,7 +260,9 @@ async function bench(tuning: TuningOptions = { ...START_TUNING, ...SMALL }): Pro
 const doneIn = ({ totals }: Reading) =>
   Object.values(totals).reduce((sum, { count }) => sum + count, 0);
 
-test('a workload runs with correct results and appears in the levels and charts', async () => {
+test('a workload runs with correct results and appears in the levels and charts', {
+  tags: 'extended',
+}, async () => {
   const { host, readings, ended } = await bench();
   await host.calls.startLoad(LOAD);
   await until(() => (readings.at(-1)?.properties.compactions ?? 0) > 1);

@@ -44,7 +44,7 @@ function unpacked(bytes: Uint8Array) {
 describe('a Raft project in Node', () => {
   const node = unpacked(raftZip.bytes);
 
-  test('test.js tests the step that it was exported from', () => {
+  test('test.js tests the step that it was exported from', { tags: 'extended' }, () => {
     const { stdout, status } = node('test.js');
     expect(stdout).toMatch(/Step 4: All \d+ cases pass\./);
     expect(stdout).toMatch(/^Write latency +(\d+) ms +\1 ms$/m);
@@ -61,7 +61,9 @@ describe('a Raft project in Node', () => {
 describe('a storage project in Node', () => {
   const node = unpacked(zip);
 
-  test('test.js tests the store against the step that it was exported from', () => {
+  test('test.js tests the store against the step that it was exported from', {
+    tags: 'extended',
+  }, () => {
     const { stdout, status } = node('test.js');
     expect(stdout).toMatch(/Step 3: All \d+ cases pass\./);
     expect(status).toBe(0);
@@ -74,7 +76,7 @@ describe('a storage project in Node', () => {
     expect(status).toBe(1);
   });
 
-  test('main.js uses the store on real files', () => {
+  test('main.js uses the store on real files', { tags: 'extended' }, () => {
     expect(node('main.js', 'put', 'ada', '5')).toEqual({ stdout: '', stderr: '', status: 0 });
     expect(node('main.js', 'get', 'ada').stdout).toBe('5\n');
     expect(node('main.js').stdout).toContain('node main.js put ada 5');

@@ -159,7 +159,7 @@ describe('leases compared with ReadIndex', () => {
 });
 
 describe('the exercise "break a lease"', () => {
-  test('rewinds, the solution too', () => {
+  test('rewinds, the solution too', { tags: 'extended' }, () => {
     checkRewind(breakLease);
     checkRewind(breakLease, { ...scriptOf(breakLease), actions: SOLUTION });
   });

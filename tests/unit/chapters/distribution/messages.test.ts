@@ -72,7 +72,7 @@ describe('the bytes of a heartbeat', () => {
 describe('the figure of three servers', () => {
   test('rewinds', () => checkRewind(messages));
 
-  test('rewinds after any action', () => {
+  test('rewinds after any action', { tags: 'extended' }, () => {
     checkRewind(messages, history(SLOW));
     checkRewind(messages, history(JUMP));
     checkRewind(messages, history(ONE_WAY));

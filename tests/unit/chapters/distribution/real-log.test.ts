@@ -33,11 +33,11 @@ const crash = (survive: 'nothing' | 'everything'): ClusterAction => ({
 const restart: ClusterAction = { do: 'restart', node: B, forTicks: 400_000 };
 
 describe('the figures of the page on the real log', () => {
-  test('rewind', () => {
+  test('rewind', { tags: 'extended', timeout: 60_000 }, () => {
     checkRewind(realLog);
     checkRewind(twoLeaders);
     checkRewind(forgetful);
-  }, 60_000);
+  });
 
   test('the poster shows B persisting its vote before it responds', () => {
     const { entries } = run(realLog, scriptOf(realLog));

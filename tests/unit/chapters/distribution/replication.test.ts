@@ -26,7 +26,7 @@ const termsAfter = (stages: number) =>
   logsAfter(figureEight.script.slice(0, stages)).map(({ terms }) => terms);
 
 describe('the figures of the page on replication', () => {
-  test('rewind', () => {
+  test('rewind', { tags: 'extended' }, () => {
     checkRewind(replication);
     checkRewind(figureEight);
     checkRewind(loseOne);

@@ -118,7 +118,9 @@ describe('what the page says of recovery', () => {
     }
   });
 
-  test('a flip in the last record is a torn tail, in any earlier one corruption', () => {
+  test('a flip in the last record is a torn tail, in any earlier one corruption', {
+    tags: 'extended',
+  }, () => {
     for (let offset = 64; offset < log.written.length; offset++) {
       const said = summary(withChanges(flipped(offset)).state, USUAL);
       expect(said).toBe(offset < 209 ? 'refuses corrupt' : 'opens 4 torn tail');

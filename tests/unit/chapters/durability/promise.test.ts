@@ -48,7 +48,9 @@ const verdicts = ({ store }: PromiseState) =>
 describe('the figure of durability guarantees', () => {
   test('rewinds', () => checkRewind(promise));
 
-  test('survives a power cut anywhere', () => checkCuts({ ...promise, script: [none, full] }));
+  test('survives a power cut anywhere', { tags: 'extended' }, () =>
+    checkCuts({ ...promise, script: [none, full] }),
+  );
 
   test('rewinds a restart, a failed sync and a lying disk', () => {
     const actions = [none, cut, restart('torn'), full, { do: 'fail-sync' } as const, full, full];
@@ -151,7 +153,9 @@ describe('the exercises', () => {
     expect(promised({ do: 'fail-sync' }, full, cut, restart('nothing'))).toBe('wrong');
   });
 
-  test('no fault: fully durable writes survive every power cut, and a weaker history is detected', () => {
+  test('no fault: fully durable writes survive every power cut, and a weaker history is detected', {
+    tags: 'extended',
+  }, () => {
     const proof = proofOf(SAFE);
     expect(proof.runs).toBe(proof.runsInAll);
     expect(proof.acknowledged).toBeGreaterThan(0);

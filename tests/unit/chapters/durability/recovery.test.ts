@@ -163,7 +163,7 @@ describe('crash anywhere', () => {
     expect(verdictOf(outcome, last).verdict).toBe('wrong');
   });
 
-  test('nothing throws on a lying disk, wherever the power is cut', () => {
+  test('nothing throws on a lying disk, wherever the power is cut', { tags: 'extended' }, () => {
     for (let roll = 0; roll < 5; roll++) {
       const disk = { do: 'disk', keeps: 'chance', roll, lies: true } as const;
       const lying = lived([disk, ...crashAnywhere.script.slice(1)]);

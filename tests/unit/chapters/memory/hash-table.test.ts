@@ -34,7 +34,7 @@ const keysOf = ({ table }: HashFigureState) =>
 
 describe('the figure of a hash table', () => {
   test('rewinds', () => checkRewind(hashTable));
-  test('continues after a reload at any event', () => checkCuts(hashTable));
+  test('continues after a reload at any event', { tags: 'extended' }, () => checkCuts(hashTable));
 
   test('a full table rewinds and lists its keys in iteration order', () => {
     const names = Array.from({ length: KEYS_MAX }, (_, i) => `key-${i}`);

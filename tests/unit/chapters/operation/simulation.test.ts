@@ -58,7 +58,9 @@ describe('the same seed twice', () => {
 });
 
 describe('an engine without one of its rules', () => {
-  test('runs as a separate copy and leaves the real engine unchanged', async () => {
+  test('runs as a separate copy and leaves the real engine unchanged', {
+    tags: 'extended',
+  }, async () => {
     const { swarmWorld: make } = await BUGS[1]!.load();
     expect(make).not.toBe(swarmWorld);
     expect(runSeed(make, 'no crashes', 1).violation).toBeUndefined();

@@ -23,7 +23,7 @@ const sold = (state: CrashState) => state.orders.filter(({ inMemory }) => inMemo
 
 describe('the figure of surviving a crash', () => {
   test('rewinds', () => checkRewind(crashHero));
-  test('survives a power cut anywhere', () => checkCuts(crashHero));
+  test('survives a power cut anywhere', { tags: 'extended' }, () => checkCuts(crashHero));
 
   test('the poster shows three acknowledged orders and a fourth in the log', () => {
     const { entries } = run(crashHero, script);

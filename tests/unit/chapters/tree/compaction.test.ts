@@ -127,7 +127,7 @@ describe('the figure of two trees', () => {
     }
   });
 
-  test('a snapshot retains entries until it is released', () => {
+  test('a snapshot retains entries until it is released', { tags: 'extended' }, () => {
     const more = [BURST, BURST, BURST] as const;
     const free = madeBy(compaction, [...small, ...more, ...more]).state;
     const held = madeBy(compaction, [...small, { do: 'snapshot' }, ...more, ...more]).state;
@@ -206,7 +206,9 @@ describe('the keeper', () => {
     ]);
   });
 
-  test('the stated reasons agree with the engine for any actions (the world throws otherwise)', () => {
+  test('the stated reasons agree with the engine for any actions (the world throws otherwise)', {
+    tags: 'extended',
+  }, () => {
     for (let seed = 1; seed <= 60; seed++) {
       const { error } = madeBy(retention, anything(new Random(seed)));
       expect(error, `seed ${seed}`).toBeUndefined();

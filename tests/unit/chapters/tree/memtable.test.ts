@@ -96,7 +96,7 @@ describe('the figure of three lanes', () => {
     }
   });
 
-  test('the lanes show what the store has, wherever an entry is', () => {
+  test('the lanes show what the store has, wherever an entry is', { tags: 'extended' }, () => {
     const actions: MemtableAction[] = [];
     let seed = 7;
     for (let i = 0; i < 40; i++) {

@@ -65,7 +65,7 @@ function checkSentences(scenario: AnyScenario, actions: readonly AnyAction[]): v
 }
 
 describe('the figure of the read path of a get', () => {
-  test('rewinds', () => {
+  test('rewinds', { tags: 'extended' }, () => {
     checkRewind(readPath);
     checkRewind(readPath, {
       ...scriptOf(readPath),

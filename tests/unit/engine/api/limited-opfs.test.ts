@@ -10,7 +10,9 @@ const SMALL = { memtableBytes: 1 << 14, tableBytes: 1 << 13, levelBytes: 1 << 16
 
 afterEach(() => vi.unstubAllGlobals());
 
-test('the open-file limit is reported, and the reopened database can be read and shrunk', async () => {
+test('the open-file limit is reported, and the reopened database can be read and shrunk', {
+  tags: 'extended',
+}, async () => {
   const disk = new Disk();
   disk.handlesMax = 40;
   const inside = (found: unknown) => ({ getDirectoryHandle: async () => found });

@@ -40,7 +40,7 @@ test('a custom merge without a merge function is rejected, in a transaction too'
   expect(await db.scan().all()).toEqual([['a', '1']]);
 });
 
-test('keys of the maximum length fall in the correct ranges', async () => {
+test('keys of the maximum length fall in the correct ranges', { tags: 'extended' }, async () => {
   const long = new Uint8Array(LONGEST).fill(120);
   const last = new Uint8Array(LONGEST).fill(0xff); // no key is behind it
   const left = async (range: Parameters<Database['deleteRange']>[0]) => {
@@ -86,7 +86,9 @@ test('a failed range delete does not affect other writes', async () => {
   await db.close();
 });
 
-test('a value that merges grew beyond the put limit can be scanned, exported and compacted', async () => {
+test('a value that merges grew beyond the put limit can be scanned, exported and compacted', {
+  tags: 'extended',
+}, async () => {
   const merge = (_key: Uint8Array, base: Uint8Array | undefined, operand: Uint8Array) =>
     concatBytes(base ?? new Uint8Array(0), operand);
   await using db = await open({ files: memoryFiles(), merge });

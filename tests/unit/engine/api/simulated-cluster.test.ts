@@ -165,7 +165,9 @@ test('a value of the maximum size is accepted, and an oversized commit is reject
   await expect(cluster.batch(both)).rejects.toMatchObject({ code: 'FERRIS_TOO_LARGE' });
 });
 
-test('3,000 concurrent reads finish in under a second of simulated time', async () => {
+test('3,000 concurrent reads finish in under a second of simulated time', {
+  tags: 'extended',
+}, async () => {
   const cluster = new SimulatedCluster({ seed: 3, storage: 3 });
   const db = cluster.open('utf8');
   await db.put('a', '1');

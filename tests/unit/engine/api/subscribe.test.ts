@@ -189,7 +189,7 @@ test('a write reads only the subscriptions whose results it can change', async (
   expect(backend.heldCount).toBe(0);
 });
 
-test('reading stops as soon as the byte limit is passed', async () => {
+test('reading stops as soon as the byte limit is passed', { tags: 'extended' }, async () => {
   const { db, backend } = await openSpied();
   for (let i = 0; i < 20; i++) await db.put(`${i}`, new Uint8Array(1 << 20));
   const pages = vi.spyOn(backend, 'nextPage');

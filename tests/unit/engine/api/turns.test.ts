@@ -63,7 +63,9 @@ test('a signal from a timer aborts a scan', async () => {
   await expect(drain(db.scan({ signal: aborter.signal }))).rejects.toThrow('aborted');
 });
 
-test('loops over Level iterators and lookups yield to the event loop', async () => {
+test('loops over Level iterators and lookups yield to the event loop', {
+  tags: 'extended',
+}, async () => {
   await using db = new FerrisLevel(memoryFiles());
   await fill((operations) => db.batch(operations));
   expect(await turnsOf(() => drain(db.iterator())), 'iterator').toBeGreaterThan(3);

@@ -123,7 +123,7 @@ describe('a real register', () => {
     failedPercent: fc.constantFrom(0, 10),
   });
 
-  test('is linearizable, however its clients interleave', () => {
+  test('is linearizable, however its clients interleave', { tags: 'extended' }, () => {
     fc.assert(
       fc.property(fc.integer(), shape, (seed, given) => {
         const history = realHistory(new Random(seed), given);

@@ -21,7 +21,7 @@ test('two small ranges are merged unless automatic merging is off', () => {
   expect([rangesAfterSplit(true), rangesAfterSplit(false)]).toEqual([1, 2]);
 });
 
-test('a new leader merges no ranges before it knows their sizes', () => {
+test('a new leader merges no ranges before it knows their sizes', { tags: 'extended' }, () => {
   const { coordinators } = databaseNodes({});
   const merged: number[] = [];
   const world = databaseWorld({

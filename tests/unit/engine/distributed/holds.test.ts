@@ -87,7 +87,9 @@ test('a full disk releases holds, and the database continues', { tags: 'extended
   for (const { storedBytes } of metrics()) expect(storedBytes).toBeLessThan(9 << 20);
 });
 
-test('abandoning a loop, stream or database releases its hold immediately', async () => {
+test('abandoning a loop, stream or database releases its hold immediately', {
+  tags: 'extended',
+}, async () => {
   const { db, run, held } = start();
   await db.batch(
     Array.from({ length: 3_000 }, (_, i) => ({ type: 'put', key: `${i}`, value: VALUE })),
@@ -126,7 +128,9 @@ test('a hold that is not read for a day is released', async () => {
   await expect(forgotten.get('a')).rejects.toMatchObject({ code: 'FERRIS_TOO_OLD' });
 });
 
-test('a server keeps up to 1,000 holds and rejects further ones', async () => {
+test('a server keeps up to 1,000 holds and rejects further ones', {
+  tags: 'extended',
+}, async () => {
   const { db, held } = start({ client: { totalTimeoutTicks: 1_000 * TICKS_PER_MS } });
   const snapshots = await Promise.all(Array.from({ length: 1_000 }, () => db.snapshot()));
   expect(held()).toEqual([1_000, 1_000, 1_000]);
@@ -135,7 +139,9 @@ test('a server keeps up to 1,000 holds and rejects further ones', async () => {
   await (await db.snapshot()).release();
 });
 
-test('a request that is repeated after the release takes no new hold', async () => {
+test('a request that is repeated after the release takes no new hold', {
+  tags: 'extended',
+}, async () => {
   const { cluster, db, run, held } = start();
   await db.batch(
     Array.from({ length: 3_000 }, (_, i) => ({ type: 'put', key: `${i}`, value: VALUE })),

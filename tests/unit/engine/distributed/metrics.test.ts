@@ -54,7 +54,9 @@ beforeEach(() => {
   run(100);
 });
 
-test('transactions and reads are counted by the server that handles them', () => {
+test('transactions and reads are counted by the server that handles them', {
+  tags: 'extended',
+}, () => {
   for (let i = 0; i < 60; i++) {
     ask({ run: 'transfer', from: i % 4, to: (i + 1) % 4, amount: 5 }, i % 2);
     run(2);

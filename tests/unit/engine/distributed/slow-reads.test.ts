@@ -59,7 +59,9 @@ test('a read that its replica has skipped does not wait for the pages of later r
   expect(attempts).toHaveLength(2);
 });
 
-test('a scan keeps its version even if its first page outlasts the version window', async () => {
+test('a scan keeps its version even if its first page outlasts the version window', {
+  tags: 'extended',
+}, async () => {
   const cluster = new SimulatedCluster({ seed: 1 });
   const db = cluster.open('utf8');
   await db.put('a', 'v'.repeat(1_000_000));

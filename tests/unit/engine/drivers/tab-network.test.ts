@@ -102,7 +102,9 @@ test('sends to a tab that stops reading are limited until it resumes', async () 
   expect(gotBytes / MIB).toBe(16);
 });
 
-test('a tab that keeps reading receives all messages, whatever their volume', async () => {
+test('a tab that keeps reading receives all messages, whatever their volume', {
+  tags: 'extended',
+}, async () => {
   const a = nodeIn(tabNetworks('bank'), 1);
   const b = nodeIn(tabNetworks('bank'), 2);
   for (let i = 0; i < 20; i++) {

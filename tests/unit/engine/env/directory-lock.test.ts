@@ -117,7 +117,7 @@ describe('worker threads', () => {
     return { worker, said };
   }
 
-  test('only one thread at a time can open the directory', async () => {
+  test('only one thread at a time can open the directory', { tags: 'extended' }, async () => {
     const volume = await nodeFiles(directory).mount();
     await expect(nodeFiles(directory).mount()).rejects.toThrow('open in this process');
     const refused = await workerThatOpens();
@@ -157,7 +157,9 @@ test('a copy of an open directory can be opened', async () => {
   await volume.close();
 });
 
-test('containers that share a directory exclude each other, until one is killed', async (context) => {
+test('containers that share a directory exclude each other, until one is killed', {
+  tags: 'extended',
+}, async (context) => {
   const inContainer = ['unshare', '--pid', '--fork', '--kill-child', '--mount-proc'];
   const isPermitted = spawnSync(inContainer[0]!, [...inContainer.slice(1), 'true']).status === 0;
   context.skip(!isPermitted, 'no pid namespaces for this user, or not on this system');

@@ -142,7 +142,9 @@ test('a growing file is preallocated with zeros, so later syncs do not change it
   expect(written(disk)).toHaveLength(41);
 });
 
-test('the reserve grows with its file up to 1 MiB and is skipped for large syncs', () => {
+test('the reserve grows with its file up to 1 MiB and is skipped for large syncs', {
+  tags: 'extended',
+}, () => {
   const { disk, file } = grown(4);
   for (const [size, reserved] of [
     [200_000, 400_080 + 65_536],

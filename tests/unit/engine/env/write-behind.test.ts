@@ -143,7 +143,9 @@ test('an urgent write starts immediately, even while a transaction is in flight'
   expect(b.durableBytes).toBe(20);
 });
 
-test('no job follows one that was interrupted while it was being issued', async () => {
+test('no job follows one that was interrupted while it was being issued', {
+  tags: 'extended',
+}, async () => {
   let jobs = 0;
   // A timeout of `vm` ends the script without running `catch` or `finally`, as Firefox does.
   const queue = new WriteBehind(async () => {

@@ -34,7 +34,9 @@ async function expectNothingHeld(db: FerrisLevel): Promise<void> {
   expect(await db.stats()).toMatchObject({ snapshots: 0, pinnedRunSets: 0 });
 }
 
-test('random walks over ranges of many pages agree with an array', async () => {
+test('random walks over ranges of many pages agree with an array', {
+  tags: 'extended',
+}, async () => {
   const db = await filled();
   for (let seed = 1; seed <= 60; seed++) {
     const random = new Random(seed);

@@ -194,7 +194,7 @@ function outcomeOf(
   return 'before';
 }
 
-test('verify detects every kind of corruption', () => {
+test('verify detects every kind of corruption', { tags: 'extended' }, () => {
   const random = new Random(5);
   const files = new MemoryFiles();
   const store = Store.open({ files, ...SMALL, compaction: 'none' });

@@ -181,7 +181,7 @@ test('encodings that the writer never produces are corruption', () => {
   for (const bytes of damaged) expect(outcome(() => checkBatch(bytes))).toBe('FERRIS_CORRUPTION');
 });
 
-test('oversized input is rejected and leaves the batch unchanged', () => {
+test('oversized input is rejected and leaves the batch unchanged', { tags: 'extended' }, () => {
   const batch = new Batch().put(new Uint8Array(KEY_BYTES_MAX), new Uint8Array(VALUE_BYTES_MAX));
   const { size, count } = batch;
   const key = Uint8Array.of(1);

@@ -65,7 +65,7 @@ test('finds the shortest order that violates the invariant', { tags: 'extended' 
   expect(world.violation?.invariant).toBe('one owner');
 });
 
-test('reports whether it tried all orders or ran out of budget', () => {
+test('reports whether it tried all orders or ran out of budget', { tags: 'extended' }, () => {
   const all = new Explorer({ ...options(true), depthMax: 20 });
   while (all.work(50));
   expect(all.verdict).toBe('all tried');

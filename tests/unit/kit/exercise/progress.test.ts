@@ -75,7 +75,7 @@ function expectValid(progress: Progress): void {
 }
 
 describe('text', () => {
-  test('any text is tolerated and parses to valid progress', () => {
+  test('any text is tolerated and parses to valid progress', { tags: 'extended' }, () => {
     fc.assert(
       fc.property(anyText, (text) => {
         const parsed = parseProgress(text);

@@ -86,7 +86,7 @@ describe.each([8, 11])('a follower that always truncates in step %i', (step) => 
   );
 });
 
-test('a shrunk stall keeps its cause and a majority', async () => {
+test('a shrunk stall keeps its cause and a majority', { tags: 'extended' }, async () => {
   const code = edited(8, /(cancel\('heartbeat'\);)\s*this.resetElectionTimer\(\);/, '$1');
   function faults(run: TestRun): void {
     timeOut(run, 5, [1, 2]);

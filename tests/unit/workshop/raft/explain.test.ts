@@ -22,7 +22,9 @@ async function explained(code: string, step: number, title = /./): Promise<strin
   return describeReplay(replay, code);
 }
 
-test('a forgotten vote shows the saved state, and points at the second vote', async () => {
+test('a forgotten vote shows the saved state, and points at the second vote', {
+  tags: 'extended',
+}, async () => {
   const text = await explained(mutant('does not save the vote'), 9);
   expect(text.match(/ -> /g)).toHaveLength(4);
   expect(text).toMatch(
@@ -44,7 +46,7 @@ test.each<[Bug, RegExp, RegExp]>([
   },
 );
 
-test('a pre-vote is not mistaken for a vote', async () => {
+test('a pre-vote is not mistaken for a vote', { tags: 'extended' }, async () => {
   const code = mutantOf(IMPLEMENTATIONS[1] as Implementation, 'counts a duplicate vote');
   expect(await explained(code, 11, /duplicated votes/)).toMatch(/which is not a majority/);
 });

@@ -113,7 +113,9 @@ test('a handler with a long loop does not fill the replay', async () => {
   expect(events.at(-1)?.type).toBe('error');
 });
 
-test('a stalled run shows a window of its ending, and says how it continues', async () => {
+test('a stalled run shows a window of its ending, and says how it continues', {
+  tags: 'extended',
+}, async () => {
   const program = await load(FORGETFUL.replace('node.leads(term)', ''));
   const options = { seed: 1, servers: 3 };
   const scheduler = new Scheduler(program, options, () => {});

@@ -142,7 +142,7 @@ test('truncation to any length and trailing bytes are detected', () => {
   expect(readAll(longer)).toBe(1);
 });
 
-test('spans cover any bytes and show the location of corruption', () => {
+test('spans cover any bytes and show the location of corruption', { tags: 'extended' }, () => {
   for (let at = 0; at < whole.length; at++) {
     const bytes = flipped(whole, at);
     const span = describeTable(bytes);

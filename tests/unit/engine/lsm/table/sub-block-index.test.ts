@@ -93,7 +93,9 @@ test.each(SEEDS)(
   },
 );
 
-test('a block that was read once is then read by section, without evicting anything', () => {
+test('a block that was read once is then read by section, without evicting anything', {
+  tags: 'extended',
+}, () => {
   const { get, disk, cache } = outlined();
   const { evictions } = cache.stats;
   for (let i = 10_000; i < 20_000; i += 100)

@@ -73,7 +73,7 @@ test('every byte of every file is labeled', () => {
   }
 });
 
-test('every byte of a corrupt file is labeled, and nothing throws', () => {
+test('every byte of a corrupt file is labeled, and nothing throws', { tags: 'extended' }, () => {
   fc.assert(
     fc.property(
       fc.nat(),

@@ -210,7 +210,9 @@ for (const [name, kind] of Object.entries(KINDS)) {
   });
 }
 
-test('store: a crash keeps whole commands, each with its index and session', () => {
+test('store: a crash keeps whole commands, each with its index and session', {
+  tags: 'extended',
+}, () => {
   const entries = randomEntries(60, 11);
   const model = MAP_MACHINE.open({ files: new MemoryFiles(), generation: 0 });
   const states = [stateOf(model)];

@@ -228,7 +228,9 @@ for (const [name, machine] of Object.entries(MACHINES))
     });
   });
 
-test('a single server with a snapshot every three entries survives frequent power failures', () => {
+test('a single server with a snapshot every three entries survives frequent power failures', {
+  tags: 'extended',
+}, () => {
   for (let seed = 1; seed <= 12; seed++) {
     const cluster = new Cluster({ servers: 1, seed, calls: 1000, snapshotEntries: 3 });
     // Slow, so that the power often goes while something is on its way to the disk.
