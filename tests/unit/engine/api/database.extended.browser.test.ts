@@ -133,7 +133,7 @@ test('flushes, tables, long scans and snapshots work through the worker', async 
   await snapshot.release();
 });
 
-test('a second open fails and says to close the first', { tags: 'extended' }, async () => {
+test('a second open fails and says to close the first', async () => {
   const name = fresh();
   await opening(name);
   const refusal = await open({ files: opfsFiles(name) }).catch((error: unknown) => error);
@@ -245,9 +245,7 @@ test('without OPFS the database falls back to IndexedDB and reports it', async (
   expect(isFerrisError(refusal, 'FERRIS_UNSUPPORTED')).toBe(true);
 });
 
-test('a temporarily unreachable OPFS database is not recreated on another backend', {
-  tags: 'extended',
-}, async () => {
+test('a temporarily unreachable OPFS database is not recreated on another backend', async () => {
   const name = fresh();
   const db = await opening(name);
   await db.put('crab', 'orange');
@@ -298,9 +296,7 @@ test('a scan that is abandoned early releases its resources in the worker', asyn
   expect((await db.stats()).pinnedRunSets).toBe(0);
 });
 
-test('export, import, backup, restore and repair between databases on OPFS', {
-  tags: 'extended',
-}, async () => {
+test('export, import, backup, restore and repair between databases on OPFS', async () => {
   const [from, to, copy] = [fresh(), fresh(), fresh()];
   const db = await opening(from);
   for (let i = 0; i < 300; i++) await db.put(`key ${i}`, 'v'.repeat(i * 10), { sync: 'none' });
