@@ -64,12 +64,16 @@ async function npmStart(cwd: string, port: number): Promise<void> {
   expect(child.exitCode, output).toBe(null);
 }
 
-/** Checks that a figure's worker runs, and that an edit to the engine reaches server and browser. */
-async function expectLiveEngine(clone: string, home: string): Promise<void> {
+/** Checks the generated reference, a worker, and that an engine edit reaches server and browser. */
+async function expectToWorkInBrowser(clone: string, home: string): Promise<void> {
   const browser = await chromium.launch(await testLaunchOptions());
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
   page.setDefaultTimeout(TIMEOUT_MS / 5);
+  await page.goto(`${home}reference/errors/`);
+  await page.getByRole('link', { name: 'API reference', exact: true }).first().click();
+  await page.locator('#nodefiles').waitFor();
+
   await page.goto(`${home}contribute/exercises/`);
   const exercise = page.locator('[data-exercise="exercises/encode-varint"]');
   await exercise.getByRole('button', { name: 'Run', exact: true }).click();
@@ -99,7 +103,6 @@ test.skipIf(!existsSync('.git'))(
     expect(existsSync(join(clone, 'node_modules/.bin/node'))).toBe(true);
     for (const [path, content] of [
       ['', 'data-figure='],
-      ['reference/api/', 'nodeFiles'],
       ['tree/compaction/', 'data-sweep='],
       ['ferrisdb.js', 'FERRIS_LOCKED'],
     ]) {
@@ -107,7 +110,7 @@ test.skipIf(!existsSync('.git'))(
       expect(response.status, path).toBe(200);
       expect(await response.text(), path).toContain(content);
     }
-    await expectLiveEngine(clone, `http://localhost:${port}/ferrisdb/`);
+    await expectToWorkInBrowser(clone, `http://localhost:${port}/ferrisdb/`);
     const lockIn = (directory: string) =>
       readFileSync(join(directory, 'package-lock.json'), 'utf8');
     expect(lockIn(clone)).toBe(lockIn('.'));
