@@ -62,7 +62,7 @@ function chooseSlice() {
 }
 
 const REPORTS = '.reports';
-/** How Astro, Vite and TypeDoc mark a warning. */
+/** Matches a warning from Astro, Vite or TypeDoc. */
 const WARNING = /\[WARN\]|\(!\)|\[warning\]/;
 const TAG_FILTERS = { quick: '!extended', default: '!extended', tagged: 'extended' };
 /** The second build differs from the first in its base path, and links to a repository. */
@@ -232,8 +232,8 @@ async function runStages(...stages) {
   for (const stage of stages) await runStage(stage);
 }
 
-// Each part runs two sequences of stages at once, so that no core is idle while a test waits. Only
-// one sequence can use Playwright, whose servers have fixed ports.
+// Builds and static checks use about one core, and many long tests mostly wait, so these overlap
+// with other stages. Two Playwright stages cannot overlap, because their servers have fixed ports.
 
 async function runDefaultSuite() {
   const built = runStages('build');
@@ -254,11 +254,9 @@ function longSiteStages() {
 /** @param {string[]} builds the build stages that have not run yet */
 async function runExtendedSuite(...builds) {
   await runStages('setup-extended', 'setup-long');
-  await Promise.all([runStages(...builds, 'example-types'), runStages('unit-extended')]);
-  await Promise.all([
-    runStages('e2e-extended', ...longSiteStages()),
-    runStages('unit-tagged', 'unit-long'),
-  ]);
+  await Promise.all([runStages(...builds, 'example-types'), runStages('unit-tagged')]);
+  await runStages('unit-extended', 'e2e-extended');
+  await Promise.all([runStages(...longSiteStages()), runStages('unit-long')]);
 }
 
 async function runLongStages() {
