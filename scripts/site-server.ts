@@ -36,6 +36,8 @@ export class SiteServer {
   root: string;
   /** Files that the server doesn't find, though they are there. */
   hides: (path: string) => boolean = () => false;
+  /** The path of every request so far. */
+  readonly requested = new Set<string>();
   private readonly base: string;
   private server: Server | undefined;
   private port: number;
@@ -71,6 +73,7 @@ export class SiteServer {
 
   private respond({ url = '/', headers }: IncomingMessage, response: ServerResponse): void {
     const { pathname, search } = new URL(url, this.home);
+    this.requested.add(pathname);
     const found = this.fileAt(pathname);
     if (!pathname.endsWith('/') && this.fileAt(`${pathname}/`)) {
       response.writeHead(301, { Location: `${pathname}/${search}` }).end();

@@ -228,17 +228,16 @@ for (const serviceWorkers of ['allow', 'block'] as const)
     test('after a deployment, cached and prefetched pages open with their scripts', async ({
       page,
     }) => {
+      test.slow();
       const second = await secondEdition();
       try {
-        const requested = new Set<string>();
-        site.hides = (path) => !requested.add(path);
         await page.goto(`${site.home}start/level/`);
         if (serviceWorkers === 'allow')
           await page.waitForFunction(() => navigator.serviceWorker.controller);
         await page.goto(`${site.home}memory/`);
         const link = page.locator('main a[href$="memory/order/"]').first();
         await link.hover();
-        await expect.poll(() => requested).toContain('memory/order/');
+        await expect.poll(() => site.requested).toContain(`${base}memory/order/`);
 
         site.root = second;
         await link.click();

@@ -53,8 +53,7 @@ const ENGINE = 'ferrisdb.js';
 const worker = globalThis as unknown as Worker;
 const { base, engine, files } = EDITION;
 const shelf = new OfflineCache(EDITION);
-/** Excludes the pages, which Revalidate.astro must fetch from the server. */
-const assets = new Set(files.filter(({ mark }) => !mark).map(({ path }) => path));
+const paths = new Set(files.map(({ path }) => path));
 /** The edition tag of each page, by path. */
 const marks = new Map(files.flatMap(({ path, mark }) => (mark ? [[path, mark]] : [])));
 
@@ -78,7 +77,8 @@ worker.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || path === undefined) return;
   if (request.mode === 'navigate') event.respondWith(page(request));
   else if (path === ENGINE) event.respondWith(fetch(request).catch(sameEngine));
-  else if (assets.has(path) || path.startsWith('_astro/')) event.respondWith(file(request, path));
+  else if (marks.has(path)) event.respondWith(fetch(request).catch(noContent));
+  else if (paths.has(path) || path.startsWith('_astro/')) event.respondWith(file(request, path));
 });
 
 worker.addEventListener('message', (event) => {
@@ -120,6 +120,9 @@ async function page(request: Request): Promise<Response> {
 }
 
 const file = async (request: Request, path: string) => (await shelf.find(path)) ?? fetch(request);
+
+/** Answers Revalidate.astro while offline, so that the console shows no error. */
+const noContent = () => new Response(null, { status: 204 });
 
 /** Answers an import of the engine's stable URL by re-exporting the cached, hashed copy. */
 const sameEngine = () =>
