@@ -70,10 +70,6 @@ async function expectToWorkInBrowser(clone: string, home: string): Promise<void>
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
   page.setDefaultTimeout(TIMEOUT_MS / 5);
-  await page.goto(`${home}reference/errors/`);
-  await page.getByRole('link', { name: 'API reference', exact: true }).first().click();
-  await page.locator('#nodefiles').waitFor();
-
   await page.goto(`${home}contribute/exercises/`);
   const exercise = page.locator('[data-exercise="exercises/encode-varint"]');
   await exercise.getByRole('button', { name: 'Run', exact: true }).click();
@@ -89,8 +85,13 @@ async function expectToWorkInBrowser(clone: string, home: string): Promise<void>
   expect(await textOf('ferrisdb.js')).toContain('FERRIS_EDITED');
   const inBrowser = `import('/src/kit/engine.ts').then(({ ERROR_CODES }) => Object.keys(ERROR_CODES))`;
   const second = await browser.newPage();
-  await second.goto(home);
+  second.setDefaultTimeout(TIMEOUT_MS / 5);
+  await second.goto(`${home}reference/errors/`);
   expect(await second.evaluate(inBrowser)).toContain('FERRIS_EDITED');
+
+  // This comes last, because generating the reference reloads every open page.
+  await second.getByRole('link', { name: 'API reference', exact: true }).first().click();
+  await second.locator('#nodefiles').waitFor();
 }
 
 test.skipIf(!existsSync('.git'))(
