@@ -50,7 +50,7 @@ test('the cluster figures match the recorded benchmark', () => {
 });
 
 test('the duration of the tests matches the testing guide', () => {
-  const [, duration] = /default suite takes (\d+ minutes)/.exec(read('docs/testing.md'))!;
+  const [, duration] = /`npm test` \| (\d+ minutes)/.exec(read('docs/testing.md'))!;
   expect(readme).toContain(`about ${duration}`);
 });
 
