@@ -1,9 +1,10 @@
-// scripts/setup.mjs on a machine where a program is missing and cannot be installed.
+// Installation on a machine where programs are missing.
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import manifest from '../../../package.json' with { type: 'json' };
 import { scratch } from '../../cli/ferrisdb.ts';
 
 /** Runs a copy of the script. Its PATH has only a node and an npm that print a version. */
@@ -28,3 +29,25 @@ test.each([
   expect(stderr).toContain('WebKitGTK is missing, so its tests cannot run');
   expect(status).toBe(expected);
 });
+
+const INSTALLING_SCRIPTS = Object.entries(manifest.scripts).filter(([, command]) =>
+  /setup.*&&/.test(command),
+);
+
+// A POSIX shell remembers where it found a command, even if another appears earlier on the PATH.
+test.skipIf(process.platform === 'win32').each(INSTALLING_SCRIPTS)(
+  'npm run %s continues with the Node that it has just installed',
+  (_, command) => {
+    const [system, pinned] = [scratch(), scratch()];
+    const programs = {
+      npm: 'node',
+      node: `echo system; /bin/cp "${system}/download" "${pinned}/node"`,
+      download: 'echo pinned',
+    };
+    for (const [name, body] of Object.entries(programs))
+      writeFileSync(join(system, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
+    const env = { PATH: `${pinned}:${system}` };
+    const { stdout } = spawnSync(command, { shell: true, env, encoding: 'utf8' });
+    expect(stdout).toBe('system\npinned\n');
+  },
+);
