@@ -3,7 +3,7 @@
 
 import { Random } from '../base/random.ts';
 import { resolveLimits, type SqlLimits } from './limits.ts';
-import type { Descriptor, ForeignKey, Table } from './storage/schema.ts';
+import type { Descriptor, ForeignKey, LoadMark, Table } from './storage/schema.ts';
 import type { Select } from './syntax/ast.ts';
 import type { Row } from './values/value.ts';
 
@@ -39,6 +39,8 @@ export interface Session {
   lastInsertId: bigint | undefined;
   /** The number of rows that the last INSERT, UPDATE or DELETE changed, for `changes()`. */
   changes: number;
+  /** In a load or an import, the mark for new tables and views (storage/load-marks.ts). */
+  load?: LoadMark;
 }
 
 /** The values of a deferred foreign key that COMMIT must check (change/deferred-keys.ts). */
@@ -78,6 +80,8 @@ export interface SqlContext {
   readonly plans: WeakMap<Select, unknown>;
   /** Reserved IDs, by table ID. */
   readonly idBlocks: Map<number, IdBlock>;
+  /** The IDs of the loads that are running in any session of this client. */
+  readonly runningLoads: Set<string>;
 }
 
 /**
@@ -101,6 +105,7 @@ export function createContext(
     tables: new Map(),
     plans: new WeakMap(),
     idBlocks: new Map(),
+    runningLoads: new Set(),
   };
 }
 

@@ -21,14 +21,15 @@ export class CatalogChange {
 
   /** Reads a descriptor. An unused name reads as a missing table that nothing references. */
   *read(name: string): Steps<Descriptor> {
-    const found = this.#changed.get(foldName(name)) ?? (yield* readDescriptor(this.context, name));
+    const found =
+      this.#changed.get(foldName(name)) ?? (yield* readDescriptor(this.context, name, 'schema'));
     return found ?? { kind: 'missing', name, referencedBy: [] };
   }
 
   /** Reads a table that is known to exist. */
   *table(name: string): Steps<Table> {
-    const changed = this.#changed.get(foldName(name));
-    return isTable(changed) ? changed : yield* requireTable(this.context, name);
+    const found = yield* this.read(name);
+    return isTable(found) ? found : yield* requireTable(this.context, name);
   }
 
   put(given: Descriptor | TableDefinition): void {

@@ -3,7 +3,7 @@
 import type { SqlContext } from '../context.ts';
 import { invalid } from '../errors.ts';
 import { getKeys, type SqlWrite, type Steps, write } from '../requests.ts';
-import { CATALOG, readFormat, requireTable } from '../storage/catalog.ts';
+import { CATALOG, readFormat, readTable } from '../storage/catalog.ts';
 import { decodeValues, encodeValues } from '../storage/codec.ts';
 import { prefixRange, schemaKey } from '../storage/keys.ts';
 import { findIndex, foldName, type Index, type Table } from '../storage/schema.ts';
@@ -26,7 +26,8 @@ export function* readIndex(context: SqlContext, name: string): Steps<TableIndex 
   const [owner] = yield* getKeys(CATALOG, [schemaKey(context.prefix, 'index', foldName(name))]);
   if (owner === undefined) return undefined;
   yield* readFormat(context);
-  const table = yield* requireTable(context, decodeValues(owner)[0] as string);
+  const table = yield* readTable(context, decodeValues(owner)[0] as string, 'schema');
+  if (table === undefined) return undefined;
   const index = findIndex(table, name);
   return index && { table, index };
 }

@@ -11,6 +11,7 @@ import { CATALOG, isTable, isView, readDescriptor, readRelation } from '../stora
 import { decodeValues, encodeValues } from '../storage/codec.ts';
 import { LAYOUT_VERSION } from '../storage/descriptor.ts';
 import { dataPrefix, prefixRange, schemaKey } from '../storage/keys.ts';
+import { checkUsable, isMarked, isOutsideLoad } from '../storage/load-marks.ts';
 import type { Table } from '../storage/schema.ts';
 import type { CreateTable, CreateView, Drop, Name, Select } from '../syntax/ast.ts';
 import { parse } from '../syntax/parse.ts';
@@ -39,7 +40,8 @@ export function* newTable(
   const definition = defineTable(statement, id, new Execution(context, []));
   checkTruthNames(definition, statement.span);
   const change = new CatalogChange(context);
-  change.put({ ...definition, referencedBy });
+  const { load } = context.session;
+  change.put({ ...definition, referencedBy, ...(load && { load }) });
   yield* linkChildren(change, definition.name);
   yield* linkParents(change, definition.name, definition.foreignKeys);
   const table = yield* change.table(definition.name);
@@ -56,6 +58,7 @@ export function* createView(context: SqlContext, statement: CreateView): Steps<v
   if (referencedBy === undefined) return;
   const { id, writes } = yield* nextId(context);
   const change = new CatalogChange(context);
+  const { load } = context.session;
   change.put({
     kind: 'view',
     id,
@@ -64,6 +67,7 @@ export function* createView(context: SqlContext, statement: CreateView): Steps<v
     sql: query,
     select: parse(query) as Select,
     referencedBy,
+    ...(load && { load }),
   });
   yield* write([...writes, ...change.writes()]);
 }
@@ -78,9 +82,10 @@ export function* claimName(
   ifNotExists: boolean,
 ): Steps<readonly string[] | undefined> {
   checkNewName(name);
-  const found = yield* readDescriptor(context, name.text);
+  const found = yield* readDescriptor(context, name.text, 'schema');
   if (isTable(found) || isView(found)) {
     if (ifNotExists) return undefined;
+    checkUsable(context, found);
     throw invalid(`${isView(found) ? 'view' : 'table'} ${name.text} already exists`, name.span);
   }
   if (yield* readIndex(context, name.text))
@@ -102,13 +107,14 @@ function* nextId({ prefix }: SqlContext): Steps<{ id: number; writes: SqlWrite[]
 
 export function* dropTable(context: SqlContext, { name, ifExists }: Drop): Steps<void> {
   const table = yield* readRelation(context, name.text);
-  if (table === undefined) {
+  if (table === undefined || isOutsideLoad(context, table)) {
     if (ifExists) return;
     throw invalid(`no such table: ${name.text}`, name.span);
   }
   if (isView(table)) throw invalid(`use DROP VIEW to delete view ${table.name}`, name.span);
-  // As in SQLite, the foreign keys of other tables treat this as a DELETE of every row.
-  const actions = yield* deleteBeforeDrop(context, table);
+  // As in SQLite, the foreign keys of other tables treat this as a DELETE of every row. A load
+  // ignores foreign keys, so undoing it must not run their actions.
+  const actions = isMarked(table) ? [] : yield* deleteBeforeDrop(context, table);
 
   const change = new CatalogChange(context);
   change.remove(table.name, table.referencedBy);
@@ -130,7 +136,7 @@ export function* dropTable(context: SqlContext, { name, ifExists }: Drop): Steps
 
 export function* dropView(context: SqlContext, { name, ifExists }: Drop): Steps<void> {
   const view = yield* readRelation(context, name.text);
-  if (view === undefined) {
+  if (view === undefined || isOutsideLoad(context, view)) {
     if (ifExists) return;
     throw invalid(`no such view: ${name.text}`, name.span);
   }

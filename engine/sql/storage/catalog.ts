@@ -14,9 +14,11 @@ import {
   type Steps,
   type StoredValues,
   scanAll,
+  write,
 } from '../requests.ts';
 import { checkFormat, decodeDescriptor, encodeDescriptor, LAYOUT_VERSION } from './descriptor.ts';
 import { prefixRange, schemaKey } from './keys.ts';
+import { checkUsable, droppedDuringLoad, isOutsideLoad } from './load-marks.ts';
 import {
   type Descriptor,
   foldName,
@@ -28,14 +30,21 @@ import {
 /** The source of the schema keys that belong to no single table. */
 export const CATALOG: Source = { kind: 'schema', table: '' };
 
+type Use = 'rows' | 'schema';
+
 /**
  * Reads the descriptor with this name, or returns undefined if there is none. It returns the same
  * object for as long as the descriptor is unchanged, so callers can cache by identity.
+ * @param use `'schema'` if the caller needs no rows, and so accepts the table of an unfinished load
  * @throws FERRIS_UNSUPPORTED if the tables are stored in another format version
  */
-export function* readDescriptor(context: SqlContext, name: string): Steps<Descriptor | undefined> {
+export function* readDescriptor(
+  context: SqlContext,
+  name: string,
+  use: Use = 'rows',
+): Steps<Descriptor | undefined> {
   const folded = foldName(name);
-  const cached = context.tables.get(folded);
+  let cached = context.tables.get(folded);
   const key = cached?.key ?? schemaKey(context.prefix, 'table', folded);
   const source: Source = { kind: 'schema', table: name };
   const value = ((yield { kind: 'get', source, keys: [key] }) as StoredValues)[0];
@@ -44,11 +53,12 @@ export function* readDescriptor(context: SqlContext, name: string): Steps<Descri
     yield* readFormat(context);
     return undefined;
   }
-  if (cached !== undefined && (cached.value === value || equalBytes(cached.value, value)))
-    return cached.descriptor;
-  const descriptor = decodeDescriptor(context.prefix, value);
-  context.tables.set(folded, { key, value, descriptor });
-  return descriptor;
+  if (cached === undefined || (cached.value !== value && !equalBytes(cached.value, value))) {
+    cached = { key, value, descriptor: decodeDescriptor(context.prefix, value) };
+    context.tables.set(folded, cached);
+  }
+  if (use === 'rows') checkUsable(context, cached.descriptor);
+  return cached.descriptor;
 }
 
 export function isTable(descriptor: Descriptor | undefined): descriptor is Table {
@@ -59,21 +69,23 @@ export function isView(descriptor: Descriptor | undefined): descriptor is View {
   return descriptor !== undefined && 'kind' in descriptor && descriptor.kind === 'view';
 }
 
-/** Reads a table or a view, or returns undefined if neither has this name. */
+/** Reads the schema of a table or a view, or returns undefined if neither has this name. */
 export function* readRelation(context: SqlContext, name: string): Steps<Table | View | undefined> {
-  const found = yield* readDescriptor(context, name);
+  const found = yield* readDescriptor(context, name, 'schema');
   return isTable(found) || isView(found) ? found : undefined;
 }
 
 /** Reads a table, or returns undefined if no table has this name. */
-export function* readTable(context: SqlContext, name: string): Steps<Table | undefined> {
-  const found = yield* readDescriptor(context, name);
+export function* readTable(context: SqlContext, name: string, use?: Use): Steps<Table | undefined> {
+  const found = yield* readDescriptor(context, name, use);
   return isTable(found) ? found : undefined;
 }
 
 /** Like `readTable`. @throws FERRIS_SQL_INVALID if there is no such table */
 export function* requireTable(context: SqlContext, name: string, at?: Position): Steps<Table> {
-  const found = yield* readDescriptor(context, name);
+  const found = yield* readDescriptor(context, name, 'schema');
+  if (isOutsideLoad(context, found)) throw droppedDuringLoad(name);
+  if (found !== undefined) checkUsable(context, found);
   if (isTable(found)) return found;
   if (isView(found)) throw invalid(`cannot modify ${name} because it is a view`, at);
   if (/^sqlite_(master|schema|stat\d)$/i.test(name))
@@ -123,6 +135,14 @@ export function putDescriptor(context: SqlContext, table: Descriptor | TableDefi
     key: schemaKey(context.prefix, 'table', foldName(table.name)),
     value: encodeDescriptor(table),
   };
+}
+
+/** Removes the mark of the session's load from a table or a view. */
+export function* finishLoad(context: SqlContext, name: string): Steps<void> {
+  const found = yield* readRelation(context, name);
+  if (found === undefined || isOutsideLoad(context, found)) throw droppedDuringLoad(name);
+  const { load: _, ...finished } = found;
+  yield* write([putDescriptor(context, finished)]);
 }
 
 /** Checks the format key, so that tables in another layout are not mistaken for an empty catalog. */

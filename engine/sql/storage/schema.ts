@@ -95,6 +95,13 @@ export interface Check {
   readonly sql: string;
 }
 
+/** Identifies the unfinished load or import that created a table or a view (load-marks.ts). */
+export interface LoadMark {
+  readonly id: string;
+  /** The time in ISO 8601 format. */
+  readonly started: string;
+}
+
 export interface Table {
   readonly id: number;
   readonly name: string;
@@ -120,6 +127,7 @@ export interface Table {
   readonly strict?: true;
   /** The positions in a row's stored value that belonged to dropped columns, in ascending order. */
   readonly droppedFields?: readonly number[];
+  readonly load?: LoadMark;
 }
 
 export interface View {
@@ -134,6 +142,7 @@ export interface View {
   readonly id: number;
   /** The tables that have a foreign key to this name, which only a table can satisfy. */
   readonly referencedBy: readonly string[];
+  readonly load?: LoadMark;
 }
 
 /** Takes the place of a table that does not exist, for as long as foreign keys refer to it. */

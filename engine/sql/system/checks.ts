@@ -9,6 +9,7 @@ import { isView, listTables, readRelation, requireTable } from '../storage/catal
 import { checkIndex } from '../storage/check-indexes.ts';
 import { compileRule } from '../storage/expressions.ts';
 import { prefixRange } from '../storage/keys.ts';
+import { describeUnfinished, isUnusable } from '../storage/load-marks.ts';
 import { rowDecoder } from '../storage/rows.ts';
 import type { Table } from '../storage/schema.ts';
 import { parseExpression } from '../syntax/parse.ts';
@@ -58,6 +59,7 @@ function* integrityCheck(
     if (problems.length < problemsMax) problems.push([message]);
   };
   for (const table of yield* tablesToCheck(context, isCount ? undefined : argument)) {
+    if (isUnusable(context, table)) report(describeUnfinished([table]));
     yield* checkRows(context, table, report);
     for (const index of checksIndexes ? table.indexes : [])
       yield* checkIndex(table, index, ({ message }) => report(message));

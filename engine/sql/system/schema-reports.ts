@@ -13,6 +13,7 @@ import {
   readRelation,
   readTable,
 } from '../storage/catalog.ts';
+import { dropStatement, isMarked } from '../storage/load-marks.ts';
 import {
   type Column,
   declaredKey,
@@ -57,6 +58,7 @@ export const SCHEMA_REPORTS: Readonly<Record<string, Report>> = {
   index_info: { columns: INDEX_INFO, rows: indexInfo },
   index_xinfo: { columns: [...INDEX_INFO, 'desc', 'coll', 'key'], rows: extendedIndexInfo },
   index_builds: { columns: ['table', 'name', 'sql'], rows: indexBuilds },
+  unfinished_loads: { columns: ['name', 'started', 'sql'], rows: unfinishedLoads },
   foreign_key_list: {
     columns: ['id', 'seq', 'table', 'from', 'to', 'on_update', 'on_delete', 'match'],
     rows: foreignKeyList,
@@ -139,7 +141,8 @@ function* extendedTableInfo(
 }
 
 function* indexList(context: SqlContext, tableName: string | undefined): Steps<Row[]> {
-  const table = tableName === undefined ? undefined : yield* readTable(context, tableName);
+  const table =
+    tableName === undefined ? undefined : yield* readTable(context, tableName, 'schema');
   const newestFirst = table ? reportedIndexes(table).reverse() : [];
   return newestFirst.map(({ name, unique, origin, whereSql }, i) => [
     BigInt(i),
@@ -207,7 +210,7 @@ function* indexBuilds(context: SqlContext): Steps<Row[]> {
 }
 
 function* foreignKeyList(context: SqlContext, name: string | undefined): Steps<Row[]> {
-  const table = name === undefined ? undefined : yield* readTable(context, name);
+  const table = name === undefined ? undefined : yield* readTable(context, name, 'schema');
   if (table === undefined) return [];
   return table.foreignKeys.toReversed().flatMap((key, id) =>
     key.columns.map((column, i) => {
@@ -220,4 +223,10 @@ function* foreignKeyList(context: SqlContext, name: string | undefined): Steps<R
 
 function visibleColumns({ columns }: Table): Column[] {
   return columns.filter(({ hidden }) => !hidden);
+}
+
+/** Lists the tables and views of unfinished loads, each with the statement that drops it. */
+function* unfinishedLoads(context: SqlContext): Steps<Row[]> {
+  const marked = (yield* listRelations(context)).filter(isMarked);
+  return marked.map((relation) => [relation.name, relation.load.started, dropStatement(relation)]);
 }

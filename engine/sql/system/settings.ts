@@ -8,7 +8,7 @@
 import type { SqlContext } from '../context.ts';
 import { type Position, unsupported } from '../errors.ts';
 import { getKeys, type Steps, write } from '../requests.ts';
-import { CATALOG, readFormat } from '../storage/catalog.ts';
+import { CATALOG, finishLoad, readFormat } from '../storage/catalog.ts';
 import { decodeValues, encodeValues } from '../storage/codec.ts';
 import { schemaKey } from '../storage/keys.ts';
 import type { SqlValue } from '../values/value.ts';
@@ -85,6 +85,8 @@ export function* changeSetting(
     yield* readFormat(context);
     const key = schemaKey(prefix, 'setting', name);
     yield* write([{ kind: 'put', source: CATALOG, key, value: encodeValues([integerOf(text)]) }]);
+  } else if (name === 'finish_load' && session.load !== undefined) {
+    yield* finishLoad(context, text);
   } else if (FIXED.has(name)) {
     const isOn = !/^(0|off|no|false)$/i.test(text);
     const isSame = name === 'encoding' ? /^utf-?8$/i.test(text) : flag(isOn) === FIXED.get(name);

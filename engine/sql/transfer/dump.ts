@@ -11,6 +11,7 @@ import type { SqlContext } from '../context.ts';
 import { type Steps, scanAll } from '../requests.ts';
 import { listTables, listViews } from '../storage/catalog.ts';
 import { prefixRange } from '../storage/keys.ts';
+import { checkUsable } from '../storage/load-marks.ts';
 import { rowDecoder } from '../storage/rows.ts';
 import type { Table, View } from '../storage/schema.ts';
 import type { Row } from '../values/value.ts';
@@ -41,8 +42,8 @@ const INSERT_CHARACTERS = 1 << 17;
 /**
  * Yields a SQL script that recreates the tables, their rows, indexes and views, in pieces to be
  * concatenated. It reads one snapshot. The last line of a complete dump is `-- End of dump`.
- * @throws FERRIS_SQL_INVALID for an unknown table, and FERRIS_UNSUPPORTED for data or a name that
- *   PostgreSQL cannot store
+ * @throws FERRIS_SQL_INVALID for an unknown or incomplete table, and FERRIS_UNSUPPORTED for data or
+ *   a name that PostgreSQL cannot store
  */
 export async function* dumpSql(
   sql: SqlDatabase,
@@ -59,7 +60,9 @@ export async function* dumpSql(
 
 function* dump(context: SqlContext, dialect: Dialect, names?: readonly string[]): Steps<void> {
   const all: DumpSchema = { tables: yield* listTables(context), views: yield* listViews(context) };
-  const plan = yield* dialect(context, names ? select(all, names) : all);
+  const schema = names ? select(all, names) : all;
+  for (const relation of [...schema.tables, ...schema.views]) checkUsable(context, relation);
+  const plan = yield* dialect(context, schema);
   yield* emitLines(plan.prologue);
   for (const table of plan.tables) {
     yield* emitLines(table.create);

@@ -227,5 +227,5 @@ test('after an unknown outcome, a load keeps a table that another client may hav
   });
   const error = await loadSqlite(sql, numbers(1)).catch(String);
   expect(await sql`SELECT n FROM numbers`).toEqual([{ n: 7 }]);
-  expect(error).toContain('"numbers" may have been created');
+  expect(error).toContain('nothing was loaded');
 });

@@ -8,6 +8,7 @@ import { ROWID_NAMES } from '../../plan/relation.ts';
 import { foldName } from '../../storage/schema.ts';
 import { formatLiteral } from '../../values/format.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
+import { UNKNOWN_OUTCOMES_MAX } from '../load-session.ts';
 import { quoteName, quoteNames } from '../quote.ts';
 import { cannotLoad, type LoadSteps, reasonOf, rejectionOf, run } from './calls.ts';
 import type { SourceTable } from './source.ts';
@@ -21,7 +22,6 @@ const BATCH_BYTES = 1 << 19;
 /** Further problems in a table are only counted. */
 const WARNINGS_MAX = 10;
 const KEY_CHARACTERS_MAX = 60;
-const UNKNOWN_OUTCOMES_MAX = 5;
 
 interface CopiedColumn {
   readonly name: string;

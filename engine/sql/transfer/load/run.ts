@@ -3,9 +3,15 @@
 import { RowCollector } from '../../api/collector.ts';
 import type { SqlDatabase } from '../../api/types.ts';
 import { driverOf } from '../../database.ts';
+import type { TransactDriver } from '../../drivers/transact.ts';
+import { invalid } from '../../errors.ts';
+import { describeUnfinished, isUnusable } from '../../storage/load-marks.ts';
+import { foldName } from '../../storage/schema.ts';
 import type { Statement } from '../../syntax/ast.ts';
 import { parse } from '../../syntax/parse.ts';
 import type { Row } from '../../values/value.ts';
+import { withLoadSession } from '../load-session.ts';
+import { readRelations } from '../snapshot.ts';
 import type { LoadCall } from './calls.ts';
 import type { SqliteSource } from './source.ts';
 import { loadSteps } from './steps.ts';
@@ -16,8 +22,34 @@ export async function runLoad(
   source: SqliteSource,
   options: RunOptions,
 ): Promise<LoadResult> {
-  // The public API would bind the REAL 1.0 as an INTEGER, so the load uses the driver directly.
-  const driver = driverOf(sql).newSession();
+  const warnings = await checkEarlierLoads(sql, source);
+  const result = await withLoadSession(
+    sql,
+    (driver) => runSteps(driver, source, options),
+    ({ tables, views }) => [...tables.map(({ name }) => name), ...views],
+  );
+  return { ...result, warnings: [...warnings, ...result.warnings] };
+}
+
+/** Returns a warning for each unfinished load, or throws if one has a name that `source` needs. */
+async function checkEarlierLoads(sql: SqlDatabase, source: SqliteSource): Promise<string[]> {
+  const { context } = driverOf(sql);
+  const marked = (await readRelations(sql)).filter((relation) => isUnusable(context, relation));
+  const needed = new Set([...source.tables, ...source.views].map(({ name }) => foldName(name)));
+  return [...new Set(marked.map(({ load }) => load.id))].map((id) => {
+    const relations = marked.filter(({ load }) => load.id === id);
+    const message = describeUnfinished(relations);
+    if (relations.some(({ name }) => needed.has(foldName(name)))) throw invalid(message);
+    return message;
+  });
+}
+
+/** The public API would bind the REAL 1.0 as an INTEGER, so the load uses the driver directly. */
+async function runSteps(
+  driver: TransactDriver,
+  source: SqliteSource,
+  options: RunOptions,
+): Promise<LoadResult> {
   let statement: Statement | undefined;
 
   async function respond(call: LoadCall): Promise<Row[]> {

@@ -1,11 +1,10 @@
 // The steps of a load: tables and indexes first, then rows, ID counters and views.
 //
 // 1. A load only adds objects. If the name of a table or view is taken, it writes nothing.
-// 2. It takes many transactions, so other clients can see incomplete tables. If it fails, it drops
-//    the objects that it created.
+// 2. It takes many transactions. If it fails, it drops the objects that it created. In case it is
+//    killed, run.ts marks them as unfinished.
 // 3. Foreign keys are not checked, so the order of tables and rows does not matter.
 
-import { isFerrisError } from '../../../base/errors.ts';
 import { invalid } from '../../errors.ts';
 import { foldName } from '../../storage/schema.ts';
 import { STORED_SETTINGS } from '../../system/settings.ts';
@@ -47,9 +46,8 @@ class Load {
   readonly #source: SqliteSource;
   readonly #policy: LoadPolicy;
   readonly #warnings: string[];
+  /** The objects that may have been created. A load's session cannot drop another client's. */
   readonly #created: SchemaObject[] = [];
-  /** The object whose CREATE statement had an unknown outcome. */
-  #uncertain: SchemaObject | undefined;
 
   constructor(source: SqliteSource, policy: LoadPolicy) {
     this.#source = source;
@@ -61,9 +59,8 @@ class Load {
     const source = this.#source;
     const targets: SourceTable[] = [];
     for (const table of source.tables) {
-      const creating = createTable(source.staging, table, this.#policy, this.#warnings);
-      targets.push(yield* this.#create(table, creating));
       this.#created.push(table);
+      targets.push(yield* createTable(source.staging, table, this.#policy, this.#warnings));
     }
     for (const index of source.indexes) yield* this.#createIndex(index);
     const tables = yield* this.#copyRows(targets);
@@ -76,28 +73,14 @@ class Load {
 
   /** Drops what the load created, and describes the outcome. */
   *undo(): LoadSteps<string> {
-    const note = this.#uncertain
-      ? `; ${quoteName(this.#uncertain.name)} may have been created`
-      : '';
     try {
       for (const { type, name } of this.#created.toReversed()) {
         yield* run(`DROP ${type} IF EXISTS ${quoteName(name)}`);
         this.#created.pop();
       }
-      return `nothing was loaded${note}`;
+      return 'nothing was loaded';
     } catch {
-      const names = quoteNames(this.#created.map(({ name }) => name));
-      return `the load is incomplete; before you retry, drop ${names}${note}`;
-    }
-  }
-
-  /** Runs the steps that create an object. After an unknown outcome, it may be another client's. */
-  *#create<T>(object: SchemaObject, steps: LoadSteps<T>): LoadSteps<T> {
-    try {
-      return yield* steps;
-    } catch (error) {
-      if (isFerrisError(error, 'FERRIS_UNKNOWN_OUTCOME')) this.#uncertain = object;
-      throw error;
+      return 'before you retry, drop the tables that PRAGMA unfinished_loads lists';
     }
   }
 
@@ -156,11 +139,10 @@ class Load {
   *#createViews(): LoadSteps<string[]> {
     const names: string[] = [];
     for (const view of this.#source.views) {
-      const error = yield* this.#create(view, rejectionOf(view.sql));
-      if (error === undefined) {
-        this.#created.push(view);
-        names.push(view.name);
-      } else this.#warnings.push(`skipped the view ${quoteName(view.name)}: ${reasonOf(error)}`);
+      this.#created.push(view);
+      const error = yield* rejectionOf(view.sql);
+      if (error === undefined) names.push(view.name);
+      else this.#warnings.push(`skipped the view ${quoteName(view.name)}: ${reasonOf(error)}`);
     }
     // A view can refer to a later one, so none is checked until all exist.
     for (const name of names) {
