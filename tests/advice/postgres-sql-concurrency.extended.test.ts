@@ -2,6 +2,7 @@
 // server. Each group of tests is named after the page that makes the statement.
 
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { SUBQUERY_CHANGES, SUBQUERY_TABLES } from '../sql/storage/subquery-changes.ts';
 import { POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
 
 const SERIALIZATION_FAILURE = '40001';
@@ -58,6 +59,14 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
   describe('sql/conflicts', conflicts);
   describe('sql/migrations: indexes', indexBuilds);
   describe('sql/migrations: columns', newColumns);
+
+  test('start/sql: subqueries see the tables as they were before the statement', async () => {
+    for (const [text, expected] of SUBQUERY_CHANGES) {
+      await ann.run(`BEGIN; ${SUBQUERY_TABLES}`);
+      expect((await ann.run(text)).sort().join(' '), text).toBe(expected);
+      await ann.run('ROLLBACK');
+    }
+  });
 });
 
 function joins(): void {

@@ -1,4 +1,7 @@
 // The parts that INSERT, UPDATE and DELETE share: the planned form, SET lists and RETURNING.
+//
+// A statement buffers its writes until it ends (pending-writes.ts), so every subquery sees the tables
+// as they were before the statement, as the SQL standard requires.
 
 import type { SqlContext } from '../context.ts';
 import { invalid } from '../errors.ts';
@@ -19,7 +22,6 @@ import type {
 } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import type { ChangedTables } from './changed-tables.ts';
-import { type OwnReads, rejectTargetReads, watchOwnReads } from './own-reads.ts';
 import { assignedColumn, checkRow, convertRow, findColumnOrId, replaceNulls } from './row-rules.ts';
 
 /** A planned INSERT, UPDATE or DELETE. */
@@ -48,7 +50,6 @@ export interface Returning {
 export interface Assignments {
   /** Returns `row` with the assigned values, which are computed from `input`. See `checkUpdated`. */
   apply(row: Row, input: Row): Steps<Row>;
-  readonly ownReads?: OwnReads | undefined;
   explain(): PlanNode[];
 }
 
@@ -63,7 +64,6 @@ export function* planAssignments(
   const expressions = yield* planExpressions(values, named, tables.execution);
   return {
     apply: (row, input) => assign(row, columns, expressions.evaluate(input)),
-    ownReads: watchOwnReads(tables, values, expressions),
     explain: () => expressions.explain(),
   };
 }
@@ -144,8 +144,6 @@ export function* planReturning(
   }
   // As in SQLite, the table's alias does not apply here.
   const expressions = yield* planExpressions(list, [{ name: table.name, table }], execution);
-  rejectTargetReads(tables, expressions);
-  const ownReads = watchOwnReads(tables, list, expressions);
   const memory = new MemoryAccount(execution, 'the result of RETURNING', 'change fewer rows');
   const rows: Row[] = [];
   return {
@@ -153,7 +151,6 @@ export function* planReturning(
     rows,
     *add(row) {
       const result = yield* expressions.evaluate(row);
-      ownReads?.checkAll();
       memory.add(rowBytes(result));
       rows.push(result);
     },

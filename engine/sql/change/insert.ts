@@ -1,12 +1,13 @@
 // INSERT. Rows are processed in batches: one round trip for each unique index loads the keys that
 // a batch will check, and the rows are then inserted in order, each seeing those before it.
 
-import { SqlError } from '../errors.ts';
+import { SqlError, unsupported } from '../errors.ts';
 import { MemoryAccount } from '../query/execution.ts';
 import type { Execution } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
-import type { Insert, Resolution } from '../syntax/ast.ts';
+import type { Expression, Insert, Resolution } from '../syntax/ast.ts';
+import { nodesIn } from '../syntax/walk.ts';
 import type { Row } from '../values/value.ts';
 import { type Change, type ChangeResult, planReturning, type Returning } from './change.ts';
 import { ChangedTables } from './changed-tables.ts';
@@ -19,7 +20,6 @@ import {
 import { checkForeignKeys } from './foreign-keys.ts';
 import { type IdGenerator, StatementIds } from './ids.ts';
 import { planSource, type RowSource, targetColumns } from './insert-source.ts';
-import { checkInsertReads } from './own-reads.ts';
 import {
   checkRow,
   computeGenerated,
@@ -83,7 +83,8 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
   let succeeded = false;
   try {
     yield* source.forEachBatch((batch) => inserter.insert(batch));
-    checkInsertReads(plan.statement, tables, inserter.rowCount);
+    if (tables.execution.hasReadSession && !table.withoutRowid)
+      rejectStaleInsertId(plan.statement, inserter.rowCount);
     ids?.save?.();
     yield* checkForeignKeys(tables);
     yield* pending.flush();
@@ -96,6 +97,17 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
   if (inserter.hasInserted && !table.withoutRowid) context.session.lastInsertId = lastInsertId;
   const isVisible = lastInsertId !== undefined && !table.columns[idColumn(table)]?.hidden;
   return isVisible ? { rows, changes, lastInsertId } : { rows, changes };
+}
+
+/** SQLite updates `last_insert_rowid()` after each row, and FerrisDB only after the statement. */
+function rejectStaleInsertId({ source, onConflict, returning }: Insert, rowCount: number): void {
+  const laterRows = source.kind === 'values' ? source.rows.slice(1) : source;
+  const call = nodesIn(rowCount > 1 ? [laterRows, returning, onConflict] : returning).find(
+    (node): node is Expression => node.kind === 'call' && node.name === 'last_insert_rowid',
+  );
+  if (call === undefined) return;
+  const feature = 'last_insert_rowid() after its statement has inserted a row';
+  throw unsupported(feature, call.span, 'pass the ID as a parameter');
 }
 
 class Inserter {

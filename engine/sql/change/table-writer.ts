@@ -49,9 +49,6 @@ export class TableWriter {
   readonly pending: PendingWrites;
   /** The changes so far, in order. Inserts are recorded only if a foreign key involves the table. */
   readonly changes: RowChange[] = [];
-  hasAddedOrRemovedRows = false;
-  /** For each column, the number of leading `changes` that are known to leave it as it was. */
-  readonly #unchangedCounts: number[] = [];
   #decode: RowDecoder | undefined;
   #expectedBytes = 0;
 
@@ -184,18 +181,8 @@ export class TableWriter {
       if (removed) yield* this.#removeEntry(index, removed);
       if (after && added) yield* addEntry(pending, table, index, added, after.row);
     }
-    this.hasAddedOrRemovedRows ||= !before || !after;
     if (before || table.foreignKeys.length + table.referencedBy.length > 0)
       this.changes.push(change);
-  }
-
-  /** Reports whether one of `changes` affects a column. */
-  hasChanged(column: number): boolean {
-    const { changes } = this;
-    let count = this.#unchangedCounts[column] ?? 0;
-    while (count < changes.length && !changesColumn(changes[count] as RowChange, column)) count++;
-    this.#unchangedCounts[column] = count;
-    return count < changes.length;
   }
 
   /** A new row has no key until its ID has been generated. */

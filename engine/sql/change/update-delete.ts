@@ -39,8 +39,6 @@ import { type KeyResolution, keyResolutions, resolveDuplicates } from './conflic
 import { checkForeignKeys } from './foreign-keys.ts';
 import { StatementIds } from './ids.ts';
 import { planSearch } from './matches.ts';
-import type { StartedSubquery } from './own-reads.ts';
-import { WRITE_OVERHEAD_BYTES } from './pending-writes.ts';
 import { idColumn } from './row-rules.ts';
 import { changesColumn, type KeyedRow, keyBytes } from './table-writer.ts';
 
@@ -65,8 +63,6 @@ interface Match {
   after: KeyedRow | undefined;
   /** The constraint that the new version violates. */
   error: unknown;
-  /** The subqueries of SET that this row was the first to need. */
-  started?: StartedSubquery[];
 }
 
 const REMEDY = 'change fewer rows in each statement, for example by ranges of the primary key';
@@ -148,18 +144,15 @@ function* changeMatches(plan: Plan): Steps<number> {
   if (target.table.referencedBy.length > 0) yield* prefetchActions(tables, expected);
 
   let changes = 0;
-  let hasStaleMatches = false;
   for (const match of matches) {
     const hasSideEffects = target.changes.length > changes;
     const latest = hasSideEffects ? yield* target.refresh(match.before) : match.before;
     if (latest !== match.before) {
-      hasStaleMatches = true;
       if (latest === undefined) continue;
       match.before = latest;
       const input = [...latest.row, ...match.input.slice(latest.row.length)];
       if (set) setNewVersion(plan, match, yield* set.apply(latest.row, input));
     }
-    if (match.started && set?.ownReads) yield* set.ownReads.checkUncorrelated(match.started);
     if (match.error !== undefined) throw match.error;
     const { after } = match;
     if (set && after === undefined) continue;
@@ -174,9 +167,6 @@ function* changeMatches(plan: Plan): Steps<number> {
     changes++;
     if (returning) yield* returning.add((after ?? match.before).row);
   }
-  // SQLite may visit the rows in another order, so the change to the last row counts too.
-  if (matches.length > 1) set?.ownReads?.checkRepeated();
-  if (hasStaleMatches) set?.ownReads?.checkAll();
   return changes;
 }
 
@@ -187,17 +177,7 @@ function* findMatches(plan: Plan): Steps<Match[]> {
   const matches: Match[] = [];
   yield* forEachBatch(plan.query, (rows) => addMatches(plan, rows, matches, memory));
   matches.sort((a, b) => compareBytes(a.before.key, b.before.key));
-  if (plan.from) return withoutRepeats(matches, plan.from);
-
-  // It matters which row is the first to need such a subquery, so SET waits for the key order.
-  const { set } = plan;
-  if (set?.ownReads === undefined) return matches;
-  for (const match of matches) {
-    setNewVersion(plan, match, yield* set.apply(match.input, match.input));
-    if (match.after) plan.tables.target.expect(match.before, match.after);
-    match.started = set.ownReads.takeStarted();
-  }
-  return matches;
+  return plan.from ? withoutRepeats(matches, plan.from) : matches;
 }
 
 function* addMatches(
@@ -211,14 +191,10 @@ function* addMatches(
   for (const input of rows) {
     const row = from ? input.slice(0, target.table.columns.length) : input;
     const match: Match = { input, before: target.keyed(row), after: undefined, error: undefined };
-    if (set && !set.ownReads) setNewVersion(plan, match, yield* set.apply(row, input));
-    // A row that may be skipped counts as memory. One whose SET waits takes at least one write.
+    if (set) setNewVersion(plan, match, yield* set.apply(row, input));
+    // A row that may be skipped counts as memory.
     if (!set || match.after) target.expect(match.before, match.after);
-    else if (plan.resolutions || !set.ownReads) memory.add(keyBytes(match.before));
-    else
-      target.pending.checkRoom(
-        matches.length * (WRITE_OVERHEAD_BYTES + target.table.primaryKey.prefix.length),
-      );
+    else memory.add(keyBytes(match.before));
     memory.add(rowBytes(input));
     matches.push(match);
   }

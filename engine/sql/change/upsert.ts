@@ -20,7 +20,6 @@ import { changeRow } from './cascade.ts';
 import { type Assignments, checkUpdated, planAssignments } from './change.ts';
 import type { ChangedTables } from './changed-tables.ts';
 import { uniqueKeys } from './conflicts.ts';
-import { type OwnReads, watchOwnReads } from './own-reads.ts';
 import { findColumnOrId } from './row-rules.ts';
 import type { KeyedRow } from './table-writer.ts';
 
@@ -30,7 +29,6 @@ interface Clause {
   /** Undefined for DO NOTHING. */
   readonly set: Assignments | undefined;
   readonly filter: RowExpressions | undefined;
-  readonly filterReads: OwnReads | undefined;
 }
 
 /** The key of an existing row that a new row duplicates, and the clause that applies. */
@@ -72,16 +70,14 @@ export class Upsert {
 
   /** Applies a clause. Returns the new version of the existing row, or undefined if unchanged. */
   *resolve({ key, clause }: Conflict, excluded: Row): Steps<Row | undefined> {
-    const { set, filter, filterReads } = clause;
+    const { set, filter } = clause;
     if (set === undefined) return undefined;
     const { target, execution } = this.#tables;
     const before = yield* target.read(key);
     const input = [...before.row, ...excluded];
     const applies = !filter || isTrue((yield* filter.evaluate(input))[0] as SqlValue);
-    if (filterReads) yield* filterReads.check();
     if (!applies) return undefined;
     const row = yield* set.apply(before.row, input);
-    if (set.ownReads) yield* set.ownReads.check();
     checkUpdated(target.table, row, execution, 'ABORT');
     yield* changeRow(this.#tables, { before, after: target.rekeyed(before, row) });
     return row;
@@ -108,15 +104,9 @@ export function* planUpsert({ alias, onConflict }: Insert, tables: ChangedTables
   for (const { target, update, span } of onConflict) {
     const keys = target ? [targetKey(target, named[0], span)] : uniqueKeys(table);
     const { assignments = [], where } = update ?? {};
-    const conditions = where ? [where] : [];
     const set = update && (yield* planAssignments(assignments, named, tables));
-    const filter = where && (yield* planExpressions(conditions, named, execution));
-    clauses.push({
-      keys,
-      set,
-      filter,
-      filterReads: filter && watchOwnReads(tables, conditions, filter),
-    });
+    const filter = where && (yield* planExpressions([where], named, execution));
+    clauses.push({ keys, set, filter });
   }
   return new Upsert(tables, clauses);
 }

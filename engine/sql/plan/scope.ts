@@ -86,7 +86,7 @@ export class QueryScope implements FormatContext {
   width = 0;
   correlated = false;
   /** An expression can be compiled more than once, but its subqueries are planned only once. */
-  subqueries: Map<Select, PlannedSubquery> | undefined;
+  #subqueries: Map<Select, PlannedSubquery> | undefined;
   /** The position in `aggregates` of each call, by its fingerprint. */
   #aggregatePositions: Map<string, number> | undefined;
 
@@ -179,8 +179,8 @@ export class QueryScope implements FormatContext {
   }
 
   planSubquery(select: Select, clause: Clause): PlannedSubquery {
-    this.subqueries ??= new Map();
-    const known = this.subqueries.get(select);
+    this.#subqueries ??= new Map();
+    const known = this.#subqueries.get(select);
     if (known !== undefined) return known;
     const references = new ExpressionScope(this, clause);
     const query = this.resolveQuery(select, this.execution, references);
@@ -196,12 +196,12 @@ export class QueryScope implements FormatContext {
       },
     };
     const planned = { subquery, subplan, references };
-    this.subqueries.set(select, planned);
+    this.#subqueries.set(select, planned);
     return planned;
   }
 
   subqueryLabel(select: Select): string {
-    return `SubPlan ${this.subqueries!.get(select)!.subplan.id}`;
+    return `SubPlan ${this.#subqueries!.get(select)!.subplan.id}`;
   }
 }
 

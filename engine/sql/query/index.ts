@@ -44,8 +44,6 @@ export interface NamedTable {
 export interface RowExpressions {
   /** `row` is the columns of each table, concatenated. Returns one value per expression. */
   evaluate(row: Row): Steps<Row>;
-  /** The subqueries, without those that are nested in them. */
-  subqueries(): readonly { select: Select; correlated: boolean; hasRun: boolean }[];
   /** The plans of the subqueries, if any. */
   explain(): PlanNode[];
 }
@@ -96,13 +94,6 @@ export function* planExpressions(
   const planned = expressions.map((expression) => scope.plan(expression, CHANGE));
   return {
     evaluate: (row) => evaluateRow(planned, row),
-    subqueries() {
-      return Array.from(scope.subqueries ?? [], ([select, { subquery, subplan }]) => ({
-        select,
-        correlated: subquery.correlated,
-        hasRun: subplan.hasRun,
-      }));
-    },
     explain: () => explainSubplans(planned, execution),
   };
 }

@@ -26,10 +26,6 @@ export class SubPlan extends Operator {
     });
   }
 
-  get hasRun(): boolean {
-    return this.#result !== undefined;
-  }
-
   /** Returns the first `limit` rows. Only a correlated subquery runs more than once. */
   *firstRows(limit: number, isSameOuterRow = false): Steps<Row[]> {
     if (this.#result !== undefined && (!this.#correlated || isSameOuterRow)) return this.#result;

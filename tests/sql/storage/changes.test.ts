@@ -6,6 +6,7 @@ import { createContext } from '../../../engine/sql/context.ts';
 import { listTables } from '../../../engine/sql/storage/catalog.ts';
 import { sampleSize } from '../../suite.ts';
 import { errorCode, requestsOf, TestDatabase, values } from './harness.ts';
+import { SUBQUERY_CHANGES, SUBQUERY_TABLES } from './subquery-changes.ts';
 
 const SHOP = `CREATE TABLE users (id INTEGER PRIMARY KEY, email TEXT UNIQUE);
   CREATE TABLE orders (id INTEGER PRIMARY KEY, user INTEGER REFERENCES users);
@@ -185,20 +186,6 @@ const HEIGHTS = `CREATE TABLE t (id INTEGER PRIMARY KEY, h INTEGER);
   INSERT INTO t VALUES (1, 10), (2, NULL); INSERT INTO c VALUES (1), (2)`;
 
 test.each([
-  ['UPDATE t SET h = coalesce(h * 2, (SELECT max(h) FROM t))', 'its own statement'],
-  ['UPDATE t SET h = coalesce(h * 2, (SELECT x FROM v WHERE k = 1))', 'its own statement'],
-  ['WITH w AS (SELECT h FROM t) UPDATE t SET h = coalesce(h * 2, 20 IN w)', 'its own statement'],
-  ['UPDATE t SET h = (SELECT max(h) FROM t AS o WHERE o.id < t.id)', 'a correlated subquery'],
-  ['UPDATE t SET h = (SELECT max(x) FROM v WHERE k < id)', 'a correlated subquery'],
-  ['UPDATE t SET id = id + 5, h = (SELECT count(*) FROM c WHERE t > id)', 'a correlated subquery'],
-  [
-    'INSERT INTO t VALUES (3, 30), (1, 0) ON CONFLICT DO UPDATE SET h = (SELECT max(h) FROM t)',
-    'its own statement',
-  ],
-  ['UPDATE t SET id = id - 1, h = 0 IN (SELECT id FROM t)', 'its own statement'],
-  ['DELETE FROM t RETURNING (SELECT count(*) FROM v)', 'changed table in RETURNING'],
-  ['DELETE FROM t RETURNING (SELECT count(*) FROM c)', 'its own statement'],
-  ['REPLACE INTO t SELECT 3 - t, 0 FROM c', 'its own statement'],
   ['INSERT INTO t (h) VALUES (0), (last_insert_rowid())', 'last_insert_rowid'],
   ['UPDATE t SET h = c.t FROM c', 'different values for one row'],
   ['UPDATE t SET h = max(c.t) FROM c', 'an aggregate'],
@@ -208,6 +195,11 @@ test.each([
 ])('%s is rejected by name', (text, feature) => {
   const { sql } = new TestDatabase(HEIGHTS);
   expect(() => sql.run(text)).toThrow(new RegExp(`FERRIS_UNSUPPORTED.*${feature}.*line 1`));
+});
+
+test.each(SUBQUERY_CHANGES)('subqueries see the earlier rows in %s', (text, expected) => {
+  const { sql } = new TestDatabase(SUBQUERY_TABLES);
+  expect(sql.run(text).rows.sort().join(' ')).toBe(expected);
 });
 
 test('last_insert_rowid() is rejected after a row without an ID', () => {

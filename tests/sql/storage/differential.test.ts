@@ -206,10 +206,7 @@ test('random changes to related tables match SQLite', {
       if (inTransaction && random.chance(1, 3)) pair.run('PRAGMA defer_foreign_keys = ON');
       for (let i = 0; i < 4; i++) {
         const hasSubquery = random.chance(1, 3);
-        if (
-          pair.run(hasSubquery ? generator.changeWithSubquery() : generator.change(), hasSubquery)
-        )
-          accepted++;
+        if (pair.run(hasSubquery ? generator.changeWithSubquery() : generator.change())) accepted++;
       }
       for (const name of [...TABLE_NAMES, 'sqlite_sequence']) pair.run(`SELECT * FROM ${name}`);
       if (inTransaction && !pair.run('COMMIT')) pair.run('ROLLBACK');

@@ -8,6 +8,7 @@ import type { SqlValue } from '../../../engine/sql/values/value.ts';
 import { TestDatabase } from './harness.ts';
 
 const CHANGE = /^(INSERT|REPLACE|UPDATE|DELETE|WITH)/;
+const MARKED_TABLE = /(?<=FROM )@(\w+)/g;
 
 export class Pair {
   readonly ours = new TestDatabase();
@@ -16,12 +17,15 @@ export class Pair {
 
   /**
    * Checks that both reject the statement, or that both return the same rows in some order.
-   * @param mayBeUnsupported skips the statement if FerrisDB rejects it as unsupported
+   * `@name` marks a table that a subquery reads. SQLite reads a copy from before the statement.
    */
-  run(text: string, mayBeUnsupported = false): boolean {
-    const actual = this.#onOurs(text);
-    if (mayBeUnsupported && actual.includes('FERRIS_UNSUPPORTED')) return false;
-    const expected = this.#onSqlite(text);
+  run(text: string): boolean {
+    const actual = this.#onOurs(text.replace(MARKED_TABLE, '$1'));
+    for (const [, name] of text.matchAll(MARKED_TABLE))
+      this.#sqlite.exec(
+        `DROP TABLE IF EXISTS old_${name}; CREATE TEMP TABLE old_${name} AS SELECT * FROM ${name}`,
+      );
+    const expected = this.#onSqlite(text.replace(MARKED_TABLE, 'old_$1'));
     if (actual !== expected) expect(actual, `${this.#history.join(';\n')}\n${text}`).toBe(expected);
     if (expected !== 'error' && !text.startsWith('SELECT')) this.#history.push(text);
     return expected !== 'error';

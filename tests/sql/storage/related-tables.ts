@@ -73,11 +73,11 @@ export class RelatedTables {
     return `${update} WHERE ${this.#condition()}${returning}`;
   }
 
-  /** Returns a statement with a subquery that may read what the statement changes. */
+  /** Returns a statement with a subquery that may read what the statement changes. See `Pair.run`. */
   changeWithSubquery(): string {
     const random = this.#random;
     const table = random.pick(TABLE_NAMES);
-    const other = random.pick([table, ...TABLE_NAMES]);
+    const other = `@${random.pick([table, ...TABLE_NAMES])}`;
     const column = random.pick(['id', 'n', 'n', 'a + 0']);
     const subquery = random.pick([
       `(SELECT max(${column}) FROM ${other})`,
