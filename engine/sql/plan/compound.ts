@@ -9,6 +9,7 @@ import { Limit, type RowCount } from '../query/streaming.ts';
 import type { Expression, Select } from '../syntax/ast.ts';
 import { withoutCollate } from '../syntax/walk.ts';
 import { comparisonAffinity } from '../values/affinity.ts';
+import type { Collations } from '../values/order.ts';
 import type { RelationColumn, ResolvedQuery, Restriction } from './relation.ts';
 import { type QueryScope, sortKey } from './scope.ts';
 import { ordinalPosition } from './select-list.ts';
@@ -18,8 +19,8 @@ export function resolveCompound(select: Select, scope: QueryScope): ResolvedQuer
   const parts = [firstParts(select, 1), ...select.compound.map((part) => part.select)];
   const queries = parts.map((part) => scope.resolveQuery(part, execution, scope.outer));
   const columns = combineColumns(queries, select.compound);
-  const collations = columns.map(({ collation }) => collation);
-  const sortKeys = planCompoundOrder(select, queries, columns);
+  const collations = compoundCollations(select, queries);
+  const sortKeys = planCompoundOrder(select, queries, collations.order);
   const applyLimit = resolveLimit(select, scope);
   /** A condition can move into the queries only if all of them compare its column in the same way. */
   const canMove = ({ position }: Restriction): boolean => {
@@ -45,7 +46,7 @@ export function resolveCompound(select: Select, scope: QueryScope): ResolvedQuer
         inputs = [
           operator === 'UNION ALL'
             ? new Append(inputs)
-            : new SetOperation(operator, inputs, collations, execution),
+            : new SetOperation(operator, inputs, collations.distinct, execution),
         ];
       }
       if (sortKeys.length === 0) return applyLimit(inputs[0]!);
@@ -66,7 +67,8 @@ export function firstParts(select: Select, count: number): Select {
 }
 
 /**
- * The first query names the columns, and the first that has an affinity or a collation supplies it.
+ * Returns the columns as an enclosing query sees them. They have the names and collations of the
+ * first query, and the affinity of the first query that has one.
  * @param operations the operation that adds each query after the first
  */
 export function combineColumns(
@@ -82,6 +84,7 @@ export function combineColumns(
       select.span,
     );
   }
+  const collations = firstCollations(queries);
   return columns.map((first, position) => {
     const all = queries.map((query) => query.columns[position]!);
     const affinity = all.find((column) => column.affinity)?.affinity;
@@ -94,10 +97,35 @@ export function combineColumns(
           ? comparisonAffinity(column.affinity, undefined) === kind
           : returnsOnly(kind, column.source),
       );
-    const collation = all.find((column) => column.collation)?.collation;
-    if (isMixed) return { ...first, affinity: 'BLOB', declaredType: undefined, collation };
-    return { ...first, affinity, collation };
+    const column = { ...first, affinity, compoundCollation: collations[position] };
+    return isMixed ? { ...column, affinity: 'BLOB', declaredType: undefined } : column;
   });
+}
+
+/**
+ * Returns the collations by which a compound removes duplicates and sorts, as SQLite does. A final
+ * UNION ALL has no effect on the earlier operations. An ORDER BY with a COLLATE sorts distinct rows
+ * as an enclosing query would.
+ */
+function compoundCollations(
+  { compound, orderBy }: Select,
+  queries: readonly ResolvedQuery[],
+): Record<'distinct' | 'order', Collations> {
+  const lastDistinct = compound.findLastIndex(({ operator }) => operator !== 'UNION ALL');
+  const hasCollate = orderBy.some(({ expression }) => expression.kind === 'collate');
+  return {
+    distinct: firstCollations(queries.slice(0, lastDistinct + 2)),
+    order: firstCollations(lastDistinct >= 0 && hasCollate ? queries.slice(0, 1) : queries),
+  };
+}
+
+/** Returns the collation of each column in the first query that gives it one. */
+export function firstCollations(queries: readonly ResolvedQuery[]): Collations {
+  return queries[0]!.columns.map((_, position) =>
+    queries
+      .map(({ columns }) => columns[position]!.compoundCollation ?? columns[position]!.collation)
+      .find(Boolean),
+  );
 }
 
 /** Reports whether the form of an expression shows that the affinity `kind` never changes its value. */
@@ -112,8 +140,9 @@ function returnsOnly(kind: 'NUMERIC' | 'TEXT', node: Expression | undefined): bo
 export function planCompoundOrder(
   { orderBy }: Select,
   queries: readonly ResolvedQuery[],
-  columns: readonly RelationColumn[],
+  collations: Collations,
 ): SortKey[] {
+  const { columns } = queries[0]!;
   return orderBy.map((term) => {
     const bare = withoutCollate(term.expression);
     let position = ordinalPosition(bare, columns.length, 'ORDER BY');
@@ -123,7 +152,7 @@ export function planCompoundOrder(
         'the ORDER BY of a compound query must name a result column; to sort by an expression, make the compound a subquery',
         term.span,
       );
-    const { name, collation } = columns[position]!;
+    const { name } = columns[position]!;
     const key = sortKey(
       term,
       computed(
@@ -132,7 +161,7 @@ export function planCompoundOrder(
       ),
       position,
     );
-    return { ...key, collation: key.collation ?? collation };
+    return { ...key, collation: key.collation ?? collations[position] };
   });
 }
 

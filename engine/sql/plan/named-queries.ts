@@ -17,7 +17,13 @@ import { foldName, type View } from '../storage/schema.ts';
 import type { CommonTable, Name, Select, TableReference } from '../syntax/ast.ts';
 import { checkLimit, SYNTAX_LIMITS } from '../syntax/parser.ts';
 import type { ViewPlanner } from '../table-function.ts';
-import { combineColumns, firstParts, planCompoundOrder, resolveLimit } from './compound.ts';
+import {
+  combineColumns,
+  firstCollations,
+  firstParts,
+  planCompoundOrder,
+  resolveLimit,
+} from './compound.ts';
 import type { ResolvedQuery } from './relation.ts';
 import { QueryScope } from './scope.ts';
 import { readTables } from './tables.ts';
@@ -214,7 +220,8 @@ function resolveRecursion(
   });
   const queries = [initial, ...stepQueries];
   const columns = combineColumns(queries, steps);
-  const order = planCompoundOrder(select, queries, columns);
+  const collations = firstCollations(queries);
+  const order = planCompoundOrder(select, queries, collations);
   const applyLimit = resolveLimit(select, scope);
 
   const plan = (): RecursiveUnion =>
@@ -224,8 +231,7 @@ function resolveRecursion(
         initial: initial.plan(),
         steps: stepQueries.map((query) => query.plan()),
         workTable,
-        distinct:
-          steps[0]!.operator === 'UNION' ? columns.map(({ collation }) => collation) : undefined,
+        distinct: steps[0]!.operator === 'UNION' ? collations : undefined,
         order,
         batchRows: order.length === 0 && canBatch(steps) ? BATCH_ROWS_MAX : 1,
       },

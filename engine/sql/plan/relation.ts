@@ -14,6 +14,8 @@ export interface RelationColumn extends Comparand {
   readonly key?: string | undefined;
   /** The expression that computes a result column. */
   readonly source?: Expression | undefined;
+  /** In a compound, the first collation of any query. A recursion that starts with it uses this. */
+  readonly compoundCollation?: Comparand['collation'];
   /** The declared type, if the values come directly from a stored column. */
   readonly declaredType?: string | undefined;
   /** The folded name of the column's table. In FROM, only a nested join keeps it. */

@@ -8,6 +8,7 @@ import type { Row } from '../../../engine/sql/values/value.ts';
 import { sampleSize } from '../../suite.ts';
 import { connect } from './connect.ts';
 import { generateIndexes, generateTables, QueryGenerator } from './generate.ts';
+import { CompoundGenerator } from './generate-compounds.ts';
 
 const SEEDS = sampleSize(6, 60, 'SQL_QUERY_SEEDS');
 const QUERIES_PER_SEED = 150;
@@ -42,6 +43,21 @@ test.for(Array.from({ length: SEEDS }, (_, index) => index + 1))(
         expected,
       );
       expect(indexed.run(`EXPLAIN ANALYZE ${text}`).plan?.actual?.rows, text).toBe(expected.length);
+    }
+  },
+);
+
+test.for(Array.from({ length: SEEDS }, (_, index) => index + 1))(
+  'compounds of mixed collations match SQLite in every position (seed %i)',
+  (seed) => {
+    const generator = new CompoundGenerator(new Random(seed));
+    const schema = generator.schema();
+    using sqlite = openSqlite(schema);
+    const ours = connect(schema);
+    for (let count = 0; count < 50; count++) {
+      const text = generator.query();
+      const expected = formatRows(sqlite.prepare(text).all(), true);
+      expect(formatRows(ours.run(text).rows, true), `${text}\n${schema}`).toEqual(expected);
     }
   },
 );
@@ -106,6 +122,9 @@ describe('specific queries', () => {
     'SELECT n FROM odd ORDER BY 1 COLLATE BINARY',
     "SELECT n FROM odd UNION SELECT 'a' UNION SELECT 'B'",
     "SELECT 'a' INTERSECT SELECT n FROM odd",
+    "SELECT * FROM (SELECT 'Z' AS n UNION ALL SELECT n FROM odd) ORDER BY n",
+    "SELECT 'x' UNION SELECT 'X' UNION ALL SELECT n FROM odd WHERE a = 5",
+    "SELECT 'Z', 0 UNION SELECT n, 0 FROM odd ORDER BY 2 COLLATE BINARY, 1",
     'SELECT 1 UNION SELECT 1.0 UNION ALL VALUES (3), (2)',
     'SELECT a FROM t UNION SELECT big + 1 FROM u ORDER BY big + 1 DESC',
     "SELECT * FROM (SELECT id FROM u UNION ALL SELECT 'all' LIMIT 9) WHERE id = '1'",
