@@ -1,4 +1,4 @@
-// The rules that import and export must agree on: format names, delimiters and formula escaping.
+// The file formats of import and export.
 
 import { extname } from 'node:path';
 
@@ -21,35 +21,3 @@ export function formatOfName(path: string): Format | undefined {
 
 /** Makes spreadsheets read a file as UTF-8. Programs that read a pipe do not expect it. */
 export const BYTE_ORDER_MARK = '\ufeff';
-
-/** The delimiters that import detects, in order of preference. */
-export const DELIMITERS: readonly string[] = [',', ';', '\t', '|'];
-
-/** Reports whether a row with these columns is a literal key and value. */
-export function areEntryColumns(columns: readonly string[]): boolean {
-  return columns.length === 2 && columns.includes('key') && columns.includes('value');
-}
-
-/** Matches a formula, including full-width signs. Leading apostrophes make escaping reversible. */
-const FORMULA = /^'*[=+\-@\t\r\uff1d\uff0b\uff0d\uff20]/;
-const NEGATIVE_NUMBER = /^-\d+(\.\d+)?$/;
-
-/** Prefixes an apostrophe to a cell that a spreadsheet would evaluate. */
-export function escapeFormula(cell: string): string {
-  return FORMULA.test(cell) && !NEGATIVE_NUMBER.test(cell) ? `'${cell}` : cell;
-}
-
-export function unescapeFormula(cell: string): string {
-  return cell[0] === "'" && FORMULA.test(cell) ? cell.slice(1) : cell;
-}
-
-/** Returns the text that import stores for a cell of a table. */
-export function cleanCell(cell: string): string {
-  return toNfc(unescapeFormula(cell.trim()));
-}
-
-/** Composes accents the way keyboards do, so that a key can be found by typing it. */
-export function toNfc(text: string): string {
-  // Text below U+0300 is always normalized, and this test is much faster than `normalize`.
-  return /[\u0300-\uffff]/.test(text) ? text.normalize('NFC') : text;
-}

@@ -49,6 +49,7 @@ const ENGINE_PACKAGES: Record<string, RegExp> = {
   'abstract-level': /^engine\/level/,
   'drizzle-orm': /^engine\/sql\/adapters\/drizzle/,
   kysely: /^engine\/sql\/adapters\/kysely/,
+  papaparse: /^engine\/sql\/transfer\/csv\//,
   idb: /^engine\/env\/idb\//,
   '@sqlite.org/sqlite-wasm': /^engine\/sql\/transfer\/load\//,
   'node:': /^engine\/(drivers\/tcp\/|env\/node\/|node\.ts)/,

@@ -10,8 +10,8 @@
 // Entries always import back exactly. Rows are the default only if import would derive the same keys
 // from them, and they come with a warning if import would change any value.
 
+import { areEntryColumns, cleanCell, escapeFormula } from '../../engine/sql/transfer/csv/rules.ts';
 import { FerrisError } from '../../package/node.ts';
-import { areEntryColumns, cleanCell, escapeFormula } from '../formats.ts';
 import { JsonRow } from '../import/json-row.ts';
 import { isContainer, plainText } from '../json-text.ts';
 import { counted, printable, quoted, textOf } from '../terminal.ts';

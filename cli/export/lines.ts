@@ -1,9 +1,8 @@
 // Formats entries as JSON Lines, JSON, CSV or TSV.
 
-import Papa from 'papaparse';
+import { csvLines } from '../../engine/sql/transfer/csv/writer.ts';
 import { FerrisError } from '../../package/node.ts';
 import { jsonOf } from '../data.ts';
-import { DELIMITERS, escapeFormula } from '../formats.ts';
 import { compact, membersOf, plainText } from '../json-text.ts';
 import { printable, quoted, textOf } from '../terminal.ts';
 import type { Page, Plan } from './layout.ts';
@@ -36,21 +35,12 @@ export async function* tableLines(
   { layout, columns }: Plan,
   delimiter: string,
 ): AsyncGenerator<string> {
-  // Without these quotes, import would skip a blank entry or split a single column.
-  const quotes = (cell: string, index: number): boolean =>
-    (index === 0 && cell.trim() === '') ||
-    (columns.length === 1 && DELIMITERS.some((other) => cell.includes(other)));
-  const format = (rows: readonly (readonly string[])[]): string => {
-    const escaped = rows.map((cells) => cells.map(escapeFormula));
-    return `${Papa.unparse(escaped, { delimiter, quotes })}\r\n`;
-  };
-  yield format([columns]);
+  yield csvLines([columns], delimiter, 'minimal');
   for await (const page of pages) {
-    yield format(
-      page.map(([key, value]) =>
-        layout === 'rows' ? rowCells(value, columns) : entryCells(key, value),
-      ),
+    const rows = page.map(([key, value]) =>
+      layout === 'rows' ? rowCells(value, columns) : entryCells(key, value),
     );
+    yield csvLines(rows, delimiter, 'minimal');
   }
 }
 

@@ -6,7 +6,7 @@
 //     --key 'user/{id}'     a template
 
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../../engine/lsm/entry.ts';
-import { areEntryColumns } from '../formats.ts';
+import { areEntryColumns } from '../../engine/sql/transfer/csv/rules.ts';
 import { counted, quoted, quotedList } from '../terminal.ts';
 import { JsonRow } from './json-row.ts';
 import { type ImportOptions, InputError, type Interpretation, type Row } from './row.ts';

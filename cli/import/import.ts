@@ -23,8 +23,8 @@ import { objectRows } from './objects.ts';
 import { type ImportOptions, InputError, type Interpretation } from './row.ts';
 import { type SortedEntry, Sorter } from './sorter.ts';
 import { SpillFile } from './spill-file.ts';
-import { tableRows } from './table.ts';
-import { decodeText } from './text.ts';
+import { RowReader } from './table.ts';
+import { decodeText, passFlag, tableRows } from './text.ts';
 
 /** A batch of this size plus the largest entry stays below a cluster's commit limit. */
 const BATCH_BYTES = 1 << 20;
@@ -82,11 +82,10 @@ async function prepareText(
   options: ImportOptions,
   interpretation: Interpretation,
 ): Promise<Prepared> {
-  const text = decodeText(input, options.encoding);
   const groups =
     interpretation.format === 'csv' || interpretation.format === 'tsv'
-      ? tableRows(text, !input.isRegularFile, options, interpretation)
-      : objectRows(text, options, interpretation);
+      ? tableRows(input, options.encoding, new RowReader(options, interpretation, passFlag))
+      : objectRows(decodeText(input, options.encoding), options, interpretation);
   const builder = new EntryBuilder(options, interpretation);
   const sorter = new Sorter(spill);
   const progress = new Progress('reading', 'row');

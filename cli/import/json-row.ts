@@ -1,9 +1,9 @@
 // A row backed by the source text of a JSON object. A column is a field name or a dotted path such
 // as `_id.$oid`. A field whose name contains the dot takes precedence over a path.
 
+import { toNfc } from '../../engine/sql/transfer/csv/rules.ts';
 import { fromHex } from '../data.ts';
 import { failureOf } from '../failure.ts';
-import { toNfc } from '../formats.ts';
 import { compact, isContainer, membersOf, parseString } from '../json-text.ts';
 import { quoted } from '../terminal.ts';
 import { type ImportOptions, InputError, type Row } from './row.ts';

@@ -5,7 +5,7 @@
 //     {"results":[{"id":1},{"id":2}]}       --path results
 //     {"crab":"orange","lobster":"blue"}    --map: each field is a key and a value
 
-import { areEntryColumns } from '../formats.ts';
+import { areEntryColumns } from '../../engine/sql/transfer/csv/rules.ts';
 import { quoted, quotedList } from '../terminal.ts';
 import { JsonRow } from './json-row.ts';
 import { JsonScanner, type Scan } from './json-scanner.ts';

@@ -1,32 +1,25 @@
 // The types that the stages of an import share.
 
-import type { ErrorCode } from '../../package/node.ts';
+import type { CsvOptions, CsvReport } from '../../engine/sql/transfer/csv/options.ts';
 import type { Format } from '../formats.ts';
 
+export { InputError } from '../../engine/sql/transfer/csv/options.ts';
+
 /** The flags of the import command; commands.ts describes each one. */
-export interface ImportOptions {
+export interface ImportOptions extends CsvOptions {
   readonly format?: Format;
-  readonly encoding?: string;
   readonly key?: string;
   readonly value?: string;
-  readonly verbatim?: boolean;
-  readonly delimiter?: string;
-  readonly header?: number;
-  readonly quotes?: boolean;
   readonly path?: string;
   readonly map?: boolean;
   readonly json?: boolean;
 }
 
 /** The choices made while reading the input. The stages record them for the final report. */
-export interface Interpretation {
+export interface Interpretation extends CsvReport {
   format?: Format;
   /** The key column or template. */
   key?: string;
-  delimiter?: string;
-  /** The line number of the header, or 0 if the table has none. */
-  header?: number;
-  readonly warnings: string[];
 }
 
 /** One row of input, in any format. */
@@ -43,16 +36,4 @@ export interface Row {
   exact(column: string): string | Uint8Array;
   /** Returns the entire row as a JSON object. */
   json(): string;
-}
-
-/** A problem at a specific line of the input. */
-export class InputError extends Error {
-  readonly line: number;
-  readonly code: ErrorCode;
-
-  constructor(line: number, message: string, code: ErrorCode = 'FERRIS_INVALID_ARGUMENT') {
-    super(message);
-    this.line = line;
-    this.code = code;
-  }
 }

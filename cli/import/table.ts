@@ -1,133 +1,39 @@
-// Reads rows from CSV and TSV. Every cell is text: 007 stays 007, and dates are not interpreted.
+// Reads CSV and TSV as rows with named columns, from which keys and values are built.
 
-import { areEntryColumns, cleanCell, unescapeFormula } from '../formats.ts';
-import { counted, quoted } from '../terminal.ts';
-import { CsvParser, type CsvRecord, isBlank } from './csv-parser.ts';
-import { type Dialect, detectDialect, SAMPLE_CHARACTERS } from './dialect.ts';
-import { type ImportOptions, InputError, type Interpretation, type Row } from './row.ts';
+import type { CsvRecord } from '../../engine/sql/transfer/csv/parser.ts';
+import { CsvReader } from '../../engine/sql/transfer/csv/reader.ts';
+import {
+  areEntryColumns,
+  cleanCell,
+  unescapeFormula,
+} from '../../engine/sql/transfer/csv/rules.ts';
+import { quoted } from '../terminal.ts';
+import { type ImportOptions, InputError, type Row } from './row.ts';
 
-/** Receives the cells of the header, and returns the names of the columns. */
-type NameColumns = (header: readonly string[]) => readonly string[];
+export class RowReader extends CsvReader<Row, ImportOptions> {
+  #header = new Header([], 0);
 
-/** Yields the rows of a table, in groups. @throws InputError */
-export async function* tableRows(
-  text: AsyncGenerator<string>,
-  isPipe: boolean,
-  options: ImportOptions,
-  interpretation: Interpretation,
-  nameColumns: NameColumns = (header) => header,
-): AsyncGenerator<TableRow[]> {
-  let sample = '';
-  while (sample.length < SAMPLE_CHARACTERS) {
-    const { done, value } = await text.next();
-    if (done) break;
-    sample += value;
-  }
-  const dialect = detectDialect(sample, options, interpretation);
-  interpretation.delimiter = dialect.delimiter;
-  interpretation.header = dialect.header;
-
-  const { warnings } = interpretation;
-  const parser = new CsvParser(dialect.delimiter, options.quotes);
-  const table = new Table(dialect, options, warnings, nameColumns);
-  let lastCharacter = sample.at(-1);
-  yield table.rowsOf(parser.push(sample));
-  for await (const chunk of text) {
-    lastCharacter = chunk.at(-1) ?? lastCharacter;
-    yield table.rowsOf(parser.push(chunk));
-  }
-  yield table.rowsOf(parser.finish());
-  table.finish();
-  if (isPipe && lastCharacter !== '\n' && lastCharacter !== '\r')
-    warnings.push('the last line has no line ending; check that the input was not truncated');
-}
-
-/** Checks records against the header and converts them to rows. */
-class Table {
-  readonly #dialect: Dialect;
-  readonly #options: ImportOptions;
-  readonly #warnings: string[];
-  readonly #nameColumns: NameColumns;
-  #header: Header | undefined;
-  #shortRows = 0;
-  #firstShortLine = 0;
-  #lastLabel = '';
-
-  constructor(
-    dialect: Dialect,
-    options: ImportOptions,
-    warnings: string[],
-    nameColumns: NameColumns,
-  ) {
-    this.#dialect = dialect;
-    this.#options = options;
-    this.#warnings = warnings;
-    this.#nameColumns = nameColumns;
-    if (dialect.header === 0) this.#header = new Header([], 0);
-  }
-
-  rowsOf(records: readonly CsvRecord[]): TableRow[] {
-    const rows: TableRow[] = [];
-    for (const record of records) {
-      if (record.problem !== undefined) throw new InputError(record.line, record.problem);
-      if (record.line < this.#dialect.header || this.#isPadding(record)) continue;
-      if (this.#header === undefined) this.#header = this.#readHeader(record);
-      else rows.push(this.#readRow(record, this.#header));
-    }
-    return rows;
-  }
-
-  /** Adds the warnings that depend on the entire table. */
-  finish(): void {
-    if (/^(grand )?totals?\b/i.test(this.#lastLabel)) {
-      this.#warnings.push(
-        `the last row, ${quoted(this.#lastLabel)}, is treated as data; delete it if it is a sum`,
-      );
-    }
-    if (this.#shortRows > 0) {
-      this.#warnings.push(
-        `${counted(this.#shortRows, 'row')} had fewer cells than the header, first on line ${this.#firstShortLine}; check that the input is complete`,
-      );
-    }
-  }
-
-  /** A blank record is padding, unless it is an exported entry, whose blank key is quoted. */
-  #isPadding({ blankSource, cells }: CsvRecord): boolean {
-    if (blankSource === undefined) return false;
-    const hasEntries =
-      areEntryColumns(this.#header?.names ?? []) &&
-      this.#options.key === undefined &&
-      this.#options.value === undefined;
-    if (!hasEntries || cells.length !== 2) return true;
-    return !blankSource.startsWith('"') || blankSource === `""${this.#dialect.delimiter}""`;
-  }
-
-  #readHeader({ cells, line }: CsvRecord): Header {
-    const names = this.#nameColumns(this.#options.verbatim ? cells : cells.map(cleanCell));
-    const header = new Header(names, line);
-    const unnamed = header.names.indexOf('');
-    if (unnamed !== -1 && this.#options.header === undefined) {
-      this.#warnings.push(
+  protected readHeader({ cells, line }: CsvRecord): number {
+    this.#header = new Header(this.clean(cells), line);
+    const unnamed = this.#header.names.indexOf('');
+    if (unnamed !== -1 && this.options.header === undefined) {
+      this.report.warnings.push(
         `line ${line} has no name for column ${unnamed + 1}; pass --header if another line is the header`,
       );
     }
-    return header;
+    return this.#header.names.length;
   }
 
-  #readRow(record: CsvRecord, header: Header): TableRow {
-    const { cells, line } = record;
-    const width = header.names.length;
-    if (width > 0 && cells.length > width && !cells.slice(width).every(isBlank)) {
-      const flag = width === 1 ? '--delimiter none' : '--delimiter or --header';
-      const message = `the row has ${cells.length} cells but the header has ${width}; quote cells that contain ${quoted(this.#dialect.delimiter)}, or pass ${flag}`;
-      throw new InputError(line, message);
-    }
-    if (cells.length < width) {
-      this.#shortRows++;
-      this.#firstShortLine ||= line;
-    }
-    this.#lastLabel = cells[0]!;
-    return new TableRow(record, header, this.#options.verbatim === true);
+  protected readRow(record: CsvRecord): Row {
+    return new TableRow(record, this.#header, this.options.verbatim === true);
+  }
+
+  /** A blank record is padding, unless it is an exported entry, whose blank key is quoted. */
+  protected keepsBlank({ blankSource = '', cells }: CsvRecord): boolean {
+    const { key, value } = this.options;
+    if (key !== undefined || value !== undefined) return false;
+    if (!areEntryColumns(this.#header.names) || cells.length !== 2) return false;
+    return blankSource.startsWith('"') && blankSource !== `""${this.report.delimiter}""`;
   }
 }
 
@@ -180,11 +86,6 @@ class TableRow implements Row {
   text(column: string): string | undefined {
     const index = this.columns.indexOf(column);
     return index === -1 ? undefined : this.#textAt(index);
-  }
-
-  /** Returns the text of every cell, in file order. */
-  texts(): string[] {
-    return this.#cells.map((_, index) => this.#textAt(index));
   }
 
   keyText(column: string): string | undefined {

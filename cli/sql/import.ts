@@ -4,18 +4,17 @@
 import { type ImportCsvOptions, sqlDatabase, type TextRow } from '../../engine/sql/index.ts';
 import type { DecimalMark } from '../../engine/sql/transfer/cells.ts';
 import type { Remedies } from '../../engine/sql/transfer/column-survey.ts';
+import { TableReader } from '../../engine/sql/transfer/csv/table-reader.ts';
 import { importRows } from '../../engine/sql/transfer/import-csv.ts';
-import { columnNames } from '../../engine/sql/transfer/import-plan.ts';
 import { FerrisError } from '../../package/node.ts';
 import { detectFormat } from '../import/format.ts';
 import { type ImportOptions, InputError, type Interpretation } from '../import/row.ts';
 import { SpillFile } from '../import/spill-file.ts';
-import { tableRows } from '../import/table.ts';
-import { decodeText } from '../import/text.ts';
+import { passFlag, tableRows } from '../import/text.ts';
 import { type Input, withInput } from '../input.ts';
 import { checkInterrupt, interruptible } from '../interrupt.ts';
 import type { Session } from '../session.ts';
-import { counted, Progress, quoted, report, shellQuoted, warn } from '../terminal.ts';
+import { counted, Progress, report, shellQuoted, warn } from '../terminal.ts';
 import { type LimitFlags, sqlOptionsOf } from './flags.ts';
 
 interface TableOptions extends ImportOptions, LimitFlags {
@@ -34,7 +33,6 @@ const REMEDIES: Remedies = {
 };
 
 interface Spooled {
-  readonly header: TextRow;
   readonly count: number;
   /** Yields the header and then the rows. */
   rows(): Generator<TextRow>;
@@ -52,12 +50,7 @@ export async function importTable(
 
   async function importInput(input: Input): Promise<void> {
     const { table, primaryKey, text, append, decimal, missing } = options;
-    const { header, count, rows } = await spool(input, spill, options, interpretation);
-    for (const [index, name] of columnNames(header).entries()) {
-      if (name !== header[index] && interpretation.header !== 0)
-        warnings.push(`column ${index + 1}, ${quoted(header[index]!)}, is named ${quoted(name)}`);
-    }
-    if (count === 0) warnings.push('the table has no rows; pass --header 0 if it has no header');
+    const { count, rows } = await spool(input, spill, options, interpretation);
     const settings: ImportCsvOptions = {
       primaryKey,
       append,
@@ -105,25 +98,15 @@ async function spool(
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
   interpretation.format = format;
-  let given: TextRow = [];
-  const text = decodeText(input, options.encoding);
-  const groups = tableRows(text, !input.isRegularFile, options, interpretation, (cells) => {
-    given = cells;
-    return columnNames(cells);
-  });
+  const reader = new TableReader(options, interpretation, passFlag);
   const extents: [offset: number, length: number][] = [];
   const progress = new Progress('reading', 'row');
-  let count = 0;
-  let width = 0;
   try {
-    for await (const group of groups) {
-      const rows = group.map((row) => withoutPadding(row.texts()));
-      for (const row of rows) width = Math.max(width, row.length);
+    for await (const rows of tableRows(input, options.encoding, reader)) {
       const bytes = Buffer.from(JSON.stringify(rows));
       extents.push([spill.sizeBytes, bytes.length]);
       spill.append(bytes);
-      count += rows.length;
-      progress.show(count, input.fractionRead());
+      progress.show(reader.rowCount, input.fractionRead());
     }
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
@@ -131,16 +114,9 @@ async function spool(
   } finally {
     progress.end();
   }
-  const length = Math.max(width, withoutPadding(given).length);
-  const header = Array.from({ length }, (_, index) => given[index] ?? '');
   function* rows(): Generator<TextRow> {
-    yield header;
+    yield reader.header;
     for (const extent of extents) yield* JSON.parse(spill.read(...extent).toString());
   }
-  return { header, count, rows };
-}
-
-/** Removes the empty cells with which a spreadsheet pads a row. */
-function withoutPadding(cells: TextRow): TextRow {
-  return cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
+  return { count: reader.rowCount, rows };
 }

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { CLEAN, CSV_FORMS, ROWS } from './csv-forms.ts';
 import { type Ended, scratch } from './ferrisdb.ts';
 import { cli, contentsOf, databaseWith, fileWith, numberedRows } from './in-process.ts';
 
@@ -22,35 +23,11 @@ async function imported(command: string, contents: string | Buffer): Promise<Imp
   return { ...result, data, entries };
 }
 
-const CLEAN = 'id,name,note\n007,José,"two\ncoffees"\n8,"Müller, Zoë","said ""soon"""\n';
-const ROWS = [
-  { id: '007', name: 'José', note: 'two\ncoffees' },
-  { id: '8', name: 'Müller, Zoë', note: 'said "soon"' },
-];
-
-const withoutCommas = (delimiter: string) =>
-  `id,name,note\n007,José,"two\ncoffees"\n8,"Müller| Zoë","said ""soon"""\n`
-    .replaceAll(',', delimiter)
-    .replace('|', ',');
-const utf16 = (text: string) => Buffer.from(text, 'utf16le');
-
 const FORMS: Record<string, string | Buffer> = {
-  'clean.csv': CLEAN,
-  'byte-order-mark.csv': `\ufeff${CLEAN}`,
-  'utf16.csv': utf16(`\ufeff${CLEAN}`),
-  'utf16-other-order.csv': utf16(`\ufeff${CLEAN}`).swap16(),
-  'utf16-unmarked.csv': utf16(CLEAN),
-  'semicolons.csv': withoutCommas(';'),
-  'tabs.tsv': withoutCommas('\t'),
-  'declared.csv': `sep=;\n${withoutCommas(';')}`,
+  ...CSV_FORMS,
   'compressed.csv.gz': gzipSync(CLEAN),
   compressed: gzipSync(JSON.stringify(ROWS)),
-  'misnamed.tsv': CLEAN,
   'leading-space.json': ' '.repeat(100) + JSON.stringify(ROWS),
-  'title.csv': `Customers 2024,,\n,,\n${CLEAN}`,
-  'empty-rows.csv': `${CLEAN.replace('8,', ',,\n8,')},,\n\n`,
-  'spaces.csv': CLEAN.replace('name', ' name ').replace('José', '\u00a0José '),
-  'accents-apart.csv': CLEAN.normalize('NFD'),
   'lines.jsonl': ROWS.map((row) => JSON.stringify(row)).join('\n'),
   'list.json': JSON.stringify(ROWS),
   'indented.json': `\ufeff${JSON.stringify(ROWS, undefined, 2)}\n`,

@@ -70,7 +70,7 @@ test('a share link omits the CSV file, and replays once it is opened', async ({
   const file = {
     name: 'Pets.csv',
     mimeType: 'text/csv',
-    buffer: Buffer.from('name\nRexford\nTom\n'),
+    buffer: Buffer.from('name\nRexford\nZoë\n', 'latin1'),
   };
   await page.goto('lab/sql/');
   const lab = await startFigure(page, 'sql-lab');
@@ -78,8 +78,11 @@ test('a share link omits the CSV file, and replays once it is opened', async ({
   await picker.setInputFiles({ ...file, buffer: Buffer.alloc(1_000_001, 'a') });
   await expect(lab.getByRole('alert')).toContainText('larger than 1 MB');
   await picker.setInputFiles(file);
+  await expect(lab.getByRole('alert')).toContainText('set Encoding to Windows-1252', SLOW);
+  await lab.getByLabel('Encoding').selectOption('Windows-1252');
+  await lab.getByRole('button', { name: 'Import again' }).click();
   await endsWith(lab, 'The statement reads 2 keys to return 2 rows');
-  await expect(lab.locator('[data-panel="Result"]')).toContainText('Rexford');
+  await expect(lab.locator('[data-panel="Result"]')).toContainText('Zoë');
 
   const url = await share(lab);
   expect(Buffer.from(url.split('.').at(-1) ?? '', 'base64url').toString()).not.toContain('Rexford');

@@ -1,14 +1,15 @@
 // The actions of the SQL lab, which are the only contents of a share link.
 
-import type { DecimalMark } from '../../../engine/sql/transfer/cells.ts';
 import {
   actionParser,
+  boolean,
   type Guard,
   integer,
   matching,
   oneOf,
   optional,
 } from '../../kit/play/action-schema.ts';
+import type { CsvSettings } from './csv-settings.ts';
 
 export const CONNECTIONS = ['A', 'B'] as const;
 export type Connection = (typeof CONNECTIONS)[number];
@@ -24,9 +25,6 @@ export const DATABASE_ROWS_MAX = 100_000;
 export const DATABASE_LIMITS_TEXT = `${DATABASE_BYTES_MAX / 1e6} MB and ${DATABASE_ROWS_MAX.toLocaleString('en')} rows`;
 export const CSV_BYTES_MAX = 1_000_000;
 export const CSV_ROWS_MAX = 20_000;
-
-/** The labels of the buttons that import a CSV file again. */
-export const DECIMAL_LABELS = { '.': 'Use decimal points', ',': 'Use decimal commas' } as const;
 
 export interface RunAction {
   readonly do: 'run';
@@ -56,12 +54,14 @@ export interface OpenAction {
 }
 
 /** Identifies a CSV file by its checksum, so that its contents stay out of share links. */
-export interface ImportAction {
+export interface ImportAction extends CsvSettings {
   readonly do: 'import';
   readonly table: string;
   readonly checksum: number;
-  /** Replaces the table of an earlier import, reading its numbers with this decimal mark. */
-  readonly decimal?: DecimalMark;
+  /** Set if the file's name suggests tabs. */
+  readonly isTsv?: true;
+  /** Drops the table of an earlier import. In the links of earlier releases, `decimal` implies it. */
+  readonly replaces?: boolean;
 }
 
 /** An action that replaces the cluster, so that no earlier action affects a later one. */
@@ -101,6 +101,12 @@ export const parseAction = actionParser<LabAction>({
   import: {
     table: matching(/^[a-z_][a-z0-9_]{0,49}$/),
     checksum: (value) => typeof value === 'number',
+    isTsv: optional(oneOf([true])),
+    replaces: optional(boolean),
+    encoding: optional(textUpTo(20)),
+    delimiter: optional(matching(/^([,;\t|]|none)$/)),
+    header: optional(integer()),
+    quotes: optional(boolean),
     decimal: optional(oneOf(['.', ','])),
   },
   crash: { server: oneOf(SERVERS) },

@@ -99,6 +99,7 @@ export interface Tuning {
 }
 
 export interface CsvImport {
+  /** The action that would import the file again. */
   readonly action: ImportAction;
   readonly warnings: readonly string[];
 }
@@ -124,7 +125,12 @@ export type LabStep =
     }
   | { readonly type: 'lab.result'; readonly outcome: Outcome }
   | { readonly type: 'lab.crash' | 'lab.restart' | 'lab.leader'; readonly server: number }
-  | { readonly type: 'lab.rejected'; readonly message: string; readonly missing?: number };
+  | {
+      readonly type: 'lab.rejected';
+      readonly message: string;
+      readonly missing?: number;
+      readonly csv?: CsvImport;
+    };
 
 /** Measurements that accompany every event. */
 export interface Gauges {

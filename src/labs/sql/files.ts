@@ -1,7 +1,8 @@
 // Turns a file that the reader has chosen into an action. A file that is too large is rejected
 // after reading only its first bytes.
 
-import { crc32, utf8 } from '../../kit/engine.ts';
+import { binaryProblem, previewText } from '../../../engine/sql/transfer/csv/text.ts';
+import { crc32 } from '../../kit/engine.ts';
 import {
   CSV_BYTES_MAX,
   DATABASE_BYTES_MAX,
@@ -12,10 +13,10 @@ import {
 } from './actions.ts';
 
 /**
- * The text of a CSV file, or a database with its write-ahead log. These are copies, because a browser
+ * The bytes of a CSV file, or a database with its write-ahead log. These are copies, because a browser
  * cannot read a file again once an application has changed it.
  */
-export type FileContents = string | { readonly database: Blob; readonly wal: Blob | undefined };
+export type FileContents = Uint8Array | { readonly database: Blob; readonly wal: Blob | undefined };
 
 export interface ChosenFile {
   readonly action: ImportAction | OpenAction;
@@ -23,7 +24,7 @@ export interface ChosenFile {
 }
 
 const HEAD_BYTES = 256;
-const CSV_NAME = /\.[ct]sv$/i;
+const CSV_NAME = /\.(csv|tsv|tab)$/i;
 const DATABASE_NAME = /\.(sql|sqlite3?|db3?|dump)$/i;
 /** The start of a SQL script, or binary data. */
 const DATABASE_HEAD = /^\s*(PRAGMA |BEGIN[ ;]|CREATE |DROP |--|\/\*)|\0/;
@@ -36,22 +37,33 @@ export async function readFiles(
   const [file, ...others] = files.filter(({ name }) => !/-(wal|shm)$/.test(name));
   if (file === undefined || others.length > 0)
     throw new Error('Open one file at a time, or a database together with its -wal file.');
-  const head = await file
-    .slice(0, HEAD_BYTES)
-    .text()
-    .catch(() => '');
-  if (head === '') throw new Error('The file was not opened: it is empty or cannot be read.');
-  const isDatabase = DATABASE_NAME.test(file.name) || DATABASE_HEAD.test(head);
-  if (CSV_NAME.test(file.name) || !isDatabase) {
-    checkSize(file, CSV_BYTES_MAX, 'CSV file');
-    const text = await file.text();
-    const table = tableNameOf(file.name, taken);
-    return { action: { do: 'import', table, checksum: crc32(utf8(text)) }, contents: text };
-  }
-  return readDatabase(
-    file,
-    files.find(({ name }) => name === `${file.name}-wal`),
-  );
+  const head = await bytesOf(file.slice(0, HEAD_BYTES)).catch(() => new Uint8Array());
+  if (head.length === 0) throw notOpened('is empty or cannot be read');
+  const wal = files.find(({ name }) => name === `${file.name}-wal`);
+  if (previewText({ head }, 'utf-8').startsWith('SQLite format 3\0'))
+    return readDatabase(file, wal);
+  const problem = binaryProblem(head);
+  if (problem) throw notOpened(problem);
+  if (CSV_NAME.test(file.name)) return readCsv(file, taken);
+  const text = previewText({ head });
+  if (DATABASE_NAME.test(file.name) || DATABASE_HEAD.test(text)) return readDatabase(file, wal);
+  if (/^[\s[]*\{\s*"/.test(text)) throw notOpened('is JSON; convert it to CSV');
+  return readCsv(file, taken);
+}
+
+export async function bytesOf(blob: Blob): Promise<Uint8Array> {
+  return new Uint8Array(await blob.arrayBuffer());
+}
+
+async function readCsv(file: File, taken: readonly string[]): Promise<ChosenFile> {
+  checkSize(file, CSV_BYTES_MAX, 'CSV file');
+  const contents = await bytesOf(file);
+  // The checksums in released links exclude the byte-order mark of UTF-8.
+  const hasMark = contents[0] === 0xef && contents[1] === 0xbb && contents[2] === 0xbf;
+  const checksum = crc32(contents.subarray(hasMark ? 3 : 0));
+  const table = tableNameOf(file.name, taken);
+  const isTsv = /\.(tsv|tab)$/i.test(file.name);
+  return { action: { do: 'import', table, checksum, ...(isTsv && { isTsv }) }, contents };
 }
 
 async function readDatabase(file: File, walFile: File | undefined): Promise<ChosenFile> {
@@ -59,7 +71,7 @@ async function readDatabase(file: File, walFile: File | undefined): Promise<Chos
   if (walFile) checkSize(walFile, DATABASE_BYTES_MAX, '-wal file');
   const database = new Blob([await file.arrayBuffer()]);
   const wal = walFile && new Blob([await walFile.arrayBuffer()]);
-  const checksum = crc32(new Uint8Array(await new Blob([database, wal ?? '']).arrayBuffer()));
+  const checksum = crc32(await bytesOf(new Blob([database, wal ?? ''])));
   const name = file.name.slice(0, FILE_NAME_LENGTH_MAX);
   return {
     action: { do: 'open', name, checksum, timeMs: Date.now() },
@@ -69,7 +81,11 @@ async function readDatabase(file: File, walFile: File | undefined): Promise<Chos
 
 function checkSize({ size }: File, bytesMax: number, kind: string): void {
   if (size <= bytesMax) return;
-  throw new Error(
-    `The file was not opened: it is larger than ${bytesMax / 1e6} MB, the lab’s limit for a ${kind}. Open a smaller copy, or use the command line.`,
+  throw notOpened(
+    `is larger than ${bytesMax / 1e6} MB, the lab’s limit for a ${kind}. Open a smaller copy, or use the command line`,
   );
+}
+
+function notOpened(problem: string): Error {
+  return new Error(`The file was not opened: it ${problem}.`);
 }

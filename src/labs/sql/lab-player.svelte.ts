@@ -39,7 +39,11 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
   /** Like `act`, but resolves once the action is on the timeline or has failed. */
   perform(action: LabAction): Promise<void> {
     const timed = action.do === 'run' ? { ...action, timeMs: Date.now() } : action;
-    return this.#enqueue(() => this.#act(timed));
+    return this.#enqueue(async () => {
+      this.isAboutFile = action.do === 'import';
+      await this.#act(timed);
+      if (this.isAboutFile) this.seek(this.length);
+    });
   }
 
   override open(fragment: string): Promise<void> {

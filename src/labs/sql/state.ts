@@ -34,7 +34,7 @@ export interface StatementState {
 export interface LabState {
   /** The name of the reader's database file. Empty for the sample. */
   readonly fileName: string;
-  /** The warnings of the file that was loaded last. */
+  /** The warnings of the file that was opened last. */
   readonly warnings: readonly string[];
   /** Set if that file was a CSV file. */
   readonly imported?: ImportAction;
@@ -68,16 +68,16 @@ export const INITIAL: LabState = {
 export function project(previous: LabState, { event }: Recorded<LabEvent>): LabState {
   const statements = projectStatements(previous.statements, event);
   const { strips, schema, tuning } = event;
-  const state = { ...previous, statements, strips, schema, tuning, notice: '' };
+  const csv = 'csv' in event && event.csv;
+  const file = csv && { imported: csv.action, warnings: csv.warnings };
+  const state = { ...previous, ...file, statements, strips, schema, tuning, notice: '' };
   switch (event.type) {
     case 'lab.ready':
       return INITIAL;
     case 'lab.open':
       return { ...state, fileName: event.name, warnings: event.warnings };
-    case 'lab.load': {
-      const csv = event.csv && { imported: event.csv.action, warnings: event.csv.warnings };
-      return { ...state, ...csv, loaded: [...state.loaded, event.table] };
-    }
+    case 'lab.load':
+      return { ...state, loaded: [...state.loaded, event.table] };
     case 'lab.leader':
       return { ...state, leader: event.server };
     case 'lab.crash': {

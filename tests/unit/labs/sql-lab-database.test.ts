@@ -20,9 +20,10 @@ const scriptWith = (rows: number) => `
   CREATE VIEW large AS SELECT * FROM orders WHERE total = 100;
   CREATE TRIGGER audit AFTER INSERT ON orders BEGIN SELECT 1; END;`;
 const OPEN: LabAction = { do: 'open', name: 'app.db', checksum: 1, timeMs: 0 };
-const FILES = new Map<number, string | SqliteSource>([
+const FILES = new Map<number, Uint8Array | SqliteSource>([
   [1, await openDatabaseFile(utf8(scriptWith(100)))],
-  [3, 'item;units\na;1.500\n'],
+  [3, utf8('item;units\na;1.500\n')],
+  [4, Buffer.from('name\nZoë\n', 'latin1')],
 ]);
 
 describe('one session', { timeout: 60_000, shuffle: false }, () => {
@@ -78,8 +79,18 @@ describe('one session', { timeout: 60_000, shuffle: false }, () => {
 
   test('an ambiguous number in a CSV file is reported, and a decimal mark settles it', () => {
     const action = { do: 'import', table: 'stock', checksum: 3 } as const;
-    expect(act(action).warnings).toEqual([expect.stringContaining('Use decimal commas')]);
+    expect(act(action).warnings).toEqual([expect.stringContaining('set Decimal mark to Comma')]);
     expect(rowsOf({ ...action, decimal: ',' })).toEqual([["'a'", '1500']]);
+  });
+
+  test('a rejected CSV file can be imported again, and replaces only its own table', () => {
+    const { notice, imported } = act({ do: 'import', table: 'people', checksum: 4 });
+    expect(notice).toContain('set Encoding to Windows-1252');
+    const again = { ...imported!, encoding: 'windows-1251' };
+    act(runAction('CREATE TABLE people (id INTEGER)'));
+    expect(act({ ...again, decimal: ',' }).notice).toContain('already exists');
+    act(runAction('DROP TABLE people'));
+    expect(rowsOf({ ...act(again).imported!, encoding: 'windows-1252' })).toEqual([["'Zoë'"]]);
   });
 
   test('a replay has the same time, random numbers and events', () => {

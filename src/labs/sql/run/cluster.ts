@@ -33,8 +33,8 @@ import { previewOf } from './schema.ts';
 import { type Call, LabServers } from './servers.ts';
 import { EXPLAIN, type LabStatement, type Measurement, Tuner } from './tuner.ts';
 
-/** The reader's files by checksum: the text of a CSV file, or an open SQLite database. */
-export type LabFiles = ReadonlyMap<number, string | SqliteSource>;
+/** The reader's files by checksum: the bytes of a CSV file, or an open SQLite database. */
+export type LabFiles = ReadonlyMap<number, Uint8Array | SqliteSource>;
 export type OnProgress = (message: string) => void;
 
 /** An index build on the sample's orders has then copied some of the rows, but not most. */
@@ -101,7 +101,7 @@ export class LabCluster {
   #openFile(file: OpenAction): void {
     const { name, checksum, timeMs } = file;
     const source = this.#files.get(checksum);
-    const isOpen = typeof source === 'object';
+    const isOpen = source !== undefined && !(source instanceof Uint8Array);
     this.#servers.timeMs = timeMs;
     const warnings = isOpen ? loadDatabase(source, this.#servers, this.#onProgress) : [];
     this.#observer.emit({ type: 'lab.open', name, warnings });
@@ -204,23 +204,26 @@ export class LabCluster {
   }
 
   #import(action: ImportAction): void {
-    const { table, checksum, decimal } = action;
-    const text = this.#files.get(checksum);
-    if (typeof text !== 'string') {
+    const { table, checksum, replaces = action.decimal !== undefined } = action;
+    const bytes = this.#files.get(checksum);
+    if (!(bytes instanceof Uint8Array)) {
       this.#askFor(`the CSV file of the table ${table}`, checksum);
       return;
     }
+    const warnings: string[] = [];
     let isCreated = false;
     try {
-      const { create, inserts, warnings } = planCsv(table, text, decimal);
-      if (decimal) this.#servers.load({ text: `DROP TABLE IF EXISTS ${quoteName(table)}` });
+      const { create, inserts } = planCsv(table, bytes, action, warnings);
+      if (replaces) this.#servers.load({ text: `DROP TABLE IF EXISTS ${quoteName(table)}` });
       this.#servers.load({ text: create });
       isCreated = true;
-      this.#load(table, inserts, { action, warnings });
+      this.#load(table, inserts, { action: { ...action, replaces: true }, warnings });
     } catch (error) {
       if (!(error instanceof FerrisError)) throw error;
       if (isCreated) this.#servers.load({ text: `DROP TABLE ${quoteName(table)}` });
-      this.#observer.reject(`The file was not imported: ${withoutCode(error)}.`);
+      const message = `The file was not imported: ${withoutCode(error)}.`;
+      const csv = { action: { ...action, replaces }, warnings };
+      this.#observer.emit({ type: 'lab.rejected', message, csv });
       return;
     }
     // An open transaction would not see the new table.

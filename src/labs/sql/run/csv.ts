@@ -1,34 +1,45 @@
-// Converts the text of a CSV file into the statements that import it.
+// Converts a CSV file into the statements that import it.
 
-import Papa from 'papaparse';
-import type { DecimalMark } from '../../../../engine/sql/transfer/cells.ts';
 import type { Remedies } from '../../../../engine/sql/transfer/column-survey.ts';
+import { type CsvReport, InputError } from '../../../../engine/sql/transfer/csv/options.ts';
+import { TableReader } from '../../../../engine/sql/transfer/csv/table-reader.ts';
+import { ChunkDecoder } from '../../../../engine/sql/transfer/csv/text.ts';
 import { type ImportPlan, planImport } from '../../../../engine/sql/transfer/import-plan.ts';
 import { FerrisError } from '../../../kit/engine.ts';
-import { CSV_ROWS_MAX, DECIMAL_LABELS } from '../actions.ts';
+import { CSV_ROWS_MAX, type ImportAction } from '../actions.ts';
+import { setField } from '../csv-settings.ts';
 
 const REMEDIES: Remedies = {
-  decimal: (mark) => `press “${DECIMAL_LABELS[mark]}”`,
+  decimal: (mark) => setField('decimal', mark),
   missing: () => 'leave the cell empty',
   text: () => 'set its type in a command-line import',
 };
 
-/** The first row names the columns. @throws FERRIS_INVALID_ARGUMENT, FERRIS_TOO_LARGE */
-export function planCsv(table: string, text: string, decimal?: DecimalMark): ImportPlan {
-  if (text.includes('\0')) throw invalid('it is not UTF-8 text; export it as CSV');
-  const { data, errors, meta } = Papa.parse<string[]>(text.replace(/\r\n?/g, '\n'), {
-    delimitersToGuess: [',', ';', '\t', '|'],
-    skipEmptyLines: true,
-  });
-  const quoting = errors.find(({ type }) => type === 'Quotes');
-  if (quoting) throw invalid(`row ${quoting.row} has an unmatched quote`);
-  if (data.length - 1 > CSV_ROWS_MAX) {
-    const message = `it has more than ${CSV_ROWS_MAX.toLocaleString('en')} rows`;
-    throw new FerrisError('FERRIS_TOO_LARGE', message);
+/**
+ * @param warnings receives the guesses even if the file is rejected, since they may explain why
+ * @throws FERRIS_INVALID_ARGUMENT, FERRIS_TOO_LARGE
+ */
+export function planCsv(
+  table: string,
+  bytes: Uint8Array,
+  settings: Partial<ImportAction> = {},
+  warnings: string[] = [],
+): ImportPlan {
+  const report: CsvReport = { format: settings.isTsv ? 'tsv' : 'csv', warnings };
+  const decoder = new ChunkDecoder(bytes, settings.encoding, setField);
+  const reader = new TableReader(settings, report, setField);
+  try {
+    const rows = reader.push(decoder.decode(bytes) + decoder.decode()).concat(reader.finish());
+    if (rows.length > CSV_ROWS_MAX) {
+      const message = `it has more than ${CSV_ROWS_MAX.toLocaleString('en')} rows; open a smaller copy, or use the command line`;
+      throw new FerrisError('FERRIS_TOO_LARGE', message);
+    }
+    const format = { delimiter: report.delimiter, decimal: settings.decimal };
+    const plan = planImport(table, [reader.header, ...rows], format, REMEDIES);
+    for (const warning of plan.warnings) warnings.push(warning);
+    return { ...plan, warnings };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new FerrisError(error.code, `line ${error.line}: ${error.message}`);
   }
-  return planImport(table, data, { delimiter: meta.delimiter, decimal }, REMEDIES);
-}
-
-function invalid(message: string): FerrisError {
-  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

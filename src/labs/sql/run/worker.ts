@@ -4,7 +4,7 @@ import type { SqliteSource } from '../../../../engine/sql/transfer/load/source.t
 import { FerrisError } from '../../../kit/engine.ts';
 import { progressPoster, serveCalls } from '../../../kit/play/worker-calls.ts';
 import type { LabAction } from '../actions.ts';
-import type { FileContents } from '../files.ts';
+import { bytesOf, type FileContents } from '../files.ts';
 import { openDatabaseFile } from './database-file.ts';
 import { withoutCode } from './outcome.ts';
 import { Simulator } from './simulator.ts';
@@ -14,13 +14,11 @@ interface Request {
   readonly files: ReadonlyMap<number, FileContents>;
 }
 
-const opened = new Map<number, string | SqliteSource>();
+const opened = new Map<number, Uint8Array | SqliteSource>();
 const simulator = new Simulator(opened, progressPoster<string>());
 
-const bytesOf = async (blob: Blob) => new Uint8Array(await blob.arrayBuffer());
-
-async function open(contents: FileContents): Promise<string | SqliteSource> {
-  if (typeof contents === 'string') return contents;
+async function open(contents: FileContents): Promise<Uint8Array | SqliteSource> {
+  if (contents instanceof Uint8Array) return contents;
   const { database, wal } = contents;
   return openDatabaseFile(await bytesOf(database), wal && (await bytesOf(wal)));
 }

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The open database, and the ways to open a file: a button, or a drop anywhere on the page.
-import { DATABASE_LIMITS_TEXT, DECIMAL_LABELS, type LabAction } from '../actions.ts';
+import { DATABASE_LIMITS_TEXT, type LabAction } from '../actions.ts';
 import { counted } from '../counted.ts';
 import type { LabState } from '../state.ts';
+import CsvForm from './CsvForm.svelte';
 
 /** Longer warnings start folded, so that the editor stays in view. */
 const UNFOLDED_LENGTH_MAX = 400;
@@ -23,6 +24,12 @@ let root: HTMLElement;
 let picker: HTMLInputElement;
 let openButton: HTMLElement;
 let isDragging = $state(false);
+
+const { warnings, imported } = $derived(lab);
+const isUnfolded = $derived(
+  (imported !== undefined && problem !== '') ||
+    (warnings.length > 0 && warnings.join().length <= UNFOLDED_LENGTH_MAX),
+);
 
 function onchange(): void {
   if (picker.files?.length) onfiles([...picker.files]);
@@ -77,20 +84,17 @@ function ondrop(event: DragEvent): void {
     <input type="file" multiple hidden bind:this={picker} {onchange} />
   </div>
   {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
-  {#if lab.warnings.length > 0}
-    <details open={lab.warnings.join().length <= UNFOLDED_LENGTH_MAX}>
-      <summary>The file loaded with {counted(lab.warnings.length, 'warning')}</summary>
+  {#if warnings.length > 0 || imported}
+    <details open={isUnfolded}>
+      <summary>
+        {warnings.length > 0
+          ? `${counted(warnings.length, 'warning')} about the file`
+          : 'CSV settings'}
+      </summary>
       <ul class="ui-note">
-        {#each lab.warnings as warning, index (index)}<li>{warning}.</li>{/each}
+        {#each warnings as warning, index (index)}<li>{warning}.</li>{/each}
       </ul>
-      {#each ['.', ','] as const as decimal (decimal)}
-        {@const { imported, warnings } = lab}
-        {#if imported && warnings.some((warning) => warning.includes(DECIMAL_LABELS[decimal]))}
-          <button class="action" type="button" onclick={() => act({ ...imported, decimal })}>
-            {DECIMAL_LABELS[decimal]}
-          </button>
-        {/if}
-      {/each}
+      {#if imported}<CsvForm {imported} onact={act} />{/if}
     </details>
   {/if}
 </div>
@@ -122,10 +126,6 @@ summary {
   padding-block: var(--space-2);
   font-size: var(--text-label);
   cursor: pointer;
-}
-
-details .action {
-  margin: var(--space-2) var(--space-2) 0 0;
 }
 
 li::first-letter {

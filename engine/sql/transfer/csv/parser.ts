@@ -4,11 +4,10 @@
 // parsed with LF endings, and the original endings are restored inside quoted cells.
 
 import Papa from 'papaparse';
-import { InputError } from './row.ts';
+import { InputError, NO_DELIMITER } from './options.ts';
+import { isBlank } from './rules.ts';
 import { LINE_ENDING } from './text.ts';
 
-/** The value of --delimiter for a table with a single column. */
-export const NO_DELIMITER = 'none';
 /** Unpaired surrogates cannot occur in decoded text. */
 const NEVER_MATCHES = '\udc00\udc00';
 /** Fits the largest key and value even if every character is an escaped quote. */
@@ -21,10 +20,6 @@ export interface CsvRecord {
   readonly problem: string | undefined;
   /** The first line of source text if every cell is blank, otherwise undefined. */
   readonly blankSource: string | undefined;
-}
-
-export function isBlank(cell: string): boolean {
-  return cell.trim() === '';
 }
 
 export class CsvParser {
@@ -96,7 +91,7 @@ export class CsvParser {
 
 function describe(code: string | undefined): string | undefined {
   if (code === undefined) return undefined;
-  const problem =
-    code === 'MissingQuotes' ? 'a quoted cell is never closed' : 'text follows a closing quote';
-  return `${problem}; fix the quoting, or pass --no-quotes if quotes are ordinary characters`;
+  return code === 'MissingQuotes'
+    ? 'a quoted cell is never closed'
+    : 'text follows a closing quote';
 }

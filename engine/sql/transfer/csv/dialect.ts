@@ -4,13 +4,12 @@
 //     id;customer;note      the header is the first line that is as wide as most others
 //     1;Ada;two coffees
 //
-// A flag always overrides detection. If the sample has a second plausible reading, a warning names
-// the flag that selects it.
+// If the sample has a second plausible reading, a warning names the option that selects it.
 
-import { areEntryColumns, DELIMITERS } from '../formats.ts';
-import { counted, quoted } from '../terminal.ts';
-import { CsvParser, type CsvRecord, isBlank, NO_DELIMITER } from './csv-parser.ts';
-import type { ImportOptions, Interpretation } from './row.ts';
+import { counted, quoted } from '../printable.ts';
+import { type CsvOptions, type CsvReport, NO_DELIMITER, type Remedy } from './options.ts';
+import { CsvParser, type CsvRecord } from './parser.ts';
+import { areEntryColumns, DELIMITERS, isBlank } from './rules.ts';
 
 export const SAMPLE_CHARACTERS = 1 << 16;
 const SAMPLE_RECORDS = 50;
@@ -32,8 +31,9 @@ interface Candidate {
 
 export function detectDialect(
   sample: string,
-  options: ImportOptions,
-  { format, warnings }: Interpretation,
+  options: CsvOptions,
+  { format, warnings }: CsvReport,
+  remedy: Remedy,
 ): Dialect {
   const candidates = DELIMITERS.map((delimiter) => parseSample(sample, delimiter, options));
   // Excel reads a first line such as "sep=;" as a declaration of the delimiter.
@@ -41,7 +41,7 @@ export function detectDialect(
     options.delimiter ?? (options.format === 'tsv' ? '\t' : /^sep=(.)[\r\n]/.exec(sample)?.[1]);
   const chosen =
     declared === undefined
-      ? chooseDelimiter(candidates, format === 'tsv', warnings)
+      ? chooseDelimiter(candidates, format === 'tsv', warnings, remedy)
       : parseSample(sample, declared, options);
   const { delimiter, records, score } = chosen;
   const [first] = records;
@@ -49,7 +49,8 @@ export function detectDialect(
 
   if (score === 0 && options.delimiter === undefined) {
     const other = candidates.find(splitsEveryRecord);
-    if (other) warnings.push(`read as one column; to split it, pass ${flagFor(other.delimiter)}`);
+    if (other)
+      warnings.push(`read as one column; to split it, ${remedy('delimiter', other.delimiter)}`);
   }
   const header = options.header === undefined ? findHeader(records) : first;
   const isOneColumn =
@@ -62,19 +63,19 @@ export function detectDialect(
   if (isOneColumn) {
     const split = records.find(isSplit)!;
     warnings.push(
-      `read as one column, although line ${split.line} contains ${quoted(delimiter)}; to split it, pass ${flagFor(delimiter)} and --header`,
+      `read as one column, although line ${split.line} contains ${quoted(delimiter)}; to split it, ${remedy('delimiter', delimiter)} and ${remedy('header')}`,
     );
     return { delimiter: NO_DELIMITER, header: first.line };
   }
   if (header !== first) {
     warnings.push(
-      `using line ${header.line} as the header and skipping ${counted(header.line - 1, 'line')} above it; pass --header to choose another line`,
+      `using line ${header.line} as the header and skipping ${counted(header.line - 1, 'line')} above it; ${remedy('header')} to choose another line`,
     );
   }
   return { delimiter, header: options.header ?? header.line };
 }
 
-function parseSample(sample: string, delimiter: string, options: ImportOptions): Candidate {
+function parseSample(sample: string, delimiter: string, options: CsvOptions): Candidate {
   const parser = new CsvParser(delimiter, options.quotes);
   const parsed = parser.push(sample.slice(0, SAMPLE_CHARACTERS));
   // The last record of a longer input is incomplete, so it is used only as a last resort.
@@ -89,7 +90,12 @@ function parseSample(sample: string, delimiter: string, options: ImportOptions):
   return { delimiter, records, score: count };
 }
 
-function chooseDelimiter(all: readonly Candidate[], isTsv: boolean, warnings: string[]): Candidate {
+function chooseDelimiter(
+  all: readonly Candidate[],
+  isTsv: boolean,
+  warnings: string[],
+  remedy: Remedy,
+): Candidate {
   const entries = all.find(({ records }) => areEntryColumns(records[0]?.cells ?? []));
   if (entries) return entries;
 
@@ -111,7 +117,7 @@ function chooseDelimiter(all: readonly Candidate[], isTsv: boolean, warnings: st
   const other = isTsv ? tab : tied.find((candidate) => candidate !== best);
   if (other) {
     warnings.push(
-      `the delimiter is ambiguous: using ${quoted(best.delimiter)}; pass ${flagFor(other.delimiter)} if that is wrong`,
+      `the delimiter is ambiguous: using ${quoted(best.delimiter)}; ${remedy('delimiter', other.delimiter)} if that is wrong`,
     );
   }
   return best;
@@ -183,8 +189,4 @@ function splitsEveryRecord({ records }: Candidate): boolean {
   const fits = (record: CsvRecord): boolean =>
     isSplit(record) && record.cells.length <= width && record.problem === undefined;
   return records.length > 1 && records.every(fits);
-}
-
-function flagFor(delimiter: string): string {
-  return delimiter === '\t' ? '--delimiter tab' : `--delimiter '${delimiter}'`;
 }

@@ -1,0 +1,57 @@
+// Reads a CSV file as the header and the rows of a SQL table.
+
+import { columnNames, type TextRow } from '../import-plan.ts';
+import { counted, quoted } from '../printable.ts';
+import type { CsvRecord } from './parser.ts';
+import { CsvReader } from './reader.ts';
+
+export class TableReader extends CsvReader<TextRow> {
+  /** Complete after `finish`, because a row can add an unnamed column. */
+  header: string[] = [];
+  rowCount = 0;
+  #emptyRows = 0;
+  #firstEmptyLine = 0;
+
+  override finish(): TextRow[] {
+    const rows = super.finish();
+    const { warnings } = this.report;
+    for (const [index, name] of columnNames(this.header).entries()) {
+      const given = this.header[index]!;
+      if (name !== given && this.options.header !== 0)
+        warnings.push(`column ${index + 1}, ${quoted(given)}, is named ${quoted(name)}`);
+    }
+    if (this.#emptyRows > 0)
+      warnings.push(
+        `skipped ${counted(this.#emptyRows, 'empty row')}, first on line ${this.#firstEmptyLine}`,
+      );
+    if (this.rowCount === 0)
+      warnings.push(`the table has no rows; ${this.remedy('header', 0)} if it has no header`);
+    return rows;
+  }
+
+  protected readHeader({ cells }: CsvRecord): number {
+    this.header = withoutPadding(this.clean(cells));
+    return cells.length;
+  }
+
+  protected readRow({ cells }: CsvRecord): TextRow {
+    const row = withoutPadding(this.clean(cells));
+    while (this.header.length < row.length) this.header.push('');
+    this.rowCount++;
+    return row;
+  }
+
+  /** A line such as `,,` is usually padding, but it is reported because it may be a row of NULLs. */
+  protected keepsBlank({ line, blankSource }: CsvRecord): boolean {
+    if (blankSource !== '') {
+      this.#emptyRows++;
+      this.#firstEmptyLine ||= line;
+    }
+    return false;
+  }
+}
+
+/** Removes the empty cells with which a spreadsheet pads a row. */
+function withoutPadding(cells: TextRow): string[] {
+  return cells.slice(0, cells.findLastIndex((cell) => cell !== '') + 1);
+}

@@ -1,0 +1,105 @@
+// Decodes the input as text.
+//
+//     EF BB BF            UTF-8 with a byte-order mark, as Excel and Notepad write it
+//     FF FE or FE FF      UTF-16, as Excel's "Unicode text" and PowerShell write it
+//     every other byte 0  UTF-16 without a byte-order mark
+//     anything else       UTF-8
+//
+// Legacy code pages are never guessed, because most byte sequences are valid in all of them.
+
+import { FerrisError } from '../../../base/errors.ts';
+import { InputError, type Remedy } from './options.ts';
+
+export const LINE_ENDING = /\r\n?|\n/g;
+
+const WORKBOOK = 'is a workbook or ZIP archive; save it as "CSV UTF-8", or extract it';
+
+/** Each signature is long enough that no text file starts with it. */
+const UNSUPPORTED: readonly (readonly [signature: string, problem: string])[] = [
+  ['FDB_BAK\0', 'is a backup: ferrisdb DIR restore FILE'],
+  ['PK\x03\x04', WORKBOOK],
+  ['\xd0\xcf\x11\xe0', WORKBOOK],
+  ['\xfd7zXZ\0', 'is compressed with xz; decompress it first'],
+  ['\x28\xb5\x2f\xfd', 'is compressed with zstd; decompress it first'],
+  ['BZh91AY&SY', 'is compressed with bzip2; decompress it first'],
+  ['SQLite format 3\0', 'is a SQLite database: ferrisdb DIR load FILE'],
+  ['\x1f\x8b\x08', 'is compressed with gzip; decompress it first'],
+  ['PAR1\x15', 'is a Parquet file; convert it to CSV or JSON first'],
+];
+
+/** Describes a file in a known binary format, in words that follow the file's name. */
+export function binaryProblem(head: Uint8Array): string | undefined {
+  const start = String.fromCharCode(...head.subarray(0, 16));
+  return UNSUPPORTED.find(([signature]) => start.startsWith(signature))?.[1];
+}
+
+/** Decodes chunks. Line endings are unchanged, and no CRLF is split between two results. */
+export class ChunkDecoder {
+  readonly #decoder: TextDecoder;
+  readonly #remedy: Remedy;
+  #line = 1;
+  #carry = '';
+
+  constructor(head: Uint8Array, encoding: string | undefined, remedy: Remedy) {
+    this.#decoder = createDecoder(encoding ?? detectEncoding(head), true);
+    this.#remedy = remedy;
+  }
+
+  /** Omit the chunk at the end of the input. @throws InputError for invalid bytes */
+  decode(chunk?: Uint8Array): string {
+    let text = this.#carry;
+    try {
+      text += this.#decoder.decode(chunk, { stream: chunk !== undefined });
+    } catch {
+      const { encoding } = this.#decoder;
+      const cause = chunk === undefined ? 'is truncated or not' : 'is not';
+      const message = `the text ${cause} valid ${encoding.toUpperCase()}; if Windows or an older spreadsheet saved it, ${this.#remedy('encoding', 'windows-1252')}`;
+      throw new InputError(this.#line + validLines(encoding, chunk), message);
+    }
+    this.#carry = chunk !== undefined && text.endsWith('\r') ? '\r' : '';
+    text = text.slice(0, text.length - this.#carry.length);
+    this.#line += countLineEndings(text);
+    return text;
+  }
+}
+
+/** Returns the start of the text, replacing invalid bytes. */
+export function previewText({ head }: { head: Uint8Array }, encoding?: string): string {
+  return createDecoder(encoding ?? detectEncoding(head), false).decode(head);
+}
+
+function detectEncoding(head: Uint8Array): string {
+  if (head[0] === 0xff && head[1] === 0xfe) return 'utf-16le';
+  if (head[0] === 0xfe && head[1] === 0xff) return 'utf-16be';
+  const sample = head.subarray(0, 64);
+  const start = String.fromCharCode(...sample);
+  // An exported table is UTF-8 even if its values are full of zero bytes, as counters are.
+  if (sample.length < 4 || /^(\xef\xbb\xbf|key(.|[\x80-\xff]+)value)/.test(start)) return 'utf-8';
+  // A pg_dump archive is also full of zero bytes, and is recognized by its first characters.
+  if (/^(PGDMP|toc\.dat)/.test(start)) return 'utf-8';
+  const countZeros = (parity: number): number =>
+    sample.filter((byte, at) => at % 2 === parity && byte === 0).length;
+  if (countZeros(1) > sample.length / 4) return 'utf-16le';
+  if (countZeros(0) > sample.length / 4) return 'utf-16be';
+  return 'utf-8';
+}
+
+function createDecoder(encoding: string, fatal: boolean): TextDecoder {
+  try {
+    return new TextDecoder(encoding, { fatal });
+  } catch (error) {
+    const message = `unknown encoding ${encoding}; use a name such as windows-1252, gbk or shift_jis`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message, {}, error);
+  }
+}
+
+/** Counts the lines of a chunk that precede its first invalid byte. */
+function validLines(encoding: string, chunk: Uint8Array | undefined): number {
+  // The chunk may start with the end of a character from the previous chunk.
+  const text = new TextDecoder(encoding).decode(chunk).replace(/^\ufffd+/, '');
+  return countLineEndings(text.slice(0, text.indexOf('\ufffd') + 1));
+}
+
+function countLineEndings(text: string): number {
+  return text.match(LINE_ENDING)?.length ?? 0;
+}

@@ -1,0 +1,35 @@
+<script lang="ts">
+// Imports the latest CSV file again with other settings.
+import SelectField from '../../../kit/ui/SelectField.svelte';
+import { type ImportAction, type LabAction, parseAction } from '../actions.ts';
+import { CSV_FIELDS, type CsvSettings, choiceOf } from '../csv-settings.ts';
+
+const DEFAULT = 'Automatic';
+const NAMES = Object.keys(CSV_FIELDS) as (keyof CsvSettings)[];
+
+let { imported, onact }: { imported: ImportAction; onact: (action: LabAction) => void } = $props();
+let action = $derived(imported);
+</script>
+
+<div class="ui-row" role="group" aria-label="CSV settings">
+  {#each NAMES as name (name)}
+    {@const { label, choices } = CSV_FIELDS[name]}
+    <SelectField
+      {label}
+      options={[DEFAULT, ...Object.keys(choices)]}
+      value={choiceOf(name, action[name]) ?? DEFAULT}
+      onchoose={(choice) => (action = { ...action, [name]: choices[choice] })}
+    />
+  {/each}
+  <!-- Parsing puts the fields in the order that a share link restores. -->
+  <button class="action" type="button" onclick={() => onact(parseAction(action) as LabAction)}>
+    Import again
+  </button>
+</div>
+
+<style>
+div {
+  column-gap: var(--space-4);
+  padding-block: var(--space-2);
+}
+</style>

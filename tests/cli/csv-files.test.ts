@@ -1,0 +1,137 @@
+// The SQL lab and the command line read the same CSV files alike, and both exports protect formulas.
+
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { describe, expect, test } from 'vitest';
+import { crc32 } from '../../engine/base/crc32.ts';
+import type { ImportAction } from '../../src/labs/sql/actions.ts';
+import type { CsvSettings } from '../../src/labs/sql/csv-settings.ts';
+import { readFiles } from '../../src/labs/sql/files.ts';
+import { planCsv } from '../../src/labs/sql/run/csv.ts';
+import { CLEAN, CSV_FORMS, ROWS } from './csv-forms.ts';
+import { scratch } from './ferrisdb.ts';
+import { cli, databaseWith, fileWith } from './in-process.ts';
+
+type Contents = string | Buffer;
+
+interface Outcome {
+  /** Absent if the file was rejected. */
+  readonly rows?: unknown[];
+  readonly messages: string;
+}
+
+const choose = (name: string, contents: Contents) =>
+  readFiles([new File([Buffer.from(contents)], name)], []);
+
+/** SQLite runs the lab's statements, because the lab's cluster is slow to start. */
+async function inLab(name: string, file: Contents, settings: CsvSettings = {}): Promise<Outcome> {
+  const sqlite = new DatabaseSync(':memory:');
+  try {
+    const { action, contents } = await choose(name, file);
+    const plan = planCsv('t', contents as Uint8Array, { ...(action as ImportAction), ...settings });
+    sqlite.exec(plan.create);
+    for (const { text, parameters } of plan.inserts) sqlite.prepare(text).run(...parameters);
+    return { rows: sqlite.prepare('SELECT * FROM t').all(), messages: plan.warnings.join('\n') };
+  } catch (error) {
+    return { messages: (error as Error).message };
+  } finally {
+    sqlite.close();
+  }
+}
+
+async function inCli(name: string, file: Contents, settings: CsvSettings = {}): Promise<Outcome> {
+  const flags = Object.entries(settings).map(([flag, value]) =>
+    value === false ? `--no-${flag}` : `--${flag}=${value}`,
+  );
+  const data = join(scratch(), 'data');
+  const result = await cli([data, 'import', fileWith(name, file), '--table=t', '--json', ...flags]);
+  if (result.status !== 0) return { messages: JSON.parse(result.stderr).error.message };
+  const { stdout } = await cli([data, 'sql', 'SELECT * FROM t', '--json']);
+  const rows = stdout
+    .split('\n')
+    .filter(Boolean)
+    .map((line) => JSON.parse(line));
+  return { rows, messages: JSON.parse(result.stdout).warnings.join('\n') };
+}
+
+const latin1 = (text: string) => Buffer.from(text, 'latin1');
+const ONE_ROW = [{ a: 1, b: 2 }];
+
+const FILES: [name: string, file: Contents, rows: unknown[] | undefined, message: RegExp][] = [
+  ['spaces.csv', 'a, b\n1, 2\n', ONE_ROW, /^$/],
+  ['padded.csv', 'a,b,,\n1,2,,\n\n', ONE_ROW, /^$/],
+  ['formula.csv', "'=a\n'=1+1\n", [{ '=a': '=1+1' }], /^$/],
+  ['title.csv', 'Report\na,b\n1,2\n', ONE_ROW, /using line 2 as the header/],
+  ['empty-rows.csv', 'a,b\n,\n1,2\n,\n', ONE_ROW, /skipped 2 empty rows, first on line 2/],
+  ['short.csv', 'a,b\n1,2\n3\n', [...ONE_ROW, { a: 3, b: null }], /fewer cells.*line 3/],
+  ['twice.csv', 'a,a\n1,2\n', [{ a: 1, a_2: 2 }], /is named "a_2"/],
+  ['sum.csv', 'a,b\nTotal,2\n', [{ a: 'Total', b: 2 }], /delete it if it is a sum/],
+  ['commas.tsv', 'a,b\tc\nx,y\t1\n', [{ 'a,b': 'x,y', c: 1 }], /^$/],
+  ['unclosed.csv', 'a,b\n1,"2\n', undefined, /line 2: a quoted cell is never closed/],
+  ['wide.csv', 'a,b\n1,2\n1,2\n1,2,3\n', undefined, /line 4: the row has 3 cells/],
+  ['blank.csv', ',,\n', undefined, /no header/],
+  ['book.xlsx', 'PK\x03\x04\0\0', undefined, /save it as "CSV UTF-8"/],
+  ['rows.json', '[{"a":1,"b":2}]', undefined, /is json; convert it/i],
+];
+
+const REMEDIES: [file: Contents, lab: string, cli: string, CsvSettings, rows: unknown[]][] = [
+  [
+    latin1('a\nZoë \x80\n'),
+    'set Encoding to Windows-1252',
+    'pass --encoding windows-1252',
+    { encoding: 'windows-1252' },
+    [{ a: 'Zoë €' }],
+  ],
+  ['a\n"x" y\n', 'set Quotes to Off', 'pass --no-quotes', { quotes: false }, [{ a: '"x" y' }]],
+  [
+    'a,b|c\nx,y|1\n',
+    'set Delimiter to Vertical bar',
+    "pass --delimiter '|'",
+    { delimiter: '|' },
+    [{ 'a,b': 'x,y', c: 1 }],
+  ],
+  ['7\n', 'set Header line to None', 'pass --header 0', { header: 0 }, [{ column1: 7 }]],
+  [
+    'a\n1.500\n',
+    'set Decimal mark to Comma',
+    'pass --decimal ","',
+    { decimal: ',' },
+    [{ a: 1500 }],
+  ],
+];
+
+for (const read of [inLab, inCli]) {
+  describe(read.name, { tags: read === inCli ? ['extended'] : [] }, () => {
+    test.each(Object.entries(CSV_FORMS))('reads the form %s', async (name, file) => {
+      expect((await read(name, file)).rows).toEqual(ROWS);
+    });
+
+    test.each(FILES)('reports how it read %s', async (name, file, rows, message) => {
+      expect(await read(name, file)).toEqual({ rows, messages: expect.stringMatching(message) });
+    });
+
+    test.each(REMEDIES)('remedy %# settles the file', async (file, field, flag, settings, rows) => {
+      expect((await read('a.csv', file)).messages).toContain(read === inLab ? field : flag);
+      expect(await read('a.csv', file, settings)).toEqual({ rows, messages: '' });
+    });
+  });
+}
+
+test('the lab keeps the checksums of released links, and distinguishes legacy files', async () => {
+  const checksum = async (file: Contents) => (await choose('a.csv', file)).action.checksum;
+  expect(await checksum(`\ufeff${CLEAN}`)).toBe(crc32(Buffer.from(CLEAN)));
+  expect(await checksum(latin1('a\né\n'))).not.toBe(await checksum(latin1('a\në\n')));
+});
+
+test('both exports protect formulas alike, and the lab restores the text', async () => {
+  const values = ['=1+1', 'x;=1+1', 'x\t@y', 'x|-y', "'=1", '-5'];
+  const entries = values.map((value, index) => [`k${index}`, value] as const);
+  const data = await databaseWith(entries);
+  const { stdout } = await cli([data, 'export', '--format', 'csv']);
+  expect(stdout).toContain(`k0,'=1+1\r\nk1,"x;=1+1"\r\n`);
+  await cli([data, 'import', '-', '--table', 't'], { input: stdout });
+  expect((await cli([data, 'export', '--query', 'SELECT * FROM t'])).stdout).toBe(stdout);
+  expect((await inLab('a.csv', stdout)).rows).toEqual(
+    entries.map(([key, value]) => ({ key, value })),
+  );
+});
