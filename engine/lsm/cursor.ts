@@ -4,8 +4,9 @@
 // only until the cursor moves, so copy them to keep them. A cursor that is not `valid` is before
 // the first entry or after the last, and supports only seeks.
 
-import { EMPTY_BYTES } from '../base/bytes.ts';
-import type { PointKind } from './entry.ts';
+import { EMPTY_BYTES, equalBytes } from '../base/bytes.ts';
+import { type PointKind, SEQUENCE_MAX } from './entry.ts';
+import { successor } from './key-span.ts';
 
 export interface Cursor {
   readonly valid: boolean;
@@ -38,6 +39,24 @@ export interface Cursor {
 export interface KeyCursor extends Cursor {
   /** Advances to the first entry of the next key. */
   nextKey(): void;
+}
+
+/** A seek costs about this many steps, so a reader steps over no more versions of one key. */
+export const VERSION_STEPS_MAX = 32;
+
+/** Moves a cursor past any versions of `key` that it is at. `key` must not be the cursor's view. */
+export function skipVersions(cursor: Cursor, key: Uint8Array, reverse: boolean): void {
+  for (let steps = 0; cursor.valid && equalBytes(cursor.key, key); steps++) {
+    if (steps === VERSION_STEPS_MAX) seekPast(cursor, key, reverse);
+    else if (reverse) cursor.prev();
+    else cursor.next();
+  }
+}
+
+/** Seeks to the first entry after all versions of `key` (in reverse, the last entry before them). */
+export function seekPast(cursor: Cursor, key: Uint8Array, reverse: boolean): void {
+  if (reverse) cursor.seekBefore(key, SEQUENCE_MAX);
+  else cursor.seek(successor(key), SEQUENCE_MAX);
 }
 
 /** Views are cached for keys up to this length. */

@@ -22,7 +22,7 @@ export function nextExpiryMs(store: Store, { start, end }: KeySpan): number {
       bytes += scan.key.length + scan.value.length;
       if (++count > ENTRIES_MAX || bytes > BYTES_MAX) return Number.NEGATIVE_INFINITY;
       // The base value beneath merge operands can expire too.
-      earliestMs = Math.min(earliestMs, scan.expiresMs ?? scan.parts?.expiresMs ?? earliestMs);
+      earliestMs = Math.min(earliestMs, scan.baseExpiresMs ?? earliestMs);
     }
     return earliestMs;
   } finally {

@@ -24,15 +24,14 @@ import {
   LookupResult,
   type PointKind,
 } from './entry.ts';
-import { expiringValue, isExpired } from './expiry.ts';
+import { expiresMsOf, expiringValue, isExpired } from './expiry.ts';
 import type { KeySpan } from './key-span.ts';
 import { MemtableRun } from './memtable/memtable.ts';
-import { mergeChainsOf } from './merge-chains.ts';
+import { MergeCache, type MergeChain, mergesOf } from './merge-cache.ts';
 import type { ObsoleteFiles } from './obsolete-files.ts';
-import { fold, type UserMerge } from './operators.ts';
 import type { Settings } from './options.ts';
 import { type Run, type RunSet, type Runs, TableRun } from './runs.ts';
-import { Scan, type ScanRange } from './scan.ts';
+import { type ResolvedKey, Scan, type ScanRange } from './scan.ts';
 import { scanRuns } from './scan-runs.ts';
 import { Changes, type ChangesSince } from './snapshots.ts';
 
@@ -41,6 +40,7 @@ export class Reader implements ChangesSince {
   readonly #runs: Runs;
   readonly #obsoleteFiles: ObsoleteFiles;
   readonly #health: Health;
+  readonly #mergeCache: MergeCache;
   readonly #lookup: Lookup;
   readonly #changes = new Changes();
   readonly #trace: Settings['trace'];
@@ -51,7 +51,8 @@ export class Reader implements ChangesSince {
     this.#runs = runs;
     this.#obsoleteFiles = obsoleteFiles;
     this.#health = health;
-    this.#lookup = new Lookup(settings.clock, settings.merge, settings.trace);
+    this.#mergeCache = new MergeCache(settings.merge);
+    this.#lookup = new Lookup(settings.clock, this.#mergeCache, settings.trace);
     this.#trace = settings.trace;
   }
 
@@ -72,13 +73,16 @@ export class Reader implements ChangesSince {
     const set = this.#runs.current;
     const { clock, merge } = this.#settings;
     const { entries, rangeDeletes, skipper } = scanRuns(set);
+    const nowMs = clock.nowMs();
     const view = {
       entries,
       rangeDeletes,
       skipper,
       sequence,
-      nowMs: clock.nowMs(),
+      nowMs,
       merge,
+      lookUp: (key: Uint8Array) =>
+        new Lookup({ nowMs: () => nowMs }, this.#mergeCache).resolve(set, key, sequence),
       onClose: () => this.#unpin(set),
     };
     const scan = new Scan(view, range);
@@ -126,23 +130,23 @@ type FoundIn = 'memtable' | 'frozen' | 'table' | 'deleted' | 'nowhere';
 /** The state of a point lookup. It is reused, so that a `get` allocates only its result. */
 class Lookup {
   readonly #clock: Clock;
-  readonly #merge: UserMerge | undefined;
+  readonly #mergeCache: MergeCache;
   readonly #trace: Trace | undefined;
   readonly #found = new LookupResult();
   #key: Uint8Array = EMPTY_BYTES;
   #sequence = 0;
   /** Entries with lower sequence numbers than this are deleted by a range delete. */
   #covered = 0;
-  /** Merge operands, newest first. Undefined in the common case that there are none. */
-  #operands: Uint8Array[] | undefined;
+  /** Chains of merges, newest first. Undefined in the common case that there are none. */
+  #chains: MergeChain[] | undefined;
   #base: Uint8Array | undefined;
   #run: Run | undefined;
   /** The kind of the last entry found in the current run. */
   #kind: PointKind | undefined;
 
-  constructor(clock: Clock, merge: UserMerge | undefined, trace?: Trace) {
+  constructor(clock: Clock, mergeCache: MergeCache, trace?: Trace) {
     this.#clock = clock;
-    this.#merge = merge;
+    this.#mergeCache = mergeCache;
     this.#trace = trace;
   }
 
@@ -154,13 +158,22 @@ class Lookup {
     this.#key = key;
     this.#sequence = sequence;
     this.#covered = 0;
-    this.#operands = undefined;
+    this.#chains = undefined;
     this.#base = undefined;
     this.#run = undefined;
     set.walk(key, this);
-    const operands = this.#operands as Uint8Array[] | undefined; // `walk` may have set it
-    if (operands === undefined) return this.#base;
-    return fold(key, this.#base, operands.reverse(), this.#merge);
+    const chains = this.#chains as MergeChain[] | undefined; // `walk` may have set it
+    return chains === undefined ? this.#base : this.#mergeCache.apply(key, this.#base, chains);
+  }
+
+  /** Like `get`, with the details that a scan reports. */
+  resolve(set: RunSet, key: Uint8Array, sequence: number): ResolvedKey {
+    const value = this.get(set, key, sequence);
+    const base = this.#base;
+    const chains = this.#chains;
+    const isExpiring = base !== undefined && this.#found.kind === KIND_EXPIRING;
+    const expiresMs = isExpiring ? expiresMsOf(this.#found.value) : undefined;
+    return { value, base, expiresMs, merges: chains && (() => mergesOf(key, chains)) };
   }
 
   /** Reports where in `set` the last `get` found its result. */
@@ -184,22 +197,16 @@ class Lookup {
     const found = this.#found;
     const covering = run.rangeDeletes.covering(key, this.#sequence);
     if (covering > this.#covered) this.#covered = covering;
-    let upTo = this.#sequence;
-    while (run.find(key, upTo, found)) {
-      if (found.sequence < this.#covered) break;
+    let isFound = run.find(key, this.#sequence, found);
+    while (isFound && found.sequence >= this.#covered) {
       this.#run ??= run;
       this.#kind = found.kind;
       if (found.kind !== KIND_MERGE) {
         this.#base = this.#valueOf(found);
         return true;
       }
-      this.#operands ??= [];
-      if (run instanceof MemtableRun) {
-        upTo = mergeChainsOf(run.memtable).collect(key, found, this.#covered, this.#operands) - 1;
-      } else {
-        this.#operands.push(found.value);
-        upTo = found.sequence - 1;
-      }
+      this.#chains ??= [];
+      isFound = this.#mergeCache.collect(run, key, found, this.#covered, this.#chains);
     }
     if (this.#covered === 0) return false;
     this.#run ??= run;

@@ -8,12 +8,15 @@
 // scan reads all versions of a key, tracks the value that the visible ones produce, and stops when
 // the key changes. LevelDB's `DBIter` works the same way.
 //
+// A frequently written key can have thousands of versions. After a few dozen steps on one key, the
+// scan seeks past the rest, and gets the value from a point lookup if it does not have it yet.
+//
 // A scan pins the runs that it started with, and their table files, until it ends or is closed. An
 // error ends the scan, because continuing without the failed run could expose older versions or
 // deleted keys.
 
 import { compareBytes, EMPTY_BYTES, equalBytes } from '../base/bytes.ts';
-import { type Cursor, KeyBuffer } from './cursor.ts';
+import { type Cursor, KeyBuffer, seekPast, skipVersions, VERSION_STEPS_MAX } from './cursor.ts';
 import { KIND_EXPIRING, KIND_MERGE, KIND_PUT, SEQUENCE_MAX } from './entry.ts';
 import { expiresMsOf, expiringValue, isExpired } from './expiry.ts';
 import { boundsOf, type KeySpan, limitOf, type ScanRange, successor } from './key-span.ts';
@@ -32,8 +35,20 @@ export interface ScanView extends ScanSource {
   /** The time against which expiry is checked. */
   readonly nowMs: number;
   readonly merge: UserMerge | undefined;
+  /** Looks up a key in the same view. If absent, the scan resolves every key by stepping. */
+  readonly lookUp?: ((key: Uint8Array) => ResolvedKey) | undefined;
   /** Called once, when the runs are no longer needed. */
   readonly onClose: () => void;
+}
+
+/** The value of a key, and what it was computed from. */
+export interface ResolvedKey {
+  readonly value: Uint8Array | undefined;
+  /** The value below any merges, and its expiry time. */
+  readonly base: Uint8Array | undefined;
+  readonly expiresMs: number | undefined;
+  /** Reads the merges, oldest first. Undefined if there are none. */
+  readonly merges: (() => readonly Uint8Array[]) | undefined;
 }
 
 /** Merges over a value that expires. */
@@ -57,7 +72,8 @@ export class Scan {
   #copy: KeyBuffer | undefined;
   #value: Uint8Array = EMPTY_BYTES;
   #expiresMs: number | undefined;
-  #parts: MergedParts | undefined;
+  /** Set if the current value is the result of merges. */
+  #merged: ResolvedKey | undefined;
   #left: number;
   /** True once the initial seek has been done. */
   #positioned = false;
@@ -67,6 +83,8 @@ export class Scan {
   #onShown = false;
   /** Number of consecutive keys hidden by range deletes. */
   #hiddenKeys = 0;
+  /** Number of entries so far that were too new to be visible. */
+  #newerEntries = 0;
   #failure: unknown;
   #closed = false;
 
@@ -91,15 +109,23 @@ export class Scan {
 
   /** The current value's expiry time. Undefined if it has none, or if merges were applied to it. */
   get expiresMs(): number | undefined {
+    return this.#merged === undefined ? this.#expiresMs : undefined;
+  }
+
+  /** The time at which the current value, or the value below its merges, expires. */
+  get baseExpiresMs(): number | undefined {
     return this.#expiresMs;
   }
 
   /**
    * The components of the current value, if it consists of merges over an expiring value. Such a
-   * value changes when its base expires. Undefined for all other values.
+   * value changes when its base expires. Undefined for all other values. This may read
+   * the merges from their runs, so use it before the scan is closed.
    */
   get parts(): MergedParts | undefined {
-    return this.#parts;
+    const { base, expiresMs, merges } = this.#merged ?? {};
+    if (base === undefined || expiresMs === undefined || merges === undefined) return undefined;
+    return { base, expiresMs, merges: merges() };
   }
 
   /**
@@ -163,7 +189,7 @@ export class Scan {
       const { key } = entries;
       if (this.#isPast(key)) return false;
       if (entries.sequence > this.#view.sequence) {
-        entries.next();
+        this.#skipNewer();
         continue;
       }
       if (entries.nextKey === undefined) this.#copyKey(key);
@@ -175,6 +201,19 @@ export class Scan {
       this.#skipShown();
     }
     return false;
+  }
+
+  /** Skips an entry that is too new. If two samples of such entries have the same key, it seeks. */
+  #skipNewer(): void {
+    const entries = this.#entries;
+    if (++this.#newerEntries % VERSION_STEPS_MAX !== 0) {
+      entries.next();
+      return;
+    }
+    const isSameKey = this.#copy !== undefined && equalBytes(entries.key, this.#copy.bytes);
+    this.#copyKey(entries.key);
+    if (isSameKey) entries.seek(this.#key, this.#view.sequence);
+    else entries.next();
   }
 
   /** Seeks to the end of a deleted range once enough consecutive keys have been hidden. */
@@ -202,7 +241,7 @@ export class Scan {
       return;
     }
     if (this.#onShown) entries.next();
-    while (entries.valid && equalBytes(entries.key, this.#key)) entries.next();
+    skipVersions(entries, this.#key, false);
   }
 
   #copyKey(key: Uint8Array): void {
@@ -225,7 +264,7 @@ export class Scan {
     if (entries.kind !== KIND_MERGE) return this.#show(this.#valueHere());
     this.#onShown = false;
     this.#copyKey(this.#key);
-    this.#parts = undefined;
+    const { lookUp } = this.#view;
     const operands: Uint8Array[] = [];
     let base: Uint8Array | undefined;
     while (entries.valid && entries.sequence >= covered && equalBytes(entries.key, this.#key)) {
@@ -233,6 +272,7 @@ export class Scan {
         base = this.#valueHere();
         break;
       }
+      if (operands.length === VERSION_STEPS_MAX && lookUp) return this.#resolveBy(lookUp);
       operands.push(entries.value);
       entries.next();
     }
@@ -257,10 +297,11 @@ export class Scan {
   #resolveBackward(): boolean {
     const entries = this.#entries;
     const covered = this.#covered();
-    this.#parts = undefined;
+    const { lookUp } = this.#view;
     let base: Uint8Array | undefined;
     let operands: Uint8Array[] | undefined;
-    while (entries.valid && equalBytes(entries.key, this.key)) {
+    for (let steps = 0; entries.valid && equalBytes(entries.key, this.key); steps++) {
+      if (steps === VERSION_STEPS_MAX && lookUp) return this.#resolveBy(lookUp);
       const { sequence } = entries;
       if (sequence <= this.#view.sequence && sequence >= covered) {
         if (entries.kind === KIND_MERGE) {
@@ -278,11 +319,22 @@ export class Scan {
     return this.#show(base);
   }
 
+  /** Resolves `#key` with a point lookup, and moves the cursor past its versions. */
+  #resolveBy(lookUp: (key: Uint8Array) => ResolvedKey): boolean {
+    seekPast(this.#entries, this.#key, this.#reverse);
+    return this.#showResolved(lookUp(this.#key.slice()));
+  }
+
   #showFolded(base: Uint8Array | undefined, merges: readonly Uint8Array[]): boolean {
-    const expiresMs = this.#expiresMs;
-    if (base !== undefined && expiresMs !== undefined) this.#parts = { base, expiresMs, merges };
-    this.#expiresMs = undefined;
-    return this.#show(fold(this.key, base, merges, this.#view.merge));
+    const value = fold(this.key, base, merges, this.#view.merge);
+    const expiresMs = base === undefined ? undefined : this.#expiresMs;
+    return this.#showResolved({ value, base, expiresMs, merges: () => merges });
+  }
+
+  #showResolved(resolved: ResolvedKey): boolean {
+    this.#expiresMs = resolved.expiresMs;
+    this.#merged = resolved.merges === undefined ? undefined : resolved;
+    return this.#show(resolved.value);
   }
 
   #show(value: Uint8Array | undefined): boolean {
@@ -295,7 +347,7 @@ export class Scan {
   #valueHere(): Uint8Array | undefined {
     const { kind, value } = this.#entries;
     this.#expiresMs = undefined;
-    this.#parts = undefined;
+    this.#merged = undefined;
     if (kind === KIND_PUT) return value;
     if (kind !== KIND_EXPIRING || isExpired(value, this.#view.nowMs)) return undefined;
     this.#expiresMs = expiresMsOf(value);

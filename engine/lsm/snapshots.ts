@@ -19,7 +19,7 @@
 
 import { compareBytes } from '../base/bytes.ts';
 import { SnapshotStripes } from './compaction/retention.ts';
-import type { Cursor } from './cursor.ts';
+import { type Cursor, seekPast, VERSION_STEPS_MAX } from './cursor.ts';
 import { LookupResult, SEQUENCE_MAX } from './entry.ts';
 import { isBefore, type KeySpan, spansMeet } from './key-span.ts';
 import { type Run, type RunSet, TableRun } from './runs.ts';
@@ -151,9 +151,12 @@ function touches({ smallestKey, largestKey }: TableRun, { start, end }: KeySpan)
 
 function writtenIn(entries: Cursor, { start, end }: KeySpan, since: number) {
   entries.seek(start, SEQUENCE_MAX);
-  for (; entries.valid; entries.next()) {
+  for (let steps = 1; entries.valid; steps++) {
     if (!isBefore(entries.key, end)) return undefined;
     if (entries.sequence > since) return entries.key.slice();
+    // The key's other versions are older still. An occasional seek is cheaper than comparing keys.
+    if (steps % VERSION_STEPS_MAX === 0) seekPast(entries, entries.key, false);
+    else entries.next();
   }
   return undefined;
 }

@@ -268,7 +268,7 @@ export class Reads {
     const scan = this.#parts.store.scan({ gte: start, lt: end });
     try {
       const value = scan.next() ? scan.value : undefined;
-      watch.expiresMs = scan.expiresMs ?? scan.parts?.expiresMs ?? Number.POSITIVE_INFINITY;
+      watch.expiresMs = scan.baseExpiresMs ?? Number.POSITIVE_INFINITY;
       return seen === undefined || value === undefined ? seen !== value : !equalBytes(seen, value);
     } finally {
       scan.close();

@@ -9,7 +9,7 @@
 // previous key. Stepping backward rescans from the previous restart point.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
-import { type Cursor, KeyBuffer, type KeyCursor } from '../cursor.ts';
+import { type Cursor, KeyBuffer, type KeyCursor, seekPast } from '../cursor.ts';
 import type { PointKind } from '../entry.ts';
 import { type Block, EntryReader } from './block.ts';
 import type { TableIndex } from './table-index.ts';
@@ -88,9 +88,11 @@ export class TableCursor implements KeyCursor {
     if (!this.#inner.next()) this.#settleForward();
   }
 
-  /** The versions of a key can continue in the next block. */
+  /** The versions of a key can continue in the next block. If they fill it, a seek skips the rest. */
   nextKey(): void {
-    while (!this.#inner.nextKey() && this.#enter(this.#index + 1));
+    const inner = this.#inner;
+    if (inner.nextKey() || !this.#enter(this.#index + 1)) return;
+    if (!inner.nextKey()) seekPast(this, inner.key, false);
   }
 
   prev(): void {
