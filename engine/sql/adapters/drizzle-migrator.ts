@@ -5,38 +5,34 @@
 // 2. drizzle-kit rebuilds a table by copying and dropping it, after `PRAGMA foreign_keys=OFF`. That
 //    PRAGMA has no effect in a transaction, so the DROP would cascade to other tables. The migrator
 //    therefore runs it before BEGIN, and checks the foreign keys before COMMIT.
+// 3. A migration is pending if it has no record. After a merge, it can be older than an applied one.
+//    It then runs only if the journal lists it after that one, and otherwise causes a warning,
+//    because rebuilding a table out of order would drop the columns that were added since.
 
-import { hex } from '../../base/bytes.ts';
+import { warnOnce } from '../../api/arguments.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { retryConflicts } from '../api/retry.ts';
-import type { SqlConnection, SqlConnectOptions, SqlDatabase } from '../api/types.ts';
+import type { SqlConnection, SqlConnectOptions, SqlDatabase, SqlStatements } from '../api/types.ts';
 import { driverOf } from '../database.ts';
-import { SqlError } from '../errors.ts';
+import { isControl } from '../drivers/common.ts';
+import { invalid, SqlError } from '../errors.ts';
+import type { Statement } from '../syntax/ast.ts';
 import { parseScript } from '../syntax/parse.ts';
 import { quoteName } from '../transfer/quote.ts';
+import {
+  type Migration,
+  type MigrationBundle,
+  type MigrationFolder,
+  readMigrations,
+  usageError,
+} from './drizzle-journal.ts';
 
-/** Migrations in a directory, for Node. */
-export interface MigrationFolder {
-  /** The output directory of drizzle-kit. */
-  readonly migrationsFolder: string;
-  /** The table that records applied migrations. Default: `__drizzle_migrations`. */
-  readonly migrationsTable?: string | undefined;
-}
-
-/** Migrations that are bundled with the application, for browsers. */
-export interface MigrationBundle {
-  /** The contents of `meta/_journal.json`. */
-  readonly journal: { readonly entries: readonly { idx: number; when: number; tag: string }[] };
-  /** The text of each file, by its path, or by a name such as `m0000` in `migrations.js`. */
-  readonly migrations: Readonly<Record<string, unknown>>;
-  /** The table that records applied migrations. Default: `__drizzle_migrations`. */
-  readonly migrationsTable?: string | undefined;
-}
-
-interface Migration {
-  readonly tag: string;
+/** A row of the migrations table. */
+interface MigrationRecord {
   readonly when: number;
-  readonly script: string;
+  readonly hash: string;
+  /** The entry of the journal that the row belongs to, if there is one. */
+  migration?: Migration;
 }
 
 /** Rebuilding a table writes all of its rows in one statement. */
@@ -47,8 +43,8 @@ const EMBEDDED_OPTIONS: SqlConnectOptions = {
 };
 
 /**
- * Applies each migration that is newer than the last applied one, in its own transaction. Several
- * tabs or processes can call it at the same time.
+ * Applies the pending migrations in the journal's order, each in its own transaction, and prints a
+ * warning for any that it must skip. Several tabs or processes can call it at the same time.
  * @throws the error of the migration that failed, which is rolled back; FERRIS_NOT_FOUND for a
  *   missing file; FERRIS_INVALID_ARGUMENT
  */
@@ -57,37 +53,87 @@ export async function migrate(
   source: MigrationFolder | MigrationBundle,
 ): Promise<void> {
   const sql = orm?.$client;
-  if (sql === undefined || typeof source !== 'object' || source === null) throw usageError();
-  const migrations = listMigrations('migrationsFolder' in source ? readFolder(source) : source);
+  if (sql === undefined) throw usageError();
+  const migrations = await readMigrations(source);
   const table = quoteName(source.migrationsTable ?? '__drizzle_migrations');
   const columns = 'id INTEGER PRIMARY KEY, hash text NOT NULL, created_at numeric';
   await sql.query(`CREATE TABLE IF NOT EXISTS ${table} (${columns})`);
-  for (const migration of migrations) {
+  for (const migration of choosePending(migrations, await readRecords(sql, table, migrations))) {
     // One attempt can take longer than the default time limit for retries.
     const limits = { triesMax: 20, retryMsMax: Number.POSITIVE_INFINITY };
-    await retryConflicts(() => apply(sql, table, migration), limits);
+    await retryConflicts(() => apply(sql, table, migration, migrations), limits);
   }
+}
+
+/** Matches records to migrations by time. The hash decides between those with the same time. */
+async function readRecords(
+  sql: SqlStatements,
+  table: string,
+  migrations: readonly Migration[],
+): Promise<MigrationRecord[]> {
+  const { rows } = await sql.query<[unknown, string]>(`SELECT created_at, hash FROM ${table}`);
+  const records = rows.map(([when, hash]): MigrationRecord => ({ when: Number(when), hash }));
+  const unmatched = new Set(migrations);
+  for (const needsHash of [true, false])
+    for (const migration of unmatched) {
+      const record = records.find(
+        ({ when, hash, migration: owner }) =>
+          when === migration.when && !owner && (!needsHash || migration.hashes.includes(hash)),
+      );
+      if (record === undefined) continue;
+      record.migration = migration;
+      unmatched.delete(migration);
+    }
+  return records;
+}
+
+/** Returns the migrations to apply, and warns about those whose statements will not all have run. */
+function choosePending(
+  migrations: readonly Migration[],
+  records: readonly MigrationRecord[],
+): Migration[] {
+  return migrations.filter((migration, index) => {
+    const { tag, when, hashes } = migration;
+    const own = records.find((record) => record.migration === migration);
+    if (own !== undefined) {
+      if (own.hash && hashes[0] && !hashes.includes(own.hash))
+        warnOnce(
+          `migration ${tag} has changed since it was applied, and will not run again; restore the file, and put the change in a new migration`,
+        );
+      return false;
+    }
+    const isOvertaken = records.some(
+      (record) =>
+        record.when >= when && (!record.migration || migrations.indexOf(record.migration) > index),
+    );
+    if (isOvertaken)
+      warnOnce(
+        `migration ${tag} was not applied, because this database already has a later one; if its changes are missing, remove it and generate it again as the last migration`,
+      );
+    return !isOvertaken;
+  });
 }
 
 async function apply(
   sql: SqlDatabase,
   table: string,
-  { tag, when, script }: Migration,
+  migration: Migration,
+  migrations: readonly Migration[],
 ): Promise<void> {
+  const { tag, when, script, hashes } = migration;
   const connection = sql.connect(driverOf(sql).hasFixedLimits ? {} : EMBEDDED_OPTIONS);
-  const isApplied = async (): Promise<boolean> =>
-    (await connection.query(`SELECT 1 FROM ${table} WHERE created_at >= ?`, [when])).rows.length >
-    0;
   try {
-    if (await isApplied()) return;
-    const isUnchecked = await applyForeignKeysPragma(connection, script);
+    const statements = parseScript(script, driverOf(connection).context.limits.memoryBytesMax);
+    checkStaysInTransaction(statements);
+    const isUnchecked = await applyForeignKeysPragma(connection, statements);
     await connection`BEGIN`;
-    if (await isApplied()) return;
+    const records = await readRecords(connection, table, migrations);
+    if (records.some((record) => record.migration === migration)) return;
     await connection.exec(script);
     if (isUnchecked) await checkForeignKeys(connection);
     await connection.query(
       `INSERT INTO ${table} (id, hash, created_at) SELECT coalesce(max(id), 0) + 1, ?, ? FROM ${table}`,
-      [await hashOf(script), when],
+      [hashes[0] as string, when],
     );
     await connection`COMMIT`;
   } catch (error) {
@@ -98,10 +144,23 @@ async function apply(
   }
 }
 
+/** Outside the transaction, the record could commit without the migration's changes. */
+function checkStaysInTransaction(statements: readonly Statement[]): void {
+  const last = statements.findLast(isControl);
+  if (last === undefined || last.kind === 'begin') return;
+  throw invalid(
+    `a migration already runs in a transaction; remove ${last.kind.toUpperCase()} and any BEGIN`,
+    last.span,
+  );
+}
+
 /** Turns foreign keys off if any statement of the script does, and reports whether it did. */
-async function applyForeignKeysPragma(connection: SqlConnection, script: string): Promise<boolean> {
-  const { session, limits } = driverOf(connection).context;
-  for (const statement of parseScript(script, limits.memoryBytesMax)) {
+async function applyForeignKeysPragma(
+  connection: SqlConnection,
+  statements: readonly Statement[],
+): Promise<boolean> {
+  const { session } = driverOf(connection).context;
+  for (const statement of statements) {
     const isSetting = statement.kind === 'pragma' && statement.name.key === 'foreign_keys';
     if (isSetting && session.foreignKeys) await connection.query(statement.text);
   }
@@ -113,45 +172,4 @@ async function checkForeignKeys(connection: SqlConnection): Promise<void> {
   if (violation === undefined) return;
   const message = `a row of ${violation.table} would refer to a missing row of ${violation.parent}; update or delete it first`;
   throw new SqlError('FERRIS_SQL_CONSTRAINT', message);
-}
-
-/** The hash is only informative, so it is empty on a page without HTTPS, which cannot compute it. */
-async function hashOf(script: string): Promise<string> {
-  if (crypto.subtle === undefined) return '';
-  return hex(
-    new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(script))),
-  );
-}
-
-function listMigrations({ journal, migrations }: MigrationBundle): Migration[] {
-  if (!Array.isArray(journal?.entries) || !migrations) throw usageError();
-  const paths = Object.keys(migrations);
-  return journal.entries.map(({ idx, when, tag }) => {
-    const path = paths.find((name) => `/${name}`.endsWith(`/${tag}.sql`));
-    const script = migrations[path ?? `m${String(idx).padStart(4, '0')}`];
-    if (typeof script === 'string') return { tag, when, script };
-    const message = `the journal lists ${tag}.sql, but its text is missing; include the file as a string`;
-    throw new FerrisError('FERRIS_NOT_FOUND', message);
-  });
-}
-
-function readFolder({ migrationsFolder: folder }: MigrationFolder): MigrationBundle {
-  // Importing node:fs, as Drizzle's own reader does, would break browser bundles.
-  const fs = globalThis.process?.getBuiltinModule?.('node:fs');
-  if (fs === undefined) throw usageError();
-  const read = (name: string): string => fs.readFileSync(`${folder}/${name}`, 'utf8');
-  try {
-    const names = fs.readdirSync(folder).filter((name) => name.endsWith('.sql'));
-    const migrations = Object.fromEntries(names.map((name) => [name, read(name)]));
-    return { journal: JSON.parse(read('meta/_journal.json')), migrations };
-  } catch (error) {
-    const message = `cannot read the migrations in ${folder} (${(error as Error).message}); pass the output directory of drizzle-kit generate`;
-    throw new FerrisError('FERRIS_NOT_FOUND', message, {}, error);
-  }
-}
-
-function usageError(): FerrisError {
-  const message =
-    'call migrate(drizzle(sql), { journal, migrations }), or pass { migrationsFolder } in Node';
-  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

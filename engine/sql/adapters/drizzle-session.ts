@@ -10,8 +10,11 @@ import {
   type AsyncBatchRemoteCallback,
   SQLiteProxyTransaction,
   SQLiteRemoteSession,
+  type SqliteRemoteResult,
 } from 'drizzle-orm/sqlite-proxy';
+import { isFerrisError } from '../../base/errors.ts';
 import { retryConflicts } from '../api/retry.ts';
+import { borrowCounters } from '../api/session-counters.ts';
 import type {
   QueryResult,
   ResultRow,
@@ -20,6 +23,7 @@ import type {
   SqlStatements,
 } from '../api/types.ts';
 import { toResultObject } from '../api/values.ts';
+import { driverOf } from '../database.ts';
 
 type Schema = Record<string, unknown>;
 type Query = Parameters<AsyncBatchRemoteCallback>[0][number];
@@ -56,6 +60,22 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
       const session = new FerrisSession(this.setup, connection);
       return run(new SQLiteProxyTransaction('async', dialect, session, schema));
     });
+  }
+
+  /**
+   * Drizzle rolls back a nested transaction in a `catch`, where an error would replace that of the
+   * callback. If the whole transaction has been aborted, its next statement or commit reports that.
+   */
+  override async run(query: SQL): Promise<SqliteRemoteResult> {
+    try {
+      return await super.run(query);
+    } catch (error) {
+      const { cause, query: text = '' } = error as { cause?: unknown; query?: string };
+      const isAborted =
+        isFerrisError(cause, 'FERRIS_TOO_OLD') || isFerrisError(cause, 'FERRIS_CONFLICT');
+      if (isAborted && /^rollback to savepoint sp\d+$/.test(text)) return {};
+      throw error;
+    }
   }
 
   override async all<T>(query: SQL): Promise<T[]> {
@@ -96,6 +116,8 @@ async function inTransaction<T>(
   run: (connection: SqlStatements) => Promise<T>,
 ): Promise<T> {
   const connection = sql.connect();
+  const { session } = driverOf(connection).context;
+  const returnCounters = borrowCounters(driverOf(sql).context.session, session);
   try {
     await connection`BEGIN`;
     const result = await run(connection);
@@ -104,5 +126,6 @@ async function inTransaction<T>(
     return result;
   } finally {
     await connection.close();
+    returnCounters();
   }
 }

@@ -2,19 +2,21 @@
 //
 //     const orm = drizzle(sqlDatabase(db), { schema });
 //     await migrate(orm, { migrationsFolder: 'drizzle' });
+//
+// The adapter imports only names that Drizzle 1.0 also exports. A missing name would fail in the
+// module loader or the bundler, before `drizzle` could report the unsupported version.
 
+import { DefaultLogger, type DrizzleConfig, fillPlaceholders, NoopLogger } from 'drizzle-orm';
+import type { BaseSQLiteDatabase } from 'drizzle-orm/sqlite-core';
 import {
-  createTableRelationsHelpers,
-  DefaultLogger,
-  type DrizzleConfig,
-  extractTablesRelationalConfig,
-  fillPlaceholders,
-  NoopLogger,
-} from 'drizzle-orm';
-import { type BaseSQLiteDatabase, SQLiteAsyncDialect } from 'drizzle-orm/sqlite-core';
-import { type RemotePreparedQuery, SqliteRemoteDatabase } from 'drizzle-orm/sqlite-proxy';
+  drizzle as proxyDrizzle,
+  type RemotePreparedQuery,
+  SqliteRemoteDatabase,
+} from 'drizzle-orm/sqlite-proxy';
+import { npmVersion } from 'drizzle-orm/version';
 import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
 import type { SubscribeOptions } from '../../api/subscription.ts';
+import { FerrisError } from '../../base/errors.ts';
 import { subscribeToQuery } from '../api/live-query.ts';
 import { bind } from '../api/script.ts';
 import type { QueryResult, SqlDatabase } from '../api/types.ts';
@@ -24,7 +26,8 @@ import { parse } from '../syntax/parse.ts';
 import { checkLiveQuery, checkSqlDatabase } from './arguments.ts';
 import { FerrisSession, type SessionSetup } from './drizzle-session.ts';
 
-export { type MigrationBundle, type MigrationFolder, migrate } from './drizzle-migrator.ts';
+export type { MigrationBundle, MigrationFolder } from './drizzle-journal.ts';
+export { migrate } from './drizzle-migrator.ts';
 
 /** A Drizzle database. A statement that returns no rows resolves with a `QueryResult`. */
 export interface FerrisDrizzle<S extends Record<string, unknown> = Record<string, never>>
@@ -43,17 +46,21 @@ const DRIZZLE_OPTIONS: KnownOptions<Omit<DrizzleConfig, 'cache'>> = {
 
 /**
  * Returns a Drizzle database that runs its queries on `sql`.
- * @throws FERRIS_INVALID_ARGUMENT unless `sqlDatabase` returned `sql`
+ * @throws FERRIS_INVALID_ARGUMENT unless `sqlDatabase` returned `sql`; FERRIS_UNSUPPORTED with
+ *   Drizzle 1.0 or later
  */
 export function drizzle<S extends Record<string, unknown> = Record<string, never>>(
   sql: SqlDatabase,
   config?: Omit<DrizzleConfig<S>, 'cache'>,
 ): FerrisDrizzle<S> {
+  if (!npmVersion.startsWith('0.')) {
+    const message = `ferrisdb/drizzle supports drizzle-orm 0.45, but ${npmVersion} is installed; install drizzle-orm@0.45 and drizzle-kit@0.31`;
+    throw new FerrisError('FERRIS_UNSUPPORTED', message);
+  }
   const { schema, casing, logger } = optionsOf('drizzle', config, DRIZZLE_OPTIONS);
   const setup: SessionSetup = {
     sql: checkSqlDatabase(sql),
-    dialect: new SQLiteAsyncDialect(casing && { casing }),
-    schema: schema && relationalSchema(schema),
+    ...dialectAndSchema({ ...(schema && { schema }), ...(casing && { casing }) }),
     logger: logger === true ? new DefaultLogger() : logger || new NoopLogger(),
   };
   const session = new FerrisSession(setup, sql);
@@ -91,7 +98,15 @@ export function subscribe<T>(
   return subscribeToQuery(driver, bound, toResultArray, deliver, options);
 }
 
-function relationalSchema(fullSchema: Record<string, unknown>): SessionSetup['schema'] {
-  const config = extractTablesRelationalConfig(fullSchema, createTableRelationsHelpers);
-  return { fullSchema, schema: config.tables, tableNamesMap: config.tableNamesMap };
+type DialectAndSchema = Pick<SessionSetup, 'dialect' | 'schema'>;
+
+/** Takes both from a database of Drizzle's proxy driver, which never runs a query. */
+function dialectAndSchema(config: DrizzleConfig<Record<string, unknown>>): DialectAndSchema {
+  const proxy = proxyDrizzle(
+    async () => ({ rows: [] }),
+    async () => [],
+    config,
+  );
+  const { dialect, schema } = (proxy as unknown as { session: DialectAndSchema }).session;
+  return { dialect, schema };
 }

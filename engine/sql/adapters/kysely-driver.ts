@@ -1,16 +1,27 @@
 // Kysely's driver. Kysely acquires a connection for each statement or transaction, so concurrent
 // transactions are isolated from each other, and may conflict.
+//
+// A BEGIN or a PRAGMA on the pool cannot apply to later statements, so releasing its connection
+// throws. In `connection().execute()`, the same statement is valid, and an error would replace the
+// callback's outcome. Kysely does not say why it acquires a connection, but only a callback can
+// compile a query after the acquisition, and since 0.29 its acquisition always has options. A
+// single statement can have options too, so that case causes a warning.
 
 import {
   CompiledQuery,
   type DatabaseConnection,
   type Driver,
   type KyselyPlugin,
+  type QueryId,
   type QueryResult,
   type RootOperationNode,
+  SqliteQueryCompiler,
 } from 'kysely';
+import { warnOnce } from '../../api/arguments.ts';
+import { borrowCounters } from '../api/session-counters.ts';
 import type { ResultRow, SqlConnection, SqlDatabase, SqlParameter } from '../api/types.ts';
 import { toResultObject } from '../api/values.ts';
+import { createSession, type Session } from '../context.ts';
 import { driverOf } from '../database.ts';
 import { unsupported } from '../errors.ts';
 import { quoteName } from '../transfer/quote.ts';
@@ -34,21 +45,39 @@ export function respondWith(rows: readonly ResultRow[]): KyselyPlugin {
   };
 }
 
+/** The number of connections that have been acquired. */
+let acquisitions = 0;
+/** That number when each raw query was compiled. */
+const compiledAt = new WeakMap<RootOperationNode, number>();
+
+export class FerrisCompiler extends SqliteQueryCompiler {
+  override compileQuery(node: RootOperationNode, queryId: QueryId): CompiledQuery {
+    if (node.kind === 'RawNode') compiledAt.set(node, acquisitions);
+    return super.compileQuery(node, queryId);
+  }
+}
+
 export class FerrisConnection implements DatabaseConnection {
   readonly sql: SqlConnection;
-  /** The number of statements since the connection was acquired. */
-  statementCount = 0;
+  readonly returnCounters: () => void;
+  readonly #acquiredAt = ++acquisitions;
+  #statementCount = 0;
+  /** True once the connection is known to belong to a callback, and not to a single statement. */
+  isReserved = false;
+  hasOptions = false;
   /** The migration lock, if the connection holds it. */
   lock: { confirm(): Promise<void>; release(): Promise<void> } | undefined;
 
-  constructor(sql: SqlConnection) {
+  constructor(sql: SqlConnection, shared: Session) {
     this.sql = sql;
+    this.returnCounters = borrowCounters(shared, driverOf(sql).context.session);
   }
 
   async executeQuery<R>({ sql, parameters, query }: CompiledQuery): Promise<QueryResult<R>> {
     const response = responses.get(query);
     if (response !== undefined) return { rows: response as R[] };
-    this.statementCount++;
+    this.isReserved ||=
+      ++this.#statementCount > 1 || (compiledAt.get(query) ?? 0) >= this.#acquiredAt;
     await this.lock?.confirm();
     const result = await this.sql.query(sql, parameters as SqlParameter[]);
     const rows = result.rows.map((row) => toResultObject(row, result.columns) as R);
@@ -63,7 +92,7 @@ export class FerrisConnection implements DatabaseConnection {
   }
 
   async *streamQuery<R>({ sql, parameters }: CompiledQuery): AsyncIterableIterator<QueryResult<R>> {
-    this.statementCount++;
+    this.isReserved = true;
     for await (const row of this.sql.stream<R>(sql, parameters as SqlParameter[]))
       yield { rows: [row] };
   }
@@ -71,7 +100,9 @@ export class FerrisConnection implements DatabaseConnection {
 
 export class FerrisDriver implements Driver {
   readonly #sql: SqlDatabase;
-  /** Consecutive statements reuse a connection, with its plans and its `last_insert_rowid()`. */
+  /** Holds `last_insert_rowid()` and `changes()` between connections. */
+  readonly #session = createSession();
+  /** Consecutive statements reuse a connection, with its plans. */
   #idle: SqlConnection | undefined;
 
   constructor(sql: SqlDatabase) {
@@ -82,27 +113,30 @@ export class FerrisDriver implements Driver {
     this.#idle = this.#sql.connect();
   }
 
-  async acquireConnection(): Promise<DatabaseConnection> {
+  async acquireConnection(options?: object): Promise<DatabaseConnection> {
     const sql = this.#idle ?? this.#sql.connect();
     this.#idle = undefined;
-    return new FerrisConnection(sql);
+    const connection = new FerrisConnection(sql, this.#session);
+    connection.hasOptions = options !== undefined && 'signal' in options;
+    return connection;
   }
 
   /** Closes a connection whose state would affect the next caller. */
-  async releaseConnection({ sql, statementCount }: FerrisConnection): Promise<void> {
+  async releaseConnection(connection: FerrisConnection): Promise<void> {
+    const { sql, isReserved, hasOptions } = connection;
+    connection.returnCounters();
     const { inTransaction } = sql;
     if (!inTransaction && driverOf(sql).hasDefaultSettings) {
       this.#idle = sql;
       return;
     }
     await sql.close();
-    // The caller of a lone BEGIN or PRAGMA expects it to apply to later statements.
-    if (statementCount > 1) return;
-    throw unsupported(
-      `${inTransaction ? 'BEGIN' : 'this PRAGMA'} on a pooled connection`,
-      undefined,
-      `run the statements in Kysely's ${inTransaction ? 'transaction' : 'connection'}().execute()`,
-    );
+    const statement = inTransaction ? 'BEGIN' : 'this PRAGMA';
+    const remedy = `run the statements in Kysely's ${inTransaction ? 'transaction' : 'connection'}().execute()`;
+    if (!isReserved && !hasOptions)
+      throw unsupported(`${statement} on a pooled connection`, undefined, remedy);
+    if (inTransaction) warnOnce(`a transaction without a COMMIT was rolled back; ${remedy}`);
+    else if (!isReserved) warnOnce(`a PRAGMA had no effect on later statements; ${remedy}`);
   }
 
   /** Every transaction is serializable, which satisfies any requested isolation level. */
@@ -114,8 +148,9 @@ export class FerrisDriver implements Driver {
     return run(connection, 'commit');
   }
 
-  rollbackTransaction(connection: FerrisConnection): Promise<void> {
-    return run(connection, 'rollback');
+  /** Kysely also calls this after the transaction has ended, where an error would hide the cause. */
+  async rollbackTransaction(connection: FerrisConnection): Promise<void> {
+    if (connection.sql.inTransaction) await run(connection, 'rollback');
   }
 
   savepoint(connection: FerrisConnection, name: string): Promise<void> {

@@ -99,7 +99,8 @@ class Lease {
   async release(): Promise<void> {
     clearInterval(this.#timer);
     await this.#renewing?.catch(() => {});
-    await this.#replaceToken(FREE);
+    // An error would replace the results of the migrations, and the lease expires anyway.
+    await this.#replaceToken(FREE).catch(() => {});
   }
 
   async #read(): Promise<number> {

@@ -13,12 +13,11 @@ import {
   type SelectQueryBuilder,
   type Simplify,
   SqliteIntrospector,
-  SqliteQueryCompiler,
 } from 'kysely';
 import type { SubscribeOptions } from '../../api/subscription.ts';
 import type { ResultRow, SqlDatabase, SqlParameter } from '../api/types.ts';
 import { checkLiveQuery, checkSqlDatabase } from './arguments.ts';
-import { FerrisDriver, respondWith } from './kysely-driver.ts';
+import { FerrisCompiler, FerrisDriver, respondWith } from './kysely-driver.ts';
 import { LockingAdapter } from './kysely-lock.ts';
 
 /** A Kysely dialect for FerrisDB. Destroying the Kysely instance leaves the database open. */
@@ -42,7 +41,7 @@ export class FerrisDialect implements Dialect {
 
   /** Returns SQLite's compiler. */
   createQueryCompiler(): QueryCompiler {
-    return new SqliteQueryCompiler();
+    return new FerrisCompiler();
   }
 
   /** Returns SQLite's introspector. */

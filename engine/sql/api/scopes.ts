@@ -13,6 +13,7 @@ import { unsupported } from '../errors.ts';
 import type { StatementResult } from '../statement.ts';
 import { DISCARD } from './collector.ts';
 import { checkConnectionless, divideScript } from './script.ts';
+import { borrowCounters } from './session-counters.ts';
 
 /** Runs statements. Its methods may throw instead of rejecting. */
 export interface Scope {
@@ -67,12 +68,11 @@ async function runWithOwnSettings(
   statements: readonly Bound[],
 ): Promise<void> {
   const driver = shared.newSession();
-  const session = Object.assign(driver.context.session, shared.context.session);
+  const returnCounters = borrowCounters(shared.context.session, driver.context.session);
   try {
     await runScript(driver, statements);
   } finally {
-    const { lastInsertId, changes } = session;
-    Object.assign(shared.context.session, { lastInsertId, changes });
+    returnCounters();
   }
 }
 

@@ -2,7 +2,8 @@
 
 import { eq, sql as raw } from 'drizzle-orm';
 import { readMigrationFiles } from 'drizzle-orm/migrator';
-import { expect, onTestFinished, test } from 'vitest';
+import { integer, sqliteTable } from 'drizzle-orm/sqlite-core';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { drizzle, migrate, subscribe } from '../../../engine/sql/adapters/drizzle.ts';
 import { retryConflicts, sqlDatabase } from '../../../engine/sql/index.ts';
 import m0000 from '../../fixtures/drizzle/0000_create.sql?raw';
@@ -94,4 +95,49 @@ test('joins and relational queries can be live', async () => {
   await expect.poll(() => [...latest.values()], POLL_OPTIONS).toEqual(['Ada', 'Ada']);
   await orm.delete(users);
   await expect.poll(() => [...latest.values()], POLL_OPTIONS).toEqual([undefined, undefined]);
+});
+
+test('last_insert_rowid() and changes() carry into and out of a transaction', async () => {
+  const { orm } = await setUp();
+  const counters = raw`SELECT last_insert_rowid(), changes()`;
+  await orm.transaction(async (tx) => {
+    expect(await tx.values(counters)).toEqual([[1, 1]]);
+    await tx.insert(users).values([7, 8].map((id) => ({ id, name: `user ${id}` })));
+  });
+  expect(await orm.values(counters)).toEqual([[8, 2]]);
+});
+
+test('a commit that fails is rolled back', async () => {
+  const { orm } = await setUp();
+  const orphan = orm.transaction(async (tx) => {
+    await tx.run('PRAGMA defer_foreign_keys = ON');
+    await tx.insert(posts).values({ author: 9, name: 'Orphan' });
+  });
+  await expect(orphan).rejects.toMatchObject({ code: 'FERRIS_SQL_CONSTRAINT' });
+  expect(await orm.$count(posts)).toBe(1);
+});
+
+test('a nested transaction that has expired keeps the error of its callback', async () => {
+  const { orm } = await setUp();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  let nested: unknown;
+  const outer = orm.transaction(async (tx) => {
+    const expire = async () => {
+      vi.advanceTimersByTime(60_000);
+      throw 'timed out';
+    };
+    nested = await tx.transaction(expire).catch((error) => error);
+  });
+  await expect(outer).rejects.toThrow('FERRIS_TOO_OLD');
+  expect(nested).toBe('timed out');
+});
+
+test('the casing and logger options apply in a transaction', async () => {
+  const { sql } = await setUp();
+  const logQuery = vi.fn();
+  const records = sqliteTable('__drizzle_migrations', { createdAt: integer() });
+  const orm = drizzle(sql, { casing: 'snake_case', logger: { logQuery } });
+  await orm.transaction((tx) => tx.select().from(records));
+  expect(logQuery).toHaveBeenCalledWith(expect.stringContaining('created_at'), []);
 });

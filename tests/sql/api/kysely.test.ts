@@ -2,6 +2,7 @@
 
 import {
   CamelCasePlugin,
+  CompiledQuery,
   type Generated,
   Kysely,
   ParseJSONResultsPlugin,
@@ -150,4 +151,57 @@ test('a migrator takes over an abandoned lock, and stops if it loses the lock', 
   };
   expect(await migrate(orm, { paused })).toMatchObject({ error: { code: 'FERRIS_LOCKED' } });
   expect(await sql`SELECT is_locked FROM kysely_migration_lock, users`).toEqual([{ is_locked: 7 }]);
+});
+
+test('releasing a connection keeps the outcome of its callback', async () => {
+  const { orm } = await setUp();
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  for (const text of ['PRAGMA foreign_keys = OFF', 'BEGIN']) {
+    const built = (db: Kysely<Tables>) => raw.raw(text).execute(db);
+    const compiled = (db: Kysely<Tables>) => db.executeQuery(CompiledQuery.raw(text));
+    for (const run of [built, compiled]) {
+      expect(await orm.connection().execute((db) => run(db).then(() => 7))).toBe(7);
+      const failing = orm.connection().execute((db) => run(db).then(() => Promise.reject('mine')));
+      await expect(failing).rejects.toBe('mine');
+      await expect(run(orm)).rejects.toThrow('FERRIS_UNSUPPORTED');
+    }
+  }
+  expect(warn.mock.calls.join()).toMatch(/had no effect.*rolled back/);
+});
+
+test('a rollback keeps the error of a callback or a commit', async () => {
+  const { sql, orm } = await setUp();
+  const ended = orm.transaction().execute(async (tx) => {
+    await raw`ROLLBACK`.execute(tx);
+    throw 'mine';
+  });
+  await expect(ended).rejects.toBe('mine');
+  const orphan = orm.transaction().execute(async (tx) => {
+    await raw`PRAGMA defer_foreign_keys = ON`.execute(tx);
+    await tx.insertInto('posts').values({ userId: 9, title: '' }).execute();
+  });
+  await expect(orphan).rejects.toThrow('FERRIS_SQL_CONSTRAINT');
+  const tx = await orm.startTransaction().execute();
+  await tx.updateTable('users').set('visits', 1).execute();
+  await sql`UPDATE users SET visits = 2`;
+  await expect(tx.commit().execute()).rejects.toThrow('FERRIS_CONFLICT');
+  await tx.rollback().execute();
+  expect(await orm.selectFrom('posts').selectAll().execute()).toEqual([]);
+});
+
+test('a lock that cannot be released keeps the error of a migration', async () => {
+  const { sql, orm } = await setUp();
+  const up = () => sql`DROP TABLE kysely_migration_lock`.then(() => Promise.reject('mine'));
+  expect(await migrate(orm, { failing: { up } })).toMatchObject({ error: 'mine' });
+});
+
+test('last_insert_rowid() and changes() do not depend on the pooled connection', async () => {
+  const { orm } = await setUp();
+  await orm
+    .connection()
+    .execute(() => raw`INSERT INTO users (id, name) VALUES (7, 'Bo')`.execute(orm));
+  const read = () => raw`SELECT last_insert_rowid() AS id, changes() AS count`.execute(orm);
+  const expected = { rows: [{ id: 7, count: 1 }] };
+  expect(await Promise.all([read(), read()])).toEqual([expected, expected]);
 });

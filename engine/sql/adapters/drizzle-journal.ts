@@ -1,0 +1,119 @@
+// Reads the output of drizzle-kit: a journal that lists the migrations, and an SQL file for each.
+
+import { warnOnce } from '../../api/arguments.ts';
+import { hex } from '../../base/bytes.ts';
+import { FerrisError } from '../../base/errors.ts';
+
+/** Migrations in a directory, for Node. */
+export interface MigrationFolder {
+  /** The output directory of drizzle-kit. */
+  readonly migrationsFolder: string;
+  /** The table that records applied migrations. Default: `__drizzle_migrations`. */
+  readonly migrationsTable?: string | undefined;
+}
+
+/** Migrations that are bundled with the application, for browsers. */
+export interface MigrationBundle {
+  /** The contents of `meta/_journal.json`. */
+  readonly journal: { readonly entries: readonly { idx: number; when: number; tag: string }[] };
+  /** The text of each file, by its path, or by a name such as `m0000` in `migrations.js`. */
+  readonly migrations: Readonly<Record<string, unknown>>;
+  /** The table that records applied migrations. Default: `__drizzle_migrations`. */
+  readonly migrationsTable?: string | undefined;
+}
+
+export interface Migration {
+  readonly tag: string;
+  readonly when: number;
+  /** The statements, separated by semicolons. */
+  readonly script: string;
+  /** The hash of the file, followed by its hashes with LF and CRLF, between which Git converts. */
+  readonly hashes: readonly string[];
+}
+
+const BREAKPOINT = '--> statement-breakpoint';
+/** Matches a breakpoint, or a comment, string or quoted name, in which a breakpoint is only text. */
+const BREAKPOINT_OR_TEXT =
+  /--> statement-breakpoint|--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|`[^`]*`|\[[^\]]*]/gs;
+
+/** Returns the migrations in the journal's order. @throws FERRIS_NOT_FOUND, FERRIS_INVALID_ARGUMENT */
+export async function readMigrations(
+  source: MigrationFolder | MigrationBundle,
+): Promise<Migration[]> {
+  if (typeof source !== 'object' || source === null) throw usageError();
+  const { journal, migrations: files } = 'migrationsFolder' in source ? readFolder(source) : source;
+  if (!Array.isArray(journal?.entries) || !files) throw usageError();
+  const paths = Object.keys(files);
+  const tagsByPath = new Map<string, string>();
+  const migrations = new Map<string, Migration>();
+  for (const { idx, when, tag } of journal.entries) {
+    const path =
+      paths.find((name) => `/${name}`.endsWith(`/${tag}.sql`)) ??
+      `m${String(idx).padStart(4, '0')}`;
+    const other = tagsByPath.get(path) ?? tag;
+    if (other !== tag)
+      throw invalid(`${other} and ${tag} have the same idx in the journal; renumber one of them`);
+    tagsByPath.set(path, tag);
+    // A merge can repeat an entry.
+    migrations.set(`${when} ${tag}`, await toMigration(tag, Number(when), files[path]));
+  }
+  for (const path of paths)
+    if (!tagsByPath.has(path) && /(^|\/)\d+_[^/]*\.sql$|^m\d+$/.test(path))
+      warnOnce(
+        `migration ${path} is ignored because the journal does not list it; add its entry, or delete the file`,
+      );
+  return [...migrations.values()];
+}
+
+async function toMigration(tag: string, when: number, text: unknown): Promise<Migration> {
+  if (typeof text !== 'string') {
+    const message = `the journal lists ${tag}.sql, but its text is missing; include the file as a string`;
+    throw new FerrisError('FERRIS_NOT_FOUND', message);
+  }
+  if (!Number.isFinite(when))
+    throw invalid(`the journal has no time for ${tag}; set its "when" to a number of milliseconds`);
+  const script = text.replace(BREAKPOINT_OR_TEXT, (match) => {
+    if (match === BREAKPOINT) return ';'.padEnd(match.length); // keeps the positions in errors
+    if (match.startsWith('--') && match.split(BREAKPOINT)[1]?.trim())
+      warnOnce(
+        `migration ${tag} has a statement-breakpoint inside a comment, so the rest of that line is ignored; start each statement on a new line`,
+      );
+    return match;
+  });
+  const lines = text.split(/\r?\n/);
+  const hashes = await Promise.all([text, lines.join('\n'), lines.join('\r\n')].map(hashOf));
+  return { tag, when, script, hashes };
+}
+
+/** The hash is empty on a page without HTTPS, which cannot compute it. */
+async function hashOf(script: string): Promise<string> {
+  if (crypto.subtle === undefined) return '';
+  return hex(
+    new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(script))),
+  );
+}
+
+function readFolder({ migrationsFolder: folder }: MigrationFolder): MigrationBundle {
+  // Importing node:fs, as Drizzle's own reader does, would break browser bundles.
+  const fs = globalThis.process?.getBuiltinModule?.('node:fs');
+  if (fs === undefined) throw usageError();
+  const read = (name: string): string => fs.readFileSync(`${folder}/${name}`, 'utf8');
+  try {
+    const names = fs.readdirSync(folder).filter((name) => name.endsWith('.sql'));
+    const migrations = Object.fromEntries(names.map((name) => [name, read(name)]));
+    return { journal: JSON.parse(read('meta/_journal.json')), migrations };
+  } catch (error) {
+    const message = `cannot read the migrations in ${folder} (${(error as Error).message}); pass the output directory of drizzle-kit 0.31`;
+    throw new FerrisError('FERRIS_NOT_FOUND', message, {}, error);
+  }
+}
+
+export function usageError(): FerrisError {
+  return invalid(
+    'call migrate(drizzle(sql), { journal, migrations }), or pass { migrationsFolder } in Node',
+  );
+}
+
+function invalid(message: string): FerrisError {
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
