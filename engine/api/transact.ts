@@ -151,6 +151,7 @@ export async function runAttempts<T>(
       for (const callback of attempt.onCommit) callLater(callback, { versionstamp });
       return result;
     }
+    attempt.onConflict?.();
     retries ??= new Retries(limits, new Xoshiro(options.seed ?? startedMs * 1000), startedMs);
     const pauseMs = retries.pauseMs(performance.now());
     if (pauseMs === undefined) throw tooManyConflicts(retries.tries, conflict);
