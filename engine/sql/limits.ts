@@ -27,6 +27,8 @@ export const DEFAULT_LIMITS: SqlLimits = {
 export const SQL_KEY_BYTES_MAX = 10_000;
 /** The number of columns in a table, as in SQLite. */
 export const COLUMNS_MAX = 2000;
+/** The number of tables in a join. The planner represents a set of them as a bit mask. */
+export const JOIN_TABLES_MAX = 30;
 
 /** A syntax tree or a plan counts only beyond this size, so that a low limit admits short statements. */
 export const PLAN_BYTES_FREE = 1 << 20;
@@ -44,6 +46,17 @@ export function memoryError(
     `${problem}; ${remedy}, or raise limits.memoryBytesMax`,
     at,
   );
+}
+
+/** Returns the error for a row or a definition that exceeds the transaction's `valueBytesMax`. */
+export function storedValueError(
+  { kind, table }: { readonly kind: string; readonly table: string },
+  sizeBytes: number,
+  bytesMax: number,
+): FerrisError {
+  const subject = `${kind === 'schema' ? 'the definition' : 'a row'}${table && ` of ${table}`}`;
+  const message = `${subject} has ${sizeBytes} bytes, and the limit is ${bytesMax}; shorten it, or raise transaction.valueBytesMax`;
+  return new FerrisError('FERRIS_TOO_LARGE', message);
 }
 
 /** Fills in the defaults. @throws FERRIS_INVALID_ARGUMENT for an unknown or invalid limit */
