@@ -8,7 +8,7 @@
 // made when the scan began.
 
 import { compareBytes } from '../base/bytes.ts';
-import type { Cursor } from '../lsm/cursor.ts';
+import { type Cursor, skipVersions } from '../lsm/cursor.ts';
 import { SEQUENCE_MAX } from '../lsm/entry.ts';
 import { isBefore, type KeySpan } from '../lsm/key-span.ts';
 import type { OwnWrites } from './own-writes.ts';
@@ -82,12 +82,7 @@ export class OwnScan {
 
   /** Advances to the next key, skipping any other entries for the current one. */
   #next(): void {
-    const cursor = this.#cursor;
-    const key = this.#key as Uint8Array;
-    do {
-      if (this.#reverse) cursor.prev();
-      else cursor.next();
-    } while (cursor.valid && compareBytes(cursor.key, key) === 0);
+    skipVersions(this.#cursor, this.#key as Uint8Array, this.#reverse);
     this.#loadKey();
   }
 

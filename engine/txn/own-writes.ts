@@ -25,8 +25,8 @@ import {
 import { expiringValue } from '../lsm/expiry.ts';
 import { type KeySpan, spansMeet, successor } from '../lsm/key-span.ts';
 import { Memtable, MemtableRun } from '../lsm/memtable/memtable.ts';
-import { mergeChainsOf } from '../lsm/merge-chains.ts';
-import { fold, type UserMerge } from '../lsm/operators.ts';
+import { MergeCache, type MergeChain } from '../lsm/merge-cache.ts';
+import type { UserMerge } from '../lsm/operators.ts';
 
 /** The initial capacity of the memtable. Most transactions write little. */
 const CAPACITY_BYTES = 1 << 12;
@@ -36,8 +36,8 @@ export interface OwnValue {
   /** True if the stored value is irrelevant, because `base` replaces it. */
   readonly hidesStored: boolean;
   readonly base: Uint8Array | undefined;
-  /** The merge operands to apply on top, newest first. */
-  readonly merges: readonly Uint8Array[];
+  /** The chains of merges to apply on top, newest first. */
+  readonly merges: readonly MergeChain[];
 }
 
 const DELETED: OwnValue = { hidesStored: true, base: undefined, merges: [] };
@@ -47,7 +47,7 @@ export class OwnWrites {
   readonly batch = new Batch();
   /** The indexes of the batch's range deletes that have no upper bound. */
   readonly openEnded: number[] = [];
-  readonly #merge: UserMerge | undefined;
+  readonly #mergeCache: MergeCache;
   readonly #found = new LookupResult();
   readonly #unreadable: KeySpan[] = [];
   #run: MemtableRun | undefined;
@@ -55,7 +55,7 @@ export class OwnWrites {
   #sortedBytes: number = BatchHeader.size;
 
   constructor(merge: UserMerge | undefined) {
-    this.#merge = merge;
+    this.#mergeCache = new MergeCache(merge);
   }
 
   get count(): number {
@@ -99,11 +99,11 @@ export class OwnWrites {
     const run = this.sorted();
     const covered = run.rangeDeletes.covering(key, upTo);
     const found = this.#found;
-    const merges: Uint8Array[] = [];
-    for (let at = upTo; run.find(key, at, found) && found.sequence > covered; ) {
+    const merges: MergeChain[] = [];
+    for (let isFound = run.find(key, upTo, found); isFound && found.sequence > covered; ) {
       if (found.kind !== KIND_MERGE)
         return { hidesStored: true, base: visibleValue(found), merges };
-      at = mergeChainsOf(run.memtable).collect(key, found, covered, merges) - 1;
+      isFound = this.#mergeCache.collect(run, key, found, covered, merges);
     }
     if (covered > 0) return merges.length === 0 ? DELETED : { ...DELETED, merges };
     return merges.length === 0 ? undefined : { hidesStored: false, base: undefined, merges };
@@ -113,8 +113,7 @@ export class OwnWrites {
   apply(key: Uint8Array, own: OwnValue | undefined, stored: Uint8Array | undefined) {
     if (own === undefined) return stored;
     const base = own.hidesStored ? own.base : stored;
-    if (own.merges.length === 0) return base;
-    return fold(key, base, [...own.merges].reverse(), this.#merge);
+    return this.#mergeCache.apply(key, base, own.merges);
   }
 
   /** Returns the writes sorted by key. Each call adds the newer writes to the same run. */

@@ -129,7 +129,7 @@ export class Watches {
   #read(key: Uint8Array): { value?: Uint8Array; expiresMs?: number | undefined } {
     const scan = this.#store.scan({ gte: key, lte: key, limit: 1 });
     // The base value beneath merge operands can expire too.
-    const expiresMs = () => scan.expiresMs ?? scan.parts?.expiresMs;
+    const expiresMs = () => scan.baseExpiresMs;
     const found = scan.next() ? { value: scan.value, expiresMs: expiresMs() } : {};
     scan.close();
     return found;
