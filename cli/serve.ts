@@ -20,6 +20,7 @@ Add a server:
 Restart a server:
   ferrisdb serve a`;
 
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 const SIGNAL_GRACE_MS = 1_000;
 const MIB = 1 << 20;
 /** One tebibyte. A larger value is almost certainly a size in bytes. */
@@ -30,6 +31,7 @@ interface Options {
   readonly advertise?: string;
   readonly cluster?: string;
   readonly coordinator?: boolean;
+  readonly joinTimeout?: number;
   readonly secret?: string;
   readonly http?: string;
   readonly cacheSize?: number;
@@ -49,6 +51,11 @@ export function serveCommand(): Command {
       'on the first start: all initial coordinators, or any server of the cluster to join',
     )
     .option('--coordinator', 'let this joining server become a coordinator')
+    .option(
+      '--join-timeout <ms>',
+      'time to wait for a member of the cluster to respond; default: no limit',
+      integerIn(0),
+    )
     .option('--secret <file>', 'file containing the secret shared by all servers and clients')
     .option('--http <address>', 'serve /health and /metrics, without authentication')
     .option('--cache-size <MiB>', 'size of the block cache', integerIn(1, CACHE_MIB_MAX))
@@ -74,12 +81,16 @@ async function run(directory: string, options: Options): Promise<void> {
       .once('close', () => stop())
       .resume()
       .unref();
+  // During startup, a signal kills the process, even in a slow name lookup. The first process of a
+  // container, however, ignores any signal that it has no handler for.
+  if (process.pid === 1) for (const signal of SIGNALS) process.once(signal, () => stop());
   const server = await serve({
     directory,
     listen: options.listen,
     advertise: options.advertise,
     cluster: options.cluster?.split(','),
     coordinates: options.coordinator,
+    joinTimeoutMs: options.joinTimeout ?? Number.POSITIVE_INFINITY,
     secret: secretIn(options.secret),
     http: options.http,
     cacheBytes: options.cacheSize && options.cacheSize * MIB,
@@ -87,7 +98,7 @@ async function run(directory: string, options: Options): Promise<void> {
     log,
   });
   stop = () => server.stop();
-  for (const signal of ['SIGINT', 'SIGTERM'] as const)
+  for (const signal of SIGNALS)
     process.on(signal, () => {
       stop();
       // A later signal kills the process. npx forwards signals, so one Ctrl+C can arrive twice.

@@ -123,9 +123,9 @@ test('a server that cannot start names the remedy', { tags: 'extended' }, async 
   const serve = (...words: string[]) => ferrisdb(['serve', folder, ...words], { timeout: 30_000 });
   expect(serve('--listen', `${port}`).stderr).toContain('another program listens there');
   expect(serve('--listen', `0.0.0.0:${other}`).stderr).toContain('needs a secret');
-  expect(serve('--listen', `${other}`, '--cluster', `${unused}`).stderr).toContain(
-    'is it running?',
-  );
+  expect(
+    serve('--listen', `${other}`, '--cluster', `${unused}`, '--join-timeout', '0').stderr,
+  ).toContain('is it running?');
   const short = join(scratch(), 'secret');
   writeFileSync(short, 'short');
   expect(serve('--listen', `${other}`, '--secret', short).stderr).toContain('20 characters');

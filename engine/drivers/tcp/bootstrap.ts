@@ -9,8 +9,9 @@ import {
   ownEntry,
 } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
-import { discover, requestNodeId } from './discovery.ts';
+import { discover } from './discovery.ts';
 import { PROTOCOL } from './greeting.ts';
+import { type JoinOptions, waitForNodeId } from './join.ts';
 import { legacyMembers } from './legacy.ts';
 import { FOUNDERS_MAX } from './node-ids.ts';
 import type { ServerState } from './server-file.ts';
@@ -18,13 +19,8 @@ import type { ServerState } from './server-file.ts';
 /** A seeded generator would give a disk ID only the 32 bits of its seed. */
 export const SYSTEM_RANDOM = { u32: (): number => randomInt(2 ** 32) };
 
-export interface BootstrapOptions {
-  /** The advertised address. */
-  readonly address: string;
-  /** The canonical addresses given as `cluster`; empty by default. */
-  readonly seeds: readonly string[];
+export interface BootstrapOptions extends JoinOptions {
   readonly coordinates: boolean;
-  readonly key: Buffer | undefined;
 }
 
 /**
@@ -67,11 +63,11 @@ async function assertNoOtherCluster(cluster: string, options: BootstrapOptions):
   await Promise.all(seeds.filter((seed) => seed !== address).map(check));
 }
 
-/** Asks the seeds for node IDs. @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM */
+/** Asks the seeds for node IDs. Throws like `waitForNodeId`. */
 async function joiningServer(options: BootstrapOptions): Promise<ServerState> {
-  const { address, seeds, coordinates, key } = options;
-  const { id: storage, cluster, book, coordinators } = await requestNodeId(seeds, 'server', key);
-  const coordinator = coordinates ? (await requestNodeId(seeds, 'coordinator', key)).id : undefined;
+  const { address, coordinates } = options;
+  const { id: storage, cluster, book, coordinators } = await waitForNodeId('server', options);
+  const coordinator = coordinates ? (await waitForNodeId('coordinator', options)).id : undefined;
   return { version: 1, address, cluster, book, coordinators, storage, coordinator };
 }
 

@@ -1,6 +1,7 @@
 // Discovery: one request and one response on a dedicated connection. A new process uses it to get a
 // node ID and the cluster's addresses, and a starting server to verify its directory (admission.ts).
 
+import { randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { FerrisError } from '../../base/errors.ts';
 import { areDifferentClusters } from '../../distributed/identity/roster.ts';
@@ -12,6 +13,18 @@ import { PROTOCOL } from './greeting.ts';
 import { dial } from './sockets.ts';
 
 export type NodeAssignment = DiscoveryResponse & { readonly id: NodeId };
+
+/** The reasons that no server offered a node ID. */
+export interface NoAssignment {
+  /** By address. */
+  readonly reasons: ReadonlyMap<string, string>;
+  readonly summary: string;
+}
+
+/** Failures that a retry cannot fix. They are matched as text, because a peer's refusal has no code. */
+const MISCONFIGURED =
+  /secret does not match|does not use a secret|FerrisDB (?:server|protocol)|of the protocol/;
+const MAY_REQUIRE_SECRET = '; it may require a secret';
 
 const RESPONSE_TIMEOUT_MS = 3_000;
 /** How long the other addresses get to respond after the first one has, unless it took longer. */
@@ -27,22 +40,59 @@ export async function requestNodeId(
   kind: NodeKind,
   key: Buffer | undefined,
 ): Promise<NodeAssignment> {
-  const outcomes = await survey(addresses, kind, key);
+  const result = await findNodeId(addresses, kind, key);
+  if ('id' in result) return result;
+  throw unreachableError(result);
+}
+
+/** Like `requestNodeId`, but returns the reasons if no server offers an ID. */
+export async function findNodeId(
+  addresses: readonly string[],
+  kind: NodeKind,
+  key: Buffer | undefined,
+  signal?: AbortSignal,
+): Promise<NodeAssignment | NoAssignment> {
+  const outcomes = await survey(addresses, kind, key, signal);
   assertOneCluster(outcomes);
   if (assignmentIn(outcomes) === undefined) {
     const named = [...outcomes.values()].flatMap(coordinatorAddresses);
     const others = named.filter((address) => !outcomes.has(address));
-    for (const entry of await survey(others, kind, key)) outcomes.set(...entry);
+    for (const entry of await survey(others, kind, key, signal)) outcomes.set(...entry);
   }
   const assignment = assignmentIn(outcomes);
   if (assignment !== undefined) return assignment;
-  const reasons = [...outcomes].map(
-    ([address, outcome]) =>
-      `${address}: ${outcome instanceof Error ? outcome.message : 'not a coordinator of a running cluster'}`,
-  );
-  const hint = reasons.some((reason) => /secret|clients/.test(reason)) ? '' : '; is it running?';
-  const message = `could not connect to the cluster (${reasons.join('; ')})${hint}`;
-  throw new FerrisError('FERRIS_NO_QUORUM', message);
+  const reasons = new Map<string, string>();
+  for (const [address, outcome] of outcomes)
+    reasons.set(
+      address,
+      outcome instanceof Error ? outcome.message : 'not a coordinator of a running cluster',
+    );
+  return { reasons, summary: [...reasons].map((entry) => entry.join(': ')).join('; ') };
+}
+
+export function unreachableError({ summary }: NoAssignment): FerrisError {
+  const hint = /secret|clients/.test(summary) ? '' : '; is it running?';
+  const message = `could not connect to the cluster (${summary})${hint}`;
+  return new FerrisError('FERRIS_NO_QUORUM', message);
+}
+
+/** Reports whether one of `addresses` has failed because it has another secret or protocol. */
+export async function isMisconfigured(
+  { reasons }: NoAssignment,
+  addresses: readonly string[],
+  signal: AbortSignal,
+): Promise<boolean> {
+  for (const address of addresses) {
+    const reason = reasons.get(address) ?? '';
+    if (MISCONFIGURED.test(reason)) return true;
+    if (!reason.endsWith(MAY_REQUIRE_SECRET)) continue;
+    // A server that crashes closes the connection too, and so does a proxy without a backend. Only
+    // a server with a secret rejects the key of a TLS handshake.
+    const request = { ferrisdb: PROTOCOL, asks: 'client' } as const;
+    const outcome = await discover(address, request, randomBytes(32), signal).catch(String);
+    if (typeof outcome === 'string' && outcome.includes('secret does not match')) return true;
+  }
+  return false;
 }
 
 type Outcomes = Map<string, DiscoveryResponse | Error>;
@@ -52,15 +102,19 @@ async function survey(
   addresses: readonly string[],
   asks: NodeKind,
   key: Buffer | undefined,
+  signal: AbortSignal | undefined,
 ): Promise<Outcomes> {
   const startMs = performance.now();
   const enough = new AbortController();
   setMaxListeners(0, enough.signal);
+  const cancel = (): void => enough.abort();
+  if (signal?.aborted) cancel();
+  signal?.addEventListener('abort', cancel);
   let timer: ReturnType<typeof setTimeout> | undefined;
   const ask = async (address: string): Promise<DiscoveryResponse> => {
     const response = await discover(address, { ferrisdb: PROTOCOL, asks }, key, enough.signal);
     const waitMs = Math.max(STRAGGLER_WAIT_MS, performance.now() - startMs);
-    if (response.id !== undefined) timer ??= setTimeout(() => enough.abort(), waitMs);
+    if (response.id !== undefined) timer ??= setTimeout(cancel, waitMs);
     return response;
   };
   const outcomes = await Promise.all(
@@ -69,6 +123,7 @@ async function survey(
     ),
   );
   clearTimeout(timer);
+  signal?.removeEventListener('abort', cancel);
   return new Map(outcomes);
 }
 
@@ -108,6 +163,7 @@ export function discover(
   signal?: AbortSignal,
 ): Promise<DiscoveryResponse> {
   return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
     const socket = dial(addressOf(address), key);
     const giveUp = (): void => {
       // A legacy server (legacy.ts) without a secret does not respond to a TLS handshake.
@@ -125,7 +181,7 @@ export function discover(
     const onClose = (reason: NodeJS.ErrnoException | undefined): void => {
       clearTimeout(timer);
       signal?.removeEventListener('abort', giveUp);
-      const hint = key === undefined ? '; it may require a secret' : '';
+      const hint = key === undefined ? MAY_REQUIRE_SECRET : '';
       const isClosedByPeer = reason === undefined || reason.code === 'ECONNRESET';
       reject(isClosedByPeer ? new Error(`the server closed the connection${hint}`) : reason);
     };

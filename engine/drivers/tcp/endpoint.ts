@@ -13,15 +13,13 @@
 //    has not been admitted cannot displace the member that it claims to be.
 // 4. Addresses spread by gossip among servers, and are dropped when the roster drops their server.
 
-import { once } from 'node:events';
 import type { AddressInfo, Server, Socket } from 'node:net';
 import { copyOf } from '../../base/bytes.ts';
-import { FerrisError } from '../../base/errors.ts';
 import { clientGate, type Gate } from '../../distributed/identity/gate.ts';
 import { findMismatch, type Hello, nodesInUse } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { Hear, Network } from '../network.ts';
-import { type Address, addressOf, formatAddress } from './address.ts';
+import { type Address, addressOf } from './address.ts';
 import { AddressBook } from './address-book.ts';
 import { Connection } from './connection.ts';
 import type { ConnectionLimits } from './connection-limit.ts';
@@ -39,7 +37,7 @@ import { legacyHello } from './legacy.ts';
 import { isClient, type NodeIds } from './node-ids.ts';
 import { describeRejection } from './refusal.ts';
 import { Routes } from './routes.ts';
-import { dial, serverOf } from './sockets.ts';
+import { dial, listenAt, serverOf } from './sockets.ts';
 
 export interface EndpointOptions {
   /** The cluster's name: the addresses of its founders, in the order of their node IDs. */
@@ -125,11 +123,7 @@ export class Endpoint {
     const server = serverOf(this.#options.key, (socket) => this.#attach(socket), reject);
     this.#server = server;
     server.maxConnections = this.#options.limits?.total ?? Number.POSITIVE_INFINITY;
-    try {
-      await once(server.listen({ host, port }), 'listening');
-    } catch (error) {
-      throw listenError({ host, port }, error as NodeJS.ErrnoException);
-    }
+    await listenAt(server, { host, port });
     server.on('error', (error) => this.#log(`could not accept a connection: ${error.message}`));
     return { host, port: (server.address() as AddressInfo).port };
   }
@@ -402,17 +396,4 @@ export class Endpoint {
     for (const connection of this.#routes.peers.keys())
       if (connection !== except) connection.sendControl(update);
   }
-}
-
-function listenError(address: Address, error: NodeJS.ErrnoException): FerrisError {
-  const reason =
-    error.code === 'EADDRINUSE'
-      ? 'another program listens there; if it is not this server, choose another port'
-      : error.message;
-  return new FerrisError(
-    'FERRIS_IO',
-    `could not listen at ${formatAddress(address)}: ${reason}`,
-    {},
-    error,
-  );
 }

@@ -30,6 +30,13 @@ export interface ServeOptions {
   readonly cluster?: readonly string[] | undefined;
   /** On the first start of a joining server: also run a coordinator, which `coordinate` can add. */
   readonly coordinates?: boolean | undefined;
+  /**
+   * How long a joining server keeps trying if no member of the cluster responds. Pass `Infinity` to
+   * start servers in any order. Default 0, which makes one attempt.
+   */
+  readonly joinTimeoutMs?: number | undefined;
+  /** Cancels that wait, so that `serve` rejects with FERRIS_CLOSED. It does not stop a server. */
+  readonly signal?: AbortSignal | undefined;
   /** Shared by all servers and clients. Required unless `listen` is a loopback address. */
   readonly secret?: string | undefined;
   /** An address on which to serve `/health` and `/metrics`, without authentication. */
@@ -63,11 +70,18 @@ const JOIN_ATTEMPTS_MAX = 20;
  * down, that happens later, and a refusal is reported through `ended`.
  * @throws FERRIS_INVALID_ARGUMENT, also for a wiped, outdated or foreign directory; FERRIS_IO;
  *   FERRIS_LOCKED if the server is already running; FERRIS_NO_QUORUM if the cluster to join is down
+ *   for longer than `joinTimeoutMs`, or has another secret
  */
 export async function serve(options: ServeOptions): Promise<Server> {
   const { directory, cluster = [], coordinates = false, secret, cacheBytes } = options;
   if (cacheBytes !== undefined && !(Number.isSafeInteger(cacheBytes) && cacheBytes >= 0))
     throw invalid(`cacheBytes must be a non-negative integer, not ${cacheBytes}`);
+  const stopping = new AbortController();
+  const { joinTimeoutMs = 0, signal = stopping.signal } = options;
+  if (!(typeof joinTimeoutMs === 'number' && joinTimeoutMs >= 0))
+    throw invalid(`joinTimeoutMs must be a non-negative number, not ${joinTimeoutMs}`);
+  if (typeof signal?.addEventListener !== 'function')
+    throw invalid('signal must be an AbortSignal');
   const key = secret === undefined ? undefined : keyOf(secret);
   const stored = await loadServerState(directory, options.log);
   const listen = addressOf(options.listen ?? stored?.listen ?? stored?.address ?? DEFAULT_PORT);
@@ -77,7 +91,7 @@ export async function serve(options: ServeOptions): Promise<Server> {
     );
   const address = advertisedAddress(options, listen, stored);
   const seeds = cluster.map((seed) => formatAddress(addressOf(seed)));
-  const bootstrap = { address, seeds, coordinates, key };
+  const bootstrap = { ...options, listen, address, seeds, coordinates, key, joinTimeoutMs, signal };
   const state = stored ? restartedServer(stored, bootstrap) : await newServer(bootstrap);
   if (coordinates && state.coordinator === undefined)
     options.log?.('warning: this server has no coordinator, which only a new directory can get');
@@ -89,20 +103,20 @@ export async function serve(options: ServeOptions): Promise<Server> {
     return started;
   };
   let server = await start(state);
-  let isStopping = false;
   const run = async (): Promise<unknown> => {
     let error = await server.ended;
     for (let attempt = 1; server.hasLostNodeId && attempt < JOIN_ATTEMPTS_MAX; attempt++) {
-      if (isStopping) return undefined;
-      server = await start(await renumberedServer(server.state, bootstrap));
-      if (isStopping) await server.stop();
+      if (stopping.signal.aborted) return undefined;
+      const rejoin = { ...bootstrap, signal: stopping.signal };
+      server = await start(await renumberedServer(server.state, rejoin));
+      if (stopping.signal.aborted) await server.stop();
       error = await server.ended;
     }
     return error;
   };
-  const ended = run().catch((error: unknown) => error);
+  const ended = run().catch((error: unknown) => (stopping.signal.aborted ? undefined : error));
   const stop = async (): Promise<void> => {
-    isStopping = true;
+    stopping.abort();
     await Promise.all([server.stop(), ended]);
   };
   return { address: server.state.address, httpAddress: server.httpAddress, stop, ended };

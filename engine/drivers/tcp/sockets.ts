@@ -3,10 +3,11 @@
 // A pre-shared key authenticates both sides and encrypts the connection without certificates.
 
 import { createHash } from 'node:crypto';
+import { once } from 'node:events';
 import * as net from 'node:net';
 import * as tls from 'node:tls';
 import { FerrisError } from '../../base/errors.ts';
-import type { Address } from './address.ts';
+import { type Address, formatAddress } from './address.ts';
 
 const CIPHERS = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', maxVersion: 'TLSv1.2' } as const;
 const IDENTITY = 'ferrisdb';
@@ -77,12 +78,29 @@ export function serverOf(
   return server;
 }
 
+/** @throws FERRIS_IO */
+export async function listenAt(server: net.Server, address: Address): Promise<void> {
+  try {
+    await once(server.listen(address), 'listening');
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    const reason =
+      code === 'EADDRINUSE'
+        ? 'another program listens there; if it is not this server, choose another port'
+        : message;
+    const text = `could not listen at ${formatAddress(address)}: ${reason}`;
+    throw new FerrisError('FERRIS_IO', text, {}, error);
+  }
+}
+
 function peerOf(socket: net.Socket): string {
   return `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`;
 }
 
-/** Replaces OpenSSL's message with its cause. Other errors are returned unchanged. */
+/** Replaces OpenSSL's message with its cause, and supplies a message if Node has none. */
 export function explainSocketError(error: Error): Error {
+  // A name with several addresses fails with one error for each.
+  if (error instanceof AggregateError) return error.errors[0] ?? error;
   if (!isTlsError(error)) return error;
   const isPlainServer = /wrong version number|packet length too long/.test(error.message);
   return new Error(
