@@ -2,8 +2,13 @@
 // temporary files, so the size of the input is not limited by memory.
 
 import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
+import { dirname, join, win32 } from 'node:path';
 import { sqlDatabase } from '../../engine/sql/index.ts';
-import { openDatabase, openScript } from '../../engine/sql/transfer/load/open.ts';
+import {
+  type DatabaseFiles,
+  openDatabase,
+  openScript,
+} from '../../engine/sql/transfer/load/open.ts';
 import { isSqliteFile, notScriptError } from '../../engine/sql/transfer/load/recognize.ts';
 import { runLoad } from '../../engine/sql/transfer/load/run.ts';
 import type { SqliteSource } from '../../engine/sql/transfer/load/source.ts';
@@ -74,10 +79,9 @@ function openInput(
   if (isSqliteFile(input.head)) {
     // The name of a pipe or of a compressed copy does not lead to the database's logs.
     const path = input.isRegularFile && !/\.gz$/i.test(input.name) && realpathSync(input.name);
-    const logs = path && { wal: readLog(`${path}-wal`), journal: readLog(`${path}-journal`) };
-    return openDatabase({ database: chunks, ...logs }, createFile);
+    return openDatabase({ database: chunks, ...(path && logsOf(path)) }, createFile);
   }
-  const error = notScriptError(previewText(input, encoding));
+  const error = notScriptError(previewText(input, encoding), input.head);
   if (error !== undefined) throw error;
   return openScript(decodeText({ ...input, chunks }, encoding), createFile);
 }
@@ -118,6 +122,20 @@ async function* readWithProgress(input: Input): AsyncGenerator<Uint8Array> {
   } finally {
     progress.end();
   }
+}
+
+function logsOf(path: string): Omit<DatabaseFiles, 'database'> {
+  // SQLite treats an empty file as absent.
+  const exists = (file: string): boolean => existsSync(file) && statSync(file).size > 0;
+  return {
+    wal: readLog(`${path}-wal`),
+    journal: readLog(`${path}-journal`),
+    findSuperJournal(recorded) {
+      if (exists(recorded)) return 'present';
+      // The path may be from another system, and `win32` accepts both separators.
+      return exists(join(dirname(path), win32.basename(recorded))) ? 'moved' : 'absent';
+    },
+  };
 }
 
 async function* readLog(path: string): AsyncGenerator<Uint8Array> {

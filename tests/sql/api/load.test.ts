@@ -167,20 +167,10 @@ test.each([
   expect(await sql`SELECT sum(n) AS n FROM numbers`).toEqual([{ n: 55 }]);
 });
 
-test('unusable input is explained, and writes nothing', async () => {
-  const file = bytesOf(numbers(300));
-  const random = new Random(1);
+test('an unusable script is explained, and writes nothing', async () => {
   const outside = join(scratch(), 'outside.db');
   const sql = await emptySql();
   for (const [input, message] of [
-    [file.subarray(0, 50), 'truncated or damaged'],
-    [file.subarray(0, -1), 'truncated or damaged'],
-    [file.subarray(0, -4096), 'truncated or damaged'],
-    // The last page claims to have one row, which a scan would not notice.
-    [Buffer.from(file).fill(1, file.length - 4092, file.length - 4091), 'integrity check'],
-    [file.map(() => random.below(256)), 'encrypted'],
-    [bytesOf("PRAGMA encoding = 'UTF-16'; CREATE TABLE t (a)"), 'FILE .dump'],
-    [new Uint8Array(), 'empty'],
     ['shop.db', 'file name'],
     [DUMP.replace('COMMIT;', ''), 'ends before COMMIT'],
     [DUMP.replace('COMMIT;', 'ROLLBACK; -- due to errors'), 'damaged database'],

@@ -67,3 +67,8 @@ export function numbers(count: number): string {
     WITH RECURSIVE s (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM s WHERE n < ${count})
     INSERT INTO numbers SELECT n, printf('%040d', n) FROM s;`;
 }
+
+/** Returns a copy of a file in which Latin-1 text is replaced by text of the same length. */
+export function replaced(file: Buffer, text: string, replacement: string): Buffer {
+  return Buffer.from(file.toString('latin1').replaceAll(text, replacement), 'latin1');
+}

@@ -34,7 +34,9 @@ async function pausedLoad(sql: SqlDatabase) {
   };
 }
 
-test('after a load dies at any statement, queries fail and the next load gives the remedy', async () => {
+test('after a load dies at any statement, queries fail and the next load gives the remedy', {
+  tags: 'extended',
+}, async () => {
   const { run, runTogether } = TransactDriver.prototype;
   // The third statement creates the first table.
   for (let statements = 3; ; statements++) {

@@ -44,6 +44,16 @@ export function* rejectionOf(
   }
 }
 
+/** Returns the result of `compute`, or undefined if FerrisDB rejects its SQL or its values. */
+export function unlessRejected<T>(compute: () => T): T | undefined {
+  try {
+    return compute();
+  } catch (error) {
+    if (isFerrisError(error) && REJECTIONS.includes(error.code)) return undefined;
+    throw error;
+  }
+}
+
 /** Returns an error's message without its position, which refers to SQL that the user never saw. */
 export function reasonOf({ code, message }: FerrisError): string {
   return message.replace(`${code}: `, '').replace(/ \(line \d+, column \d+\)$/, '');

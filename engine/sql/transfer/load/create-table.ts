@@ -5,6 +5,7 @@
 //     NULL in the primary key      code TEXT PRIMARY KEY   code TEXT UNIQUE
 //     mixed types (flexibleTypes)  age INT                 age FLEXIBLE INT
 //     rejected (skipUnsupported)   city TEXT COLLATE de    "city" TEXT
+//     rejected (skipUnsupported)   slug AS (slugify(a))    omitted, because no file holds its values
 //
 // FLEXIBLE is not a keyword. Any unknown type name makes a column flexible, with SQLite's affinity.
 
@@ -14,6 +15,7 @@ import { Lexer, type Token } from '../../syntax/lexer.ts';
 import { parse } from '../../syntax/parse.ts';
 import { quoteName } from '../quote.ts';
 import { cannotLoad, type LoadSteps, reasonOf, rejectionOf } from './calls.ts';
+import { requoteDefinition } from './quoted-strings.ts';
 import type { SourceColumn, SourceTable } from './source.ts';
 import type { Staging } from './staging.ts';
 import type { LoadPolicy } from './types.ts';
@@ -36,8 +38,51 @@ export function* createTable(
   warnings: string[],
 ): LoadSteps<SourceTable> {
   const name = `table ${quoteName(table.name)}`;
-  const definition = divide(table.sql);
-  const { head, clauses, tail } = definition;
+  let definition = divide(table.sql);
+  const columns = relaxColumns(staging, table, definition.clauses, policy, warnings);
+  for (;;) {
+    // The strings can be found only once the statement parses.
+    const sql = requoteDefinition(
+      definition.head + definition.clauses.join(',') + definition.tail,
+      table,
+    );
+    const error = yield* rejectionOf(sql);
+    if (error === undefined) return { ...table, sql, columns };
+    definition = divide(sql);
+    const { clauses } = definition;
+    const i = clauseAt(definition, error instanceof SqlError ? error.position?.offset : undefined);
+    const [clause, column] = [clauses[i], columns[i]];
+    const plain = clause && (column ? plainColumn(column, clause) : plainKey(clause));
+    if (clause === undefined || clause === plain)
+      throw cannotLoad(name, error, 'change or drop the table in a copy of the database');
+    const part = `the clause ${JSON.stringify(clause.trim().replace(/\s+/g, ' '))} of ${name}`;
+    const kind = column ? 'column' : 'constraint';
+    if (!policy.skipUnsupported) {
+      const effect = plain ? `load it as a plain ${kind}` : `omit the ${kind}`;
+      throw cannotLoad(part, error, `set skipUnsupported to ${effect}`);
+    }
+    if (plain) {
+      clauses[i] = plain;
+      if (column) columns[i] = { ...column, isGenerated: false };
+    } else {
+      clauses.splice(i, 1);
+      columns.splice(i, 1);
+    }
+    warnings.push(
+      `${part} ${plain ? `became a plain ${kind}` : 'was omitted'}: ${reasonOf(error)}`,
+    );
+  }
+}
+
+/** Edits the `clauses` of the keys and types that the rows violate, and returns the columns. */
+function relaxColumns(
+  staging: Staging,
+  table: SourceTable,
+  clauses: string[],
+  policy: LoadPolicy,
+  warnings: string[],
+): SourceColumn[] {
+  const name = `table ${quoteName(table.name)}`;
   const hasRow = (condition: string): boolean =>
     staging.all(
       `SELECT 1 FROM main.${quoteName(table.name)} NOT INDEXED WHERE ${condition} LIMIT 1`,
@@ -51,9 +96,9 @@ export function* createTable(
     for (const [i, clause] of clauses.entries()) clauses[i] = withUniqueKey(clause);
     warnings.push(`the primary key of ${name} contains NULL, so it became a UNIQUE constraint`);
   }
-  const columns = table.columns.map((original, i): SourceColumn => {
+  return table.columns.map((original, i): SourceColumn => {
     const column = losesKey ? { ...original, isInKey: false } : original;
-    const type = policy.flexibleTypes ? strictType(column) : undefined;
+    const type = policy.flexibleTypes && !column.problem ? strictType(column) : undefined;
     if (!type || !hasRow(`typeof(${quoteName(column.name)}) NOT IN ('null', '${type}')`))
       return column;
     clauses[i] = withFlexibleType(clauses[i]!);
@@ -62,26 +107,6 @@ export function* createTable(
     );
     return { ...column, declaredType: `FLEXIBLE ${column.declaredType}` };
   });
-
-  for (;;) {
-    const error = yield* rejectionOf(head + clauses.join(',') + tail);
-    if (error === undefined) return { ...table, columns };
-    const i = clauseAt(definition, error instanceof SqlError ? error.position?.offset : undefined);
-    const clause = clauses[i];
-    const plain = clause && columns[i] && plainColumn(columns[i], clause);
-    if (clause === undefined || clause === plain)
-      throw cannotLoad(name, error, 'change or drop the table in a copy of the database');
-    const part = `the clause ${JSON.stringify(clause.trim().replace(/\s+/g, ' '))} of ${name}`;
-    if (!policy.skipUnsupported) {
-      const effect = plain ? 'load the values into a plain column' : 'omit the constraint';
-      throw cannotLoad(part, error, `set skipUnsupported to ${effect}`);
-    }
-    if (plain) {
-      clauses[i] = plain;
-      columns[i] = { ...columns[i]!, isGenerated: false };
-    } else clauses.splice(i, 1);
-    warnings.push(`${part} ${plain ? 'became a plain column' : 'was omitted'}: ${reasonOf(error)}`);
-  }
 }
 
 function tokensOf(text: string): Token[] {
@@ -141,9 +166,24 @@ function withUniqueKey(clause: string): string {
 }
 
 /** Keeps the column's keys, because foreign keys may refer to them. */
-function plainColumn({ name, declaredType }: SourceColumn, clause: string): string {
+function plainColumn(
+  { name, declaredType, problem }: SourceColumn,
+  clause: string,
+): string | undefined {
+  if (problem) return undefined;
   const keywords = tokensOf(clause).map(({ keyword }) => keyword);
   const primary = keywords.includes('PRIMARY') ? ' PRIMARY KEY' : '';
   const unique = keywords.includes('UNIQUE') ? ' UNIQUE' : '';
   return ` ${quoteName(name)} ${declaredType && quoteName(declaredType)}${primary}${unique}`;
+}
+
+/** Keeps a PRIMARY KEY constraint, which WITHOUT ROWID requires, but not its collations and options. */
+function plainKey(clause: string): string | undefined {
+  const tokens = tokensOf(clause);
+  if (!tokens.some(({ keyword }) => keyword === 'PRIMARY')) return undefined;
+  const kept = tokens.slice(0, tokens.findIndex(({ keyword }) => keyword === ')') + 1);
+  const plain = kept
+    .map(({ text }, i) => (kept[i - 1]?.keyword === 'COLLATE' ? 'BINARY' : text))
+    .join(' ');
+  return plain === clause ? undefined : plain;
 }

@@ -17,18 +17,22 @@ export type { LoadProgress, LoadResult } from './types.ts';
 export interface LoadSqliteOptions extends RunOptions {
   /** The contents of the `-wal` file beside the database file, or no bytes if there is none. */
   readonly wal?: Uint8Array | undefined;
+  /** The contents of the `-journal` file, with which an interrupted transaction is undone. */
+  readonly journal?: Uint8Array | undefined;
 }
 
 const OPTIONS: KnownOptions<LoadSqliteOptions> = {
   wal: true,
+  journal: true,
   flexibleTypes: true,
   skipUnsupported: true,
   onProgress: true,
 };
 
 /**
- * Copies the tables, indexes and views of a SQLite database. The load is not atomic, but if it fails,
- * it drops what it created. Check the result's `warnings` for what was skipped, such as triggers.
+ * Copies the tables, indexes and views of a SQLite database. Other clients cannot use them until the
+ * load has finished, and if it fails, it drops them. Check the result's `warnings` for what was
+ * skipped, such as triggers, and for values that differ from the original's.
  * @param input the contents of a database file, or the output of `sqlite3 .dump`
  * @throws FERRIS_INVALID_ARGUMENT for damaged input; FERRIS_SQL_INVALID if a name is taken; the
  *   errors of CREATE TABLE and INSERT, with the table, row and column
@@ -40,16 +44,17 @@ export async function loadSqlite(
   input: Uint8Array | string,
   options?: LoadSqliteOptions,
 ): Promise<LoadResult> {
-  const { wal, ...runOptions } = optionsOf('loadSqlite', options, OPTIONS);
+  const { wal, journal, ...runOptions } = optionsOf('loadSqlite', options, OPTIONS);
   if (typeof input !== 'string' && !isBytes(input))
     throw invalid(`the input must be a Uint8Array or a string, not ${describeType(input)}`);
   if (typeof input === 'string' && /^[^\n;]*\.(db3?|sqlite3?|sql)$/i.test(input))
     throw invalid('the input is a file name; pass the contents of the file');
-  if (wal !== undefined && !isBytes(wal))
-    throw invalid(`wal must be a Uint8Array, not ${describeType(wal)}`);
+  for (const [name, log] of Object.entries({ wal, journal }))
+    if (log !== undefined && !isBytes(log))
+      throw invalid(`${name} must be a Uint8Array, not ${describeType(log)}`);
   if (runOptions.onProgress !== undefined && typeof runOptions.onProgress !== 'function')
     throw invalid('onProgress must be a function');
-  const source = await openSqlite(input, wal);
+  const source = await openSqlite(input, wal, journal);
   return runLoad(sql, source, runOptions).finally(() => source.close());
 }
 

@@ -3,10 +3,12 @@
 
 import { FerrisError } from '../../../base/errors.ts';
 import { type Piece, piecesOf, type TextChunks } from '../splitter.ts';
+import { checkHeader, explainRejection } from './header.ts';
 import { HEAD_LENGTH, isSqliteFile, notScriptError } from './recognize.ts';
 import { MemoryFile, type ScratchFile } from './scratch.ts';
 import { type SqliteSource, surveySource } from './source.ts';
 import { Staging, StagingError } from './staging.ts';
+import { type FindSuperJournal, resolveSuperJournal } from './super-journal.ts';
 
 type ByteChunks = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
 type CreateFile = () => ScratchFile;
@@ -17,12 +19,9 @@ export interface DatabaseFiles {
   /** Empty if there is no `-wal` file, and undefined if that is not known. */
   readonly wal?: ByteChunks | undefined;
   readonly journal?: ByteChunks | undefined;
+  readonly findSuperJournal?: FindSuperJournal | undefined;
 }
 
-/** The size of a database file's header, and the offsets of its fields. */
-const HEADER = { size: 100, pageSize: 16, readVersion: 19, encoding: 56 };
-const WAL_READ_VERSION = 2;
-const UTF16_ENCODINGS: readonly number[] = [2, 3];
 const DECODED_CHUNK_BYTES = 1 << 20;
 
 /** Shell commands and statements that cannot affect the tables that a script creates. */
@@ -35,20 +34,25 @@ const CREATE_SEQUENCES = 'CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT);
 /**
  * Opens a database file, a dump or another SQLite script, in memory. Close the result.
  * @param wal the contents of the `-wal` file beside a database file
+ * @param journal the contents of its `-journal` file
  * @throws FERRIS_INVALID_ARGUMENT, FERRIS_UNSUPPORTED, FERRIS_TOO_LARGE
  */
 export async function openSqlite(
   input: Uint8Array | string,
   wal?: Uint8Array,
+  journal?: Uint8Array,
 ): Promise<SqliteSource> {
   const createFile = (): ScratchFile => new MemoryFile();
   const isText = typeof input === 'string';
   if (!isText && isSqliteFile(input))
-    return openDatabase({ database: [input], wal: wal && [wal] }, createFile);
+    return openDatabase(
+      { database: [input], wal: wal && [wal], journal: journal && [journal] },
+      createFile,
+    );
   const head = isText
     ? input.substring(0, HEAD_LENGTH)
     : new TextDecoder(encodingOf(input)).decode(input.subarray(0, HEAD_LENGTH));
-  const error = notScriptError(head);
+  const error = notScriptError(head, isText ? undefined : input);
   if (error !== undefined) throw error;
   return openScript(isText ? [input] : decode(input), createFile);
 }
@@ -62,10 +66,9 @@ export function openDatabase(files: DatabaseFiles, createFile: CreateFile): Prom
     await copy(staging.file(''), files.database);
     await copy(staging.file('-wal'), files.wal);
     await copy(staging.file('-journal'), files.journal);
-    const { isWalMode } = readHeader(staging.file(''));
-    if (!isWalMode || files.wal !== undefined) return [];
     return [
-      'the database is in WAL mode, and was read without its -wal file; if that file exists, the commits in it are missing, so load a copy made with: sqlite3 FILE ".backup copy.db"',
+      ...checkHeader(staging, files.wal !== undefined),
+      ...resolveSuperJournal(staging.file('-journal'), files.findSuperJournal),
     ];
   });
 }
@@ -87,7 +90,10 @@ export function openScript(text: TextChunks, createFile: CreateFile): Promise<Sq
       throw invalid(
         'the input ends with ROLLBACK, as the dump of a damaged database does; dump another copy',
       );
-    return [];
+    const collation = staging.replacedCollation;
+    return collation
+      ? [`the script ran with BINARY in place of the unknown collation ${collation}`]
+      : [];
   });
 }
 
@@ -100,25 +106,11 @@ async function stage(
   try {
     return surveySource(staging, await fill(staging));
   } catch (error) {
+    const explained =
+      error instanceof StagingError ? explainRejection(staging.file(''), error) : error;
     staging.close();
-    throw error;
+    throw explained;
   }
-}
-
-/** Also rejects the files that SQLite would misread, or reject without a useful message. */
-function readHeader(file: ScratchFile): { isWalMode: boolean } {
-  if (file.sizeBytes < HEADER.size) throw new StagingError('its header is incomplete', true);
-  const bytes = file.read(0, HEADER.size);
-  const header = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  const storedSize = header.getUint16(HEADER.pageSize);
-  const pageBytes = storedSize === 1 ? 65_536 : storedSize;
-  if (file.sizeBytes % pageBytes !== 0) throw new StagingError('its last page is incomplete', true);
-  if (UTF16_ENCODINGS.includes(header.getUint32(HEADER.encoding))) {
-    const message =
-      'the database file stores text as UTF-16; load the output of "sqlite3 FILE .dump" instead';
-    throw new FerrisError('FERRIS_UNSUPPORTED', message);
-  }
-  return { isWalMode: header.getUint8(HEADER.readVersion) === WAL_READ_VERSION };
 }
 
 function runPiece(staging: Staging, piece: Piece): void {
@@ -142,8 +134,11 @@ function runPiece(staging: Staging, piece: Piece): void {
       runPiece(staging, { ...piece, text: corrected });
       return;
     }
+    const remedy = /^(no such|unknown) (function|module)/.test(error.reason)
+      ? 'if the application or an extension defines it, load the database file instead'
+      : 'check that the script is complete and written for SQLite, or load the database file';
     throw invalid(
-      `SQLite rejects the statement on line ${line}: ${error.reason.slice(0, 200)}; check that the script is complete and written for SQLite, or load the database file`,
+      `SQLite rejects the statement on line ${line}: ${error.reason.slice(0, 200)}; ${remedy}`,
     );
   }
 }

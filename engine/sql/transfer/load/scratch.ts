@@ -13,6 +13,11 @@ export interface ScratchFile {
   close(): void;
 }
 
+export function viewAt(file: ScratchFile, offset: number, length: number): DataView {
+  const bytes = file.read(offset, length);
+  return new DataView(bytes.buffer, bytes.byteOffset, length);
+}
+
 const MEMORY_FILE_BYTES_MAX = 2 ** 30;
 
 export class MemoryFile implements ScratchFile {

@@ -5,17 +5,16 @@
 // to the size of the input.
 
 import type { Database, PreparedStatement, Sqlite3Static } from '@sqlite.org/sqlite-wasm';
-import { copyOf } from '../../../base/bytes.ts';
+import { compareBytes, copyOf } from '../../../base/bytes.ts';
 import { FerrisError } from '../../../base/errors.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
 import type { ScratchFile } from './scratch.ts';
-import { ScratchVfs } from './vfs.ts';
+import { DATABASE_NAME, ScratchVfs } from './vfs.ts';
 
 /** The limits for an empty input, and their growth with each byte. */
 const FILE_BYTES = { base: 256 << 20, perByte: 100 };
 const INSTRUCTIONS = { base: 50_000_000, perByte: 200 };
 const INSTRUCTIONS_PER_CHECK = 100_000;
-const FILE_NAME = 'staging';
 
 const strictUtf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const lenientUtf8 = new TextDecoder('utf-8', { ignoreBOM: true });
@@ -41,9 +40,12 @@ export class StagingError extends FerrisError {
 }
 
 export class Staging {
+  /** The last of the application's own collations in whose place SQLite has compared bytes. */
+  replacedCollation: string | undefined;
   readonly #sqlite: Sqlite3Static;
   readonly #vfs: ScratchVfs;
   #connection: Database | undefined;
+  #collationCallback: number | undefined;
   #instructionsMax = INSTRUCTIONS.base;
   /** The approximate number of instructions that the current statement has run. */
   #instructions = 0;
@@ -65,7 +67,7 @@ export class Staging {
 
   /** Returns the database's file or one of its logs. Fill them before the first statement. */
   file(suffix: '' | '-wal' | '-journal'): ScratchFile {
-    return this.#vfs.file(FILE_NAME + suffix);
+    return this.#vfs.file(DATABASE_NAME + suffix);
   }
 
   /** Raises the limits for more input. */
@@ -83,6 +85,18 @@ export class Staging {
     this.#instructions = 0;
     const code = this.#sqlite.capi.sqlite3_exec(this.#connect(), text, 0, 0, 0);
     if (code !== 0) throw this.#errorFor(code);
+  }
+
+  /** Runs a query, and returns the reason if SQLite cannot run it as the application would. */
+  problemOf(query: string): string | undefined {
+    this.replacedCollation = undefined;
+    try {
+      this.exec(query);
+    } catch (error) {
+      if (error instanceof StagingError && !error.isDamage) return error.reason;
+      throw error;
+    }
+    return this.replacedCollation && `no such collation sequence: ${this.replacedCollation}`;
   }
 
   /** Returns all rows of a query. The type of a row is not checked. */
@@ -122,12 +136,14 @@ export class Staging {
   close(): void {
     this.#connection?.close();
     this.#vfs.close();
+    if (this.#collationCallback) this.#sqlite.wasm.uninstallFunction(this.#collationCallback);
+    this.#collationCallback = undefined;
   }
 
   #connect(): Database {
     if (this.#connection !== undefined) return this.#connection;
     const { capi, oo1 } = this.#sqlite;
-    const connection = new oo1.DB(FILE_NAME, 'c', this.#vfs.name);
+    const connection = new oo1.DB(DATABASE_NAME, 'c', this.#vfs.name);
     this.#connection = connection;
     // Older schemas and scripts put strings in double quotes.
     capi.sqlite3_db_config(connection, capi.SQLITE_DBCONFIG_DQS_DDL, 1, 0);
@@ -139,9 +155,27 @@ export class Staging {
       return Number(this.#instructions > this.#instructionsMax);
     };
     capi.sqlite3_progress_handler(connection, INSTRUCTIONS_PER_CHECK, shouldStop, 0);
+    this.#replaceCollations(connection);
     // With an exclusive lock, SQLite reads a write-ahead log without shared memory.
     this.exec('PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = FILE');
     return connection;
+  }
+
+  /** SQLite needs the collation of a key even to scan it, which compares nothing. */
+  #replaceCollations(connection: Database): void {
+    const { capi, wasm } = this.#sqlite;
+    const bytesAt = (start: number, length: number): Uint8Array =>
+      wasm.heap8u().subarray(start, start + length);
+    const define = (_data: number, _db: number, _encoding: number, address: number): void => {
+      const name = wasm.cstrToJs(address)!;
+      const compare = (_: number, sizeA: number, a: number, sizeB: number, b: number): number => {
+        this.replacedCollation = name;
+        return compareBytes(bytesAt(a, sizeA), bytesAt(b, sizeB));
+      };
+      capi.sqlite3_create_collation_v2(connection, name, capi.SQLITE_UTF8, 0, compare, 0);
+    };
+    this.#collationCallback = wasm.installFunction('v(ppip)', define);
+    capi.sqlite3_collation_needed(connection, 0, this.#collationCallback);
   }
 
   /** Uses the C interface, because the library's own conversion returns 1 and 1.0 alike. */

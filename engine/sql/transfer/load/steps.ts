@@ -12,6 +12,8 @@ import { quoteName, quoteNames } from '../quote.ts';
 import { cannotLoad, type LoadSteps, reasonOf, rejectionOf, run } from './calls.ts';
 import { columnsToCopy, RowCopier } from './copy-rows.ts';
 import { createTable } from './create-table.ts';
+import { findDifferences } from './differences.ts';
+import { requoteDefinition, requoteView } from './quoted-strings.ts';
 import type { SchemaObject, SourceTable, SqliteSource } from './source.ts';
 import type { LoadPolicy, LoadResult } from './types.ts';
 
@@ -85,8 +87,9 @@ class Load {
   }
 
   /** A unique index is a constraint. Any other index affects only speed, so it can be skipped. */
-  *#createIndex({ name, sql }: SchemaObject): LoadSteps<void> {
-    const error = yield* rejectionOf(sql);
+  *#createIndex({ name, table, sql }: SchemaObject): LoadSteps<void> {
+    const owner = this.#source.tables.find((each) => foldName(each.name) === foldName(table));
+    const error = yield* rejectionOf(owner ? requoteDefinition(sql, owner) : sql);
     if (error === undefined) return;
     const index = `the index ${quoteName(name)}`;
     if (/^CREATE\s+UNIQUE\b/i.test(sql) && !this.#policy.skipUnsupported)
@@ -105,7 +108,7 @@ class Load {
       });
       before += table.rows;
       copied.push({ name: table.name, rows: copier.stored });
-      this.#warnings.push(...copier.warnings);
+      this.#warnings.push(...copier.warnings, ...findDifferences(staging, table));
     }
     return copied;
   }
@@ -140,7 +143,7 @@ class Load {
     const names: string[] = [];
     for (const view of this.#source.views) {
       this.#created.push(view);
-      const error = yield* rejectionOf(view.sql);
+      const error = yield* rejectionOf(requoteView(view.sql, this.#source.staging));
       if (error === undefined) names.push(view.name);
       else this.#warnings.push(`skipped the view ${quoteName(view.name)}: ${reasonOf(error)}`);
     }

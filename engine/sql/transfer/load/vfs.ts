@@ -8,6 +8,8 @@ import type { ScratchFile } from './scratch.ts';
 
 type Installation = Required<Parameters<Sqlite3Static['vfs']['installVfs']>[0]>;
 
+export const DATABASE_NAME = 'staging';
+
 const OK = 0;
 const PATH_BYTES_MAX = 512;
 const UNIX_EPOCH_JULIAN_MS = 210_866_760_000_000n;
@@ -91,6 +93,9 @@ export class ScratchVfs {
       xRead: (handle, address, length, offset) => {
         const file = fileOf(handle);
         const available = Math.max(0, Math.min(length, file.sizeBytes - Number(offset)));
+        // SQLite would pad a truncated page with zeros. It reads one only if no log replaces it.
+        if (available > 0 && available < length && this.#names.get(handle) === DATABASE_NAME)
+          return capi.SQLITE_CORRUPT;
         const target = memory(address, length).fill(0, available);
         const code = this.#attempt(() => target.set(file.read(Number(offset), available)));
         return code === OK && available < length ? capi.SQLITE_IOERR_SHORT_READ : code;
