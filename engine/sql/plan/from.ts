@@ -1,6 +1,7 @@
 // Resolves the items of a FROM clause to relations, and collects the conditions that join them.
 
 import { invalid, SqlError, unsupported } from '../errors.ts';
+import { JOIN_TABLES_MAX } from '../limits.ts';
 import { isView } from '../storage/catalog.ts';
 import type {
   ColumnReference,
@@ -18,17 +19,14 @@ import type { Relation, RelationSource } from './relation.ts';
 import type { Clause, QueryScope } from './scope.ts';
 import { findTableFunction } from './tables.ts';
 
-/** A set of relations is a bit mask, and JavaScript's bitwise operators have 32 bits. */
-const RELATIONS_MAX = 30;
-
 const FROM: Clause = { name: 'FROM', allowsAliases: false, allowsAggregates: false };
 
 type Content = Pick<RelationSource, 'table' | 'query' | 'call'>;
 
 export function addRelations(from: readonly FromItem[], scope: QueryScope): void {
-  if (from.length > RELATIONS_MAX) {
-    const message = `a query can join at most ${RELATIONS_MAX} tables`;
-    throw new SqlError('FERRIS_TOO_LARGE', message, from[RELATIONS_MAX]!.span);
+  if (from.length > JOIN_TABLES_MAX) {
+    const message = `a query can join at most ${JOIN_TABLES_MAX} tables`;
+    throw new SqlError('FERRIS_TOO_LARGE', message, from[JOIN_TABLES_MAX]!.span);
   }
   for (const { source, alias, join, using, isNestedJoin, span } of from) {
     // A subquery in FROM can refer to enclosing queries, but not to the other items of this FROM.

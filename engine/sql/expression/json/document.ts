@@ -43,6 +43,8 @@ export function parseJson(value: Present, at: Position): Json {
   const json = tryParseJson(value, at);
   if (json !== undefined) return json;
   const remedy = 'find such values with json_valid()';
+  if (minify(beforeNul(toText(value)), at) === undefined)
+    throw invalid(`a JSON document is limited to ${DEPTH_MAX} levels; ${remedy}`, at);
   throw invalid(`malformed JSON, or JSON5, which FerrisDB does not support; ${remedy}`, at);
 }
 
