@@ -11,6 +11,7 @@ import { SlabAllocator } from '../../base/slab-allocator.ts';
 import { BatchHeader } from '../../lsm/batch.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import { appendWrites } from '../drivers/common.ts';
+import { storedValueError } from '../limits.ts';
 import type { Entry, Source, SqlRequest, SqlWrite } from '../requests.ts';
 
 type Values = readonly (Uint8Array | undefined)[];
@@ -64,7 +65,8 @@ export class AttemptAccess implements Access {
     for (const write of writes) {
       if (write.kind !== 'put') continue;
       attempt.checkKey(write.key);
-      attempt.checkValue(write.value);
+      if (write.value.length > attempt.limits.valueBytesMax)
+        throw storedValueError(write.source, write.value.length, attempt.limits.valueBytesMax);
     }
     attempt.state.write((batch) => appendWrites(batch, writes));
   }

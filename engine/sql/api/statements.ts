@@ -43,13 +43,24 @@ export function createStream(
   cache: StatementCache,
   limits: SqlLimits,
 ): SqlDatabase['stream'] {
-  return async function* <R>(text: string, parameters?: unknown) {
-    const bound = bind(cache.parse(text, limits.memoryBytesMax), parameters);
+  async function* rowsOf<R>(
+    bound: Bound | undefined,
+    error?: unknown,
+  ): AsyncGenerator<R, void, void> {
+    if (bound === undefined) throw error;
     checkConnectionless(bound);
     if (!isReadOnly(bound.statement))
       throw invalid('sql.stream can only read; run changes with sql.query', bound.statement.span);
     for await (const { rows, columns } of source.stream(bound))
       for (const row of rows) yield toResultObject(row, columns) as R;
+  }
+  return <R>(text: string, parameters?: unknown) => {
+    // The caller may reuse its parameters before the first step, which reports any error.
+    try {
+      return rowsOf<R>(bind(cache.parse(text, limits.memoryBytesMax), parameters));
+    } catch (error) {
+      return rowsOf<R>(undefined, error);
+    }
   };
 }
 
