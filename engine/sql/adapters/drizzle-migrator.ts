@@ -65,7 +65,17 @@ export async function migrate(
   }
 }
 
-/** Matches records to migrations by time. The hash decides between those with the same time. */
+/** The ways in which a record can belong to a migration, from the most certain to the least. */
+const MATCHES: readonly ((record: MigrationRecord, migration: Migration) => boolean)[] = [
+  (record, { when, hashes }) => record.when === when && hashes.includes(record.hash),
+  // The file was edited.
+  (record, { when }) => record.when === when,
+  // A time in the future was corrected. A newer migration can repeat the text of a deleted one.
+  (record, { when, hashes }) =>
+    record.when > when && record.hash !== '' && hashes.includes(record.hash),
+];
+
+/** Reads the records, and assigns at most one to each migration. */
 async function readRecords(
   sql: SqlStatements,
   table: string,
@@ -74,12 +84,9 @@ async function readRecords(
   const { rows } = await sql.query<[unknown, string]>(`SELECT created_at, hash FROM ${table}`);
   const records = rows.map(([when, hash]): MigrationRecord => ({ when: Number(when), hash }));
   const unmatched = new Set(migrations);
-  for (const needsHash of [true, false])
+  for (const matches of MATCHES)
     for (const migration of unmatched) {
-      const record = records.find(
-        ({ when, hash, migration: owner }) =>
-          when === migration.when && !owner && (!needsHash || migration.hashes.includes(hash)),
-      );
+      const record = records.find((row) => !row.migration && matches(row, migration));
       if (record === undefined) continue;
       record.migration = migration;
       unmatched.delete(migration);

@@ -43,6 +43,7 @@ test.each([
   ['squashed migrations', ['a1 b2', 's0 c3'], 'abc', 's0 was not applied'],
   ['a replaced migration', ['a1', 'b1'], 'a', 'b1 has changed'],
   ['an older application', ['a1 b2', 'a1'], 'ab', ''],
+  ['a corrected future time', ['a1 b9', 'a1 b2 c3'], 'abc', ''],
 ])('a journal with %s', async (_, journals, expected, warning) => {
   const { orm, logged } = await setUp();
   for (const journal of journals) {
