@@ -21,6 +21,7 @@ import { type Attempt, Nesting } from '../../api/transaction-attempt.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { type Access, AttemptAccess, NO_ACCESS, SnapshotAccess } from '../api/access.ts';
 import { InsertQueues } from '../api/insert-queues.ts';
+import { OuterWrites } from '../api/outer-writes.ts';
 import type { SqlConnectOptions } from '../api/types.ts';
 import { checkDeferredKeys } from '../change/deferred-keys.ts';
 import { createSession, type SqlContext, transactionContext } from '../context.ts';
@@ -62,6 +63,7 @@ export class TransactDriver {
   readonly #transactionContexts = new WeakMap<Attempt, SqlContext>();
   readonly #options: TransactOptions;
   readonly #inserts: InsertQueues;
+  readonly #outerWrites: OuterWrites;
 
   /** @param options the options of the transactions that the driver starts */
   constructor(
@@ -69,12 +71,14 @@ export class TransactDriver {
     context: SqlContext,
     options: TransactOptions,
     inserts = new InsertQueues(context.tables),
+    outerWrites = new OuterWrites(),
   ) {
     this.#db = db;
     this.#backend = Database.backendOf(db);
     this.context = context;
     this.#options = optionsOf('transact', options, TRANSACT_OPTIONS);
     this.#inserts = inserts;
+    this.#outerWrites = outerWrites;
   }
 
   get subscriptionHome(): SubscriptionHome {
@@ -101,7 +105,7 @@ export class TransactDriver {
       session: createSession(),
       limits: resolveLimits({ ...this.context.limits, ...limits }),
     };
-    return new TransactDriver(this.#db, context, options, this.#inserts);
+    return new TransactDriver(this.#db, context, options, this.#inserts, this.#outerWrites);
   }
 
   /** Runs a statement in its own transaction. */
@@ -112,6 +116,7 @@ export class TransactDriver {
         () => executeStatement(bound.statement, bound.parameters, this.context),
         sink,
       );
+    this.#outerWrites.onWrite();
     const { statement } = bound;
     if (statement.kind === 'create-index') return this.#buildIndex(bound, sink);
     if (statement.kind !== 'insert') return this.#change(bound, sink);
@@ -157,6 +162,7 @@ export class TransactDriver {
     sink: RowSink,
   ): Promise<StatementResult> {
     attempt.assertOpen();
+    this.#outerWrites.onStatement(attempt, statement.text);
     const steps = executeStatement(statement, parameters, this.#contextOf(attempt));
     return this.#drive(steps, new AttemptAccess(attempt), sink);
   }
