@@ -1,28 +1,32 @@
 // node scripts/package.mjs      Builds lib/, the contents of the installed package.
 //
 // Node does not run TypeScript under node_modules, so each file is compiled to JavaScript with type
-// declarations. lib/browser/ has the same code as a bundle, for pages without a bundler.
+// declarations. lib/browser/ has the same code as a bundle, for pages without a bundler, and
+// lib/require/ has a CommonJS bundle, for module loaders that cannot `require` an ES module.
 //
 // npm runs this script as `prepare`, before packing and when installing from git. It must therefore
 // work with only the devDependencies of package.json, on every supported Node.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 import { target } from './target.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const lib = join(root, 'lib');
+const manifest = readFileSync(join(root, 'package.json'), 'utf8');
 
 /**
  * Modules with side effects. Bundlers may drop any other module that is unused. Vite reads this list
  * from the package's root and webpack from the nearest package.json, so lib/ gets a copy.
  */
-const PROGRAMS = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+const PROGRAMS = JSON.parse(manifest)
   .sideEffects.filter((path) => path.startsWith('./lib/'))
   .map((path) => path.replace('./lib/', './'));
+
+const MINIFY = { mangle: { keepNames: { class: true, function: false } } };
 
 function compile() {
   // Resolved by path, because the site's TypeScript also provides a `tsc`.
@@ -59,7 +63,6 @@ function dropUnseenTypes() {
     for (const [, name] of readFileSync(path, 'utf8').matchAll(/['"](\.{1,2}\/[^'"]+)\.ts['"]/g))
       see(join(dirname(path), `${name}.d.ts`));
   };
-  const manifest = readFileSync(join(root, 'package.json'), 'utf8');
   for (const [entry] of manifest.matchAll(/lib\/[\w/]+\.d\.ts/g)) see(join(root, entry));
   for (const name of readdirSync(lib, { recursive: true }))
     if (name.endsWith('.d.ts') && !seen.has(join(lib, name))) rmSync(join(lib, name));
@@ -85,7 +88,7 @@ function bundle(input, codeSplitting) {
       dir: 'browser',
       codeSplitting,
       comments: false,
-      minify: { mangle: { keepNames: { class: true, function: false } } },
+      minify: MINIFY,
     },
   });
 }
@@ -112,6 +115,55 @@ async function writeCommonJsAdapter(name) {
   writeFileSync(`${path}.d.cts`, types);
 }
 
+/** Writes the files that `require` resolves to, and the bundle that they fall back to. */
+async function writeRequireEntries() {
+  const entries = Object.values(JSON.parse(manifest).exports)
+    .filter((entry) => entry.default?.require)
+    .map(({ node, default: browser }) => [basename(node.require.default, '.cjs'), node, browser]);
+  await build({
+    cwd: root,
+    input: Object.fromEntries(entries.map(([name, node]) => [name, node.default.default])),
+    platform: 'node',
+    tsconfig: false,
+    external: (specifier) => !specifier.startsWith('.') && !isAbsolute(specifier),
+    checks: { ineffectiveDynamicImport: false },
+    transform: {
+      target,
+      // The globals that Jest's jsdom environment lacks.
+      inject: {
+        ReadableStream: ['node:stream/web', 'ReadableStream'],
+        setImmediate: ['node:timers', 'setImmediate'],
+        TextDecoder: ['node:util', 'TextDecoder'],
+        TextEncoder: [join(lib, 'package/text-encoder.js'), 'default'],
+      },
+    },
+    output: {
+      dir: 'lib/require/fallback',
+      format: 'cjs',
+      entryFileNames: '[name].cjs',
+      chunkFileNames: '[name]-[hash].cjs',
+      comments: false,
+      minify: MINIFY,
+    },
+  });
+  for (const [name, node, browser] of entries) {
+    writeRequireEntry(node.require.default, node.require.types.replace('.d.cts', '.cjs'), name);
+    writeRequireEntry(browser.require, browser.default, name);
+  }
+}
+
+function writeRequireEntry(path, preferred, name) {
+  const code = `try {
+  module.exports = require('${preferred.replace('./lib/', '../')}');
+} catch (error) {
+  if (error.code !== 'ERR_REQUIRE_ESM' && error.name !== 'SyntaxError') throw error;
+  // This loader cannot require an ES module. The indirect call hides the fallback from bundlers.
+  module.exports = Reflect.get(module, 'require').call(module, './fallback/${name}.cjs');
+}
+`;
+  writeFileSync(join(root, path), code);
+}
+
 /** The bundle is copied without the package, so it has the licenses of the code in it. */
 function writeLicenses() {
   const texts = ['ferrisdb', 'fflate', 'idb'].map((name) => {
@@ -130,6 +182,7 @@ writeFileSync(
   `${JSON.stringify({ type: 'module', sideEffects: PROGRAMS })}\n`,
 );
 for (const name of ['drizzle', 'kysely']) await writeCommonJsAdapter(name);
+await writeRequireEntries();
 // The shared code goes in ferrisdb.js, from which ferrisdb-sql.js imports it.
 await bundle(
   { ferrisdb: './package/browser.js', 'ferrisdb-sql': './engine/sql/index.js' },

@@ -2,8 +2,10 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { build } from 'rolldown';
 import { expect, test } from 'vitest';
 import { scratch } from '../cli/ferrisdb.ts';
+import { install } from './installation.ts';
 import { pack, ROOT, run } from './project.ts';
 
 const PROGRAM = `
@@ -51,4 +53,19 @@ test('the installed adapters compile and run', { timeout: 600_000 }, () => {
     for (const file of ['app.mjs', 'app.cjs'])
       expect(run(process.execPath, [file], folder)).toBe('Ada,Ada,true\n');
   }
+});
+
+test('Drizzle 1.0 gets an error that names the supported version', {
+  timeout: 600_000,
+}, async () => {
+  const folder = install(pack());
+  run('npm', ['install', '--no-audit', '--no-fund', 'drizzle-orm@1.0.0-rc.6'], folder);
+  const input = join(folder, 'app.mjs');
+  writeFileSync(input, "import { drizzle } from 'ferrisdb/drizzle'; drizzle();");
+  writeFileSync(join(folder, 'app.cjs'), "require('ferrisdb/drizzle').drizzle();");
+  await build({ input, platform: 'browser', output: { file: join(folder, 'bundle.mjs') } });
+  for (const file of ['app.mjs', 'app.cjs', 'bundle.mjs'])
+    expect(() => run(process.execPath, [file], folder)).toThrow(
+      '0.45, but 1.0.0-rc.6 is installed',
+    );
 });
