@@ -2,13 +2,16 @@
 //
 // 1. The rows are read twice. The first pass validates them and infers the column types, and writes
 //    nothing. The second pass inserts them. Neither keeps more than one batch in memory.
-// 2. Each batch is its own transaction, because a file can exceed the limit on one commit. Other
-//    clients can therefore see the table while it is incomplete.
+// 2. Each batch is its own transaction, because a file can exceed the limit on one commit. A new
+//    table is therefore marked as incomplete until the end (load-session.ts).
 // 3. If an import fails, it drops the table that it created. An error says what remains.
 
 import { type KnownOptions, optionsOf } from '../../api/arguments.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
-import type { SqlDatabase } from '../api/types.ts';
+import { autocommitScope } from '../api/scopes.ts';
+import { StatementCache } from '../api/statement-cache.ts';
+import { createStatements } from '../api/statements.ts';
+import type { SqlDatabase, SqlStatements } from '../api/types.ts';
 import { findColumn, foldName } from '../storage/schema.ts';
 import type { CellType } from './cells.ts';
 import type { ColumnRule, CsvFormatOptions, Remedies } from './column-survey.ts';
@@ -21,6 +24,7 @@ import {
   TableSurvey,
   type TextRow,
 } from './import-plan.ts';
+import { withLoadSession } from './load-session.ts';
 import { quoteName } from './quote.ts';
 import { readSchema, selectTables } from './snapshot.ts';
 
@@ -108,21 +112,46 @@ export async function importRows(
     append ? { ...remedies, text: () => 'declare it as TEXT' } : remedies,
   );
   const { columns, warnings } = layout;
-  if (!append) await sql.query(createStatement(table, columns, primaryKey)).catch(withoutPosition);
+  const { rows } = survey;
+  const batches = batchesOf(read(), new InsertBatcher(table, layout));
+  const create = append ? undefined : createStatement(table, columns, primaryKey);
+  const job: ImportJob = { table, create, batches, rows, warnings, onProgress };
+  // Only a database can start a session. A connection may be in a transaction of its own.
+  if (append || !('connect' in sql)) await fill(sql, job);
+  else
+    await withLoadSession(
+      sql,
+      (driver) => fill(createStatements(autocommitScope(driver), new StatementCache()), job),
+      () => [table],
+    );
+  return warnings.length > 0 ? { columns, rows, warnings } : { columns, rows };
+}
 
+interface ImportJob extends Pick<ImportCsvOptions, 'onProgress'> {
+  readonly table: string;
+  /** The CREATE TABLE statement, unless the rows are appended. */
+  readonly create: string | undefined;
+  readonly batches: AsyncIterable<InsertBatch>;
+  readonly rows: number;
+  readonly warnings: readonly string[];
+}
+
+async function fill(sql: SqlStatements, job: ImportJob): Promise<void> {
+  const { table, create, batches, warnings, onProgress } = job;
+  if (create) await sql.query(create).catch(withoutPosition);
   let rows = 0;
   try {
-    for await (const batch of batchesOf(read(), new InsertBatcher(table, layout))) {
+    for await (const batch of batches) {
       await sql.query(batch.text, batch.parameters).catch((error) => {
         withoutPosition(error, `in rows ${rows + 1} to ${rows + batch.rows}: `);
       });
       rows += batch.rows;
       await onProgress?.(rows);
     }
-    if (rows !== survey.rows)
-      throw invalid(`the source returned ${survey.rows} rows at first, and then ${rows}`);
+    if (rows !== job.rows)
+      throw invalid(`the source returned ${job.rows} rows at first, and then ${rows}`);
   } catch (error) {
-    const outcome = append ? appendOutcome(rows, error) : await dropTable(sql, table, rows);
+    const outcome = create ? await dropTable(sql, table, rows) : appendOutcome(rows, error);
     // A cell that was read in the wrong format often explains why a row was rejected.
     if (isFerrisError(error, 'FERRIS_SQL_CONSTRAINT'))
       error.message = [error.message, ...warnings].join('; note: ');
@@ -130,7 +159,6 @@ export async function importRows(
     if (error instanceof Error) Reflect.set(error, 'message', `${error.message} (${outcome})`);
     throw error;
   }
-  return warnings.length > 0 ? { columns, rows, warnings } : { columns, rows };
 }
 
 function checkFormat({ decimal = '.', missing = [], delimiter = '' }: CsvFormatOptions): void {
@@ -201,7 +229,7 @@ async function existingRules(
 }
 
 /** Drops the table, and describes the outcome. */
-async function dropTable(sql: SqlDatabase, table: string, rows: number): Promise<string> {
+async function dropTable(sql: SqlStatements, table: string, rows: number): Promise<string> {
   try {
     await sql.query(`DROP TABLE IF EXISTS ${quoteName(table)}`);
     return 'nothing was imported';

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
-import { importCsv } from '../../../engine/sql/index.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { memoryFiles, open } from '../../../engine/index.ts';
+import { importCsv, type SqlDatabase, sqlDatabase } from '../../../engine/sql/index.ts';
 import { columnNames, planImport } from '../../../engine/sql/transfer/import-plan.ts';
 import { emptySql } from './transfer-sample.ts';
 
@@ -100,4 +101,29 @@ test('an existing table is changed only by append, which reports how far it got'
   expect(await sql`SELECT count(*) AS n, max(note) AS note FROM t`).toEqual([
     { n: 500, note: 'none' },
   ]);
+});
+
+test('the table of an import that never finishes rejects queries until it is dropped', async () => {
+  const db = await open({ files: memoryFiles() });
+  onTestFinished(() => db.close());
+  await new Promise<void>((resolve) => {
+    const onProgress = () => new Promise<void>(() => resolve());
+    void importCsv(sqlDatabase(db), 't', numbered(501), { onProgress });
+  });
+  const sql = sqlDatabase(db);
+  const incomplete = /is incomplete.*DROP TABLE "t"/;
+  await expect(sql`SELECT count(*) FROM t`).rejects.toThrow(incomplete);
+  for (const append of [false, true])
+    await expect(importCsv(sql, 't', numbered(1), { append })).rejects.toThrow(incomplete);
+  await sql`DROP TABLE t`;
+  await importCsv(sql, 't', numbered(1));
+  expect(await sqlDatabase(db)`SELECT * FROM t`).toEqual([{ id: 0 }]);
+});
+
+test('an import through a connection stays in its transaction', async () => {
+  const connection = (await emptySql()).connect();
+  await connection`BEGIN`;
+  await importCsv(connection as unknown as SqlDatabase, 't', numbered(1));
+  await connection`ROLLBACK`;
+  await expect(connection`SELECT * FROM t`).rejects.toThrow('no such table');
 });
