@@ -67,6 +67,8 @@ const FILES: [name: string, file: Contents, rows: unknown[] | undefined, message
   ['twice.csv', 'a,a\n1,2\n', [{ a: 1, a_2: 2 }], /is named "a_2"/],
   ['sum.csv', 'a,b\nTotal,2\n', [{ a: 'Total', b: 2 }], /delete it if it is a sum/],
   ['commas.tsv', 'a,b\tc\nx,y\t1\n', [{ 'a,b': 'x,y', c: 1 }], /^$/],
+  ['spaced-quote.csv', 'a,b\n1, "x"\n', [{ a: 1, b: '"x"' }], /line 2 has a space before a quote/],
+  ['utf32.csv', latin1('\xff\xfe\0\0a\0\0\0'), undefined, /is UTF-32 text/],
   ['unclosed.csv', 'a,b\n1,"2\n', undefined, /line 2: a quoted cell is never closed/],
   ['wide.csv', 'a,b\n1,2\n1,2\n1,2,3\n', undefined, /line 4: the row has 3 cells/],
   ['blank.csv', ',,\n', undefined, /no header/],
@@ -119,7 +121,8 @@ for (const read of [inLab, inCli]) {
 
 test('the lab keeps the checksums of released links, and distinguishes legacy files', async () => {
   const checksum = async (file: Contents) => (await choose('a.csv', file)).action.checksum;
-  expect(await checksum(`\ufeff${CLEAN}`)).toBe(crc32(Buffer.from(CLEAN)));
+  for (const name of ['clean.csv', 'byte-order-mark.csv', 'utf16.csv'])
+    expect(await checksum(CSV_FORMS[name]!)).toBe(crc32(Buffer.from(CLEAN)));
   expect(await checksum(latin1('a\né\n'))).not.toBe(await checksum(latin1('a\në\n')));
 });
 

@@ -1,8 +1,12 @@
 // Turns a file that the reader has chosen into an action. A file that is too large is rejected
 // after reading only its first bytes.
 
-import { binaryProblem, previewText } from '../../../engine/sql/transfer/csv/text.ts';
-import { crc32 } from '../../kit/engine.ts';
+import {
+  binaryProblem,
+  detectEncoding,
+  previewText,
+} from '../../../engine/sql/transfer/csv/text.ts';
+import { crc32, utf8 } from '../../kit/engine.ts';
 import {
   CSV_BYTES_MAX,
   DATABASE_BYTES_MAX,
@@ -58,12 +62,19 @@ export async function bytesOf(blob: Blob): Promise<Uint8Array> {
 async function readCsv(file: File, taken: readonly string[]): Promise<ChosenFile> {
   checkSize(file, CSV_BYTES_MAX, 'CSV file');
   const contents = await bytesOf(file);
-  // The checksums in released links exclude the byte-order mark of UTF-8.
-  const hasMark = contents[0] === 0xef && contents[1] === 0xbb && contents[2] === 0xbf;
-  const checksum = crc32(contents.subarray(hasMark ? 3 : 0));
+  const checksum = checksumOf(contents);
   const table = tableNameOf(file.name, taken);
   const isTsv = /\.(tsv|tab)$/i.test(file.name);
   return { action: { do: 'import', table, checksum, ...(isTsv && { isTsv }) }, contents };
+}
+
+/** As in released links, the checksum covers the text. Only a legacy file is identified by its bytes. */
+function checksumOf(bytes: Uint8Array): number {
+  try {
+    return crc32(utf8(new TextDecoder(detectEncoding(bytes), { fatal: true }).decode(bytes)));
+  } catch {
+    return crc32(bytes);
+  }
 }
 
 async function readDatabase(file: File, walFile: File | undefined): Promise<ChosenFile> {

@@ -29,6 +29,7 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
   #shortRows = 0;
   #firstShortLine = 0;
   #lastLabel = '';
+  #hasSpacedQuote = false;
 
   constructor(options: Options, report: CsvReport, remedy: Remedy) {
     this.options = options;
@@ -87,17 +88,27 @@ export abstract class CsvReader<Row, Options extends CsvOptions = CsvOptions> {
         throw new InputError(line, message);
       }
       if (line < this.report.header!) continue;
+      this.#checkQuotes(record);
       if (this.#width === undefined) {
         if (blankSource === undefined) this.#width = this.readHeader(record);
       } else if (blankSource === undefined || this.keepsBlank(record)) {
-        this.#check(record, this.#width);
+        this.#checkWidth(record, this.#width);
         rows.push(this.readRow(record));
       }
     }
     return rows;
   }
 
-  #check({ cells, line }: CsvRecord, width: number): void {
+  #checkQuotes({ cells, line }: CsvRecord): void {
+    if (this.#hasSpacedQuote || this.options.quotes === false) return;
+    this.#hasSpacedQuote = cells.some((cell) => /^ +"/.test(cell));
+    if (!this.#hasSpacedQuote) return;
+    this.report.warnings.push(
+      `line ${line} has a space before a quote, so the quote is read as text; delete such spaces if the quotes enclose cells`,
+    );
+  }
+
+  #checkWidth({ cells, line }: CsvRecord, width: number): void {
     if (width > 0 && cells.length > width && !cells.slice(width).every(isBlank)) {
       const remedies =
         width === 1

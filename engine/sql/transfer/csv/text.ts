@@ -14,7 +14,7 @@ export const LINE_ENDING = /\r\n?|\n/g;
 
 const WORKBOOK = 'is a workbook or ZIP archive; save it as "CSV UTF-8", or extract it';
 
-/** Each signature is long enough that no text file starts with it. */
+/** Each signature is long enough that no supported file starts with it. */
 const UNSUPPORTED: readonly (readonly [signature: string, problem: string])[] = [
   ['FDB_BAK\0', 'is a backup: ferrisdb DIR restore FILE'],
   ['PK\x03\x04', WORKBOOK],
@@ -24,6 +24,8 @@ const UNSUPPORTED: readonly (readonly [signature: string, problem: string])[] = 
   ['BZh91AY&SY', 'is compressed with bzip2; decompress it first'],
   ['SQLite format 3\0', 'is a SQLite database: ferrisdb DIR load FILE'],
   ['\x1f\x8b\x08', 'is compressed with gzip; decompress it first'],
+  ['\xff\xfe\0\0', 'is UTF-32 text; save it as UTF-8'],
+  ['\0\0\xfe\xff', 'is UTF-32 text; save it as UTF-8'],
   ['PAR1\x15', 'is a Parquet file; convert it to CSV or JSON first'],
 ];
 
@@ -68,7 +70,7 @@ export function previewText({ head }: { head: Uint8Array }, encoding?: string): 
   return createDecoder(encoding ?? detectEncoding(head), false).decode(head);
 }
 
-function detectEncoding(head: Uint8Array): string {
+export function detectEncoding(head: Uint8Array): string {
   if (head[0] === 0xff && head[1] === 0xfe) return 'utf-16le';
   if (head[0] === 0xfe && head[1] === 0xff) return 'utf-16be';
   const sample = head.subarray(0, 64);

@@ -27,7 +27,7 @@ let isDragging = $state(false);
 
 const { warnings, imported } = $derived(lab);
 const isUnfolded = $derived(
-  (imported !== undefined && problem !== '') ||
+  (problem !== '' && problem === lab.notice) ||
     (warnings.length > 0 && warnings.join().length <= UNFOLDED_LENGTH_MAX),
 );
 
