@@ -248,6 +248,9 @@ function runWithinLimits<T>(
   });
 }
 
+/** The function as it was on import, because Jest's fake timers replace it. */
+const { queueMicrotask } = globalThis;
+
 /**
  * Defers an `onCommit` callback, so that its exception cannot make a committed transaction fail.
  */
