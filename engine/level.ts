@@ -30,6 +30,7 @@ import { copyOf } from './base/bytes.ts';
 import type { FilesKind } from './env/files.ts';
 import { LevelError, toLevelError, withLevelErrors } from './level/errors.ts';
 import { type Format, type Formatted, fromBytes, ownKey, toKey } from './level/formats.ts';
+import { prepareHandles } from './level/handles.ts';
 import {
   FerrisIterator,
   FerrisKeyIterator,
@@ -39,7 +40,6 @@ import {
 import { checkLocation, filesAt, filesKind, type LevelLocation } from './level/location.ts';
 import type { RangeOptions } from './level/pages.ts';
 import { FerrisSnapshot, releaseSnapshot, snapshotOf, takeSnapshot } from './level/snapshots.ts';
-import { tagHandles } from './level/tags.ts';
 import {
   deleteKeys,
   deleteRange,
@@ -93,7 +93,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
     const kind = filesKind(checkLocation(location));
     super(manifestOf(kind), options);
     this.#location = location;
-    tagHandles(this);
+    prepareHandles(this);
   }
 
   /** The directory or name of the database. */

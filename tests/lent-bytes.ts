@@ -1,7 +1,6 @@
 // Passes bytes to the engine the way Node programs do: as a Buffer, whose `slice` doesn't copy, in
 // the middle of a larger allocation that the caller reuses as soon as the call returns.
 
-import { expect } from 'vitest';
 import { utf8 } from '../engine/base/bytes.ts';
 
 const MEMORY_BYTES = 1 << 16;
@@ -38,11 +37,4 @@ export class Lender {
     this.#usedBytes = before;
     return answer;
   }
-}
-
-/** Fails if `call` changes the bytes that it is given. */
-export function expectUnchanged(bytes: Uint8Array, call: (lent: Buffer) => unknown): void {
-  const lent = Buffer.from(bytes);
-  call(lent);
-  expect([...lent]).toEqual([...bytes]);
 }

@@ -208,6 +208,12 @@ export class EncodingPair {
     return this.keys.encode('key', key);
   }
 
+  /** Like `encodeKey`, for a key that is used after the caller may have reused its buffer. */
+  ownKey(key: unknown): Uint8Array {
+    const bytes = this.encodeKey(key);
+    return isBytes(key) ? copyOf(bytes) : bytes;
+  }
+
   /** The result may share the caller's memory. @throws FERRIS_INVALID_ARGUMENT */
   encodeValue(value: unknown): Uint8Array {
     return this.values.encode('value', value);

@@ -148,13 +148,14 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
   ): Promise<Encoded<E> | undefined> {
     const self = this.self();
     const results = self.#resultEncodings('get', options);
-    const keyBytes = self.#encodings.encodeKey(key);
     const { direct } = self.#backend;
     if (direct !== undefined) {
+      const keyBytes = self.#encodings.encodeKey(key);
       const view = direct.getNow(keyBytes, self.#snapshot);
       const value = view && self.#decode(results, keyBytes, bytesToDecode(view, results.values));
       return returnAfterLookup(value as Encoded<E> | undefined);
     }
+    const keyBytes = self.#encodings.ownKey(key);
     const value = await self.#backend.get(keyBytes, self.#snapshot);
     return value && (self.#decode(results, keyBytes, value) as Encoded<E>);
   }
@@ -179,7 +180,7 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
   ): Promise<(Encoded<E> | undefined)[]> {
     const self = this.self();
     const results = self.#resultEncodings('getMany', options);
-    const keyBytes = Array.from(checkIterable(keys), (key) => self.#encodings.encodeKey(key));
+    const keyBytes = Array.from(checkIterable(keys), (key) => self.#encodings.ownKey(key));
     const values = await self.#backend.getMany(keyBytes, self.#snapshot);
     return values.map(
       (value, i) =>
@@ -189,7 +190,7 @@ export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
 
   async getNumber(key: Encodable<K>): Promise<bigint | undefined> {
     const self = this.self();
-    const keyBytes = self.#encodings.encodeKey(key);
+    const keyBytes = self.#encodings.ownKey(key);
     const value = await self.#backend.get(keyBytes, self.#snapshot);
     return value && numberOf(self.#encodings.checkCounter(value, keyBytes));
   }

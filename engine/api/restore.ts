@@ -17,9 +17,10 @@ import { WorkerClient } from './worker/worker-client.ts';
  */
 export async function restore(stream: ByteStream, target: FilesSource): Promise<RestoreReport> {
   if (runsInWorker(target.kind)) return restoreInWorker(stream, target.name);
+  const chunks = chunksOf(stream);
   const restoration = await Restoration.begin(target);
   try {
-    for await (const chunk of chunksOf(stream)) await restoration.push(chunk);
+    for await (const chunk of chunks) await restoration.push(chunk);
   } catch (error) {
     await restoration.undo();
     throw error;
@@ -28,10 +29,11 @@ export async function restore(stream: ByteStream, target: FilesSource): Promise<
 }
 
 async function restoreInWorker(stream: ByteStream, name: string): Promise<RestoreReport> {
+  const chunks = chunksOf(stream);
   const client = new WorkerClient();
   try {
     await client.call('restoreBegin', { name });
-    for await (const chunk of chunksOf(stream)) await client.call('restorePart', chunk.slice());
+    for await (const chunk of chunks) await client.call('restorePart', chunk);
     return await client.call('restoreEnd', undefined);
   } catch (error) {
     // Ending a truncated restore makes the worker roll it back.

@@ -3,7 +3,7 @@
 // Each page of a scan becomes one chunk of an export, and each chunk is imported as one batch. A
 // backup is read file by file. In all three cases, only one chunk is in memory at a time.
 
-import { isBytes, plain } from '../base/bytes.ts';
+import { copyOf, isBytes } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import type { Clock } from '../env/clock.ts';
 import { BackupWriter } from '../lsm/backup-stream.ts';
@@ -48,9 +48,10 @@ export async function* exportChunks(
 /** Adds batches to an import as they arrive, and completes it at the end of the stream. */
 export async function importChunks({ admin }: Backend, stream: ByteStream): Promise<number> {
   const reader = new ExportReader();
+  const chunks = chunksOf(stream);
   const id = await admin.beginImport();
   try {
-    for await (const chunk of chunksOf(stream))
+    for await (const chunk of chunks)
       for (const batch of reader.push(chunk)) await admin.addToImport(id, batch);
     const entries = reader.finish();
     await admin.endImport(id);
@@ -109,14 +110,25 @@ export function toStream(
   return new ReadableStream(source, { highWaterMark: 0 });
 }
 
-/** Iterates over a stream's chunks. @throws FERRIS_INVALID_ARGUMENT if it is not a byte stream */
-export async function* chunksOf(stream: ByteStream): AsyncGenerator<Uint8Array, void, void> {
+/**
+ * Iterates over copies of a stream's chunks. An array is copied at once, so call this before any
+ * `await`. The iterator throws FERRIS_INVALID_ARGUMENT if `stream` is not a byte stream.
+ */
+export function chunksOf(stream: ByteStream): Iterable<Uint8Array> | AsyncIterable<Uint8Array> {
+  return Array.isArray(stream) && stream.every(isBytes) ? stream.map(copyOf) : readCopies(stream);
+}
+
+async function* readCopies(stream: ByteStream): AsyncGenerator<Uint8Array, void, void> {
   const chunks = isReadable(stream) ? readAll(stream) : stream;
   if (typeof chunks !== 'object' || chunks === null || !isIterable(chunks)) throw notAStream();
-  for await (const chunk of chunks) {
-    if (!isBytes(chunk)) throw notAStream();
-    yield plain(chunk);
-  }
+  if (Symbol.asyncIterator in chunks) for await (const chunk of chunks) yield copyChunk(chunk);
+  // `for await` would let other code overwrite a borrowed chunk before it is copied.
+  else for (const chunk of chunks) yield copyChunk(isBytes(chunk) ? chunk : await chunk);
+}
+
+function copyChunk(chunk: unknown): Uint8Array {
+  if (isBytes(chunk)) return copyOf(chunk);
+  throw notAStream();
 }
 
 function isReadable(stream: ByteStream): stream is ReadableStream<Uint8Array> {

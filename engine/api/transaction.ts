@@ -113,7 +113,7 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
   ): Promise<(Encoded<E> | undefined)[]> {
     const decode = this.self().#decoder('getMany', options);
     return this.attempt.read(
-      () => Array.from(checkIterable(keys), (key) => this.self().#copyKey(key)),
+      () => Array.from(checkIterable(keys), (key) => this.encodings.ownKey(key)),
       this.self().#isTracked,
       (values, keyBytes) =>
         values.map((value, i) => value && decode(value, keyBytes[i] as Uint8Array)),
@@ -175,15 +175,10 @@ export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = 
     convert: (value: Uint8Array | undefined, key: Uint8Array) => T,
   ): Promise<T> {
     return this.attempt.read(
-      () => [this.#copyKey(key)],
+      () => [this.encodings.ownKey(key)],
       this.#isTracked,
       (values, keys) => convert(values[0], keys[0] as Uint8Array),
     );
-  }
-
-  /** The key is copied because it is used after the read, when the caller may have reused it. */
-  #copyKey(key: Encodable<K>): Uint8Array {
-    return copyOf(this.encodings.encodeKey(key));
   }
 
   /** An invalid encoding is reported by the returned function, so that the read rejects. */

@@ -44,7 +44,7 @@ export async function watch(
 ): Promise<void> {
   const { signal, seen, valueEncoding } = options;
   checkSignal(signal)?.throwIfAborted();
-  const keyBytes = copyOf(encodings.encodeKey(key)); // copied because it is used after an await
+  const keyBytes = encodings.ownKey(key);
   const { values } = encodings.with({ valueEncoding });
   const isText = values.name === 'bytes' || values.name === 'utf8';
   let baseline: Uint8Array | undefined;

@@ -48,9 +48,12 @@ export class StoreTransaction {
   }
 
   /** Yields the entries of a range. Only the part up to the last entry taken counts as read. */
-  *scan(range: ScanRange = {}): Generator<KeyAndValue, void, void> {
+  scan(range: ScanRange = {}): Generator<KeyAndValue, void, void> {
     const { limit = Number.POSITIVE_INFINITY, reverse = false, ...bounds } = range;
-    const span = boundsOf(bounds);
+    return this.#scan(boundsOf(bounds), reverse, limit);
+  }
+
+  *#scan(span: KeySpan, reverse: boolean, limit: number): Generator<KeyAndValue, void, void> {
     const scan = this.state.scan(span, reverse, limit);
     if (!scan.isAtLimit) yield* scan.merge(this.#storedEntries(span, reverse), true);
   }

@@ -24,7 +24,7 @@ import { optionsOf } from '../arguments.ts';
 import type { Backend, SnapshotId } from '../backend.ts';
 import { restore } from '../restore.ts';
 import { SYSTEM_CLOCK, yieldIfDue } from '../scheduling.ts';
-import type { ByteStream } from '../streams.ts';
+import { type ByteStream, chunksOf } from '../streams.ts';
 import type { ClusterClient } from './cluster-client.ts';
 
 export interface ClusterRestoreOptions {
@@ -114,8 +114,9 @@ export async function restoreCluster(
     const message = `restore needs a location to unpack the backup; pass { staging: nodeFiles('staging') }`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
+  const chunks = chunksOf(stream);
   if (!resume) await assertEmpty(backend, undefined);
-  const unpacked = await restore(stream, staging);
+  const unpacked = await restore(chunks, staging);
   const volume = await staging.mount();
   try {
     const backup = new BackupEntries(volume.files, merge);

@@ -55,14 +55,6 @@ test('gets are not retried after the worker has terminated', async () => {
   expect(calls).toEqual(['getJoined']);
 });
 
-test('a key is copied when get is called', async () => {
-  const gets = new GetBatcher(echo([]));
-  const key = utf8('abc');
-  const asked = [gets.add(key, undefined), gets.add(key.subarray(1), undefined)];
-  key.fill(0);
-  expect((await Promise.all(asked)).map((value) => value && text(value))).toEqual(['abc', 'bc']);
-});
-
 test('batched values survive a round trip', () => {
   const values = [utf8('a'), undefined, new Uint8Array(0), undefined, new Uint8Array(300).fill(9)];
   expect(splitValues(joinValues(values))).toEqual(values);

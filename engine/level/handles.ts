@@ -1,5 +1,6 @@
-// Type tags for Level's objects, which keep Vue from wrapping them in a proxy (api/handle.ts).
-// The classes of abstract-level have private fields, so they cannot work behind one.
+// Prepares the objects that abstract-level creates. Each one copies the bytes that it keeps, and has
+// a type tag, which keeps Vue from wrapping it in a proxy (api/handle.ts). The classes of
+// abstract-level have private fields, so they cannot work behind one.
 
 import {
   AbstractChainedBatch,
@@ -8,9 +9,11 @@ import {
   AbstractSnapshot,
   AbstractValueIterator,
 } from 'abstract-level';
+import { copyDeferredArguments, copyResourceArguments } from './kept-arguments.ts';
 
 /** The members of a database or sublevel through which all of its other objects pass. */
 interface Owner {
+  readonly status: string;
   sublevel(...parameters: never[]): Owner;
   attachResource(resource: never): void;
 }
@@ -23,14 +26,18 @@ const RESOURCES = [
   AbstractSnapshot,
 ];
 
-/** Tags `db`, and the sublevels, iterators, batches and snapshots that it creates later. */
-export function tagHandles(db: Owner): Owner {
+/** Prepares `db`, and the sublevels, iterators, batches and snapshots that it creates later. */
+export function prepareHandles(db: Owner): Owner {
   tag(db);
+  copyDeferredArguments(db, db);
   const sublevel = db.sublevel.bind(db);
-  db.sublevel = (...parameters) => tagHandles(sublevel(...parameters));
+  db.sublevel = (...parameters) => prepareHandles(sublevel(...parameters));
   const attach = db.attachResource.bind(db);
   db.attachResource = (resource) => {
-    if (RESOURCES.some((type) => (resource as object) instanceof type)) tag(resource);
+    if (RESOURCES.some((type) => (resource as object) instanceof type)) {
+      tag(resource);
+      copyResourceArguments(resource, db);
+    }
     attach(resource);
   };
   return db;
