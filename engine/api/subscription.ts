@@ -329,7 +329,8 @@ class LiveRange<T> implements SubscriptionSource<T[]> {
           rows.push({ key, value });
           bytes += key.length + value.length;
         });
-        if (rows.length > ENTRIES_MAX || bytes > BYTES_MAX) throw tooLarge();
+        if (rows.length > ENTRIES_MAX) throw tooLarge(`${ENTRIES_MAX} entries`);
+        if (bytes > BYTES_MAX) throw tooLarge(`${BYTES_MAX >> 20} MiB`);
         if (page.scan === undefined || hasEnded()) return rows;
         page = await this.#backend.nextPage(page.scan);
       }
@@ -370,7 +371,7 @@ function reuseEntries<T>(
   return unchanged;
 }
 
-function tooLarge(): FerrisError {
-  const message = `the subscription ended because its result exceeds ${ENTRIES_MAX} entries or ${BYTES_MAX >> 20} MiB; subscribe to a narrower range or set a limit`;
+function tooLarge(limit: string): FerrisError {
+  const message = `the subscription ended because its result exceeds ${limit}; subscribe to a narrower range or set a limit`;
   return new FerrisError('FERRIS_TOO_LARGE', message);
 }

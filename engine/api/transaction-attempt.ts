@@ -10,6 +10,7 @@
 // 5. Nothing else can write during `transactSync`, so its attempt has no snapshot and no read set.
 
 import { FerrisError } from '../base/errors.ts';
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../lsm/entry.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { SyncMode } from '../lsm/options.ts';
@@ -34,7 +35,7 @@ export interface AttemptLimits {
    */
   readonly ageMsMax: number;
   /**
-   * The maximum total size in bytes of the keys, values and ranges that are read or written.
+   * The maximum total size in bytes of the keys and ranges that are read and of the writes.
    * Default 10,000,000.
    */
   readonly bytesMax: number;
@@ -264,14 +265,18 @@ export class Attempt {
   checkKey(key: Uint8Array): Uint8Array {
     const { keyBytesMax } = this.limits;
     if (key.length <= keyBytesMax) return key;
-    throw overLimit(`a key of ${key.length} bytes`, keyBytesMax, 'keyBytesMax');
+    const what = `a key of ${key.length} bytes`;
+    if (key.length > KEY_BYTES_MAX) throw overLimit(what, KEY_BYTES_MAX);
+    throw overLimit(what, keyBytesMax, 'keyBytesMax');
   }
 
   /** @throws FERRIS_TOO_LARGE */
   checkValue(value: Uint8Array): Uint8Array {
     const { valueBytesMax } = this.limits;
     if (value.length <= valueBytesMax) return value;
-    throw overLimit(`a value of ${value.length} bytes`, valueBytesMax, 'valueBytesMax');
+    const what = `a value of ${value.length} bytes`;
+    if (value.length > VALUE_BYTES_MAX) throw overLimit(what, VALUE_BYTES_MAX);
+    throw overLimit(what, valueBytesMax, 'valueBytesMax');
   }
 
   #commit(sync: SyncMode | undefined): Promise<CommitResult> {

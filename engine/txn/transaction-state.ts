@@ -243,7 +243,7 @@ export class ScanState {
 }
 
 /** Returns the error for exceeding the transaction option named `option`. */
-export function overLimit(what: string, max: number, option: string): FerrisError {
-  const message = `${what} is over a transaction's limit of ${max}; split it, or raise ${option}`;
+export function overLimit(what: string, max: number, option?: string): FerrisError {
+  const message = `${what} is over a transaction's limit of ${max}; split it${option ? `, or raise ${option}` : ''}`;
   return new FerrisError('FERRIS_TOO_LARGE', message);
 }

@@ -13,7 +13,8 @@
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
 import { COMMIT_BYTES_MAX, positionIn } from '../../distributed/records.ts';
-import { BatchHeader, checkBatch, readBatch } from '../../lsm/batch.ts';
+import { BatchHeader, readBatch, walkBatch } from '../../lsm/batch.ts';
+import { type EntryKind, KEY_BYTES_MAX, KIND_DELETE_RANGE } from '../../lsm/entry.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { RecoveryReport } from '../../lsm/wal/recovery-report.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
@@ -210,9 +211,9 @@ export class ClusterBackend implements Backend {
       reads = request.reads;
     }
     const result = { conflict: undefined, versionstamp: undefined };
-    if (checkBatch(writes).count === 0) return result;
+    if (walkBatch(writes, checkKeySize).count === 0) return result;
     const sizeBytes = writes.length + reads.length + touched.length;
-    if (sizeBytes > COMMIT_BYTES_MAX) throw tooLarge(sizeBytes);
+    if (sizeBytes > COMMIT_BYTES_MAX) throw tooLarge('commit', sizeBytes, COMMIT_BYTES_MAX);
     const body = {
       readVersion,
       stamps,
@@ -412,3 +413,9 @@ export class ClusterBackend implements Backend {
 }
 
 const EMPTY_BATCH = new Uint8Array(BatchHeader.size);
+
+/** Rejects a key that a storage server could not store, because it adds a prefix of one byte. */
+function checkKeySize(kind: EntryKind, keyAt: number, keyEnd: number): void {
+  if (keyEnd - keyAt >= KEY_BYTES_MAX && kind !== KIND_DELETE_RANGE)
+    throw tooLarge('key', keyEnd - keyAt, KEY_BYTES_MAX - 1);
+}

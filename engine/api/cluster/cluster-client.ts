@@ -14,7 +14,6 @@ import {
   type Rejected,
   type ResponseTo,
 } from '../../distributed/client/requests.ts';
-import { COMMIT_BYTES_MAX } from '../../distributed/records.ts';
 import type { NodeId } from '../../env/program.ts';
 
 export interface ClusterClient {
@@ -125,8 +124,8 @@ export function accepted<T extends object>(
   return response;
 }
 
-export function tooLarge(sizeBytes: number): FerrisError {
-  const message = `a commit of ${sizeBytes} bytes is over the limit of ${COMMIT_BYTES_MAX} of a cluster; split it`;
+export function tooLarge(what: string, sizeBytes: number, bytesMax: number): FerrisError {
+  const message = `a ${what} of ${sizeBytes} bytes is over the limit of ${bytesMax} of a cluster; split it`;
   return new FerrisError('FERRIS_TOO_LARGE', message);
 }
 
