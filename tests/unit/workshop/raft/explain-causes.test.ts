@@ -86,6 +86,23 @@ describe.each([8, 11])('a follower that always truncates in step %i', (step) => 
   );
 });
 
+test('an acknowledged retry is blamed, not the read after it', { tags: 'extended' }, async () => {
+  const retry = 'else if (this.log.at(-1)?.request) this.node.reply(request);';
+  const code = edited(11, 'else this.append(', `${retry}\n$&`);
+  function faults(run: TestRun): void {
+    const node = FIRST_CLIENT;
+    timeOut(run, 1, [2, 3]);
+    put(run, 1, []);
+    put(run, 1, [node]);
+    timeOut(run, 2, [3]);
+    run.scheduler.apply({ do: 'call', node, call: { kind: 'get', key: PUT.key } });
+    among(run, [2, 3, node], () => run.scheduler.apply({ do: 'request', node, to: 2 }));
+  }
+  expect(await explained(code, { faults })).toMatch(
+    /acknowledged put.* before it was committed\.\nLine \d+: else if \(this\.log\.at/,
+  );
+});
+
 test('a shrunk stall keeps its cause and a majority', { tags: 'extended' }, async () => {
   const code = edited(8, /(cancel\('heartbeat'\);)\s*this.resetElectionTimer\(\);/, '$1');
   function faults(run: TestRun): void {

@@ -3,14 +3,18 @@
 import { describe, expect, test } from 'vitest';
 import type { Program } from '../../../../src/kit/runner/harness.ts';
 import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { checksOf, settingOf } from '../../../../src/workshop/raft/judge/cases.ts';
-import { firstBreach, unelectedLeader } from '../../../../src/workshop/raft/judge/explain/rules.ts';
+import { firstBrokenRule } from '../../../../src/workshop/raft/judge/explain/calls.ts';
+import { firstBreach } from '../../../../src/workshop/raft/judge/explain/rules.ts';
 import { Story } from '../../../../src/workshop/raft/judge/explain/story.ts';
 import { stalledFailure } from '../../../../src/workshop/raft/judge/failure.ts';
 import { type Outcome, play, playAgain } from '../../../../src/workshop/raft/judge/scenario.ts';
 import { shrinkStall } from '../../../../src/workshop/raft/judge/shrink/stall.ts';
 import type { Bug } from './implementations/bugs.ts';
+import { EARLY_RESPONSES, LABEL } from './implementations/early-responses.ts';
 import { IMPLEMENTATIONS, mutantOf } from './implementations/mutants.ts';
+import { firstFailure } from './implementations/verdict.ts';
 
 const STALLS_PER_BUG = 3;
 const CAUSES: readonly (readonly [Bug, RegExp])[] = [
@@ -36,8 +40,15 @@ describe.each(IMPLEMENTATIONS)('$name', (implementation) => {
     const program = await load(implementation.code);
     for (const { run } of outcomesOf(program, 3)) {
       const story = new Story(program, run);
-      expect((firstBreach(story, () => true) ?? unelectedLeader(story))?.message).toBeUndefined();
+      expect((firstBreach(story, () => true) ?? firstBrokenRule(story))?.message).toBeUndefined();
     }
+  });
+
+  const early = EARLY_RESPONSES.filter((one) => one.implementation === implementation.name);
+  test.each(early)('has the mistake marked for $title', async ({ find, replace }) => {
+    const code = implementation.code.replace(find, replace);
+    const { events, divergence, message } = (await firstFailure(raftHarnessOf(11), code))!.replay!;
+    expect(code.split('\n')[events[divergence!]!.line! - 1], message).toContain(LABEL);
   });
 
   const causes = CAUSES.filter(([bug]) => bug in implementation.bugs);

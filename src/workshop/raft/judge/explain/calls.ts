@@ -3,11 +3,13 @@
 
 import type { ClusterEvent } from '../../sim/events.ts';
 import type { Request } from '../../solutions/api.ts';
+import type { LogEntry } from '../state/layout.ts';
 import { campaignOf } from './election.ts';
+import { lostEntry } from './log.ts';
 import { staleConfirmation } from './quorum.ts';
 import { firstBreach, unelectedLeader } from './rules.ts';
-import { contains, type EventOf, type Explanation, type Story } from './story.ts';
-import { callText, listText, nodeName, resultText, valueText } from './text.ts';
+import { causeAt, contains, type EventOf, type Explanation, type Story } from './story.ts';
+import { callText, isSameRequest, listText, nodeName, resultText, valueText } from './text.ts';
 
 interface Operation {
   readonly request: Request;
@@ -40,12 +42,12 @@ export function explainCalls(story: Story, evidence: readonly ClusterEvent[]): E
   const latest = latestWrite(story, own, writes, operations);
   const cause =
     wrongResponse(symptom) ??
-    unelectedLeader(story) ??
-    firstBreach(story, ({ kind }) => kind === 'deleted entry' || kind === 'unsaved entry') ??
-    falseAcknowledgment(story, latest) ??
+    firstBrokenRule(story, end.call.key) ??
+    lostWrite(story, symptom, latest) ??
     deposedLeader(story, symptom, latest) ??
     missingWrite(story, symptom, latest) ??
-    repeatedWrite(story, symptom, [...writes, own]);
+    repeatedWrite(story, symptom, [...writes, own]) ??
+    deniedWrite(story, symptom, operations);
   // The first steps have one server and one client, and come before linearizability is introduced.
   const isConcurrent = story.servers > 1 || story.cluster.clients.size > 1;
   const message = `${isConcurrent ? 'Linearizability is violated:' : 'The call'} ${resultSentence(symptom, writes, latest)}`;
@@ -132,21 +134,90 @@ function wrongResponse({ request, end, reply }: Symptom): Explanation | undefine
   return { message, notes: [{ event: end, message }], divergence: end };
 }
 
-/** Recognizes a server that reports its applied entries, and acknowledges a write without one. */
-function falseAcknowledgment(
-  story: Story,
-  latest: KnownWrite | undefined,
-): Explanation | undefined {
-  const reply = latest?.end && story.triggerOf(latest.end);
-  if (!reply) return undefined;
-  const applied = story.all('applied', { node: reply.node, before: latest.end });
-  if (applied.length === 0 || applied.some((event) => applies(event, latest))) return undefined;
-  const message = `${nodeName(reply.node)} acknowledged ${latest.text} without having applied it.`;
-  return { message, notes: [{ event: reply, message }], divergence: reply };
+/** Returns the broken rule that comes first in the run, because the others may follow from it. */
+export function firstBrokenRule(story: Story, key?: string): Explanation | undefined {
+  const causes = [
+    unelectedLeader(story),
+    firstBreach(story, ({ kind }) => kind === 'deleted entry' || kind === 'unsaved entry'),
+    earlyResponse(story, key),
+  ].filter((cause) => cause !== undefined);
+  const indexOf = ({ divergence }: Explanation): number =>
+    story.indexOf(divergence as ClusterEvent);
+  return causes.sort((a, b) => indexOf(a) - indexOf(b))[0];
+}
+
+/** Finds the first response that acknowledges or reveals a write which is not committed. */
+function earlyResponse(story: Story, key: string | undefined): Explanation | undefined {
+  if (!story.reportsApplied) return undefined;
+  const operations = operationsOf(story);
+  for (const end of story.all('return')) {
+    const own = operations.find((operation) => operation.end === end);
+    const reply = story.triggerOf(end);
+    if (!own || !reply || end.call.key !== (key ?? end.call.key)) continue;
+    const writes = sourcesOf(story, { ...own, end, reply }, operations);
+    const [write] = writes;
+    if (!write || writes.some((one) => mayBeCommitted(story, one, reply))) continue;
+    const verb = end.call.kind === 'get' ? 'returned the value of' : 'acknowledged';
+    const fact = `${nodeName(reply.node)} ${verb} ${write.text} before it was committed.`;
+    const rule = entryFor(story, write, reply)
+      ? 'The entry is in its log, but a later leader can still replace it.'
+      : 'No server has applied it.';
+    return {
+      message: fact,
+      notes: [{ event: reply, message: `${fact} ${rule}` }],
+      divergence: reply,
+    };
+  }
+  return undefined;
+}
+
+/** Returns the writes of which one must be committed before an operation can have its result. */
+function sourcesOf(story: Story, own: Symptom, operations: readonly Operation[]): Operation[] {
+  const { call, result } = own.end;
+  if (call.kind === 'get')
+    return operations.filter((one) => one.call.call.key === call.key && writtenBy(one) === result);
+  // A compareAndSet that fails may be served like a get, unless it also goes through the log.
+  return result !== false || story.all('applied').some((event) => applies(event, own)) ? [own] : [];
+}
+
+function entryFor(story: Story, { request }: Operation, event: ClusterEvent): LogEntry | undefined {
+  return story.states.at(event).log?.find((entry) => isSameRequest(entry.request, request));
+}
+
+/** A server may acknowledge a put once it is committed, and apply it later. */
+function mayBeCommitted(story: Story, write: Operation, reply: ClusterEvent): boolean {
+  const applied = story.all('applied').find((event) => applies(event, write));
+  if (applied && story.compare(applied, story.handlerOf(reply).at(-1) ?? reply) <= 0) return true;
+  const { log, commitIndex } = story.states.at(reply);
+  if (log === undefined || commitIndex === undefined) return applied?.node === reply.node;
+  return (entryFor(story, write, reply)?.index ?? Number.POSITIVE_INFINITY) <= commitIndex;
 }
 
 const applies = ({ request }: EventOf<'applied'>, operation: Operation) =>
   request?.client === operation.request.client && request.seq === operation.request.seq;
+
+/** Recognizes a write that was applied, but did not survive an election. */
+function lostWrite(
+  story: Story,
+  { reply }: Symptom,
+  latest: KnownWrite | undefined,
+): Explanation | undefined {
+  const applied = latest && story.all('applied').find((event) => applies(event, latest));
+  return applied && reply && lostEntry(story, applied, reply);
+}
+
+/** Recognizes a get that sees the value of a compareAndSet which was reported to have failed. */
+function deniedWrite(
+  story: Story,
+  { end }: Symptom,
+  operations: readonly Operation[],
+): Explanation | undefined {
+  const [write, ...others] = operations.filter((one) => writtenBy(one) === end.result);
+  const reply = write?.end?.result === false && story.triggerOf(write.end);
+  if (!reply || others.length > 0) return undefined;
+  const message = `${nodeName(reply.node)} responded false to ${write.text}, although it took effect.`;
+  return causeAt('denied write', reply, message);
+}
 
 /** Recognizes a response from a leader that a later leader has replaced. */
 function deposedLeader(

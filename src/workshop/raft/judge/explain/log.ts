@@ -11,11 +11,11 @@ import { entryText, namesText, nodeName } from './text.ts';
 
 type Applied = EventOf<'applied'>;
 
-/** Two servers' entries for one index, and the trace of the entry that was applied first. */
+/** An applied entry, its trace, and a later event that shows that the entry was lost. */
 interface Conflict {
   readonly story: Story;
   readonly first: Applied;
-  readonly second: Applied;
+  readonly second: ClusterEvent;
   readonly entry: Entry;
 }
 
@@ -50,6 +50,22 @@ export function explainLog(story: Story, first: Applied, second: Applied): Expla
     message: cause ? `${message} ${cause.message}` : message,
     notes: [commit, ...causes.flatMap(({ notes }) => notes)],
   };
+}
+
+/** Explains a response that lacks an applied entry, if a leader was elected without that entry. */
+export function lostEntry(
+  story: Story,
+  first: Applied,
+  reply: ClusterEvent,
+): Explanation | undefined {
+  const entry = entryOf(story, first, entryText(first.request));
+  const conflict = entry && { story, first, second: reply, entry };
+  const successor = conflict && leaderWithout(conflict);
+  if (!successor) return undefined;
+  const causes = [breachAt(story, first, successor.divergence), ...causesOf(conflict)].filter(
+    (cause) => cause !== undefined,
+  );
+  return { ...(causes[0] ?? successor), notes: causes.flatMap(({ notes }) => notes) };
 }
 
 /**

@@ -70,6 +70,8 @@ export class Story {
   readonly states: StateHistory;
   /** The servers whose code read the clock. */
   readonly clockReaders: readonly number[];
+  /** Whether the program calls `node.applied`, in this run or in one without faults. */
+  readonly reportsApplied: boolean;
   /** The cluster at the end of the run. */
   readonly cluster: Cluster;
   readonly #run: Run;
@@ -89,7 +91,11 @@ export class Story {
     this.handlers = recordings.map(({ events }) => events);
     this.events = this.handlers.flat();
     this.clockReaders = servers.filter((one) => one.hasReadClock).map(({ id }) => id);
-    this.states = new StateHistory(this.servers, recordings, this.#healthyRun('state'));
+    const healthy = this.#healthyRun('state');
+    this.states = new StateHistory(this.servers, recordings, healthy);
+    this.reportsApplied = [...healthy, ...recordings].some(({ events }) =>
+      events.some((event) => event.type === 'applied' && event.request),
+    );
   }
 
   #add(recording: Recording): Recording {
