@@ -174,7 +174,11 @@ async function openOpfs(
   mayFallBack: boolean,
   openOn: OpenOn,
 ): Promise<OpenedBackend> {
-  const hasFallback = await isFallbackInUse(name);
+  const hasFallback = await isFallbackInUse(name).catch(async (error: unknown) => {
+    // If OPFS has data, the choice does not depend on an IndexedDB that is not responding.
+    if (await isOpfsInUse(name)) return false;
+    throw error;
+  });
   if (hasFallback && mayFallBack && !(await isOpfsInUse(name))) {
     const notice =
       'The database is stored in IndexedDB. (OPFS was not available when it was created)';
@@ -192,19 +196,28 @@ async function openOpfs(
 
 async function openFallback(name: string, openOn: OpenOn): Promise<Backend> {
   const backend = await openOn('idb');
-  await setIdbRole(name, 'fallback');
-  return backend;
+  return closeOnFailure(backend, setIdbRole(name, 'fallback'));
+}
+
+/** Returns `backend` after the last step of opening it. */
+async function closeOnFailure(backend: Backend, step: Promise<void>): Promise<Backend> {
+  try {
+    await step;
+    return backend;
+  } catch (error) {
+    await backend.close().catch(() => {}); // report the original error
+    throw error;
+  }
 }
 
 function openIdb(name: string, mayFallBack: boolean, openOn: OpenOn): Promise<OpenedBackend> {
-  const openOwn = async (): Promise<Backend> => {
-    const backend = await openOn('idb');
+  const claim = async (): Promise<void> => {
     // If there is data in both places, the application may be here to merge them.
     const idb = await describeIdb(name);
     if (idb?.role === 'unknown' && !(idb.hasFiles && (await existsInOpfs(name))))
       await setIdbRole(name, 'own');
-    return backend;
   };
+  const openOwn = async (): Promise<Backend> => closeOnFailure(await openOn('idb'), claim());
   if (mayFallBack) return orInMemory(openOwn, [], openOn);
   return openOwn().then((backend) => ({ backend, notice: undefined }));
 }

@@ -9,7 +9,7 @@
 
 import { FerrisError } from '../base/errors.ts';
 import type { DestroyOptions, FilesKind } from './files.ts';
-import { RELEASE_WAIT_MS } from './web-lock.ts';
+import { heldLocks, RELEASE_WAIT_MS, requestLock } from './web-lock.ts';
 
 /** The time that the members get to finish their writes and close. */
 const CLOSE_WAIT_MS = 10_000;
@@ -30,19 +30,15 @@ export async function whileUnshared(
   const group = groupName(kind, name);
   const force = options?.force === true;
   if (force) announceDestroy(group, true);
-  const signal = AbortSignal.timeout(force ? CLOSE_WAIT_MS : RELEASE_WAIT_MS);
-  try {
-    await navigator.locks.request(group, { signal }, () => {
-      announceDestroy(group, false);
-      return destroy();
-    });
-  } catch (error) {
-    if (error instanceof FerrisError || !signal.aborted) throw error;
+  const release = await requestLock(group, force ? CLOSE_WAIT_MS : RELEASE_WAIT_MS);
+  if (release === undefined) {
     const message = force
       ? `the database "${name}" is open in a tab that did not close it on request; close or reload the other tabs of this site`
       : `the database "${name}" is still open in this or another tab; close it everywhere, or call destroy({ force: true })`;
     throw new FerrisError('FERRIS_LOCKED', message);
   }
+  announceDestroy(group, false);
+  await destroy().finally(release);
 }
 
 /** Calls `listener` whenever the database is about to be destroyed, until `signal` is aborted. */
@@ -65,10 +61,5 @@ function announceDestroy(group: string, isForced: boolean): void {
 /** Node has Web Locks too, but no secure context. Locks fail if site data is blocked. */
 export async function canReachTabs(): Promise<boolean> {
   if (!globalThis.isSecureContext || typeof BroadcastChannel !== 'function') return false;
-  try {
-    await navigator.locks.query();
-    return true;
-  } catch {
-    return false;
-  }
+  return (await heldLocks()) !== undefined;
 }

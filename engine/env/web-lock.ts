@@ -5,6 +5,7 @@
 // the storage backend must provide the exclusion itself (idb/connection.ts).
 
 import { FerrisError } from '../base/errors.ts';
+import { limitWait, rethrowTimeout } from './watchdog.ts';
 
 /**
  * The time to wait for a lock or handle that is about to be released. A closed tab or a terminated
@@ -23,9 +24,8 @@ const held = new Map<string, () => void>();
  * @throws FERRIS_LOCKED if the lock is held; FERRIS_UNSUPPORTED if site data is blocked
  */
 export async function takeWebLock(kind: string, name: string): Promise<Release | undefined> {
-  const locks = globalThis.navigator?.locks as LockManager | undefined;
-  if (locks === undefined) return undefined;
-  const release = await take(locks, lockName(kind, name));
+  if (!hasWebLocks()) return undefined;
+  const release = await requestLock(lockName(kind, name), RELEASE_WAIT_MS);
   if (release === undefined) throw lockedElsewhere(name);
   return release;
 }
@@ -40,9 +40,18 @@ export function surrenderWebLock(kind: string, name: string): void {
 
 /** Reports whether any tab or worker holds a database's lock. */
 export async function isWebLockHeld(kind: string, name: string): Promise<boolean> {
-  const locks = globalThis.navigator?.locks as LockManager | undefined;
-  const state = await locks?.query().catch(() => undefined);
-  return state?.held?.some((lock) => lock.name === lockName(kind, name)) ?? false;
+  return (await heldLocks())?.includes(lockName(kind, name)) ?? false;
+}
+
+export function hasWebLocks(): boolean {
+  return globalThis.navigator?.locks !== undefined;
+}
+
+/** Lists the locks that any tab or worker holds. Returns undefined if locks are unavailable. */
+export async function heldLocks(): Promise<(string | undefined)[] | undefined> {
+  if (!hasWebLocks()) return undefined;
+  const state = await limitWait('the Web Locks API', navigator.locks.query()).catch(rethrowTimeout);
+  return state && (state.held ?? []).map(({ name }) => name);
 }
 
 /** Returns the error for a database that is already open. */
@@ -55,27 +64,39 @@ function lockName(kind: string, name: string): string {
   return `ferrisdb:${kind}:${name}`;
 }
 
-function take(locks: LockManager, key: string): Promise<Release | undefined> {
-  return new Promise((resolve, reject) => {
-    const timeout = new AbortController();
-    const timer = setTimeout(() => timeout.abort(), RELEASE_WAIT_MS);
-    const request = locks.request(key, { signal: timeout.signal }, () => {
-      clearTimeout(timer);
+/** Acquires a lock. Returns undefined if it is still held elsewhere after `waitMs`. */
+export async function requestLock(key: string, waitMs: number): Promise<Release | undefined> {
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), waitMs);
+  try {
+    return await take(key, { signal: timeout.signal });
+  } catch (error) {
+    rethrowTimeout(error);
+    if (!timeout.signal.aborted) throw refused(error as Error);
+    // A slow browser can use up the time even if the lock is free.
+    return await take(key, { ifAvailable: true });
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+function take(key: string, options: LockOptions): Promise<Release | undefined> {
+  const granted = new Promise<Release | undefined>((resolve, reject) => {
+    const request = navigator.locks.request(key, options, (lock) => {
+      if (lock === null) return resolve(undefined);
       return new Promise<void>((unlock) => {
         held.set(key, unlock);
         resolve(async () => {
           if (held.get(key) === unlock) held.delete(key);
           unlock();
-          await request;
+          // The caller's work is done. If the lock stays held, the next opener reports that.
+          await limitWait('the Web Locks API', request).catch(() => {});
         });
       });
     });
-    request.catch((error: Error) => {
-      clearTimeout(timer);
-      if (timeout.signal.aborted) resolve(undefined);
-      else reject(refused(error));
-    });
+    request.catch(reject);
   });
+  return limitWait('the Web Locks API', granted, (release) => release?.());
 }
 
 function refused(error: Error): Error {

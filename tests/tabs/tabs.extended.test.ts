@@ -47,6 +47,19 @@ test('a page that leaves with a write pending blocks for 50 ms, or 200 ms if it 
   expect(await blockedMs('hidden', true)).toBe(200);
 });
 
+// tests/web/leaving.long.test.ts blocks the worker in each of its slow steps.
+test('the next page applies the last writes that a worker did not read', async () => {
+  const [tab] = await openTabs(site, 1, 'opfs');
+  await tab.evaluate(() => {
+    Worker.prototype.postMessage = () => {};
+    for (const type of ['pagehide', 'visibilitychange'])
+      addEventListener(type, () => void bank.db.add(`transfer/${type}`, 1));
+  });
+  await tab.reload();
+  await openBank(tab, 'opfs');
+  expect(Object.values(await tab.evaluate(() => bank.applied()))).toEqual([1, 1]);
+});
+
 describe.each(['opfs', 'idb'] as const)('on %s', (storage) => {
   test('unsynced transfers survive owners that crash, close, reload and freeze', async () => {
     const tabs = await openTabs(site, 5, storage, { sync: 'none' });

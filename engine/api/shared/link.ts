@@ -9,6 +9,7 @@
 //    that it can accept them. A later opener in the same page or process makes the same check.
 
 import { FerrisError } from '../../base/errors.ts';
+import { heldLocks } from '../../env/web-lock.ts';
 import { warnOnce } from '../arguments.ts';
 import type { BackendFacts } from '../backend.ts';
 import type { BackendOptions, OpenedBackend } from '../open-options.ts';
@@ -48,8 +49,8 @@ const LAST_WRITES_MS = 500;
  * separates the locks of older and newer pages, and each set can have its own owner.
  */
 export async function hasClient(id: string): Promise<boolean> {
-  const state = await navigator.locks.query().catch(() => undefined);
-  return state?.held?.some(({ name }) => name === `${id}:client`) ?? false;
+  const held = await heldLocks().catch(() => undefined);
+  return held?.includes(`${id}:client`) ?? false;
 }
 
 export class Link<E extends End> {

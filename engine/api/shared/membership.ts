@@ -16,6 +16,7 @@
 
 import { isFerrisError } from '../../base/errors.ts';
 import { groupName } from '../../env/sharing-group.ts';
+import { BrowserTimeout, Watchdog } from '../../env/watchdog.ts';
 import { surrenderWebLock } from '../../env/web-lock.ts';
 import type { Backend, BackendFacts } from '../backend.ts';
 import type { BackendOptions, OpenedBackend } from '../open-options.ts';
@@ -38,7 +39,7 @@ import { Session, type SharedStore, withCurrentNames } from './session.ts';
 
 type LobbyMessage =
   | { readonly type: 'hello'; readonly link: string; readonly writer?: string }
-  | { readonly type: 'ready' | 'ping' | 'alive' };
+  | { readonly type: 'ready' | 'ping' | 'alive'; readonly isOpen?: boolean };
 
 /** The tab that a membership belongs to. */
 export interface Member {
@@ -55,7 +56,7 @@ export interface Member {
   disconnected(isOrderly: boolean): void;
   /** This tab cannot use the current owner. `disconnected` follows when that owner is gone. */
   refused(error: unknown): void;
-  /** This tab was elected but could not open the store. It will try again. */
+  /** This tab could not open the store or connect to its owner. It will try again. */
   failed(error: unknown): void;
   /** The elected tab has shown that it is running. */
   heard(): void;
@@ -73,6 +74,10 @@ export class Membership {
   readonly #member: Member;
   readonly #lobby: BroadcastChannel;
   readonly #leaving = new AbortController();
+  /** Runs while an owner has the store open but has not welcomed this member. */
+  readonly #unwelcomed = new Watchdog(() =>
+    this.#member.failed(new BrowserTimeout('the tab that runs the database')),
+  );
   #link: Link<'client'> | undefined;
   /** Set while the link has an owner. Resolves when that owner is gone. */
   #ownerGone: Deferred | undefined;
@@ -161,6 +166,7 @@ export class Membership {
 
   #withdraw(): void {
     this.#leaving.abort();
+    this.#unwelcomed.stop();
     this.#hangUp(false);
     if (this.#owner !== undefined) this.#member.disconnected(false);
   }
@@ -173,11 +179,13 @@ export class Membership {
   #receive(message: LobbyMessage): void {
     if (message.type === 'hello') void this.#owner?.serve(message.link, message.writer);
     else if (message.type === 'ping') {
-      if (this.isElected) this.#post({ type: 'alive' });
+      if (this.isElected) this.#post({ type: 'alive', isOpen: this.#owner !== undefined });
     } else {
       this.#member.heard();
       // An existing link is left to end by itself, because a goodbye may still arrive on it.
       if (this.#ownerGone !== undefined) return;
+      if (message.isOpen) this.#unwelcomed.start();
+      else this.#unwelcomed.stop();
       if (message.type === 'ready') this.redial();
       else this.#redialIfOverdue();
     }
@@ -196,6 +204,7 @@ export class Membership {
 
   #connect(link: Link<'client'>, { terms, facts }: Welcome): WorkerClient | undefined {
     this.#hasMetOwner = true;
+    this.#unwelcomed.stop();
     this.#welcomeWaitMs = WELCOME_WAIT_MS;
     this.#ownerGone = deferred();
     link.watchPeer();
@@ -246,6 +255,7 @@ export class Membership {
     this.#hangUp(false);
     const tenure = deferred();
     this.#tenure = tenure;
+    this.#unwelcomed.stop();
     const opening = this.#takeOver();
     this.#opening = opening.catch(() => {});
     try {

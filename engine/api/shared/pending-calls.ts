@@ -10,6 +10,7 @@
 // sent in the order in which they were made.
 
 import type { Backend, Ticket, WatchId, WriterReceipts } from '../backend.ts';
+import type { PendingWrite } from '../worker/last-writes.ts';
 import { unknownOutcome } from './errors.ts';
 
 type Send<T> = (backend: Backend, ticket?: Ticket) => Promise<T>;
@@ -20,6 +21,7 @@ interface Call {
   readonly send: Send<unknown>;
   /** Returns the result of a write that was applied at this sequence number. */
   readonly resultAt: ((sequence: number) => unknown) | undefined;
+  readonly contents: PendingWrite | undefined;
   readonly resolve: (result: never) => void;
   readonly reject: (error: unknown) => void;
   /** The connection on which the call may have taken effect. */
@@ -66,14 +68,21 @@ export class PendingCalls {
     return false;
   }
 
+  /** The writes that are waiting for an owner, or none if they follow a write that is in doubt. */
+  get unsentWrites(): PendingWrite[] {
+    const writes = [...this.#writes];
+    if (this.#backend !== undefined || writes.some(({ sentTo }) => sentTo)) return [];
+    return writes.flatMap(({ contents }) => contents ?? []);
+  }
+
   /** Makes a call that is safe to repeat. */
   read<T>(send: Send<T>): Promise<T> {
     return this.#add('read', send);
   }
 
   /** @param resultAt omit it if `send` does not pass the ticket on */
-  write<T>(send: Send<T>, resultAt?: (sequence: number) => T): Promise<T> {
-    return this.#add('write', send, undefined, resultAt);
+  write<T>(send: Send<T>, resultAt?: (sequence: number) => T, contents?: PendingWrite): Promise<T> {
+    return this.#add('write', send, undefined, resultAt, contents);
   }
 
   watch(id: WatchId, send: Send<void>): Promise<void> {
@@ -134,11 +143,21 @@ export class PendingCalls {
     send: Send<T>,
     id?: WatchId,
     resultAt?: Call['resultAt'],
+    contents?: PendingWrite,
   ): Promise<T> {
     if (this.#refusal !== undefined) return Promise.reject(this.#refusal.error);
     return new Promise((resolve, reject) => {
       const number = ++this.#lastNumber;
-      const call: Call = { kind, number, send, resultAt, resolve, reject, sentTo: undefined };
+      const call: Call = {
+        kind,
+        number,
+        send,
+        resultAt,
+        contents,
+        resolve,
+        reject,
+        sentTo: undefined,
+      };
       this.#calls.set(id ?? call, call);
       if (kind === 'write') this.#writes.add(call);
       if (this.#backend && this.#isSending) void this.#send(this.#backend, id ?? call, call);

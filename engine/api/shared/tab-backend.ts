@@ -83,6 +83,7 @@ export class TabBackend implements Backend {
     return this.#calls.write(
       (owner, ticket) => owner.write(payload, safeSync(owner, sync), openEnded, ticket),
       () => undefined,
+      { writes: payload, openEnded },
     );
   }
 
@@ -100,7 +101,9 @@ export class TabBackend implements Backend {
     const isReadOnly = request.writes.length === BatchHeader.size;
     let result: CommitResult | undefined;
     try {
-      result = await (isReadOnly ? this.#calls.read(send) : this.#calls.write(send, committedAt));
+      result = await (isReadOnly
+        ? this.#calls.read(send)
+        : this.#calls.write(send, committedAt, request));
       return result;
     } finally {
       // An owner that received the commit has released the snapshot.

@@ -10,6 +10,7 @@
 // 4. A takeover does not need the network, because each page keeps a spare worker.
 // 5. A tab that finds the database deleted does not take over, unless the owner said goodbye, as
 //    it does when an application opens the database again.
+// 6. A page that unloads while it takes over saves its unsent writes (worker/last-writes.ts).
 
 import { FerrisError } from '../../base/errors.ts';
 import type { FilesKind } from '../../env/files.ts';
@@ -27,6 +28,8 @@ import {
   type OpenedBackend,
   runsInWorker,
 } from '../open-options.ts';
+import { soon } from '../scheduling.ts';
+import { LeavingNote } from '../worker/last-writes.ts';
 import { WorkerClient } from '../worker/worker-client.ts';
 import { closed, destroyed, unresponsive } from './errors.ts';
 import { type Member, Membership } from './membership.ts';
@@ -39,7 +42,10 @@ const UNANSWERED_PINGS_MAX = 4;
 export class TabConnection implements Member {
   readonly options: BackendOptions;
   readonly writer = crypto.randomUUID();
-  readonly calls = new PendingCalls(this.writer, () => this.#startPinging());
+  readonly calls = new PendingCalls(this.writer, () => {
+    this.#startPinging();
+    this.#saveUnsentWrites();
+  });
   /** Describes the latest owner. Undefined until there has been one. */
   facts: BackendFacts | undefined;
   notice: string | undefined;
@@ -53,10 +59,18 @@ export class TabConnection implements Member {
   /** Whether this tab has failed to take over since it was last connected. */
   #hasFailed = false;
   #heardGoodbye = false;
+  readonly #note: LeavingNote;
+  #isSaveQueued = false;
+  #ownerGoneMs = 0;
 
   constructor(options: BackendOptions, openBackend: OpenBackend) {
     this.options = options;
     this.#openBackend = openBackend;
+    this.#note = new LeavingNote(
+      options.files.name,
+      () => this.#saveUnsentWrites(),
+      this.#listeners.signal,
+    );
     this.#spare = new SpareWorker(options.trace);
     this.#spare.keep(runsInWorker(options.files.kind));
     this.#membership = new Membership(this);
@@ -106,6 +120,7 @@ export class TabConnection implements Member {
     this.#hasFailed = false;
     this.#spare.keep(runsInWorker(facts.kind));
     void this.calls.connect(backend);
+    this.#saveUnsentWrites();
   }
 
   paused(): void {
@@ -114,6 +129,7 @@ export class TabConnection implements Member {
 
   disconnected(isOrderly: boolean): void {
     this.#heardGoodbye = isOrderly;
+    this.#ownerGoneMs = Date.now();
     this.calls.disconnect(isOrderly);
   }
 
@@ -149,6 +165,20 @@ export class TabConnection implements Member {
     const error = storageRemoved();
     this.end('close', error).catch(() => {});
     throw error;
+  }
+
+  /** A cached page sends its writes itself if it returns, so it must not save them too. */
+  #saveUnsentWrites(): void {
+    if (this.#note.leaving?.persisted !== false || this.#isSaveQueued) return;
+    this.#isSaveQueued = true;
+    soon(() => {
+      this.#isSaveQueued = false;
+      const isTakingOver = this.facts?.kind === 'opfs' && this.#membership?.isElected;
+      this.#note.save(
+        { ownerGoneMs: this.#ownerGoneMs },
+        isTakingOver ? this.calls.unsentWrites : [],
+      );
+    });
   }
 
   #suspend(): void {

@@ -1,6 +1,8 @@
 // The serving side of the worker protocol, which answers requests from an open backend. A worker
 // uses it to serve its page, and the owner of a shared database to serve the other tabs.
 
+import { viewOf } from '../../base/layout.ts';
+import { BatchHeader, entryCountOf } from '../../lsm/batch.ts';
 import type { EngineEvent } from '../../trace/events.ts';
 import { ADMIN_CALLS, type Backend, type SnapshotId } from '../backend.ts';
 import { returnAfterYield } from '../scheduling.ts';
@@ -87,7 +89,7 @@ export class BackendServer {
       await Promise.all(
         payloads.map((payload, i) => backend.write(payload, sync, openEnded, tickets?.[i])),
       );
-      return undefined;
+      return lastSequenceOf(payloads);
     },
     getJoined: async ({ keys, snapshot }) => {
       const backend = this.#backend();
@@ -105,6 +107,13 @@ export class BackendServer {
       return undefined;
     },
   };
+}
+
+/** A store in this thread fills in the headers of the batches that it logs unchanged. */
+function lastSequenceOf(payloads: readonly Uint8Array[]): number | undefined {
+  const last = payloads.findLast((payload) => entryCountOf(payload) > 0);
+  const first = last && viewOf(last).getBigUint64(BatchHeader.at.sequence, true);
+  return first ? Number(first) + entryCountOf(last) - 1 : undefined;
 }
 
 /** Above this average size, values are transferred separately so the page need not copy them. */

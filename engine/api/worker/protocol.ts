@@ -85,7 +85,8 @@ export interface CustomCalls {
       /** The tickets of the batches that have one, by index. */
       tickets?: readonly (Ticket | undefined)[] | undefined;
     };
-    response: undefined;
+    /** The sequence number of the group's last entry, if the server knows it. */
+    response: number | undefined;
   };
   /** The gets of one tick. Keys are joined into one buffer, as are the values if they are small. */
   getJoined: {
@@ -101,12 +102,15 @@ export interface CustomCalls {
   snapshotNow: { request: SnapshotId; response: undefined };
 }
 
-/** The calls that work on storage instead of an open database, which only a worker serves. */
+/** The calls that only a worker serves. */
 export interface StorageCalls {
   open: {
-    request: { name: string; options: RemoteOptions; traced: boolean };
-    response: BackendFacts;
+    request: { name: string; options: RemoteOptions; traced: boolean; notes?: readonly string[] };
+    response: BackendFacts & { sequence: number };
   };
+  /** Applies saved writes (replay.ts), as `open` does, and returns the last sequence number. */
+  replay: { request: readonly string[]; response: number };
+  lastSequence: { request: undefined; response: number };
   /** Starts a restore, which needs no open database. `restorePart` and `restoreEnd` follow. */
   restoreBegin: { request: { name: string }; response: undefined };
   restorePart: { request: Uint8Array; response: undefined };

@@ -8,8 +8,8 @@
 
 import { copyOf } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
-import { storageRemoved } from '../../env/health.ts';
-import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
+import { viewOf } from '../../base/layout.ts';
+import { entryCountOf } from '../../lsm/batch.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import {
   type Administration,
@@ -24,6 +24,7 @@ import {
   type WatchId,
 } from '../backend.ts';
 import { sleep, soon } from '../scheduling.ts';
+import { LastWrites, openWithNotes, type PendingWrite } from './last-writes.ts';
 import {
   bodyOf,
   type CallName,
@@ -52,6 +53,8 @@ export class RemoteBackend implements Backend {
   readonly facts: BackendFacts;
   readonly #client: WorkerClient;
   readonly #gets: GetBatcher;
+  /** Undefined if the store runs in another tab, which outlives this page. */
+  readonly #lastWrites: LastWrites | undefined;
   #pending: PendingWrites | undefined;
   #lastOwnSnapshot = 0;
   #closing: Promise<void> | undefined;
@@ -62,20 +65,26 @@ export class RemoteBackend implements Backend {
     request: Calls['open']['request'],
   ): Promise<RemoteBackend> {
     try {
-      return new RemoteBackend(client, await client.call('open', request));
+      const { sequence, ...facts } = await openWithNotes(client, request);
+      return new RemoteBackend(
+        client,
+        facts,
+        new LastWrites(request.name, sequence, client.signal),
+      );
     } catch (error) {
       client.end();
       throw error;
     }
   }
 
-  constructor(client: WorkerClient, facts: BackendFacts) {
+  constructor(client: WorkerClient, facts: BackendFacts, lastWrites?: LastWrites) {
+    this.#lastWrites = lastWrites;
     this.facts = facts;
     this.#client = client;
     this.#gets = new GetBatcher(client);
   }
 
-  /** Calls `listener` if the worker dies, before the pending calls are rejected. */
+  /** Calls `listener` if the worker dies or stops responding. */
   onWorkerFailure(listener: () => void): void {
     this.#client.onFailure = listener;
   }
@@ -94,6 +103,7 @@ export class RemoteBackend implements Backend {
   readonly admin: Administration = {
     ...buildAdmin((name) => this.#stub(name)),
     setOptions: (options) => this.#call('setOptions', { ...options }),
+    endImport: (id) => this.#call('endImport', id).then(() => this.#refreshSequence()),
     cancelImport: this.#releaseStub('cancelImport'),
     closeBackup: this.#releaseStub('closeBackup'),
     checkpoint: async () => {
@@ -130,7 +140,12 @@ export class RemoteBackend implements Backend {
       reads: copyOf(reads),
       touched: touched && copyOf(touched),
     };
-    return this.#call('commit', bodyOf('commit', [{ ...request, ...bytes }, sync]));
+    const copy = { ...request, ...bytes };
+    const result = this.#call('commit', bodyOf('commit', [copy, sync]));
+    return this.#track([copy], result, ({ versionstamp }) => {
+      if (versionstamp === undefined || copy.openEnded !== undefined) return undefined;
+      return Number(viewOf(versionstamp).getBigUint64(0)) + entryCountOf(copy.writes) - 1;
+    });
   }
 
   async watchRange(
@@ -177,18 +192,10 @@ export class RemoteBackend implements Backend {
   async #close(): Promise<void> {
     if (this.#client.ended) return;
     try {
-      const closed = this.#call('close', undefined);
-      const isWorker = this.facts.runsIn === 'a worker';
-      await (isWorker ? Promise.race([closed, this.#rejectIfRemoved()]) : closed);
+      await this.#call('close', undefined);
     } finally {
       this.#client.end();
     }
-  }
-
-  /** Chromium blocks the worker forever if it deletes a file just before the worker closes it. */
-  async #rejectIfRemoved(): Promise<void> {
-    for (await sleep(1000); !this.#client.ended; await sleep(1000))
-      if (await isAbsentFromOpfs(this.facts.name)) throw storageRemoved();
   }
 
   #startGroup(sync: SyncMode | undefined, openEnded: readonly number[] | undefined): PendingWrites {
@@ -212,7 +219,35 @@ export class RemoteBackend implements Backend {
 
   async #sendGroup({ payloads, sync, openEnded, tickets }: PendingWrites): Promise<void> {
     const group = joinGroup(payloads);
-    await this.#call('write', { group, sync, openEnded, tickets }, [group.buffer]);
+    const result = this.#call('write', { group, sync, openEnded, tickets }, [group.buffer]);
+    const request = payloads.map((writes, i) => ({ writes, openEnded, ticket: tickets?.[i] }));
+    await this.#track(request, result, (sequence) => sequence);
+  }
+
+  /** Keeps the writes of a request in `#lastWrites` until its response arrives. */
+  async #track<T>(
+    request: readonly PendingWrite[],
+    response: Promise<T>,
+    sequenceOf: (result: T) => number | undefined,
+  ): Promise<T> {
+    this.#lastWrites?.sent(request);
+    let sequence: number | undefined;
+    try {
+      const result = await response;
+      sequence = sequenceOf(result);
+      return result;
+    } finally {
+      this.#lastWrites?.answered(request, sequence);
+      if (request[0]?.openEnded !== undefined) await this.#refreshSequence();
+    }
+  }
+
+  /** Follows a change whose response has no sequence number, unless a pending write will get one. */
+  async #refreshSequence(): Promise<void> {
+    this.#sendWrites();
+    if (!this.#lastWrites?.isEmpty) return;
+    const response = this.#call('lastSequence', undefined);
+    await this.#track([], response, (sequence) => sequence).catch(() => {});
   }
 
   /** Returns a function that calls a method of the backend on the other side. */

@@ -6,12 +6,14 @@
 // 2. Bundlers detect a worker by the literal text `new Worker(new URL('…', import.meta.url)`. They
 //    emit its script next to the application's and rewrite the URL. A manual deployment must copy
 //    both files.
-// 3. The browser ends a worker together with its page, and discards the messages that it has not
-//    read. A page that is leaving runs no further tasks and cannot await a response, so it blocks
-//    briefly while the worker logs its last writes.
+// 3. No event reports a download that stalls or a worker that is blocked. While a call is pending,
+//    the page therefore probes the worker, and ends it if it stays silent. A worker that is too
+//    busy to read the probes sends heartbeats (worker-server.ts).
 
 import { FerrisError } from '../../base/errors.ts';
+import { BrowserTimeout, TIMEOUT_SECONDS, Watchdog } from '../../env/watchdog.ts';
 import type { EngineEvent } from '../../trace/events.ts';
+import { later } from '../scheduling.ts';
 import {
   type CallName,
   type Calls,
@@ -33,11 +35,10 @@ interface Server {
   terminate(): void;
 }
 
-/** A download that stalls causes no error event. */
-const LOAD_TIMEOUT_MS = 30_000;
+const UNUSED_WATCH_ID = -1;
 
 export class WorkerClient {
-  /** Called if the worker dies, before the pending requests are rejected. */
+  /** Called if the worker dies or stops responding. */
   onFailure: (() => void) | undefined;
   readonly #server: Server;
   readonly #trace: ((event: EngineEvent) => void) | undefined;
@@ -48,8 +49,10 @@ export class WorkerClient {
   );
   #nextId = 1;
   #hasResponded = false;
-  #ended = false;
-  #loadTimer: ReturnType<typeof setTimeout> | undefined;
+  readonly #ending = new AbortController();
+  #timeout: BrowserTimeout | undefined;
+  /** Undefined for a connection to another tab, which tab-connection.ts monitors. */
+  readonly #watchdog: Watchdog | undefined;
 
   /**
    * @param server a server whose responses the caller passes to `receive`. Default: a new worker.
@@ -58,12 +61,22 @@ export class WorkerClient {
   constructor(trace?: ((event: EngineEvent) => void) | undefined, server?: Server) {
     this.#server = server ?? this.#startWorker();
     this.#trace = trace;
-    if (server === undefined) this.#limitLoadTime();
+    if (server !== undefined) return;
+    this.#watchdog = new Watchdog(
+      () => this.#timeOut(),
+      () => this.#probeIfWaiting(),
+    );
+    this.#probe();
   }
 
   /** True once the worker has been terminated. */
   get ended(): boolean {
-    return this.#ended;
+    return this.signal.aborted;
+  }
+
+  /** Aborted when the worker is terminated. */
+  get signal(): AbortSignal {
+    return this.#ending.signal;
   }
 
   /**
@@ -76,7 +89,8 @@ export class WorkerClient {
     body: Calls[N]['request'],
     transfer: Transferable[] = [],
   ): Promise<Calls[N]['response']> {
-    if (this.#ended) return Promise.reject(closed());
+    if (this.ended) return Promise.reject(this.#timeout ?? closed());
+    this.#watchdog?.start();
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
       this.#pending.set(id, { call, resolve, reject });
@@ -86,15 +100,16 @@ export class WorkerClient {
 
   /** Settles the requests that these responses answer. */
   receive(responses: readonly WorkerResponse[]): void {
+    this.#watchdog?.reset();
     for (const response of responses) this.#receive(response);
   }
 
   /** Terminates the worker immediately and rejects all pending requests. */
   end(): void {
-    this.#ended = true;
-    clearTimeout(this.#loadTimer);
+    this.#ending.abort();
+    this.#watchdog?.stop();
     this.#server.terminate();
-    this.#rejectAll(closed());
+    this.#rejectAll(this.#timeout ?? closed());
   }
 
   #startWorker(): Server {
@@ -102,27 +117,36 @@ export class WorkerClient {
     worker.onmessage = ({ data }) => this.receive(data);
     worker.onerror = ({ message }) => this.#fail(message);
     worker.onmessageerror = () => this.#fail('a response could not be read');
-    const isWriting = (): boolean =>
-      [...this.#pending.values()].some(({ call }) => call === 'write' || call === 'commit');
-    const listeners = new AbortController();
-    const afterPost = protectLastWrites(isWriting, listeners.signal);
-    return {
-      postMessage(requests, transfer) {
-        worker.postMessage(requests, transfer);
-        afterPost();
-      },
-      terminate() {
-        listeners.abort();
-        worker.terminate();
-      },
-    };
+    return worker;
   }
 
-  /** The first real call can take long, so this makes one that the worker rejects at once. */
-  #limitLoadTime(): void {
-    const reason = `it did not load within ${LOAD_TIMEOUT_MS / 1000} seconds`;
-    this.#loadTimer = setTimeout(() => this.#fail(reason), LOAD_TIMEOUT_MS);
-    this.call('latencies', undefined).catch(() => clearTimeout(this.#loadTimer));
+  /** Makes a call that the worker responds to at once, even if it has no open database. */
+  #probe(): void {
+    this.call('cancelWatch', UNUSED_WATCH_ID).catch(() => {});
+  }
+
+  /** Watches are expected to wait. */
+  #probeIfWaiting(): void {
+    const calls = [...this.#pending.values()];
+    if (calls.some(({ call }) => !isWatch(call))) this.#probe();
+    else this.#watchdog?.stop();
+  }
+
+  #timeOut(): void {
+    if (!this.#hasResponded) {
+      this.#fail(`it did not load within ${TIMEOUT_SECONDS} seconds`);
+      return;
+    }
+    this.#timeout = new BrowserTimeout("the database's worker");
+    // A shared database repeats the calls that are pending at `onFailure`. Only the watches may
+    // remain, because another call could block each new worker in turn.
+    for (const { call, reject } of this.#pending.values())
+      if (!isWatch(call)) reject(this.#timeout);
+    this.#ending.abort();
+    later(() => {
+      this.onFailure?.();
+      this.end();
+    });
   }
 
   #rejectUnsendable(id: number, error: Error): void {
@@ -160,6 +184,10 @@ export class WorkerClient {
     for (const { reject } of this.#pending.values()) reject(error);
     this.#pending.clear();
   }
+}
+
+function isWatch(call: CallName): boolean {
+  return call === 'watch' || call === 'watchRange';
 }
 
 function closed(): FerrisError {
@@ -215,29 +243,4 @@ function startCrossOrigin(address: string): Worker {
   const code = `import ${JSON.stringify(address)};`;
   loaderUrl ??= URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
   return new Worker(loaderUrl, { type: 'module', name: 'ferrisdb' });
-}
-
-/** A worker normally logs a write within a millisecond. The sync may finish after the page. */
-const NAVIGATING_MS = 50;
-/** A tab that closes is already hidden, so the user does not wait. Its worker is ended sooner. */
-const CLOSING_MS = 200;
-
-/**
- * Blocks in `pagehide` if a write is pending. Returns a function to call after each message to the
- * worker, which does the same from then on.
- */
-function protectLastWrites(isWriting: () => boolean, signal: AbortSignal): () => void {
-  let blockMs = 0;
-  const block = (): void => {
-    if (blockMs === 0 || !isWriting()) return;
-    for (const endMs = performance.now() + blockMs; performance.now() < endMs; );
-  };
-  const follow = ({ type }: Event): void => {
-    if (type === 'pageshow') blockMs = 0;
-    else blockMs = document.visibilityState === 'hidden' ? CLOSING_MS : NAVIGATING_MS;
-    block();
-  };
-  for (const type of ['pagehide', 'pageshow'])
-    globalThis.addEventListener?.(type, follow, { signal, capture: true });
-  return block;
 }

@@ -5,7 +5,7 @@
 // itself, and some bundlers hang on that cycle.
 
 import { FerrisError } from '../../base/errors.ts';
-import type { Mountable } from '../../env/files.ts';
+import type { Mountable, Volume } from '../../env/files.ts';
 import { mountOpfs } from '../../env/opfs/files-opfs.ts';
 import type { EngineEvent } from '../../trace/events.ts';
 import type { LocalBackend } from '../local/local-backend.ts';
@@ -13,16 +13,23 @@ import { openLocal, repairLocal } from '../local/open-local.ts';
 import { Restoration } from '../local/restoration.ts';
 import { BackendServer, type Port, type StorageHandlers } from './backend-server.ts';
 import type { Request } from './protocol.ts';
+import { replay } from './replay.ts';
 
 export type { Port };
+
+const HEARTBEAT_MS = 1000;
 
 /** Serves one database over one port. */
 export class WorkerServer {
   readonly #server: BackendServer;
   #backend: LocalBackend | undefined;
+  #volume: Volume | undefined;
   #restoration: Restoration | undefined;
+  readonly #port: Port;
+  #heartbeatMs = Date.now();
 
   constructor(port: Port) {
+    this.#port = port;
     this.#server = new BackendServer(port, () => this.#open(), this.#handlers);
   }
 
@@ -32,13 +39,15 @@ export class WorkerServer {
   }
 
   readonly #handlers: StorageHandlers = {
-    open: async ({ name, options, traced }) => {
+    open: async ({ name, options, traced, notes = [] }) => {
       const trace = traced ? (event: EngineEvent) => this.#server.trace(event) : undefined;
-      this.#backend = await openLocal(storage(name), { ...options, trace });
-      return { ...this.#backend.facts, runsIn: 'a worker' };
+      this.#backend = await openLocal(this.#storage(name), { ...options, trace });
+      return { ...this.#backend.facts, runsIn: 'a worker', sequence: await this.#replay(notes) };
     },
+    replay: (notes) => this.#replay(notes),
+    lastSequence: async () => this.#open().sequence,
     restoreBegin: async ({ name }) => {
-      this.#restoration = await Restoration.begin(storage(name));
+      this.#restoration = await Restoration.begin(this.#storage(name));
       return undefined;
     },
     restorePart: async (bytes) => {
@@ -51,15 +60,32 @@ export class WorkerServer {
       if (restoration !== undefined) return restoration.end();
       throw new FerrisError('FERRIS_CLOSED', 'no restore is in progress; start one first');
     },
-    repair: ({ name }) => repairLocal(storage(name)),
+    repair: ({ name }) => repairLocal(this.#storage(name)),
   };
 
   #open(): LocalBackend {
     if (this.#backend !== undefined) return this.#backend;
     throw new FerrisError('FERRIS_CLOSED', 'the worker has no open database; open one first');
   }
-}
 
-function storage(name: string): Mountable {
-  return { mount: () => mountOpfs(name) };
+  #storage(name: string): Mountable {
+    const mount = async (): Promise<Volume> => {
+      this.#volume = await mountOpfs(name, () => this.#sendHeartbeat());
+      return this.#volume;
+    };
+    return { mount };
+  }
+
+  async #replay(notes: readonly string[]): Promise<number> {
+    await replay(this.#open(), (this.#volume as Volume).files, notes);
+    return this.#open().sequence;
+  }
+
+  /** Shows the page that a long task, such as a recovery or a repair, is making progress. */
+  #sendHeartbeat(): void {
+    const nowMs = Date.now();
+    if (Math.abs(nowMs - this.#heartbeatMs) < HEARTBEAT_MS) return;
+    this.#heartbeatMs = nowMs;
+    this.#port.postMessage([], []);
+  }
 }

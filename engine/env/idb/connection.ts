@@ -17,7 +17,8 @@
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { storageRemoved } from '../health.ts';
-import { lockedElsewhere, RELEASE_WAIT_MS, takeWebLock } from '../web-lock.ts';
+import { limitWait, rethrowTimeout } from '../watchdog.ts';
+import { hasWebLocks, lockedElsewhere, RELEASE_WAIT_MS, takeWebLock } from '../web-lock.ts';
 
 interface Schema extends DBSchema {
   names: { key: number; value: { id: number; name: string } };
@@ -26,10 +27,8 @@ interface Schema extends DBSchema {
 
 export type Database = IDBPDatabase<Schema>;
 
-/** A request that gets no event for this long is assumed to be queued behind a blocked one. */
+/** Without Web Locks, a request with no event for this long is assumed to be queued (rule 3). */
 const QUEUED_TIMEOUT_MS = 3000;
-/** The timeout while holding a Web Lock, when a delay can only mean that the browser is slow. */
-const OPEN_TIMEOUT_MS = 30_000;
 
 /** Called with the reason if the connection is closed by anything other than its owner. */
 type OnTerminated = (reason: Error) => void;
@@ -47,7 +46,7 @@ export async function connect(
   let version: number | undefined;
   for (;;) {
     const attempt = new OpenAttempt(name, onTerminated);
-    const database = await attempt.open(version, hasLock ? OPEN_TIMEOUT_MS : QUEUED_TIMEOUT_MS);
+    const database = await attempt.open(version, hasLock);
     if (hasLock || (version !== undefined && attempt.hasUpgraded)) return database;
     // Not exclusive yet: this attempt only read the version, or another opener upgraded first.
     version = database.version + 1;
@@ -57,13 +56,15 @@ export async function connect(
 
 /** Reports whether it is certain that a database does not exist. */
 export async function isAbsentFromIdb(name: string): Promise<boolean> {
-  const existing = await indexedDB.databases?.().catch(() => undefined);
+  if (indexedDB.databases === undefined) return false;
+  const existing = await limitWait('IndexedDB', indexedDB.databases()).catch(rethrowTimeout);
   return existing?.every((found) => found.name !== databaseName(name)) ?? false;
 }
 
 /**
  * Runs `use` on a connection that is not exclusive. Returns undefined if the database does not exist
  * or cannot be used, and never creates it.
+ * @throws BrowserTimeout
  */
 export async function peek<T>(
   name: string,
@@ -73,10 +74,10 @@ export async function peek<T>(
     if (await isAbsentFromIdb(name)) return undefined;
     const attempt = new OpenAttempt(name, () => {});
     attempt.mayUpgrade = false;
-    const database = await attempt.open(undefined, QUEUED_TIMEOUT_MS);
-    return await use(database).finally(() => database.close());
-  } catch {
-    return undefined;
+    const database = await attempt.open(undefined, hasWebLocks());
+    return await limitWait('IndexedDB', use(database)).finally(() => database.close());
+  } catch (error) {
+    return rethrowTimeout(error);
   }
 }
 
@@ -118,7 +119,7 @@ export function idbError(what: string, error: unknown): FerrisError {
 
 async function remove(name: string, hasLock: boolean): Promise<void> {
   const own = hasLock ? undefined : await connect(name, false, () => {});
-  const deletion = withTimeout(
+  const deletion = unlessBlocked(
     (blocked) => deleteDB(databaseName(name), { blocked }),
     () => stillOpen(name),
   );
@@ -146,14 +147,15 @@ class OpenAttempt {
   }
 
   /** Opens the database at `version`, or at its current version if that is undefined. */
-  async open(version: number | undefined, timeoutMs: number): Promise<Database> {
+  async open(version: number | undefined, hasLocks: boolean): Promise<Database> {
+    const timeoutMs = hasLocks ? undefined : QUEUED_TIMEOUT_MS;
     let opening: Promise<Database> | undefined;
     const request = (blocked: () => void) => {
       opening = this.#request(version, blocked);
       return opening;
     };
     try {
-      return await withTimeout(request, () => lockedElsewhere(this.#name), timeoutMs);
+      return await unlessBlocked(request, () => lockedElsewhere(this.#name), timeoutMs);
     } catch (error) {
       this.mayUpgrade = false;
       opening?.then((database) => database.close()).catch(() => {});
@@ -195,7 +197,7 @@ class OpenAttempt {
 }
 
 /** Awaits a request. Rejects if it stays blocked, or gets no event within `timeoutMs`. */
-function withTimeout<T>(
+function unlessBlocked<T>(
   request: (blocked: () => void) => Promise<T>,
   timeoutError: () => FerrisError,
   timeoutMs?: number,
@@ -207,7 +209,7 @@ function withTimeout<T>(
       clearTimeout(timer);
       timer = setTimeout(timeOut, RELEASE_WAIT_MS);
     };
-    request(blocked)
+    limitWait('IndexedDB', request(blocked))
       .then(resolve, reject)
       .finally(() => clearTimeout(timer));
   });

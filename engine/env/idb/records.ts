@@ -10,6 +10,7 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { GrowingBytes } from '../growing-bytes.ts';
+import { limitWait } from '../watchdog.ts';
 import type { Database } from './connection.ts';
 import type { Job } from './write-behind.ts';
 
@@ -31,10 +32,16 @@ export async function load(database: Database): Promise<LoadedFile[]> {
   const transaction = database.transaction(['names', 'pieces']);
   transaction.done.catch(() => {}); // the failed request reports the error
   const store = transaction.objectStore('pieces');
-  for (const { id, name } of await transaction.objectStore('names').getAll()) {
+  for (const { id, name } of await limitWait(
+    'IndexedDB',
+    transaction.objectStore('names').getAll(),
+  )) {
     if (id === 0) continue;
     const whole = range(id, 0, Number.MAX_SAFE_INTEGER);
-    const [keys, pieces] = await Promise.all([store.getAllKeys(whole), store.getAll(whole)]);
+    const [keys, pieces] = await limitWait(
+      'IndexedDB',
+      Promise.all([store.getAllKeys(whole), store.getAll(whole)]),
+    );
     const bytes = new GrowingBytes();
     for (const [i, [, offset]] of keys.entries()) {
       if (offset !== bytes.size) {
@@ -76,14 +83,17 @@ export class Writer {
       () => true,
       () => false,
     );
-    const last = await store.openKeyCursor(range(0, 0, Number.MAX_SAFE_INTEGER), 'prev');
+    const last = await limitWait(
+      'IndexedDB',
+      store.openKeyCursor(range(0, 0, Number.MAX_SAFE_INTEGER), 'prev'),
+    );
     const first = (Math.floor((last?.key[1] ?? 0) / RING_SIZE) + 1) * RING_SIZE;
     const requests: Promise<unknown>[] = [];
     for (let marker = Math.max(first - RING_SIZE, RING_SIZE); marker < first + RING_SIZE; marker++)
       if (marker !== first) requests.push(store.put(EMPTY_BYTES, [0, marker]));
     const oldest = first - RINGS_KEPT * RING_SIZE;
     if (oldest > RING_SIZE) requests.push(store.delete(range(0, RING_SIZE, oldest)));
-    await Promise.allSettled(requests);
+    await limitWait('IndexedDB', Promise.allSettled([...requests, done]));
     // The database must open even if the quota is full.
     return new Writer(database, first, (await committed) ? RING_SIZE : 1);
   }
@@ -122,7 +132,7 @@ export class Writer {
     transaction.commit();
     isComplete = true;
     try {
-      await Promise.all([...requests, transaction.done]);
+      await limitWait('IndexedDB', Promise.all([...requests, transaction.done]));
     } catch (error) {
       // A request may report only that it was aborted. The transaction has the cause.
       throw transaction.error ?? error;

@@ -24,7 +24,7 @@ export function opfsError(what: string, place: ErrorPlace, error: unknown): Ferr
     const missing = `synchronous access to OPFS is not supported (${message}); use idbFiles() or memoryFiles()`;
     return new FerrisError('FERRIS_UNSUPPORTED', missing, {}, error);
   }
-  if (name === 'NoModificationAllowedError') {
+  if (isLockedError(error)) {
     const locked = `could not ${what}: another tab or worker holds its files; close it there, then try again`;
     return new FerrisError('FERRIS_LOCKED', locked, place, error);
   }
@@ -34,4 +34,9 @@ export function opfsError(what: string, place: ErrorPlace, error: unknown): Ferr
 /** Reports whether `error` means that the site's storage quota is full. */
 export function isFull(error: unknown): boolean {
   return (error as Error).name === 'QuotaExceededError';
+}
+
+/** Reports whether `error` means that a file is open elsewhere. */
+export function isLockedError(error: unknown): boolean {
+  return (error as Error).name === 'NoModificationAllowedError';
 }

@@ -34,8 +34,9 @@ export class OpfsFile implements StoredFile {
   durableBytes = 0;
   /** False from the file's creation until its first flush. */
   isNameDurable = true;
-  /** Set if the browser has deleted the file. */
+  /** Set if the browser has deleted the file, or has stopped responding. */
   failure: FerrisError | undefined;
+  readonly #onProgress: (() => void) | undefined;
   readonly #preallocation = new Preallocation();
   #writtenBytes: number;
   /**
@@ -47,7 +48,9 @@ export class OpfsFile implements StoredFile {
   #hasFailedWrite = false;
   #isWriteQueued = false;
 
-  constructor(name: string, pool: PoolFile) {
+  /** @param onProgress called before each read, write and sync that reaches the browser */
+  constructor(name: string, pool: PoolFile, onProgress?: () => void) {
+    this.#onProgress = onProgress;
     this.name = name;
     this.pool = pool;
     this.#writtenBytes = contentBytes(pool);
@@ -80,6 +83,7 @@ export class OpfsFile implements StoredFile {
   }
 
   sync(growing?: boolean): void {
+    this.#onProgress?.();
     this.#attempt('sync', () => {
       this.#writeBuffer();
       if (growing) this.#preallocate();
@@ -148,6 +152,7 @@ export class OpfsFile implements StoredFile {
   }
 
   #writeAtEnd(bytes: Uint8Array): void {
+    this.#onProgress?.();
     try {
       writeAll(this.pool.handle, bytes, POOL_HEADER_BYTES + this.#writtenBytes);
     } catch (error) {
@@ -166,6 +171,7 @@ export class OpfsFile implements StoredFile {
   }
 
   #readWritten(offset: number, into: Uint8Array): void {
+    this.#onProgress?.();
     const at = POOL_HEADER_BYTES + offset;
     const read = this.#attempt('read', () => this.pool.handle.read(into, { at }));
     if (read === into.length) return;

@@ -22,11 +22,14 @@ import { destroyIdb } from '../idb/connection.ts';
 import { describeIdb } from '../idb/role.ts';
 import { escapeName, unescapeName } from '../name-escape.ts';
 import { whileUnshared } from '../sharing-group.ts';
+import { limitWait, rethrowTimeout } from '../watchdog.ts';
 import { type Release, takeWebLock } from '../web-lock.ts';
+import { entriesOf, removeDirectory } from './directories.ts';
 import { attempt, opfsError } from './errors.ts';
 import { OpfsFile } from './file.ts';
 import { decodePoolHeader, POOL_HEADER_BYTES } from './header.ts';
-import { OpfsPool, type PoolFile, retryWhileLocked } from './pool.ts';
+import { removeNotes } from './page-notes.ts';
+import { OpfsPool, type PoolFile } from './pool.ts';
 import { Presence } from './presence.ts';
 
 /** A read-only view of a database file in OPFS. */
@@ -60,12 +63,15 @@ export function opfsFiles(name: string): FilesSource {
   };
 }
 
-/** Implements `mount`. The package's worker imports only this, so its script omits `destroy`. */
-export async function mountOpfs(name: string): Promise<Volume> {
+/**
+ * Implements `mount`. The package's worker imports only this, so its script omits `destroy`.
+ * @param onProgress called between file operations, even if the thread never yields
+ */
+export async function mountOpfs(name: string, onProgress?: () => void): Promise<Volume> {
   requireWorker();
   const { root, release } = await begin(name);
   try {
-    return await mountPool(name, root, release);
+    return await mountPool(name, root, release, onProgress);
   } catch (error) {
     await release?.();
     throw opfsError(`open the database "${name}"`, {}, error);
@@ -78,13 +84,14 @@ async function destroyWithFallback(name: string): Promise<void> {
   await destroy(name).catch((error: unknown) => {
     if (!hasFallback || !isFerrisError(error, 'FERRIS_UNSUPPORTED')) throw error;
   });
+  removeNotes(name);
   if (hasFallback) await destroyIdb(name);
 }
 
 async function destroy(name: string): Promise<void> {
   const { root, release } = await begin(name);
   try {
-    await retryWhileLocked(() => root.removeEntry(escapeName(name), { recursive: true }));
+    await removeDirectory(root, escapeName(name));
   } catch (error) {
     const absent = (error as Error).name === 'NotFoundError';
     if (!absent) throw opfsError(`delete the database "${name}"`, {}, error);
@@ -116,9 +123,10 @@ async function openRoot(
     throw unsupported(`OPFS is not available; ${instead}`);
   }
   try {
-    const origin = await storage.getDirectory();
-    return await origin.getDirectoryHandle(ROOT, { create: true });
+    const origin = await limitWait('OPFS', storage.getDirectory());
+    return await limitWait('OPFS', origin.getDirectoryHandle(ROOT, { create: true }));
   } catch (error) {
+    rethrowTimeout(error);
     const message = `the browser denied access to OPFS (${error}), as it does in a private window; ${instead}`;
     throw unsupported(message, error);
   }
@@ -134,11 +142,11 @@ export async function browseOpfs(): Promise<KeptFile[]> {
   const root = await openRoot(
     'its databases, if any, are in IndexedDB, which has no files to show',
   );
-  for await (const database of root.values()) {
+  for (const database of await entriesOf(root)) {
     if (database.kind !== 'directory') continue;
     const name = unescapeName(database.name) ?? database.name;
     try {
-      for await (const entry of database.values()) {
+      for (const entry of await entriesOf(database)) {
         const file = entry.kind === 'file' ? await browseFile(name, entry) : undefined;
         if (file !== undefined) found.push(file);
       }
@@ -152,27 +160,32 @@ export async function browseOpfs(): Promise<KeptFile[]> {
 /** Reports whether a non-empty database with this name exists in OPFS. Also works on a page. */
 export async function existsInOpfs(name: string): Promise<boolean> {
   try {
-    for await (const entry of (await findDirectory(name)).values()) {
+    for (const entry of await entriesOf(await findDirectory(name))) {
+      if (entry.kind !== 'file') continue;
       // A file that cannot be examined, because it is in use for example, may contain data.
-      if (entry.kind === 'file' && (await entry.getFile().catch(() => {}))?.size !== 0) return true;
+      if ((await limitWait('OPFS', entry.getFile()).catch(rethrowTimeout))?.size !== 0) return true;
     }
-  } catch {
+  } catch (error) {
+    rethrowTimeout(error);
     // The database does not exist or OPFS is unavailable, so no data is stored there.
   }
   return false;
 }
 
 /** Reports whether it is certain that a database was never opened, or has been deleted. */
-export function isAbsentFromOpfs(name: string): Promise<boolean> {
-  return findDirectory(name).then(
-    () => false,
-    (error: Error) => error.name === 'NotFoundError',
-  );
+export async function isAbsentFromOpfs(name: string): Promise<boolean> {
+  try {
+    return (await entriesOf(await findDirectory(name))).length === 0;
+  } catch (error) {
+    rethrowTimeout(error);
+    return (error as Error).name === 'NotFoundError';
+  }
 }
 
 async function findDirectory(name: string): Promise<FileSystemDirectoryHandle> {
-  const origin = await navigator.storage.getDirectory();
-  return (await origin.getDirectoryHandle(ROOT)).getDirectoryHandle(escapeName(name));
+  const origin = await limitWait('OPFS', navigator.storage.getDirectory());
+  const root = await limitWait('OPFS', origin.getDirectoryHandle(ROOT));
+  return limitWait('OPFS', root.getDirectoryHandle(escapeName(name)));
 }
 
 async function browseFile(
@@ -202,7 +215,7 @@ async function readNow<T>(
 ): Promise<T | undefined> {
   for (let tries = 0; tries < BROWSE_TRIES; tries++) {
     try {
-      return await read(await entry.getFile());
+      return await limitWait('OPFS', entry.getFile().then(read));
     } catch (error) {
       if (!hasChanged(error)) throw error;
     }
@@ -231,21 +244,16 @@ async function mountPool(
   name: string,
   root: FileSystemDirectoryHandle,
   release: Release | undefined,
+  onProgress: (() => void) | undefined,
 ): Promise<Volume> {
-  const pool = new OpfsPool(await directoryOf(name, root));
+  const directory = root.getDirectoryHandle(escapeName(name), { create: true });
+  const pool = new OpfsPool(await limitWait('OPFS', directory));
   try {
-    return volumeOf(name, pool, new OpfsFiles(pool, await pool.open()), release);
+    return volumeOf(name, pool, new OpfsFiles(pool, await pool.open(), onProgress), release);
   } catch (error) {
     await pool.close();
     throw error;
   }
-}
-
-async function directoryOf(
-  name: string,
-  root?: FileSystemDirectoryHandle,
-): Promise<FileSystemDirectoryHandle> {
-  return (root ?? (await openRoot())).getDirectoryHandle(escapeName(name), { create: true });
 }
 
 function volumeOf(
@@ -278,7 +286,7 @@ function volumeOf(
       const loss = files.settle();
       files.shut();
       await presence.close();
-      await pool.close(() => directoryOf(name));
+      await pool.close();
       await release?.();
       if (files.failure !== undefined) throw files.failure;
       if (loss !== undefined) throw loss;
@@ -290,14 +298,16 @@ function volumeOf(
 export class OpfsFiles extends Directory<OpfsFile> {
   readonly directoryDurable = true;
   readonly #pool: OpfsPool;
+  readonly #onProgress: (() => void) | undefined;
 
-  constructor(pool: OpfsPool, named: ReadonlyMap<string, PoolFile>) {
+  constructor(pool: OpfsPool, named: ReadonlyMap<string, PoolFile>, onProgress?: () => void) {
     super();
+    this.#onProgress = onProgress;
     this.#pool = pool;
-    for (const [name, file] of named) this.stored.set(name, new OpfsFile(name, file));
+    for (const [name, file] of named) this.stored.set(name, new OpfsFile(name, file, onProgress));
   }
 
-  /** Records that the browser has deleted the files. */
+  /** Records that the browser has deleted the files, or has stopped responding. */
   fail(failure: FerrisError): void {
     this.failure = failure;
     for (const file of this.stored.values()) file.failure = failure;
@@ -319,7 +329,7 @@ export class OpfsFiles extends Directory<OpfsFile> {
   protected make(name: string): OpfsFile {
     if (this.failure !== undefined) throw this.failure;
     const pooled = attempt(`create "${name}"`, { file: name }, () => this.#pool.name(name));
-    const file = new OpfsFile(name, pooled);
+    const file = new OpfsFile(name, pooled, this.#onProgress);
     file.isNameDurable = false;
     return file;
   }
@@ -328,5 +338,6 @@ export class OpfsFiles extends Directory<OpfsFile> {
     if (this.failure !== undefined) throw this.failure;
     attempt(`delete "${file.name}"`, { file: file.name }, () => this.#pool.delete(file.pool));
     file.drop();
+    this.#onProgress?.();
   }
 }

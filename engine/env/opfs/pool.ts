@@ -21,8 +21,9 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import { storageRemoved } from '../health.ts';
-import { RELEASE_WAIT_MS } from '../web-lock.ts';
-import { isFull } from './errors.ts';
+import { BrowserTimeout, limitWait, rethrowTimeout } from '../watchdog.ts';
+import { entriesOf, retryWhileLocked } from './directories.ts';
+import { isFull, isLockedError } from './errors.ts';
 import {
   decodePoolHeader,
   encodePoolHeader,
@@ -48,7 +49,6 @@ const FREE_FILES_MAX = 64;
 const FREE_FILES_RESERVED = 6;
 /** The delay before retrying a refill that the browser refused. */
 const REFILL_RETRY_MS = 1000;
-const HANDLE_RETRY_MS = 20;
 
 /** The subset of `FileSystemSyncAccessHandle` in use. Only the worker type library declares it. */
 export interface SyncHandle {
@@ -89,6 +89,8 @@ export class OpfsPool {
   #refusal: { readonly reason: Error; readonly atMs: number } | undefined;
   /** The number of free files reserved for the next mount. */
   #reserved = 0;
+  /** Set once a browser call has timed out, after which the pool makes no more. */
+  #timeout: BrowserTimeout | undefined;
 
   constructor(directory: FileSystemDirectoryHandle) {
     this.#directory = directory;
@@ -96,8 +98,7 @@ export class OpfsPool {
 
   /** Opens every file and returns the named ones. */
   async open(): Promise<Map<string, PoolFile>> {
-    const entries: SyncFileHandle[] = [];
-    for await (const entry of this.#directory.values()) entries.push(entry as SyncFileHandle);
+    const entries = (await entriesOf(this.#directory)) as SyncFileHandle[];
     const refused = await this.#openAll(entries.sort((a, b) => (a.name < b.name ? -1 : 1)));
     if (refused.length > 0) {
       // The browser's handle limit was reached, so remove unused files to free handles.
@@ -110,13 +111,15 @@ export class OpfsPool {
     return named;
   }
 
-  /** Returns false if the browser has deleted the pool's files. */
+  /** Returns false if the browser has deleted the pool's files. @throws BrowserTimeout */
   async exists(): Promise<boolean> {
     if (this.#isRevoked) return false;
+    const entry = this.#anchor?.entry;
     try {
-      if (this.#anchor !== undefined) await this.#directory.getFileHandle(this.#anchor.entry);
+      if (entry !== undefined) await this.#call(() => this.#directory.getFileHandle(entry));
       return true;
     } catch (error) {
+      rethrowTimeout(error);
       return (error as Error).name !== 'NotFoundError';
     }
   }
@@ -159,16 +162,25 @@ export class OpfsPool {
     this.#setFree(file);
   }
 
-  /** @param recreate creates the directory again if the browser has deleted it */
-  async close(recreate = async () => this.#directory): Promise<void> {
+  /** Deleted files are left open, because closing one blocks the thread forever in Chromium. */
+  async close(): Promise<void> {
     await this.#upkeep?.catch(() => {});
     await this.#shrink(FREE_FILES_READY).catch(() => {}); // surplus files are harmless
     const files = [...this.#free.splice(0), ...this.#other];
     this.#other.clear();
-    const exists = await this.exists();
+    const mayExist = await this.exists().catch(() => true);
     this.#anchor = undefined; // once it is closed, it would look revoked
-    if (exists) for (const { handle } of files) handle.close();
-    else await Promise.allSettled(files.map(async (file) => closeDeleted(file, await recreate())));
+    if (mayExist) for (const { handle } of files) handle.close();
+  }
+
+  async #call<T>(call: () => Promise<T>, discard?: (late: T) => void): Promise<T> {
+    if (this.#timeout !== undefined) throw this.#timeout;
+    try {
+      return await limitWait('OPFS', call(), discard);
+    } catch (error) {
+      if (error instanceof BrowserTimeout) this.#timeout = error;
+      throw error;
+    }
   }
 
   /** Separates named files from free ones. If two files share a name, deletes the older one. */
@@ -205,7 +217,7 @@ export class OpfsPool {
   /** Removes free files until `count` are left. */
   async #shrink(count: number): Promise<void> {
     while (this.#free.length > count) {
-      if (!(await this.exists())) throw storageRemoved(); // see `closeDeleted`
+      if (!(await this.exists())) throw storageRemoved(); // see `close`
       const [file] = this.#free.splice(this.#free.at(-1) === this.#anchor ? -2 : -1, 1);
       await this.#remove(file as PoolFile);
     }
@@ -214,7 +226,7 @@ export class OpfsPool {
   async #remove(file: PoolFile): Promise<void> {
     this.#other.delete(file);
     file.handle.close();
-    await this.#directory.removeEntry(file.entry);
+    await this.#call(() => this.#directory.removeEntry(file.entry));
   }
 
   /** Creates files until `count` are free or the browser refuses. */
@@ -226,13 +238,14 @@ export class OpfsPool {
         this.#free.push(await this.#openEntry(await this.#entry(entry)));
       } catch (error) {
         // Remove the entry, or the next mount would have to open it.
-        await this.#directory.removeEntry(entry).catch(() => {});
+        await this.#call(() => this.#directory.removeEntry(entry)).catch(() => {});
         throw error;
       }
     });
     const refused = (await Promise.allSettled(made)).find(({ status }) => status === 'rejected');
     const reason = (refused as PromiseRejectedResult | undefined)?.reason;
     this.#refusal = reason && { reason, atMs: Date.now() };
+    if (this.#timeout !== undefined) throw this.#timeout;
   }
 
   /** The number of free files that are not reserved. */
@@ -249,6 +262,7 @@ export class OpfsPool {
   }
 
   #exhausted(name: string): Error {
+    if (this.#timeout !== undefined) return this.#timeout;
     if (this.#refusal === undefined) {
       const message =
         'no pre-opened file is free, and OPFS cannot open more during a synchronous loop; await db.flush() regularly (with a Store, await upkeep() of its volume), then retry';
@@ -281,22 +295,31 @@ export class OpfsPool {
 
   /** Opens a file if it is in use, or else removes it. Reading its header needs no handle. */
   async #openIfUsed(entry: SyncFileHandle): Promise<void> {
-    const file = await entry.getFile();
-    const header = new Uint8Array(await file.slice(0, POOL_HEADER_BYTES).arrayBuffer());
+    const file = await this.#call(() => entry.getFile());
+    const header = new Uint8Array(
+      await this.#call(() => file.slice(0, POOL_HEADER_BYTES).arrayBuffer()),
+    );
     const state = decodePoolHeader(header, Math.max(0, file.size - POOL_HEADER_BYTES));
-    if (isUnused(state)) await this.#directory.removeEntry(entry.name);
+    if (isUnused(state)) await this.#call(() => this.#directory.removeEntry(entry.name));
     else this.#other.add(await this.#openEntry(entry));
   }
 
   async #entry(name: string): Promise<SyncFileHandle> {
-    return (await this.#directory.getFileHandle(name, { create: true })) as SyncFileHandle;
+    return (await this.#call(() =>
+      this.#directory.getFileHandle(name, { create: true }),
+    )) as SyncFileHandle;
   }
 
   /** Opens a file and reads its header, which overlaps with the browser opening other files. */
   async #openEntry(entry: SyncFileHandle): Promise<PoolFile> {
     const { name } = entry;
     this.#entriesMade = Math.max(this.#entriesMade, Number(name.split('-')[1]) || 0);
-    const handle = await retryWhileLocked(() => entry.createSyncAccessHandle());
+    const handle = await retryWhileLocked(() =>
+      this.#call(
+        () => entry.createSyncAccessHandle(),
+        (late) => late.close(),
+      ),
+    );
     try {
       // Firefox misses a handle that was still being opened, and then waits for it to be closed.
       if (this.#isRevoked) throw storageRemoved();
@@ -308,29 +331,6 @@ export class OpfsPool {
   }
 }
 
-/** Runs `action`, retrying briefly while a file is locked, as by a just-terminated worker. */
-export async function retryWhileLocked<T>(action: () => Promise<T>): Promise<T> {
-  const endMs = Date.now() + RELEASE_WAIT_MS;
-  for (;;) {
-    try {
-      return await action();
-    } catch (error) {
-      if (!isLockedError(error) || Date.now() > endMs) throw error;
-    }
-    await new Promise((resolve) => setTimeout(resolve, HANDLE_RETRY_MS));
-  }
-}
-
-/**
- * Closes a file that the browser has deleted. Chromium's `close` blocks the thread forever if the
- * file's path does not exist, so an empty file takes its place during the call.
- */
-async function closeDeleted(file: PoolFile, directory: FileSystemDirectoryHandle): Promise<void> {
-  await directory.getFileHandle(file.entry, { create: true });
-  file.handle.close();
-  await directory.removeEntry(file.entry);
-}
-
 /** Reports whether the browser has closed a file, as Firefox does before it deletes the file. */
 export function isRevoked({ handle }: PoolFile): boolean {
   try {
@@ -339,10 +339,6 @@ export function isRevoked({ handle }: PoolFile): boolean {
   } catch (error) {
     return (error as Error).name === 'InvalidStateError';
   }
-}
-
-function isLockedError(error: unknown): boolean {
-  return (error as Error).name === 'NoModificationAllowedError';
 }
 
 function isUnused(state: PoolState): boolean {

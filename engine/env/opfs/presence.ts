@@ -7,6 +7,7 @@
 //    lookup was therefore submitted before any removal, even if the two ran concurrently.
 // 2. A lookup costs far more than an unsynced write, so such a write may reuse a recent result.
 // 3. An idle database is checked periodically, so that it stops serving the deleted data.
+// 4. A lookup that times out also fails the database, because no write can be confirmed.
 //
 // docs/decisions/0043-cleared-site-data.md has the measurements and the alternatives.
 
@@ -20,7 +21,7 @@ const IDLE_CHECK_MS = 1000;
 /** Tracks whether one mounted database still exists. */
 export class Presence {
   readonly #exists: () => Promise<boolean>;
-  readonly #onRemoved: (failure: FerrisError) => void;
+  readonly #onFailure: (failure: FerrisError) => void;
   readonly #timer = setInterval(() => this.confirm(true), IDLE_CHECK_MS);
   #failure: FerrisError | undefined;
   /** When the last lookup that found the database returned. */
@@ -30,10 +31,10 @@ export class Presence {
   /** Resolves when all requested lookups have finished. */
   #idle = Promise.resolve();
 
-  /** @param onRemoved called once, before any `confirm` call rejects */
-  constructor(exists: () => Promise<boolean>, onRemoved: (failure: FerrisError) => void) {
+  /** @param onFailure called once, before any `confirm` call rejects */
+  constructor(exists: () => Promise<boolean>, onFailure: (failure: FerrisError) => void) {
     this.#exists = exists;
-    this.#onRemoved = onRemoved;
+    this.#onFailure = onFailure;
   }
 
   /** Implements `Volume.confirm`. */
@@ -55,13 +56,14 @@ export class Presence {
   async #lookUp(): Promise<void> {
     this.#next = undefined;
     if (this.#failure !== undefined) throw this.#failure;
-    if (await this.#exists()) {
+    try {
+      if (!(await this.#exists())) throw storageRemoved();
       this.#foundMs = performance.now();
-      return;
+    } catch (error) {
+      this.#foundMs = Number.NEGATIVE_INFINITY;
+      this.#failure = error as FerrisError;
+      this.#onFailure(this.#failure);
+      throw error;
     }
-    this.#foundMs = Number.NEGATIVE_INFINITY;
-    this.#failure = storageRemoved();
-    this.#onRemoved(this.#failure);
-    throw this.#failure;
   }
 }

@@ -56,22 +56,6 @@ test.each([false, true])('data in the fallback is found later (shared: %s)', asy
   });
 });
 
-test('a download of the worker that stalls ends in the fallback', async () => {
-  const postMessage = vi.fn();
-  vi.stubGlobal(
-    'Worker',
-    class {
-      postMessage = postMessage;
-      terminate() {}
-    },
-  );
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
-  const visiting = visit(opfsFiles(name));
-  while (postMessage.mock.calls.length === 0) await new Promise((resolve) => setTimeout(resolve));
-  vi.advanceTimersByTime(30_000);
-  expect((await visiting).notice).toMatch(/IndexedDB.*did not load within 30 seconds/);
-});
-
 test('a fallback without data is forgotten once it is closed', async () => {
   breakWorker();
   const db = await open({ files: opfsFiles(name) });
