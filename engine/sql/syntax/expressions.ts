@@ -18,7 +18,13 @@ import type {
 } from './ast.ts';
 import { selectAll, selectValues } from './build.ts';
 import { parseCall } from './calls.ts';
-import { checkSchemaName, type Features, type Parser } from './parser.ts';
+import {
+  checkLimit,
+  checkSchemaName,
+  type Features,
+  type Parser,
+  SYNTAX_LIMITS,
+} from './parser.ts';
 import { rowElements } from './rows.ts';
 import { withoutCollate } from './walk.ts';
 
@@ -269,6 +275,8 @@ function parseParenthesized(parser: Parser, start: Span): Expression {
   parser.expect(')');
   if (elements.length === 1) return elements[0]!;
   // A comparison of rows becomes a tree with two levels for each element (rows.ts).
+  if (2 * elements.length >= SYNTAX_LIMITS.height)
+    checkLimit(elements.length, SYNTAX_LIMITS.rowWidth, 'values in a comparison of rows', start);
   for (let level = 0; level < 2 * elements.length; level++) parser.addLevel();
   return { kind: 'row', elements, span: parser.spanFrom(start) };
 }

@@ -1,6 +1,7 @@
 // The grammar of FROM: tables, subqueries and joins.
 
 import { unsupported } from '../errors.ts';
+import { JOIN_TABLES_MAX } from '../limits.ts';
 import type { FromItem, Name, Span } from './ast.ts';
 import { binary, selectAll } from './build.ts';
 import { parseExpression, parseTableReference } from './expressions.ts';
@@ -28,7 +29,9 @@ export function parseFrom(parser: Parser): FromItem[] {
     if (join === undefined) return items;
     const start = parser.token.span;
     let group = parseTables(parser);
-    checkLimit(items.length + group.length, SYNTAX_LIMITS.tables, 'tables in a join', start);
+    // A stored view may exceed the planner's lower limit, but that is the limit to report.
+    const count = items.length + group.length;
+    if (count > SYNTAX_LIMITS.tables) checkLimit(count, JOIN_TABLES_MAX, 'tables in a join', start);
     const using = isNatural ? 'natural' : parseUsing(parser);
     if (group.length > 1 && ![{ join, using } as const, ...group].every(isAssociative))
       group = [nestJoin(group, start)];
