@@ -34,6 +34,7 @@ test.each(['file', 'dump'])('strings in double quotes load from a %s', async (ki
     'SELECT "s", "it\'s", s || "x", ("y"), "a""b" c FROM t WHERE "S" = "new" ORDER BY "none"',
     'SELECT "hi", "s" FROM (SELECT "hi")',
     'SELECT s AS "k", (SELECT "s" || "j") AS x, "rowid" AS r FROM t WHERE "k" <> "done"',
+    'SELECT q FROM (SELECT "q" COLLATE NOCASE)',
     'WITH x AS (SELECT "a" k UNION SELECT "k") SELECT "k" FROM x',
     'VALUES ("a", ""), ("true", "`")',
     'SELECT "x"\'y\', max("1") FROM v0 GROUP BY "c", "d"',

@@ -21,15 +21,13 @@ async function twoClients() {
 
 /** Starts a load, and pauses it after the rows of `a`. The result resumes it. */
 async function pausedLoad(sql: SqlDatabase) {
-  const [paused, resumed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-  const onProgress = () => {
-    paused.resolve();
-    return resumed.promise;
-  };
+  let resume: (() => void) | undefined;
+  const onProgress = () =>
+    resume ? undefined : new Promise<void>((resolve) => (resume = resolve));
   const loading = loadSqlite(sql, SCRIPT, { onProgress, skipUnsupported: true });
-  await paused.promise;
+  await expect.poll(() => resume, { interval: 5, timeout: 20_000 }).toBeDefined();
   return () => {
-    resumed.resolve();
+    resume!();
     return loading;
   };
 }
@@ -123,7 +121,7 @@ test('a finished load stores the same bytes as its statements', async () => {
   const [loaded, created] = [await twoClients(), await twoClients()];
   await loadSqlite(loaded.loader, SCHEMA);
   await created.loader.exec(SCHEMA);
-  expect(await Array.fromAsync(loaded.db.scan())).toEqual(await Array.fromAsync(created.db.scan()));
+  expect(await loaded.db.scan().all()).toEqual(await created.db.scan().all());
 });
 
 test.each([

@@ -1,6 +1,7 @@
 // Reads the input into the staging database. A database file is copied, and a script is run, so the
 // rest of a load is the same for both. Truncated or damaged input fails here, before any write.
 
+import { copyOf } from '../../../base/bytes.ts';
 import { FerrisError } from '../../../base/errors.ts';
 import { type Piece, piecesOf, type TextChunks } from '../splitter.ts';
 import { checkHeader, explainRejection } from './header.ts';
@@ -44,9 +45,14 @@ export async function openSqlite(
 ): Promise<SqliteSource> {
   const createFile = (): ScratchFile => new MemoryFile();
   const isText = typeof input === 'string';
+  // The bytes are read after SQLite has started, when the caller may have reused them.
   if (!isText && isSqliteFile(input))
     return openDatabase(
-      { database: [input], wal: wal && [wal], journal: journal && [journal] },
+      {
+        database: [copyOf(input)],
+        wal: wal && [copyOf(wal)],
+        journal: journal && [copyOf(journal)],
+      },
       createFile,
     );
   const head = isText
@@ -54,7 +60,7 @@ export async function openSqlite(
     : new TextDecoder(encodingOf(input)).decode(input.subarray(0, HEAD_LENGTH));
   const error = notScriptError(head, isText ? undefined : input);
   if (error !== undefined) throw error;
-  return openScript(isText ? [input] : decode(input), createFile);
+  return openScript(isText ? [input] : decode(copyOf(input)), createFile);
 }
 
 export function openDatabase(files: DatabaseFiles, createFile: CreateFile): Promise<SqliteSource> {

@@ -52,10 +52,11 @@ function* aliases(view: Select, strings: readonly Name[]): Generator<TextEdit> {
   for (const select of nodesIn(view).filter((node) => node.kind === 'select')) {
     for (const column of select.columns) {
       if (column.kind !== 'expression' || column.alias !== undefined) continue;
-      const { expression, text, span } = column;
+      let { expression, text, span } = column;
       if (!strings.some(({ span: { offset } }) => offset >= span.offset && offset < span.end))
         continue;
       // SQLite names the columns of a subquery before it has found the strings.
+      while (expression.kind === 'collate') expression = expression.operand;
       const name = select !== view && expression.kind === 'column' ? expression.column.text : text;
       yield { span: { ...span, offset: span.end }, text: ` AS ${quoteName(name)}` };
     }
