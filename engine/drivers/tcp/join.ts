@@ -77,7 +77,10 @@ async function reserve({ directory, listen, http }: JoinOptions): Promise<() => 
   const volume = await nodeFiles(join(directory, 'storage')).mount();
   const problem = `starting; ${WAITING}`;
   const health = { problem, hasLeader: false, isDiskFull: false, isDiskStalled: false };
-  const monitored = { problem: () => problem, metrics: () => formatMetrics({ health }) };
+  const monitored = {
+    problem: () => problem,
+    metrics: () => formatMetrics({ health, cluster: undefined }),
+  };
   let listener: HttpListener | undefined;
   try {
     if (http !== undefined) listener = await listenHttp(addressOf(`${http}`), monitored);
