@@ -19,10 +19,13 @@
 
 import { compareBytes } from '../base/bytes.ts';
 import { SnapshotStripes } from './compaction/retention.ts';
-import { type Cursor, seekPast, VERSION_STEPS_MAX } from './cursor.ts';
+import { type Cursor, seekPast } from './cursor.ts';
 import { LookupResult, SEQUENCE_MAX } from './entry.ts';
 import { isBefore, type KeySpan, spansMeet } from './key-span.ts';
 import { type Run, type RunSet, TableRun } from './runs.ts';
+
+/** How often a conflict check seeks past the rest of a key, which may have many versions. */
+const STEPS_PER_SEEK = 128;
 
 /** The point in the store's history at which a read takes place. */
 export interface ReadPoint {
@@ -155,7 +158,7 @@ function writtenIn(entries: Cursor, { start, end }: KeySpan, since: number) {
     if (!isBefore(entries.key, end)) return undefined;
     if (entries.sequence > since) return entries.key.slice();
     // The key's other versions are older still. An occasional seek is cheaper than comparing keys.
-    if (steps % VERSION_STEPS_MAX === 0) seekPast(entries, entries.key, false);
+    if (steps % STEPS_PER_SEEK === 0) seekPast(entries, entries.key, false);
     else entries.next();
   }
   return undefined;
