@@ -109,7 +109,7 @@ export function combine(older: Uint8Array, newer: Uint8Array): Uint8Array | unde
 }
 
 /** Reports whether two merge values have the same built-in operator and the same width. */
-export function canCombine(older: Uint8Array, newer: Uint8Array): boolean {
+function canCombine(older: Uint8Array, newer: Uint8Array): boolean {
   const id = idOf(older);
   return id === idOf(newer) && older.length === newer.length && isBuiltIn(id);
 }
