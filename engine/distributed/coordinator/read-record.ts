@@ -3,26 +3,31 @@
 
 import { isFerrisError } from '../../base/errors.ts';
 import { walkBatch } from '../../lsm/batch.ts';
-import { KIND_MERGE } from '../../lsm/entry.ts';
+import { KEY_BYTES_MAX, KIND_DELETE_RANGE, KIND_MERGE } from '../../lsm/entry.ts';
 import { isBuiltIn } from '../../lsm/operators.ts';
 import { someRead } from '../../txn/read-set.ts';
 import { VERSIONSTAMP_BYTES } from '../../txn/versionstamp.ts';
 import { decodeRecord, type LogRecord } from '../records.ts';
+import { SPLIT_KEY_BYTES_MAX } from '../storage/keys.ts';
+
 /** Returns the decoded record, or undefined if it must be rejected. */
 export function readRecord(bytes: Uint8Array): LogRecord | undefined {
   try {
     const { record } = decodeRecord(bytes);
     if (record.type === 'roster') return undefined; // only the leader itself proposes one
+    if (record.type === 'split' && record.at.length > SPLIT_KEY_BYTES_MAX) return undefined;
     if (record.type === 'commit') {
-      let isKnown = true;
+      let isValid = true;
       const { reads, touched, writes, stamps } = record;
-      walkBatch(writes, (kind, _keyAt, _keyEnd, valueAt) => {
+      walkBatch(writes, (kind, keyAt, keyEnd, valueAt) => {
+        // A storage server adds one byte to each key.
+        if (kind !== KIND_DELETE_RANGE) isValid &&= keyEnd - keyAt < KEY_BYTES_MAX;
         // Servers cannot run a user-defined merge function, so every read of the key would fail.
-        if (kind === KIND_MERGE) isKnown &&= isBuiltIn(writes[valueAt] as number);
+        if (kind === KIND_MERGE) isValid &&= isBuiltIn(writes[valueAt] as number);
       });
       someRead(reads, () => false);
       someRead(touched, () => false);
-      if (!isKnown || stamps.some((at) => at + VERSIONSTAMP_BYTES > writes.length))
+      if (!isValid || stamps.some((at) => at + VERSIONSTAMP_BYTES > writes.length))
         return undefined;
     }
     return record;

@@ -3,7 +3,13 @@
 
 import { compareBytes } from '../../base/bytes.ts';
 import { type Batch, walkBatch } from '../../lsm/batch.ts';
-import { KIND_DELETE, KIND_DELETE_RANGE, KIND_EXPIRING, KIND_PUT } from '../../lsm/entry.ts';
+import {
+  KEY_BYTES_MAX,
+  KIND_DELETE,
+  KIND_DELETE_RANGE,
+  KIND_EXPIRING,
+  KIND_PUT,
+} from '../../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../../lsm/expiry.ts';
 import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
 import { operatorNameOf } from '../../lsm/operators.ts';
@@ -23,6 +29,8 @@ export function applyWrites(writes: TailWrites, parts: readonly KeySpan[], into:
       deleteIn({ start: key, end }, parts, into);
       return;
     }
+    // Older releases accepted a key with no room for the prefix. Throwing would stop every replica.
+    if (key.length >= KEY_BYTES_MAX) return;
     if (!parts.some((part) => compareBytes(part.start, key) <= 0 && isBefore(key, part.end)))
       return;
     const value = bytes.subarray(valueAt, valueEnd);

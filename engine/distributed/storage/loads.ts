@@ -8,7 +8,7 @@ import { type RangeSize, sizeIn } from '../../lsm/range-size.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
 import type { RangeLoad } from '../messages.ts';
-import { keyOfUser, userSpan } from './keys.ts';
+import { keyOfUser, SPLIT_KEY_BYTES_MAX, userSpan } from './keys.ts';
 import type { Supervision } from './view.ts';
 
 /** The reporting interval. Sizes change slowly. */
@@ -73,7 +73,7 @@ export class Loads {
       bytes: size.bytes,
       middle: size.middle && insideOf({ start, end }, keyOfUser(size.middle)),
       perSecond: Math.round(perSecond * share),
-      busyMiddle,
+      busyMiddle: busyMiddle && insideOf({ start, end }, busyMiddle),
     };
   }
 
@@ -88,7 +88,8 @@ export class Loads {
   }
 }
 
-/** Returns the key if splitting there leaves a nonempty range on both sides. */
+/** Returns the key, shortened if necessary, if a split there leaves two nonempty ranges. */
 function insideOf({ start, end }: KeySpan, key: Uint8Array): Uint8Array | undefined {
-  return compareBytes(start, key) < 0 && isBefore(key, end) ? key : undefined;
+  const at = key.subarray(0, SPLIT_KEY_BYTES_MAX);
+  return compareBytes(start, at) < 0 && isBefore(at, end) ? at : undefined;
 }
