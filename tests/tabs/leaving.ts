@@ -3,7 +3,7 @@
 // A page that leaves with a write pending blocks for a fixed time, and the browser then ends its
 // worker. On a busy machine the worker can need longer. The page's clock is therefore stopped until
 // the worker has logged the write. A page that does not block still loses the write, because the
-// worker is also made slower than the browser's teardown.
+// worker is also made slower than the browser's teardown, and the page cannot use `localStorage`.
 //
 // Chromium also kills the process of a closing tab after 500 ms, unless another page uses it. A tab
 // with a worker therefore opens a blank page first.
@@ -20,6 +20,7 @@ export async function writeWhenLeaving(tab: Page, role: string): Promise<void> {
     const worker = tab.workers()[0] ?? (await tab.waitForEvent('worker'));
     await worker.evaluate(countLoggedWrites, role);
     await tab.evaluate(stopClockWhileWriting);
+    await tab.evaluate(() => void Object.defineProperty(window, 'localStorage', { value: null }));
   }
   await tab.bringToFront();
   await tab.evaluate((role) => {

@@ -110,7 +110,7 @@ inBrowsers(['Chromium', 'Firefox'], () => {
     'the manual’s sample saves a row on %s',
     async (kind, context) => {
       const tab = await (await newSite(context)).newTab();
-      const keepDrafts = sample('save-draft.js').replace('export ', '');
+      const keepDrafts = sample('save-draft.js');
       for (const edited of [1, 2, 3]) {
         await tab.reload();
         await open(tab, { kind, shared: true });
@@ -118,7 +118,7 @@ inBrowsers(['Chromium', 'Firefox'], () => {
           web.sql.exec('CREATE TABLE IF NOT EXISTS drafts (id INTEGER PRIMARY KEY, body, edited)'),
         );
         await tab.evaluate(
-          `(${keepDrafts})(web.db, web.sql, () => ({ id: 1, body: 'a', edited: ${edited} }))`,
+          `sqlDatabase = () => web.sql; (${keepDrafts})(web.db, () => ({ id: 1, body: 'a', edited: ${edited} }))`,
         );
       }
       expect(await tab.evaluate(() => web.sql`SELECT * FROM drafts`)).toEqual([

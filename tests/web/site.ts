@@ -16,9 +16,11 @@ export const MANUAL = readFileSync(
   'utf8',
 );
 
-/** Returns the code of one of the manual's samples. */
+/** Returns the code of one of the manual's samples, without its imports and exports. */
 export const sample = (title: string): string =>
-  MANUAL.split(`title="${title}"`)[1]!.split('```')[0]!;
+  MANUAL.split(`title="${title}"`)[1]!
+    .split('```')[0]!
+    .replace(/^import .*|^export /gm, '');
 
 /** A separate origin, whose responses a test can change. */
 export interface Site {
