@@ -21,6 +21,8 @@ export interface CellFormat {
   /** Without a decimal mark, only plain numbers are converted. */
   readonly mark: DecimalMark | undefined;
   readonly isMissing: ((cell: string) => boolean) | undefined;
+  /** If true, an empty cell is NULL even if the other cells are text. */
+  readonly isEmptyNull?: boolean | undefined;
 }
 
 /** Digits are grouped by three with one separator, or as in India: 12,34,567. U+2212 is a minus sign. */
@@ -62,10 +64,13 @@ export class TypeSurvey {
  * Converts a cell for a column of this type. An empty cell is NULL in a numeric column. A cell that
  * does not fit is returned as text, which the column then converts or rejects.
  */
-export function cellValue(cell: string, { type, mark, isMissing }: CellFormat): SqlValue {
+export function cellValue(
+  cell: string,
+  { type, mark, isMissing, isEmptyNull }: CellFormat,
+): SqlValue {
   if (isMissing?.(cell)) return null;
+  if (cell === '' && (type !== 'TEXT' || isEmptyNull)) return null;
   if (type === 'TEXT') return cell;
-  if (cell === '') return null;
   const plain = plainNumber(cell, mark) ?? cell;
   if (type === 'INTEGER') return isInteger(plain) ? BigInt(plain) : plain;
   return isReal(plain) ? Number(plain) : plain;
@@ -82,6 +87,11 @@ export function plainNumber(cell: string, mark: DecimalMark | undefined): string
 
 export function isCommonMarker(cell: string): boolean {
   return COMMON_MARKER.test(cell);
+}
+
+/** Whether the cell is written as a number, even one that no type holds exactly. */
+export function isNumeral(cell: string, mark: DecimalMark): boolean {
+  return DECIMAL.test(plainNumber(cell, mark) ?? '');
 }
 
 function isInteger(cell: string): boolean {

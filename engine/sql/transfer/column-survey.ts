@@ -11,6 +11,7 @@ import {
   type CellType,
   type DecimalMark,
   isCommonMarker,
+  isNumeral,
   plainNumber,
   TypeSurvey,
 } from './cells.ts';
@@ -36,7 +37,7 @@ export interface Remedies {
 }
 
 /** The requirements on a column, from the caller or an existing table. */
-export interface ColumnRule {
+export interface ColumnRule extends Pick<CellFormat, 'isEmptyNull'> {
   /** The spelling of the name in an existing table. */
   readonly name?: string;
   readonly type?: CellType | undefined;
@@ -124,9 +125,10 @@ export class ColumnSurvey {
     const reading = this.#readings[mark ?? 'plain'];
     const isText = reading.misfit || (rule.isKey && this.#marker);
     const type = rule.type ?? (isText ? 'TEXT' : reading.types.type);
+    const format = { type, mark, isEmptyNull: rule.isEmptyNull };
     if (missing && !rule.isVerbatim)
-      return { type, mark, isMissing: (cell) => missing.includes(cell) };
-    return { type, mark, isMissing: type === 'TEXT' || rule.isKey ? undefined : isCommonMarker };
+      return { ...format, isMissing: (cell) => missing.includes(cell) };
+    return { ...format, isMissing: type === 'TEXT' || rule.isKey ? undefined : isCommonMarker };
   }
 
   /** Describes what is guessed or doubtful about reading the column in a format. */
@@ -202,9 +204,13 @@ export class ColumnSurvey {
     const example = point.misfit.row >= comma.misfit.row ? point.misfit : comma.misfit;
     // Digits that do not convert exactly, as in 02134, are an identifier.
     if (2 * this.#amountCount < this.#valueCount || /^\+?\d+$/.test(example.cell)) return;
-    const problem = /^[^#]*\p{Nd}/u.test(example.cell)
+    let problem = /^[^#]*\p{Nd}/u.test(example.cell)
       ? `is not a plain number${outcome}; write all numbers in one format, without units or padding`
       : `is not a number${outcome}; if it marks a missing value, ${remedies.missing(shorten(example.cell))}`;
+    const isInexact = (mark: DecimalMark): boolean =>
+      this.#readings[mark].misfit === example && isNumeral(example.cell, mark);
+    if (isInexact('.') || isInexact(','))
+      problem = `is a number, but REAL cannot hold every number in the column exactly${outcome}; round the numbers to the precision and range of REAL`;
     yield this.#describe(example, `${problem}; if it is text, ${remedies.text(this.name)}`);
   }
 

@@ -12,7 +12,7 @@ import { autocommitScope } from '../api/scopes.ts';
 import { StatementCache } from '../api/statement-cache.ts';
 import { createStatements } from '../api/statements.ts';
 import type { SqlDatabase, SqlStatements } from '../api/types.ts';
-import { findColumn, foldName } from '../storage/schema.ts';
+import { declaredKey, findColumn, foldName } from '../storage/schema.ts';
 import type { CellType } from './cells.ts';
 import type { ColumnRule, CsvFormatOptions, Remedies } from './column-survey.ts';
 import {
@@ -224,7 +224,10 @@ async function existingRules(
     // A column that stores both numbers and text, such as a DECIMAL or a DATETIME, follows the cells.
     const type = column.type === 'NUMERIC' || column.type === 'BLOB' ? undefined : column.type;
     const isKey = table.primaryKey.parts.some((part) => part.column === position);
-    return { name: column.name, type, isKey };
+    const needsValue =
+      column.notNull || declaredKey(table)?.parts.some((part) => part.column === position);
+    const isEmptyNull = column.type === 'NUMERIC' && !needsValue;
+    return { name: column.name, type, isKey, isEmptyNull };
   });
 }
 

@@ -21,6 +21,10 @@ test.each<[text: string, options: ImportCsvOptions, columnA: unknown[], warnings
   ['9,007,199,254,740,993', {}, [9007199254740993n], /was read as/],
   ['3|1.500', {}, [3, 1.5], /^row 2, .*ambiguous.*for 1500, set decimal: ","$/],
   ['3|1,500', {}, ['3', '1,500'], /ambiguous, so the column is TEXT; for 1500, set decimal: "."/],
+  ['9007199254740993|0.5', {}, ['9007199254740993', '0.5'], /"0.5" is a number, but REAL cannot/],
+  ['0,1234567890123456789', {}, ['0,1234567890123456789'], /is a number, but REAL cannot/],
+  ['1e-400', {}, ['1e-400'], /is a number, but REAL cannot/],
+  ['1.5|02.5', {}, ['1.5', '02.5'], /is not a plain number/],
   ['1.500', { decimal: ',' }, [1500], NONE],
   ['1.500', { decimal: '.' }, [1.5], NONE],
   ['1.500|0.25', {}, [1.5, 0.25], NONE],
@@ -103,4 +107,19 @@ test('an import that a signal cancels fails with the AbortError', async () => {
   const onProgress = () => AbortSignal.abort().throwIfAborted();
   const importing = importCsv(await emptySql(), 't', rowsOf('1;2'), { onProgress });
   await expect(importing).rejects.toMatchObject({ name: 'AbortError' });
+});
+
+test.each([
+  ['DECIMAL(10, 2)', '', null],
+  ['BOOLEAN', 'true', null],
+  ['DATETIME', '2024-05-01', null],
+  ['DATETIME NOT NULL', '2024-05-01', ''],
+  ['DATETIME PRIMARY KEY', '2024-05-01', ''],
+  ['NVARCHAR', 'x', ''],
+  ['', 'x', ''],
+])('an empty cell appended to a %j column before %j is %j', async (type, other, b) => {
+  const sql = await emptySql();
+  await sql.exec(`CREATE TABLE t (a INTEGER, b ${type})`);
+  await importCsv(sql, 't', rowsOf(`1;|2;${other}`), { append: true });
+  expect(await sql`SELECT b FROM t WHERE a = 1`).toEqual([{ b }]);
 });

@@ -175,7 +175,7 @@ test('an unusable script is explained, and writes nothing', async () => {
     [DUMP.replace('COMMIT;', ''), 'ends before COMMIT'],
     [DUMP.replace('COMMIT;', 'ROLLBACK; -- due to errors'), 'damaged database'],
     [DUMP.slice(0, DUMP.indexOf('char(10)')), 'line 5'],
-    [`ATTACH '${outside}' AS o; CREATE TABLE o.t (a)`, 'line 1'],
+    [`ATTACH '${outside}' AS o; CREATE TABLE o.t (a)`, 'line 1 uses a second database'],
     ['.read other', 'command of the sqlite3 shell'],
     ['--\n-- PostgreSQL database dump\n--\n', 'pg_dump script'],
     ['PGDMP\x01\x0e\0', 'pg_restore'],

@@ -140,6 +140,10 @@ function runPiece(staging: Staging, piece: Piece): void {
       runPiece(staging, { ...piece, text: corrected });
       return;
     }
+    if (error.reason.startsWith('too many attached databases'))
+      throw invalid(
+        `the statement on line ${line} uses a second database, but a load reads only one; run the script with sqlite3, and load each database file`,
+      );
     const remedy = /^(no such|unknown) (function|module)/.test(error.reason)
       ? 'if the application or an extension defines it, load the database file instead'
       : 'check that the script is complete and written for SQLite, or load the database file';
