@@ -12,6 +12,7 @@ import {
   SQLiteRemoteSession,
   type SqliteRemoteResult,
 } from 'drizzle-orm/sqlite-proxy';
+import { warnOnce } from '../../api/arguments.ts';
 import { isFerrisError } from '../../base/errors.ts';
 import { retryConflicts } from '../api/retry.ts';
 import { borrowCounters } from '../api/session-counters.ts';
@@ -42,8 +43,12 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
 
   /** @param target runs the session's statements */
   constructor(setup: SessionSetup, target: SqlStatements) {
+    const savepoints = new Set<string>();
     super(
-      (sql, params, method) => runQuery(target, { sql, params, method }),
+      (sql, params, method) => {
+        trackSavepoints(savepoints, sql);
+        return runQuery(target, { sql, params, method });
+      },
       setup.dialect,
       setup.schema,
       (queries) => retryConflicts(() => runBatch(setup.sql, queries)),
@@ -95,6 +100,18 @@ export class FerrisSession extends SQLiteRemoteSession<Schema, TablesRelationalC
     const { rows: row, columns } = result as QueryResult<ResultValue>;
     return row && toResultObject(row, columns);
   }
+}
+
+/** Drizzle names a savepoint after its depth, so overlapping nested transactions repeat a name. */
+function trackSavepoints(open: Set<string>, statement: string): void {
+  const [, ending, name] = /^(release |rollback to )?savepoint (sp\d+)$/.exec(statement) ?? [];
+  if (name === undefined) return;
+  if (ending !== undefined) open.delete(name);
+  else if (!open.has(name)) open.add(name);
+  else
+    warnOnce(
+      'two nested transactions of the same tx overlap, so a rollback can undo the wrong writes; await each tx.transaction() before you start the next',
+    );
 }
 
 /** For `get`, Drizzle expects `rows` to be the first row, or undefined. */
