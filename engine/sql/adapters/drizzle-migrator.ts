@@ -7,7 +7,8 @@
 //    therefore runs it before BEGIN, and checks the foreign keys before COMMIT.
 // 3. A migration is pending if it has no record. After a merge, it can be older than an applied one.
 //    It then runs only if the journal lists it after that one, and otherwise causes a warning,
-//    because rebuilding a table out of order would drop the columns that were added since.
+//    because rebuilding a table out of order would drop the columns that were added since. For the
+//    same reason, an older migration is rolled back if a table that it rebuilds loses a column.
 
 import { warnOnce } from '../../api/arguments.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -136,7 +137,14 @@ async function apply(
     await connection`BEGIN`;
     const records = await readRecords(connection, table, migrations);
     if (records.some((record) => record.migration === migration)) return;
+    const isLate = records.some((record) => record.when > when);
+    const columns = await columnsOfDroppedTables(connection, isLate ? statements : []);
     await connection.exec(script);
+    const lost = await findLostColumn(connection, columns);
+    if (lost !== undefined)
+      return warnOnce(
+        `migration ${tag} was not applied, because it would drop the column ${lost}, which a newer migration may have added; remove it and generate it again as the last migration`,
+      );
     if (isUnchecked) await checkForeignKeys(connection);
     await connection.query(
       `INSERT INTO ${table} (id, hash, created_at) SELECT coalesce(max(id), 0) + 1, ?, ? FROM ${table}`,
@@ -149,6 +157,35 @@ async function apply(
   } finally {
     await connection.close();
   }
+}
+
+async function columnsOfDroppedTables(
+  sql: SqlStatements,
+  statements: readonly Statement[],
+): Promise<Map<string, string[]>> {
+  const columns = new Map<string, string[]>();
+  for (const statement of statements)
+    if (statement.kind === 'drop-table')
+      columns.set(statement.name.key, await columnsOf(sql, statement.name.key));
+  return columns;
+}
+
+/** Returns a column of `before` that is missing from a table that still exists. */
+async function findLostColumn(
+  sql: SqlStatements,
+  before: ReadonlyMap<string, readonly string[]>,
+): Promise<string | undefined> {
+  for (const [table, columns] of before) {
+    const kept = await columnsOf(sql, table);
+    const lost = columns.find((column) => !kept.includes(column));
+    if (kept.length > 0 && lost !== undefined) return `${table}.${lost}`;
+  }
+  return undefined;
+}
+
+async function columnsOf(sql: SqlStatements, table: string): Promise<string[]> {
+  const rows = await sql`SELECT lower(name) AS name FROM pragma_table_xinfo(${table})`;
+  return rows.map(({ name }) => name as string);
 }
 
 /** Outside the transaction, the record could commit without the migration's changes. */

@@ -108,3 +108,22 @@ test('a migration that ends its transaction is not recorded', async () => {
   await migrate(orm, bundle('a1'));
   expect(await logged()).toBe('a');
 });
+
+test.each([
+  ['an older rebuild that omits a column is skipped', 'c2', 'id', ['id', 'email'], 'users.email'],
+  ['an older rebuild that keeps every column runs', 'c2', 'EMAIL, id', ['EMAIL', 'id'], ''],
+  ['the newest migration can omit a column', 'c4', 'id', ['id'], ''],
+])('%s', async (_, tag, kept, expected, warning) => {
+  const { sql, orm, logged } = await setUp();
+  const scripts = {
+    'a1.sql': 'CREATE TABLE users (id INTEGER); CREATE TABLE unused (id INTEGER)',
+    'b3.sql': "ALTER TABLE users ADD email TEXT; INSERT INTO users VALUES (1, 'ada@example.com')",
+    [`${tag}.sql`]: `CREATE TABLE copy (${kept}); INSERT INTO copy SELECT ${kept} FROM users;
+      DROP TABLE users; ALTER TABLE copy RENAME TO users; DROP TABLE unused`,
+  };
+  await migrate(orm, bundle('a1 b3', scripts));
+  await migrate(orm, bundle(`a1 b3 ${tag} d5`, scripts));
+  expect((await sql`SELECT * FROM users`).map(Object.keys)).toEqual([expected]);
+  expect(await logged()).toBe('d');
+  expectWarning(warning);
+});
