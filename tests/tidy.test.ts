@@ -106,7 +106,7 @@ test('import rule: the site imports nothing from tests/', () => {
 
 /** The adapters to the world, and the asynchronous API: here alone are time, chance and promises. */
 const WORLD =
-  /^engine\/(env\/(node|opfs|idb)\/.*|env\/(watchdog|web-lock|sharing-group)\.ts|(api|console|drivers|level)\/.*|(index|level|node)\.ts|sql\/(database\.ts|(adapters|api|transfer)\/.*|drivers\/transact\.ts))$/;
+  /^engine\/(env\/(node|opfs|idb)\/.*|env\/(leaving-page|watchdog|web-lock|sharing-group)\.ts|(api|console|drivers|level)\/.*|(index|level|node)\.ts|sql\/(database\.ts|(adapters|api|transfer)\/.*|drivers\/transact\.ts))$/;
 
 /** Opening a file system is asynchronous by contract, so every backend may do that, and only that. */
 const OPENS_FILES = /^engine\/env\/(simulated\/)?(files[^/]*|[^/]*-source)\.ts$/;

@@ -38,6 +38,35 @@ function countWhenLeaving(): void {
   );
 }
 
+/**
+ * On IndexedDB, work yields after a few milliseconds and the page waits for a fixed time. This clock
+ * stops until the page's last listener, and then stretches that wait, as a busy machine requires.
+ */
+function slowDownClock(): void {
+  const now = performance.now.bind(performance);
+  const startMs = now();
+  performance.now = () => startMs;
+  const resume = (): void => {
+    performance.now = () => now() / 20;
+  };
+  for (const type of ['pagehide', 'visibilitychange'])
+    addEventListener(type, () => document.hidden && resume());
+}
+
+/** Keeps a transaction open until shortly after another tab starts to leave. */
+async function occupyIndexedDb(): Promise<void> {
+  let endMs = Number.POSITIVE_INFINITY;
+  new BroadcastChannel('leaving').onmessage = () => (endMs = Date.now() + 150);
+  const request = indexedDB.open((await indexedDB.databases())[0]!.name!);
+  await new Promise((resolve) => request.addEventListener('success', resolve));
+  const names = [...request.result.objectStoreNames];
+  const store = request.result.transaction(names, 'readwrite').objectStore(names[0]!);
+  const read = (): void => {
+    if (Date.now() < endMs) store.count().onsuccess = read;
+  };
+  read();
+}
+
 /** The code that leads up to each slow step. */
 const STEPS = {
   nothing: '',
@@ -93,6 +122,22 @@ inBrowsers(['Chromium', 'Firefox'], () => {
     expect(await client.evaluate(() => web.counters())).toEqual({ ...BOTH, client: 1 });
   });
 
+  test('writes that wait for an earlier IndexedDB transaction are stored', async (context) => {
+    const site = await newSite(context);
+    const [other, tab] = [await site.newTab(), await site.newTab()];
+    await open(tab, { kind: 'idb' });
+    await other.evaluate(occupyIndexedDb);
+    await tab.evaluate(() => {
+      const channel = new BroadcastChannel('leaving');
+      addEventListener('pagehide', () => channel.postMessage(''));
+    });
+    await tab.evaluate(countWhenLeaving);
+    await tab.evaluate(slowDownClock);
+    await tab.reload();
+    await open(tab, { kind: 'idb' });
+    expect(await tab.evaluate(() => web.counters())).toEqual(BOTH);
+  });
+
   test('destroy removes the saved writes', async (context) => {
     const tab = await (await newSite(context)).newTab();
     await open(tab, {});
@@ -120,6 +165,7 @@ inBrowsers(['Chromium', 'Firefox'], () => {
         await tab.evaluate(
           `sqlDatabase = () => web.sql; (${keepDrafts})(web.db, () => ({ id: 1, body: 'a', edited: ${edited} }))`,
         );
+        if (kind === 'idb' && edited < 3) await tab.evaluate(slowDownClock);
       }
       expect(await tab.evaluate(() => web.sql`SELECT * FROM drafts`)).toEqual([
         { id: 1, body: 'a', edited: 2 },
@@ -142,8 +188,6 @@ inBrowsers(['Chromium', 'Firefox'], () => {
       await sql.exec(
         'CREATE TABLE a (x INTEGER PRIMARY KEY); CREATE TABLE b (x INTEGER PRIMARY KEY); CREATE TABLE generated_ids (x)',
       );
-      // Work on IndexedDB yields after a few milliseconds, so the clock is stopped.
-      if (db.kind === 'idb') performance.now = () => 0;
       addEventListener('pagehide', () => {
         void sql`INSERT INTO a VALUES (1)`;
         void sql`INSERT INTO generated_ids VALUES (1)`;
@@ -151,6 +195,7 @@ inBrowsers(['Chromium', 'Firefox'], () => {
         void db.transact(async (tx) => tx.put('c', `${await tx.get('c')}`));
       });
     });
+    if (row.kind === 'idb') await tab.evaluate(slowDownClock);
     await tab.reload();
     await open(tab, options);
     const found = await tab.evaluate(async () => [

@@ -12,6 +12,7 @@
 
 import { hex } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
+import { holdPage } from '../../env/leaving-page.ts';
 import { isAbsentFromOpfs } from '../../env/opfs/files-opfs.ts';
 import { newNoteKey, readNotes, removeNotes, setNote } from '../../env/opfs/page-notes.ts';
 import type { CommitRequest } from '../backend.ts';
@@ -43,10 +44,6 @@ export interface SavedWrite extends Pick<CommitRequest, 'openEnded' | 'stamps' |
 
 /** The application shares the quota of `localStorage`, which is about 5 MB. */
 const SAVED_BYTES_MAX = 1 << 20;
-/** A worker normally logs a write within a millisecond. The sync may finish after the page. */
-const NAVIGATING_MS = 50;
-/** A tab that closes is already hidden, so the user does not wait. Its worker is ended sooner. */
-const CLOSING_MS = 200;
 /** Chromium lets a busy worker outlive its page by two seconds, and each try waits for one. */
 const OPEN_TRIES = 5;
 
@@ -179,7 +176,6 @@ export class LastWrites {
     this.#isProtectionQueued = false;
     if (this.isEmpty) return;
     this.#save();
-    const blockMs = document.visibilityState === 'hidden' ? CLOSING_MS : NAVIGATING_MS;
-    for (const endMs = performance.now() + blockMs; performance.now() < endMs; );
+    holdPage(document.visibilityState);
   }
 }

@@ -19,6 +19,7 @@ import { Directory, type StoredFile } from '../directory.ts';
 import { checkFileName } from '../file-name.ts';
 import type { FilesSource, Volume } from '../files.ts';
 import { GrowingBytes } from '../growing-bytes.ts';
+import { holdPageAfterListeners } from '../leaving-page.ts';
 import { whileUnshared } from '../sharing-group.ts';
 import { type Release, takeWebLock } from '../web-lock.ts';
 import { type ChunkPlan, ChunkPlanner } from './chunks.ts';
@@ -72,7 +73,7 @@ function volumeOf(
   files: IdbFiles,
   release: Release | undefined,
 ): Volume {
-  const unsubscribe = whenLeaving(() => files.queue.leave());
+  const unsubscribe = writeWhenLeaving(files.queue);
   return {
     kind: 'idb',
     name,
@@ -96,17 +97,20 @@ function volumeOf(
 }
 
 /**
- * Calls `write` whenever the page may be about to end, and returns a function that unsubscribes.
+ * Starts writing whenever the page may be about to end, and returns a function that unsubscribes.
  * This includes being hidden, because a hidden page can be discarded without further notice.
  */
-function whenLeaving(write: () => void): () => void {
+function writeWhenLeaving(queue: WriteBehind): () => void {
   if (typeof document === 'undefined') return () => {};
   const subscription = new AbortController();
   const { signal } = subscription;
+  const write = (): void => queue.leave();
   // Listen in the capture phase, so that the page's own listeners cannot stop the event.
   addEventListener('pagehide', write, { signal, capture: true });
   for (const type of ['visibilitychange', 'freeze'])
     document.addEventListener(type, write, { signal, capture: true });
+  // The browser aborts the transactions that have not started when the page ends.
+  holdPageAfterListeners(() => queue.isWriting, signal);
   return () => subscription.abort();
 }
 

@@ -113,6 +113,10 @@ export class WriteBehind {
     return this.#directoryRequests === 0;
   }
 
+  get isWriting(): boolean {
+    return this.#jobsInFlight > 0;
+  }
+
   get isBacklogged(): boolean {
     let bytes = 0;
     for (const file of this.#dirty) bytes += file.unwrittenBytes;
