@@ -205,7 +205,13 @@ class UrlProbe {
 
 /** Returns the URL of the worker's script. */
 function workerAddress(Worker: typeof UrlProbe = UrlProbe): string {
-  return new Worker(new URL('../worker.ts', import.meta.url), { type: 'module' }).address;
+  try {
+    return new Worker(new URL('../worker.ts', import.meta.url), { type: 'module' }).address;
+  } catch (error) {
+    const message =
+      "the database's worker cannot be located; bundle the application as an ES module";
+    throw new FerrisError('FERRIS_UNSUPPORTED', message, {}, error);
+  }
 }
 
 /**

@@ -125,3 +125,17 @@ test('opening OPFS creates nothing in IndexedDB', async () => {
   await visit(opfsFiles(name), 'a');
   expect(JSON.stringify(await indexedDB.databases())).not.toContain(name);
 });
+
+test('a bundle without import.meta.url falls back, and says why', async () => {
+  vi.stubGlobal(
+    'URL',
+    class extends URL {
+      constructor(address: string, base?: string) {
+        super(address, address.includes('worker') ? undefined : base);
+      }
+    },
+  );
+  const { kind, notice } = await visit(opfsFiles(name));
+  expect(kind).toBe('idb');
+  expect(notice).toContain('ES module');
+});
