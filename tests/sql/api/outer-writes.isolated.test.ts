@@ -79,11 +79,14 @@ test('ordinary conflicts cause no warning', async () => {
   for (const during of [() => other.query(INSERT).then(read), () => order(() => {})])
     await expect(retryConflicts(() => order(during), LIMITS)).rejects.toThrow('FERRIS_CONFLICT');
   // One write aborts many transactions, which then compete with each other.
-  const written = Promise.withResolvers<unknown>();
+  let release: (write: unknown) => void;
+  const written = new Promise((resolve) => {
+    release = resolve;
+  });
   let reads = 0;
   const wait = () => {
-    if (++reads === 8) written.resolve(sql.query(INSERT));
-    return written.promise;
+    if (++reads === 8) release(sql.query(INSERT));
+    return written;
   };
   await Promise.all(Array.from({ length: 8 }, () => retryConflicts(() => order(wait))));
   expect(warnOnce).not.toHaveBeenCalled();

@@ -58,7 +58,7 @@ test.each([
   [`jsonb_extract('1', '$')`, /use json_extract/],
   [`json(X'1331')`, /support JSONB/],
   [`json('{a: 1}')`, /JSON5/],
-  [`json(format('%.1001c%.1001c', '[', ']'))`, /malformed JSON/],
+  [`json(format('%.1001c%.1001c', '[', ']'))`, /FERRIS_SQL_INVALID.*1000 levels/],
   [`json_set('{}', '$' || replace(format('%9999s'), ' ', '.a'), 1)`, /too deep/],
   [`datetime(1700000000, 'localtime')`, /put 'unixepoch' first/],
   [`format(format('%60000s'))`, /FERRIS_TOO_LARGE/],
