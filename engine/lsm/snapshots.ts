@@ -24,7 +24,7 @@ import { LookupResult, SEQUENCE_MAX } from './entry.ts';
 import { isBefore, type KeySpan, spansMeet } from './key-span.ts';
 import { type Run, type RunSet, TableRun } from './runs.ts';
 
-/** How often a conflict check seeks past the rest of a key, which may have many versions. */
+/** The number of steps after which a conflict check seeks past the other versions of a key. */
 const STEPS_PER_SEEK = 128;
 
 /** The point in the store's history at which a read takes place. */

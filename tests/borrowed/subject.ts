@@ -24,7 +24,7 @@ export interface Subject<T = never> {
   readonly provide: (db: Db, use: (target: T) => Promise<unknown>) => Promise<unknown>;
   /** The first word of each name is the method's. */
   readonly rows: Readonly<Record<string, Row<T>>>;
-  /** The other methods, which take no bytes or return a subject of their own. */
+  /** The other methods, which take no bytes or return another subject. */
   readonly others?: string;
 }
 

@@ -26,7 +26,7 @@ import { LIMIT_FIGURES_BYTES, LIMIT_PLAIN_BYTES, watchWeight } from './weight.ts
 /** The minimum size of a touch target. */
 const TARGET_PX = 44;
 
-/** One page of each kind, for `npm test`. Every lab is a kind of its own. */
+/** One page of each kind, for `npm test`. Every lab counts as a separate kind. */
 const SAMPLE = [
   '',
   'challenges/',

@@ -8,7 +8,7 @@
 //
 // 1. They have the same first and last statement, and each starts after the previous one conflicted.
 // 2. Each conflicts, and encloses a write through the same `sqlDatabase`.
-// 3. No attempt with those statements commits meanwhile, as one would under ordinary contention.
+// 3. No attempt with those statements commits in between, as one would under ordinary contention.
 
 import { warnOnce } from '../../api/arguments.ts';
 import type { Attempt } from '../../api/transaction-attempt.ts';
