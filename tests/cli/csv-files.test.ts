@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { crc32 } from '../../engine/base/crc32.ts';
 import type { ImportAction } from '../../src/labs/sql/actions.ts';
 import type { CsvSettings } from '../../src/labs/sql/csv-settings.ts';
-import { readFiles } from '../../src/labs/sql/files.ts';
+import { checksumsOf, readFiles } from '../../src/labs/sql/files.ts';
 import { planCsv } from '../../src/labs/sql/run/csv.ts';
 import { CLEAN, CSV_FORMS, ROWS } from './csv-forms.ts';
 import { scratch } from './ferrisdb.ts';
@@ -124,6 +124,8 @@ test('the lab keeps the checksums of released links, and distinguishes legacy fi
   for (const name of ['clean.csv', 'byte-order-mark.csv', 'utf16.csv'])
     expect(await checksum(CSV_FORMS[name]!)).toBe(crc32(Buffer.from(CLEAN)));
   expect(await checksum(latin1('a\né\n'))).not.toBe(await checksum(latin1('a\në\n')));
+  const released = crc32(Buffer.from('a\n\uFFFD\n'));
+  expect(checksumsOf(await choose('a.csv', latin1('a\né\n')))).toContain(released);
 });
 
 test('both exports protect formulas alike, and the lab restores the text', async () => {

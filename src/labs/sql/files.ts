@@ -77,6 +77,12 @@ function checksumOf(bytes: Uint8Array): number {
   }
 }
 
+/** Returns the checksums by which a link can name a file. Released links read all text as UTF-8. */
+export function checksumsOf({ action, contents }: ChosenFile): number[] {
+  if (!(contents instanceof Uint8Array)) return [action.checksum];
+  return [action.checksum, crc32(utf8(new TextDecoder().decode(contents)))];
+}
+
 async function readDatabase(file: File, walFile: File | undefined): Promise<ChosenFile> {
   checkSize(file, DATABASE_BYTES_MAX, 'database');
   if (walFile) checkSize(walFile, DATABASE_BYTES_MAX, '-wal file');

@@ -6,7 +6,7 @@ import { Player } from '../../kit/play/player.svelte.ts';
 import { WorkerClient } from '../../kit/play/worker-client.ts';
 import { type LabAction, startsCluster } from './actions.ts';
 import type { LabEvent } from './events.ts';
-import { type FileContents, readFiles } from './files.ts';
+import { checksumsOf, type FileContents, readFiles } from './files.ts';
 import type { Calls } from './run/worker.ts';
 import { Recording, type Replay, sqlLab } from './scenario.ts';
 import type { LabState } from './state.ts';
@@ -63,10 +63,15 @@ export class LabPlayer extends Player<Replay, LabAction, LabState, LabEvent> {
       const taken = [...strips, ...schema].map(({ name }) => name);
       const { action, contents } = await readFiles(files, taken);
       this.#files.set(action.checksum, contents);
-      const isMissing = this.entries.some(
-        ({ event }) => event.type === 'lab.rejected' && event.missing === action.checksum,
+      const missing = checksumsOf({ action, contents }).find((checksum) =>
+        this.entries.some(
+          ({ event }) => event.type === 'lab.rejected' && event.missing === checksum,
+        ),
       );
-      if (isMissing) return this.#rerun();
+      if (missing !== undefined) {
+        this.#files.set(missing, contents);
+        return this.#rerun();
+      }
       await this.#act(action);
       this.seek(this.length);
     });
