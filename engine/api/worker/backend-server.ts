@@ -41,10 +41,12 @@ export type StorageHandlers = Handlers<keyof StorageCalls>;
 export class BackendServer {
   readonly #batcher: MessageBatcher<WorkerResponse>;
   readonly #backend: () => ServedBackend;
+  readonly #isWorker: boolean;
 
   /** @param backend returns the backend, or throws if there is none yet */
   constructor(port: Port, backend: () => ServedBackend, storageHandlers?: StorageHandlers) {
     this.#backend = backend;
+    this.#isWorker = storageHandlers !== undefined;
     Object.assign(this.#handlers, storageHandlers);
     this.#batcher = new MessageBatcher(
       (responses, transfer) => port.postMessage(responses, transfer),
@@ -89,7 +91,7 @@ export class BackendServer {
       await Promise.all(
         payloads.map((payload, i) => backend.write(payload, sync, openEnded, tickets?.[i])),
       );
-      return lastSequenceOf(payloads);
+      return this.#isWorker ? lastSequenceOf(payloads) : undefined;
     },
     getJoined: async ({ keys, snapshot }) => {
       const backend = this.#backend();

@@ -85,7 +85,7 @@ export interface CustomCalls {
       /** The tickets of the batches that have one, by index. */
       tickets?: readonly (Ticket | undefined)[] | undefined;
     };
-    /** The sequence number of the group's last entry, if the server knows it. */
+    /** The sequence number of the group's last entry, if a worker knows it. A tab sends none. */
     response: number | undefined;
   };
   /** The gets of one tick. Keys are joined into one buffer, as are the values if they are small. */
