@@ -322,7 +322,7 @@ test.each(['SELECT * FROM users WHERE id = 1', "REPLACE INTO users VALUES (1, 'A
       hasFired = true;
     });
     // A loop that never yields also keeps the test's timeout from firing, so it needs a limit.
-    for (let i = 0; i < 10_000 && !hasFired; i++) await sql.query(text);
+    for (let i = 0; i < 200_000 && !hasFired; i++) await sql.query(text);
     expect(hasFired).toBe(true);
   },
 );

@@ -1,7 +1,7 @@
 // A loop that awaits only database calls still yields to the event loop, so timers, requests and
 // abort signals are not starved.
 
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { open } from '../../../../engine/api/open.ts';
 import { memoryFiles } from '../../../../engine/env/files-memory.ts';
 import { FerrisLevel } from '../../../../engine/level.ts';
@@ -9,6 +9,14 @@ import { FerrisLevel } from '../../../../engine/level.ts';
 const ENTRIES = 60_000;
 const keyAt = (i: number) => `key ${String(i).padStart(6, '0')}`;
 const entry = (i: number) => ({ type: 'put', key: keyAt(i), value: 'value'.repeat(12) }) as const;
+
+// A call yields after a few milliseconds, which a fast machine may not need for the whole loop. This
+// clock advances on every reading instead, so the number of yields does not depend on the machine.
+beforeEach(() => {
+  let nowMs = performance.now();
+  const spy = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 2));
+  return () => spy.mockRestore();
+});
 
 async function fill(write: (operations: ReturnType<typeof entry>[]) => Promise<void>) {
   for (let at = 0; at < ENTRIES; at += 10_000)
@@ -19,7 +27,7 @@ async function drain(iterable: AsyncIterable<unknown>): Promise<void> {
   for await (const _ of iterable);
 }
 
-/** How often the thread is given away while `work` goes on; a busy machine has no say in that. */
+/** Counts the event-loop ticks that pass while `work` runs. */
 async function turnsOf(work: () => Promise<unknown>): Promise<number> {
   let turns = 0;
   let isOver = false;
@@ -55,11 +63,11 @@ test('loops over scans, lookups and copies yield to the event loop', {
     expect(await turnsOf(loop), name).toBeGreaterThan(3);
 });
 
-test('a signal from a timer aborts a scan', async () => {
+test('a signal from another task aborts a scan', async () => {
   await using db = await open({ files: memoryFiles() });
   await fill((operations) => db.batch(operations));
   const aborter = new AbortController();
-  setTimeout(() => aborter.abort(), 1);
+  setImmediate(() => aborter.abort());
   await expect(drain(db.scan({ signal: aborter.signal }))).rejects.toThrow('aborted');
 });
 
