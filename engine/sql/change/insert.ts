@@ -83,8 +83,7 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
   let succeeded = false;
   try {
     yield* source.forEachBatch((batch) => inserter.insert(batch));
-    if (tables.execution.hasReadSession && !table.withoutRowid)
-      rejectStaleInsertId(plan.statement, inserter.rowCount);
+    if (tables.execution.hasReadSession && !table.withoutRowid) rejectStaleInsertId(plan.statement);
     ids?.save?.();
     yield* checkForeignKeys(tables);
     yield* pending.flush();
@@ -99,25 +98,23 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
   return isVisible ? { rows, changes, lastInsertId } : { rows, changes };
 }
 
-/** SQLite updates `last_insert_rowid()` after each row, and FerrisDB only after the statement. */
-function rejectStaleInsertId({ source, onConflict, returning }: Insert, rowCount: number): void {
-  const laterRows = source.kind === 'values' ? source.rows.slice(1) : source;
-  const call = nodesIn(rowCount > 1 ? [laterRows, returning, onConflict] : returning).find(
+/** `last_insert_rowid()` changes after the statement, so RETURNING would report an earlier row. */
+function rejectStaleInsertId({ returning }: Insert): void {
+  const call = nodesIn(returning).find(
     (node): node is Expression => node.kind === 'call' && node.name === 'last_insert_rowid',
   );
   if (call === undefined) return;
-  const feature = 'last_insert_rowid() after its statement has inserted a row';
-  throw unsupported(feature, call.span, 'pass the ID as a parameter');
+  throw unsupported('last_insert_rowid() in RETURNING', call.span, 'return the ID column instead');
 }
 
 class Inserter {
-  /** The number of rows that the source has supplied. */
-  rowCount = 0;
   changes = 0;
   /** False if every row so far was skipped or updated another. */
   hasInserted = false;
   lastInsertId: bigint | undefined;
   readonly #plan: InsertPlan;
+  /** The number of rows that the source has supplied. */
+  #rowCount = 0;
   #memory: MemoryAccount | undefined;
   readonly #ids: IdGenerator | undefined;
   readonly #resolutions: KeyResolution[] | undefined;
@@ -140,7 +137,7 @@ class Inserter {
     const ids = this.#ids;
     const id = idColumn(table);
     const rows = batch.map((values) => this.#newRow(values));
-    this.rowCount += rows.length;
+    this.#rowCount += rows.length;
     let idsWanted = ids ? rows.filter((row) => row[id] === null).length : 0;
     // A single row has nothing to share a round trip with.
     const keyedRows = rows.length > 1 ? yield* this.#prefetch(rows) : [];
@@ -166,7 +163,7 @@ class Inserter {
       if (ids && written === row) this.lastInsertId = row[id] as bigint;
       if (returning) yield* returning.add(written);
     }
-    if (this.changes === this.rowCount) return;
+    if (this.changes === this.#rowCount) return;
     // The write limit does not bound the keys that were read for skipped rows.
     this.#memory ??= new MemoryAccount(
       execution,

@@ -186,7 +186,7 @@ const HEIGHTS = `CREATE TABLE t (id INTEGER PRIMARY KEY, h INTEGER);
   INSERT INTO t VALUES (1, 10), (2, NULL); INSERT INTO c VALUES (1), (2)`;
 
 test.each([
-  ['INSERT INTO t (h) VALUES (0), (last_insert_rowid())', 'last_insert_rowid'],
+  ['INSERT INTO t (h) VALUES (0) RETURNING last_insert_rowid()', 'last_insert_rowid'],
   ['UPDATE t SET h = c.t FROM c', 'different values for one row'],
   ['UPDATE t SET h = max(c.t) FROM c', 'an aggregate'],
   ['INSERT OR FAIL INTO t VALUES (3, 3)', 'OR FAIL'],
@@ -200,6 +200,20 @@ test.each([
 test.each(SUBQUERY_CHANGES)('subqueries see the earlier rows in %s', (text, expected) => {
   const { sql } = new TestDatabase(SUBQUERY_TABLES);
   expect(sql.run(text).rows.sort().join(' ')).toBe(expected);
+});
+
+test.each([
+  ['INSERT INTO t (h) SELECT last_insert_rowid() FROM c WHERE t = 1', [7n]],
+  ['INSERT INTO t (h) SELECT last_insert_rowid() FROM c', [7n, 7n]],
+  ['INSERT INTO t (h) SELECT (SELECT last_insert_rowid()) FROM c', [7n, 7n]],
+  ['INSERT INTO t (h) VALUES (last_insert_rowid()), (last_insert_rowid())', [7n, 7n]],
+  [
+    'INSERT INTO t VALUES (9, 0), (1, 0) ON CONFLICT DO UPDATE SET h = last_insert_rowid()',
+    [0n, 7n],
+  ],
+])('last_insert_rowid() keeps its value during %s', (text, expected) => {
+  const db = new TestDatabase(`${HEIGHTS}; INSERT INTO t VALUES (7, 0)`);
+  expect(db.column(`${text} RETURNING h`)).toEqual(expected);
 });
 
 test('last_insert_rowid() is rejected after a row without an ID', () => {
