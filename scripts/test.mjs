@@ -232,8 +232,8 @@ async function runStages(...stages) {
   for (const stage of stages) await runStage(stage);
 }
 
-// Builds and static checks use about one core, and many long tests mostly wait, so these overlap
-// with other stages. Two Playwright stages cannot overlap, because their servers have fixed ports.
+// Builds and static checks use about one core, so they overlap with other stages. Two test runners
+// never overlap, because each occupies every core, and real servers and browsers then time out.
 
 async function runDefaultSuite() {
   const built = runStages('build');
@@ -255,13 +255,13 @@ function longSiteStages() {
 async function runExtendedSuite(...builds) {
   await runStages('setup-extended', 'setup-long');
   await Promise.all([runStages(...builds, 'example-types'), runStages('unit-tagged')]);
-  await runStages('unit-extended', 'e2e-extended');
-  await Promise.all([runStages(...longSiteStages()), runStages('unit-long')]);
+  await runStages('unit-extended', 'e2e-extended', ...longSiteStages(), 'unit-long');
 }
 
 async function runLongStages() {
   await runStages('setup-long');
-  await Promise.all([runStages('build', ...longSiteStages()), runStages('unit-long')]);
+  await Promise.all([runStages('build'), runStages('unit-long')]);
+  await runStages(...longSiteStages());
 }
 
 /** @type {Record<string, (() => Promise<void>)[]>} */

@@ -18,4 +18,4 @@ test('imports a million unsorted rows with a heap smaller than the file', async 
   expect(JSON.parse(stdout)).toMatchObject({ rows: ROWS + 1, written: ROWS, replaced: 1 });
   expect(ferrisdb([data, 'count']).stdout).toBe(`${ROWS}\n`);
   expect((await cli([data, 'get', '0'])).stdout).toBe('{"id":"0","text":"last"}\n');
-}, 300_000);
+});

@@ -15,7 +15,7 @@ describe.each(['DELETE', 'TRUNCATE', 'PERSIST', 'WAL'])('journal mode %s', (mode
   test.each([
     ['a commit to two databases', `BEGIN; ${CHANGE}; INSERT INTO log VALUES (1); COMMIT`],
     ['a shrinking file', 'DELETE FROM numbers WHERE n > 12; VACUUM'],
-  ])('%s', { timeout: 300_000 }, async (_name, script) => {
+  ])('%s', async (_name, script) => {
     const directory = scratch();
     const outcomes = new Set<unknown>();
     for (const [point, files] of (await crashStates(directory, mode, script)).entries()) {

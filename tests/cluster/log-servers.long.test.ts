@@ -142,7 +142,7 @@ test('the cluster stays strictly serializable and loses no write', async (contex
   expect((await db.verify()).problems).toEqual([]);
   for (const port of others)
     expect(globSync(`${port}/storage/*.val`, { cwd: root })).not.toEqual([]);
-}, 900_000);
+});
 
 test('the offline commands work on the directories of a cluster that was killed', async () => {
   const { root, voters, others, servers, clients } = await sixServers(15_000);
@@ -170,4 +170,4 @@ test('the offline commands work on the directories of a cluster that was killed'
   const lines = (await run('restored', 'scan')).stdout.split('\n');
   const entries = new Map(lines.map((line) => line.split('\t') as [string, string]));
   expect(inserts.lostFrom(entries)).toEqual([]);
-}, 300_000);
+});

@@ -67,7 +67,7 @@ test('kill -9, a pause, a full disk, a machine that is gone: the sum holds', asy
   const { verdict, anomaly } = checkSerializable(transfers.history);
   expect(anomaly).toBeUndefined();
   expect(verdict).toBe('strictly serializable');
-}, 180_000);
+});
 
 /** Returns the distinct numbers of live replicas per range. On a fast machine, ranges split. */
 function replicaCounts({ ranges, servers }: Awaited<ReturnType<Status>>): Set<number> {

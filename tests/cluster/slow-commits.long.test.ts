@@ -88,7 +88,7 @@ async function slowCluster(timeoutMs?: number) {
   return { servers, links, client, term: (await first.status()).term };
 }
 
-test('the largest commit is sent once and disturbs nothing', { timeout: 180_000 }, async () => {
+test('the largest commit is sent once and disturbs nothing', async () => {
   const { links, client, term } = await slowCluster();
   const [db, bystander] = await Promise.all([client(), client()]);
   const count = Math.floor(COMMIT_BYTES_MAX / (VALUE.length + 50));
@@ -118,7 +118,7 @@ test('the largest commit is sent once and disturbs nothing', { timeout: 180_000 
   expect(links.forwardedBytes / (5 * count * VALUE.length)).toBeLessThan(1.1);
 });
 
-test('a restore outlasts the deadline of its client', { timeout: 180_000 }, async () => {
+test('a restore outlasts the deadline of its client', async () => {
   const { servers, client, term } = await slowCluster(2_000);
   const source = await open({ files: memoryFiles(), encoding: 'utf8' });
   onTestFinished(() => source.close());

@@ -6,10 +6,9 @@ import { startCluster } from '../cli/servers.ts';
 import { applyCommitPath } from '../commit-path.ts';
 import { Subscriber } from '../unit/engine/api/subscriber.ts';
 
-test('a subscription follows a cluster through a rolling restart', {
-  tags: 'extended',
-  timeout: 120_000,
-}, async ({ onTestFinished }) => {
+test('a subscription follows a cluster through a rolling restart', { tags: 'extended' }, async ({
+  onTestFinished,
+}) => {
   const { db, servers } = await startCluster(3);
   await applyCommitPath(db);
   const list = new Subscriber(db, { prefix: 'round' });

@@ -48,4 +48,4 @@ test('verify names a replica that differs, and its remedy repairs it', async () 
   await servers.found('c', 2);
   await expect.poll(verify, POLL_OPTIONS).toMatchObject(valid);
   expect(await db.get('founded')).toBe('yes');
-}, 120_000);
+});

@@ -23,6 +23,7 @@ test.use({ serviceWorkers: 'allow' });
 
 const SHELF = 'start/offline/';
 const NEWS = 'The second edition.';
+const SAVING = { timeout: 300_000 };
 
 let site: SiteServer;
 test.beforeEach(async () => {
@@ -38,7 +39,7 @@ async function saveBook(page: Page): Promise<void> {
   await shelf(page)
     .getByRole('button', { name: /^Save the whole book \(\d\.\d MB\)$/ })
     .click();
-  await expect(shelf(page)).toContainText('The whole book is on this device', { timeout: 60_000 });
+  await expect(shelf(page)).toContainText('The whole book is on this device', SAVING);
 }
 
 /** Puts with the page's own console; the name of the engine's folder, and what the store holds. */
@@ -104,13 +105,12 @@ test('saving the book can be stopped and resumed', { tag: '@long' }, async ({ pa
   // Requests in flight still complete, but no new request starts.
   await expect(stop.waitFor({ timeout: 4000 })).rejects.toThrow('Timeout');
   await shelf(page).getByRole('button', { name: 'Save the whole book' }).click();
-  await expect(shelf(page)).toContainText('The whole book is on this device', { timeout: 60_000 });
+  await expect(shelf(page)).toContainText('The whole book is on this device', SAVING);
 });
 
 test('the whole book is saved on request, and read without a server', { tag: '@long' }, async ({
   page,
 }) => {
-  test.setTimeout(300_000); // every page of it is opened
   await saveBook(page);
   await site.stop();
   for (const { path } of builtPages()) {

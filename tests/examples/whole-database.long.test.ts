@@ -21,7 +21,7 @@ async function inDirectory(use: (place: (id: number) => string) => Promise<void>
 
 test('seven Node threads run the whole database on files in directories', async () => {
   await inDirectory((place) => checkWholeDatabase(startInNode, place));
-}, 300_000);
+});
 
 test('a read that lasts over five seconds sees one version, even if a server dies', async () => {
   await inDirectory((place) =>
@@ -55,4 +55,4 @@ test('a read that lasts over five seconds sees one version, even if a server die
       expect([await sum(db), (await db.scan().all()).length]).toEqual([1000, 10]);
     }),
   );
-}, 300_000);
+});

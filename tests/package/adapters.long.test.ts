@@ -36,7 +36,7 @@ async function main() {
 main();
 `;
 
-test('the installed adapters compile and run', { timeout: 600_000 }, () => {
+test('the installed adapters compile and run', () => {
   const folder = scratch();
   const tarball = pack();
   writeFileSync(join(folder, 'package.json'), '{"private":true}');
@@ -55,9 +55,7 @@ test('the installed adapters compile and run', { timeout: 600_000 }, () => {
   }
 });
 
-test('Drizzle 1.0 gets an error that names the supported version', {
-  timeout: 600_000,
-}, async () => {
+test('Drizzle 1.0 gets an error that names the supported version', async () => {
   const folder = install(pack());
   run('npm', ['install', '--no-audit', '--no-fund', 'drizzle-orm@1.0.0-rc.6'], folder);
   const input = join(folder, 'app.mjs');

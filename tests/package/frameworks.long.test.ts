@@ -17,7 +17,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import { type BrowserContext, chromium, type Page } from 'playwright';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Database } from '../../engine/api/database.ts';
 import { testLaunchOptions } from '../../scripts/browsers.mjs';
 import { type App, NEXT, NO_BUNDLER, SVELTEKIT, WEBPACK } from './apps.ts';
@@ -27,9 +27,6 @@ declare global {
   /** Defined in the applications' pages. */
   var app: Database<'utf8'>;
 }
-
-// The limits allow for npm on a slow network.
-vi.setConfig({ testTimeout: 900_000, hookTimeout: 900_000 });
 
 /** A message that only the worker's code contains, whatever a bundler calls its file. */
 const WORKER_TEXT = 'no restore is in progress';

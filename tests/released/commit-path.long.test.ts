@@ -99,4 +99,4 @@ test('a cluster of 9ec5d873 can be switched once its last server is upgraded', a
   await db.setCommitPath('direct');
   await db.put('after', 'direct');
   await expect.poll(() => db.verify(), POLL).toMatchObject({ valid: true, entries: 2 });
-}, 300_000);
+});

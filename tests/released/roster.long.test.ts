@@ -67,4 +67,4 @@ test('servers join across versions, and a cluster is rolled back and upgraded ag
   await expectRoster();
   expect(await db.get('first')).toBe('kept');
   expect([...released.log, ...current.log].join('')).not.toMatch(/cannot run|damaged|log loss/);
-}, 600_000);
+});

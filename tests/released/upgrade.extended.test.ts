@@ -6,4 +6,4 @@ import { upgradeAndRollBack } from './rolling-upgrade.ts';
 
 test('a rolling upgrade from 752fe175 serves old and new clients at every step', async (context) => {
   await upgradeAndRollBack(checkOut('752fe175', context));
-}, 300_000);
+});

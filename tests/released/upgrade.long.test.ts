@@ -8,13 +8,12 @@ import { upgradeAndRollBack } from './rolling-upgrade.ts';
 
 test.for(['9ec5d873', '11223b8'])(
   'a rolling upgrade from %s serves old and new clients at every step',
-  { timeout: 300_000 },
   (release, context) => upgradeAndRollBack(checkOut(release, context)),
 );
 
 test('a cluster of 752fe175 on log servers is upgraded in the same way', async (context) => {
   await upgradeAndRollBack(checkOut('752fe175', context), { hasLogServers: true });
-}, 300_000);
+});
 
 const TABS = releasesWith('tabs.json').flatMap((release) =>
   ['owner', 'client'].map((role) => ({ release, role })),

@@ -59,10 +59,7 @@ test('a statement with an unknown outcome is not run again', async () => {
   expect(await sql`SELECT n FROM counter`).toEqual([{ n: 1 }]);
 });
 
-test('an index builds on real servers while one of them stops', {
-  tags: 'extended',
-  timeout: 120_000,
-}, async () => {
+test('an index builds on real servers while one of them stops', { tags: 'extended' }, async () => {
   const { db, servers } = await startCluster(3);
   const sql = sqlDatabase(db, { limits: { backfillRowsMax: 200 } });
   await fill(sql);

@@ -94,20 +94,16 @@ test('invalid calls end with an error, and the client keeps running', () => {
   expect(simulation.run('SELECT 1')?.rows).toEqual([[1n]]);
 });
 
-test.each(SHORTCUTS)(
-  'the swarm detects the shortcut "%s"',
-  { tags: 'extended', timeout: 120_000 },
-  (shortcut) => {
-    for (let seed = 1; seed <= 50; seed++) {
-      const { plan, harness } = sqlRun(seed, shortcut);
-      const { verdict } = runDatabase(plan, {}, harness);
-      if (verdict.kind === 'ok') continue;
-      expect(verdict.message).toMatch(/index by_/);
-      return;
-    }
-    expect.unreachable('no seed detected the shortcut');
-  },
-);
+test.each(SHORTCUTS)('the swarm detects the shortcut "%s"', { tags: 'extended' }, (shortcut) => {
+  for (let seed = 1; seed <= 50; seed++) {
+    const { plan, harness } = sqlRun(seed, shortcut);
+    const { verdict } = runDatabase(plan, {}, harness);
+    if (verdict.kind === 'ok') continue;
+    expect(verdict.message).toMatch(/index by_/);
+    return;
+  }
+  expect.unreachable('no seed detected the shortcut');
+});
 
 test('a connection has savepoints, deferred foreign keys and a virtual clock', () => {
   const simulation = new Simulation();

@@ -96,7 +96,7 @@ class Statements {
 }
 
 describe.each([false, true])('random changes (indexes: %s)', (withIndexes) => {
-  test('match SQLite', { tags: 'extended', timeout: 300_000 }, () => {
+  test('match SQLite', { tags: 'extended' }, () => {
     let accepted = 0;
     const seeds = sampleSize(6, 60, 'SQL_CHANGE_SEEDS');
     for (let seed = 1; seed <= seeds; seed++) {
@@ -190,10 +190,7 @@ test.each(Object.entries(CHANGE_SCRIPTS))('%s: the outcomes are as in SQLite', (
   expect(pair.ours.indexProblems()).toEqual([]);
 });
 
-test('random changes to related tables match SQLite', {
-  tags: 'extended',
-  timeout: 300_000,
-}, () => {
+test('random changes to related tables match SQLite', { tags: 'extended' }, () => {
   let accepted = 0;
   const seeds = sampleSize(12, 40, 'SQL_CHANGE_SEEDS');
   for (let seed = 1; seed <= seeds; seed++) {

@@ -26,7 +26,7 @@ const FILES = new Map<number, Uint8Array | SqliteSource>([
   [4, Buffer.from('name\nZoë\n', 'latin1')],
 ]);
 
-describe('one session', { timeout: 60_000, shuffle: false }, () => {
+describe('one session', { shuffle: false }, () => {
   const recording = new Recording([]);
   const scenario = sqlLab(recording);
   const simulator = new Simulator(FILES);

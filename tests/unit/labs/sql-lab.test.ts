@@ -30,7 +30,7 @@ const PETS = 1;
 const FILES = new Map([[PETS, Buffer.from('name;age\r\nRex;3\r\n"O\'Malley; Jr.";11\r\n')]]);
 
 // Loading the sample is slow, so the tests extend one history in order.
-describe('one session', { tags: 'extended', timeout: 120_000, shuffle: false }, () => {
+describe('one session', { tags: 'extended', shuffle: false }, () => {
   const recording = new Recording(new LabCluster().open());
   const scenario = sqlLab(recording);
   const simulator = new Simulator(FILES);

@@ -133,7 +133,6 @@ describe('the direct membership change', () => {
 
   test('the search finds two leaders, and the figure plays what it found', {
     tags: 'extended',
-    timeout: 120_000,
   }, () => {
     const explorer = startHunt({ step: 'at once' });
     while (explorer.work(100));

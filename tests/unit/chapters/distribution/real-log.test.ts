@@ -33,7 +33,7 @@ const crash = (survive: 'nothing' | 'everything'): ClusterAction => ({
 const restart: ClusterAction = { do: 'restart', node: B, forTicks: 400_000 };
 
 describe('the figures of the page on the real log', () => {
-  test('rewind', { tags: 'extended', timeout: 60_000 }, () => {
+  test('rewind', { tags: 'extended' }, () => {
     checkRewind(realLog);
     checkRewind(twoLeaders);
     checkRewind(forgetful);

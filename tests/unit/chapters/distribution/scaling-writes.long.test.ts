@@ -25,15 +25,11 @@ const gain = (name: string, from: number, to: number) =>
 test.each([
   { scenario: scaling, chart: PATHS_CHART },
   { scenario: keyPatterns, chart: KEYS_CHART },
-])(
-  '$scenario.id rewinds, and every line fits its chart',
-  ({ scenario, chart }) => {
-    const actions = chart.series.map((_, line) => ({ do: 'measure', line }) as const);
-    for (const { event } of checkRewind(scenario, { ...scriptOf(scenario), actions }).entries)
-      expect(event.result?.perSecond).toBeLessThan(chart.perSecondMax);
-  },
-  120_000,
-);
+])('$scenario.id rewinds, and every line fits its chart', ({ scenario, chart }) => {
+  const actions = chart.series.map((_, line) => ({ do: 'measure', line }) as const);
+  for (const { event } of checkRewind(scenario, { ...scriptOf(scenario), actions }).entries)
+    expect(event.result?.perSecond).toBeLessThan(chart.perSecondMax);
+});
 
 test.each(['ungrouped', 'direct'])('%s: more servers do not relieve the leader', (name) => {
   expect(gain(name, 3, 24)).toBeLessThan(1.25);

@@ -19,7 +19,7 @@ describe('the figures of the page on snapshots', () => {
   test('rewind', () => {
     checkRewind(snapshots);
     checkRewind(catchUp);
-  }, 60_000);
+  });
 
   test('the poster precedes the heal, with the entries that C needs already discarded', () => {
     const { entries } = run(snapshots, scriptOf(snapshots));

@@ -30,7 +30,6 @@ const SPAN = { start: utf8('a'), end: utf8('b') };
 
 test('joinCluster commits, reads, holds and watches through the production client', {
   tags: 'extended',
-  timeout: 30_000,
 }, async () => {
   const ports = connect([1, 11, 12, 13, 100]);
   const configuration = {
