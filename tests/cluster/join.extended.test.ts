@@ -106,6 +106,12 @@ test.each([undefined, SECRET])(
   },
 );
 
+test('a server that is started without its seeds says that it founds a cluster', async () => {
+  const { join, logged } = await setUp();
+  await join({ cluster: [] });
+  await logged('founding a new cluster of one server');
+});
+
 test('fails without waiting if a retry cannot help', async () => {
   const { servers, seed, spare, join } = await setUp();
   const [, secure = '', plain = ''] = servers.ports;

@@ -37,6 +37,8 @@ export async function newServer(options: BootstrapOptions): Promise<ServerState>
     const message = `${founders.length} coordinators are over the limit of ${FOUNDERS_MAX}; found the cluster with 3 or 5 servers and let the others join`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
+  if (seeds.length === 0)
+    options.log?.('founding a new cluster of one server, because no other servers are listed');
   const cluster = founders.join();
   await assertNoOtherCluster(cluster, options);
   return {
