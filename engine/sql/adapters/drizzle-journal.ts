@@ -72,6 +72,8 @@ async function toMigration(tag: string, when: number, text: unknown): Promise<Mi
   }
   if (!Number.isFinite(when))
     throw invalid(`the journal has no time for ${tag}; set its "when" to a number of milliseconds`);
+  if (text.includes('\ufffd'))
+    warnOnce(`migration ${tag} contains characters that could not be decoded; save it as UTF-8`);
   const script = text.replace(BREAKPOINT_OR_TEXT, (match) => {
     if (match === BREAKPOINT) return ';'.padEnd(match.length); // keeps the positions in errors
     if (match.startsWith('--') && match.split(BREAKPOINT)[1]?.trim())

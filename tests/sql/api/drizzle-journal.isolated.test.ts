@@ -90,6 +90,13 @@ test('a file that the journal omits is reported', async () => {
   expectWarning('0001_lost.sql');
 });
 
+test('a migration that was not read as its own encoding gets a warning', async () => {
+  const { orm } = await setUp();
+  const script = Buffer.from(log('café'), 'latin1').toString();
+  await migrate(orm, bundle('a1', { 'a1.sql': script }));
+  expectWarning('save it as UTF-8');
+});
+
 test('an ambiguous journal is rejected', async () => {
   const { orm, logged } = await setUp();
   const entries = bundle('a1 b2').journal.entries.map((entry) => ({ ...entry, idx: 0 }));
