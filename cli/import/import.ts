@@ -82,10 +82,11 @@ async function prepareText(
   options: ImportOptions,
   interpretation: Interpretation,
 ): Promise<Prepared> {
+  const addWarning = (message: string): void => void interpretation.warnings.push(message);
   const groups =
     interpretation.format === 'csv' || interpretation.format === 'tsv'
       ? tableRows(input, options.encoding, new RowReader(options, interpretation, passFlag))
-      : objectRows(decodeText(input, options.encoding), options, interpretation);
+      : objectRows(decodeText(input, options.encoding, addWarning), options, interpretation);
   const builder = new EntryBuilder(options, interpretation);
   const sorter = new Sorter(spill);
   const progress = new Progress('reading', 'row');

@@ -2,7 +2,7 @@
 
 import { NO_DELIMITER, type Remedy } from '../../engine/sql/transfer/csv/options.ts';
 import type { CsvReader } from '../../engine/sql/transfer/csv/reader.ts';
-import { ChunkDecoder } from '../../engine/sql/transfer/csv/text.ts';
+import { ChunkDecoder, type Warn } from '../../engine/sql/transfer/csv/text.ts';
 import { FerrisError } from '../../package/node.ts';
 import type { Input } from '../input.ts';
 
@@ -16,8 +16,12 @@ export const passFlag: Remedy = (option, value) => {
 };
 
 /** @throws InputError for invalid bytes, FERRIS_INVALID_ARGUMENT for empty input */
-export async function* decodeText(input: Input, encoding?: string): AsyncGenerator<string> {
-  const decoder = new ChunkDecoder(input.head, encoding, passFlag);
+export async function* decodeText(
+  input: Input,
+  encoding: string | undefined,
+  warn: Warn,
+): AsyncGenerator<string> {
+  const decoder = new ChunkDecoder(input.head, encoding, passFlag, warn);
   let isEmpty = true;
   for await (const chunk of input.chunks) {
     isEmpty &&= Buffer.from(chunk).toString('latin1').trim() === '';
@@ -36,13 +40,13 @@ export async function* tableRows<Row>(
   encoding: string | undefined,
   reader: CsvReader<Row>,
 ): AsyncGenerator<Row[]> {
+  const { warnings } = reader.report;
   let lastCharacter: string | undefined;
-  for await (const text of decodeText(input, encoding)) {
+  for await (const text of decodeText(input, encoding, (message) => warnings.push(message))) {
     lastCharacter = text.at(-1) ?? lastCharacter;
     yield reader.push(text);
   }
   yield reader.finish();
-  const { warnings } = reader.report;
   if (!input.isRegularFile && lastCharacter !== '\n' && lastCharacter !== '\r')
     warnings.push('the last line has no line ending; check that the input was not truncated');
 }

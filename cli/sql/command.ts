@@ -14,6 +14,7 @@ import { SpillFile } from '../import/spill-file.ts';
 import { decodeText, previewText } from '../import/text.ts';
 import { type Input, withInput } from '../input.ts';
 import type { Session } from '../session.ts';
+import { warn } from '../terminal.ts';
 import { type LoadOptions, loadInput } from './load.ts';
 import { isDump } from './piped-dump.ts';
 import { sqlPrompt } from './prompt.ts';
@@ -48,7 +49,7 @@ async function runPiped(session: Session, input: Input, options: LoadOptions): P
   const head = previewText(input, encoding);
   if (!startsLikeDump(head)) {
     // Another system's dump may have been edited so that it runs, so it is not rejected in advance.
-    return runScript(shell, decodeText(input, encoding)).catch((error: unknown) => {
+    return runScript(shell, decodeText(input, encoding, warn)).catch((error: unknown) => {
       const isMalformed =
         error instanceof InputError ||
         (error instanceof Failure &&
@@ -59,9 +60,9 @@ async function runPiped(session: Session, input: Input, options: LoadOptions): P
   const spill = new SpillFile(session.temporaryDirectories);
   try {
     for await (const chunk of input.chunks) spill.append(chunk);
-    if (await isDump(decodeText(replay(input, spill), encoding)))
+    if (await isDump(decodeText(replay(input, spill), encoding, () => {})))
       await loadInput(session, replay(input, spill), options);
-    else await runScript(shell, decodeText(replay(input, spill), encoding));
+    else await runScript(shell, decodeText(replay(input, spill), encoding, warn));
   } finally {
     spill.close();
   }

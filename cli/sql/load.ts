@@ -4,6 +4,7 @@
 import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, win32 } from 'node:path';
 import { sqlDatabase } from '../../engine/sql/index.ts';
+import type { Warn } from '../../engine/sql/transfer/csv/text.ts';
 import {
   type DatabaseFiles,
   openDatabase,
@@ -52,14 +53,15 @@ export function loadInput(
 ): Promise<void> {
   return interruptible(async () => {
     let source: SqliteSource | undefined;
+    const warnings: string[] = [];
     try {
       try {
-        source = await openInput(session, input, options);
+        source = await openInput(session, input, options, (message) => warnings.push(message));
       } finally {
         // A file that changed may also look damaged, and this is the better explanation.
         checkUnchanged?.();
       }
-      await loadSource(session, source, input.name, options);
+      await loadSource(session, source, input.name, options, warnings);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       throw new FerrisError(error.code, `${input.name}, line ${error.line}: ${error.message}`);
@@ -73,17 +75,23 @@ function openInput(
   session: Session,
   input: Input,
   { encoding }: LoadOptions,
+  addWarning: Warn,
 ): Promise<SqliteSource> {
   const createFile = (): SpillFile => new SpillFile(session.temporaryDirectories);
   const chunks = readWithProgress(input);
   if (isSqliteFile(input.head)) {
     // The name of a pipe or of a compressed copy does not lead to the database's logs.
     const path = input.isRegularFile && !/\.gz$/i.test(input.name) && realpathSync(input.name);
+    const journal = input.isRegularFile && !path && journalOfCompressed(input.name);
+    if (journal)
+      addWarning(
+        `${journal} was not applied, so the data may contain part of a transaction; decompress the files and load them again`,
+      );
     return openDatabase({ database: chunks, ...(path && logsOf(path)) }, createFile);
   }
   const error = notScriptError(previewText(input, encoding), input.head);
   if (error !== undefined) throw error;
-  return openScript(decodeText({ ...input, chunks }, encoding), createFile);
+  return openScript(decodeText({ ...input, chunks }, encoding, addWarning), createFile);
 }
 
 async function loadSource(
@@ -91,6 +99,7 @@ async function loadSource(
   source: SqliteSource,
   name: string,
   options: LoadOptions,
+  inputWarnings: readonly string[],
 ): Promise<void> {
   const sql = sqlDatabase(await session.writing(), sqlOptionsOf(session, options));
   const progress = new Progress('writing', 'row');
@@ -102,7 +111,7 @@ async function loadSource(
       await checkInterrupt();
     },
   }).finally(() => progress.end());
-  const warnings = result.warnings.map(withFlagNames);
+  const warnings = [...inputWarnings, ...result.warnings.map(withFlagNames)];
   warnings.forEach(warn);
   const { tables, views, rows } = result;
   const summary = `loaded ${counted(tables.length, 'table')}, ${counted(views.length, 'view')} and ${counted(rows, 'row')} from ${name}`;
@@ -124,9 +133,19 @@ async function* readWithProgress(input: Input): AsyncGenerator<Uint8Array> {
   }
 }
 
+/** SQLite treats an empty file as absent. */
+function exists(path: string): boolean {
+  return existsSync(path) && statSync(path).size > 0;
+}
+
+/** Returns the journal that was left beside a database when gzip replaced the file, if any. */
+function journalOfCompressed(path: string): string | undefined {
+  const original = path.replace(/\.gz$/i, '');
+  if (existsSync(original)) return undefined;
+  return [`${original}-journal`, `${original}-journal.gz`].find(exists);
+}
+
 function logsOf(path: string): Omit<DatabaseFiles, 'database'> {
-  // SQLite treats an empty file as absent.
-  const exists = (file: string): boolean => existsSync(file) && statSync(file).size > 0;
   return {
     wal: readLog(`${path}-wal`),
     journal: readLog(`${path}-journal`),

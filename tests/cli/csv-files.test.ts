@@ -55,6 +55,7 @@ async function inCli(name: string, file: Contents, settings: CsvSettings = {}): 
 }
 
 const latin1 = (text: string) => Buffer.from(text, 'latin1');
+const utf16 = (text: string) => Buffer.from(text, 'utf16le');
 const ONE_ROW = [{ a: 1, b: 2 }];
 
 const FILES: [name: string, file: Contents, rows: unknown[] | undefined, message: RegExp][] = [
@@ -62,6 +63,7 @@ const FILES: [name: string, file: Contents, rows: unknown[] | undefined, message
   ['padded.csv', 'a,b,,\n1,2,,\n\n', ONE_ROW, /^$/],
   ['formula.csv', "'=a\n'=1+1\n", [{ '=a': '=1+1' }], /^$/],
   ['title.csv', 'Report\na,b\n1,2\n', ONE_ROW, /using line 2 as the header/],
+  ['cyrillic.csv', utf16('имя\nИван\n'), [{ имя: 'Иван' }], /^$/],
   ['empty-rows.csv', 'a,b\n,\n1,2\n,\n', ONE_ROW, /skipped 2 empty rows, first on line 2/],
   ['short.csv', 'a,b\n1,2\n3\n', [...ONE_ROW, { a: 3, b: null }], /fewer cells.*line 3/],
   ['twice.csv', 'a,a\n1,2\n', [{ a: 1, a_2: 2 }], /is named "a_2"/],
@@ -74,6 +76,37 @@ const FILES: [name: string, file: Contents, rows: unknown[] | undefined, message
   ['blank.csv', ',,\n', undefined, /no header/],
   ['book.xlsx', 'PK\x03\x04\0\0', undefined, /save it as "CSV UTF-8"/],
   ['rows.json', '[{"a":1,"b":2}]', undefined, /is json; convert it/i],
+];
+
+const DOUBTFUL: [kind: string, file: Contents, CsvSettings, message: RegExp][] = [
+  [
+    'UTF-16 lines after UTF-8',
+    Buffer.concat([latin1(`a,b\r\n1,${'x'.repeat(60)}\r\n`), utf16('2,y\r\n3,z\r\n')]),
+    {},
+    /^line 3 may be garbled.*mixes encodings/,
+  ],
+  [
+    'UTF-8 lines after UTF-16',
+    Buffer.concat([utf16('\ufeffa\r\nx\r\n'), latin1('yy\r\n')]),
+    {},
+    /^line 3 may be garbled.*mixes encodings/,
+  ],
+  // Node's decoders lack the extensions of these two encodings.
+  ['extended Korean', latin1('a\n\x8c\x63\n'), { encoding: 'euc-kr' }, /^line 2 may be garbled/],
+  ['Hong Kong characters', latin1('a\n\x9d\xcc\n'), { encoding: 'big5' }, /^line 2 may be garbled/],
+  ['rejected Korean', latin1('a\n\x98\xde\n'), { encoding: 'euc-kr' }, /EUC-KR; convert the file/],
+  [
+    'a title with a number',
+    'Account,12345\n\nDate,Amount\n2024-01-01,5\n',
+    {},
+    /line 3 also looks like a header; .* 3/,
+  ],
+  [
+    'a title with a label',
+    'Account:,Checking\nDate,Amount\n2024-01-01,5\n',
+    {},
+    /line 2 also looks like a header; .* 2/,
+  ],
 ];
 
 const REMEDIES: [file: Contents, lab: string, cli: string, CsvSettings, rows: unknown[]][] = [
@@ -110,6 +143,15 @@ for (const read of [inLab, inCli]) {
 
     test.each(FILES)('reports how it read %s', async (name, file, rows, message) => {
       expect(await read(name, file)).toEqual({ rows, messages: expect.stringMatching(message) });
+    });
+
+    test.each(DOUBTFUL)('warns about %s', async (_, file, settings, message) => {
+      expect((await read('a.csv', file, settings)).messages).toMatch(message);
+    });
+
+    test('a byte-order mark overrides a legacy encoding', async () => {
+      const outcome = await read('a.csv', '\ufeffa\nZoë\n', { encoding: 'windows-1252' });
+      expect(outcome).toEqual({ rows: [{ a: 'Zoë' }], messages: '' });
     });
 
     test.each(REMEDIES)('remedy %# settles the file', async (file, field, flag, settings, rows) => {

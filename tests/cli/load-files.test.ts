@@ -1,6 +1,6 @@
 // Tests the load command and `loadSqlite` on the files of a crash, and on files that cannot be loaded.
 
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { gzipSync, zstdCompressSync } from 'node:zlib';
@@ -117,3 +117,18 @@ test('a commit to two databases is undone if its super-journal exists', async ()
   const result = await loadSqlite(await emptySql(), unfinished.get('in.db')!, { journal });
   expect(result).toMatchObject({ rows: 30, warnings });
 });
+
+test.each(['-journal', '-journal.gz'])(
+  'a gzipped file is loaded without its %s',
+  async (suffix) => {
+    const path = fileWith('in.db.gz', gzipSync(sample()));
+    const original = path.replace(/\.gz$/, '');
+    const load = async () =>
+      JSON.parse((await cli([join(scratch(), 'data'), 'load', path, '--json'])).stdout).warnings;
+    expect(await load()).toEqual([]);
+    writeFileSync(original + suffix, 'journal');
+    expect(await load()).toEqual([expect.stringContaining(`in.db${suffix} was not applied`)]);
+    writeFileSync(original, sample());
+    expect(await load(), 'the journal belongs to the other file').toEqual([]);
+  },
+);

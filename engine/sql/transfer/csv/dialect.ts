@@ -72,6 +72,12 @@ export function detectDialect(
       `using line ${header.line} as the header and skipping ${counted(header.line - 1, 'line')} above it; ${remedy('header')} to choose another line`,
     );
   }
+  const rival = options.header === undefined && findRivalHeader(records, header);
+  if (rival) {
+    warnings.push(
+      `using line ${header.line} as the header, but line ${rival.line} also looks like a header; ${remedy('header', rival.line)} to use it`,
+    );
+  }
   return { delimiter, header: options.header ?? header.line };
 }
 
@@ -137,14 +143,26 @@ function findHeader(records: readonly CsvRecord[]): CsvRecord {
   const { width } = commonWidth(records.map(filledWidth));
   const header = records.find((record, at) => {
     let names = record.cells.filter((cell) => !isBlank(cell)).length;
-    // pandas and R leave the name of the index column empty. A year may be a column name.
-    const precedesData = records[at + 1]?.cells.some(
-      (cell) => /^-?\d/.test(cell) && !YEAR.test(cell),
-    );
-    if (width === 2 && isBlank(record.cells[0]!) && precedesData) names++;
+    // pandas and R leave the name of the index column empty.
+    if (width === 2 && isBlank(record.cells[0]!) && hasNumber(records[at + 1])) names++;
     return filledWidth(record) >= width && names > width / 2;
   });
   return header ?? records[0]!;
+}
+
+/** Finds the real header below a title that is as wide as the table, such as "Account:,12345". */
+function findRivalHeader(records: readonly CsvRecord[], header: CsvRecord): CsvRecord | undefined {
+  if (!hasNumber(header) && !header.cells[0]!.trim().endsWith(':')) return undefined;
+  const below = records.filter(({ line }) => line > header.line);
+  // A line of text above rows that all have a number.
+  const at = below.findLastIndex((record) => !hasNumber(record));
+  const rival = at < below.length - 1 ? below[at] : undefined;
+  return rival && filledWidth(rival) >= header.cells.length ? rival : undefined;
+}
+
+/** A year does not count, because it may be a column name. */
+function hasNumber(record: CsvRecord | undefined): boolean {
+  return record?.cells.some((cell) => /^-?\d/.test(cell) && !YEAR.test(cell)) ?? false;
 }
 
 /** Distinguishes a single column with a few delimiters in its text from a table below a title. */

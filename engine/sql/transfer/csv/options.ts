@@ -5,7 +5,7 @@ import type { ErrorCode } from '../../../base/errors.ts';
 /** The delimiter of a table with a single column. */
 export const NO_DELIMITER = 'none';
 
-/** An option always overrides detection. */
+/** An option overrides detection, except that a byte-order mark overrides `encoding`. */
 export interface CsvOptions {
   readonly format?: string;
   readonly encoding?: string;

@@ -26,7 +26,9 @@ export function planCsv(
   warnings: string[] = [],
 ): ImportPlan {
   const report: CsvReport = { format: settings.isTsv ? 'tsv' : 'csv', warnings };
-  const decoder = new ChunkDecoder(bytes, settings.encoding, setField);
+  const decoder = new ChunkDecoder(bytes, settings.encoding, setField, (text) =>
+    warnings.push(text),
+  );
   const reader = new TableReader(settings, report, setField);
   try {
     const rows = reader.push(decoder.decode(bytes) + decoder.decode()).concat(reader.finish());
