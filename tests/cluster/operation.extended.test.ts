@@ -25,7 +25,8 @@ test('the HTTP port reports health and metrics, and the log explains an outage',
   await servers.stop('c');
   const metrics = async () => (await get(a, '/metrics')).body + (await get(b, '/metrics')).body;
   await expect.poll(metrics).toContain('\nferrisdb_cluster_under_replicated_ranges 1\n');
-  expect(await metrics()).toContain('\nferrisdb_cluster_fault_tolerance 0\n');
+  // The coordinator of the stopped server has its own timeout, which can expire later.
+  await expect.poll(metrics).toContain('\nferrisdb_cluster_fault_tolerance 0\n');
   for (const line of (await metrics()).trimEnd().split('\n'))
     expect(line).toMatch(/^(# (HELP|TYPE) \w+ .+|[a-z_]+ [\d.e+-]+)$/);
   const log = () => servers.log.join('\n');
