@@ -3,7 +3,7 @@
 import { type History, type Run, run, scriptOf } from '../kit/play/history.ts';
 import { encodeLink } from '../kit/play/link.ts';
 import type { AnyAction, AnyEvent, AnyScenario } from '../kit/play/scenario.ts';
-import { FIGURES } from './figure-pages.ts';
+import { type PageScenario, scenarios } from './scenarios.ts';
 
 /** An event of a figure's script: the first of its type, or the nth. */
 export interface SeeEvent {
@@ -36,10 +36,10 @@ export function momentOf(see: See): Moment {
   return { page, fragment: encodeLink(see.figure, { history: whole, cursor }) };
 }
 
-function figureOf(id: string): { readonly page: string; readonly scenario: AnyScenario } {
-  for (const [page, scenarios] of Object.entries(FIGURES))
-    for (const scenario of scenarios) if (scenario.id === id) return { page, scenario };
-  throw new Error(`There is no figure ${id} in src/site/figure-pages.ts.`);
+function figureOf(id: string): PageScenario {
+  const found = scenarios.find(({ scenario }) => scenario.id === id);
+  if (!found) throw new Error(`No chapter exports a scenario with the ID ${id}.`);
+  return found;
 }
 
 const runs = new Map<string, Run<AnyAction, AnyEvent>>();

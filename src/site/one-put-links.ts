@@ -3,7 +3,7 @@
 // reader's key. This module imports all of those figures, so it is used only at build time.
 
 import { committed } from '../chapters/distribution/commit/facts.ts';
-import { transfer } from '../chapters/distribution/commit/transfer.ts';
+import { transfer } from '../chapters/distribution/commit/transfer-scenario.ts';
 import { messages } from '../chapters/distribution/messages/scenario.ts';
 import { replication } from '../chapters/distribution/replication/scenario.ts';
 import { promise } from '../chapters/durability/acknowledged-writes/scenario.ts';

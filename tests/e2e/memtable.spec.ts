@@ -2,7 +2,7 @@
 // share links, the prediction and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { askedFor, SOUGHT } from '../../src/chapters/tree/memtable/probe.ts';
+import { askedFor, SOUGHT } from '../../src/chapters/tree/memtable/probe-scenario.ts';
 import { openElsewhere, press, startFigure, toTheEnd } from './figure.ts';
 import { start, watchForTrouble } from './pages.ts';
 

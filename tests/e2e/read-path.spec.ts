@@ -2,7 +2,7 @@
 // race at any snapshot, the cache during a scan, the sweeps and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { QUESTIONS, readsOf } from '../../src/chapters/tree/read-path/check.ts';
+import { QUESTIONS, readsOf } from '../../src/chapters/tree/read-path/count-scenario.ts';
 import { openElsewhere, press, startFigure, startSweep, toTheEnd } from './figure.ts';
 import { start, watchForTrouble } from './pages.ts';
 

@@ -2,7 +2,7 @@
 
 import { run, scriptOf } from '../../src/kit/play/history.ts';
 import { labOf } from '../../src/labs/database/scenario.ts';
-import { scenarios } from '../scenarios.ts';
+import { scenarios } from './scenarios.ts';
 
 const byId = new Map([...scenarios, labOf(5)].map((scenario) => [scenario.id, scenario]));
 

@@ -1,17 +1,16 @@
-// Validation of actions from share links, which anyone can write. A schema lists the fields of each
-// action, and unlisted fields are dropped:
+// A scenario's table of actions, which gives each action a label and lists its fields:
 //
-//     parse: actionParser<DiskAction>({
-//       append: { bytes: integer(1, 4096) },
-//       restart: { survive: optional(oneOf(['nothing', 'everything'])) },
-//       sync: {},
-//       cut: CUT,
-//     }),
+//     actions: {
+//       sync: 'Sync the file',
+//       append: { label: ({ bytes }) => `Append ${bytes} bytes`, fields: { bytes: integer(1, 4096) } },
+//       cut: 'Cut the power',
+//     },
 //
-// List the fields in the order in which the scenario writes them, because actions are compared as
-// JSON.
+// Anyone can write a share link, so every field has a guard that bounds it, and unlisted fields are
+// dropped. List the fields in the order in which the scenario writes them, because actions are
+// compared as JSON.
 
-import type { AnyAction } from './scenario.ts';
+import type { AnyAction } from './action.ts';
 
 /** Reports whether an untrusted value is a valid `T`. */
 export type Guard<T> = (value: unknown) => value is T;
@@ -19,6 +18,41 @@ export type Guard<T> = (value: unknown) => value is T;
 type Fields<A> = { readonly [K in Exclude<keyof A, 'do'>]-?: Guard<A[K] | undefined> };
 type Schema<A extends AnyAction> = { readonly [V in A as V['do']]: Fields<V> };
 
+type Label<A> = string | ((action: A) => string);
+
+/** An action without fields needs only its label. The kit knows the field of a power cut. */
+type Row<A> = [Exclude<keyof A, 'do' | 'after'>] extends [never]
+  ? string
+  : { readonly label: Label<A>; readonly fields: Fields<Omit<A, 'after'>> };
+
+export type ActionTable<A extends AnyAction> = { readonly [V in A as V['do']]: Row<V> };
+
+/** What the player needs to know about a scenario's actions. */
+export interface ActionSet<A extends AnyAction> {
+  /** Validates untrusted data as an action. Returns undefined if it is invalid. */
+  parse(given: unknown): A | undefined;
+  /** Returns a short label for the action's button and for the branch that it starts. */
+  label(action: A): string;
+}
+
+export function actionSetOf<A extends AnyAction>(table: ActionTable<A>): ActionSet<A> {
+  type AnyRow = string | { readonly label: Label<A>; readonly fields: object };
+  const rows = table as Readonly<Record<string, AnyRow>>;
+  const schema = Object.entries(rows).map(([name, row]) => [
+    name,
+    { ...(name === 'cut' && CUT), ...(typeof row === 'object' && row.fields) },
+  ]);
+  return {
+    parse: actionParser<A>(Object.fromEntries(schema)),
+    label(action) {
+      const row = rows[action.do] ?? action.do;
+      const label = typeof row === 'string' ? row : row.label;
+      return typeof label === 'string' ? label : label(action);
+    },
+  };
+}
+
+/** Returns the `parse` function for these fields, for a scenario that has no table. */
 export function actionParser<A extends AnyAction>(
   schema: Schema<A>,
 ): (given: unknown) => A | undefined {

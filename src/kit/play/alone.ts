@@ -2,7 +2,7 @@
 // the tour (`?tour=3`). The figure is the one that the URL's fragment names, or else the first.
 // It stays where it is in the document, so it hydrates and behaves as it does in its chapter.
 
-import { figureOfLink } from './link-figure.ts';
+import { figureOfLink, replacementNotice } from './link-figure.ts';
 
 export function showAlone(): void {
   const page = document.documentElement;
@@ -21,6 +21,7 @@ export function showAlone(): void {
     outer.dataset.around = '';
     if (outer instanceof HTMLDetailsElement) outer.open = true;
   }
+  replacementNotice()?.setAttribute('data-shown', '');
   if (query.has('tour')) showTourStop(Number(query.get('tour')));
   else document.body.append(sourceLink());
   // A point of a sweep links to a run in another figure, which is hidden.
@@ -55,9 +56,16 @@ function linkedFigure(): HTMLElement | null {
   if (named) return named;
   const id = figureOfLink(location.hash);
   const linked =
-    id && document.querySelector<HTMLElement>(`[data-figure="${id}"], [data-opens~="${id}"]`);
+    figureAfter(replacementNotice()) ??
+    (id && document.querySelector<HTMLElement>(`[data-figure="${id}"], [data-opens~="${id}"]`));
   if (!linked) return document.querySelector('main :is([data-challenge], .figure)');
   return linked.closest<HTMLElement>('[data-exercise], [data-challenge]') ?? linked;
+}
+
+function figureAfter(notice: HTMLElement | undefined): HTMLElement | undefined {
+  return [...document.querySelectorAll<HTMLElement>('.figure')].find(
+    (figure) => notice?.compareDocumentPosition(figure) === Node.DOCUMENT_POSITION_FOLLOWING,
+  );
 }
 
 function sourceLink(): HTMLElement {

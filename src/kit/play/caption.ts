@@ -1,4 +1,4 @@
-// Captions: one-sentence descriptions generated from the current event.
+// Captions: the sentence below a drawing, which narrates a step or describes an event.
 //
 // A caption is a list of parts, so that concepts and byte fields have the same color and symbol in
 // the sentence as in the drawing (see src/kit/styles/concepts.css):
@@ -34,6 +34,9 @@ export type CaptionPart =
 
 export type Caption = readonly CaptionPart[];
 
+/** A caption as a figure may write it. */
+export type CaptionSource = Caption | string;
+
 /** Returns the plain text of a part. */
 export function partText(part: CaptionPart): string {
   if (typeof part === 'string') return part;
@@ -48,6 +51,6 @@ export function captionText(caption: Caption): string {
 }
 
 /** Converts plain text to a caption with a single part. */
-export function captionOf(text: Caption | string): Caption {
+export function captionOf(text: CaptionSource): Caption {
   return typeof text === 'string' ? [text] : text;
 }

@@ -9,17 +9,19 @@ import { Fold } from '../engine.ts';
 import { captionOf, captionText } from './caption.ts';
 import { actionsAt, type History, isCut, type Run, run, scriptOf } from './history.ts';
 import { decodeLink, encodeLink } from './link.ts';
+import { Narration } from './narration.ts';
 import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
-import { endOfDraft, Narration, STEPS_MAX } from './steps.ts';
+import { endOfDraft, STEPS_MAX } from './steps.ts';
 
 /** The length that fits in the three lines that a phone reserves for a caption. */
 const SENTENCE_CHARACTERS_MAX = 140;
+const INCOMPLETE = /^\s*$|NaN|\[object|undefined/;
 
 /**
  * Runs `history` (by default, the script) and checks that it is deterministic, that stepping back
  * reproduces the states seen stepping forward, that the projection mutates no state, that every
- * event has a caption, that every action is narrated in readable steps, and that the history
+ * event has a description, that every action is narrated in readable steps, and that the history
  * round-trips through a share link.
  */
 export function checkRewind<W, A extends AnyAction, S, E extends AnyEvent>(
@@ -74,8 +76,7 @@ export function checkSteps<W, A extends AnyAction, S, E extends AnyEvent>(
       const text = captionText(captionOf(caption));
       if (text.length > SENTENCE_CHARACTERS_MAX)
         fail(scenario, `${where} has a step of ${text.length} characters: ${text}`);
-      if (/^\s*$|NaN|\[object|undefined/.test(text))
-        fail(scenario, `${where} has an incomplete sentence: ${text}`);
+      if (INCOMPLETE.test(text)) fail(scenario, `${where} has an incomplete sentence: ${text}`);
     }
   }
 }
@@ -116,14 +117,13 @@ function checkFold<W, A extends AnyAction, S, E extends AnyEvent>(
 
 function checkCaptions<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
-  { entries }: Run<A, E>,
+  played: Run<A, E>,
 ): void {
-  let state = scenario.initial;
-  for (const entry of entries) {
-    state = scenario.project(state, entry);
-    if (captionText(scenario.caption(entry, state)).trim() === '') {
-      fail(scenario, `no caption for ${entry.event.type} at ${entry.index}`);
-    }
+  const fold = new Fold(scenario.initial, scenario.project, played.entries);
+  const narration = new Narration(scenario, played, (cursor) => fold.at(cursor));
+  for (const { event, index } of played.entries) {
+    const text = captionText(narration.captionAt(index + 1));
+    if (INCOMPLETE.test(text)) fail(scenario, `${event.type} at ${index} is described as: ${text}`);
   }
 }
 

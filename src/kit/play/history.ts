@@ -221,8 +221,8 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
   }
 
   #cut(action: A): void {
-    if (!this.#scenario.cut) throw new Error(`scenario ${this.#scenario.id} can't lose power`);
-    this.#scenario.cut(this.#world as W, action);
+    if (!this.#scenario.cutPower) throw new Error(`scenario ${this.#scenario.id} can't lose power`);
+    this.#scenario.cutPower(this.#world as W, action);
   }
 
   /** Calls `work`. An exception ends the run, unless a power cut caused it. */

@@ -16,3 +16,11 @@ export function followLink(fragment: string): void {
   history.replaceState(history.state, '', location.pathname + location.search);
   location.hash = fragment;
 }
+
+/** Returns the notice that precedes the replacement of the removed figure that the URL names. */
+export function replacementNotice(): HTMLElement | undefined {
+  const name = figureOfLink(location.hash) ?? location.hash.slice(1);
+  return [...document.querySelectorAll<HTMLElement>('[data-replaces]')].find(({ dataset }) =>
+    dataset.replaces?.split(' ').includes(name),
+  );
+}

@@ -1,16 +1,24 @@
 // The script that runs on every page before any figure hydrates. It:
 //
-// - scrolls to the figure named by a share link, or redirects if the figure has moved;
+// - scrolls to the figure named by a share link, or to the figure or page that replaces it;
 // - shows one figure without its page, for an embed or a stop of the tour;
 // - acknowledges clicks on figures that are still loading, and replays them after hydration;
 // - highlights a concept in the nearest figure while its term is hovered or focused;
 // - makes scrollable tables and code blocks reachable by keyboard.
 
-import { figureOfLink, reveal } from './link-figure.ts';
+import { figureOfLink, replacementNotice, reveal } from './link-figure.ts';
 
 const figures = () => document.querySelectorAll<HTMLElement>('[data-figure]');
 
 function scrollToShared(): void {
+  const notice = replacementNotice();
+  for (const other of document.querySelectorAll<HTMLElement>('[data-replaces]'))
+    other.hidden = other !== notice;
+  if (notice) {
+    unfold(notice);
+    reveal(notice);
+    return;
+  }
   const id = figureOfLink(location.hash);
   if (!id) return;
   const figure = document.querySelector(`[data-figure="${id}"]`);

@@ -8,23 +8,26 @@
 // at the end of a step. Anywhere else, it is that of the current event.
 
 import { Fold, type Recorded, shareLink } from '../engine.ts';
+import { type MarkKind, markOf } from '../events/marks.ts';
 import { type Branches, currentBranch, rootBranch, switchTo } from './branches.ts';
-import type { Caption } from './caption.ts';
+import { type Caption, captionOf } from './caption.ts';
 import { FrameClock } from './clock.ts';
 import { type History, type Run, run, scriptOf } from './history.ts';
 import type { Refusal } from './link.ts';
+import { Narration } from './narration.ts';
 import { nextSpeed, type Speed, type Timing, timingOf } from './pace.ts';
 import { press, whyEnded } from './press.ts';
-import type { ActionButton, AnyAction, AnyEvent, Mark, Scenario } from './scenario.ts';
+import type { ActionButton, AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
-import { Narration, type Step } from './steps.ts';
+import type { Step } from './steps.ts';
 
 const TWEEN_MS = 200;
 /** The Step button answers promptly, so it plays the events of a step within this time. */
 const MANUAL_STEP_MS_MAX = 800;
 
-/** A scrubber mark with its cursor position. */
-export interface PlacedMark extends Mark {
+/** A notable position in a run, marked on the scrubber. */
+export interface Mark {
+  readonly kind: MarkKind;
   readonly cursor: number;
 }
 
@@ -72,9 +75,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     const fold = this.#fold;
     return new Narration(this.scenario, this.#run, (cursor) => fold.at(cursor));
   });
-  readonly #isPosed = $derived.by(
+  readonly #isPrompting = $derived.by(
     () =>
-      this.scenario.posed !== undefined &&
+      this.scenario.prompt !== undefined &&
       this.#narrated === 'cursor' &&
       this.#cursor === this.#openedAt &&
       isSame(this.#run.history, scriptOf(this.scenario)),
@@ -82,7 +85,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   readonly #step = $derived.by(() => {
     const narrated = this.#narrated;
     if (typeof narrated === 'object') return narrated;
-    if (narrated === 'event' || this.#isPosed || this.#cursor === 0) return undefined;
+    if (narrated === 'event' || this.#isPrompting || this.#cursor === 0) return undefined;
     return this.#narration.endingAt(this.#cursor);
   });
   /** The sentence that stays on display while the first events of a press play. */
@@ -90,8 +93,8 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   readonly #caption = $derived.by(
     () =>
       this.#heldCaption ??
-      (this.#isPosed ? this.scenario.posed?.(this.#state) : this.#step?.caption) ??
-      this.#captionAt(this.#cursor, this.#state),
+      (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
+      this.captionAt(this.#cursor),
   );
   readonly #ended = $derived.by(() =>
     whyEnded(this.scenario, this.#run, this.#cursor, this.#state),
@@ -101,7 +104,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     const unavailable = this.#ended;
     return unavailable ? buttons.map((button) => ({ unavailable, ...button })) : buttons;
   });
-  readonly #marks = $derived.by(() => placeMarks(this.scenario, this.#run.entries));
+  readonly #marks = $derived.by(() => marksOf(this.#run));
 
   readonly #clock = new FrameClock((elapsedMs) => this.#tick(elapsedMs));
   /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
@@ -180,7 +183,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   }
   /** Returns the caption of the event at a cursor position. */
   captionAt(cursor: number): Caption {
-    return this.#captionAt(cursor, this.#fold.at(cursor));
+    return this.#narration.captionAt(cursor);
   }
   get buttons(): readonly ActionButton<A>[] {
     return this.#buttons;
@@ -192,7 +195,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   get ended(): string | undefined {
     return this.#ended;
   }
-  get marks(): readonly PlacedMark[] {
+  get marks(): readonly Mark[] {
     return this.#marks;
   }
   get branches(): Branches<A> {
@@ -387,9 +390,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     return this.#step ?? this.#cursor;
   }
 
-  #captionAt(cursor: number, state: S): Caption {
-    const entry = this.#run.entries[cursor - 1];
-    return entry ? this.scenario.caption(entry, state) : this.scenario.opening;
+  get #prompt(): Caption {
+    const { prompt = '' } = this.scenario;
+    return captionOf(typeof prompt === 'function' ? prompt(this.#state) : prompt);
   }
 
   #show(branches: Branches<A>, cursor: number): void {
@@ -514,13 +517,12 @@ function isSame<A extends AnyAction>(one: History<A>, other: History<A>): boolea
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
-function placeMarks<W, A extends AnyAction, S, E extends AnyEvent>(
-  scenario: Scenario<W, A, S, E>,
-  entries: readonly Recorded<E>[],
-): PlacedMark[] {
-  return entries.flatMap((entry) => {
-    const mark = scenario.mark?.(entry);
-    return mark ? [{ ...mark, cursor: entry.index + 1 }] : [];
+/** Marks the first event of each action, and the events that are notable in any figure. */
+function marksOf({ entries, spans }: Run<AnyAction, AnyEvent>): Mark[] {
+  const starts = new Set(spans.map(({ first }) => first));
+  return entries.flatMap(({ event, index }) => {
+    const kind = markOf(event) ?? (starts.has(index) ? 'action' : undefined);
+    return kind ? [{ kind, cursor: index + 1 }] : [];
   });
 }
 

@@ -1,7 +1,8 @@
-// The Scenario interface: a system built from the real engine, and the actions that apply to it.
+// Scenarios. A scenario is the part of a figure that has no drawing: a system built from the real
+// engine, the actions that apply to it, and the sentences that narrate them.
 //
-// A scenario does no rendering. It creates a world (files, a store or a cluster), applies actions
-// by calling the engine, and folds the resulting events into a state to draw and caption.
+// It creates a world (files, a store or a cluster), applies actions by calling the engine, and
+// folds the resulting events into a state to draw.
 //
 //     (version, scenario, seed, actions)  --run-->  events  --project-->  states
 //
@@ -11,32 +12,18 @@
 //    `Math.random`.
 // 2. `apply` is synchronous, and has side effects only through the engine.
 // 3. Actions are plain JSON with a `do` field, because share links contain them.
-// 4. `parse` validates everything, because its input may come from an untrusted link.
+// 4. Every field of an action is validated, because it may come from an untrusted link.
 // 5. `project` is pure and never mutates a state. States are plain data (objects, arrays, maps and
 //    byte arrays), so they can be compared.
 
-import type { EngineEvent, Projection, Recorded } from '../engine.ts';
-import type { Caption } from './caption.ts';
-import type { Passage, StepDrafts } from './steps.ts';
+import type { EngineEvent, Projection, Recorded, WorldEvent } from '../engine.ts';
+import type { Descriptions } from '../events/description.ts';
+import type { AnyAction, AnyEvent, Cut } from './action.ts';
+import { type ActionSet, type ActionTable, actionSetOf } from './action-schema.ts';
+import type { Caption, CaptionSource } from './caption.ts';
+import { narrateEvents, type Passage, type StepDrafts } from './steps.ts';
 
-/** An action on a world. Must be plain JSON. */
-export interface AnyAction {
-  readonly do: string;
-}
-
-/**
- * A power cut. It fires inside the previous action, after that action's `after`-th event (`after`
- * >= 1), or between actions if `after` is absent. The player reserves the name `cut`.
- */
-export interface Cut extends AnyAction {
-  readonly do: 'cut';
-  readonly after?: number;
-}
-
-/** An event emitted by a world. */
-export interface AnyEvent {
-  readonly type: string;
-}
+export type { AnyAction, AnyEvent, Cut };
 
 /** The argument of `create`. */
 export interface Context<E> {
@@ -47,12 +34,9 @@ export interface Context<E> {
   readonly stamp: (node: number, timeTicks: number) => void;
 }
 
-/** Shapes of marks on the scrubber; see `.scrubber-mark` in figure.css. */
-export type MarkKind = 'write' | 'sync' | 'crash' | 'fork' | 'error';
-
-/** A notable position in a run, marked on the scrubber. */
+/** MIGRATION: delete with the last `mark` member. */
 export interface Mark {
-  readonly kind: MarkKind;
+  readonly kind: 'write' | 'sync' | 'crash' | 'fork' | 'error';
   readonly label: string;
 }
 
@@ -71,15 +55,18 @@ export interface ActionButton<A> {
   readonly key?: string | undefined;
 }
 
-export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent = EngineEvent> {
+/** A complete scenario. `defineScenario` supplies the members whose comments name a default. */
+export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent = EngineEvent>
+  extends ActionSet<A> {
   /** Lower-case letters, digits and hyphens; part of every share link. */
   readonly id: string;
-  /** Increment this when existing share links would replay differently. */
+  /** Increment this when existing share links would replay differently. Default: 1. */
   readonly version: number;
   /** Reports whether a link from an earlier version replays unchanged. If absent, none does. */
   keeps?(version: number, seed: number, actions: readonly A[]): boolean;
+  /** Default: 1. */
   readonly seed: number;
-  /** The actions of the initial run. */
+  /** The actions of the initial run. Default: none. */
   readonly script: readonly A[];
 
   /** Builds the world. Events that it emits come before the first action. */
@@ -87,6 +74,7 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   /**
    * Applies one action. An exception ends the run, and its message is shown. A slow action should
    * return an iterator of steps of a few milliseconds each, so the page stays responsive.
+   * Default: the world's own `apply` method.
    */
   apply(world: World, action: A): void | Iterator<void>;
   /**
@@ -99,7 +87,7 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
    * function during `apply`. The rest of that `apply` is then not recorded and has no effect. Omit
    * this method if the world does not support power cuts.
    */
-  cut?(world: World, action: A): void;
+  cutPower?(world: World, action: A): void;
   /**
    * Returns the action truncated after the step that emits its `events`-th event, so that a long
    * action can be interrupted. If absent or if it returns undefined, the action runs in full.
@@ -119,32 +107,81 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   readonly initial: State;
   readonly project: Projection<State, Recorded<E>>;
 
-  /** The caption before the first event, which poses the question. */
-  readonly opening: Caption;
-  /** Divides one action into at most five steps, of which the last states the result (steps.ts). */
+  /** The caption before the first event. Default: "Nothing has happened yet." */
+  readonly opening: CaptionSource;
+  /**
+   * Divides one action into at most five steps, of which the last states the result (steps.ts).
+   * Default: a step for each of the action's last events.
+   */
   narrate(passage: Passage<A, State, E>): StepDrafts;
-  /** Narrates the events that `create` emits. By default they have no steps. */
+  /** Narrates the events that `create` emits. If absent, they have no steps. */
   prologue?(passage: Passage<undefined, State, E>): StepDrafts;
-  /** Returns the caption for a single event. `state` is the state after the event. */
-  caption(entry: Recorded<E>, state: State): Caption;
-  /** Returns the scrubber mark for an event, if it has one. */
+  /** Describes the event types that the figure adds to the engine's (src/kit/events/). */
+  readonly events?: Descriptions<Exclude<E, WorldEvent>, State>;
+  /** Names the system that emitted an event, if the figure compares several. */
+  systemOf?(entry: Recorded<E>): string | undefined;
+  /** MIGRATION: delete. */
+  caption?(entry: Recorded<E>, state: State): Caption;
+  /** MIGRATION: delete. It is ignored. */
   mark?(entry: Recorded<E>): Mark | undefined;
 
-  /** Returns a short label for the action's button and for the branch that it starts. */
-  label(action: A): string;
-  /** Returns all buttons, always in the same order. */
+  /** Returns all buttons, always in the same order. Default: one for each action without fields. */
   buttons(state: State): readonly ActionButton<A>[];
   /** Returns a sentence explaining why the run cannot continue, or undefined if it can. */
   ended?(state: State): string | undefined;
-  /** Validates untrusted data as an action. Returns undefined if it is invalid. */
-  parse(action: unknown): A | undefined;
 
-  /** Returns the cursor position for the static HTML. Defaults to the end of the script. */
+  /** Returns the cursor position at which the figure opens. If absent, the end of the script. */
   poster?(entries: readonly Recorded<E>[]): number;
-  /** Returns a prompt that replaces the caption at the `poster` position. */
-  posed?(state: State): Caption;
+  /** The caption when the figure opens, which asks for the suggested press. */
+  readonly prompt?: CaptionSource | ((state: State) => CaptionSource);
+}
+
+type Defaulted = 'version' | 'seed' | 'script' | 'opening' | 'narrate' | 'buttons';
+
+/** The argument of `defineScenario`. */
+export type ScenarioDefinition<W, A extends AnyAction, S, E extends AnyEvent = EngineEvent> = Omit<
+  Scenario<W, A, S, E>,
+  Defaulted | 'apply' | 'caption' | 'mark' | keyof ActionSet<A>
+> &
+  Partial<Pick<Scenario<W, A, S, E>, Defaulted | 'apply'>> & {
+    /** A table (action-schema.ts), or else `parse` and `label` if a table cannot express them. */
+    readonly actions: ActionTable<A> | ActionSet<A>;
+  };
+
+/** Returns the scenario with defaults for the members that `definition` omits. */
+export function defineScenario<W, A extends AnyAction, S, E extends AnyEvent = EngineEvent>({
+  actions,
+  ...definition
+}: NoInfer<ScenarioDefinition<W, A, S, E>>): Scenario<W, A, S, E> {
+  const isTable = typeof (actions as Partial<ActionSet<A>>).parse !== 'function';
+  const buttons = Object.entries(actions)
+    .filter(([, row]) => typeof row === 'string')
+    .map(
+      ([name]): ActionButton<A> => ({
+        action: { do: name } as A,
+        ...(name === 'cut' && { kind: 'fault' }),
+      }),
+    );
+  return {
+    version: 1,
+    seed: 1,
+    script: [],
+    apply: (world, action) => (world as { apply(action: A): void | Iterator<void> }).apply(action),
+    opening: 'Nothing has happened yet.',
+    narrate: narrateEvents,
+    buttons: () => buttons,
+    ...(isTable ? actionSetOf(actions as ActionTable<A>) : (actions as ActionSet<A>)),
+    ...definition,
+  };
 }
 
 // For the player and for tests, which treat the world as opaque.
 // biome-ignore lint/suspicious/noExplicitAny: a scenario is invariant in its world
 export type AnyScenario = Scenario<any, any, any, any>;
+
+/** Returns the scenarios among the exports of a module. */
+export function scenariosIn(module: object): AnyScenario[] {
+  return Object.values(module).filter(
+    (value) => typeof value?.id === 'string' && typeof value.project === 'function',
+  );
+}

@@ -2,6 +2,7 @@
 //
 //     sentence`The get of ${code(key)} reads ${count} blocks.`
 
+import { show } from '../engine.ts';
 import type { Caption, CaptionPart } from './caption.ts';
 
 export function sentence(
@@ -16,4 +17,9 @@ export function sentence(
 
 export function code(text: string): CaptionPart {
   return { code: text };
+}
+
+/** Returns a key or a value as code, with any unprintable bytes escaped. */
+export function keyCode(bytes: Uint8Array): CaptionPart {
+  return code(show(bytes));
 }

@@ -13,9 +13,8 @@
 // Steps are derived from the run and are not stored, so share links do not depend on them.
 
 import type { Recorded } from '../engine.ts';
-import { type Caption, captionOf } from './caption.ts';
-import type { Run } from './history.ts';
-import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
+import type { AnyEvent } from './action.ts';
+import type { Caption, CaptionSource } from './caption.ts';
 
 export const STEPS_MAX = 5;
 
@@ -28,6 +27,8 @@ export class Passage<A, S, E extends AnyEvent> {
   /** The cursor positions before the first event and after the last. */
   readonly first: number;
   readonly end: number;
+  /** Returns the description of an event (src/kit/events/). */
+  readonly describe: (entry: Recorded<E>) => Caption;
   readonly #stateAt: (cursor: number) => S;
 
   constructor(
@@ -35,12 +36,14 @@ export class Passage<A, S, E extends AnyEvent> {
     entries: readonly Recorded<E>[],
     first: number,
     stateAt: (cursor: number) => S,
+    describe: (entry: Recorded<E>) => Caption,
   ) {
     this.action = action;
     this.entries = entries;
     this.first = first;
     this.end = first + entries.length;
     this.#stateAt = stateAt;
+    this.describe = describe;
   }
 
   get before(): S {
@@ -66,11 +69,23 @@ export class Passage<A, S, E extends AnyEvent> {
   ): EntryOf<E, T> | undefined {
     return this.all(type).find(matches);
   }
+
+  /**
+   * Returns a step that shows the description of an event, or of the first event of a type. Returns
+   * undefined if there is none, as after a power cut.
+   */
+  stepAt(
+    event: E['type'] | Recorded<E> | undefined,
+    focus?: StepDraft['focus'],
+  ): StepDraft | undefined {
+    const at = typeof event === 'string' ? (this.find(event) as Recorded<E> | undefined) : event;
+    return at && { caption: this.describe(at), at, focus };
+  }
 }
 
 /** A step as a scenario declares it. Positions are entries, which are included, or cursors. */
 export interface StepDraft {
-  readonly caption: Caption | string;
+  readonly caption: CaptionSource;
   readonly until?: Recorded<unknown> | number | undefined;
   readonly at?: Recorded<unknown> | number | undefined;
   /** The parts of the drawing to highlight, as named by their `data-part` attributes. */
@@ -122,114 +137,7 @@ export function keySteps<S, E extends AnyEvent>(
     .sort((a, b) => a.at.index - b.at.index);
 }
 
-/** The steps of a run. Each action is narrated when its steps are first needed. */
-export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
-  readonly #scenario: Scenario<W, A, S, E>;
-  readonly #run: Run<A, E>;
-  readonly #stateAt: (cursor: number) => S;
-  readonly #steps = new Map<number, readonly Step[]>();
-
-  constructor(scenario: Scenario<W, A, S, E>, run: Run<A, E>, stateAt: (cursor: number) => S) {
-    this.#scenario = scenario;
-    this.#run = run;
-    this.#stateAt = stateAt;
-  }
-
-  /** Returns the steps of an action. An action that only prepares a later one may have none. */
-  stepsOf(action: number): readonly Step[] {
-    const steps = this.#steps.get(action) ?? this.#narrate(action);
-    this.#steps.set(action, steps);
-    return steps;
-  }
-
-  /** Returns the steps of an action as the scenario declares them. */
-  draftsOf(action: number): StepDraft[] {
-    const { history, entries } = this.#run;
-    const { first, end } = this.#spanOf(action);
-    const passageOf = <T>(of: T) =>
-      new Passage(of, entries.slice(first, end), first, this.#stateAt);
-    const drafts =
-      action < 0
-        ? this.#scenario.prologue?.(passageOf(undefined))
-        : this.#scenario.narrate(passageOf(history.actions[action] as A));
-    return (drafts ?? []).filter((draft) => typeof draft === 'object');
-  }
-
-  /** Returns the step that ends at `cursor`: the last such step of the action that led there. */
-  endingAt(cursor: number): Step | undefined {
-    return this.stepsOf(this.#actionAt(cursor)).findLast(({ end }) => end === cursor);
-  }
-
-  /** Returns the first step of this action or, if it has none, of a later one. */
-  firstFrom(action: number): Step | undefined {
-    for (let next = action; next < this.#run.spans.length; next++) {
-      const [step] = this.stepsOf(next);
-      if (step) return step;
-    }
-    return undefined;
-  }
-
-  /** Returns the step that follows a step or a cursor position. */
-  after(position: Step | number): Step | undefined {
-    if (typeof position === 'object')
-      return (
-        this.stepsOf(position.action)[position.index + 1] ?? this.firstFrom(position.action + 1)
-      );
-    if (position === 0) return this.firstFrom(-1);
-    const action = this.#actionAt(position);
-    return this.stepsOf(action).find(({ end }) => end > position) ?? this.firstFrom(action + 1);
-  }
-
-  /** Returns the step that precedes a step or a cursor position. */
-  before(position: Step | number): Step | undefined {
-    const isStep = typeof position === 'object';
-    const action = isStep ? position.action : this.#actionAt(position);
-    const steps = this.stepsOf(action);
-    let found = isStep ? steps[position.index - 1] : steps.findLast(({ end }) => end < position);
-    for (let earlier = action - 1; !found && earlier >= -1; earlier--)
-      found = this.stepsOf(earlier).at(-1);
-    return found;
-  }
-
-  #actionAt(cursor: number): number {
-    return this.#run.spans.findLastIndex(({ first }) => first < cursor);
-  }
-
-  #spanOf(action: number): { readonly first: number; readonly end: number } {
-    const { spans, entries } = this.#run;
-    return spans[action] ?? { first: 0, end: spans[0]?.first ?? entries.length };
-  }
-
-  #narrate(action: number): Step[] {
-    const { first, end } = this.#spanOf(action);
-    const declared = this.draftsOf(action);
-    const last = declared.pop() ?? this.#fallback(action);
-    if (!last) return [];
-    const drafts = [...declared.slice(0, STEPS_MAX - 1), last];
-    let reached = first;
-    return drafts.map((draft, index) => {
-      const named = Math.min(Math.max(endOfDraft(draft) ?? reached, reached), end);
-      reached = draft === last ? end : named;
-      return {
-        action,
-        index,
-        count: drafts.length,
-        end: reached,
-        caption: captionOf(draft.caption),
-        focus: [draft.focus ?? []].flat(),
-        describesMotion: draft.until !== undefined,
-        motionMs: draft.motionMs,
-      };
-    });
-  }
-
-  /** A run always ends on a step. If its last action has none, the last event's caption serves. */
-  #fallback(action: number): StepDraft | undefined {
-    const { spans, entries } = this.#run;
-    const entry = entries.at(-1);
-    if (action < spans.length - 1 || !entry) return undefined;
-    const { first, end } = this.#spanOf(action);
-    if (first === end) return { caption: 'That action changes nothing here.' };
-    return { caption: this.#scenario.caption(entry, this.#stateAt(entries.length)) };
-  }
+/** The default narration: the action's last events, each highlighting the part named after its type. */
+export function narrateEvents<S, E extends AnyEvent>(passage: Passage<unknown, S, E>): StepDrafts {
+  return passage.entries.slice(-STEPS_MAX).map((entry) => passage.stepAt(entry, entry.event.type));
 }

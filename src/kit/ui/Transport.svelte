@@ -88,7 +88,6 @@ function onfocusin({ target }: FocusEvent): void {
         class="scrubber-mark"
         data-kind={mark.kind}
         style:--at={mark.cursor / Math.max(player.length, 1)}
-        title={mark.label}
       ></span>
     {/each}
     <input

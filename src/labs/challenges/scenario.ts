@@ -1,9 +1,10 @@
 // The scenario of a challenge, for the ordinary figure player.
 
 import { DATABASE_BEHAVIOR_VERSION, type Safeguard } from '../../kit/engine.ts';
+import { describeEvent } from '../../kit/events/describe.ts';
 import { captionOf } from '../../kit/play/caption.ts';
 import type { ActionButton, Scenario } from '../../kit/play/scenario.ts';
-import { databaseCaption } from '../../kit/worlds/database/captions.ts';
+import { LOOK_EVENTS } from '../../kit/worlds/database/look-events.ts';
 import { Bank, type BankEvent, SEED } from './bank.ts';
 import type { Challenge } from './challenges.ts';
 import { AMOUNTS, BOB, type Move, moveLabel, nameOf, parseMove, SERVERS } from './moves.ts';
@@ -136,6 +137,6 @@ function eventText(entry: Entry, state: BankState) {
         `${nameOf(node)} has had no response, so it sends the same commit again.`
       );
     default:
-      return databaseCaption({ ...entry, event }, state.database);
+      return describeEvent({ ...entry, event }, [], { events: LOOK_EVENTS });
   }
 }

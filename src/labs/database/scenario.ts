@@ -4,7 +4,6 @@ import { DATABASE_CONSOLE_SETUP, FIRST_CLIENT } from '../../kit/engine.ts';
 import type { DatabaseMachine } from '../../kit/worlds/database/machine.ts';
 import {
   type DatabaseScenario,
-  databaseMark,
   databaseScenario,
   opened,
 } from '../../kit/worlds/database/scenario.ts';
@@ -33,8 +32,6 @@ export function labOf(storage: number): DatabaseScenario {
     },
     server: { windowTicks: ms(1_000), syncTicks: ms(20) },
     stages: { spread },
-    // A workload produces too many transactions to mark on the timeline.
-    mark: (entry) => (entry.event.type === 'transaction.end' ? undefined : databaseMark(entry)),
     script: [
       ...opened(ACCOUNTS),
       { do: 'stage', stage: 'spread' },

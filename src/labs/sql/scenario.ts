@@ -64,7 +64,7 @@ export function sqlLab(opening: Recording): Scenario<Replay, LabAction, LabState
     initial: INITIAL,
     project,
     opening: ['The cluster has not started yet.'],
-    posed: () => [
+    prompt: () => [
       'A lookup by primary key reads one key. Run a slow query, and count the keys that it reads.',
     ],
     prologue: (passage) => narrate(passage).slice(-1),

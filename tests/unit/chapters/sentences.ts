@@ -16,3 +16,12 @@ export function sentencesAfter<W, A extends AnyAction, S, E extends AnyEvent>(
   press(player);
   return player.stepsAhead().map(({ caption }) => captionText(caption));
 }
+
+/** Returns the caption of each single event of a run, which by default is that of the script. */
+export function eventCaptions<W, A extends AnyAction, S, E extends AnyEvent>(
+  scenario: Scenario<W, A, S, E>,
+  actions: readonly A[] = scenario.script,
+): string[] {
+  const player = new Player({ ...scenario, script: actions });
+  return player.entries.map(({ index }) => captionText(player.captionAt(index + 1)));
+}

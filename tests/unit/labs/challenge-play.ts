@@ -3,7 +3,7 @@
 import { Fold } from '../../../engine/index.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
-import { Narration } from '../../../src/kit/play/steps.ts';
+import { Narration } from '../../../src/kit/play/narration.ts';
 import type { Move } from '../../../src/labs/challenges/moves.ts';
 import type { BankScenario } from '../../../src/labs/challenges/scenario.ts';
 

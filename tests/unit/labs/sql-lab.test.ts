@@ -5,7 +5,7 @@ import { Fold } from '../../../engine/index.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
-import { Narration } from '../../../src/kit/play/steps.ts';
+import { Narration } from '../../../src/kit/play/narration.ts';
 import {
   type LabAction,
   parseAction,

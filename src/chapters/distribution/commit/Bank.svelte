@@ -7,7 +7,7 @@ import Sums from '../../../kit/ui/Sums.svelte';
 import { coordinatorsIn, type DatabaseState, moneyIn } from '../../../kit/worlds/database/state.ts';
 import Tape from '../../../kit/worlds/database/Tape.svelte';
 import { tapeOf } from '../../../kit/worlds/database/tape.ts';
-import { ACCOUNTS, balancesOf, countedIn, transferIn } from './transfer.ts';
+import { ACCOUNTS, balancesOf, countedIn, transferIn } from './transfer-scenario.ts';
 
 let { state }: { state: DatabaseState } = $props();
 

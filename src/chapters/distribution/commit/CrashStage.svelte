@@ -12,7 +12,7 @@ import type { crashTransfer } from './crash-scenario.ts';
 import { HOP_MS } from './crash-story.ts';
 import { drawnState, HOP_TICKS, shownTransfer } from './crash-view.ts';
 import { hasEntry, replicasOf } from './steps.ts';
-import { ACCOUNTS, AMOUNT, balancesOf, EACH, PAYER, transferIn } from './transfer.ts';
+import { ACCOUNTS, AMOUNT, balancesOf, EACH, PAYER, transferIn } from './transfer-scenario.ts';
 
 let { player }: { player: PlayerOf<typeof crashTransfer> } = $props();
 

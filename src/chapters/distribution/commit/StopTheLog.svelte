@@ -4,7 +4,7 @@
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import Bank from './Bank.svelte';
-import { STOPPED, stopsLog, stopTheLog } from './stuck.ts';
+import { STOPPED, stopsLog, stopTheLog } from './stuck-scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>

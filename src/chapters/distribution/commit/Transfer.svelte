@@ -16,7 +16,7 @@ import {
   transfer,
   VICTIMS,
   whenCounted,
-} from './transfer.ts';
+} from './transfer-scenario.ts';
 
 /** The time span of the message diagram. A transfer takes about 10 ms. */
 const WINDOW_TICKS = 16_000;

@@ -9,7 +9,7 @@ import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
 import { caption, narrate } from './crash-story.ts';
 import { type CrashAction, CrashWorld } from './crash-world.ts';
 import type { Coin, Step } from './steps.ts';
-import { AMOUNT, SERVERS, transfer } from './transfer.ts';
+import { AMOUNT, SERVERS, transfer } from './transfer-scenario.ts';
 
 export interface CrashState extends Pick<Step, 'coins' | 'entry'> {
   readonly database: DatabaseState;
@@ -45,7 +45,7 @@ export const crashTransfer: Scenario<CrashWorld, CrashAction, CrashState, Step> 
     restart: { node, steps },
   }),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'transfer.request') + 1,
-  posed: () => [
+  prompt: () => [
     `Ann’s $${AMOUNT} is on its way to Bob, whose account is on other servers. Crash the leader midway, or press any server.`,
   ],
 };

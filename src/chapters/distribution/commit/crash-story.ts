@@ -15,7 +15,7 @@ import { crashCaption, isDown } from '../../../kit/worlds/database/outage.ts';
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
 import type { CrashState } from './crash-scenario.ts';
 import { hasEntry, type Step } from './steps.ts';
-import { blockedBy, countedIn, transferIn } from './transfer.ts';
+import { blockedBy, countedIn, transferIn } from './transfer-scenario.ts';
 
 type CrashPassage = Passage<unknown, CrashState, Step>;
 

@@ -3,7 +3,7 @@
 import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
 import type { Transfer } from '../../../kit/worlds/database/transfers.ts';
 import type { CrashState } from './crash-scenario.ts';
-import { AMOUNT, PAYER, transfersIn } from './transfer.ts';
+import { AMOUNT, PAYER, transfersIn } from './transfer-scenario.ts';
 
 /** The nominal duration of a hop. */
 export const HOP_TICKS = 1_000;

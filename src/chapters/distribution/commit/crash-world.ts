@@ -5,7 +5,7 @@ import type { Context } from '../../../kit/play/scenario.ts';
 import type { DatabaseMachine } from '../../../kit/worlds/database/machine.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { type Step, StepRecorder } from './steps.ts';
-import { COUNT, PAY, SETUP, transfer } from './transfer.ts';
+import { COUNT, PAY, SETUP, transfer } from './transfer-scenario.ts';
 
 export type CrashAction = (
   | { readonly do: 'transfer' }

@@ -3,7 +3,14 @@
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import { killed, MOMENTS, type Moment, SERVERS, transfer, transferIn } from './transfer.ts';
+import {
+  killed,
+  MOMENTS,
+  type Moment,
+  SERVERS,
+  transfer,
+  transferIn,
+} from './transfer-scenario.ts';
 
 /** Every run crashes one server. This one crashes only after it has applied the transfer. */
 const lastOne = SERVERS.at(-1) as number;

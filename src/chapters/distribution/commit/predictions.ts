@@ -11,7 +11,7 @@ import {
   transfer,
   transferIn,
   whenCounted,
-} from './transfer.ts';
+} from './transfer-scenario.ts';
 
 const requested = MOMENTS.findLast(({ node }) => node === PAYER) as Moment;
 const { history, entries, state } = madeBy(transfer, killed(PAYER, requested));

@@ -10,7 +10,15 @@ import { rangeAt } from '../../../kit/worlds/database/key-line.ts';
 import type { DatabaseWorldEvent } from '../../../kit/worlds/database/machine.ts';
 import { isDown } from '../../../kit/worlds/database/outage.ts';
 import { coordinatorsIn, type DatabaseState } from '../../../kit/worlds/database/state.ts';
-import { ACCOUNTS, AMOUNT, ANN, PAYER, transfer, transferIn, transfersIn } from './transfer.ts';
+import {
+  ACCOUNTS,
+  AMOUNT,
+  ANN,
+  PAYER,
+  transfer,
+  transferIn,
+  transfersIn,
+} from './transfer-scenario.ts';
 
 export type StepName =
   | 'ready'

@@ -32,7 +32,7 @@ export const election = clusterScenario({
   /** Opens when the candidate has counted its third vote and the other two are in flight. */
   poster: (entries) =>
     entries.findIndex(({ event }) => event.type === 'raft.role' && event.role === 'leader') + 1,
-  posed: () => [
+  prompt: () => [
     `${letterOf(FIRST_LEADER)} has received three of the five votes, so it is the `,
     { concept: 'leader' },
     '. Press “Crash the leader” to see the others replace it.',
@@ -47,7 +47,7 @@ export const equalTimeouts = clusterScenario({
   raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
   script: [{ do: 'run', ticks: ms(700) }],
   opening: ['All five servers time out after 150 to 151 milliseconds. Which one becomes leader?'],
-  posed: ({ terms }) => [
+  prompt: ({ terms }) => [
     `After ${terms.length} terms there is still no leader, because all five servers time out together and vote for themselves.`,
   ],
   buttons: [
@@ -76,7 +76,7 @@ export const preVote = pairScenario({
   ],
   script: ABSENCE,
   opening: ['One server is partitioned for 1.5 seconds. What happens when it rejoins?'],
-  posed: ({ sides }) => {
+  prompt: ({ sides }) => {
     const [without, withIt] = sides.map((side) => letterOf(leadersOf(side)[0]?.id ?? 0));
     return [
       `${letterOf(RETURNS)} has rejoined. Without pre-vote, it forced an election, which ${without} won. With pre-vote, ${withIt} is still the leader.`,
@@ -111,7 +111,7 @@ export const threeSplits = clusterScenario({
   raft: { preVote: false },
   script: [{ do: 'run', ticks: ms(500) }],
   opening: ['The cluster has a leader. Make three consecutive terms end without one.'],
-  posed: () => threeSplits.opening,
+  prompt: () => threeSplits.opening,
   buttons: [
     'run',
     ...MESSAGE_MS.map(([from, to]) => ({ ...latency(from, to), forTicks: ms(400) })),

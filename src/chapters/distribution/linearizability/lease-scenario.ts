@@ -50,7 +50,7 @@ const pair = pairScenario({
   seed: SEED,
   script: [...BEGUN, SKEW, ...DEPOSED],
   opening: ['These two clusters differ only in how they serve reads.'],
-  posed: () => [
+  prompt: () => [
     'x is now 2, but C is partitioned and still considers itself the leader. Press “m gets x” to read from C.',
   ],
   sides: [
@@ -85,7 +85,7 @@ const alone = clusterScenario({
   raft: { leaseReads: true },
   script: BEGUN,
   opening: ['Three servers that use lease reads are about to start.'],
-  posed: ({ nodes }) => [
+  prompt: ({ nodes }) => [
     `${letterOf(nodes.find(({ role }) => role === 'leader')?.id ?? 0)} is the leader and serves reads under its lease. So far, no read has been stale.`,
   ],
   buttons: [

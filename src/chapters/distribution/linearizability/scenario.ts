@@ -129,7 +129,7 @@ export const bench: BenchScenario = {
     },
   }),
   poster: () => 1,
-  posed: () => [
+  prompt: () => [
     'While client a writes 2, client b reads the new value, and then c reads the old one. Press “Check” to look for an order that explains this.',
   ],
 };

@@ -2,17 +2,10 @@
 // servers disagree about the membership.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
-import {
-  FIRST_CLIENT,
-  type Recorded,
-  type ReplicaView,
-  type WorldEvent,
-} from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
+import { FIRST_CLIENT, type ReplicaView } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
-import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
 import { narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
@@ -76,10 +69,9 @@ const LIVE: ClusterScenario = clusterScenario({
   watch: raftInvariants(),
   script: [{ do: 'stage', stage: 'A leader' }, configure({ voters: [1, 2, 3, 4, 5] })],
   opening: ['A, B and C form a cluster. D and E are running, but are not members yet.'],
-  caption: ({ event, node }, state) => captionOf(event, node, state),
-  narrate: (passage) => narrateChange(passage) ?? narrateCluster(passage, LIVE.caption),
+  narrate: (passage) => narrateChange(passage) ?? narrateCluster(passage),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.invoke'),
-  posed: () => [
+  prompt: () => [
     'A, B and C are the voters, so any 2 of them are a majority. Press “Add D and E” to grow the cluster to five.',
   ],
 });
@@ -132,21 +124,6 @@ function membersIn(action: ClusterAction): Members | undefined {
 
 const letters = (ids: readonly number[]) => ids.map(letterOf).join(' ');
 
-function captionOf(event: WorldEvent, node: number, state: ClusterState): Caption | undefined {
-  const who = `Client ${letterOf(node)}`;
-  if (event.type === 'client.invoke' && event.call === 'configure') {
-    const wanted = (event.value ?? '').split(',').map(Number);
-    return [`${who} requests a configuration with the voters ${letters(wanted)}.`];
-  }
-  if (event.type !== 'client.return' || event.outcome !== 'ok') return undefined;
-  const asked = state.operations.findLast(
-    (one) => one.client === node && one.request === event.request,
-  );
-  return asked?.call === 'configure'
-    ? [`${who} is notified that the membership change is complete.`]
-    : undefined;
-}
-
 const NAIVE = STEPS['at once'];
 
 const stageOf = (move: Move): ClusterAction => ({ do: 'stage', stage: moveName(move) });
@@ -157,16 +134,6 @@ export function historyOf(moves: readonly Move[]): ClusterAction[] {
 }
 
 const started: readonly ClusterAction[] = [{ do: 'run', ticks: START_TICKS }];
-
-/** Omits arrival times from captions, because the reader decides when a message arrives. */
-function stillCaption(entry: Recorded<WorldEvent>, state: ClusterState): Caption | undefined {
-  const { event, node } = entry;
-  if (event.type === 'raft.timer')
-    return [`${letterOf(node)} resets its election timer, which expires only when you choose.`];
-  if (event.type !== 'net.send') return undefined;
-  const { arrivesAtTicks: _, ...sent } = event;
-  return clusterCaption({ ...entry, event: sent }, state);
-}
 
 /** Creates a manually stepped scenario of five servers that disagree about the membership. */
 function still(id: string, opening: string): ClusterScenario {
@@ -188,8 +155,7 @@ function still(id: string, opening: string): ClusterScenario {
     script: started,
     ticksPerMs: 16,
     opening: [opening],
-    posed: () => [opening],
-    caption: stillCaption,
+    prompt: () => [opening],
     narrate: narrateMove,
   });
   return { ...scenario, buttons: movesFrom, label: (action) => moveLabel(scenario.label(action)) };

@@ -3,7 +3,6 @@
 import { letterOf, lettersText } from '../../../kit/draw/nodes.ts';
 import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
 import { causeStep } from '../../../kit/worlds/raft/key-events.ts';
 import { type ClusterPassage, narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
 import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
@@ -42,7 +41,7 @@ export function narrateChange(passage: ClusterPassage): StepDrafts | undefined {
       focus: ['old', 'new'],
     },
     cut && {
-      ...causeStep(cut, passage.stateAfter(cut), clusterCaption(cut, passage.stateAfter(cut))),
+      ...causeStep(cut, passage.stateAfter(cut), passage.describe(cut)),
       at: cut,
     },
     left && half && !(joint && cut) && { ...resultOf(half), at: half.at },
@@ -87,7 +86,7 @@ export function narrateMove(passage: ClusterPassage): StepDrafts {
     passage.find('raft.role') ??
     passage.find('net.deliver');
   const step = entry && {
-    caption: clusterCaption(entry, passage.stateAfter(entry)),
+    caption: passage.describe(entry),
     at: entry,
     focus: partsOf([entry.node]),
   };

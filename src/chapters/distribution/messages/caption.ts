@@ -2,10 +2,10 @@
 
 import { letterOf, msText } from '../../../kit/draw/nodes.ts';
 import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
+import { describeEvent } from '../../../kit/events/describe.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
 import type { MessagesEvent } from './machine.ts';
 import type { MessagesState } from './projection.ts';
 
@@ -27,7 +27,7 @@ export function messagesCaption(entry: Recorded<MessagesEvent>, state: MessagesS
     case 'detector.timeout':
       return [`${who} sets its timeout to ${msText(event.timeoutTicks)}.`];
     default:
-      return clusterCaption(entry as Recorded<WorldEvent>, state.cluster);
+      return describeEvent(entry as Recorded<WorldEvent>, []);
   }
 }
 

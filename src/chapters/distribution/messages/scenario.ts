@@ -47,7 +47,7 @@ export const messages: MessagesScenario = {
   buttons: () => [{ action: { do: 'run', ticks: FOR_TICKS } }],
   parse: parseMessages,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'node.pause'),
-  posed: () => [
+  prompt: () => [
     'A and B know about C only through its heartbeats. Press “Pause C” to see what they conclude.',
   ],
 };
@@ -60,7 +60,7 @@ export const falseSuspicion: MessagesScenario = {
   script: [{ do: 'run', ticks: FOR_TICKS }],
   opening: ['All three servers are healthy. Make one of them suspect another.'],
   poster: (entries) => entries.length,
-  posed: () => falseSuspicion.opening,
+  prompt: () => falseSuspicion.opening,
 };
 
 /** A copy of that scenario for the disagreement exercise. */
@@ -68,7 +68,7 @@ export const twoOpinions: MessagesScenario = {
   ...falseSuspicion,
   id: 'two-opinions',
   opening: ['All three servers are healthy. Make A suspect a server that B trusts.'],
-  posed: () => twoOpinions.opening,
+  prompt: () => twoOpinions.opening,
 };
 
 function mark({ event, node }: Recorded<MessagesEvent>): Mark | undefined {

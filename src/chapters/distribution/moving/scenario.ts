@@ -28,7 +28,7 @@ export type MovingScenario = Scenario<MovingWorld, MovingAction, MovingState, Mo
 /** The keys at which a range can be split, which are also the rows of the figure. */
 export const ROW_KEYS: readonly string[] = [...PRODUCT_KEYS, ...ORDER_KEYS];
 
-type Variant = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'buttons' | 'posed'>;
+type Variant = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'buttons' | 'prompt'>;
 
 const movingScenario = (variant: Variant) =>
   ({
@@ -56,7 +56,7 @@ export const moving: MovingScenario = movingScenario({
   id: 'moving',
   opening: ['There are three storage servers, but all keys are in one range on S1.'],
   script: [{ do: 'wait' }, { do: 'wait' }, { do: 'wait' }],
-  posed: () => [
+  prompt: () => [
     'S1 gets every request, because all the keys are in one range. Split the range, and then move one part to an idle server.',
   ],
   buttons: () => [], // they depend on the tab; see rebalance.ts

@@ -72,7 +72,7 @@ export const ranges: RangesScenario = {
     checksMap: true,
     canWrite: false,
   }),
-  posed: () =>
+  prompt: () =>
     sentence`The range that holds ${code(KEY)} has just moved from S1 to S2, but client k was not told. Let the client read the key.`,
 };
 

@@ -2,10 +2,10 @@
 // uses the engine's invariant.
 
 import { letterOf } from '../../../kit/draw/nodes.ts';
+import { withLetters } from '../../../kit/events/violation-text.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { withLetters } from '../../../kit/worlds/raft/violation-text.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
 import { A, B, C, twoLeaders } from './scenario.ts';
 

@@ -56,7 +56,7 @@ export const realLog = clusterScenario({
       .findLastIndex(({ node, event }) => node === B && event.type === 'file.sync');
     return asked + 1;
   },
-  posed: () =>
+  prompt: () =>
     sentence`B’s vote is ${{ concept: 'volatile', text: 'only in memory' }}, so B holds back its response. Press “Crash B” before the fsync finishes to see why.`,
 });
 
@@ -85,7 +85,7 @@ export const forgetful = pairScenario({
   ],
   script: TWICE,
   opening: ['B votes for A, loses power, and then receives another vote request.'],
-  posed: () =>
+  prompt: () =>
     sentence`B voted for A before it crashed. On the disk that lied, that vote is ${LOST}, so B votes for C in the same term.`,
   buttons: [
     { do: 'run', ticks: ms(400) },
@@ -104,6 +104,6 @@ export const twoLeaders = clusterScenario({
   watch,
   script: [lie],
   opening: ['B’s disk ignores fsync. Elect two leaders in one term.'],
-  posed: () => twoLeaders.opening,
+  prompt: () => twoLeaders.opening,
   buttons: ['run', crash, restart, 'isolate leader', 'heal'],
 });

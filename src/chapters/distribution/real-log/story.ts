@@ -35,9 +35,7 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   const wasHeld = heldBy(voterIn(before)) === 'vote' && !voter.diskLies;
   const story = wasHeld ? (lostVote(passage) ?? storedVote(passage)) : undefined;
   // Only B's part of an election is drawn.
-  return (
-    story ?? [...eventSteps(passage, undefined, ({ weight }) => weight > 5), resultOf(passage)]
-  );
+  return story ?? [...eventSteps(passage, ({ weight }) => weight > 5), resultOf(passage)];
 }
 
 /** Tells how a crash erased the vote that B was holding back. */

@@ -106,11 +106,7 @@ export function narrateEight(passage: ClusterPassage): StepDrafts {
         ? 'which is a majority, but it isn’t committed, because it is from an earlier term'
         : 'which is not a majority, so it isn’t committed';
   return [
-    ...eventSteps(
-      passage,
-      undefined,
-      ({ topic }) => !['retry', 'client.return', 'partition'].includes(topic),
-    ),
+    ...eventSteps(passage, ({ topic }) => !['retry', 'client.return', 'partition'].includes(topic)),
     {
       caption: sentence`${code('x=old')} is stored by ${lettersText(ids)}${ids.length === 1 ? ' alone' : ''}, ${fate}.`,
       focus: partsOf(ids),

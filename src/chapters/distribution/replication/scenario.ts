@@ -20,7 +20,7 @@ export const replication = clusterScenario({
   buttons: ['put', 'run', 'isolate leader', 'divergent logs', 'heal'],
   narrate,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.invoke'),
-  posed: () => [
+  prompt: () => [
     'C is the leader, and D and E have slow disks. Press “Put x = 1” to see how many copies the client has to wait for.',
   ],
 });
@@ -43,7 +43,7 @@ export const figureEight = clusterScenario({
     stage('(d) A is gone again'),
   ],
   opening: ['Watch the entry at index 2 in A’s log. How many servers have it?'],
-  posed: () =>
+  prompt: () =>
     sentence`${code('x=old')} was on a majority: A, B and C. E is now the leader, and B and C have had to ${{ concept: 'lost', text: 'discard' }} it.`,
   buttons: [stage('(e) A stays'), 'run'],
 });
@@ -62,7 +62,7 @@ export const loseOne = clusterScenario({
   ...quiet,
   forTicks: LOSE_STEP_TICKS,
   opening: ['C is the leader. Make it discard an entry that is already on its disk.'],
-  posed: () => loseOne.opening,
+  prompt: () => loseOne.opening,
   buttons: ['put', 'run', 'isolate leader', 'heal'],
 });
 
@@ -70,6 +70,6 @@ export const keepOne = clusterScenario({
   id: 'keep-one',
   ...quiet,
   opening: ['Write a value, wait for the acknowledgment, and then try to lose the write.'],
-  posed: () => keepOne.opening,
+  prompt: () => keepOne.opening,
   buttons: ['put', 'get', 'run', 'isolate leader', 'divergent logs', 'heal'],
 });

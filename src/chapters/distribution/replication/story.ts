@@ -115,8 +115,7 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   const wasDone = earlier?.request === write?.operation.request && earlier?.outcome !== 'open';
   if (!write || wasDone || action.do === 'tell') return narrateCluster(passage);
   const steps =
-    writeSteps(passage, write) ??
-    eventSteps(passage, undefined, ({ topic }) => topic !== 'client.return');
+    writeSteps(passage, write) ?? eventSteps(passage, ({ topic }) => topic !== 'client.return');
   return [...steps, resultOf(after, write)];
 }
 

@@ -2,7 +2,7 @@
 // Figure: a sequence diagram of one commit, in which the messages that carry the value are thick.
 import Figure from '../../../kit/ui/Figure.svelte';
 import { capitalize, grouped } from '../../../kit/ui/format.ts';
-import { commitRoute, ROLES } from './route.ts';
+import { commitRoute, ROLES } from './route-scenario.ts';
 import { LOAD } from './series.ts';
 </script>
 

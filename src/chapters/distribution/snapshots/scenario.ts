@@ -44,7 +44,7 @@ export const snapshots = clusterScenario({
   narrate,
   /** Opens just before the network heals. */
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'net.links'),
-  posed: () => [
+  prompt: () => [
     'C was cut off and missed 8 writes. A has since replaced entries 1 to 6 with a snapshot. Press “Reconnect C”.',
   ],
 });
@@ -64,7 +64,7 @@ const catching: ClusterOptions = {
     'C is partitioned. Write, heal the network, and see how many bytes C needs to catch up.',
   ],
   narrate,
-  posed: () => catchUp.opening,
+  prompt: () => catchUp.opening,
   buttons: [
     stage('Write x eight times', ms(100)),
     stage('Write eight new keys', ms(100)),

@@ -127,7 +127,7 @@ export const promise: Scenario<World, PromiseAction, PromiseState, PromiseEvent>
 
   create,
   apply,
-  cut: ({ store }) => cutPower(store),
+  cutPower: ({ store }) => cutPower(store),
 
   initial: before(),
   project: projectPromise,
@@ -148,13 +148,13 @@ export const promise: Scenario<World, PromiseAction, PromiseState, PromiseEvent>
 
   // The last order is in the page cache, but has not been acknowledged yet.
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'wal.append') + 1,
-  posed: () => [
+  prompt: () => [
     'The store has acknowledged orders 1 to 3, but order 3 is still only in memory. Cut the power.',
   ],
 };
 
 /** The same scenario with an empty script, as the starting point for exercises. */
-export const promiseAtStart: typeof promise = { ...promise, script: [], posed: () => OPENING };
+export const promiseAtStart: typeof promise = { ...promise, script: [], prompt: () => OPENING };
 
 function mark({ event }: Recorded<PromiseEvent>): Mark | undefined {
   if (event.type === 'client.write') return { kind: 'write', label: 'the client writes' };

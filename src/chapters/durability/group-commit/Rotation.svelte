@@ -14,7 +14,7 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import { bytesOf } from '../../../kit/worlds/projections/files.ts';
 import RotationStage from './RotationStage.svelte';
-import { rotation } from './rotation.ts';
+import { rotation } from './rotation-scenario.ts';
 </script>
 
 <Figure

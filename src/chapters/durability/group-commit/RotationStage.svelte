@@ -8,7 +8,7 @@ import { FileHeader } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { bytesOf, conceptAt } from '../../../kit/worlds/projections/files.ts';
-import { LOG_BYTES, type rotation } from './rotation.ts';
+import { LOG_BYTES, type rotation } from './rotation-scenario.ts';
 
 let { player }: { player: PlayerOf<typeof rotation> } = $props();
 

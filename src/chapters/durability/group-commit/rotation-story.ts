@@ -8,7 +8,7 @@ import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import type { StoreState } from '../../../kit/worlds/projections/store.ts';
 import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
-import type { RotationAction } from './rotation.ts';
+import type { RotationAction } from './rotation-scenario.ts';
 
 export function narrate(
   passage: Passage<RotationAction, StoreState, StoreFigureEvent>,

@@ -63,7 +63,7 @@ export const groupCommit: GroupScenario = {
     serve: { clients: integer(1, CLIENTS_MAX), everyTicks: integer(0, 1000), even: boolean },
   }),
   poster: (entries) => afterArrival(entries, LOAD.clients),
-  posed: (state) => [
+  prompt: (state) => [
     `Each write gets its own sync, so ${waitingCount(state)} of ${state.clients.length} writes are still waiting for the disk. Turn on group commit.`,
   ],
 };
@@ -74,7 +74,7 @@ export const meetP99: GroupScenario = {
   id: 'meet-p99',
   script: loadUnder({ groupMax: 1 }, { clients: 60, everyTicks: 10 }),
   poster: (entries) => afterArrival(entries, 9),
-  posed: () => ['Each write gets its own sync, so the queue keeps growing. Change the settings.'],
+  prompt: () => ['Each write gets its own sync, so the queue keeps growing. Change the settings.'],
 };
 
 /** Returns the cursor just after client number `count` arrives. */

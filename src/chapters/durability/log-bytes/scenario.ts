@@ -41,7 +41,7 @@ export const logBytes: LogScenario = {
     'log-bytes',
     MODES.map((mode) => ({ id: mode, sync: 'full', mode })),
   ),
-  posed: () =>
+  prompt: () =>
     sentence`Every record matches its ${CHECKSUM}, so recovery replays all five writes. Flip a bit to simulate a faulty disk.`,
 };
 

@@ -47,7 +47,7 @@ const BASE = {
   seed: 1,
   create: createCrashWorld,
   apply: applyCrashAction,
-  cut: cutCrashWorld,
+  cutPower: cutCrashWorld,
   initial: NO_CRASH,
   project: projectCrash,
   opening: OPENING,
@@ -65,7 +65,7 @@ export const crashAnywhere: CrashScenario = {
   narrate: narrateWrites,
   buttons: writeButtons,
   poster: (entries) => after(entries, ({ type }) => type === 'store.write.acknowledge', 6),
-  posed: () => ['The store has made six writes, but has not synced the last one. Cut the power.'],
+  prompt: () => ['The store has made six writes, but has not synced the last one. Cut the power.'],
 };
 
 /** Two sessions, a torn tail, and the recovery that follows. */
@@ -88,7 +88,7 @@ export const recoverySteps: CrashScenario = {
   narrate: narrateFiles,
   buttons: stepButtons,
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'power.cut') + 1,
-  posed: () => [
+  prompt: () => [
     'The power has failed with an unsynced record in the log. Restart to follow recovery.',
   ],
 };

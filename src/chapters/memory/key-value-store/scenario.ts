@@ -115,7 +115,7 @@ export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFig
 
   create: ({ trace }) => new PageWorld(trace),
   apply: (world, action) => world.apply(action),
-  cut: (world) => world.reload(),
+  cutPower: (world) => world.reload(),
 
   initial: NOTHING,
   project,
@@ -133,7 +133,7 @@ export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFig
     cut: CUT,
   }),
   poster: lastCallBeforeRestart,
-  posed: ({ table }) => [
+  prompt: ({ table }) => [
     `The table holds ${hashCount(table)} keys. Press “Get cy” to see how it finds one of them without searching the rest.`,
   ],
 };

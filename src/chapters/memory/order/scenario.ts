@@ -54,7 +54,7 @@ export const order: Scenario<OrderWorld, OrderAction, OrderState, OrderEvent> = 
     scale: { size: oneOf(SIZES) },
   }),
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'client.call') + 1,
-  posed: () => [
+  prompt: () => [
     `The client wants the filled keys, from ${RANGE.from} up to but not including ${RANGE.to}. Press “Scan ${RANGE.from} to ${RANGE.to}” to compare the two structures.`,
   ],
 };

@@ -2,8 +2,8 @@
 // Figure: the engine's `compareBytes` runs next to a port in another language.
 import Cells from '../../../kit/draw/Cells.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { comparingKeys, keysOf, linesOf } from './compare.ts';
 import { COMPARE, COMPARE_PORTS } from './compare-ports.ts';
+import { comparingKeys, keysOf, linesOf } from './compare-scenario.ts';
 import LanguageRow from './LanguageRow.svelte';
 import Listings from './Listings.svelte';
 import { chosenPort } from './language.svelte.ts';

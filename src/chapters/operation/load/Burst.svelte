@@ -1,6 +1,6 @@
 <script lang="ts" module>
 import { prepare } from '../../../kit/play/history.ts';
-import { ANSWERED_MIN, burst, LIMIT_MS, SOLUTION, survives } from './burst.ts';
+import { ANSWERED_MIN, burst, LIMIT_MS, SOLUTION, survives } from './burst-scenario.ts';
 
 await prepare(burst);
 </script>

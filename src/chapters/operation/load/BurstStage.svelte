@@ -3,7 +3,7 @@
 // next to the queue.
 import ChartFrame from '../../../kit/draw/ChartFrame.svelte';
 import { axisTicks, scaleOf } from '../../../kit/sweep/scale.ts';
-import { LIMIT_MS } from './burst.ts';
+import { LIMIT_MS } from './burst-scenario.ts';
 import QueuePicture from './QueuePicture.svelte';
 import { BURST_MS, RUN_MS } from './requests.ts';
 import type { LoadState } from './scenario.ts';

@@ -2,7 +2,7 @@
 
 import { madeBy } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { burst } from './burst.ts';
+import { burst } from './burst-scenario.ts';
 import { type LoadSetup, RUN_MS } from './requests.ts';
 import { LOADS, type LoadState, load, percentileOf, QUEUE_LIMIT } from './scenario.ts';
 

@@ -78,7 +78,7 @@ export const load: LoadScenario = {
   ...loadScenario('load', { do: 'run', perSecond: 200, connections: 8, queueMax: null }, [
     'The load is about to start. Each request writes one key.',
   ]),
-  posed: ({ setup }) => [
+  prompt: ({ setup }) => [
     `At ${setup.perSecond} requests per second, the servers keep up. Press “Raise the load” and watch the queue.`,
   ],
 };

@@ -168,7 +168,7 @@ export const onePut: PutScenario = {
   script: [{ do: 'put', key: FIRST_KEY }],
   opening: ['Three coordinators and three storage servers are waiting for your put.'],
   poster: () => 0,
-  posed: () => [
+  prompt: () => [
     'Press “Put” to follow one write through six servers. How much of their work does the client wait for?',
   ],
 };

@@ -1,7 +1,7 @@
 <script lang="ts" module>
 // Figure: two simulation runs of the same seed, side by side.
 import { prepare } from '../../../kit/play/history.ts';
-import { twins } from './twins.ts';
+import { twins } from './twins-scenario.ts';
 
 await prepare(twins);
 </script>

@@ -2,7 +2,7 @@
 // The latest events of two runs side by side, marked as equal or different.
 import { msText } from '../../../kit/draw/nodes.ts';
 import type { Line } from './twin-run.ts';
-import { isSame, RUN_NAMES, type TwinsState } from './twins.ts';
+import { isSame, RUN_NAMES, type TwinsState } from './twins-scenario.ts';
 
 let { state: now }: { state: TwinsState } = $props();
 

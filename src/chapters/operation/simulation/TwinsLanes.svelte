@@ -4,7 +4,7 @@ import { isClient, letterOf } from '../../../kit/draw/nodes.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { LANES, lanesOf, xOfMs, yOf } from './lanes.ts';
 import { RUN_MS } from './twin-run.ts';
-import { RUN_NAMES, type twins } from './twins.ts';
+import { RUN_NAMES, type twins } from './twins-scenario.ts';
 
 let { player }: { player: PlayerOf<typeof twins> } = $props();
 

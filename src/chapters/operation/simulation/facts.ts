@@ -1,7 +1,7 @@
 // Numbers quoted on the page, computed by running its first figure.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { twins } from './twins.ts';
+import { twins } from './twins-scenario.ts';
 
 /** The number of events in each of the two runs. */
 export const TWIN_EVENTS = madeBy(twins, twins.script).state.count;

@@ -15,9 +15,8 @@ import {
   World,
   type WorldEvent,
 } from '../../../kit/engine.ts';
+import { describeEvent } from '../../../kit/events/describe.ts';
 import { captionText } from '../../../kit/play/caption.ts';
-import { clusterProjection } from '../../../kit/worlds/projections/cluster.ts';
-import { clusterCaption } from '../../../kit/worlds/raft/captions.ts';
 
 const SERVERS = [1, 2, 3] as const;
 const SERVER_C = 3;
@@ -119,15 +118,12 @@ function* runFor(world: World, ms: number): Generator<void> {
 }
 
 function linesOf(entries: Recorder<WorldEvent>['entries']): readonly Line[] {
-  const { initial, project } = clusterProjection({ servers: SERVERS, clients: [FIRST_CLIENT] });
   const again = new Recorder<WorldEvent>();
-  let state = initial;
   return entries.map((entry) => {
     const { node, timeTicks, event } = entry;
-    state = project(state, entry);
     Object.assign(again, { node, timeTicks });
     again.trace(event);
-    const text = captionText(clusterCaption(entry, state));
+    const text = captionText(describeEvent(entry, entries));
     return { node, timeTicks, text, hash: again.hash, event };
   });
 }

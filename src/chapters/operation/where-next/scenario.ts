@@ -67,7 +67,7 @@ export const decisions: Scenario<Trace, DecideAction, DecisionState, DecisionEve
   opening: ['Seven decisions define a database. None has been made yet.'],
   narrate,
   caption,
-  posed: () => [
+  prompt: () => [
     'These are FerrisDB’s seven choices. Press “Switch to a B-tree”, or select any other option, to see what it costs.',
   ],
   mark: ({ event }) => ({ kind: 'fork', label: textOf(event) }),

@@ -3,7 +3,7 @@
 // have to download two distributed databases for each figure.
 
 import { actionParser } from '../../../kit/play/action-schema.ts';
-import type { Context, MarkKind, Scenario } from '../../../kit/play/scenario.ts';
+import type { Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
 
 export interface ServerFrame {
   readonly status: 'leader' | 'follower' | 'down' | 'evicted' | 'waiting' | 'rejected';
@@ -33,7 +33,7 @@ export interface StepText {
   /** The label of the button that plays the step. */
   readonly action: string;
   readonly caption: string;
-  readonly mark: MarkKind;
+  readonly mark: Mark['kind'];
 }
 
 export interface IncidentStep extends StepText {

@@ -38,7 +38,7 @@ export const ownOrders: RaceScenario = {
     'inserts for Ann': [order(1)],
   }),
   poster: () => 1,
-  posed: () => [
+  prompt: () => [
     'Ann is customer 1 and Bob is customer 2, so they update different rows. Run both transactions at once.',
   ],
 };

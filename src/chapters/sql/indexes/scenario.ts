@@ -39,7 +39,7 @@ export const indexes: IndexesScenario = {
   initial: { query: SCRIPT, plan: undefined, rows: [], entries: [], ...NOT_RUN },
   project,
   opening: ['The query has not been planned yet.'],
-  posed: ({ reads, rowCount }) => [
+  prompt: ({ reads, rowCount }) => [
     `Without an index, the query reads all ${keysRead(reads)} rows to find ${rowCount}. Add an index, and compare.`,
   ],
   narrate,

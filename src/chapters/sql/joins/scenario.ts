@@ -74,7 +74,7 @@ export const roundTrips: Scenario<ListWorld, ListAction, ListState, ListEvent> =
   // The figure supplies the controls, because they replace the whole run.
   buttons: () => [],
   parse: actionParser<ListAction>({ list: { orders: oneOf(ORDER_COUNTS) } }),
-  posed: ({ orders }) => [
+  prompt: ({ orders }) => [
     `All three return the same ${orders} rows, but the loop waits for the network after every order. Press “List 100 orders”, and compare.`,
   ],
 };

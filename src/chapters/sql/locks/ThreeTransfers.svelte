@@ -4,7 +4,7 @@ import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { RING_OF_THREE } from './graph.ts';
 import TransactionCard from './TransactionCard.svelte';
-import { neverDeadlocks, SOLUTION, swap, switchMode, threeTransfers } from './three.ts';
+import { neverDeadlocks, SOLUTION, swap, switchMode, threeTransfers } from './three-scenario.ts';
 import WaitGraph from './WaitGraph.svelte';
 
 let { label, children }: { label: string; children?: Snippet } = $props();

@@ -99,7 +99,7 @@ export const deadlock: Scenario<TransferWorld, TransferAction, TransferState, Tr
     step: { transaction: integer(0, 1) },
   }),
   poster: () => BEFORE_DEADLOCK,
-  posed: () => [
+  prompt: () => [
     'T1 has locked Ann’s row, and waits for Bob’s, which T2 has locked. Let T2 update Ann’s row.',
   ],
 };

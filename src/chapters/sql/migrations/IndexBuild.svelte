@@ -4,7 +4,7 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Statement from '../../../kit/worlds/sql/Statement.svelte';
 import Backfill from './Backfill.svelte';
-import { indexBuild } from './build.ts';
+import { indexBuild } from './build-scenario.ts';
 import { CREATE_INDEX } from './build-world.ts';
 
 const STATES = [

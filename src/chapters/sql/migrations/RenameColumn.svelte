@@ -5,7 +5,7 @@ import Server from '../../../kit/draw/Server.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import Actions from '../../../kit/ui/Actions.svelte';
-import { rename, SOLUTION, staysCorrect } from './rename.ts';
+import { rename, SOLUTION, staysCorrect } from './rename-scenario.ts';
 import type { OrderView } from './rename-world.ts';
 
 let { label, children }: { label: string; children?: Snippet } = $props();

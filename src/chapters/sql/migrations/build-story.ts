@@ -4,7 +4,7 @@ import type { Recorded } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import type { BuildState } from './build.ts';
+import type { BuildState } from './build-scenario.ts';
 import type { BuildAction, BuildEvent } from './build-world.ts';
 
 export const OPENING: Caption = ['The table has eight orders and no index on their totals.'];

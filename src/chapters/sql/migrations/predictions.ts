@@ -3,7 +3,7 @@
 import { madeBy } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { indexBuild, SLOW_WRITER } from './build.ts';
+import { indexBuild, SLOW_WRITER } from './build-scenario.ts';
 
 const { entries, history } = madeBy(indexBuild, SLOW_WRITER);
 

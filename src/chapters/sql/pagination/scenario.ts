@@ -57,7 +57,7 @@ export const pagination: Scenario<
   initial: INITIAL,
   project,
   opening: ['Two clients are about to page through the same orders.'],
-  posed: () => [
+  prompt: () => [
     'Both clients have page 1. Insert an order before they ask for page 2, and compare what they get.',
   ],
   narrate,

@@ -55,7 +55,7 @@ export const rows: RowsScenario = {
   script: firstInsert(INDEXED_COLUMNS.length),
   create: (context) => new RowsWorld(context),
   apply: (world, action) => world.apply(action),
-  cut: (world) => world.cut(),
+  cutPower: (world) => world.cut(),
   initial: {
     indexCount: INDEXED_COLUMNS.length,
     keys: [],
@@ -87,7 +87,7 @@ export const rows: RowsScenario = {
     cut: CUT,
   }),
   poster: () => 1,
-  posed: () => [
+  prompt: () => [
     'The table has two indexes, whose entries point to its rows. Insert an order, and count the keys that it writes.',
   ],
 };

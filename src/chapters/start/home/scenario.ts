@@ -55,7 +55,7 @@ export const crashHero: CrashScenario = {
     if (action.do === 'restart') restart(shop);
   },
 
-  cut: ({ world }) => cutPower(world),
+  cutPower: ({ world }) => cutPower(world),
 
   initial: NO_ORDERS,
   project: projectCrash,
@@ -70,7 +70,7 @@ export const crashHero: CrashScenario = {
 
   // The last order is in the log, but is neither durable nor confirmed.
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'wal.append') + 1,
-  posed: () => ['The store has confirmed three orders and is writing a fourth. Cut the power.'],
+  prompt: () => ['The store has confirmed three orders and is writing a fourth. Cut the power.'],
 };
 
 function open({ seed, trace, stamp }: Context<StoreFigureEvent>): Shop {

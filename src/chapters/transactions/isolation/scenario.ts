@@ -71,7 +71,7 @@ export const isolation: IsolationScenario = {
   ...isolationScenario('isolation', doctors),
   narrate: (passage) =>
     passage.action.story === doctors.story ? narrateDoctors(passage) : narrateSchedule(passage),
-  posed: () => [
+  prompt: () => [
     'Bob checks after Ann has committed, so he stays. Press “Overlap” to have both check before either commits.',
   ],
 };

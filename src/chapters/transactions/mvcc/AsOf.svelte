@@ -2,7 +2,7 @@
 // Figure: the versions that a read sees at each sequence number.
 import Figure from '../../../kit/ui/Figure.svelte';
 import AsOfStage from './AsOfStage.svelte';
-import { asOf } from './as-of.ts';
+import { asOf } from './as-of-scenario.ts';
 </script>
 
 <Figure

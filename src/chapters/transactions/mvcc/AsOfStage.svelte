@@ -1,7 +1,7 @@
 <script lang="ts">
 // The stage of the snapshot read figure: a slider selects a sequence number, and the versions that
 // the engine returns for it are highlighted.
-import type { AsOfState } from './as-of.ts';
+import type { AsOfState } from './as-of-scenario.ts';
 import VersionGrid from './VersionGrid.svelte';
 import { KEYS, VERSIONS_MAX, type Version } from './versions.ts';
 

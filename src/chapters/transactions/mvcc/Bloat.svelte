@@ -1,7 +1,7 @@
 <script lang="ts" module>
 // Figure: the disk space that a forgotten reader costs.
 import { prepare } from '../../../kit/play/history.ts';
-import { bloat } from './bloat.ts';
+import { bloat } from './bloat-scenario.ts';
 
 await prepare(bloat);
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The stage of the bloat figure: a bar chart for each store, with its table size after each round.
 import { grouped } from '../../../kit/ui/format.ts';
-import { type BloatState, ROUNDS_MAX, RULES, type Rule } from './bloat.ts';
+import { type BloatState, ROUNDS_MAX, RULES, type Rule } from './bloat-scenario.ts';
 
 let { state }: { state: BloatState } = $props();
 

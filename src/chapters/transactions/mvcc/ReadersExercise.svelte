@@ -5,8 +5,8 @@ import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
-import { type ReadersState, readers } from './readers.ts';
 import { knowsWhatMayGo, SOLUTION } from './readers-check.ts';
+import { type ReadersState, readers } from './readers-scenario.ts';
 import VersionGrid from './VersionGrid.svelte';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();

@@ -1,7 +1,7 @@
 // Numbers quoted on the page, computed by running its figures.
 
 import { madeBy } from '../../../kit/exercise/history.ts';
-import { bloat } from './bloat.ts';
+import { bloat } from './bloat-scenario.ts';
 
 const { rounds } = madeBy(bloat, bloat.script).state;
 const held = rounds.filter(({ isHeld }) => isHeld);

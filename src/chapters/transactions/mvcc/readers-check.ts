@@ -11,7 +11,7 @@ import {
   type ReadersEvent,
   type ReadersState,
   readers,
-} from './readers.ts';
+} from './readers-scenario.ts';
 
 /** The version that two snapshots hold. */
 const TWICE = 3;

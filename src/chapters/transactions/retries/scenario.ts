@@ -54,7 +54,7 @@ export const crowd: Scenario<Context<CrowdEvent>, CrowdAction, CrowdState, Crowd
   initial: begun(SCRIPT),
   project,
   opening: ['Twenty clients are about to increment the same counter repeatedly.'],
-  posed: ({ committed }) => [
+  prompt: ({ committed }) => [
     `With no think time, the clients commit ${committed} increments per second. Make each one think for ${CONTENDED.thinkMs} ms between its read and its write.`,
   ],
   narrate,

@@ -63,7 +63,7 @@ export const validation: ValidationScenario = {
   buttons: () => [],
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.ask') + 1,
-  posed: () => [
+  prompt: () => [
     'Ann found the morning free, but Bob has since booked two hours. Press “Commit” to see whether her booking succeeds.',
   ],
 };

@@ -63,7 +63,7 @@ export const both: Scenario<BothWorld, BothAction, BothState, BothEvent> = {
       reads: integer(0, 100),
     },
   }),
-  posed: (state) => [
+  prompt: (state) => [
     `For ${state.keys} keys, the LSM tree has written ${shortBytes(writtenBy(state, 'lsm').totalBytes)} and the B-tree ${shortBytes(writtenBy(state, 'btree').totalBytes)}. Press “Add ${BATCH} random keys” to see why.`,
   ],
   poster: (entries) => loadAt(entries, 1),

@@ -1,7 +1,7 @@
 <script lang="ts" module>
 // The first figure of the compaction page, which shows the levels of one store as it compacts.
 import { prepare } from '../../../kit/play/history.ts';
-import { checkedTables, oneTree, READ_KEY } from './one-tree.ts';
+import { checkedTables, oneTree, READ_KEY } from './one-tree-scenario.ts';
 
 await prepare(oneTree);
 </script>

@@ -78,7 +78,7 @@ export const retention: Scenario<RetentionWorld, RetentionAction, RetentionState
       sink: {},
       compact: { what: oneOf(['level0', 'everything']) },
     }),
-    posed: () => [
+    prompt: () => [
       'A snapshot is held, and every entry is in a table. Press “Compact all” to see which entries are kept.',
     ],
     poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'keeper.release'),

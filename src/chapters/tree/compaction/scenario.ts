@@ -53,7 +53,7 @@ export const compaction: TreesScenario = {
   script: treesAfter({}, 3 * BURST_BATCHES),
   create: (context) => new TreesWorld(context),
   apply: (world, action) => world.apply(action),
-  cut: (world) => world.cut(),
+  cutPower: (world) => world.cut(),
   initial: NO_TREES,
   project: projectTrees,
   opening: ['A leveled store and a tiered store will receive the same writes.'],
@@ -81,7 +81,7 @@ export const compaction: TreesScenario = {
     cut: CUT,
   }),
   poster: amidCompaction,
-  posed: () => [
+  prompt: () => [
     'The leveled store is in the middle of a compaction. Press “Write a burst” to compare the costs.',
   ],
 };

@@ -2,7 +2,7 @@
 // The damage figure, which shows what can be read, verified, repaired or restored after a file is
 // corrupted or deleted.
 import { prepare } from '../../../kit/play/history.ts';
-import { damage } from './damage.ts';
+import { damage } from './damage-scenario.ts';
 
 await prepare(damage);
 </script>

@@ -7,7 +7,7 @@ import { rove } from '../../../kit/draw/roving.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import Sums from '../../../kit/ui/Sums.svelte';
-import type { damage } from './damage.ts';
+import type { damage } from './damage-scenario.ts';
 
 let { player }: { player: PlayerOf<typeof damage> } = $props();
 

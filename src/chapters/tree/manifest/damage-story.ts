@@ -5,7 +5,7 @@ import type { Caption } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
-import type { DamageState } from './damage.ts';
+import type { DamageState } from './damage-scenario.ts';
 import type { DamageAction, DamageEvent, Reading } from './damage-world.ts';
 
 const FOCUS: Partial<Record<DamageAction['do'], string>> = {

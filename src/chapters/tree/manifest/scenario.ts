@@ -32,7 +32,7 @@ const store: ManifestScenario = {
 
   create: (context) => new ManifestWorld(context),
   apply: (world, action) => world.apply(action),
-  cut: (world) => world.cut(),
+  cutPower: (world) => world.cut(),
 
   initial: NOTHING_YET,
   project: projectManifest,
@@ -62,7 +62,7 @@ export const manifest: ManifestScenario = {
   ...store,
   buttons: (state) => [...CRASH_POINTS.map((when) => crashButton(state, when)), ...buttons(state)],
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'compaction.begin'),
-  posed: () => [
+  prompt: () => [
     'The manifest lists three tables. Press “Crash a compaction” to cut the power while they are being replaced.',
   ],
 };
@@ -79,7 +79,7 @@ export const betweenSteps: ManifestScenario = {
   ],
   buttons: (state) =>
     buttons(state).map((one) => ({ ...one, isSuggested: one.action.do === 'cut' })),
-  posed: () => [
+  prompt: () => [
     'The compaction has finished. Go back to one of its steps, and press “Cut the power”.',
   ],
 };

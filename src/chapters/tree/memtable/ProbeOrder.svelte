@@ -15,7 +15,7 @@ import {
   type Orders,
   probeOrder,
   SOUGHT,
-} from './probe.ts';
+} from './probe-scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 

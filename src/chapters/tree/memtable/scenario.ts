@@ -45,7 +45,7 @@ export const memtable: MemtableScenario = {
 
   create: (context) => new MemtableWorld(context),
   apply: (world, action) => world.apply(action),
-  cut: ({ store }) => cutPower(store),
+  cutPower: ({ store }) => cutPower(store),
 
   initial: NO_LANES,
   project: projectLanes,
@@ -69,7 +69,7 @@ export const memtable: MemtableScenario = {
     cut: CUT,
   }),
   poster: beforeTheDelete,
-  posed: ({ writes }) => [
+  prompt: ({ writes }) => [
     `After ${writes.length} writes, the memtable is full. Press “Flush to a table” to move its entries to disk.`,
   ],
 };

@@ -14,7 +14,7 @@ import {
   firstWrong,
   QUESTIONS,
   readsOf,
-} from './check.ts';
+} from './count-scenario.ts';
 import Levels from './Levels.svelte';
 import { sumsOf } from './layout.ts';
 

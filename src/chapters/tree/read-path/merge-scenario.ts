@@ -49,7 +49,7 @@ export const mergeScan: Scenario<MergeWorld, MergeAction, MergeState, MergeEvent
     prev: {},
   }),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'race.merge') + 1,
-  posed: () => [
+  prompt: () => [
     'Each run has a cursor on its first entry. Press “Scan forward” to merge the runs, or “Next entry” to take one entry at a time.',
   ],
 };

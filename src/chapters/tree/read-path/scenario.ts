@@ -69,7 +69,7 @@ export const readPath: ReadScenario = {
   buttons,
   parse,
   poster: () => 1,
-  posed: ({ floors }) => [
+  prompt: ({ floors }) => [
     `A key could be in either memtable or in any of ${floors.tables.length} tables. Each box on disk is one block. Press “Get an old key”.`,
   ],
 };
@@ -94,7 +94,7 @@ export const blockCache: ReadScenario = {
       },
     ]),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.scan'),
-  posed: () => [
+  prompt: () => [
     'Both caches hold every hot block, so every get is a hit. Press “Scan everything” to read the whole database once.',
   ],
 };

@@ -40,7 +40,7 @@ export const skipList: Scenario<ListWorld, ListAction, ListState, ListEvent> = {
       : { action: SEARCH },
   ],
   poster: () => 1,
-  posed: () => [
+  prompt: () => [
     `The bottom level links all ${KEYS.length} keys in order, and the levels above are shortcuts. Press “Search for ${SOUGHT}” to use them.`,
   ],
   parse: actionParser<ListAction>({

@@ -60,7 +60,7 @@ export const tableLookup: Scenario<TableWorld, TableAction, TableState, TableFig
     },
   }),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'table.open') + 1,
-  posed: () => [
+  prompt: () => [
     `The table’s keys are on disk, and only its filter and index are in memory. Press “Get ${FIRST_KEY}”, or select any key.`,
   ],
 };

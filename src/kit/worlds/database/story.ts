@@ -3,16 +3,16 @@
 
 import { isClient, letterOf } from '../../draw/nodes.ts';
 import type { Recorded } from '../../engine.ts';
+import type { Caption } from '../../play/caption.ts';
 import { keySteps, type Passage, type StepDraft, type StepDrafts } from '../../play/steps.ts';
 import { plural } from '../../ui/format.ts';
 import { leadersOf } from '../projections/cluster.ts';
 import { VIOLATED } from '../raft/actions.ts';
 import { msText } from '../time.ts';
 import type { DatabaseAction } from './actions.ts';
-import { databaseCaption } from './captions.ts';
 import { keysText } from './key-line.ts';
 import type { DatabaseWorldEvent, RangeView } from './machine.ts';
-import { hasMajority, isServed } from './outage.ts';
+import { crashCaption, hasMajority, isServed } from './outage.ts';
 import { type DatabaseState, moneyIn } from './state.ts';
 
 export type DatabasePassage = Passage<DatabaseAction, DatabaseState, DatabaseWorldEvent>;
@@ -54,6 +54,13 @@ export function narrateDatabase(passage: DatabasePassage): StepDrafts {
   return [...keySteps(passage, stepAt, KEY_STEPS_MAX), outcomeOf(passage)];
 }
 
+/** A crash is narrated by its consequence for the database. */
+function stepCaption(passage: DatabasePassage, entry: Entry): Caption {
+  return entry.event.type === 'node.crash'
+    ? crashCaption(entry.node, passage.stateAfter(entry))
+    : passage.describe(entry);
+}
+
 function effectOf({ action, entries }: DatabasePassage): Entry | undefined {
   if (action.do === 'command' && !('run' in action.command)) return undefined;
   return entries.find(({ event }) => event.type === EFFECTS[action.do]);
@@ -68,7 +75,7 @@ function effectStep(passage: DatabasePassage, entry: Entry): KeyStep {
       ? `The link between ${one} and ${other} is ${action.isCut ? 'cut' : 'restored'}.`
       : action.do === 'isolate'
         ? `${one} is cut off from the other servers, although clients can still reach it.`
-        : databaseCaption(entry, passage.stateAfter(entry));
+        : stepCaption(passage, entry);
   return { caption, focus: nodes.map(partOf), weight: WEIGHT_MAX };
 }
 
@@ -86,7 +93,7 @@ function keyStep(passage: DatabasePassage, entry: Entry): KeyStep | undefined {
     passage.action.do === 'command' && event.type === 'database.change' && event.outcome !== 'done';
   const weight = isRejected ? WEIGHT_MAX : WEIGHTS[event.type];
   if (weight === undefined) return undefined;
-  return { caption: databaseCaption(entry, passage.stateAfter(entry)), focus, weight };
+  return { caption: stepCaption(passage, entry), focus, weight };
 }
 
 /** Describes a split, or a replica that starts or finishes copying. */
@@ -118,7 +125,7 @@ function outcomeOf(passage: DatabasePassage): StepDraft {
   if (obstacle) return { caption: obstacle, focus: 'log' };
   const isCall = action.do === 'command' && effectOf(passage) !== undefined;
   const own = isCall && passage.find('transaction.end', ({ node }) => node === action.node);
-  if (own) return { caption: databaseCaption(own, after), focus: 'total' };
+  if (own) return { caption: passage.describe(own), focus: 'total' };
   const elapsed = msText(after.cluster.nowTicks - before.cluster.nowTicks);
   const committed = after.ended.committed - before.ended.committed;
   const isWaiting = after.transactions.some(({ outcome }) => outcome === 'open');

@@ -9,7 +9,7 @@ import {
   tracedFiles,
   utf8,
 } from '../../engine.ts';
-import type { Context } from '../../play/scenario.ts';
+import type { Context, Cut } from '../../play/scenario.ts';
 
 export const FILE_NAME = 'orders';
 /** As in real files, records do not line up with the disk's 512-byte sectors. */
@@ -17,6 +17,11 @@ export const RECORD_BYTES = 384;
 
 /** The effect of a power failure on unsynced sectors: random, or the worst allowed. */
 export type SurvivalPolicy = 'any' | 'worst';
+
+export type DiskAction =
+  | { readonly do: 'append' | 'sync' | 'sync-directory' }
+  | { readonly do: 'restart'; readonly luck: SurvivalPolicy }
+  | Cut;
 
 export class Machine {
   readonly #trace: (event: EngineEvent) => void;
@@ -32,23 +37,18 @@ export class Machine {
     this.#file = this.#files.create(FILE_NAME);
   }
 
-  append(): void {
-    this.#file.append(record(this.#records++));
+  apply(action: DiskAction): void {
+    if (action.do === 'append') this.#file.append(record(this.#records++));
+    if (action.do === 'sync') this.#file.sync();
+    if (action.do === 'sync-directory') this.#files.syncDirectory();
+    if (action.do === 'restart') this.#restart(action.luck);
   }
 
-  sync(): void {
-    this.#file.sync();
-  }
-
-  syncDirectory(): void {
-    this.#files.syncDirectory();
-  }
-
-  cut(): void {
+  cutPower(): void {
     this.#disk.powerCut();
   }
 
-  restart(luck: SurvivalPolicy): void {
+  #restart(luck: SurvivalPolicy): void {
     this.#disk = this.#disk.restart({ policy: luck === 'worst' ? 'lose-all' : 'random' });
     this.#files = tracedFiles(this.#disk, this.#trace);
     const there = this.#files.exists(FILE_NAME);

@@ -1,39 +1,47 @@
-// The sentences of the disk figure: the steps of each action, and a caption for each event.
+// The narration of the disk figure.
 
-import type { EngineEvent, EventOf, Recorded } from '../../engine.ts';
-import type { Caption } from '../../play/caption.ts';
-import { DURABLE, LOST, VOLATILE } from '../../play/concepts.ts';
+import type { EngineEvent } from '../../engine.ts';
+import type { Caption, CaptionSource } from '../../play/caption.ts';
+import { DURABLE, VOLATILE } from '../../play/concepts.ts';
 import { sentence } from '../../play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../play/steps.ts';
 import { listText } from '../../ui/format.ts';
 import { numbered } from '../../ui/numbered.ts';
 import type { FilesState } from '../projections/files.ts';
-import { FILE_NAME, letterOf } from './machine.ts';
-import type { DiskAction } from './scenario.ts';
+import { type DiskAction, FILE_NAME, letterOf } from './machine.ts';
 
 type DiskPassage = Passage<DiskAction, FilesState, EngineEvent>;
 
 const NAME = { code: FILE_NAME };
 
 export function narrate(passage: DiskPassage): StepDrafts {
-  /** Returns a step that shows an event's caption, unless a power cut prevented the event. */
-  const stepAt = (type: EngineEvent['type'], focus: string) => {
+  const stepAt = (type: EngineEvent['type'], focus: string, caption: CaptionSource) => {
     const at = passage.find(type);
-    return at && { at, focus, caption: caption(at, passage.stateAfter(at)) };
+    return at && { at, focus, caption };
   };
+  const { before } = passage;
   switch (passage.action.do) {
-    case 'append':
-      return [stepAt('file.append', `box-${letterOf(passage.before.appends)}`)];
+    case 'append': {
+      const letter = letterOf(before.appends);
+      const caption = sentence`Order ${letter} is in the page cache, where it is readable but ${VOLATILE}.`;
+      return [stepAt('file.append', `box-${letter}`, caption)];
+    }
     case 'sync':
-      return [stepAt('file.sync', 'memory'), stepAt('file.durable', 'disk')];
-    case 'sync-directory':
-      return [stepAt('directory.durable', 'name') ?? stepAt('directory.sync', 'name')];
-    case 'cut':
-      return [stepAt('power.cut', 'memory')];
+      return [passage.stepAt('file.sync', 'memory'), passage.stepAt('file.durable', 'disk')];
+    case 'sync-directory': {
+      const caption = sentence`The name ${NAME} is ${DURABLE}, so the file will exist after a crash.`;
+      return [
+        stepAt('directory.durable', 'name', caption) ?? passage.stepAt('directory.sync', 'name'),
+      ];
+    }
+    case 'cut': {
+      const caption = sentence`The power fails. Restart to see whether any ${VOLATILE} data reached the disk.`;
+      return [stepAt('power.cut', 'memory', caption)];
+    }
     case 'restart':
       return [
         { caption: withoutPower(passage.before), focus: 'memory' },
-        ordersStep(passage) ?? stepAt('power.file', 'disk'),
+        ordersStep(passage) ?? passage.stepAt('power.file', 'disk'),
         { caption: survivors(passage), focus: 'name' },
       ];
   }
@@ -83,36 +91,4 @@ function survivors(passage: DiskPassage): Caption {
   return size === durable
     ? [`After the restart, the file contains exactly the ${size} bytes that were already durable.`]
     : sentence`The file has ${size} bytes: ${durable} were already ${DURABLE}, and ${size - durable} remain by chance. Only a sync guarantees that data survives.`;
-}
-
-export function caption({ event }: Recorded<EngineEvent>, { appends }: FilesState): Caption {
-  switch (event.type) {
-    case 'file.create':
-      return sentence`The name ${NAME} is ${VOLATILE} until the directory is synced.`;
-    case 'file.append':
-      return sentence`Order ${letterOf(appends - 1)} is in the page cache, where it is readable but ${VOLATILE}.`;
-    case 'file.sync':
-      return [`The program syncs the first ${event.size} bytes and waits for the disk.`];
-    case 'file.durable':
-      return sentence`The disk confirms that ${event.durableBytes} bytes are ${DURABLE}.`;
-    case 'directory.sync':
-      return ['The program syncs the directory, which holds the names of its files.'];
-    case 'directory.durable':
-      return sentence`The name ${NAME} is ${DURABLE}, so the file will exist after a crash.`;
-    case 'power.cut':
-      return sentence`The power fails. Restart to see whether any ${VOLATILE} data reached the disk.`;
-    case 'power.file':
-      return afterPowerCut(event);
-    default:
-      return ['Power is restored.'];
-  }
-}
-
-function afterPowerCut({ outcome, sectors }: EventOf<'power.file'>): Caption {
-  if (outcome === 'vanished')
-    return sentence`The name ${NAME} is ${LOST}, so even synced contents are unreachable.`;
-  const fates = sectors.map(({ fate }) => fate);
-  return fates.length === 0
-    ? ['The file had no unsynced sectors.']
-    : [`Each unsynced sector may be kept, lost or torn. These were ${listText(fates)}.`];
 }

@@ -1,7 +1,8 @@
 <script lang="ts">
 // Shows an invariant violation, with a button for each event that demonstrates it.
+
+import { withLetters } from '../../events/violation-text.ts';
 import type { ViolationView } from '../projections/cluster.ts';
-import { withLetters } from './violation-text.ts';
 
 interface Props {
   violation: ViolationView;

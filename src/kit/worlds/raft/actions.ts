@@ -7,7 +7,14 @@
 
 import { letterOf } from '../../draw/nodes.ts';
 import { isLinkWord, type LatencyTable, parseWorldAction, type WorldAction } from '../../engine.ts';
-import { actionParser, boolean, integer, oneOf, optional } from '../../play/action-schema.ts';
+import {
+  type ActionSet,
+  actionParser,
+  boolean,
+  integer,
+  oneOf,
+  optional,
+} from '../../play/action-schema.ts';
 import type { ActionButton, AnyAction } from '../../play/scenario.ts';
 import { capitalize } from '../../ui/format.ts';
 
@@ -102,6 +109,11 @@ export function buttonOf(action: ClusterAction): ActionButton<ClusterAction> {
 
 /** The message shown when an invariant violation has stopped the simulation. */
 export const VIOLATED = 'The simulator has stopped because an invariant was violated.';
+
+export const CLUSTER_ACTIONS: ActionSet<ClusterAction> = {
+  parse: parseClusterAction,
+  label: clusterLabel,
+};
 
 /** Returns a short label for an action's button and branch. */
 export function clusterLabel(action: ClusterAction): string {

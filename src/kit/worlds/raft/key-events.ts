@@ -10,7 +10,6 @@ import { listText } from '../../ui/format.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import { entryAt } from '../projections/cluster-log.ts';
 import type { ClusterAction } from './actions.ts';
-import { clusterCaption } from './captions.ts';
 import { partsOf, reachOf } from './situation.ts';
 
 type Entry = Recorded<WorldEvent>;
@@ -26,6 +25,7 @@ export interface KeyEvent extends StepDraft {
 export interface Timeline {
   stateBefore(entry: Recorded<unknown>): ClusterState;
   stateAfter(entry: Recorded<unknown>): ClusterState;
+  describe(entry: Entry): Caption;
 }
 
 /** The events whose own caption serves as the step, with their weights. */
@@ -62,7 +62,7 @@ export function keyEventOf(entry: Entry, timeline: Timeline): KeyEvent | undefin
   const step = (topic: string, weight: number, caption?: Caption | string): KeyEvent => ({
     topic,
     weight,
-    caption: caption ?? clusterCaption(entry, timeline.stateAfter(entry)),
+    caption: caption ?? timeline.describe(entry),
     focus: partsOf([node]),
   });
   switch (event.type) {

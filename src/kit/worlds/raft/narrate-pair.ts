@@ -2,33 +2,38 @@
 // and a comparison of the results.
 
 import { letterOf } from '../../draw/nodes.ts';
-import type { Recorded } from '../../engine.ts';
+import type { Recorded, WorldEvent } from '../../engine.ts';
 import { captionOf } from '../../play/caption.ts';
 import type { Passage, StepDraft } from '../../play/steps.ts';
 import { capitalize } from '../../ui/format.ts';
 import { type ClusterState, leadersOf } from '../projections/cluster.ts';
 import type { ClusterAction } from './actions.ts';
-import { clusterCaption } from './captions.ts';
 import { causeStep, isCause, keyEventOf } from './key-events.ts';
 import { callIn, outcomeText, stepsAfter } from './narrate.ts';
-import type { PairEvent, PairState, Side } from './pair.ts';
+
+/** 0 is the left cluster, and 1 is the right. */
+export type Side = 0 | 1;
+export type PairEvent = WorldEvent & { readonly side: Side };
+
+export interface PairState {
+  readonly sides: readonly [ClusterState, ClusterState];
+}
 
 type PairPassage = Passage<ClusterAction, PairState, PairEvent>;
 
 export function narratePair(passage: PairPassage, names: readonly string[]): StepDraft[] {
   const { action, entries, after } = passage;
   // The action is applied to the right cluster last, so both show its effect from then on.
-  const at = entries.find(({ event }) => event.side === 1 && isCause(action, event.event));
+  const at = entries.find(({ event }) => event.side === 1 && isCause(action, event));
   const steps = stepsAfter(at && commonCause(passage, at), passage, (entry) => {
     if (entry.index <= (at?.index ?? -1)) return undefined;
-    const { side, event } = entry.event;
-    const key = keyEventOf(
-      { ...entry, event },
-      {
-        stateBefore: (one) => passage.stateBefore(one).sides[side],
-        stateAfter: (one) => passage.stateAfter(one).sides[side],
-      },
-    );
+    const { event } = entry;
+    const { side } = event;
+    const key = keyEventOf(entry, {
+      stateBefore: (one) => passage.stateBefore(one).sides[side],
+      stateAfter: (one) => passage.stateAfter(one).sides[side],
+      describe: () => passage.describe(entry),
+    });
     if (!key || event.type === 'client.return') return undefined;
     const caption = [`${capitalize(names[side] ?? '')}: `, ...captionOf(key.caption)];
     return { ...key, topic: `${side} ${key.topic}`, caption, focus: focusOn([side], key) };
@@ -40,9 +45,8 @@ export function narratePair(passage: PairPassage, names: readonly string[]): Ste
 }
 
 function commonCause(passage: PairPassage, at: Recorded<PairEvent>): StepDraft {
-  const entry = { ...at, event: at.event.event };
   const state = passage.stateAfter(at).sides[1];
-  const step = causeStep(entry, state, clusterCaption(entry, state));
+  const step = causeStep(at, state, passage.describe(at));
   return { ...step, at, focus: focusOn([0, 1], step) };
 }
 

@@ -14,16 +14,15 @@ import type { ClusterState } from '../projections/cluster.ts';
 import type { OperationView } from '../projections/cluster-clients.ts';
 import { msText } from '../time.ts';
 import { type ClusterAction, clusterLabel } from './actions.ts';
-import { clusterCaption } from './captions.ts';
 import { causeStep, isCause, type KeyEvent, keyEventOf } from './key-events.ts';
 import { partsOf, situationOf } from './situation.ts';
 
 export type ClusterPassage = Passage<ClusterAction, ClusterState, WorldEvent>;
 
-export function narrateCluster(passage: ClusterPassage, caption = clusterCaption): StepDraft[] {
+export function narrateCluster(passage: ClusterPassage): StepDraft[] {
   const call = callIn(passage.action, passage.after);
   const isDone = call?.outcome === 'ok' && !passage.after.violation;
-  const steps = eventSteps(passage, caption, (key) => !isDone || key.topic !== 'client.return');
+  const steps = eventSteps(passage, (key) => !isDone || key.topic !== 'client.return');
   if (!isDone) return [...steps, situationOf(passage.after)];
   const because = call.call === 'put' ? ', because a majority has stored it' : '';
   const result = `Client ${outcomeText(call)}${because}.`;
@@ -33,13 +32,12 @@ export function narrateCluster(passage: ClusterPassage, caption = clusterCaption
 /** Returns the steps that precede an action's result: its cause and its key events. */
 export function eventSteps(
   passage: ClusterPassage,
-  caption = clusterCaption,
   isWanted: (key: KeyEvent) => boolean = () => true,
 ): StepDraft[] {
   const { action, entries } = passage;
   const at = entries.find(({ event }) => isCause(action, event));
   const state = at && passage.stateAfter(at);
-  const cause = at && state && { ...causeStep(at, state, caption(at, state)), at };
+  const cause = at && state && { ...causeStep(at, state, passage.describe(at)), at };
   const first =
     action.do === 'network' ? { caption: `${clusterLabel(action)} from now on.` } : cause;
   return stepsAfter(first, passage, (entry) => {

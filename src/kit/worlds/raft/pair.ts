@@ -15,36 +15,22 @@ import {
   serversOf,
   type WorldEvent,
 } from '../../engine.ts';
-import type { Caption } from '../../play/caption.ts';
+import type { CaptionSource } from '../../play/caption.ts';
 import { run } from '../../play/history.ts';
-import type { Context, Mark, Scenario } from '../../play/scenario.ts';
-import { type ClusterState, clusterProjection } from '../projections/cluster.ts';
+import { type Context, defineScenario, type Scenario } from '../../play/scenario.ts';
+import { clusterProjection } from '../projections/cluster.ts';
 import {
   buttonOf,
+  CLUSTER_ACTIONS,
   type ClusterAction,
-  clusterLabel,
   isAtOnce,
-  parseClusterAction,
   shortenCluster,
   VIOLATED,
 } from './actions.ts';
-import { clusterCaption } from './captions.ts';
 import { ClusterMachine, type ClusterSetup } from './machine.ts';
-import { narratePair } from './narrate-pair.ts';
-import { clusterMark } from './world.ts';
+import { narratePair, type PairEvent, type PairState, type Side } from './narrate-pair.ts';
 
-/** 0 is the left cluster, and 1 is the right. */
-export type Side = 0 | 1;
-
-export interface PairEvent {
-  readonly type: WorldEvent['type'];
-  readonly side: Side;
-  readonly event: WorldEvent;
-}
-
-export interface PairState {
-  readonly sides: readonly [ClusterState, ClusterState];
-}
+export type { PairEvent, PairState, Side };
 
 export interface PairSide extends ClusterSetup {
   readonly name: string;
@@ -55,11 +41,11 @@ export interface PairOptions {
   readonly version?: number;
   readonly seed: number;
   readonly script: readonly ClusterAction[];
-  readonly opening: Caption;
+  readonly opening: CaptionSource;
   readonly sides: readonly [PairSide, PairSide];
   readonly buttons: readonly ClusterAction[];
   readonly ticksPerMs?: number;
-  readonly posed?: PairScenario['posed'];
+  readonly prompt?: PairScenario['prompt'];
 }
 
 export type PairScenario = Scenario<PairMachine, ClusterAction, PairState, PairEvent>;
@@ -67,21 +53,20 @@ export type PairScenario = Scenario<PairMachine, ClusterAction, PairState, PairE
 const TICKS_PER_PLAYED_MS = 80;
 
 export function pairScenario(options: PairOptions): PairScenario {
-  const { id, version = BEHAVIOR_VERSION, seed, script, opening, sides, posed } = options;
+  const { id, version = BEHAVIOR_VERSION, seed, script, opening, sides, prompt } = options;
   const projections = sides.map((side) =>
     clusterProjection({ servers: serversOf(side), clients: clientsOf(side) }),
   ) as [ReturnType<typeof clusterProjection>, ReturnType<typeof clusterProjection>];
-  const scenario: PairScenario = {
+  const scenario: PairScenario = defineScenario({
     id,
     version,
     keeps: (version, seed, actions) =>
       run(scenario, { version, scenario: id, seed, actions }).entries.every(
-        (entry) => !isNewSince(version, inner(entry)),
+        (entry) => !isNewSince(version, entry),
       ),
     seed,
     script,
     create: (context) => new PairMachine(context, sides),
-    apply: (machine, action) => machine.apply(action),
     shorten: shortenCluster,
     atOnce: isAtOnce,
     ended: ({ sides }) => (sides.some(({ violation }) => violation) ? VIOLATED : undefined),
@@ -89,20 +74,15 @@ export function pairScenario(options: PairOptions): PairScenario {
     initial: { sides: [projections[0].initial, projections[1].initial] },
     project: ({ sides: [left, right] }, entry) =>
       entry.event.side === 0
-        ? { sides: [projections[0].project(left, inner(entry)), right] }
-        : { sides: [left, projections[1].project(right, inner(entry))] },
+        ? { sides: [projections[0].project(left, entry), right] }
+        : { sides: [left, projections[1].project(right, entry)] },
     opening,
-    caption: (entry, state) => [
-      `${sides[entry.event.side].name}: `,
-      ...clusterCaption(inner(entry), state.sides[entry.event.side]),
-    ],
-    mark: (entry): Mark | undefined => clusterMark(inner(entry)),
-    label: clusterLabel,
+    systemOf: ({ event }) => sides[event.side].name,
+    actions: CLUSTER_ACTIONS,
     buttons: () => options.buttons.map(buttonOf),
     narrate: (passage) => narratePair(passage, [sides[0].name, sides[1].name]),
-    parse: parseClusterAction,
-    ...(posed && { posed }),
-  };
+    ...(prompt && { prompt }),
+  });
   return scenario;
 }
 
@@ -111,11 +91,7 @@ export function eventsOf(
   entries: readonly Recorded<PairEvent>[],
   side: Side,
 ): Recorded<WorldEvent>[] {
-  return entries.filter(({ event }) => event.side === side).map(inner);
-}
-
-function inner(entry: Recorded<PairEvent>): Recorded<WorldEvent> {
-  return { ...entry, event: entry.event.event };
+  return entries.filter(({ event }) => event.side === side);
 }
 
 /** Advances both worlds in lockstep. */
@@ -127,7 +103,7 @@ class PairMachine {
     const make = (side: Side) => {
       const heard = (event: WorldEvent) => {
         this.#eventCount++;
-        trace({ type: event.type, side, event });
+        trace({ ...event, side });
       };
       return new ClusterMachine({ seed, trace: heard, stamp }, sides[side]);
     };

@@ -2,11 +2,11 @@
 
 import { letterOf, lettersText } from '../../draw/nodes.ts';
 import { majority } from '../../engine.ts';
+import { withLetters } from '../../events/violation-text.ts';
 import { sentence } from '../../play/sentence.ts';
 import type { StepDraft } from '../../play/steps.ts';
 import { type ClusterState, leadersOf, type ViolationView } from '../projections/cluster.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
-import { withLetters } from './violation-text.ts';
 
 /** The longest violation that a sentence spells out. The figure shows the full text as well. */
 const VIOLATION_CHARACTERS_MAX = 120;

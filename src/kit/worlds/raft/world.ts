@@ -28,32 +28,28 @@
 // 4. Custom buttons are actions (`buttons: [{ do: 'crash', node: 1, forTicks: 300_000 }]`).
 //    `forTicks` is the virtual time that runs afterward, so that the effect is visible.
 
-import { letterOf } from '../../draw/nodes.ts';
 import {
   BEHAVIOR_VERSION,
   clientsOf,
   isNewSince,
-  type Recorded,
   serversOf,
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../engine.ts';
 import type { HistoryResult } from '../../exercise/history.ts';
-import type { Caption } from '../../play/caption.ts';
+import type { CaptionSource } from '../../play/caption.ts';
 import { run } from '../../play/history.ts';
-import type { ActionButton, Mark, Scenario } from '../../play/scenario.ts';
+import { type ActionButton, defineScenario, type Scenario } from '../../play/scenario.ts';
 import { type ClusterState, clusterProjection } from '../projections/cluster.ts';
 import {
   buttonOf,
+  CLUSTER_ACTIONS,
   type ClusterAction,
-  clusterLabel,
   isAtOnce,
   type PresetState,
-  parseClusterAction,
   shortenCluster,
   VIOLATED,
 } from './actions.ts';
-import { clusterCaption } from './captions.ts';
 import { ClusterMachine, type ClusterSetup } from './machine.ts';
 import { narrateCluster } from './narrate.ts';
 
@@ -71,7 +67,7 @@ export interface ClusterOptions extends ClusterSetup {
   readonly versionMin?: number;
   readonly seed: number;
   readonly script: readonly ClusterAction[];
-  readonly opening: Caption;
+  readonly opening: CaptionSource;
   /** Default: run, put, get, isolate leader, heal. */
   readonly buttons?: readonly (ButtonName | ClusterAction)[];
   /**
@@ -80,13 +76,10 @@ export interface ClusterOptions extends ClusterSetup {
   readonly ticksPerMs?: number;
   /** The virtual time that runs after each button press. Defaults to 400 ms. */
   readonly forTicks?: number;
-  /** Overrides an event's caption. Returning undefined keeps the standard caption. */
-  readonly caption?: (entry: Recorded<WorldEvent>, state: ClusterState) => Caption | undefined;
   /** Replaces the default narration, whose parts it can reuse (narrate.ts). */
   readonly narrate?: ClusterScenario['narrate'];
-  readonly mark?: (entry: Recorded<WorldEvent>) => Mark | undefined;
   readonly poster?: ClusterScenario['poster'];
-  readonly posed?: ClusterScenario['posed'];
+  readonly prompt?: ClusterScenario['prompt'];
 }
 
 const FOR_TICKS = 400 * TICKS_PER_MS;
@@ -94,10 +87,10 @@ const TICKS_PER_PLAYED_MS = 60;
 const BUTTONS = ['run', 'put', 'get', 'isolate leader', 'heal'] as const;
 
 export function clusterScenario(options: ClusterOptions): ClusterScenario {
-  const { id, versionMin = 1, seed, script, opening, poster, posed, caption } = options;
+  const { id, versionMin = 1, seed, script, opening, poster, prompt } = options;
   const members = { servers: serversOf(options), clients: clientsOf(options) };
   const { initial, project } = clusterProjection(members);
-  const scenario: ClusterScenario = {
+  const scenario: ClusterScenario = defineScenario({
     id,
     version: BEHAVIOR_VERSION,
     keeps: (version, seed, actions) =>
@@ -108,7 +101,6 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     seed,
     script,
     create: (context) => new ClusterMachine(context, options),
-    apply: (machine, action) => machine.apply(action),
     shorten: shortenCluster,
     atOnce: isAtOnce,
     ended: ({ violation }) => violation && VIOLATED,
@@ -116,38 +108,13 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     initial,
     project,
     opening,
-    caption: (entry, state) => caption?.(entry, state) ?? clusterCaption(entry, state),
-    mark: options.mark ?? clusterMark,
-    label: clusterLabel,
+    actions: CLUSTER_ACTIONS,
     buttons: (state) => (options.buttons ?? BUTTONS).map((one) => namedButton(one, state, options)),
-    parse: parseClusterAction,
-    narrate: options.narrate ?? ((passage) => narrateCluster(passage, scenario.caption)),
+    narrate: options.narrate ?? narrateCluster,
     ...(poster && { poster }),
-    ...(posed && { posed }),
-  };
+    ...(prompt && { prompt }),
+  });
   return scenario;
-}
-
-export function clusterMark({ event, node }: Recorded<WorldEvent>): Mark | undefined {
-  switch (event.type) {
-    case 'raft.role':
-      if (event.role === 'leader')
-        return { kind: 'sync', label: `${letterOf(node)} leads term ${event.term}` };
-      if (event.role === 'candidate')
-        return { kind: 'fork', label: `${letterOf(node)} requests votes` };
-      return undefined;
-    case 'client.invoke':
-      return { kind: 'write', label: `${event.call} ${event.key}` };
-    case 'node.crash':
-    case 'node.fail':
-      return { kind: 'crash', label: `${letterOf(node)} is down` };
-    case 'net.links':
-      return { kind: 'crash', label: event.severed.length ? 'links are cut' : 'the network heals' };
-    case 'sim.violation':
-      return { kind: 'error', label: event.invariant };
-    default:
-      return undefined;
-  }
 }
 
 function namedButton(

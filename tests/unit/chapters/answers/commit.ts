@@ -4,8 +4,8 @@ import {
   STOPPED,
   stopsLog,
   stopTheLog,
-} from '../../../../src/chapters/distribution/commit/stuck.ts';
-import { SETUP } from '../../../../src/chapters/distribution/commit/transfer.ts';
+} from '../../../../src/chapters/distribution/commit/stuck-scenario.ts';
+import { SETUP } from '../../../../src/chapters/distribution/commit/transfer-scenario.ts';
 import {
   switchOf,
   type TwoPhaseAction,

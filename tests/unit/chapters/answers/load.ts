@@ -1,4 +1,8 @@
-import { burst, SOLUTION, survives } from '../../../../src/chapters/operation/load/burst.ts';
+import {
+  burst,
+  SOLUTION,
+  survives,
+} from '../../../../src/chapters/operation/load/burst-scenario.ts';
 import type { LoadAction } from '../../../../src/chapters/operation/load/scenario.ts';
 import { answers, byRun } from './table.ts';
 

@@ -8,7 +8,7 @@ import {
   switchMode,
   type ThreeAction,
   threeTransfers,
-} from '../../../../src/chapters/sql/locks/three.ts';
+} from '../../../../src/chapters/sql/locks/three-scenario.ts';
 import { answers, byRun } from './table.ts';
 
 const FOR_UPDATE = [switchMode(0), switchMode(2)];

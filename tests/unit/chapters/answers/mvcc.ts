@@ -1,10 +1,13 @@
 // Answers to the exercise about which versions a compaction may drop.
 
-import { type ReadersAction, readers } from '../../../../src/chapters/transactions/mvcc/readers.ts';
 import {
   knowsWhatMayGo,
   SOLUTION,
 } from '../../../../src/chapters/transactions/mvcc/readers-check.ts';
+import {
+  type ReadersAction,
+  readers,
+} from '../../../../src/chapters/transactions/mvcc/readers-scenario.ts';
 import { answers, byRun } from './table.ts';
 
 const drop = (...marked: number[]): ReadersAction => ({ do: 'compact', marked });

@@ -12,9 +12,12 @@ import {
 import {
   reachesOnePercent,
   SOLUTION as TEN_BITS,
-} from '../../../../src/chapters/tree/bloom/check.ts';
-import type { FilterAction } from '../../../../src/chapters/tree/bloom/filter.ts';
-import { filterAsked, reachOnePercent } from '../../../../src/chapters/tree/bloom/scenario.ts';
+} from '../../../../src/chapters/tree/bloom-and-compression/check.ts';
+import type { FilterAction } from '../../../../src/chapters/tree/bloom-and-compression/filter.ts';
+import {
+  filterAsked,
+  reachOnePercent,
+} from '../../../../src/chapters/tree/bloom-and-compression/scenario.ts';
 import { answers, byRun } from './table.ts';
 
 const CLIENTS = { clients: 60, everyTicks: 10 };

@@ -16,7 +16,7 @@ import {
   rename,
   staysCorrect,
   steps,
-} from '../../../../src/chapters/sql/migrations/rename.ts';
+} from '../../../../src/chapters/sql/migrations/rename-scenario.ts';
 import { answers, byRun, judged } from './table.ts';
 
 const INDEX = 'CREATE INDEX mine ON orders (customer_id);';

@@ -9,24 +9,18 @@ import {
   resultOf,
 } from '../../../../src/chapters/tree/b-tree/choose.ts';
 import {
-  chooseBlocks,
-  fitsBoth,
-  SOLUTION as ONE_KIB,
-} from '../../../../src/chapters/tree/bloom/choose-blocks.ts';
-import { orderKey, type TablesAction } from '../../../../src/chapters/tree/bloom/tables.ts';
-import {
   allPlaces,
   askedFor,
   checkOrders,
   type Orders,
   SOUGHT,
-} from '../../../../src/chapters/tree/memtable/probe.ts';
+} from '../../../../src/chapters/tree/memtable/probe-scenario.ts';
 import {
   checkCounts,
   countsIn,
   QUESTIONS,
   readsOf,
-} from '../../../../src/chapters/tree/read-path/check.ts';
+} from '../../../../src/chapters/tree/read-path/count-scenario.ts';
 import {
   type Answers,
   checkInsert,
@@ -34,6 +28,15 @@ import {
   NOTHING,
   realAnswers,
 } from '../../../../src/chapters/tree/skip-list/insert.ts';
+import {
+  orderKey,
+  type TablesAction,
+} from '../../../../src/chapters/tree/table/blocks-scenario.ts';
+import {
+  chooseBlocks,
+  fitsBoth,
+  SOLUTION as ONE_KIB,
+} from '../../../../src/chapters/tree/table/choose-blocks-scenario.ts';
 import {
   checkDecoded,
   type Decoded,

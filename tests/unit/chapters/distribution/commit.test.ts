@@ -4,7 +4,7 @@ import {
   firstFollows,
   type Place,
 } from '../../../../src/chapters/distribution/commit/facts.ts';
-import { stopTheLog } from '../../../../src/chapters/distribution/commit/stuck.ts';
+import { stopTheLog } from '../../../../src/chapters/distribution/commit/stuck-scenario.ts';
 import {
   ANN,
   BOB,
@@ -18,7 +18,7 @@ import {
   transfer,
   transferIn,
   VICTIMS,
-} from '../../../../src/chapters/distribution/commit/transfer.ts';
+} from '../../../../src/chapters/distribution/commit/transfer-scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';

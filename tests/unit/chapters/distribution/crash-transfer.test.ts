@@ -5,7 +5,7 @@ import {
   countedIn,
   SUM,
   transferIn,
-} from '../../../../src/chapters/distribution/commit/transfer.ts';
+} from '../../../../src/chapters/distribution/commit/transfer-scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';

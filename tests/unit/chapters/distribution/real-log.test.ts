@@ -10,6 +10,7 @@ import {
   realLog,
   twoLeaders,
 } from '../../../../src/chapters/distribution/real-log/scenario.ts';
+import { withLetters } from '../../../../src/kit/events/violation-text.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
@@ -18,7 +19,6 @@ import { bytesOf } from '../../../../src/kit/worlds/projections/files.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import type { ClusterMachine } from '../../../../src/kit/worlds/raft/machine.ts';
 import { filesOn } from '../../../../src/kit/worlds/raft/server-bytes.ts';
-import { withLetters } from '../../../../src/kit/worlds/raft/violation-text.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 vi.stubGlobal('requestAnimationFrame', () => 1);

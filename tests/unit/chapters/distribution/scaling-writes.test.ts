@@ -6,7 +6,7 @@ import {
   factorOf,
   LOG_SERVERS,
 } from '../../../../src/chapters/distribution/scaling-writes/facts.ts';
-import { commitRoute } from '../../../../src/chapters/distribution/scaling-writes/route.ts';
+import { commitRoute } from '../../../../src/chapters/distribution/scaling-writes/route-scenario.ts';
 import { LOAD, PATHS } from '../../../../src/chapters/distribution/scaling-writes/series.ts';
 import { measure } from '../../../../src/chapters/distribution/scaling-writes/trial.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';

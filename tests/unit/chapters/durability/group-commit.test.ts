@@ -11,7 +11,7 @@ import {
   projectGroups,
   syncsDone,
 } from '../../../../src/chapters/durability/group-commit/projection.ts';
-import { rotation } from '../../../../src/chapters/durability/group-commit/rotation.ts';
+import { rotation } from '../../../../src/chapters/durability/group-commit/rotation-scenario.ts';
 import {
   type GroupAction,
   groupCommit,

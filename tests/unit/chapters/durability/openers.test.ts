@@ -3,7 +3,7 @@
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import { promise } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
-import { rotation } from '../../../../src/chapters/durability/group-commit/rotation.ts';
+import { rotation } from '../../../../src/chapters/durability/group-commit/rotation-scenario.ts';
 import {
   groupCommit,
   LOADS,

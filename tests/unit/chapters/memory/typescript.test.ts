@@ -1,11 +1,14 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { comparingKeys, linesOf } from '../../../../src/chapters/memory/typescript/compare.ts';
 import {
   COMPARE,
   COMPARE_PORTS,
 } from '../../../../src/chapters/memory/typescript/compare-ports.ts';
+import {
+  comparingKeys,
+  linesOf,
+} from '../../../../src/chapters/memory/typescript/compare-scenario.ts';
 import { UNUSED, USED } from '../../../../src/chapters/memory/typescript/facts.ts';
 import { INPUTS, PAIRS } from '../../../../src/chapters/memory/typescript/inputs.ts';
 import compared from '../../../../src/chapters/memory/typescript/ports/compared.json';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { transfer } from '../../../../src/chapters/distribution/commit/transfer.ts';
+import { transfer } from '../../../../src/chapters/distribution/commit/transfer-scenario.ts';
 import { messages } from '../../../../src/chapters/distribution/messages/scenario.ts';
 import { replication } from '../../../../src/chapters/distribution/replication/scenario.ts';
 import { promise } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';

@@ -10,7 +10,10 @@ import {
   wholeRun,
 } from '../../../../src/chapters/operation/simulation/search.ts';
 import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
-import { type TwinsAction, twins } from '../../../../src/chapters/operation/simulation/twins.ts';
+import {
+  type TwinsAction,
+  twins,
+} from '../../../../src/chapters/operation/simulation/twins-scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { searchDeadlocks } from '../../../../engine/index.ts';
 import { deadlock, step, TRANSFERS } from '../../../../src/chapters/sql/locks/scenario.ts';
-import { SOLUTION, threeTransfers } from '../../../../src/chapters/sql/locks/three.ts';
+import { SOLUTION, threeTransfers } from '../../../../src/chapters/sql/locks/three-scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';

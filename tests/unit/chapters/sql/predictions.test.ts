@@ -10,7 +10,7 @@ import { longerList } from '../../../../src/chapters/sql/joins/predictions.ts';
 import { roundTrips } from '../../../../src/chapters/sql/joins/scenario.ts';
 import { sameOrder } from '../../../../src/chapters/sql/locks/predictions.ts';
 import { deadlock } from '../../../../src/chapters/sql/locks/scenario.ts';
-import { indexBuild } from '../../../../src/chapters/sql/migrations/build.ts';
+import { indexBuild } from '../../../../src/chapters/sql/migrations/build-scenario.ts';
 import { slowWriter } from '../../../../src/chapters/sql/migrations/predictions.ts';
 import { newOrder } from '../../../../src/chapters/sql/pagination/predictions.ts';
 import { pagination } from '../../../../src/chapters/sql/pagination/scenario.ts';

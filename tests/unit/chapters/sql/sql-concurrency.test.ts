@@ -16,9 +16,13 @@ import {
   STEP,
   stepped,
   update,
-} from '../../../../src/chapters/sql/migrations/build.ts';
+} from '../../../../src/chapters/sql/migrations/build-scenario.ts';
 import type { BuildAction } from '../../../../src/chapters/sql/migrations/build-world.ts';
-import { rename, SOLUTION, steps } from '../../../../src/chapters/sql/migrations/rename.ts';
+import {
+  rename,
+  SOLUTION,
+  steps,
+} from '../../../../src/chapters/sql/migrations/rename-scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';

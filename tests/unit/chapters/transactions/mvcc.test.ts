@@ -1,16 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { type AsOfAction, asOf } from '../../../../src/chapters/transactions/mvcc/as-of.ts';
+import {
+  type AsOfAction,
+  asOf,
+} from '../../../../src/chapters/transactions/mvcc/as-of-scenario.ts';
 import {
   bloat,
   KEYS_WRITTEN,
   WRITES_PER_KEY,
-} from '../../../../src/chapters/transactions/mvcc/bloat.ts';
+} from '../../../../src/chapters/transactions/mvcc/bloat-scenario.ts';
 import {
   committedOfTwo,
   withoutTransactions,
 } from '../../../../src/chapters/transactions/mvcc/lost-update.ts';
-import { readers } from '../../../../src/chapters/transactions/mvcc/readers.ts';
 import { SOLUTION } from '../../../../src/chapters/transactions/mvcc/readers-check.ts';
+import { readers } from '../../../../src/chapters/transactions/mvcc/readers-scenario.ts';
 import { endOf, VERSIONS_MAX } from '../../../../src/chapters/transactions/mvcc/versions.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';

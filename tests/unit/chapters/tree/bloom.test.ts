@@ -1,17 +1,31 @@
 import { describe, expect, test } from 'vitest';
-import { reachesOnePercent, SOLUTION } from '../../../../src/chapters/tree/bloom/check.ts';
-import { KNOWN_LINES, KNOWN_MAP, ONE_PLACE } from '../../../../src/chapters/tree/bloom/facts.ts';
-import type { FilterAction } from '../../../../src/chapters/tree/bloom/filter.ts';
-import { untilFalsePositive } from '../../../../src/chapters/tree/bloom/next-false-positive.ts';
-import { isSet, setCount } from '../../../../src/chapters/tree/bloom/projection.ts';
-import { bloom, filterAsked } from '../../../../src/chapters/tree/bloom/scenario.ts';
-import { percentText } from '../../../../src/chapters/tree/bloom/story.ts';
+import {
+  reachesOnePercent,
+  SOLUTION,
+} from '../../../../src/chapters/tree/bloom-and-compression/check.ts';
+import {
+  KNOWN_LINES,
+  KNOWN_MAP,
+  ONE_PLACE,
+} from '../../../../src/chapters/tree/bloom-and-compression/facts.ts';
+import type { FilterAction } from '../../../../src/chapters/tree/bloom-and-compression/filter.ts';
+import { untilFalsePositive } from '../../../../src/chapters/tree/bloom-and-compression/next-false-positive.ts';
+import { isSet, setCount } from '../../../../src/chapters/tree/bloom-and-compression/projection.ts';
+import {
+  bloom,
+  filterAsked,
+} from '../../../../src/chapters/tree/bloom-and-compression/scenario.ts';
+import { percentText } from '../../../../src/chapters/tree/bloom-and-compression/story.ts';
 import {
   ASKED,
   expectedPercent,
   falsePositiveMap,
-} from '../../../../src/chapters/tree/bloom/sweeps.ts';
-import { BLOCK_BYTES, blocks, VALUES } from '../../../../src/chapters/tree/bloom/tables.ts';
+} from '../../../../src/chapters/tree/bloom-and-compression/sweeps.ts';
+import {
+  BLOCK_BYTES,
+  blocks,
+  VALUES,
+} from '../../../../src/chapters/tree/table/blocks-scenario.ts';
 import { madeBy } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';

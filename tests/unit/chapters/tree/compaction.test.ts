@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../engine/index.ts';
 import { KNOWN_RUNS } from '../../../../src/chapters/tree/compaction/facts.ts';
-import { oneTree } from '../../../../src/chapters/tree/compaction/one-tree.ts';
+import { oneTree } from '../../../../src/chapters/tree/compaction/one-tree-scenario.ts';
 import {
   beatsThePicker,
   PICKER,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { leavesThree, SOLUTION } from '../../../../src/chapters/tree/manifest/check.ts';
-import { damage } from '../../../../src/chapters/tree/manifest/damage.ts';
+import { damage } from '../../../../src/chapters/tree/manifest/damage-scenario.ts';
 import type { DamageAction } from '../../../../src/chapters/tree/manifest/damage-world.ts';
 import { afterCut, cutBeforeSync, FACTS } from '../../../../src/chapters/tree/manifest/facts.ts';
 import { treeOf, versionAfter } from '../../../../src/chapters/tree/manifest/files.ts';

@@ -13,7 +13,7 @@ import {
   checkOrders,
   probeOrder,
   SOUGHT,
-} from '../../../../src/chapters/tree/memtable/probe.ts';
+} from '../../../../src/chapters/tree/memtable/probe-scenario.ts';
 import { isHidden } from '../../../../src/chapters/tree/memtable/projection.ts';
 import { DELETED_KEY, memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
 import { cardsOf, linksOf } from '../../../../src/chapters/tree/memtable/shelves.ts';

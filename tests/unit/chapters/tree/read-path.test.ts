@@ -4,7 +4,7 @@ import {
   countReads,
   QUESTIONS,
   readsOf,
-} from '../../../../src/chapters/tree/read-path/check.ts';
+} from '../../../../src/chapters/tree/read-path/count-scenario.ts';
 import {
   AS_OF_EARLIER,
   COUNTER_READS,

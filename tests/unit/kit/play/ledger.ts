@@ -73,7 +73,7 @@ export const ledger: Scenario<Ledger, LedgerAction, LedgerState, LedgerEvent> = 
       world.trace({ type: 'power.restored' });
     }
   },
-  cut(world) {
+  cutPower(world) {
     world.dead = true;
     world.trace({ type: 'power.cut', left: world.disk.length });
   },

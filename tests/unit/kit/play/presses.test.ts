@@ -2,13 +2,12 @@
 // are drawn here, so the second press arrives before any of the first has been shown.
 
 import { beforeAll, expect, test, vi } from 'vitest';
-import { readingVarint } from '../../../../src/chapters/memory/typescript/scenario.ts';
 import { checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
 import { challengeOf } from '../../../../src/labs/challenges/challenges.ts';
 import { challengeScenario } from '../../../../src/labs/challenges/scenario.ts';
-import { scenarios } from '../../../scenarios.ts';
+import { scenarios } from '../../../../src/site/scenarios.ts';
 import { oneIn } from '../../../suite.ts';
 import { type LedgerAction, ledger } from './ledger.ts';
 
@@ -94,7 +93,10 @@ test('an action during another is queued after it, and is refused if it is inval
 
 const isLike = (one: AnyAction) => (other: AnyAction) => one.do === other.do;
 
-for (const [scenario, tier] of oneIn<AnyScenario>(10, [readingVarint, ...scenarios]))
+for (const [scenario, tier] of oneIn<AnyScenario>(
+  10,
+  scenarios.map(({ scenario }) => scenario),
+))
   test(
     `${scenario.id}: every button plays one to five steps, and counts when it is pressed twice`,
     tier,

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import type { PlacedMark } from '../../../../src/kit/play/player.svelte.ts';
+import type { Mark } from '../../../../src/kit/play/player.svelte.ts';
 import { drawnMarks } from '../../../../src/kit/ui/scrubber-marks.ts';
 
-const mark = (cursor: number, kind: PlacedMark['kind'] = 'write'): PlacedMark => ({
+const mark = (cursor: number, kind: Mark['kind'] = 'action'): Mark => ({
   cursor,
   kind,
-  label: `${cursor}`,
 });
 
 test('marks that have room are all drawn', () => {
@@ -16,7 +15,7 @@ test('marks that have room are all drawn', () => {
 test('marks never touch, and a narrow line has fewer', () => {
   const pairs = Array.from({ length: 60 }, (_, at) => [
     mark(10 * at + 1),
-    mark(10 * at + 2, 'sync'),
+    mark(10 * at + 2, 'milestone'),
   ]);
   const drawn = (widthPx: number) =>
     drawnMarks(pairs.flat(), 600, widthPx)

@@ -2,6 +2,7 @@
 
 import { letterOf } from '../../../../kit/draw/nodes.ts';
 import type { Recorded, RefusalReason, TwoPhaseEvent, WorldEvent } from '../../../../kit/engine.ts';
+import { describeEvent } from '../../../../kit/events/describe.ts';
 import type { Caption, CaptionPart } from '../../../../kit/play/caption.ts';
 import { sentence } from '../../../../kit/play/sentence.ts';
 import {
@@ -11,7 +12,6 @@ import {
   type StepDrafts,
 } from '../../../../kit/play/steps.ts';
 import { listText } from '../../../../kit/ui/format.ts';
-import { clusterCaption } from '../../../../kit/worlds/raft/captions.ts';
 import { accountName, namedNote, paymentText } from './actions.ts';
 import { holderOf, inDoubt, type TwoPhaseState } from './projection.ts';
 
@@ -61,7 +61,7 @@ export function twoPhaseCaption(entry: Recorded<WorldEvent>, state: TwoPhaseStat
   const { event, node } = entry;
   return event.type.startsWith('two-phase.')
     ? captionOf(event as TwoPhaseEvent, node, state)
-    : clusterCaption(entry, state.cluster).map(withNames);
+    : describeEvent(entry, []).map(withNames);
 }
 
 /** Replaces the account IDs in a caption with names. */

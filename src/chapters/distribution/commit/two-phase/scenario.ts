@@ -60,7 +60,7 @@ export const twoPhase: TwoPhaseScenario = {
     { action: WAIT, unavailable: isQuiet(state) ? 'Nothing is in flight.' : undefined },
   ],
   parse: parseTwoPhase,
-  posed: () =>
+  prompt: () =>
     sentence`The transfer is ${{ concept: 'committed' }}. A and B were in doubt until C sent its decision. What if C had crashed first?`,
 };
 

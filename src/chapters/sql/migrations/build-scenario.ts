@@ -1,0 +1,114 @@
+// Scenario: an online index build that races with writers and power cuts.
+
+import type { Recorded } from '../../../kit/engine.ts';
+import { actionParser, integer } from '../../../kit/play/action-schema.ts';
+import type { Mark, Scenario } from '../../../kit/play/scenario.ts';
+import { caption, narrate, OPENING, ordersText } from './build-story.ts';
+import { type BuildAction, type BuildEvent, BuildWorld, SHOP, type Stored } from './build-world.ts';
+
+export interface BuildState extends Stored {
+  /** The orders in the latest batch. */
+  readonly batch: readonly number[];
+  /** The totals that the batch read. */
+  readonly batchTotals: readonly number[];
+  readonly batchIs: 'open' | 'committed' | 'aborted' | 'lost' | undefined;
+  /** Whether the CREATE INDEX statement is running. */
+  readonly isRunning: boolean;
+  /** The order that a writer updated last. */
+  readonly updated: number | undefined;
+}
+
+export const STEP: BuildAction = { do: 'step' };
+export const CRASH: BuildAction = { do: 'crash' };
+export const update = (id: number): BuildAction => ({ do: 'update', id });
+export const stepped = (count: number): BuildAction[] => Array(count).fill(STEP);
+
+/** Adds the index, commits one batch, and reads the second. */
+export const MIDWAY = stepped(4);
+/** An update that starts before the index exists, and commits after the backfill has passed it. */
+export const SLOW_WRITER: BuildAction[] = [{ do: 'start', id: 2 }, ...stepped(3), { do: 'finish' }];
+
+const MARKS: Partial<Record<BuildEvent['type'], Mark>> = {
+  'build.add': { kind: 'fork', label: 'write-only' },
+  'batch.commit': { kind: 'sync', label: 'a batch commits' },
+  'batch.abort': { kind: 'error', label: 'a batch aborts' },
+  'build.crash': { kind: 'crash', label: 'power cut' },
+  'build.publish': { kind: 'fork', label: 'readable' },
+};
+
+const ORDER = { id: integer(1, SHOP.orders) };
+
+export const indexBuild: Scenario<BuildWorld, BuildAction, BuildState, BuildEvent> = {
+  id: 'index-build',
+  version: 1,
+  seed: 1,
+  script: [...MIDWAY, update(5), ...stepped(4), CRASH, ...stepped(4)],
+  create: ({ seed, trace }) => new BuildWorld(seed, trace),
+  apply: (world, action) => world.apply(action),
+  initial: {
+    state: 'absent',
+    orders: [],
+    position: undefined,
+    batch: [],
+    batchTotals: [],
+    batchIs: undefined,
+    isRunning: false,
+    updated: undefined,
+  },
+  project,
+  opening: OPENING,
+  narrate,
+  caption,
+  mark: ({ event }) => MARKS[event.type],
+  label(action) {
+    if ('id' in action) return `Update order ${action.id}`;
+    return { step: 'Continue building', crash: 'Cut the power', finish: 'Commit the update' }[
+      action.do
+    ];
+  },
+  buttons: ({ state, isRunning }) => [
+    {
+      action: STEP,
+      label: state === 'write-only' && !isRunning ? 'Resume building' : undefined,
+      unavailable: state === 'readable' ? 'The index is complete.' : undefined,
+    },
+    { action: CRASH, kind: 'fault' },
+  ],
+  parse: actionParser<BuildAction>({
+    step: {},
+    crash: {},
+    finish: {},
+    update: ORDER,
+    race: ORDER,
+    start: ORDER,
+  }),
+  poster: () => 1 + MIDWAY.length,
+  prompt: ({ batch }) => [
+    `The index is built in batches. The open batch has read ${ordersText(batch)}, but not committed. Update order ${batch[1]}, and try to corrupt the index.`,
+  ],
+};
+
+function project(previous: BuildState, { event }: Recorded<BuildEvent>): BuildState {
+  const state = { ...previous, ...event.stored };
+  switch (event.type) {
+    case 'build.add':
+    case 'build.resume':
+      return { ...state, batch: [], batchIs: undefined, isRunning: true };
+    case 'build.publish':
+      return { ...state, batch: [], batchIs: undefined, isRunning: false };
+    case 'build.crash':
+      return { ...state, batchIs: state.batchIs === 'open' ? 'lost' : undefined, isRunning: false };
+    case 'batch.read': {
+      const batchTotals = event.ids.map((id) => state.orders[id - 1]?.total ?? 0);
+      return { ...state, batch: event.ids, batchTotals, batchIs: 'open' };
+    }
+    case 'batch.commit':
+      return { ...state, batchIs: 'committed' };
+    case 'batch.abort':
+      return { ...state, batchIs: 'aborted' };
+    case 'writer.commit':
+      return { ...state, updated: event.id };
+    default:
+      return state;
+  }
+}

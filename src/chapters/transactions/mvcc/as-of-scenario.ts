@@ -1,0 +1,139 @@
+// Scenario: a price list that is updated repeatedly and read at every sequence number.
+//
+// After each write, the store is scanned at every sequence number from 1. The figure therefore
+// shows actual engine results, and demonstrates that old snapshots do not change.
+
+import { Batch, MemoryFiles, type Recorded, Store, text, utf8 } from '../../../kit/engine.ts';
+import { actionParser, oneOf } from '../../../kit/play/action-schema.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { ActionButton, Context, Scenario } from '../../../kit/play/scenario.ts';
+import { sentence } from '../../../kit/play/sentence.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { KEYS, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
+
+export type AsOfAction = { readonly do: 'put' | 'delete'; readonly key: string };
+
+/** The result of a scan: the sequence number of the visible version of each key. */
+export type Found = readonly number[];
+
+export interface AsOfEvent {
+  readonly type: 'client.version';
+  readonly version: Version;
+  /** The scan results at sequence numbers 1, 2 and so on. */
+  readonly found: readonly Found[];
+}
+
+export interface AsOfState {
+  readonly versions: readonly Version[];
+  readonly found: readonly Found[];
+}
+
+export class AsOfWorld {
+  readonly #trace: (event: AsOfEvent) => void;
+  readonly #store: Store;
+  #versions: readonly Version[] = [];
+
+  constructor({ seed, trace }: Context<AsOfEvent>) {
+    this.#trace = trace;
+    this.#store = Store.open({ files: new MemoryFiles(), seed, compaction: 'none' });
+  }
+
+  apply({ do: what, key }: AsOfAction): void {
+    const value = what === 'delete' ? null : nextPrice(this.#versions, key);
+    const batch = new Batch();
+    if (value === null) batch.delete(utf8(key));
+    else batch.put(utf8(key), utf8(value));
+    const version = { key, sequence: this.#store.write(batch), value };
+    this.#versions = [...this.#versions, version];
+    const readers = this.#versions.map(({ sequence }) => this.#scan(sequence));
+    this.#trace({ type: 'client.version', version, found: readers });
+  }
+
+  /** Scans all keys at a sequence number, which is the only input that the store needs. */
+  #scan(sequence: number): Found {
+    const scan = this.#store.scan({}, { sequence });
+    const found: number[] = [];
+    while (scan.next()) found.push(this.#versionOf(text(scan.key), text(scan.value)));
+    scan.close();
+    return found;
+  }
+
+  #versionOf(key: string, value: string): number {
+    const version = this.#versions.find((one) => one.key === key && one.value === value);
+    if (version === undefined) throw new Error(`no version of ${key} is ${value}`);
+    return version.sequence;
+  }
+}
+
+const put = (key: string): AsOfAction => ({ do: 'put', key });
+
+export const asOf: Scenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent> = {
+  id: 'as-of',
+  version: 1,
+  seed: 1,
+  script: [
+    put('crab'),
+    put('eel'),
+    put('ray'),
+    put('crab'),
+    put('eel'),
+    { do: 'delete', key: 'ray' },
+    put('tuna'),
+    put('crab'),
+  ],
+  create: (context) => new AsOfWorld(context),
+  apply: (world, action) => world.apply(action),
+  initial: { versions: [], found: [] },
+  project: ({ versions }, { event }) => ({
+    versions: [...versions, event.version],
+    found: event.found,
+  }),
+  opening: ['The price list starts empty. Each write gets the next sequence number.'],
+  narrate,
+  caption,
+  prompt: () => [
+    'The reader sees only the ',
+    { concept: 'version', text: 'versions' },
+    ' in its column. Raise the price of crab: does the reader’s result change?',
+  ],
+  mark: ({ event: { version } }) =>
+    version.value === null ? { kind: 'write', label: `${version.key} is deleted` } : undefined,
+  label: ({ do: what, key }) => (what === 'put' ? `Raise the price of ${key}` : `Delete ${key}`),
+  buttons,
+  parse: actionParser<AsOfAction>({ put: { key: oneOf(KEYS) }, delete: { key: oneOf(KEYS) } }),
+};
+
+function narrate(passage: Passage<AsOfAction, AsOfState, AsOfEvent>): StepDrafts {
+  const write = passage.find('client.version');
+  if (!write) return [];
+  const { key, sequence, value } = write.event.version;
+  const isUpdate = passage.before.versions.some((version) => version.key === key);
+  const seen = value === null ? `no ${key}` : `${key} at $${value}`;
+  return [
+    { caption: caption(write), at: write, focus: `version-${sequence}` },
+    isUpdate && {
+      caption: `A new reader sees ${seen}. A reader that started earlier ignores write ${sequence}, so its result does not change.`,
+      focus: 'results',
+    },
+  ];
+}
+
+function caption({ event }: Recorded<AsOfEvent>): Caption {
+  const { key, sequence, value } = event.version;
+  const effect = value === null ? `marks ${key} as deleted` : `sets ${key} to $${value}`;
+  return sentence`Write ${sequence} adds a ${{ concept: 'version' }} that ${effect}. It overwrites nothing.`;
+}
+
+function buttons({ versions }: AsOfState): ActionButton<AsOfAction>[] {
+  const isFull = versions.length >= VERSIONS_MAX;
+  const newest = versions.findLast(({ key }) => key === 'eel');
+  const full = 'The figure has no room for more.';
+  const gone = 'There is no eel to delete.';
+  return [
+    { action: put('crab'), ...(isFull && { unavailable: full }) },
+    {
+      action: { do: 'delete', key: 'eel' },
+      ...(isFull ? { unavailable: full } : !newest?.value && { unavailable: gone }),
+    },
+  ];
+}

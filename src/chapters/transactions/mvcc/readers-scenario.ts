@@ -1,0 +1,212 @@
+// Scenario: three snapshots are open on a store, and the reader marks the versions that a
+// compaction can drop.
+//
+// The compaction's event contains the marks and the versions that were actually dropped, found by
+// comparing the tables before and after.
+
+import type { Recorded, Snapshot } from '../../../kit/engine.ts';
+import { actionParser, integer, listOf, oneOf } from '../../../kit/play/action-schema.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import type { Context, Mark, Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { listText } from '../../../kit/ui/format.ts';
+import { OneRunStore } from './one-run-store.ts';
+import { KEYS, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
+
+export type ReadersAction =
+  | { readonly do: 'put'; readonly key: string }
+  /** Opens a snapshot at the newest version. */
+  | { readonly do: 'open' }
+  /** Closes one snapshot at this version, even if there are several. */
+  | { readonly do: 'close'; readonly version: number }
+  | { readonly do: 'compact'; readonly marked: readonly number[] };
+
+/** The result of a compaction, with the reader's prediction. */
+export interface Compacted {
+  readonly marked: readonly number[];
+  readonly dropped: readonly number[];
+  /** The versions held by snapshots, in ascending order. */
+  readonly held: readonly number[];
+}
+
+export type ReadersEvent =
+  | { readonly type: 'client.put'; readonly version: Version }
+  | { readonly type: 'reader.open'; readonly version: number }
+  | { readonly type: 'reader.close'; readonly version: number }
+  | ({ readonly type: 'client.compact' } & Compacted);
+
+export interface ReadersState {
+  readonly versions: readonly Version[];
+  readonly held: readonly number[];
+  readonly dropped: readonly number[];
+  readonly compactions: readonly Compacted[];
+}
+
+export class ReadersWorld {
+  readonly #trace: (event: ReadersEvent) => void;
+  readonly #store: OneRunStore;
+  #versions: readonly Version[] = [];
+  #readers: Snapshot[] = [];
+
+  constructor({ seed, trace }: Context<ReadersEvent>) {
+    this.#trace = trace;
+    this.#store = new OneRunStore(seed);
+  }
+
+  apply(action: ReadersAction): void {
+    if (action.do === 'put') this.#put(action.key);
+    else if (action.do === 'open') this.#open();
+    else if (action.do === 'close') this.#close(action.version);
+    else if (this.#versions.length > 0) this.#compact(action.marked);
+  }
+
+  /** Flushes each write to its own table, so that only a compaction can drop a version. */
+  #put(key: string): void {
+    const value = nextPrice(this.#versions, key);
+    const version = { key, value, sequence: this.#store.put(key, value) };
+    this.#store.flush();
+    this.#versions = [...this.#versions, version];
+    this.#trace({ type: 'client.put', version });
+  }
+
+  #open(): void {
+    const reader = this.#store.snapshot();
+    this.#readers.push(reader);
+    this.#trace({ type: 'reader.open', version: reader.sequence });
+  }
+
+  #close(version: number): void {
+    const reader = this.#readers.find(({ sequence }) => sequence === version);
+    if (reader === undefined) return;
+    reader.release();
+    this.#readers = this.#readers.filter((other) => other !== reader);
+    this.#trace({ type: 'reader.close', version });
+  }
+
+  #compact(marked: readonly number[]): void {
+    const before = this.#store.versions;
+    this.#store.compact();
+    const after = new Set(this.#store.versions);
+    const dropped = before.filter((sequence) => !after.has(sequence));
+    const held = this.#readers.map(({ sequence }) => sequence);
+    this.#trace({ type: 'client.compact', marked, dropped, held });
+  }
+}
+
+const put = (key: string): ReadersAction => ({ do: 'put', key });
+const OPEN: ReadersAction = { do: 'open' };
+
+export const readers: Scenario<ReadersWorld, ReadersAction, ReadersState, ReadersEvent> = {
+  id: 'readers',
+  version: 1,
+  seed: 1,
+  script: [
+    ...['crab', 'eel', 'crab'].map(put),
+    OPEN,
+    OPEN,
+    ...['crab', 'eel', 'crab', 'ray'].map(put),
+    OPEN,
+    ...['crab', 'eel', 'crab'].map(put),
+  ],
+  create: (context) => new ReadersWorld(context),
+  apply: (world, action) => world.apply(action),
+  initial: { versions: [], held: [], dropped: [], compactions: [] },
+  project,
+  opening: ['The price list starts empty. Readers will open between the writes.'],
+  narrate,
+  caption,
+  mark,
+  label,
+  buttons: ({ held }) =>
+    [...new Set(held)].map((version) => ({ action: { do: 'close', version } })),
+  parse: actionParser<ReadersAction>({
+    put: { key: oneOf(KEYS) },
+    open: {},
+    close: { version: integer() },
+    compact: { marked: listOf(integer(), VERSIONS_MAX) },
+  }),
+  prompt: () => [
+    'Two readers hold version 3, and one holds version 7. New readers see the newest versions.',
+  ],
+};
+
+function project(state: ReadersState, { event }: Recorded<ReadersEvent>): ReadersState {
+  switch (event.type) {
+    case 'client.put':
+      return { ...state, versions: [...state.versions, event.version] };
+    case 'reader.open':
+      return { ...state, held: [...state.held, event.version] };
+    case 'reader.close': {
+      const at = state.held.indexOf(event.version);
+      return { ...state, held: state.held.filter((_, index) => index !== at) };
+    }
+    case 'client.compact': {
+      const { marked, dropped, held } = event;
+      return {
+        ...state,
+        dropped: [...state.dropped, ...dropped],
+        compactions: [...state.compactions, { marked, dropped, held }],
+      };
+    }
+  }
+}
+
+function narrate({
+  entries: [entry],
+  after,
+}: Passage<ReadersAction, ReadersState, ReadersEvent>): StepDrafts {
+  return [
+    entry
+      ? { caption: caption(entry, after), focus: partsOf(entry.event) }
+      : { caption: 'Nothing changes.' },
+  ];
+}
+
+function partsOf(event: ReadersEvent): string | string[] {
+  if (event.type === 'client.put') return `version-${event.version.sequence}`;
+  if (event.type !== 'client.compact') return `reader-${event.version}`;
+  return event.dropped.map((sequence) => `version-${sequence}`);
+}
+
+function caption({ event }: Recorded<ReadersEvent>, { held }: ReadersState): Caption {
+  switch (event.type) {
+    case 'client.put': {
+      const { key, sequence, value } = event.version;
+      return [`Write ${sequence} sets `, { code: key }, ` to ${value}.`];
+    }
+    case 'reader.open':
+      return [`A reader opens and holds version ${event.version}.`];
+    case 'reader.close': {
+      const others = held.filter((version) => version === event.version).length;
+      const rest = others === 0 ? 'No reader holds it now.' : `It is still held by ${others} more.`;
+      return [`A reader at version ${event.version} closes. ${rest}`];
+    }
+    case 'client.compact':
+      return event.dropped.length === 0
+        ? ['The compaction dropped nothing, because a reader can see every remaining version.']
+        : [
+            'The compaction ',
+            { concept: 'lost', text: 'dropped' },
+            ` ${listText(event.dropped)}, which no reader can see.`,
+          ];
+  }
+}
+
+function mark({ event }: Recorded<ReadersEvent>): Mark | undefined {
+  if (event.type === 'reader.open')
+    return { kind: 'fork', label: `a reader opens at ${event.version}` };
+  return event.type === 'client.compact' ? { kind: 'write', label: 'a compaction' } : undefined;
+}
+
+function label(action: ReadersAction): string {
+  switch (action.do) {
+    case 'put':
+      return `Put ${action.key}`;
+    case 'open':
+      return 'Open a reader';
+    case 'close':
+      return `Close a reader at ${action.version}`;
+    case 'compact':
+      return 'Compact';
+  }
+}

@@ -1,0 +1,104 @@
+// The scenario and check for the "Predict the lookup order" exercise. The reader's answers are
+// compared with the engine's trace of each get.
+
+import type { Verdict } from '../../../kit/exercise/check.ts';
+import { madeBy } from '../../../kit/exercise/history.ts';
+import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
+import type { Caption } from '../../../kit/play/caption.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import type { Asked } from './projection.ts';
+import { type MemtableScenario, memtable } from './scenario.ts';
+import type { MemtableAction } from './world.ts';
+
+const put = (key: string): MemtableAction => ({ do: 'put', key });
+const remove = (key: string): MemtableAction => ({ do: 'delete', key });
+const FLUSH: MemtableAction = { do: 'flush' };
+
+/** Builds three tables, a frozen memtable with a range delete, and an active memtable. */
+const SETUP: readonly MemtableAction[] = [
+  ...['crab', 'eel', 'lobster', 'ray', 'shrimp'].map(put),
+  FLUSH,
+  remove('ray'),
+  put('squid'),
+  put('tuna'),
+  FLUSH,
+  put('eel'),
+  put('krill'),
+  FLUSH,
+  put('crab'),
+  put('tuna'),
+  { do: 'delete-range', start: 'krill', end: 'ray' },
+  put('squid'),
+  put('crab'),
+];
+
+/** The keys that the exercise looks up. */
+export const SOUGHT: readonly string[] = ['eel', 'lobster', 'shrimp', 'ray'];
+
+export const probeOrder: MemtableScenario = {
+  ...memtable,
+  id: 'probe-order',
+  script: SETUP,
+  opening: ['A store is about to be filled.'],
+  buttons: () => [],
+  poster: (entries) => entries.length,
+  prompt: () => ['The store is ready. Predict the lookups below, and the figure will play one.'],
+};
+
+/** The reader's probe order for each key. */
+export type Orders = Readonly<Record<string, readonly string[]>>;
+
+/** Returns the actions that look up `key` after the setup. */
+export const asking = (key: string): MemtableAction[] => [...SETUP, { do: 'get', key }];
+
+/** Lists all memtables and tables, sorted by name so that the order gives no hint. */
+export function allPlaces(): string[] {
+  const { memtable: active, frozen, tables } = madeBy(probeOrder, SETUP).state;
+  const memtables = [active, ...(frozen ? [frozen] : [])].map(({ number }) => `memtable ${number}`);
+  return [...memtables, ...tables.map(({ number }) => `table ${number}`)].sort();
+}
+
+/** Returns the memtables and tables that the engine checks for `key`, in order. */
+export function askedFor(key: string): readonly Asked[] {
+  return madeBy(probeOrder, asking(key)).state.lookup?.asked ?? [];
+}
+
+/** Returns the first key whose probe order differs from the engine's, if any. */
+export function firstMistake(orders: Orders): string | undefined {
+  return SOUGHT.find((key) => {
+    const places = askedFor(key).map(({ place }) => place);
+    const named = orders[key] ?? [];
+    return named.length !== places.length || places.some((place, at) => place !== named[at]);
+  });
+}
+
+export function checkOrders(orders: Orders): Verdict {
+  const missing = SOUGHT.find((key) => (orders[key] ?? []).length === 0);
+  if (missing !== undefined)
+    return undecided(['Select at least one source for ', { code: missing }, '.']);
+  const key = firstMistake(orders);
+  if (key !== undefined) return incorrect(mistakeOf(key, orders[key] ?? []));
+  const counts = SOUGHT.map((sought) => `${askedFor(sought).length} for ${sought}`);
+  return correct(`The engine checks the same sources: ${counts.join(', ')}.`);
+}
+
+/** Describes the first wrong step without revealing the correct one. */
+function mistakeOf(key: string, named: readonly string[]): Caption {
+  const asked = askedFor(key);
+  const at = asked.findIndex(({ place }, index) => place !== named[index]);
+  const code = { code: key };
+  const next = asked[at];
+  if (next === undefined)
+    return [
+      'For ',
+      code,
+      `, the lookup ends at ${asked.at(-1)?.place}, which determines the result.`,
+    ];
+  if (named[at] === undefined)
+    return [
+      'For ',
+      code,
+      `, the lookup continues, because it has no result after ${plural(at, 'source')}.`,
+    ];
+  return ['For ', code, `, source ${at + 1} is not ${named[at]}. The figure shows the lookup.`];
+}

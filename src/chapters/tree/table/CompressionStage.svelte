@@ -1,0 +1,73 @@
+<script lang="ts">
+// The stage of the compression figure: both tables side by side, with one bar per block and all
+// bars on the same scale.
+import Medium from '../../../kit/draw/Medium.svelte';
+import Table from '../../../kit/draw/Table.svelte';
+import { cssPercent, grouped } from '../../../kit/ui/format.ts';
+import type { TablesState } from './blocks-scenario.ts';
+import { dataBytes, isRaw } from './blocks-story.ts';
+
+let { now }: { now: TablesState } = $props();
+
+const NAMES = ['Uncompressed', 'Compressed'];
+
+const plain = $derived(now.tables[0]?.blocks ?? []);
+const largestBytes = $derived(Math.max(...plain.map(({ size }) => size)));
+</script>
+
+<Medium kind="disk" note="one bar per block, in bytes">
+  <div class="ui-columns" style:--column="8rem" style:--gap="var(--space-2)">
+    {#each NAMES as name, side (name)}
+      {@const table = now.tables[side]}
+      <Table {name} part={name} concept={table?.fileBytes ? 'durable' : 'volatile'}>
+        <ol aria-label="{name} blocks" style:--rows={plain.length}>
+          {#each table?.blocks ?? [] as { offset, size }, index (offset)}
+            {@const isRead = now.read[side] === index}
+            {@const outcome = side === 0 ? '' : isRaw(now, index) ? 'raw' : 'shrunk'}
+            <li class="ui-mono" data-part="{outcome} {isRead ? 'read' : ''}">
+              {grouped(size)}
+              <span
+                class="shape"
+                data-concept={isRead ? 'durable' : undefined}
+                style:width={cssPercent(size, largestBytes)}
+              >
+                {outcome === 'raw' ? 'no gain' : ''}
+              </span>
+            </li>
+          {/each}
+        </ol>
+        <b>{grouped(dataBytes(table))} bytes</b>
+      </Table>
+    {/each}
+  </div>
+</Medium>
+
+<style>
+ol {
+  display: grid;
+  grid-template-rows: repeat(var(--rows), minmax(0, 1fr));
+  gap: min(6px, 40px / var(--rows));
+  height: 17rem;
+  margin-block: var(--space-1);
+}
+
+li {
+  display: grid;
+  grid-template: 100% / 5.5ch 1fr;
+  align-items: center;
+  font-size: var(--text-min);
+  line-height: 1;
+}
+
+span {
+  align-content: center;
+  height: 100%;
+  border-width: 1px;
+  text-align: center;
+  white-space: nowrap;
+}
+
+span:not([data-concept]) {
+  background: var(--f-value);
+}
+</style>

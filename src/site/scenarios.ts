@@ -1,0 +1,19 @@
+// Finds the scenarios of all chapters. A scenario needs no registration: it is an export of a file
+// named `scenario.ts` or `*-scenario.ts`, in the directory that has its page's path.
+
+import { type AnyScenario, scenariosIn } from '../kit/play/scenario.ts';
+
+export interface PageScenario {
+  /** The page's path relative to the base, such as `tree/memtable`. */
+  readonly page: string;
+  readonly scenario: AnyScenario;
+}
+
+const modules = import.meta.glob<object>('../chapters/**/{,*-}scenario.ts', { eager: true });
+
+export const scenarios: readonly PageScenario[] = Object.entries(modules).flatMap(
+  ([path, module]) => {
+    const page = path.split('/').slice(2, 4).join('/');
+    return scenariosIn(module).map((scenario) => ({ page, scenario }));
+  },
+);
