@@ -4,7 +4,7 @@
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { ClusterConsole } from '../../engine/index.ts';
 import { run, scriptOf } from '../../src/kit/play/history.ts';
-import { worldOf } from '../../src/labs/world/scenario.ts';
+import { clusterOfSize } from '../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../src/labs/world/swarm.ts';
 import { moment, press, startFigure, toTheEnd } from './figure.ts';
 import { overflowPx, watchForTrouble } from './pages.ts';
@@ -29,7 +29,7 @@ test('a chosen size and seed give the same run as in Node', { tag: '@phone' }, a
   await show(page, 'world-3', 11, hasTouch === true);
   const figure = await startFigure(page, 'world-3');
   await expect(figure.locator('.server')).toHaveCount(3);
-  const world = worldOf(3);
+  const world = clusterOfSize(3);
   expect((await moment(figure)).hash).toBe(run(world, { ...scriptOf(world), seed: 11 }).hash);
   expect(await overflowPx(page)).toBe(0);
   expect(trouble).toEqual([]);

@@ -1,13 +1,13 @@
 <script lang="ts">
 // The database lab: a distributed database of a chosen size, or the swarm test run for a seed.
 
-import Worlds from '../../kit/ui/Worlds.svelte';
+import ScenarioPicker from '../../kit/ui/ScenarioPicker.svelte';
 import type { DatabaseScenario } from '../../kit/worlds/database/scenario.ts';
 import LabFigure from './LabFigure.svelte';
 import { CONSOLE_SIZES, consoleOf, labOf, SIZES } from './scenario.ts';
 
 const SWARM = 'swarm-database';
-const worlds = [
+const choices = [
   ...SIZES.map((size) => ({
     id: `lab-${size}`,
     label: `${size} storage servers`,
@@ -30,6 +30,6 @@ async function find(id: string): Promise<DatabaseScenario | undefined> {
 }
 </script>
 
-<Worlds first={labOf(5)} {worlds} {find}>
+<ScenarioPicker first={labOf(5)} {choices} {find}>
   {#snippet figure(scenario)}<LabFigure {scenario} />{/snippet}
-</Worlds>
+</ScenarioPicker>

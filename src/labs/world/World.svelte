@@ -2,13 +2,13 @@
 // The cluster lab: a Raft cluster of a chosen size, or the swarm test run for a seed.
 
 import { Player } from '../../kit/play/player.svelte.ts';
-import Worlds from '../../kit/ui/Worlds.svelte';
+import ScenarioPicker from '../../kit/ui/ScenarioPicker.svelte';
 import ClusterFigure from '../../kit/worlds/raft/ClusterFigure.svelte';
-import type { ClusterScenario } from '../../kit/worlds/raft/world.ts';
-import { OFFERED_SIZES, SIZES, worldOf } from './scenario.ts';
+import type { ClusterScenario } from '../../kit/worlds/raft/scenario.ts';
+import { clusterOfSize, OFFERED_SIZES, SIZES } from './scenario.ts';
 import { isSwarm, SWARM_NAMES, swarmId } from './swarm-names.ts';
 
-const worlds = [
+const choices = [
   ...SIZES.map((size) => ({
     id: `world-${size}`,
     label: `${size} servers`,
@@ -23,12 +23,12 @@ const worlds = [
 
 async function find(id: string): Promise<ClusterScenario | undefined> {
   const size = SIZES.find((one) => id === `world-${one}`);
-  if (size !== undefined) return worldOf(size);
+  if (size !== undefined) return clusterOfSize(size);
   return isSwarm(id) ? (await import('./swarm.ts')).swarmOf(id) : undefined;
 }
 </script>
 
-<Worlds first={worldOf(5)} {worlds} {find}>
+<ScenarioPicker first={clusterOfSize(5)} {choices} {find}>
   {#snippet figure(scenario)}
     <ClusterFigure
       {scenario}
@@ -36,4 +36,4 @@ async function find(id: string): Promise<ClusterScenario | undefined> {
       question="How does a Raft cluster respond to faults?"
     />
   {/snippet}
-</Worlds>
+</ScenarioPicker>

@@ -1,14 +1,14 @@
 // Free-play cluster scenarios, for the cluster lab and for console links.
 
 import { TICKS_PER_MS } from '../../kit/engine.ts';
-import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/world.ts';
+import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/scenario.ts';
 
 export const SIZES = [1, 2, 3, 4, 5, 6, 7] as const;
 /** The sizes that the page offers. A link can request any size. */
 export const OFFERED_SIZES = [3, 5, 7] as const;
 
 /** Returns a scenario with one client that matches `ferrisdb.cluster({ nodes })`. */
-export function worldOf(servers: number): ClusterScenario {
+export function clusterOfSize(servers: number): ClusterScenario {
   return clusterScenario({
     id: `world-${servers}`,
     seed: 7,

@@ -12,7 +12,7 @@ import {
   swarmWorld,
 } from '../../kit/engine.ts';
 import type { ClusterMachine } from '../../kit/worlds/raft/machine.ts';
-import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/world.ts';
+import { type ClusterScenario, clusterScenario } from '../../kit/worlds/raft/scenario.ts';
 import { swarmId, swarmName } from './swarm-names.ts';
 
 /** Returns the scenario for a swarm figure ID, or undefined if there is none. */

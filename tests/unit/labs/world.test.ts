@@ -5,13 +5,13 @@ import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../src/kit/play/link.ts';
 import { figureOfLink } from '../../../src/kit/play/link-figure.ts';
-import { OFFERED_SIZES, SIZES, worldOf } from '../../../src/labs/world/scenario.ts';
+import { clusterOfSize, OFFERED_SIZES, SIZES } from '../../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../../src/labs/world/swarm.ts';
 import { SWARM_NAMES, swarmId } from '../../../src/labs/world/swarm-names.ts';
 
 describe('a world of any size', () => {
   test.each(OFFERED_SIZES)('of %i servers rewinds', (size) => {
-    checkRewind(worldOf(size));
+    checkRewind(clusterOfSize(size));
   });
 
   test.each(SIZES)('of %i servers: a link from the console opens the same run', (nodes) => {
@@ -27,7 +27,7 @@ describe('a world of any size', () => {
     cluster.heal();
     cluster.step();
     const { hash: fragment } = new URL(cluster.link());
-    const world = worldOf(nodes);
+    const world = clusterOfSize(nodes);
     expect(figureOfLink(fragment)).toBe(world.id);
     const opened = decodeLink(fragment, world);
     if (!opened.ok) throw new Error(opened.refusal.message);

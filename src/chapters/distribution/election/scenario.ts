@@ -4,7 +4,7 @@ import { letterOf } from '../../../kit/draw/nodes.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
-import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { narrate } from './story.ts';
 

@@ -5,7 +5,7 @@ import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
 import { judge } from './judged.ts';
 import { breakLease, SLOW_PPM } from './lease-scenario.ts';
 import { verdictCaption } from './verdict.ts';

@@ -10,7 +10,7 @@ import { letterOf } from '../../../kit/draw/nodes.ts';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
-import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 
 const MS = TICKS_PER_MS;
 const K = 100;

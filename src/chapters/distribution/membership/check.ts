@@ -5,7 +5,7 @@ import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
 import type { Move } from './moves.ts';
 import { historyOf } from './scenario.ts';
 

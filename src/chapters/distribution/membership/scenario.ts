@@ -9,7 +9,7 @@ import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actio
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import type { ClusterMachine } from '../../../kit/worlds/raft/machine.ts';
 import { narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
-import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { foundersOf, STEPS } from './founders.ts';
 import { SEED, START_TICKS } from './hunt.ts';

@@ -6,7 +6,7 @@ import { sentence } from '../../../kit/play/sentence.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
-import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { narrate, VOTER } from './story.ts';
 

@@ -8,7 +8,7 @@ import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { OperationView } from '../../../kit/worlds/projections/cluster-clients.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
 import { keepOne } from './scenario.ts';
 
 /** The number of crashes or link cuts required between the write and the read. */

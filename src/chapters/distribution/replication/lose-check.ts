@@ -7,7 +7,7 @@ import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
 import { LOSE_STEP_TICKS, loseOne } from './scenario.ts';
 
 export function losesOne({ entries, state }: ClusterResult): Verdict {

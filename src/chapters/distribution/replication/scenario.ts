@@ -1,7 +1,7 @@
 // Scenarios for the log replication figures, in which followers converge on the leader's log.
 
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import { clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { FIGURE_EIGHT, type FigureEightStage, narrateEight } from './figure-eight.ts';
 import { narrate, put } from './story.ts';

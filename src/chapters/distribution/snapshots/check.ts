@@ -8,7 +8,7 @@ import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/world.ts';
+import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
 import { catchUpEvents, costFor } from './cost.ts';
 import { byLog, C, catchUp } from './scenario.ts';
 import { stage } from './stages.ts';

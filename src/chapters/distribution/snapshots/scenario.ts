@@ -3,7 +3,7 @@
 
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
-import { type ClusterOptions, clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { type ClusterOptions, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { STAGES, stage } from './stages.ts';
 import { LAGGARD, narrate } from './story.ts';

@@ -10,7 +10,7 @@ import { WorkerClient, type WorkerError } from '../../../kit/play/worker-client.
 import { plural } from '../../../kit/ui/format.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import ClusterFigure from '../../../kit/worlds/raft/ClusterFigure.svelte';
-import type { ClusterScenario } from '../../../kit/worlds/raft/world.ts';
+import type { ClusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { bugScenario } from './bug-scenario.ts';
 import { BUGS, type Bug, RULES, type RuleId } from './bugs.ts';
 import { type Named, namesRule } from './names-rule.ts';

@@ -2,7 +2,7 @@
 // failure.
 
 import { drawSwarm, TICKS_PER_MS } from '../../../kit/engine.ts';
-import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/world.ts';
+import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { type MakeSwarm, SCENARIOS } from './search.ts';
 import { watchSymptoms } from './symptoms.ts';
 

@@ -15,7 +15,7 @@ import {
   type ClusterOptions,
   type ClusterScenario,
   clusterScenario,
-} from '../../../kit/worlds/raft/world.ts';
+} from '../../../kit/worlds/raft/scenario.ts';
 
 const gaveUp = ({ event }: Recorded<WorldEvent>) =>
   event.type === 'client.return' && event.outcome === 'unknown';

@@ -32,7 +32,7 @@ import type { ClusterAction } from './actions.ts';
 import { beforeActing, buttonsFor } from './picked.ts';
 import Picked from './Picked.svelte';
 import Violation from './Violation.svelte';
-import type { ClusterScenario } from './world.ts';
+import type { ClusterScenario } from './scenario.ts';
 
 type ClusterPlayer = PlayerOf<ClusterScenario>;
 

@@ -39,9 +39,9 @@ export interface PairSide extends ClusterSetup {
 export interface PairOptions {
   readonly id: string;
   readonly version?: number;
-  readonly seed: number;
-  readonly script: readonly ClusterAction[];
-  readonly opening: CaptionSource;
+  readonly seed?: number;
+  readonly script?: readonly ClusterAction[];
+  readonly opening?: CaptionSource;
   readonly sides: readonly [PairSide, PairSide];
   readonly buttons: readonly ClusterAction[];
   readonly ticksPerMs?: number;
@@ -53,7 +53,7 @@ export type PairScenario = Scenario<PairMachine, ClusterAction, PairState, PairE
 const TICKS_PER_PLAYED_MS = 80;
 
 export function pairScenario(options: PairOptions): PairScenario {
-  const { id, version = BEHAVIOR_VERSION, seed, script, opening, sides, prompt } = options;
+  const { id, version = BEHAVIOR_VERSION, seed = 1, script = [], opening, sides, prompt } = options;
   const projections = sides.map((side) =>
     clusterProjection({ servers: serversOf(side), clients: clientsOf(side) }),
   ) as [ReturnType<typeof clusterProjection>, ReturnType<typeof clusterProjection>];
@@ -76,7 +76,7 @@ export function pairScenario(options: PairOptions): PairScenario {
       entry.event.side === 0
         ? { sides: [projections[0].project(left, entry), right] }
         : { sides: [left, projections[1].project(right, entry)] },
-    opening,
+    ...(opening && { opening }),
     systemOf: ({ event }) => sides[event.side].name,
     actions: CLUSTER_ACTIONS,
     buttons: () => options.buttons.map(buttonOf),

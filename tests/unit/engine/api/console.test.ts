@@ -6,7 +6,7 @@ import { ClusterConsole } from '../../../../engine/console/cluster-console.ts';
 import type { Transaction } from '../../../../engine/index.ts';
 import { FerrisConsole, isFerrisError } from '../../../../engine/index.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
-import { worldOf } from '../../../../src/labs/world/scenario.ts';
+import { clusterOfSize } from '../../../../src/labs/world/scenario.ts';
 
 /** A value, or the sentence of a refusal. */
 type Answer = unknown;
@@ -244,7 +244,7 @@ test('partition with a single group isolates it from all other servers', () => {
 
 /** What the page at the other end says of a link. */
 function opened(link: string): string {
-  const result = decodeLink(new URL(link).hash, worldOf(5));
+  const result = decodeLink(new URL(link).hash, clusterOfSize(5));
   return result.ok ? 'opened' : result.refusal.message;
 }
 

@@ -14,7 +14,7 @@ import {
 import { bandsOf, lanePlace, MessageLayout, ticksOf } from '../../../../src/kit/draw/space-time.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { enterTerm, win } from '../../../../src/kit/worlds/projections/cluster-terms.ts';
-import { clusterScenario } from '../../../../src/kit/worlds/raft/world.ts';
+import { clusterScenario } from '../../../../src/kit/worlds/raft/scenario.ts';
 
 /** Half the width of a server. */
 const SERVER_RADIUS = 33;

@@ -6,7 +6,7 @@ import { election } from '../../../../src/chapters/distribution/election/scenari
 import { run } from '../../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
 import { databaseSwarm } from '../../../../src/labs/database/swarm.ts';
-import { worldOf } from '../../../../src/labs/world/scenario.ts';
+import { clusterOfSize } from '../../../../src/labs/world/scenario.ts';
 
 /** Three servers; a put, the leader crashes, another put. */
 const CRASH =
@@ -19,7 +19,7 @@ const HANGS =
   '#f=world-3.WzEsMSw5LFt7ImRvIjoicnVuIiwidGlja3MiOjUwMDAwMH0seyJkbyI6ImRpc2siLCJub2RlIjozLCJmYXVsdCI6InN0dWNrIn0seyJkbyI6InB1dCIsImNsaWVudCI6MTAwLCJrZXkiOiJhIiwidmFsdWUiOiIxIiwiZm9yVGlja3MiOjE1MDAwMDB9LHsiZG8iOiJydW4iLCJ0aWNrcyI6MTAwMDAwMH1dLDg2N10';
 
 test('a link whose run is unchanged opens', () => {
-  const world = worldOf(3);
+  const world = clusterOfSize(3);
   const opened = decodeLink(CRASH, world);
   if (!opened.ok) throw new Error(opened.refusal.message);
   expect(opened.shared.history.version, 'shared again, it is a link of today').toBe(world.version);
@@ -27,13 +27,13 @@ test('a link whose run is unchanged opens', () => {
 });
 
 test('a link whose run has changed is refused with an explanation', () => {
-  const opened = decodeLink(HANGS, worldOf(3));
+  const opened = decodeLink(HANGS, clusterOfSize(3));
   expect(opened).toMatchObject({ ok: false, refusal: { kind: 'other version' } });
 });
 
 test('a version 2 link to the database is refused, but one to a Raft cluster opens', () => {
   const history = { version: 2, seed: 1, actions: [{ do: 'run', ticks: 500_000 }], cursor: 0 };
-  const [database, cluster] = [databaseSwarm(), worldOf(3)];
+  const [database, cluster] = [databaseSwarm(), clusterOfSize(3)];
   expect(decodeLink(shareLink(database.id, history), database)).toMatchObject({
     refusal: { kind: 'other version' },
   });

@@ -9,7 +9,7 @@ import {
   PRESET_STATES,
   parseClusterAction,
 } from '../../../../src/kit/worlds/raft/actions.ts';
-import { clusterScenario } from '../../../../src/kit/worlds/raft/world.ts';
+import { clusterScenario } from '../../../../src/kit/worlds/raft/scenario.ts';
 
 const put = (key: string, value: string): ClusterAction => ({
   do: 'put',

@@ -65,9 +65,9 @@ export interface ClusterOptions extends ClusterSetup {
   readonly id: string;
   /** Links from earlier versions are rejected, because the figure's options have since changed. */
   readonly versionMin?: number;
-  readonly seed: number;
-  readonly script: readonly ClusterAction[];
-  readonly opening: CaptionSource;
+  readonly seed?: number;
+  readonly script?: readonly ClusterAction[];
+  readonly opening?: CaptionSource;
   /** Default: run, put, get, isolate leader, heal. */
   readonly buttons?: readonly (ButtonName | ClusterAction)[];
   /**
@@ -87,7 +87,7 @@ const TICKS_PER_PLAYED_MS = 60;
 const BUTTONS = ['run', 'put', 'get', 'isolate leader', 'heal'] as const;
 
 export function clusterScenario(options: ClusterOptions): ClusterScenario {
-  const { id, versionMin = 1, seed, script, opening, poster, prompt } = options;
+  const { id, versionMin = 1, seed = 1, script = [], opening, poster, prompt } = options;
   const members = { servers: serversOf(options), clients: clientsOf(options) };
   const { initial, project } = clusterProjection(members);
   const scenario: ClusterScenario = defineScenario({
@@ -107,7 +107,7 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     ticksPerMs: options.ticksPerMs ?? TICKS_PER_PLAYED_MS,
     initial,
     project,
-    opening,
+    ...(opening && { opening }),
     actions: CLUSTER_ACTIONS,
     buttons: (state) => (options.buttons ?? BUTTONS).map((one) => namedButton(one, state, options)),
     narrate: options.narrate ?? narrateCluster,

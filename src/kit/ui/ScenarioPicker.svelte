@@ -9,12 +9,12 @@ interface Props {
   /** The initial scenario. */
   first: S;
   /** Scenarios that are not offered can be opened only by a link. */
-  worlds: readonly { readonly id: string; readonly label: string; readonly isOffered: boolean }[];
+  choices: readonly { readonly id: string; readonly label: string; readonly isOffered: boolean }[];
   /** Looks up a scenario by ID. Resolves to undefined if there is none. */
   find: (id: string) => Promise<S | undefined>;
   figure: Snippet<[scenario: S]>;
 }
-let { first, worlds, find, figure }: Props = $props();
+let { first, choices, find, figure }: Props = $props();
 
 const uid = $props.id();
 
@@ -23,17 +23,17 @@ let scenario: S = $state.raw(first);
 // svelte-ignore state_referenced_locally
 let seed = $state(first.seed);
 // svelte-ignore state_referenced_locally
-let what = $state(first.id);
+let chosenId = $state(first.id);
 /** Incremented on every selection, so that the figure is recreated. */
-let asked = $state(0);
+let generation = $state(0);
 
 async function show(id: string, withSeed: number): Promise<void> {
   const found = await find(id);
   if (!found) return;
   scenario = { ...found, seed: withSeed };
-  what = id;
+  chosenId = id;
   seed = withSeed;
-  asked++;
+  generation++;
 }
 
 /** Switches to the scenario that the URL names, if it differs. The figure then opens the link. */
@@ -43,8 +43,8 @@ async function openLink(): Promise<void> {
   const found = await find(id);
   if (!found) return;
   scenario = found;
-  what = id;
-  asked++;
+  chosenId = id;
+  generation++;
 }
 
 onMount(() => void openLink());
@@ -54,16 +54,16 @@ onMount(() => void openLink());
 
 <form
   class="not-content"
-  data-opens={worlds.map(({ id }) => id).join(' ')}
+  data-opens={choices.map(({ id }) => id).join(' ')}
   onsubmit={(event) => {
     event.preventDefault();
-    void show(what, seed);
+    void show(chosenId, seed);
   }}
 >
-  <label for="{uid}-what">World</label>
-  <select id="{uid}-what" bind:value={what}>
-    {#each worlds as { id, label, isOffered } (id)}
-      {#if isOffered || what === id}<option value={id}>{label}</option>{/if}
+  <label for="{uid}-scenario">World</label>
+  <select id="{uid}-scenario" bind:value={chosenId}>
+    {#each choices as { id, label, isOffered } (id)}
+      {#if isOffered || chosenId === id}<option value={id}>{label}</option>{/if}
     {/each}
   </select>
   <label for="{uid}-seed">Seed</label>
@@ -79,7 +79,7 @@ onMount(() => void openLink());
   <button type="submit">Show</button>
 </form>
 
-{#key asked}
+{#key generation}
   {@render figure(scenario)}
 {/key}
 
