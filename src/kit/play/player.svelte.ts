@@ -281,9 +281,27 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
 
   // Actions and branches.
 
-  /** Applies `action` and plays its steps. press.ts decides where the action is inserted. */
-  act(action: A): void {
-    void this.afterPreload([action], () => this.#press(action));
+  /**
+   * Applies `action` and plays its steps. press.ts decides where the action is inserted, before any
+   * wait for `Scenario.preload`. The promise, if there is one, resolves when that wait has ended.
+   */
+  act(action: A): Promise<void> | void {
+    const standing = {
+      cursor: this.#cursor,
+      taken: this.#taken,
+      isPlaying: this.#playing,
+      stateAt: (cursor: number) => this.#fold.at(cursor),
+    };
+    const { at, branches } = press(this.scenario, this.#branches, this.#run, standing, action);
+    if (!branches) {
+      if (!this.#playing) this.seek(at, true);
+      return;
+    }
+    return this.afterPreload(currentBranch(branches).history.actions, () => {
+      const caption = this.#caption;
+      this.#show(branches, this.#cursor);
+      this.#playPress(caption);
+    });
   }
   /**
    * Calls `proceed` when the scenario can apply these actions without blocking, which for most
@@ -303,22 +321,6 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
       if (this.#pending === pending) this.#notice = [progress];
     });
     return preloaded ? preloaded.then(() => finish(), finish) : finish();
-  }
-  #press(action: A): void {
-    const standing = {
-      cursor: this.#cursor,
-      taken: this.#taken,
-      isPlaying: this.#playing,
-      stateAt: (cursor: number) => this.#fold.at(cursor),
-    };
-    const { at, branches } = press(this.scenario, this.#branches, this.#run, standing, action);
-    if (!branches) {
-      if (!this.#playing) this.seek(at, true);
-      return;
-    }
-    const caption = this.#caption;
-    this.#show(branches, this.#cursor);
-    this.#playPress(caption);
   }
   /** Replaces the run with these actions and plays the last one, as after a change of settings. */
   actInstead(actions: readonly A[]): void {

@@ -78,8 +78,9 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
    */
   apply(world: World, action: A): void | Iterator<void>;
   /**
-   * Computes results that are too slow for the main thread, and caches them for `apply`. The player
-   * waits for the promise, if there is one, and shows each reported sentence in the meantime.
+   * Computes results that are too slow for the main thread, and caches them for `apply`. `actions`
+   * is the whole history that is about to be shown. The player waits for the promise, if there is
+   * one, and shows each reported sentence in the meantime.
    */
   preload?(actions: readonly A[], report: (progress: string) => void): Promise<void> | undefined;
   /**

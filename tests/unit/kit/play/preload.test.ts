@@ -51,3 +51,15 @@ test('a failure is shown, and leaves the run unchanged', async () => {
   expect(player.caption).toEqual(['Offline.']);
   expect(player.isPreloading).toBe(false);
 });
+
+test('a press preloads its whole history, and keeps its position if the reader moves', async () => {
+  const preload = vi.fn(async () => {});
+  const player = new Player({ ...ledger, preload });
+  player.seek(player.run.spans[0]?.end ?? 0);
+  const shown = player.act({ do: 'write', count: 2 });
+  player.seek(player.length);
+  await shown;
+  const actions = [ledger.script[0], { do: 'write', count: 2 }];
+  expect(preload).toHaveBeenCalledExactlyOnceWith(actions, expect.any(Function));
+  expect(player.run.history.actions).toEqual(actions);
+});
