@@ -10,8 +10,8 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, type InlineConfig } from 'vite';
+import type { BundleResult } from '../src/labs/benchmarks/results.ts';
 import { openPage } from './browser/host.ts';
-import type { BundleResult } from './results.ts';
 
 type Size = Omit<BundleResult, 'name'>;
 

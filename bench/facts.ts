@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { cpus, loadavg, totalmem } from 'node:os';
-import type { Run } from './results.ts';
+import type { Run } from '../src/labs/benchmarks/results.ts';
 
 export function machineFacts(): Pick<Run, 'date' | 'machine'> {
   return {

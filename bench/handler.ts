@@ -1,9 +1,9 @@
 // The request handler in each peer's process or worker, which runs a workload or finishes up.
 
-import { type LongOptions, type LongResult, longRun } from './long.ts';
-import type { Mode, Peer } from './peer.ts';
+import type { LongResult, Mode, Sizes } from '../src/labs/benchmarks/results.ts';
+import { type LongOptions, longRun, type Probe } from './long.ts';
+import type { Peer } from './peer.ts';
 import { type Outcome, Runner } from './runner.ts';
-import type { Sizes } from './workloads.ts';
 
 export interface PeerRequest {
   /** A workload, or `finish`. */
@@ -21,9 +21,6 @@ export interface PeerResponse extends Partial<Outcome> {
 }
 
 export type Handler = (request: PeerRequest) => Promise<PeerResponse>;
-
-/** Returns the memory use of this process or worker, to the extent that the runtime reports it. */
-export type Probe = () => { rssBytes?: number; heapBytes?: number; buffersBytes?: number };
 
 export function handlerFor(peer: Peer, probe: Probe): Handler {
   let runner: Runner | undefined;

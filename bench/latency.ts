@@ -4,13 +4,8 @@
 // browser's clock has a resolution of 5 us, so faster transactions read as 0. That does not affect
 // the tail latencies, which are the ones of interest.
 
+import type { Latencies } from '../src/labs/benchmarks/results.ts';
 import { clockMs } from './clock.ts';
-
-export interface Latencies {
-  readonly p50Us: number;
-  readonly p99Us: number;
-  readonly maxUs: number;
-}
 
 export class Stopwatch {
   readonly #startMs = clockMs();

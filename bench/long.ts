@@ -5,11 +5,11 @@
 // as memory growth. A full scan verifies the store at the end.
 
 import { Random } from '../engine/base/random.ts';
+import type { LongResult, LongSample, Stalls } from '../src/labs/benchmarks/results.ts';
 import { Contents, verify } from './contents.ts';
 import { Data, KEY_BYTES, VALUE_BYTES } from './data.ts';
-import type { Probe } from './handler.ts';
 import { Stopwatch } from './latency.ts';
-import type { Peer, Stalls } from './peer.ts';
+import type { Peer } from './peer.ts';
 import { write } from './writes.ts';
 
 export interface LongOptions {
@@ -19,32 +19,8 @@ export interface LongOptions {
   readonly samples: number;
 }
 
-/** Rates since the previous sample, and current resource use. */
-export interface LongSample {
-  /** Overwrites so far. */
-  readonly ops: number;
-  /** Time since the first overwrite. */
-  readonly ms: number;
-  readonly opsPerSecond: number;
-  readonly p99Us: number;
-  readonly maxMs: number;
-  readonly files: number;
-  readonly diskBytes: number;
-  /** Write stalls so far. */
-  readonly stalls?: Stalls;
-  readonly rssBytes?: number;
-  readonly heapBytes?: number;
-  readonly buffersBytes?: number;
-}
-
-export interface LongResult {
-  readonly records: number;
-  readonly overwrites: number;
-  /** Bytes of all keys and values that the store holds. */
-  readonly logicalBytes: number;
-  readonly samples: readonly LongSample[];
-  readonly settings: string;
-}
+/** Returns the memory use of this process or worker, to the extent that the runtime reports it. */
+export type Probe = () => { rssBytes?: number; heapBytes?: number; buffersBytes?: number };
 
 const FILL_BATCH = 1000;
 

@@ -11,10 +11,11 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { type LongResult, type Suite, suiteKey } from '../src/labs/benchmarks/results.ts';
 import { measureBundles } from './bundle.ts';
 import { CPU_CLOCK } from './clock.ts';
 import { machineFacts, peerVersions } from './facts.ts';
-import type { LongOptions, LongResult } from './long.ts';
+import type { LongOptions } from './long.ts';
 import { type Host, measure, type Step } from './measure.ts';
 import { runMicro } from './micro/run.ts';
 import { LONG, type Options, parseOptions } from './options.ts';
@@ -26,9 +27,8 @@ import {
   printSuite,
   printSummary,
 } from './report.ts';
-import { emptyResults, type Results, suiteKey, withSuite } from './results.ts';
+import { emptyResults, type Results, withSuite } from './results.ts';
 import { runSim } from './sim/run.ts';
-import type { Suite } from './workloads.ts';
 
 /** The peer of the long run, which reports write stalls. */
 const STORE = 'ferrisdb (Store)';

@@ -4,11 +4,18 @@
 // the peers rotates each round. Every peer runs the same number of rounds. The result is the median,
 // and the JSON output keeps every round.
 
-import { median } from './compare.ts';
+import { median } from '../src/labs/benchmarks/compare.ts';
+import type {
+  Latencies,
+  Mode,
+  PeerResult,
+  Sizes,
+  SuiteResult,
+  Unit,
+  WorkloadResult,
+} from '../src/labs/benchmarks/results.ts';
 import type { PeerRequest, PeerResponse } from './handler.ts';
-import type { Latencies } from './latency.ts';
-import type { Mode } from './peer.ts';
-import type { Plan, Sizes, Unit, Workload } from './workloads.ts';
+import type { Plan, Workload } from './workloads.ts';
 
 /** The environment in which a suite's peers run: a page, workers or child processes. */
 export interface Host {
@@ -16,36 +23,6 @@ export interface Host {
   readonly versions: Record<string, string>;
   call(peer: string, request: PeerRequest): Promise<PeerResponse>;
   close(): Promise<void>;
-}
-
-export interface PeerResult {
-  /** In the workload's unit: the median, and every round. */
-  value: number;
-  rounds: number[];
-  /** Operations in the last round. */
-  ops: number;
-  /** Set if any round hit the time limit. That round is scored on the operations it completed. */
-  timedOut?: true;
-  /** Per-transaction latencies in the last round. */
-  latencies?: Latencies;
-  /** Average number of busy cores in the last round, for a fill in Node.js. */
-  cores?: number;
-}
-
-export interface WorkloadResult {
-  name: string;
-  doc: string;
-  unit: Unit;
-  peers: Record<string, PeerResult>;
-  /** The reason that each skipped store did not run this workload. */
-  skipped?: Record<string, string>;
-}
-
-export interface SuiteResult {
-  suite: Plan['suite'];
-  sizes: Sizes;
-  settings: Record<string, Record<Mode, string> & { facts?: string }>;
-  workloads: WorkloadResult[];
 }
 
 /** Results in this unit do not depend on machine speed, so they are measured once. */

@@ -2,9 +2,10 @@
 
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { OURS } from './compare.ts';
+import { OURS } from '../src/labs/benchmarks/compare.ts';
+import type { Sizes } from '../src/labs/benchmarks/results.ts';
 import type { LongOptions } from './long.ts';
-import { PLANS, type Plan, type Sizes, WORKLOADS } from './workloads.ts';
+import { PLANS, type Plan, WORKLOADS } from './workloads.ts';
 
 const LATEST = fileURLToPath(new URL('./results/latest.json', import.meta.url));
 /** The run that the site shows. */

@@ -4,10 +4,8 @@
 // promise: synchronous stores are never awaited, and asynchronous ones are awaited before the next
 // operation. Each adapter in peers/ uses the fastest approach in its store's documentation.
 
+import type { Mode, Stalls } from '../src/labs/benchmarks/results.ts';
 import type { Data } from './data.ts';
-
-/** Whether a power cut may lose acknowledged writes (`unsynced`) or not (`synced`). */
-export type Mode = 'unsynced' | 'synced';
 
 export type Maybe<T> = T | Promise<T>;
 
@@ -69,14 +67,6 @@ export interface Peer {
   stalls?(): Stalls;
   /** Describes the effective configuration, such as the actual journal mode. */
   facts?(): string;
-}
-
-/**
- * A slowed write does part of the pending background work. A stopped write does all that blocks it.
- */
-export interface Stalls {
-  readonly slowdowns: number;
-  readonly stops: number;
 }
 
 export interface Footprint {

@@ -1,11 +1,12 @@
 // The timed read loops. Each sums a checksum of every value (`checksum` in data.ts). The expected sum
 // is computed after the clock stops.
 
+import type { Sizes } from '../src/labs/benchmarks/results.ts';
 import { clockMs } from './clock.ts';
 import type { Contents } from './contents.ts';
 import { checksum } from './data.ts';
 import { isPending, type Peer } from './peer.ts';
-import { SEEK_ENTRIES, type Sizes } from './workloads.ts';
+import { SEEK_ENTRIES } from './workloads.ts';
 
 export interface ReadResult {
   readonly ops: number;

@@ -1,10 +1,15 @@
 // Prints the result tables: throughput in thousands of operations per second, and ratios.
 
-import { best, OURS_SYNC } from './compare.ts';
-import type { LongResult } from './long.ts';
-import type { PeerResult, SuiteResult, WorkloadResult } from './measure.ts';
-import type { MicroResult } from './micro/run.ts';
-import type { BundleResult, Results } from './results.ts';
+import { best, OURS_SYNC } from '../src/labs/benchmarks/compare.ts';
+import type {
+  BundleResult,
+  LongResult,
+  MicroResult,
+  PeerResult,
+  SuiteResult,
+  WorkloadResult,
+} from '../src/labs/benchmarks/results.ts';
+import type { Results } from './results.ts';
 import type { SimSpeeds } from './sim/run.ts';
 import { floorTable, listenerTable, speedTable } from './sim/tables.ts';
 import { readmeRows, summaryRows } from './summary.ts';

@@ -6,11 +6,12 @@
 // is also scanned and verified before it is deleted.
 
 import { Random } from '../engine/base/random.ts';
+import type { Latencies, Mode, Sizes } from '../src/labs/benchmarks/results.ts';
 import { allThreadsMs } from './clock.ts';
 import { Contents, check, same, verify } from './contents.ts';
 import { Data, KEY_BYTES, VALUE_BYTES } from './data.ts';
-import { type Latencies, Stopwatch } from './latency.ts';
-import type { Mode, Peer } from './peer.ts';
+import { Stopwatch } from './latency.ts';
+import type { Peer } from './peer.ts';
 import { READS, type ReadLoop, type ReadResult } from './reads.ts';
 import {
   type Calls,
@@ -18,7 +19,6 @@ import {
   type Fill,
   fillRecords,
   type Read,
-  type Sizes,
   type Space,
   type Transact,
   type Update,

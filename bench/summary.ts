@@ -1,9 +1,10 @@
 // The main figures of a run: the summary that the benchmark prints, and the README's table.
 // Figures that the results do not contain are omitted.
 
-import { comparisons, OURS, OURS_SYNC, ratio } from './compare.ts';
+import { comparisons, OURS, OURS_SYNC, ratio } from '../src/labs/benchmarks/compare.ts';
+import { suiteKey } from '../src/labs/benchmarks/results.ts';
 import { SCANS, TUPLES } from './micro/parts.ts';
-import { type Results, suiteKey } from './results.ts';
+import type { Results } from './results.ts';
 
 const SUMMARY: Record<string, string[]> = {
   'node 100000': [

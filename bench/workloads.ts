@@ -1,6 +1,6 @@
 // The workload definitions and sizes, modeled on LevelDB's db_bench.
 
-import type { Mode } from './peer.ts';
+import type { Mode, Sizes, Suite, Unit } from '../src/labs/benchmarks/results.ts';
 
 interface Common {
   readonly name: string;
@@ -8,9 +8,6 @@ interface Common {
   /** The unit of the result. */
   readonly unit: Unit;
 }
-
-/** `ops/s` is better when higher, the others when lower. */
-export type Unit = 'ops/s' | 'ms' | 'bytes/byte';
 
 /** Writes records into an empty store. */
 export interface Fill extends Common {
@@ -63,18 +60,6 @@ export interface Space extends Common {
 }
 
 export type Workload = Fill | Read | Update | Transact | Calls | Reopen | Space;
-
-/** The amount of work in one run. */
-export interface Sizes {
-  records: number;
-  /** Number of single-record transactions in a synced fill. */
-  syncs: number;
-  /** Gets in a random read, and operations in an update. */
-  gets: number;
-  seeks: number;
-  /** Time limit for a timed loop. A loop that reaches it is scored on the operations completed. */
-  timeLimitMs: number;
-}
 
 export const SEEK_ENTRIES = 10;
 
@@ -152,9 +137,6 @@ export const WORKLOADS: readonly Workload[] = [
   calls('put', 100, 'puts through the asynchronous API, 100 in flight'),
   read('iterate', 'a full scan with an iterator, one entry at a time'),
 ];
-
-/** Where the calling code runs: on a page's main thread, in a web worker or in Node. */
-export type Suite = 'page' | 'worker' | 'node';
 
 /** One suite: its environment, sizes and workloads. */
 export interface Plan {

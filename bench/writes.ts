@@ -1,11 +1,11 @@
 // The timed write loops: fills of an empty store, and updates of a full one.
 
 import { Random } from '../engine/base/random.ts';
+import { zipfian } from '../src/labs/worksrc/labs/workbench/zipf.ts';
 import { type Contents, check } from './contents.ts';
 import { checksum, type Data } from './data.ts';
 import type { Stopwatch } from './latency.ts';
 import { isPending, type Peer } from './peer.ts';
-import { zipfian } from './zipf.ts';
 
 /**
  * Writes the records in `order`, with `batch` records per transaction.

@@ -9,14 +9,11 @@
 import { type Command, CommanderError } from 'commander';
 import { programOf } from './commands.ts';
 import { printFailure } from './failure.ts';
-import type { Session } from './session.ts';
+import type { Answer, Session } from './session.ts';
 
 export const DONE = 0;
 const NO = 1;
 const FAILED = 2;
-
-/** Receives whether a command's result was positive, which determines the exit code. */
-export type Answer = (isYes: boolean) => void;
 
 /** Runs a command on the session's database. */
 export function call(session: Session, given: readonly string[]): Promise<number> {

@@ -2,12 +2,11 @@
 // on demand.
 
 import { Command, InvalidArgumentError, Option } from 'commander';
-import type { Answer } from './call.ts';
 import { addClusterCommands } from './commands-cluster.ts';
 import { backUp, restoreInto } from './copies.ts';
 import { count, get, put, remove, scan } from './entries.ts';
 import { FORMATS } from './formats.ts';
-import type { Session } from './session.ts';
+import type { Answer, Session } from './session.ts';
 import { throwWithFlagNames, withLimitFlags, withMemoryFlag } from './sql/flags.ts';
 import { warn } from './terminal.ts';
 import { compact, repairFiles, stats } from './upkeep.ts';

@@ -4,10 +4,10 @@
 import { Command } from 'commander';
 import { Recovery } from '../engine/distributed/recovery/recover.ts';
 import { FerrisError } from '../package/node.ts';
-import type { Answer } from './call.ts';
 import { checkOutput, isStandardOutput, writeOutput } from './output.ts';
 import { formatRecovery, isComplete, recoveryJson } from './recover-report.ts';
 import { isInside, withSurvivors } from './recover-sources.ts';
+import type { Answer } from './session.ts';
 import { write } from './terminal.ts';
 import { withProgress } from './with-progress.ts';
 

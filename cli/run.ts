@@ -10,12 +10,13 @@
 
 import { statSync } from 'node:fs';
 import { FerrisError } from '../package/node.ts';
-import { type Answer, call, execute, explain } from './call.ts';
+import { call, execute, explain } from './call.ts';
 import { clusterIn } from './cluster-words.ts';
 import { COMMANDS } from './commands.ts';
 import { prompt } from './prompt.ts';
 import { locateServer } from './server-directory.ts';
 import { ServerSession } from './server-session.ts';
+import type { Answer } from './session.ts';
 import { Session } from './session.ts';
 import { tell } from './terminal.ts';
 

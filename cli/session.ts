@@ -147,3 +147,6 @@ export class Session {
     return this.#database;
   }
 }
+
+/** Receives whether a command's result was positive, which determines the exit code. */
+export type Answer = (isYes: boolean) => void;

@@ -5,7 +5,7 @@
 import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { build } from 'vite';
-import { engineWithout } from '../src/chapters/operation/simulation/engine-without.mjs';
+import { engineWithout } from './mutants/engine-without.mjs';
 import { target, treeshake } from './target.mjs';
 
 /**

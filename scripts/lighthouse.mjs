@@ -15,7 +15,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { base, outDir } from './address.mjs';
+import { base, outDir } from '../src/site/address.mjs';
 import { launchOptions } from './browsers.mjs';
 import { SiteServer } from './site-server.ts';
 

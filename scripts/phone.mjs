@@ -23,7 +23,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
-import { base, outDir } from './address.mjs';
+import { base, outDir } from '../src/site/address.mjs';
 import { launchOptions } from './browsers.mjs';
 import { SiteServer } from './site-server.ts';
 

@@ -39,7 +39,7 @@ const PARTS = {
     directory: 'content/docs/reference',
   },
   workers: {
-    inputs: ['src/chapters', 'src/kit', 'src/labs', 'src/workshop', 'bench/zipf.ts'],
+    inputs: ['src/chapters', 'src/kit', 'src/labs', 'src/workshop'],
     command: ['scripts/build-workers.mjs'],
     directory: 'dist',
   },

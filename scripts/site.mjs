@@ -10,7 +10,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { site } from './address.mjs';
+import { site } from '../src/site/address.mjs';
 
 process.env.ASTRO_TELEMETRY_DISABLED = '1';
 

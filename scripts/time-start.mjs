@@ -7,7 +7,7 @@
 
 import { spawn } from 'node:child_process';
 import { chromium } from 'playwright';
-import { base } from './address.mjs';
+import { base } from '../src/site/address.mjs';
 import { testLaunchOptions } from './browsers.mjs';
 
 const PORT = 4340;

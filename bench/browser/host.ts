@@ -12,10 +12,10 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from 'playwright';
 import { build } from 'vite';
 import { launchOptions } from '../../scripts/browsers.mjs';
+import type { Suite } from '../../src/labs/benchmarks/results.ts';
 import type { PeerRequest, PeerResponse } from '../handler.ts';
 import type { Host } from '../measure.ts';
 import { PAGE_PEERS, WORKER_PEERS } from '../peers/browser.ts';
-import type { Suite } from '../workloads.ts';
 
 const TYPES: Record<string, string> = {
   '.html': 'text/html',

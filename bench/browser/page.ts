@@ -1,8 +1,8 @@
 // The page that the benchmark drives: `call(suite, peer, request)` runs one workload.
 
+import type { Suite } from '../../src/labs/benchmarks/results.ts';
 import { type Handler, handlerFor, type PeerRequest, type PeerResponse } from '../handler.ts';
 import { PAGE_PEERS } from '../peers/browser.ts';
-import type { Suite } from '../workloads.ts';
 
 const handlers = new Map<string, Handler>();
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
 import { FerrisLevel } from '../../engine/level.ts';
-import { median } from '../compare.ts';
+import { median } from '../../src/labs/benchmarks/compare.ts';
 import { check } from '../contents.ts';
 import { KEY_BYTES, VALUE_BYTES } from '../data.ts';
 

@@ -3,16 +3,11 @@
 
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { median } from '../compare.ts';
+import { median } from '../../src/labs/benchmarks/compare.ts';
+import type { MicroResult } from '../../src/labs/benchmarks/results.ts';
 import { PARTS } from './parts.ts';
 
 const CHILD = fileURLToPath(new URL('./child.ts', import.meta.url));
-
-export interface MicroResult {
-  name: string;
-  unit: string;
-  rows: { name: string; value: number; rounds: number[] }[];
-}
 
 export function runMicro(rounds: number): MicroResult[] {
   return PARTS.map(({ name, unit, rows }) => {

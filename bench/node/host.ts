@@ -3,10 +3,10 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Suite } from '../../src/labs/benchmarks/results.ts';
 import type { PeerRequest, PeerResponse } from '../handler.ts';
 import type { Host } from '../measure.ts';
 import { NODE_PEERS } from '../peers/node.ts';
-import type { Suite } from '../workloads.ts';
 
 const CHILD = new URL('./child.ts', import.meta.url);
 

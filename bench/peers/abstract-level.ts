@@ -2,8 +2,9 @@
 // entries at a time, and binary keys and values.
 
 import type { AbstractLevel } from 'abstract-level';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import type { Data } from '../data.ts';
-import type { Footprint, Maybe, Mode, Peer, Visit } from '../peer.ts';
+import type { Footprint, Maybe, Peer, Visit } from '../peer.ts';
 
 export type Bytes = Uint8Array;
 export type Database = AbstractLevel<string | Bytes | Buffer, Bytes, Bytes>;

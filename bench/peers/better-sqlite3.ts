@@ -6,9 +6,10 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import Database, { type Statement } from 'better-sqlite3';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import type { Data } from '../data.ts';
 import { directoryFootprint } from '../node/directory.ts';
-import type { Footprint, Mode, Peer, Visit } from '../peer.ts';
+import type { Footprint, Peer, Visit } from '../peer.ts';
 import { PRAGMAS, SCHEMA, SETTINGS, SQL } from './sqlite.ts';
 
 const PAGE_RECORDS = 1000;

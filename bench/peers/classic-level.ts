@@ -7,10 +7,11 @@
 
 import { rmSync } from 'node:fs';
 import { ClassicLevel } from 'classic-level';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import { CACHE_BYTES } from '../cache.ts';
 import type { Data } from '../data.ts';
 import { directoryFootprint } from '../node/directory.ts';
-import type { Footprint, Mode, Peer, Visit } from '../peer.ts';
+import type { Footprint, Peer, Visit } from '../peer.ts';
 
 const PAGE_RECORDS = 1000;
 /** The default of 16 KiB would end each page after 140 entries. */

@@ -4,8 +4,9 @@
 // request with `toArray`. The cache for live queries is disabled, because it adds work to writes.
 
 import { Dexie, type Table } from 'dexie';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import type { Data } from '../data.ts';
-import type { Mode, Peer, Visit } from '../peer.ts';
+import type { Peer, Visit } from '../peer.ts';
 
 const NAME = 'bench-dexie';
 const PAGE_RECORDS = 1000;

@@ -2,8 +2,9 @@
 // of its cost is in the Level layer.
 
 import { FerrisLevel, type LevelLocation } from '../../engine/level.ts';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import { CACHE_BYTES } from '../cache.ts';
-import type { Footprint, Mode } from '../peer.ts';
+import type { Footprint } from '../peer.ts';
 import { REFERENCE_SKIPS } from '../workloads.ts';
 import { AbstractLevelPeer, type Database } from './abstract-level.ts';
 

@@ -11,9 +11,10 @@ import {
   StoreTransaction,
   type Volume,
 } from '../../engine/index.ts';
+import type { Mode, Stalls } from '../../src/labs/benchmarks/results.ts';
 import { CACHE_BYTES } from '../cache.ts';
 import type { Data } from '../data.ts';
-import type { Footprint, Maybe, Mode, Peer, Stalls, Visit } from '../peer.ts';
+import type { Footprint, Maybe, Peer, Visit } from '../peer.ts';
 import { REFERENCE_SKIPS } from '../workloads.ts';
 
 export class FerrisStore implements Peer {

@@ -2,9 +2,10 @@
 // the default calls, which return promises, or the synchronous calls with borrowed bytes.
 
 import { type Database, type FilesSource, open } from '../../engine/index.ts';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import { CACHE_BYTES } from '../cache.ts';
 import type { Data } from '../data.ts';
-import type { Footprint, Maybe, Mode, Peer, Visit } from '../peer.ts';
+import type { Footprint, Maybe, Peer, Visit } from '../peer.ts';
 import { skipsAllBut } from '../workloads.ts';
 
 export interface FerrisOptions {

@@ -6,8 +6,9 @@
 // keys and values per request. Older browsers need two requests.
 
 import { deleteDB, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import type { Data } from '../data.ts';
-import type { Mode, Peer, Visit } from '../peer.ts';
+import type { Peer, Visit } from '../peer.ts';
 
 const STORE = 'kv';
 const PAGE_RECORDS = 1000;

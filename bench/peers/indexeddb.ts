@@ -1,8 +1,9 @@
 // IndexedDB without a library. It makes the same requests as idb.ts, which explains them, but
 // creates one promise per transaction instead of one per request.
 
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import type { Data } from '../data.ts';
-import type { Mode, Peer, Visit } from '../peer.ts';
+import type { Peer, Visit } from '../peer.ts';
 
 const NAME = 'bench-indexeddb';
 const STORE = 'kv';

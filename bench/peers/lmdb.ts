@@ -6,9 +6,10 @@
 
 import { rmSync } from 'node:fs';
 import { open, type RootDatabase } from 'lmdb';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import type { Data } from '../data.ts';
 import { directoryFootprint } from '../node/directory.ts';
-import type { Footprint, Maybe, Mode, Peer, Visit } from '../peer.ts';
+import type { Footprint, Maybe, Peer, Visit } from '../peer.ts';
 
 export class Lmdb implements Peer {
   readonly settings = {

@@ -10,10 +10,11 @@
 // cache size.
 
 import { PGlite } from '@electric-sql/pglite';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import { CACHE_BYTES } from '../cache.ts';
 import type { Data } from '../data.ts';
 import { opfsFootprint } from '../footprint.ts';
-import type { Footprint, Mode, Peer, Visit } from '../peer.ts';
+import type { Footprint, Peer, Visit } from '../peer.ts';
 
 const FOLDER = 'bench-pglite';
 const PAGE_RECORDS = 1000;

@@ -8,10 +8,11 @@
 
 import { rmSync } from 'node:fs';
 import { RocksLevel } from '@nxtedition/rocksdb';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import { CACHE_BYTES } from '../cache.ts';
 import type { Data } from '../data.ts';
 import { directoryFootprint } from '../node/directory.ts';
-import type { Footprint, Mode, Peer, Visit } from '../peer.ts';
+import type { Footprint, Peer, Visit } from '../peer.ts';
 
 const PAGE_RECORDS = 1000;
 

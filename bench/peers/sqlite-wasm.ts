@@ -8,9 +8,10 @@
 // `oo1` API.
 
 import sqlite3InitModule, { type Sqlite3Static } from '@sqlite.org/sqlite-wasm';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import { type Data, KEY_BYTES, VALUE_BYTES } from '../data.ts';
 import { opfsFootprint } from '../footprint.ts';
-import type { Footprint, Mode, Peer, Visit } from '../peer.ts';
+import type { Footprint, Peer, Visit } from '../peer.ts';
 import { PRAGMAS, SCHEMA, SETTINGS, SQL } from './sqlite.ts';
 
 const FILE = '/bench.db';

@@ -1,7 +1,7 @@
 // The schema, pragmas and statements shared by all SQLite builds.
 
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import { CACHE_BYTES } from '../cache.ts';
-import type { Mode } from '../peer.ts';
 
 const CACHE_KIB = CACHE_BYTES / 1024;
 

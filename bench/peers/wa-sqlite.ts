@@ -6,9 +6,10 @@ import createModule from 'wa-sqlite/dist/wa-sqlite.mjs';
 import moduleUrl from 'wa-sqlite/dist/wa-sqlite.wasm?url';
 import { AccessHandlePoolVFS } from 'wa-sqlite/src/examples/AccessHandlePoolVFS.js';
 import * as SQLite from 'wa-sqlite/src/sqlite-api.js';
+import type { Mode } from '../../src/labs/benchmarks/results.ts';
 import type { Data } from '../data.ts';
 import { opfsFootprint } from '../footprint.ts';
-import type { Footprint, Mode, Peer, Visit } from '../peer.ts';
+import type { Footprint, Peer, Visit } from '../peer.ts';
 import { PRAGMAS, SCHEMA, SETTINGS, SQL } from './sqlite.ts';
 
 const FOLDER = 'bench-wa-sqlite';

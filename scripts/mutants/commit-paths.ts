@@ -3,7 +3,7 @@
 // those two (batches.test.ts).
 
 import { bug } from './database.ts';
-import type { Mutant } from './mutants.ts';
+import type { Mutant } from './mutant.ts';
 
 export const PATH_MUTANTS: readonly Mutant[] = [
   bug('a lagging follower feeds', 'a storage server moves back and applies commits twice', [

@@ -1,7 +1,7 @@
 // Mutants of the distributed database. The first ones each remove a rule of the protocol, as the
 // models do (engine/distributed/spec/README.md), and the rest are plausible coding mistakes.
 
-import type { Mutant } from './mutants.ts';
+import type { Mutant } from './mutant.ts';
 
 export const bug = (
   name: string,

@@ -1,6 +1,6 @@
 // Mutants that the scenarios of engine/sim/database/file-scenarios.ts must catch.
 
-import type { Mutant } from './mutants.ts';
+import type { Mutant } from './mutant.ts';
 
 const scenario = 'database-files';
 const WATERMARK = 'engine/replication/log-watermark.ts';

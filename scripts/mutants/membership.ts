@@ -1,6 +1,6 @@
 // Mutants that the scenarios of engine/sim/database/membership-scenarios.ts must catch.
 
-import type { Mutant } from './mutants.ts';
+import type { Mutant } from './mutant.ts';
 
 export const MEMBERSHIP_MUTANTS: readonly Mutant[] = [
   {

@@ -7,24 +7,10 @@ import { PATH_MUTANTS } from './commit-paths.ts';
 import { DATABASE_MUTANTS } from './database.ts';
 import { FILE_MUTANTS } from './files.ts';
 import { MEMBERSHIP_MUTANTS } from './membership.ts';
+import type { Edit, Mutant } from './mutant.ts';
 import { OPERATIONS_MUTANTS } from './operations.ts';
 import { COMMIT_MUTANTS } from './slow-commits.ts';
 import { READ_MUTANTS } from './slow-reads.ts';
-
-export interface Edit {
-  readonly file: string;
-  readonly find: string;
-  readonly replace: string;
-}
-
-export interface Mutant {
-  readonly name: string;
-  /** The rule that it breaks, and the consequence. */
-  readonly why: string;
-  readonly edits: readonly Edit[];
-  /** The scenario that catches it soonest. */
-  readonly scenario: string;
-}
 
 const one = (file: string, find: string, replace: string): readonly Edit[] => [
   { file: `engine/${file}`, find, replace },

@@ -1,7 +1,7 @@
 // Mutants that the operations scenarios must catch (engine/sim/database/operations-scenarios.ts). Each undoes
 // one fix. The Bugs page replays the first three (src/chapters/reference/bugs/record-incidents.ts).
 
-import type { Mutant } from './mutants.ts';
+import type { Mutant } from './mutant.ts';
 
 export const OPERATIONS_MUTANTS: readonly Mutant[] = [
   {

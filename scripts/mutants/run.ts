@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { SCALED, SWARM_NAMES } from '../../engine/sim/swarms.ts';
-import type { Edit, Mutant } from './mutants.ts';
+import type { Edit, Mutant } from './mutant.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const run = promisify(execFile);
@@ -40,7 +40,7 @@ export function hunt(
   threads: number,
   signal?: AbortSignal,
 ): Promise<Caught> {
-  const parts = ['engine', 'scripts', 'package.json'];
+  const parts = ['engine', 'scripts', 'src/site/address.mjs', 'package.json'];
   return inCopy(mutant, parts, (copy) => sweep(copy, mutant, seeds, threads, signal));
 }
 

@@ -1,6 +1,6 @@
 // Mutants that the scenarios of engine/sim/database/commit-scenarios.ts must catch.
 
-import type { Mutant } from './mutants.ts';
+import type { Mutant } from './mutant.ts';
 
 function mutant(name: string, why: string, file: string, find: string, replace = ''): Mutant {
   const edits = [{ file: `engine/${file}`, find, replace }];

@@ -1,6 +1,6 @@
 // Mutants that the scenarios of engine/sim/database/read-scenarios.ts must catch.
 
-import type { Mutant } from './mutants.ts';
+import type { Mutant } from './mutant.ts';
 
 function slow(name: string, why: string, file: string, find: string, replace: string): Mutant {
   const edits = [{ file: `engine/distributed/${file}`, find, replace }];

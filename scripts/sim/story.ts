@@ -21,7 +21,7 @@ import {
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { printEvent } from '../../engine/trace/print.ts';
 import { type Recorded, Recorder } from '../../engine/trace/recorder.ts';
-import { base, site } from '../address.mjs';
+import { base, site } from '../../src/site/address.mjs';
 
 /** The input of `--replay`: a scenario, a seed, and optionally actions that replace the seed's. */
 export interface StoredRun {

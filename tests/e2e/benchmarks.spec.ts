@@ -2,7 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { type Results, suiteKey } from '../../bench/results.ts';
+import type { Results } from '../../bench/results.ts';
+import { suiteKey } from '../../src/labs/benchmarks/results.ts';
 import { overflowPx, watchForTrouble } from './pages.ts';
 
 const PATH = 'lab/benchmarks/';

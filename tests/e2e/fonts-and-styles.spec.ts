@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { outDir } from '../../scripts/address.mjs';
+import { outDir } from '../../src/site/address.mjs';
 import { builtPages } from './pages.ts';
 
 const LIMIT_FONTS_BYTES = 80_000;

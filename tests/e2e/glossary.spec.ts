@@ -1,7 +1,7 @@
 // Tests glossary terms on other pages, and that search finds the page that explains a term.
 
 import { expect, test } from '@playwright/test';
-import { base } from '../../scripts/address.mjs';
+import { base } from '../../src/site/address.mjs';
 
 const PAGE = 'tree/compaction/';
 

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { base, outDir } from '../../scripts/address.mjs';
+import { base, outDir } from '../../src/site/address.mjs';
 import { searchTerms } from '../../src/site/search-terms.ts';
 
 test('the sidebar expands only the section of the current page', { tag: '@phone' }, async ({

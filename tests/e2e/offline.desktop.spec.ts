@@ -13,8 +13,8 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { base, outDir } from '../../scripts/address.mjs';
 import { SiteServer } from '../../scripts/site-server.ts';
+import { base, outDir } from '../../src/site/address.mjs';
 import { writeServiceWorker } from '../../src/site/offline/integration.mjs';
 import { moment, startFigure } from './figure.ts';
 import { builtPages, watchForTrouble } from './pages.ts';

@@ -5,8 +5,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { base, outDir, site } from '../../scripts/address.mjs';
 import { inSlice } from '../../scripts/slices.ts';
+import { base, outDir, site } from '../../src/site/address.mjs';
 import { captionOf, moment, press, seek, startWithEvents } from './figure.ts';
 import { checkOpeningFigure } from './opening-figures.ts';
 import {

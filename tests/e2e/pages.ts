@@ -5,7 +5,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator, type Page, type Request } from '@playwright/test';
-import { base, outDir } from '../../scripts/address.mjs';
+import { base, outDir } from '../../src/site/address.mjs';
 
 export interface BuiltPage {
   /** Address relative to the base path: '' for the home page, 'tutorials/files/' for another. */

@@ -1,12 +1,14 @@
-// The engine's modules form an acyclic graph, so they can be read from the bottom up.
+// The project's modules form an acyclic graph, so they can be read from the bottom up.
 
 import { expect, test } from 'vitest';
 import { expectNone } from './expect-none.ts';
 import { findCycles, importGraph } from './import-cycles.ts';
 import { sources } from './sources.ts';
 
-test('the engine has no import cycles, even through type-only imports', () => {
-  const cycles = findCycles(importGraph(sources('engine/**/*.ts')));
+test('the source has no import cycles, even through type-only imports', () => {
+  const files = sources('{engine,cli,package,src,bench,scripts}/**/*.{ts,mjs,svelte,astro}');
+  // A file that imports its own text to show it is not a cycle.
+  const cycles = findCycles(importGraph(files)).filter((cycle) => cycle.length > 2);
   expectNone(
     cycles.map((cycle) => cycle.join(' -> ')),
     'Move the shared declaration into a module that both files can import.',

@@ -23,6 +23,24 @@ test('chapters, labs and workshops import the kit and not each other, and the ki
   expectNone(problems, 'Move the shared part to src/kit, or combine the parts in the page.');
 });
 
+test('the site imports only recorded data from bench/, and nothing from scripts/', () => {
+  const problems = sources('src/**/*.{ts,mjs,svelte,astro}', 'content/docs/**/*.mdx').flatMap(
+    (source) =>
+      importsOf(source)
+        .filter(({ target = '' }) => /^(bench|scripts)\//.test(target) && !target.endsWith('.json'))
+        .map(({ line, specifier }) => `${source.path}:${line} imports ${specifier}`),
+  );
+  expectNone(problems, 'Move the module to src/, or pass it to the site in astro.config.mjs.');
+});
+
+test('every scenario of a chapter is in a file that src/site/scenarios.ts finds', () => {
+  const problems = sources('src/chapters/**/*.{ts,svelte}')
+    .filter(({ text }) => /\b(define|cluster|pair|database)Scenario[<(]/.test(text))
+    .map(({ path }) => path)
+    .filter((path) => !/[/-]scenario\.ts$/.test(path));
+  expectNone(problems, 'Name the file scenario.ts or NAME-scenario.ts.');
+});
+
 test('each directory of unit tests mirrors a source directory', () => {
   const directories = globSync('tests/unit/**/*.test.ts').map((path) =>
     path.replaceAll('\\', '/').replace(/^tests\/unit\/|[^/]+$/g, ''),

@@ -2,10 +2,10 @@
 // Stacked charts of the long-running benchmark, with a shared x-axis. The page lists the
 // numbers in a table below.
 
-import type { LongResult } from '../../../bench/long.ts';
 import ChartPanel from '../../kit/draw/ChartPanel.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
 import { panels, xTicks } from './long-views.ts';
+import { type LongResult } from './results.ts';
 
 interface Props {
   title: string;

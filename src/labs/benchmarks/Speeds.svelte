@@ -1,6 +1,6 @@
 <script lang="ts">
 // The results of one suite: a small table per workload, with a zero-based bar for each store.
-import type { SuiteResult } from '../../../bench/measure.ts';
+import { type SuiteResult } from './results.ts';
 import { bars } from './views.ts';
 
 const { suite }: { suite: SuiteResult } = $props();

@@ -5,7 +5,7 @@
 import { onMount } from 'svelte';
 import { grouped } from '../../kit/ui/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';
-import type { Row } from './run.ts';
+import type { PageBenchmarkRow } from './results.ts';
 
 interface Props {
   /** FerrisDB's speedup over IndexedDB in the recorded run, by workload. */
@@ -19,7 +19,7 @@ let stop: AbortController | undefined = $state.raw();
 let done = $state(0);
 let steps = $state(1);
 let currentStep = $state('');
-let rows: readonly Row[] = $state.raw([]);
+let rows: readonly PageBenchmarkRow[] = $state.raw([]);
 let status = $state('');
 
 onMount(() => {
@@ -34,7 +34,7 @@ async function start(): Promise<void> {
   done = 0;
   status = '';
   try {
-    const { RECORDS, ROUNDS, run, STEPS } = await import('./run.ts');
+    const { RECORDS, ROUNDS, run, STEPS } = await import('virtual:page-benchmark');
     steps = STEPS;
     rows = await run(({ workload, peer, round }) => {
       currentStep = `${workload}, ${peer}, round ${round + 1} of ${ROUNDS}`;

@@ -2,6 +2,6 @@
 // numbers that it needs.
 
 import recorded from '../../../bench/results/recorded.json';
-import type { Results } from '../../../bench/results.ts';
+import type { RecordedResults } from './results.ts';
 
-export const results = recorded as unknown as Results;
+export const results = recorded as unknown as RecordedResults;

@@ -4,7 +4,7 @@
 // box that is stretched to fit, with constant line widths and HTML labels.
 
 import { line, max, scaleLinear, ticks } from 'd3';
-import type { LongResult, LongSample } from '../../../bench/long.ts';
+import type { LongResult, LongSample } from './results.ts';
 
 export interface Line {
   readonly label: string;

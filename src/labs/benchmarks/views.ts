@@ -1,9 +1,8 @@
 // The tables and sentences of the benchmark page. All are derived from the run's JSON, so the page
 // has no hard-coded numbers.
 
-import { comparisons, OURS, OURS_SYNC, ratio } from '../../../bench/compare.ts';
-import type { PeerResult, SuiteResult, WorkloadResult } from '../../../bench/measure.ts';
-import type { Results, Run } from '../../../bench/results.ts';
+import { comparisons, OURS, OURS_SYNC, ratio } from './compare.ts';
+import type { PeerResult, RecordedResults, Run, SuiteResult, WorkloadResult } from './results.ts';
 
 /** FerrisDB compared with the best other store on one workload. */
 export interface RatioRow {
@@ -93,7 +92,7 @@ function noteOf({ timedOut, ops, latencies }: PeerResult): string {
 }
 
 /** Lists the workloads on which a persistent store beats FerrisDB, largest gap first. */
-export function losses({ suites }: Results): (RatioRow & { environment: string })[] {
+export function losses({ suites }: RecordedResults): (RatioRow & { environment: string })[] {
   return suites
     .flatMap((suite) => ratioRows(suite).map((row) => ({ ...row, environment: titleOf(suite) })))
     .filter((row) => row.ratio < 1)
@@ -120,7 +119,7 @@ export function ratiosToIndexedDb({ workloads }: SuiteResult): Record<string, nu
 }
 
 /** Describes the runs that produced the results, with one row for the parts of each run. */
-export function runRows({ runs }: Results): string[][] {
+export function runRows({ runs }: RecordedResults): string[][] {
   const groups = new Map<string, { parts: string[]; run: Run; load: number }>();
   for (const [part, run] of Object.entries(runs)) {
     const key = `${run.date} ${run.command}`;

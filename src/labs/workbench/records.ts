@@ -6,9 +6,9 @@
 //             +------------+------------------+---------------------+
 //                                              compressible share
 
-import { zipfian } from '../../../bench/zipf.ts';
 import { type Random, text } from '../../kit/engine.ts';
 import type { LoadSettings } from './load.ts';
+import { zipfian } from './zipf.ts';
 
 const KEY_BYTES = 16;
 /** The number of distinct values, so that no two values in a block are the same. */

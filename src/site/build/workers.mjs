@@ -2,13 +2,15 @@
 // site at the output of scripts/build-workers.mjs. Vite would start a separate build for each.
 
 import { posix } from 'node:path';
-import { prebuilt } from '../../../scripts/prebuild.mjs';
 
 const WORKER_URL = /new URL\((['"])(\.[^'"]*worker\.ts)\1/g;
 const MANIFEST = './manifest.json';
 
-/** @returns {import('vite').Plugin} */
-export function workers() {
+/**
+ * @param {() => Iterable<readonly [string, Uint8Array]>} build returns the bundled workers, by path
+ * @returns {import('vite').Plugin}
+ */
+export function workers(build) {
   /** @type {Map<string, Uint8Array>} */
   let files;
   return {
@@ -16,7 +18,7 @@ export function workers() {
     apply: 'build',
     applyToEnvironment: ({ name }) => name === 'client',
     buildStart() {
-      files = new Map(prebuilt('workers'));
+      files = new Map(build());
       for (const [path, source] of files)
         if (path !== MANIFEST)
           this.emitFile({ type: 'asset', fileName: posix.normalize(path), source });

@@ -1,7 +1,7 @@
 // Tests the choice of the best competitor, and FerrisDB's ratio to it.
 
 import { expect, test } from 'vitest';
-import { best, comparisons, median, ratio } from '../../../bench/compare.ts';
+import { best, comparisons, median, ratio } from '../../../src/labs/benchmarks/compare.ts';
 import { workload } from './samples.ts';
 
 test('the ratio is the median of the ratios of each round, not the ratio of medians', () => {

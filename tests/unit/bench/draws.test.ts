@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { Stopwatch } from '../../../bench/latency.ts';
 import { generateUpdates } from '../../../bench/writes.ts';
-import { zipfian } from '../../../bench/zipf.ts';
 import { Random } from '../../../engine/base/random.ts';
+import { zipfian } from '../../../src/labs/worksrc/labs/workbench/zipf.ts';
 
 test('zipfian: the most popular key has the expected frequency, and every key is drawn', () => {
   const count = 1000;

@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { parseOptions } from '../../../bench/options.ts';
-import { suiteKey, withSuite } from '../../../bench/results.ts';
+import { withSuite } from '../../../bench/results.ts';
+import { suiteKey } from '../../../src/labs/benchmarks/results.ts';
 import { suite, workload } from './samples.ts';
 
 const parse = (line: string) => parseOptions(line.split(' '));

@@ -2,9 +2,10 @@
 
 import { expect, test } from 'vitest';
 import type { Data } from '../../../bench/data.ts';
-import type { Mode, Peer, Visit } from '../../../bench/peer.ts';
+import type { Peer, Visit } from '../../../bench/peer.ts';
 import { Runner } from '../../../bench/runner.ts';
-import { type Sizes, WORKLOADS } from '../../../bench/workloads.ts';
+import { WORKLOADS } from '../../../bench/workloads.ts';
+import type { Mode, Sizes } from '../../../src/labs/benchmarks/results.ts';
 
 const SIZES: Sizes = { records: 200, syncs: 5, gets: 100, seeks: 20, timeLimitMs: 10_000 };
 

@@ -1,7 +1,7 @@
 // A handwritten benchmark run, small enough to check by hand.
 
-import type { SuiteResult, WorkloadResult } from '../../../bench/measure.ts';
 import { emptyResults, type Results } from '../../../bench/results.ts';
+import type { SuiteResult, WorkloadResult } from '../../../src/labs/benchmarks/results.ts';
 
 /** A workload with the rounds of each store. */
 export function workload(

@@ -1,14 +1,16 @@
 // A short benchmark for the reader's browser, with the same loops, rounds and checks as the full
 // benchmark. It compares FerrisDB's public API with IndexedDB, both called from the page.
+// astro.config.mjs gives this module to the site as `virtual:page-benchmark`.
 
-import { comparisons } from '../../../bench/compare.ts';
-import { opfsFootprint } from '../../../bench/footprint.ts';
-import { type Handler, handlerFor } from '../../../bench/handler.ts';
-import { type Host, measure, type Step } from '../../../bench/measure.ts';
-import { Ferris } from '../../../bench/peers/ferris.ts';
-import { Idb } from '../../../bench/peers/idb.ts';
-import { type Plan, WORKLOADS } from '../../../bench/workloads.ts';
-import { opfsFiles } from '../../kit/engine.ts';
+import { opfsFiles } from '../src/kit/engine.ts';
+import { comparisons } from '../src/labs/benchmarks/compare.ts';
+import type { PageBenchmarkRow as Row } from '../src/labs/benchmarks/results.ts';
+import { opfsFootprint } from './footprint.ts';
+import { type Handler, handlerFor } from './handler.ts';
+import { type Host, measure, type Step } from './measure.ts';
+import { Ferris } from './peers/ferris.ts';
+import { Idb } from './peers/idb.ts';
+import { type Plan, WORKLOADS } from './workloads.ts';
 
 export const ROUNDS = 3;
 
@@ -37,14 +39,6 @@ const DATABASE = 'benchmarks-page';
 
 /** The number of progress steps: one per store, workload and round. */
 export const STEPS = PLAN.workloads.length * ROUNDS * STORES.length;
-
-export interface Row {
-  readonly name: string;
-  readonly ours: number;
-  readonly theirs: number;
-  /** FerrisDB's speedup over IndexedDB. */
-  readonly ratio: number;
-}
 
 /**
  * Runs all workloads, and calls `onStep` before each step.

@@ -3,21 +3,22 @@
 //     import { swarmWorld } from 'virtual:engine-without/two-votes-in-one-term';
 //     import { Deployment } from 'virtual:database-without/a-wiped-disk-is-admitted';
 //
-// Each copy is one module: a bundle of the source files, edited as scripts/mutants/mutants.ts
-// specifies. It shares no classes with the unmodified engine.
+// Each copy is one module: a bundle of the source files, edited as mutants.ts
+// specifies. It shares no classes with the unmodified engine. The default export of
+// `virtual:mutant-count` is the number of mutants.
 
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
-import { MUTANTS } from '../../../../scripts/mutants/mutants.ts';
+import { MUTANTS } from './mutants.ts';
 
-const root = fileURLToPath(new URL('../../../..', import.meta.url));
+const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The entry module for each import prefix. */
 const ENTRIES = {
   'virtual:engine-without': 'engine/sim/swarm-world.ts',
   'virtual:database-without': 'engine/sim/database/deployment.ts',
 };
-const filter = { id: /virtual:(engine|database)-without\// };
+const filter = { id: /virtual:((engine|database)-without\/|mutant-count)/ };
 
 /** @returns {import('vite').Plugin} */
 export function engineWithout() {
@@ -27,6 +28,7 @@ export function engineWithout() {
     load: {
       filter,
       async handler(id) {
+        if (id.endsWith('mutant-count')) return `export default ${MUTANTS.length};`;
         const [prefix, name] = id.slice(1).split('/');
         const { code } = await bundle(ENTRIES[prefix], name);
         return { code, map: { mappings: '' } };

@@ -1,7 +1,7 @@
 // Compares results: finds the best other store for a workload, and FerrisDB's ratio to it. The
 // printed tables and the Benchmarks page all use these functions.
 
-import type { PeerResult, WorkloadResult } from './measure.ts';
+import type { PeerResult, WorkloadResult } from './results.ts';
 
 /** FerrisDB through its default calls, which return promises and bytes that the caller owns. */
 export const OURS = 'ferrisdb';
