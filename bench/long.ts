@@ -5,7 +5,7 @@
 // as memory growth. A full scan verifies the store at the end.
 
 import { Random } from '../engine/base/random.ts';
-import type { LongResult, LongSample, Stalls } from '../src/labs/benchmarks/results.ts';
+import type { LongResult, LongSample } from '../src/labs/benchmarks/results.ts';
 import { Contents, verify } from './contents.ts';
 import { Data, KEY_BYTES, VALUE_BYTES } from './data.ts';
 import { Stopwatch } from './latency.ts';

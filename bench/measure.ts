@@ -6,12 +6,10 @@
 
 import { median } from '../src/labs/benchmarks/compare.ts';
 import type {
-  Latencies,
   Mode,
   PeerResult,
   Sizes,
   SuiteResult,
-  Unit,
   WorkloadResult,
 } from '../src/labs/benchmarks/results.ts';
 import type { PeerRequest, PeerResponse } from './handler.ts';

@@ -1,7 +1,7 @@
 // The timed write loops: fills of an empty store, and updates of a full one.
 
 import { Random } from '../engine/base/random.ts';
-import { zipfian } from '../src/labs/worksrc/labs/workbench/zipf.ts';
+import { zipfian } from '../src/labs/workbench/zipf.ts';
 import { type Contents, check } from './contents.ts';
 import { checksum, type Data } from './data.ts';
 import type { Stopwatch } from './latency.ts';

@@ -1,5 +1,8 @@
-// The book's table of contents. Part letters and chapter numbers are derived from the order here.
+// The one place that declares a chapter. The sidebar, the contents page, the numbers of chapters and
+// exercises, and the preview images derive from this list. A chapter's slug also locates its page,
+// content/docs/SLUG.mdx, and its figures, src/chapters/SLUG/, where scenarios.ts finds them.
 
+import type { DrawingName } from './preview/drawings.ts';
 import { titleOf } from './title-of.ts';
 
 export interface Chapter {
@@ -11,6 +14,15 @@ export interface Chapter {
   readonly optional: boolean;
   /** The pages that the chapter builds on directly. Their own prerequisites are not repeated. */
   readonly prerequisites: readonly string[];
+  /** The drawing on the page's preview image, if it is not that of the chapter's part. */
+  readonly preview: DrawingName | undefined;
+}
+
+interface ChapterDeclaration {
+  /** The chapter's prerequisites. */
+  readonly after?: readonly string[];
+  readonly optional?: true;
+  readonly preview?: DrawingName;
 }
 
 export interface Part {
@@ -31,63 +43,69 @@ const PARTS = {
   sql: 'SQL',
 };
 
-/** The chapters in order, each with its prerequisites. */
-const CHAPTERS: Record<string, readonly string[]> = {
-  'memory/key-value-store': [],
-  'memory/order': ['memory/key-value-store'],
-  'durability/files-sync-crash': [],
-  'durability/acknowledged-writes': ['durability/files-sync-crash'],
-  'durability/log-bytes': ['durability/files-sync-crash'],
-  'durability/group-commit': ['durability/acknowledged-writes'],
-  'durability/recovery': ['durability/acknowledged-writes', 'durability/log-bytes'],
-  'tree/skip-list': ['memory/order'],
-  'tree/memtable': ['durability/log-bytes'],
-  'tree/table': ['tree/memtable'],
-  'tree/bloom-and-compression': ['tree/table'],
-  'tree/read-path': ['tree/bloom-and-compression'],
-  'tree/block-cache': ['tree/table'],
-  'tree/compaction': ['tree/table'],
-  'tree/manifest': ['durability/recovery', 'tree/compaction'],
-  'tree/b-tree': ['tree/read-path', 'tree/compaction'],
-  'transactions/mvcc': [],
-  'transactions/isolation': ['transactions/mvcc'],
-  'transactions/races': ['transactions/isolation'],
-  'transactions/serializable': ['transactions/isolation'],
-  'transactions/retries': ['transactions/serializable'],
-  'distribution/replica-lag': [],
-  'distribution/messages': ['distribution/replica-lag'],
-  'distribution/election': ['distribution/messages'],
-  'distribution/replication': ['distribution/election'],
-  'distribution/real-log': ['durability/log-bytes', 'distribution/replication'],
-  'distribution/snapshots': ['distribution/replication'],
-  'distribution/membership': ['distribution/replication'],
-  'distribution/linearizability': ['distribution/replication'],
-  'distribution/ranges': ['distribution/index', 'distribution/replication'],
-  'distribution/commit': ['transactions/serializable', 'distribution/ranges'],
-  'distribution/moving': ['distribution/ranges'],
-  'distribution/scaling-writes': ['distribution/commit', 'distribution/moving'],
-  'operation/load': ['durability/group-commit', 'distribution/commit'],
-  'operation/simulation': ['distribution/replication'],
-  'operation/one-put': ['tree/compaction', 'distribution/commit'],
-  'sql/rows': [],
-  'sql/indexes': ['sql/rows'],
-  'sql/pagination': ['sql/indexes'],
-  'sql/joins': ['sql/indexes'],
-  'sql/conflicts': ['transactions/serializable', 'sql/indexes'],
-  'sql/locks': ['transactions/races', 'sql/conflicts'],
-  'sql/migrations': ['sql/conflicts', 'sql/locks'],
-  'operation/where-next': ['tree/b-tree', 'distribution/commit'],
+/** The chapters in order, by slug. */
+const CHAPTERS: Record<string, ChapterDeclaration> = {
+  'memory/key-value-store': {},
+  'memory/order': { after: ['memory/key-value-store'] },
+  'durability/files-sync-crash': {},
+  'durability/acknowledged-writes': { after: ['durability/files-sync-crash'] },
+  'durability/log-bytes': { after: ['durability/files-sync-crash'], preview: 'record' },
+  'durability/group-commit': { after: ['durability/acknowledged-writes'] },
+  'durability/recovery': { after: ['durability/acknowledged-writes', 'durability/log-bytes'] },
+  'tree/skip-list': { after: ['memory/order'] },
+  'tree/memtable': { after: ['durability/log-bytes'] },
+  'tree/table': { after: ['tree/memtable'] },
+  'tree/bloom-and-compression': { after: ['tree/table'] },
+  'tree/read-path': { after: ['tree/bloom-and-compression'] },
+  'tree/block-cache': { after: ['tree/table'] },
+  'tree/compaction': { after: ['tree/table'] },
+  'tree/manifest': { after: ['durability/recovery', 'tree/compaction'] },
+  'tree/b-tree': { after: ['tree/read-path', 'tree/compaction'] },
+  'transactions/mvcc': {},
+  'transactions/isolation': { after: ['transactions/mvcc'] },
+  'transactions/races': { after: ['transactions/isolation'] },
+  'transactions/serializable': { after: ['transactions/isolation'] },
+  'transactions/retries': { after: ['transactions/serializable'] },
+  'distribution/replica-lag': {},
+  'distribution/messages': { after: ['distribution/replica-lag'] },
+  'distribution/election': { after: ['distribution/messages'] },
+  'distribution/replication': { after: ['distribution/election'], preview: 'logs' },
+  'distribution/real-log': {
+    after: ['durability/log-bytes', 'distribution/replication'],
+    optional: true,
+    preview: 'logs',
+  },
+  'distribution/snapshots': { after: ['distribution/replication'], optional: true },
+  'distribution/membership': { after: ['distribution/replication'], optional: true },
+  'distribution/linearizability': { after: ['distribution/replication'] },
+  'distribution/ranges': {
+    after: ['distribution/index', 'distribution/replication'],
+    preview: 'cluster',
+  },
+  'distribution/commit': { after: ['transactions/serializable', 'distribution/ranges'] },
+  'distribution/moving': { after: ['distribution/ranges'], preview: 'cluster' },
+  'distribution/scaling-writes': { after: ['distribution/commit', 'distribution/moving'] },
+  'operation/load': { after: ['durability/group-commit', 'distribution/commit'] },
+  'operation/simulation': { after: ['distribution/replication'] },
+  'operation/one-put': { after: ['tree/compaction', 'distribution/commit'] },
+  'sql/rows': {},
+  'sql/indexes': { after: ['sql/rows'] },
+  'sql/pagination': { after: ['sql/indexes'] },
+  'sql/joins': { after: ['sql/indexes'], preview: 'roundTrips' },
+  'sql/conflicts': { after: ['transactions/serializable', 'sql/indexes'], preview: 'conflict' },
+  'sql/locks': { after: ['transactions/races', 'sql/conflicts'], preview: 'deadlock' },
+  'sql/migrations': { after: ['sql/conflicts', 'sql/locks'] },
+  'operation/where-next': { after: ['tree/b-tree', 'distribution/commit'] },
 };
 
-const OPTIONAL = ['distribution/real-log', 'distribution/snapshots', 'distribution/membership'];
-
 export const chapters: readonly Chapter[] = Object.entries(CHAPTERS).map(
-  ([slug, prerequisites], index) => ({
+  ([slug, { after = [], optional = false, preview }], index) => ({
     number: index + 1,
     slug,
     title: titleOf(slug),
-    optional: OPTIONAL.includes(slug),
-    prerequisites,
+    optional,
+    prerequisites: after,
+    preview,
   }),
 );
 

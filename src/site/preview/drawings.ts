@@ -248,27 +248,22 @@ function logs(): string[] {
   ];
 }
 
-/** Each drawing, and the segments of a page's path that select it. The first is the default. */
-const DRAWINGS: [segments: string[], draw: Drawing['draw'], description: string][] = [
-  [['ranges', 'moving'], cluster, 'a cluster that moves money between accounts'],
-  [['memory'], stores, 'keys in a hash table and in a sorted list'],
-  [['durability', 'storage'], sync, 'a power cut that loses unsynced writes'],
-  [['tree', 'workbench'], levels, 'a read that searches the levels of an LSM tree'],
-  [['transactions', 'conflicts'], conflict, 'two transactions that write the same key'],
-  [['distribution', 'world'], ring, 'a leader that sends messages to its followers'],
-  [['raft', 'replication', 'real-log'], logs, 'a leader that replicates its log'],
-  [['sql'], tableAndIndex, 'an index that points to the rows of a table'],
-  [['joins'], roundTrips, 'the round trips of a loop and of a join'],
-  [['locks'], deadlock, 'two transactions that wait for each other'],
-  [['workshop', 'log-bytes', 'inspector'], record, 'a record that is appended to a log'],
-  [['challenges'], failure, 'a cluster that loses a transfer in a crash'],
-];
+export const DRAWINGS = {
+  cluster: { draw: cluster, description: 'a cluster that moves money between accounts' },
+  stores: { draw: stores, description: 'keys in a hash table and in a sorted list' },
+  sync: { draw: sync, description: 'a power cut that loses unsynced writes' },
+  levels: { draw: levels, description: 'a read that searches the levels of an LSM tree' },
+  conflict: { draw: conflict, description: 'two transactions that write the same key' },
+  ring: { draw: ring, description: 'a leader that sends messages to its followers' },
+  logs: { draw: logs, description: 'a leader that replicates its log' },
+  tableAndIndex: {
+    draw: tableAndIndex,
+    description: 'an index that points to the rows of a table',
+  },
+  roundTrips: { draw: roundTrips, description: 'the round trips of a loop and of a join' },
+  deadlock: { draw: deadlock, description: 'two transactions that wait for each other' },
+  record: { draw: record, description: 'a record that is appended to a log' },
+  failure: { draw: failure, description: 'a cluster that loses a transfer in a crash' },
+} satisfies Record<string, Drawing>;
 
-/** The last segment that has a drawing decides, so `workshop/raft/live/` shows Raft. */
-export function drawingOf(path: string): Drawing {
-  const matches = path
-    .split('/')
-    .flatMap((segment) => DRAWINGS.filter(([segments]) => segments.includes(segment)));
-  const [, draw, description] = matches.at(-1) ?? DRAWINGS[0]!;
-  return { draw, description };
-}
+export type DrawingName = keyof typeof DRAWINGS;

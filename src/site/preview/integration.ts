@@ -5,7 +5,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { drawingOf } from './drawings.ts';
+import { drawingOf } from './drawing-of.ts';
 import { PREVIEW_FILE } from './image.ts';
 import { textOf } from './page-text.ts';
 

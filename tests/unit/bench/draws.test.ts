@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { Stopwatch } from '../../../bench/latency.ts';
 import { generateUpdates } from '../../../bench/writes.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { zipfian } from '../../../src/labs/worksrc/labs/workbench/zipf.ts';
+import { zipfian } from '../../../src/labs/workbench/zipf.ts';
 
 test('zipfian: the most popular key has the expected frequency, and every key is drawn', () => {
   const count = 1000;
